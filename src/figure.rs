@@ -29,7 +29,7 @@ impl Figure {
     }
 
     pub fn follow(&self, link: &HtmlElement) {
-        self.0.follow(link);
+        self.0.follow_link(link);
     }
 
     pub fn highlight(&self, link: Option<HtmlElement>) {

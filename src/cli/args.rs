@@ -12,7 +12,7 @@ use monscope_core::text::Lang;
 use crate::error::{Error, Result};
 use crate::{find, input, lab, output, picture, run, site, sweep, values, why};
 
-const STYLES: Styles = Styles::styled().header(output::GOOD).usage(output::GOOD).literal(output::LITERAL);
+const STYLES: Styles = Styles::styled().header(output::SUCCESS).usage(output::SUCCESS).literal(output::LITERAL);
 
 const ABOUT: &str = "\
 See how a cluster of Ceph monitors elects its leader.
@@ -41,11 +41,11 @@ pub(crate) struct Cli {
     #[command(flatten)]
     pub open: site::open::Args,
     #[command(flatten)]
-    pub global: Global,
+    pub global: GlobalArgs,
 }
 
 #[derive(clap::Args)]
-pub(crate) struct Global {
+pub(crate) struct GlobalArgs {
     /// Language of the output, images and web UI: en or zh
     #[arg(long, global = true, value_parser = values::parse_lang, display_order = 100)]
     pub lang: Option<Lang>,
@@ -101,42 +101,42 @@ pub(crate) enum Command {
 #[derive(Parser)]
 #[command(name = "headless")]
 #[command(group = ArgGroup::new("end").args(["until", "until_ms", "log"]).multiple(true).required(true))]
-pub(crate) struct Headless {
+pub(crate) struct HeadlessCli {
     #[command(flatten)]
     pub args: run::Args,
     #[command(flatten)]
-    pub global: Global,
+    pub global: GlobalArgs,
 }
 
 /// The same as `monscope picture`
 #[derive(Parser)]
 #[command(name = "still")]
-pub(crate) struct Still {
+pub(crate) struct StillCli {
     #[command(flatten)]
     pub args: picture::Args,
     #[command(flatten)]
-    pub global: Global,
+    pub global: GlobalArgs,
 }
 
 /// Parses the arguments of this process, passes them to `execute` and reports any error.
-pub(crate) fn run<T: Parser>(execute: impl FnOnce(T) -> Result<ExitCode>) -> ExitCode {
+pub(crate) fn parse_and_execute<T: Parser>(execute: impl FnOnce(T) -> Result<ExitCode>) -> ExitCode {
     let command = T::command().styles(STYLES).args_override_self(true);
     let name = command.get_name().to_owned();
     let command = command.bin_name(name);
     let result = match command.clone().try_get_matches().and_then(|matches| T::from_arg_matches(&matches)) {
         Ok(args) => execute(args),
-        Err(error) => print_usage(command, &error),
+        Err(error) => print_help_or_error(command, &error),
     };
     result.unwrap_or_else(|error| error.report())
 }
 
 /// Prints the help, version or usage error that ended parsing, and returns the exit status.
-fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCode> {
+fn print_help_or_error(mut command: clap::Command, error: &clap::Error) -> Result<ExitCode> {
     if !error.use_stderr() {
         return output::check_stdout_write(error.print()).map(|()| ExitCode::SUCCESS);
     }
     let args: Vec<String> = env::args_os().map(|arg| output::escape(&arg.to_string_lossy())).collect();
-    if let Some(first_arg) = args.get(1).filter(|first_arg| command.has_subcommands() && !first_arg.starts_with('-')) {
+    if let Some(first_arg) = args.get(1).filter(|arg| command.has_subcommands() && !arg.starts_with('-')) {
         // For compatibility, `help` succeeds even with an unknown topic.
         if first_arg == "help" {
             output::warn(format!("no help topic named `{}`", args[2..].join(" ")));
@@ -163,10 +163,10 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
     };
     // If several subcommands have the option, suggest `why` or `lab` only as a last resort: `why` takes no scenario,
     // and `lab` needs Ceph installed.
-    let owners = command.get_subcommands().filter(|it| it.get_arguments().any(matches_option));
-    match owners.min_by_key(|it| matches!(it.get_name(), "why" | "lab")) {
-        Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the web UI"))
-            .help(format!("it is an option of `monscope {}`", owner.get_name()))),
+    let candidates = command.get_subcommands().filter(|subcommand| subcommand.get_arguments().any(matches_option));
+    match candidates.min_by_key(|subcommand| matches!(subcommand.get_name(), "why" | "lab")) {
+        Some(subcommand) => Err(Error::new(format!("`{option}` does not apply when opening the web UI"))
+            .help(format!("it is an option of `monscope {}`", subcommand.get_name()))),
         None => Ok(()),
     }
 }
@@ -178,8 +178,9 @@ pub(crate) fn require_known_input(name: &Path) -> Result<()> {
         return Ok(());
     }
     let command = crate::command();
-    let commands = command.get_subcommands().filter(|it| !it.is_hide_set()).map(clap::Command::get_name);
+    let command_names =
+        command.get_subcommands().filter(|subcommand| !subcommand.is_hide_set()).map(clap::Command::get_name);
     Err(Error::new(format!("no command, file or built-in scenario named `{}`", name.display()))
-        .suggest(name, commands.chain(["help"]).chain(input::built_in_names()))
+        .suggest(name, command_names.chain(["help"]).chain(input::built_in_names()))
         .help("`monscope --help` lists the commands, and `monscope list` lists the scenarios"))
 }

@@ -11,7 +11,7 @@ pub(crate) fn execute(shell: Shell) -> Result<()> {
     let mut visible_command = clap::Command::new("monscope")
         .version(env!("CARGO_PKG_VERSION"))
         .args(command.get_arguments())
-        .subcommands(command.get_subcommands().filter(|it| !it.is_hide_set()));
+        .subcommands(command.get_subcommands().filter(|subcommand| !subcommand.is_hide_set()));
     // Generate into a buffer, because `clap_complete` panics if it writes to a closed pipe.
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut visible_command, "monscope", &mut script);

@@ -31,16 +31,18 @@ impl Error {
     }
 
     /// Combines all parse errors of the file named `label`.
-    pub fn in_source(label: &str, errors: &[SourceError], lang: Lang) -> Self {
-        let messages = errors.iter().map(|it| (format!("{label}: {}", it.error.text(lang)), format_excerpt(it)));
+    pub fn from_source_errors(label: &str, errors: &[SourceError], lang: Lang) -> Self {
+        let messages = errors
+            .iter()
+            .map(|source_error| (format!("{label}: {}", source_error.error.text(lang)), format_excerpt(source_error)));
         Self { messages: messages.collect(), help: Vec::new() }
     }
 
-    pub fn read(path: &Path, cause: impl Display) -> Self {
+    pub fn cannot_read(path: &Path, cause: impl Display) -> Self {
         Self::new(format!("cannot read `{}`: {cause}", path.display()))
     }
 
-    pub fn write(path: &Path, cause: impl Display) -> Self {
+    pub fn cannot_write(path: &Path, cause: impl Display) -> Self {
         Self::new(format!("cannot write `{}`: {cause}", path.display()))
     }
 
@@ -90,10 +92,11 @@ fn format_excerpt(SourceError { error, line }: &SourceError) -> Vec<String> {
     let chars: Vec<char> = line.replace('\t', " ").chars().collect();
     let column = (error.column as usize).saturating_sub(1).min(chars.len());
     let (start, end) = (column.saturating_sub(CONTEXT_CHARS), chars.len().min(column + CONTEXT_CHARS));
-    let ellipsis = |is_truncated| if is_truncated { "..." } else { "" };
-    let before = output::escape(&format!("{}{}", ellipsis(start > 0), String::from_iter(&chars[start..column])));
-    let after = String::from_iter(&chars[column..end]) + ellipsis(end < chars.len());
+    let ellipsis_if = |is_truncated| if is_truncated { "..." } else { "" };
+    let before_caret =
+        output::escape(&format!("{}{}", ellipsis_if(start > 0), String::from_iter(&chars[start..column])));
+    let from_caret = String::from_iter(&chars[column..end]) + ellipsis_if(end < chars.len());
     let line_number = format!("{:>3}", error.line);
-    let (margin, indent) = (" ".repeat(line_number.len()), " ".repeat(output::width(&before)));
-    vec![format!("{line_number} | {before}{after}"), format!("{margin} | {indent}^")]
+    let (margin, indent) = (" ".repeat(line_number.len()), " ".repeat(output::width(&before_caret)));
+    vec![format!("{line_number} | {before_caret}{from_caret}"), format!("{margin} | {indent}^")]
 }

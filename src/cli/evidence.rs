@@ -31,12 +31,12 @@ pub(crate) fn load(inputs: &[PathBuf], utc_offset: i64, window: Window) -> Loade
         Progress::start("Reading", paths.iter().map(|path| input::file_size(path)).sum())
     };
     let mut reader = Reader::new(Assumed { year: assumed_year(&paths), zone: utc_offset }, window);
-    let folder = common_folder(&paths);
+    let base_folder = common_folder(&paths);
     let mut files_read = 0;
     for path in &paths {
-        match feed_file(&mut reader, path, &input::label(path.strip_prefix(&folder).unwrap_or(path)), &progress) {
+        match feed_file(&mut reader, path, &input::label(path.strip_prefix(&base_folder).unwrap_or(path)), &progress) {
             Ok(()) => files_read += 1,
-            Err(error) => errors.push(Error::read(path, error)),
+            Err(error) => errors.push(Error::cannot_read(path, error)),
         }
     }
     LoadedEvidence { input: finish_reading(reader), errors, files_read }
@@ -49,11 +49,11 @@ fn feed_file(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) 
     while !is_file_refused(reader) {
         match file.read(&mut chunk) {
             Ok(0) => break,
-            Ok(length) => reader.feed(&chunk[..length]),
+            Ok(bytes_read) => reader.feed(&chunk[..bytes_read]),
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
             Err(error) => return Err(error),
         }
-        progress.set(reader.progress().bytes);
+        progress.advance_to(reader.progress().bytes);
     }
     Ok(())
 }
@@ -67,7 +67,7 @@ fn common_folder(paths: &[PathBuf]) -> PathBuf {
 /// Returns the year to assume for syslog timestamps, which have none: the year of the latest file modification.
 #[allow(clippy::disallowed_types, reason = "file times do not affect a simulation")]
 fn assumed_year(paths: &[PathBuf]) -> i64 {
-    let latest_modified = paths.iter().filter_map(|path| path.metadata().ok()?.modified().ok()).max();
-    let since_epoch = latest_modified.unwrap_or_else(std::time::SystemTime::now).duration_since(std::time::UNIX_EPOCH);
+    let latest_mtime = paths.iter().filter_map(|path| path.metadata().ok()?.modified().ok()).max();
+    let since_epoch = latest_mtime.unwrap_or_else(std::time::SystemTime::now).duration_since(std::time::UNIX_EPOCH);
     Instant(since_epoch.map_or(0, |duration| duration.as_micros() as i64)).year()
 }

@@ -17,7 +17,7 @@ use rayon::prelude::*;
 
 use crate::error::{Error, Result};
 use crate::progress::Progress;
-use crate::workers::{INTERRUPTED_STATUS, Jobs, Workers};
+use crate::workers::{INTERRUPTED_EXIT_STATUS, Jobs, WorkerPool};
 use crate::{input, output, values};
 
 const AFTER_HELP: &str = "\
@@ -82,7 +82,7 @@ impl TypedValueParser for FaultParser {
 }
 
 impl Args {
-    fn spec(&self) -> SearchSpec {
+    fn search_spec(&self) -> SearchSpec {
         SearchSpec {
             goal: self.goal.clone().or_else(|| self.violate.clone()).unwrap_or_default(),
             violate: self.violate.is_some(),
@@ -97,30 +97,30 @@ impl Args {
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let scenario = input::load_scenario(&args.input, lang)?;
-    let search = Arc::new(Search::new(&scenario, &args.spec()).map_err(|error| Error::new(error.text(lang)))?);
-    let workers = Workers::start(&args.jobs)?;
+    let search = Arc::new(Search::new(&scenario, &args.search_spec()).map_err(|error| Error::new(error.text(lang)))?);
+    let workers = WorkerPool::start(&args.jobs)?;
     if search.ignored_actions() > 0 {
         output::note(Phrase::CliFindIgnored.with("n", search.ignored_actions() as u64).text(lang));
     }
     if !scenario.compare.is_empty() {
         output::note(lang.say(Strings::FindFirstRunOnly));
     }
-    let scan = scan_until_hit(&search, &workers);
-    let Some(hit_index) = scan.hit else {
+    let scan = scan_until_match(&search, &workers);
+    let Some(matching_run_index) = scan.hit else {
         let was_interrupted = scan.runs < args.runs;
         if was_interrupted {
             let message = Phrase::CliFindInterrupted.with("done", u64::from(scan.runs));
             output::warn(message.with("runs", u64::from(args.runs)).text(lang));
         }
         output::note(search.not_found(scan, lang));
-        return Ok(ExitCode::from(if was_interrupted { INTERRUPTED_STATUS } else { 1 }));
+        return Ok(ExitCode::from(if was_interrupted { INTERRUPTED_EXIT_STATUS } else { 1 }));
     };
     let progress = Progress::start("Shrinking", None);
-    let shrink_result = workers.run(move || search.shrink(hit_index, lang));
+    let shrink_result = workers.run(move || search.shrink(matching_run_index, lang));
     drop(progress);
     let Some(found) = shrink_result else {
         output::warn(Phrase::CliFindUnshrunk.with("run", u64::from(scan.runs)).text(lang));
-        return Ok(ExitCode::from(INTERRUPTED_STATUS));
+        return Ok(ExitCode::from(INTERRUPTED_EXIT_STATUS));
     };
     let found = found.ok_or_else(|| Error::new(format!("cannot reproduce run {}; this is a bug", scan.runs)))?;
     output::print_raw(output::escape_lines(&found.scenario.to_text()).as_bytes())?;
@@ -129,13 +129,13 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 }
 
 /// Simulates runs until one meets the goal, the run limit is reached, or the user presses Ctrl-C.
-fn scan_until_hit(search: &Arc<Search>, workers: &Workers) -> Scan {
+fn scan_until_match(search: &Arc<Search>, workers: &WorkerPool) -> Scan {
     let max_runs = search.spec().runs;
     let progress = Progress::start("Searching", Some(max_runs.into()));
     let (search, mut scan) = (Arc::clone(search), Scan::default());
-    for batch in workers.batches(max_runs, move |runs| scan_batch(&search, runs)) {
+    for batch in workers.run_in_batches(max_runs, move |run_indices| scan_batch(&search, run_indices)) {
         scan = scan.then(batch);
-        progress.set(scan.runs.into());
+        progress.advance_to(scan.runs.into());
         if scan.hit.is_some() {
             break;
         }
@@ -147,14 +147,15 @@ fn scan_until_hit(search: &Arc<Search>, workers: &Workers) -> Scan {
 ///
 /// The result equals that of the sequential [`Search::scan`]: a run is skipped only if an earlier one has matched, and
 /// `reduce` preserves order.
-fn scan_batch(search: &Search, runs: Range<u32>) -> Scan {
-    let first_hit = AtomicU32::new(u32::MAX);
+fn scan_batch(search: &Search, run_indices: Range<u32>) -> Scan {
+    let first_match_index = AtomicU32::new(u32::MAX);
     let scan_run = |run_index: u32| {
         let scan = search.scan(run_index..run_index + 1);
-        first_hit.fetch_min(scan.hit.unwrap_or(u32::MAX), Ordering::Relaxed);
+        first_match_index.fetch_min(scan.hit.unwrap_or(u32::MAX), Ordering::Relaxed);
         scan
     };
-    let remaining_runs = runs.into_par_iter().filter(|run_index| *run_index < first_hit.load(Ordering::Relaxed));
+    let remaining_runs =
+        run_indices.into_par_iter().filter(|run_index| *run_index < first_match_index.load(Ordering::Relaxed));
     remaining_runs.map(scan_run).reduce(Scan::default, Scan::then)
 }
 

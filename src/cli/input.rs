@@ -15,7 +15,7 @@ use crate::error::{Error, Result};
 use crate::output;
 
 /// The number of bytes read from the start of a file to detect whether it is a log. Matches the web UI's limit.
-const SNIFF_BYTES: u64 = 64 << 10;
+const LOG_DETECTION_BYTES: u64 = 64 << 10;
 
 pub(crate) fn is_stdin(path: &Path) -> bool {
     path.as_os_str() == "-"
@@ -39,11 +39,11 @@ pub(crate) fn label(path: &Path) -> Cow<'_, str> {
 }
 
 /// Asks the user to paste the input if `path` is standard input on a terminal. Returns whether it asked.
-pub(crate) fn prompt_if_interactive(path: &Path, expected: &str) -> bool {
+pub(crate) fn prompt_if_interactive(path: &Path, input_description: &str) -> bool {
     let is_interactive = is_stdin(path) && io::stdin().is_terminal();
     if is_interactive {
         let eof_keys = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" };
-        output::note(format!("paste {expected}, then press {eof_keys} on an empty line"));
+        output::note(format!("paste {input_description}, then press {eof_keys} on an empty line"));
     }
     is_interactive
 }
@@ -76,13 +76,13 @@ pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8
 }
 
 pub(crate) fn print_warnings(scenario: &Scenario, label: &str, lang: Lang) {
-    for remark in scenario.remarks() {
-        output::warn(format!("{label}: {}", remark.text(lang)));
+    for warning in scenario.remarks() {
+        output::warn(format!("{label}: {}", warning.text(lang)));
     }
 }
 
 pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Document> {
-    open_document(bytes).map_err(|error| Error::in_source(label, &source_errors(bytes, error), lang))
+    open_document(bytes).map_err(|error| Error::from_source_errors(label, &source_errors(bytes, error), lang))
 }
 
 /// Reads a whole input of at most [`FILE_MAX`] bytes.
@@ -114,12 +114,12 @@ fn read_prefix(path: &Path, max_bytes: u64) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     open(path)
         .and_then(|file| file.take(max_bytes).read_to_end(&mut bytes))
-        .map_err(|error| Error::read(path, error))?;
+        .map_err(|error| Error::cannot_read(path, error))?;
     Ok(bytes)
 }
 
 pub(crate) fn is_log(path: &Path) -> Result<bool> {
-    read_prefix(path, SNIFF_BYTES).map(|bytes| !bytes.is_empty() && internal::is_log(&bytes))
+    read_prefix(path, LOG_DETECTION_BYTES).map(|bytes| !bytes.is_empty() && internal::is_log(&bytes))
 }
 
 /// Lists a folder's files recursively, sorted by path. Any other path expands to itself. An unreadable subfolder is
@@ -140,7 +140,7 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error
     let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
     let mut entries: Vec<PathBuf> = match entries {
         Ok(entries) => entries,
-        Err(error) => return errors.push(Error::read(folder, error)),
+        Err(error) => return errors.push(Error::cannot_read(folder, error)),
     };
     entries.sort();
     // Skip per-cluster folders (cephadm's /var/log/ceph/FSID) if there are several, to avoid mixing unrelated logs.

@@ -12,8 +12,8 @@ use crate::error::{Error, Result};
 
 pub(crate) const PLAIN: Style = Style::new();
 pub(crate) const BOLD: Style = Style::new().bold();
-pub(crate) const GOOD: Style = AnsiColor::Green.on_default().bold();
-pub(crate) const BAD: Style = AnsiColor::Red.on_default().bold();
+pub(crate) const SUCCESS: Style = AnsiColor::Green.on_default().bold();
+pub(crate) const FAILURE: Style = AnsiColor::Red.on_default().bold();
 pub(crate) const WARNING: Style = AnsiColor::Yellow.on_default().bold();
 /// The style of text that the user can type, such as commands, and of the `note` and `help` labels.
 pub(crate) const LITERAL: Style = AnsiColor::Cyan.on_default().bold();
@@ -38,7 +38,7 @@ pub(crate) fn escape_lines(text: &str) -> String {
     text.split('\n').map(escape).collect::<Vec<_>>().join("\n")
 }
 
-pub(crate) fn pad(text: &str, columns: usize) -> String {
+pub(crate) fn pad_right(text: &str, columns: usize) -> String {
     format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
 }
 
@@ -89,21 +89,25 @@ pub(crate) fn check_stdout_write(result: io::Result<()>) -> Result<()> {
 
 /// Writes a file, creating its parent folders.
 pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<()> {
-    let parent_result = path.parent().map_or(Ok(()), fs::create_dir_all);
-    parent_result.and_then(|()| fs::write(path, contents)).map_err(|error| Error::write(path, error))
+    let create_dir_result = path.parent().map_or(Ok(()), fs::create_dir_all);
+    create_dir_result.and_then(|()| fs::write(path, contents)).map_err(|error| Error::cannot_write(path, error))
 }
 
 /// Rejects an output path that has the extension of another format, or is the scenario's own file.
-pub(crate) fn check_svg_path(file: &Path, scenario_path: &Path) -> Result<()> {
-    let extension = file.extension().unwrap_or_default();
-    if ["gif", "jpeg", "jpg", "mp4", "pdf", "png", "webp"].iter().any(|other| extension.eq_ignore_ascii_case(other)) {
-        return Err(Error::write(file, "the only output format is SVG").help("use a file name that ends in `.svg`"));
-    }
-    if file
-        .canonicalize()
-        .is_ok_and(|file| scenario_path.canonicalize().is_ok_and(|scenario_path| scenario_path == file))
+pub(crate) fn check_svg_path(output_path: &Path, scenario_path: &Path) -> Result<()> {
+    let extension = output_path.extension().unwrap_or_default();
+    if ["gif", "jpeg", "jpg", "mp4", "pdf", "png", "webp"]
+        .iter()
+        .any(|unsupported| extension.eq_ignore_ascii_case(unsupported))
     {
-        return Err(Error::write(file, "it is the input file"));
+        return Err(Error::cannot_write(output_path, "the only output format is SVG")
+            .help("use a file name that ends in `.svg`"));
+    }
+    if output_path
+        .canonicalize()
+        .is_ok_and(|output_path| scenario_path.canonicalize().is_ok_and(|scenario_path| scenario_path == output_path))
+    {
+        return Err(Error::cannot_write(output_path, "it is the input file"));
     }
     Ok(())
 }
@@ -111,15 +115,16 @@ pub(crate) fn check_svg_path(file: &Path, scenario_path: &Path) -> Result<()> {
 /// Checks that [`write_file`] would succeed, before slow work begins. An existing file is left unchanged.
 pub(crate) fn check_writable(path: &Path) -> Result<()> {
     let is_new = path.symlink_metadata().is_err();
-    let parent_result = path.parent().map_or(Ok(()), fs::create_dir_all);
-    let open_result = parent_result.and_then(|()| fs::File::options().append(true).create(true).open(path).map(drop));
+    let create_dir_result = path.parent().map_or(Ok(()), fs::create_dir_all);
+    let open_result =
+        create_dir_result.and_then(|()| fs::File::options().append(true).create(true).open(path).map(drop));
     open_result
         .and_then(|()| if is_new { fs::remove_file(path) } else { Ok(()) })
-        .map_err(|error| Error::write(path, error))
+        .map_err(|error| Error::cannot_write(path, error))
 }
 
 pub(crate) fn error(message: impl AsRef<str>) {
-    print_diagnostic(BAD, "error", message.as_ref());
+    print_diagnostic(FAILURE, "error", message.as_ref());
 }
 
 pub(crate) fn warn(message: impl AsRef<str>) {

@@ -21,7 +21,7 @@ impl Progress {
     }
 
     /// Starts a progress line that shows the elapsed time, and a percentage if `total_work` is known.
-    pub fn start(label: &'static str, total: Option<u64>) -> Self {
+    pub fn start(label: &'static str, total_work: Option<u64>) -> Self {
         if !io::stderr().is_terminal() || std::env::var_os("TERM").is_some_and(|term| term == "dumb") {
             return Self::hidden();
         }
@@ -32,7 +32,7 @@ impl Progress {
             let (mut elapsed, mut line) = (Duration::ZERO, String::new());
             while stop_rx.recv_timeout(REDRAW_INTERVAL) == Err(RecvTimeoutError::Timeout) {
                 elapsed += REDRAW_INTERVAL;
-                let percent = counter.load(Ordering::Relaxed).saturating_mul(100).checked_div(total.unwrap_or(0));
+                let percent = counter.load(Ordering::Relaxed).saturating_mul(100).checked_div(total_work.unwrap_or(0));
                 let percent = percent.map(|percent| format!(" {}%", percent.min(100))).unwrap_or_default();
                 line = format!("{label}...{percent} ({} s)", elapsed.as_secs());
                 let _ = write!(io::stderr(), "\r{line}");
@@ -44,7 +44,7 @@ impl Progress {
         Self { completed_work, redraw_thread: Some((stop_tx, redraw_thread)) }
     }
 
-    pub fn set(&self, completed_work: u64) {
+    pub fn advance_to(&self, completed_work: u64) {
         self.completed_work.fetch_max(completed_work, Ordering::Relaxed);
     }
 }

@@ -10,7 +10,7 @@ use textwrap::core::Word;
 use textwrap::{Options, WordSeparator, WordSplitter};
 
 use crate::error::Result;
-use crate::output::{self, BAD, BOLD, LITERAL, PLAIN, Report, WARNING, escape, pad, width};
+use crate::output::{self, BOLD, FAILURE, LITERAL, PLAIN, Report, WARNING, escape, pad_right, width};
 
 /// The minimum wrap width, which leaves room for text beside the labels.
 const MIN_COLUMNS: usize = 40;
@@ -22,10 +22,10 @@ pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
     let columns = wrap_width(terminal_size_of(io::stdout()));
     let mut out = Report::default();
     for line in report_lines(report, lang) {
-        let (label_style, style) = match line.role {
+        let (label_style, text_style) = match line.role {
             LineRole::Prose | LineRole::Quote => (PLAIN, PLAIN),
             LineRole::Heading => (PLAIN, BOLD),
-            LineRole::Title(Severity::Error) => (BAD, BOLD),
+            LineRole::Title(Severity::Error) => (FAILURE, BOLD),
             LineRole::Title(Severity::Warning) => (WARNING, BOLD),
             LineRole::Title(_) => (LITERAL, BOLD),
             LineRole::Note => (LITERAL, PLAIN),
@@ -33,7 +33,7 @@ pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
         };
         let (label, rows) = lay_out(&line, columns);
         out.span(label_style, label);
-        rows.iter().for_each(|row| _ = out.line(style, row));
+        rows.iter().for_each(|row| _ = out.line(text_style, row));
     }
     out.print()
 }
@@ -42,7 +42,10 @@ pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
 pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
     let columns = wrap_width(terminal_size_of(io::stderr()));
     let wrap_phrase = |phrase| {
-        columns.map_or_else(|| lang.say(phrase).to_owned(), |it| textwrap::fill(lang.say(phrase), wrap_options(it)))
+        columns.map_or_else(
+            || lang.say(phrase).to_owned(),
+            |columns| textwrap::fill(lang.say(phrase), wrap_options(columns)),
+        )
     };
     let intro =
         wrap_phrase(if install.method == Method::Rook { Strings::CliScriptOnce } else { Strings::CliScriptOnHosts });
@@ -58,14 +61,15 @@ fn wrap_width(size: Option<(Width, Height)>) -> Option<usize> {
 
 /// Returns the padded label and the wrapped rows of text. The first row follows the label.
 fn lay_out(line: &ReportLine, columns: Option<usize>) -> (String, Vec<String>) {
-    let (label, text) = (pad(&escape(&line.label), line.margin), escape(&line.text));
+    let (label, text) = (pad_right(&escape(&line.label), line.margin), escape(&line.text));
     let Some(columns) = columns.filter(|_| !matches!(line.role, LineRole::Command | LineRole::Quote)) else {
         return (label, vec![text]);
     };
     let indent = " ".repeat(width(&label).max(MIN_INDENT));
     let rows = textwrap::wrap(&text, wrap_options(columns.saturating_sub(indent.len())));
-    let indented = rows.iter().enumerate().map(|(index, row)| format!("{}{row}", if index > 0 { &indent } else { "" }));
-    (label, indented.collect())
+    let indented_rows =
+        rows.iter().enumerate().map(|(index, row)| format!("{}{row}", if index > 0 { &indent } else { "" }));
+    (label, indented_rows.collect())
 }
 
 fn wrap_options(columns: usize) -> Options<'static> {
@@ -77,17 +81,17 @@ fn wrap_options(columns: usize) -> Options<'static> {
 /// also split paths and backquoted commands.
 fn split_words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     let is_wide = |c: char| width(c.encode_utf8(&mut [0; 4])) > 1;
-    let (mut words, mut start, mut in_backquotes) = (Vec::new(), 0, false);
+    let (mut words, mut word_start, mut in_backquotes) = (Vec::new(), 0, false);
     for (previous, (index, next)) in text.chars().zip(text.char_indices().skip(1)) {
         in_backquotes ^= previous == '`';
         let is_boundary = previous == ' ' || is_wide(previous) || is_wide(next);
         if is_boundary && !in_backquotes && !"（“".contains(previous) && !" ，。、：；？！）”".contains(next)
         {
-            words.push(Word::from(&text[start..index]));
-            start = index;
+            words.push(Word::from(&text[word_start..index]));
+            word_start = index;
         }
     }
-    Box::new(words.into_iter().chain([Word::from(&text[start..])]))
+    Box::new(words.into_iter().chain([Word::from(&text[word_start..])]))
 }
 
 #[cfg(test)]
@@ -100,9 +104,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_wrapped_report_fits_keeps_its_commands_and_is_not_evidence() {
+    fn wrapped_report_fits_keeps_commands_intact_and_is_not_parsed_as_ceph_output() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
-        let folders = ["cases", "cases-2", "faults-20.2.4"].map(|it| root.join(it).read_dir().expect("a folder"));
+        let folders = ["cases", "cases-2", "faults-20.2.4"].map(|name| root.join(name).read_dir().expect("a folder"));
         for path in folders.into_iter().flatten().flatten().map(|entry| entry.path()) {
             let input = crate::evidence::load(&[path], 0, Window::default()).input;
             for lang in [Lang::En, Lang::Zh] {
@@ -110,12 +114,12 @@ mod tests {
                 let [report] = full_reports(&input, &options, [options.install.method]);
                 for columns in [None, Some(MIN_COLUMNS), Some(80)] {
                     let text: String =
-                        report_lines(&report, lang).iter().map(|it| lay_out_and_check(it, columns)).collect();
+                        report_lines(&report, lang).iter().map(|line| lay_out_and_check(line, columns)).collect();
                     let mut reader = Reader::default();
                     reader.feed(text.as_bytes());
-                    let reading = finish_reading(reader);
-                    assert!(reading.evidence.is_empty(), "{text}");
-                    assert!(file_warnings(&reading.problems, Lang::En).concat().contains("monscope report"), "{text}");
+                    let reparsed = finish_reading(reader);
+                    assert!(reparsed.evidence.is_empty(), "{text}");
+                    assert!(file_warnings(&reparsed.problems, Lang::En).concat().contains("monscope report"), "{text}");
                 }
             }
         }

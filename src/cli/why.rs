@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use monscope_core::diagnosis::{Method, Options, QuorumState};
 use monscope_core::input::{Instant, Window};
-use monscope_core::internal::{Reading, Strings, file_warnings, full_reports, name_mapping};
+use monscope_core::internal::{Reading, Strings, file_warnings, format_name_mapping, full_reports};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
@@ -76,15 +76,15 @@ enum Install {
 }
 
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let zone = args.zone.unwrap_or_default();
-    let window = parse_window(args, zone)?;
+    let utc_offset_minutes = args.zone.unwrap_or_default();
+    let window = parse_time_window(args, utc_offset_minutes)?;
     if args.inputs.is_empty() && !has_piped_input() {
         report::print_collection_script(&apply_args(args, Options::default(), lang)?.install, lang);
         return Ok(ExitCode::from(Error::EXIT_STATUS));
     }
-    let stdin = [PathBuf::from("-")];
+    let default_inputs = [PathBuf::from("-")];
     let LoadedEvidence { mut input, errors, files_read } =
-        evidence::load(if args.inputs.is_empty() { &stdin } else { &args.inputs }, zone, window);
+        evidence::load(if args.inputs.is_empty() { &default_inputs } else { &args.inputs }, utc_offset_minutes, window);
     errors.iter().for_each(|error| _ = error.report());
     if input.evidence.is_empty() {
         return if files_read == 0 {
@@ -93,7 +93,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             Err(unusable_input_error(&input, window, lang))
         };
     }
-    let real_names = if args.anonymize { input.evidence.anonymize() } else { Vec::new() };
+    let replaced_names = if args.anonymize { input.evidence.anonymize() } else { Vec::new() };
     let options = apply_args(args, Options::new(&input.evidence, lang), lang)?;
     let [report] = full_reports(&input, &options, [options.install.method]);
     match args.format {
@@ -107,8 +107,8 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     // Print warnings after the report, so that the quorum status is the first line in the terminal.
     file_warnings(&input.problems, lang).iter().for_each(output::warn);
     // Show the real names only in a terminal, because redirected output may be published with the report.
-    if !real_names.is_empty() && io::stderr().is_terminal() {
-        output::note(Strings::RealNames.with("names", name_mapping(&real_names)).text(lang));
+    if !replaced_names.is_empty() && io::stderr().is_terminal() {
+        output::note(Strings::RealNames.with("names", format_name_mapping(&replaced_names)).text(lang));
     }
     let has_quorum = report.quorum.state == QuorumState::Shown;
     Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::EXIT_STATUS }))
@@ -140,11 +140,11 @@ fn apply_args(args: &Args, mut options: Options, lang: Lang) -> Result<Options> 
     Ok(options)
 }
 
-fn parse_window(args: &Args, zone: i64) -> Result<Window> {
+fn parse_time_window(args: &Args, utc_offset_minutes: i64) -> Result<Window> {
     const DAY_US: i64 = 86_400_000_000;
     let parse_option = |option: &str, text: &Option<String>| {
         let parse_instant = |text: &String| {
-            Instant::parse(text, zone).ok_or_else(|| {
+            Instant::parse(text, utc_offset_minutes).ok_or_else(|| {
                 Error::new(format!("invalid time `{text}` for `{option}`"))
                     .help("use a date or a date and time, such as `2026-03-01` or `2026-03-01T14:00:00+02:00`")
             })

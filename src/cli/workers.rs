@@ -12,13 +12,13 @@ use crate::error::{Error, Result};
 use crate::output;
 
 /// The exit status that shells report after Ctrl-C.
-pub(crate) const INTERRUPTED_STATUS: u8 = 130;
+pub(crate) const INTERRUPTED_EXIT_STATUS: u8 = 130;
 
 const MAX_JOBS: i64 = 1_024;
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// The target duration of a batch: if a batch finishes sooner, the next is twice as large. Longer batches keep the
 /// threads busier, but lose more work on Ctrl-C.
-const MIN_BATCH_DURATION: Duration = Duration::from_millis(100);
+const TARGET_BATCH_DURATION: Duration = Duration::from_millis(100);
 
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
@@ -39,9 +39,9 @@ pub(crate) struct Jobs {
 }
 
 /// A thread pool whose work Ctrl-C can interrupt.
-pub(crate) struct Workers(ThreadPool);
+pub(crate) struct WorkerPool(ThreadPool);
 
-impl Workers {
+impl WorkerPool {
     /// Starts the threads and installs a Ctrl-C handler. The first Ctrl-C interrupts the work, and the second exits.
     pub fn start(jobs: &Jobs) -> Result<Self> {
         let thread_count =
@@ -51,7 +51,7 @@ impl Workers {
         })?;
         let handler_result = ctrlc::set_handler(|| {
             if end_interruptible_work() {
-                process::exit(INTERRUPTED_STATUS.into());
+                process::exit(INTERRUPTED_EXIT_STATUS.into());
             }
         });
         if let Err(error) = handler_result {
@@ -68,7 +68,7 @@ impl Workers {
         while !is_interrupted() {
             match receiver.recv_timeout(POLL_INTERVAL) {
                 Err(RecvTimeoutError::Timeout) => {}
-                received => return received.ok(),
+                result => return result.ok(),
             }
         }
         None
@@ -78,19 +78,20 @@ impl Workers {
     ///
     /// Batch sizes vary with the machine's speed, so the combined result must not depend on them.
     #[expect(clippy::disallowed_types, reason = "real time only sets the size of batches")]
-    pub fn batches<T: Send + 'static>(
+    pub fn run_in_batches<T: Send + 'static>(
         &self,
-        runs: u32,
+        run_count: u32,
         work: impl FnOnce(Range<u32>) -> T + Clone + Send + 'static,
     ) -> impl Iterator<Item = T> {
-        let (mut next_run, mut batch_size) = (0, self.0.current_num_threads() as u32);
+        let (mut next_run_index, mut batch_size) = (0, self.0.current_num_threads() as u32);
         iter::from_fn(move || {
-            let batch = Some(next_run..runs.min(next_run + batch_size)).filter(|batch| !batch.is_empty())?;
-            next_run = batch.end;
+            let batch =
+                Some(next_run_index..run_count.min(next_run_index + batch_size)).filter(|batch| !batch.is_empty())?;
+            next_run_index = batch.end;
             let (work, started_at) = (work.clone(), std::time::Instant::now());
             let result = self.run(move || work(batch))?;
-            if started_at.elapsed() < MIN_BATCH_DURATION {
-                batch_size = runs.min(batch_size * 2);
+            if started_at.elapsed() < TARGET_BATCH_DURATION {
+                batch_size = run_count.min(batch_size * 2);
             }
             Some(result)
         })

@@ -14,14 +14,14 @@ pub use crate::experiment::question::{FaultQuestion, FaultQuestionKind, first_sc
 pub use crate::experiment::real_run::{RealEvent, RealRun, RealState, stable_hash};
 pub use crate::experiment::simulation::Simulation;
 pub use crate::experiment::sweep::{
-    cut_off_runs, lower_bounds, marked_quantiles, omits_second_run, result_warnings, sweep_warnings,
+    count_cut_off_runs, format_quantiles, lower_bound_flags, omits_compared_changes, result_warnings, sweep_warnings,
 };
 pub use crate::figure::actions::{action_label, is_redundant};
 pub use crate::figure::clip::{Clip, ClipSegment, stop_playback_at};
 pub use crate::figure::layout::figure_layout;
-pub use crate::figure::links::{PlayTarget, ProseLink, badge_hues};
+pub use crate::figure::links::{PlayTarget, ProseLink, badge_colors};
 pub use crate::figure::spec::{FigureSpec, FigureView};
-pub use crate::input::anonymize::name_mapping;
+pub use crate::input::anonymize::format_name_mapping;
 pub use crate::input::document::{Document, open_document};
 pub use crate::input::logs::{LoggedRole, is_log, logged_roles};
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
@@ -50,12 +50,12 @@ pub use crate::view::diagnosis::line::diagnosis_line;
 pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
 pub use crate::view::phase_sentence::Claim;
-pub use crate::view::real_comparison::{has_real_run, real_difference};
+pub use crate::view::real_comparison::{compare_with_real_run, has_real_run};
 pub use crate::view::recording::of_real_run::real_recording;
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
 };
-pub use crate::view::stage::emphasis::{focused_scene, phased_picture};
+pub use crate::view::stage::emphasis::{focused_scene, picture_with_phases};
 pub use crate::view::stage::partition::{PartitionControls, SideControl};
 pub use crate::view::stage::partition_layout::separated_sides;
 pub use crate::view::thumbnail::entry_thumbnail;

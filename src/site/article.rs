@@ -34,15 +34,15 @@ const TRANSLATIONS: [Translation; 2] = [
     },
 ];
 
-pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
+pub(crate) fn write(docs_dir: &Path, site_dir: &Path, profile: Profile) -> Result<()> {
     for translation in &TRANSLATIONS {
-        let markdown = fs::read_to_string(docs.join(format!("{}.md", translation.stem)))?;
+        let markdown = fs::read_to_string(docs_dir.join(format!("{}.md", translation.stem)))?;
         let page = html::post_process(&render_page(&markdown, translation)?, profile)?;
-        fs::write(site.join(format!("{}.html", translation.stem)), page)?;
+        fs::write(site_dir.join(format!("{}.html", translation.stem)), page)?;
     }
-    for (name, path) in list_files(&docs.join(FIGURES_DIR))? {
+    for (name, path) in list_files(&docs_dir.join(FIGURES_DIR))? {
         if name.ends_with(".txt") || name.ends_with(".svg") {
-            copy_file(&path, &site.join(FIGURES_DIR).join(name))?;
+            copy_file(&path, &site_dir.join(FIGURES_DIR).join(name))?;
         }
     }
     Ok(())
@@ -52,7 +52,7 @@ fn render_page(markdown: &str, translation: &Translation) -> Result<String> {
     let Translation { lang, stem, learn_url, learn_label } = translation;
     let head = r#"<link rel="preload" as="fetch" crossorigin href="monscope-figure-app_bg.wasm">
     <script type="module" blocking="render" src="monscope-figure.js"></script>"#;
-    let page = markdown::Page { lang, root: "", head, home_url: learn_url, footer_link: (learn_url, learn_label) };
+    let page = markdown::Page { lang, root_url: "", head, home_url: learn_url, footer_link: (learn_url, learn_label) };
     page.render(markdown).with_context(|| format!("cannot render docs/{stem}.md"))
 }
 

@@ -9,10 +9,10 @@ use fs_err as fs;
 use crate::Sources;
 use crate::files::{copy_file, list_files};
 
-pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
+pub(crate) fn write(sources: &Sources, site_dir: &Path) -> Result<()> {
     let catalogs = list_files(&sources.core.join("text/locales"))?;
     let languages: BTreeSet<&str> = catalogs.iter().filter_map(|(name, _)| Some(name.split_once('/')?.0)).collect();
-    let course_dir = site.join("course");
+    let course_dir = site_dir.join("course");
     for (name, path) in list_files(&sources.page.join("www/course"))? {
         let Some(lesson) = name.strip_suffix("/lesson.txt") else {
             copy_file(&path, &course_dir.join(name))?;
@@ -20,9 +20,10 @@ pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
         };
         let script = fs::read_to_string(&path)?;
         fs::create_dir_all(course_dir.join(lesson))?;
-        for tag in &languages {
-            let text = localize_lesson(&script, tag).with_context(|| format!("cannot translate {}", path.display()))?;
-            fs::write(course_dir.join(lesson).join(format!("lesson.{tag}.txt")), text)?;
+        for lang_tag in &languages {
+            let text =
+                localize_lesson(&script, lang_tag).with_context(|| format!("cannot translate {}", path.display()))?;
+            fs::write(course_dir.join(lesson).join(format!("lesson.{lang_tag}.txt")), text)?;
         }
     }
     Ok(())
@@ -32,14 +33,14 @@ pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
 ///
 /// The script is processed line by line instead of being parsed, because linking the scenario parser would make
 /// `trunk serve` compile the core twice. The course's tests check the result against the parser.
-pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
+pub fn localize_lesson(script: &str, lang_tag: &str) -> Result<String> {
     let mut lines: Vec<Vec<&str>> = Vec::new();
     // Collect the answers' translations and apply them last, because later lines refer to answers by their original
     // names.
     let mut labels = Vec::new();
     for line in script.lines().map(split_words).filter(|words| !words.is_empty()) {
         match line[..] {
-            ["in", language, text] if language == tag => {
+            ["in", language, text] if language == lang_tag => {
                 let previous_line = lines.last_mut().context("an `in` line has no text above it")?;
                 let text_index = match previous_line[0] {
                     "title" => {
@@ -53,7 +54,7 @@ pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
                     .and_then(|index| previous_line.get_mut(index))
                     .context("an `in` line has no text above it")? = text;
             }
-            ["label", answer, "in", language, text] if language == tag => {
+            ["label", answer, "in", language, text] if language == lang_tag => {
                 let ask_index =
                     lines.iter().rposition(|line| line[0] == "ask").context("a `label` line has no question")?;
                 labels.push((ask_index, answer, text));
@@ -68,7 +69,9 @@ pub fn localize_lesson(script: &str, tag: &str) -> Result<String> {
         let answer_positions = match line[0] {
             "ask" => {
                 current_ask = Some(index);
-                line.iter().position(|word| word.starts_with('"')).map_or(0..0, |question| question + 1..line.len())
+                line.iter()
+                    .position(|word| word.starts_with('"'))
+                    .map_or(0..0, |question_index| question_index + 1..line.len())
             }
             "because" | "on" => 1..2,
             _ => 0..0,

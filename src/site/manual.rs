@@ -10,8 +10,8 @@ use crate::files::copy_file;
 use crate::markdown::{Page, chapter_path};
 use crate::{Profile, html};
 
-pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
-    let manual_dir = site.join("manual");
+pub(crate) fn write(docs_dir: &Path, site_dir: &Path, profile: Profile) -> Result<()> {
+    let manual_dir = site_dir.join("manual");
     fs::create_dir_all(&manual_dir)?;
     let write_page = |stem: &str, markdown: &str| -> Result<()> {
         let (lang, footer_link) = match stem.split_once('.') {
@@ -20,11 +20,11 @@ pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
             _ => ("en", ("index.html", "Contents")),
         };
         let head = r#"<link rel="stylesheet" href="../manual.css">"#;
-        let page = Page { lang, root: "../", head, home_url: footer_link.0, footer_link }.render(markdown);
+        let page = Page { lang, root_url: "../", head, home_url: footer_link.0, footer_link }.render(markdown);
         let page = page.with_context(|| format!("cannot render docs/{stem}.md"))?;
-        Ok(fs::write(site.join(chapter_path(stem)), html::add_security_policy(page, profile)?)?)
+        Ok(fs::write(site_dir.join(chapter_path(stem)), html::add_security_policy(page, profile)?)?)
     };
-    let summary = fs::read_to_string(docs.join("SUMMARY.md"))?;
+    let summary = fs::read_to_string(docs_dir.join("SUMMARY.md"))?;
     write_page("index", &summary.replace("\n# ", "\n## ").replacen("Summary", "Manual", 1))?;
     for chapter in local_link_targets(&summary) {
         let stem = chapter.trim_end_matches(".md");
@@ -32,10 +32,10 @@ pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
         if !chapter_path(stem).starts_with("manual/") {
             continue;
         }
-        let markdown = fs::read_to_string(docs.join(&chapter))?;
+        let markdown = fs::read_to_string(docs_dir.join(&chapter))?;
         write_page(stem, &markdown)?;
         for file in local_link_targets(&markdown).filter(|target| !target.contains(".md")) {
-            copy_file(&docs.join(&file), &manual_dir.join(&file))?;
+            copy_file(&docs_dir.join(&file), &manual_dir.join(&file))?;
         }
     }
     Ok(())

@@ -6,7 +6,7 @@ use pulldown_cmark::{Alignment, Event, Options, Parser, Tag, TagEnd};
 pub(crate) struct Page<'a> {
     pub(crate) lang: &'a str,
     /// The relative URL of the site's folder.
-    pub(crate) root: &'a str,
+    pub(crate) root_url: &'a str,
     /// Additional elements of `<head>`.
     pub(crate) head: &'a str,
     pub(crate) home_url: &'a str,
@@ -16,8 +16,8 @@ pub(crate) struct Page<'a> {
 
 impl Page<'_> {
     pub(crate) fn render(&self, markdown: &str) -> Result<String> {
-        let Self { lang, root, head, home_url, footer_link: (url, label) } = self;
-        let body = render_body(markdown, root);
+        let Self { lang, root_url, head, home_url, footer_link: (url, label) } = self;
+        let body = render_body(markdown, root_url);
         let heading = body.strip_prefix("<h1").and_then(|rest| rest.split_once('>')?.1.split_once("</h1>"));
         let (title, _) = heading.context("the file must begin with a `# ` heading")?;
         Ok(format!(
@@ -28,12 +28,12 @@ impl Page<'_> {
     <meta name="viewport" content="width=device-width, initial-scale=1">
     <meta name="color-scheme" content="light dark">
     <title>{title} · monscope</title>
-    <link rel="icon" type="image/svg+xml" href="{root}icon.svg">
-    <link rel="stylesheet" href="{root}primer.css">
+    <link rel="icon" type="image/svg+xml" href="{root_url}icon.svg">
+    <link rel="stylesheet" href="{root_url}primer.css">
     {head}
   </head>
   <body>
-    <header><a href="{home_url}"><img src="{root}icon.svg" alt="" width="24" height="24">monscope</a></header>
+    <header><a href="{home_url}"><img src="{root_url}icon.svg" alt="" width="24" height="24">monscope</a></header>
     <main>
 {body}
     </main>
@@ -51,29 +51,30 @@ pub(crate) fn chapter_path(stem: &str) -> String {
     format!("{folder}{stem}.html")
 }
 
-fn render_body(markdown: &str, root: &str) -> String {
+fn render_body(markdown: &str, root_url: &str) -> String {
     let mut events: Vec<_> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
     let mut used_anchors = Vec::new();
     let mut rest = events.as_mut_slice();
-    while let [event, following @ ..] = rest {
+    while let [event, following_events @ ..] = rest {
         match event {
             Event::Start(Tag::Link { dest_url, .. }) if !dest_url.contains("://") => {
                 if let Some((stem, fragment)) = dest_url.split_once(".md") {
-                    *dest_url = format!("{root}{}{fragment}", chapter_path(stem)).into();
+                    *dest_url = format!("{root_url}{}{fragment}", chapter_path(stem)).into();
                 }
             }
             Event::Start(Tag::Heading { id, .. }) => {
-                let name = heading_anchor(following);
-                let duplicate_count = used_anchors.iter().filter(|earlier| **earlier == name).count();
-                *id =
-                    Some(if duplicate_count == 0 { name.clone() } else { format!("{name}-{duplicate_count}") }.into());
-                used_anchors.push(name);
+                let anchor = heading_anchor(following_events);
+                let duplicate_count = used_anchors.iter().filter(|earlier| **earlier == anchor).count();
+                *id = Some(
+                    if duplicate_count == 0 { anchor.clone() } else { format!("{anchor}-{duplicate_count}") }.into(),
+                );
+                used_anchors.push(anchor);
             }
             // Drop column alignment: it needs inline styles, which the security policy blocks.
             Event::Start(Tag::Table(columns)) => columns.fill(Alignment::None),
             _ => {}
         }
-        rest = following;
+        rest = following_events;
     }
     let mut body = String::new();
     pulldown_cmark::html::push_html(&mut body, events.into_iter());

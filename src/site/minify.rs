@@ -12,26 +12,26 @@ const ELEMENT_SCRIPTS: [&str; 2] = ["monscope-element.js", "monscope-figure.js"]
 /// The scripts that the custom elements import statically. Bundling them saves a round trip before the first paint.
 const BUNDLED_IMPORTS: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
 
-pub(crate) fn run(site: &Path) -> Result<()> {
+pub(crate) fn run(site_dir: &Path) -> Result<()> {
     if Command::new("esbuild").arg("--version").output().is_err() {
         return Ok(());
     }
-    let names = list_files(site)?.into_iter().map(|(name, _)| name);
+    let names = list_files(site_dir)?.into_iter().map(|(name, _)| name);
     let other_assets: Vec<_> = names
         .filter(|name| !ELEMENT_SCRIPTS.contains(&name.as_str()) && (name.ends_with(".js") || name.ends_with(".css")))
         .collect();
-    let unbundled = other_assets.iter().filter(|name| !BUNDLED_IMPORTS.contains(&name.as_str()));
-    let external_args = unbundled.map(|name| format!("--external:./{name}"));
+    let unbundled_assets = other_assets.iter().filter(|name| !BUNDLED_IMPORTS.contains(&name.as_str()));
+    let external_args = unbundled_assets.map(|name| format!("--external:./{name}"));
     run_esbuild(
-        site,
+        site_dir,
         ELEMENT_SCRIPTS.into_iter().chain(["--bundle", "--format=esm"]).map(String::from).chain(external_args),
     )?;
-    run_esbuild(site, other_assets)
+    run_esbuild(site_dir, other_assets)
 }
 
-fn run_esbuild(site: &Path, args: impl IntoIterator<Item = String>) -> Result<()> {
+fn run_esbuild(site_dir: &Path, args: impl IntoIterator<Item = String>) -> Result<()> {
     let output = Command::new("esbuild")
-        .current_dir(site)
+        .current_dir(site_dir)
         .args(["--minify", "--outdir=.", "--allow-overwrite", "--log-level=warning"])
         .args(args)
         .output()

@@ -10,23 +10,23 @@ use monscope_site::{Profile, Sources, assemble};
 fn main() -> Result<()> {
     let required_var =
         |name| env::var_os(name).with_context(|| format!("{name} is not set; run `trunk build` instead"));
-    let root = PathBuf::from(required_var("TRUNK_SOURCE_DIR")?);
-    let site = PathBuf::from(required_var("TRUNK_STAGING_DIR")?);
+    let source_dir = PathBuf::from(required_var("TRUNK_SOURCE_DIR")?);
+    let site_dir = PathBuf::from(required_var("TRUNK_STAGING_DIR")?);
     let profile = if required_var("TRUNK_PROFILE")? == "release" { Profile::Release } else { Profile::Debug };
-    assemble(&Sources::new(&root, root.join("src/core")), &site, profile)?;
+    assemble(&Sources::new(&source_dir, source_dir.join("src/core")), &site_dir, profile)?;
     if profile == Profile::Release {
-        write_previews(&root, &site)?;
+        write_previews(&source_dir, &site_dir)?;
     }
     Ok(())
 }
 
 /// Writes the preview images of the built-in scenarios. Runs the CLI instead of linking it, so that `trunk serve` does
 /// not also compile the core natively on every change.
-fn write_previews(root: &Path, site: &Path) -> Result<()> {
+fn write_previews(source_dir: &Path, site_dir: &Path) -> Result<()> {
     let status = Command::new(env!("CARGO"))
-        .current_dir(root)
+        .current_dir(source_dir)
         .args(["run", "--quiet", "--package", "monscope", "--no-default-features", "--", "write-previews"])
-        .arg(site)
+        .arg(site_dir)
         .status()
         .context("cannot run cargo")?;
     ensure!(status.success(), "cannot draw the previews of the built-in scenarios");

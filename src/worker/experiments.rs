@@ -56,8 +56,11 @@ pub async fn sweep(scenario_text: &str, spec: &SweepSpec, host: &Host, lang: Lan
     let mut unsent_tallies = vec![Tally::default(); variant_count];
     let mut slicer = TimeSlicer::new(host);
     // Interleave the variants, so that partial results cover all of them equally.
-    for (run, variant) in (0..sweep.runs()).flat_map(|run| (0..variant_count).map(move |variant| (run, variant))) {
-        unsent_tallies[variant].merge(&sweep.measure(variant, run..run + 1).map_err(|error| error.text(lang))?);
+    for (run_index, variant_index) in
+        (0..sweep.runs()).flat_map(|run_index| (0..variant_count).map(move |variant_index| (run_index, variant_index)))
+    {
+        unsent_tallies[variant_index]
+            .merge(&sweep.measure(variant_index, run_index..run_index + 1).map_err(|error| error.text(lang))?);
         if !slicer.yield_if_due(|| Response::Swept(unsent_tallies.iter_mut().map(std::mem::take).collect())).await {
             break;
         }
@@ -69,13 +72,13 @@ pub async fn find(scenario_text: &str, spec: &SearchSpec, host: &Host, lang: Lan
     let scenario = scenario::read(scenario_text).map_err(|error| error.text(lang))?;
     let search = Search::new(&scenario, spec).map_err(|error| error.text(lang))?;
     let (mut scan, mut slicer) = (Scan::default(), TimeSlicer::new(host));
-    for run in 0..spec.runs {
-        scan = scan.then(search.scan(run..run + 1));
+    for run_index in 0..spec.runs {
+        scan = scan.then(search.scan(run_index..run_index + 1));
         if scan.hit.is_some() || !slicer.yield_if_due(|| Response::Scanned(scan.runs)).await {
             break;
         }
     }
-    let found = scan.hit.and_then(|run| search.shrink(run, lang));
+    let found = scan.hit.and_then(|run_index| search.shrink(run_index, lang));
     Ok(Response::Searched(SearchReport {
         runs: scan.runs,
         ignored_actions: search.ignored_actions(),

@@ -24,47 +24,53 @@ const ANIMATION_WIDTH_PX: f32 = 760.0;
 const SLIDE_SCALE: f32 = 2.4;
 
 /// Parses the scenario, and chooses the part of its run to draw.
-fn prepare_shot(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
-    let scenario = scenario::read(&run.scenario).map_err(|error| error.text(lang))?;
+fn prepare_export(drawing: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
+    let scenario = scenario::read(&drawing.scenario).map_err(|error| error.text(lang))?;
     let (from, to) = whole_story(&scenario);
-    let shot = Shot {
+    let export_options = Shot {
         from,
         to,
         notes: !scenario.notes.is_empty(),
         as_on_page: false,
         width: ANIMATION_WIDTH_PX,
         height: None,
-        text: run.text_scale,
+        text: drawing.text_scale,
         still: busiest(&scenario).clamp(from, to),
         lang,
     };
-    Ok((scenario, shot))
+    Ok((scenario, export_options))
 }
 
 /// Renders an animated SVG, with colors for light and dark pages.
-pub fn render_animation(run: &Drawing, light: Vec<String>, dark: Vec<String>, lang: Lang) -> Result<Vec<u8>, String> {
-    let (scenario, shot) = prepare_shot(run, lang)?;
-    let [light, dark] = [light, dark].map(|colours| Palette { colours, font: run.font.clone() });
-    Ok(svg(&film(&scenario, &shot), Colours::Own(&light, Some(&dark))).into_bytes())
+pub fn render_animation(
+    drawing: &Drawing,
+    light_colors: Vec<String>,
+    dark_colors: Vec<String>,
+    lang: Lang,
+) -> Result<Vec<u8>, String> {
+    let (scenario, export_options) = prepare_export(drawing, lang)?;
+    let [light_palette, dark_palette] =
+        [light_colors, dark_colors].map(|colours| Palette { colours, font: drawing.font.clone() });
+    Ok(svg(&film(&scenario, &export_options), Colours::Own(&light_palette, Some(&dark_palette))).into_bytes())
 }
 
 /// Renders a ZIP file with one PNG for each step of the run.
 pub async fn render_slide_archive(
-    run: &Drawing,
+    drawing: &Drawing,
     colors: &[String],
     file_stem: &str,
     host: &Host,
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
-    let (scenario, shot) = prepare_shot(run, lang)?;
+    let (scenario, export_options) = prepare_export(drawing, lang)?;
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     // PNG files are already compressed.
     let zip_options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
-    for (slide, number) in slides(&scenario, &shot).into_iter().zip(1..) {
+    for (slide, number) in slides(&scenario, &export_options).into_iter().zip(1..) {
         let mut commands = Commands::new(slide.size, SLIDE_SCALE, (0.0, slide.size.0));
         commands.add(&slide.shapes);
         let promise =
-            host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colors.to_vec(), &run.font);
+            host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colors.to_vec(), &drawing.font);
         let png = JsFuture::from(promise).await.map_err(|error| format!("{error:?}"))?;
         archive.start_file(format!("{file_stem}-{number:02}.png"), zip_options).map_err(|error| error.to_string())?;
         archive.write_all(&Uint8Array::new(&png).to_vec()).map_err(|error| error.to_string())?;

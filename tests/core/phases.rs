@@ -52,7 +52,7 @@ fn the_phases_can_follow_the_minority() {
     player.seek(Time::from_ms(40_000));
     let mut phases = Phases::new(&player);
     assert_eq!(phases.focus(&player).phase, Some(PhaseKind::Quorum));
-    phases.follow(Some(MonId(1)));
+    phases.follow_side_of(Some(MonId(1)));
     assert!(phases.update(&player));
     assert_eq!(phases.focus(&player).side, [MonId(0), MonId(1)]);
     assert!(matches!(Claim::current(&player, &phases), Claim::TooFewVotes { mon: MonId(0), votes: 2, needed: 3, .. }));
@@ -125,7 +125,7 @@ fn playback_shows_every_phase_even_without_latency() {
             } else {
                 clock.play(FRAME_US, 1_000, (&mut player, &mut phases), None);
             }
-            seen.insert(phases.current(&player));
+            seen.insert(phases.current_index(&player));
         }
         assert_eq!(seen.into_iter().collect::<Vec<_>>(), (0..phases.all().len()).collect::<Vec<_>>(), "{latency}");
     }
@@ -172,7 +172,7 @@ fn next_stops_at_a_question_before_the_next_phase() {
 fn every_story_that_is_not_about_starting_up_opens_on_a_settled_cluster() {
     let mut startups = Vec::new();
     for entry in gallery::GALLERY {
-        let Some(LeadIn { start, first_step }) = LeadIn::for_scenario(&entry.scenario()) else {
+        let Some(LeadIn { start, first_note_at }) = LeadIn::for_scenario(&entry.scenario()) else {
             startups.push(entry.slug);
             continue;
         };
@@ -180,8 +180,8 @@ fn every_story_that_is_not_about_starting_up_opens_on_a_settled_cluster() {
         player.seek(start);
         let bar = PhaseBar::new(&player, &Phases::new(&player));
         assert!(bar.segments.iter().map(|it| it.kind).eq([PhaseKind::Quorum]), "{}: {bar:?}", entry.slug);
-        assert!(first_step.since(start) <= Span::from_secs(3), "{}", entry.slug);
-        player.seek(first_step);
+        assert!(first_note_at.since(start) <= Span::from_secs(3), "{}", entry.slug);
+        player.seek(first_note_at);
         assert_eq!(player.step_told(), Some(0), "{}", entry.slug);
     }
     startups.sort_unstable();
@@ -274,11 +274,13 @@ fn check_run(name: &str, scenario: Scenario, until: Time) -> BTreeSet<String> {
             assert!(text.ends_with(['.', '。']) && !text.contains("  ") && !text.contains(" 0.0 s"), "{name}: {text}");
         }
         let bar = PhaseBar::new(player, phases);
-        assert!(bar.segments.iter().any(|it| it.index == bar.current && (it.start..=it.end).contains(&player.now())));
+        assert!(
+            bar.segments.iter().any(|it| it.index == bar.current_index && (it.start..=it.end).contains(&player.now()))
+        );
         claims.insert(format!("{:?}", std::mem::discriminant(&claim)));
     };
     loop {
-        let index = phases.current(&player);
+        let index = phases.current_index(&player);
         let phase = phases.all()[index];
         check(&player, &phases);
         let Some(end) = phase.end.filter(|end| *end < until && player.world().last_event() < 20_000) else { break };
@@ -287,7 +289,11 @@ fn check_run(name: &str, scenario: Scenario, until: Time) -> BTreeSet<String> {
             check(&player, &phases);
         }
         phases.seek_next(&mut player);
-        assert_eq!((phases.current(&player), player.now()), (index + 1, end), "{name}: the phase after {phase:?}");
+        assert_eq!(
+            (phases.current_index(&player), player.now()),
+            (index + 1, end),
+            "{name}: the phase after {phase:?}"
+        );
         phases.update(&player);
     }
     claims
@@ -320,7 +326,7 @@ fn previous_visits_every_phase_and_every_victory_has_one() {
         let mut player = Player::new(entry.scenario());
         player.seek(Time::from_ms(60_000));
         let phases = Phases::new(&player);
-        let all = &phases.all()[..=phases.current(&player)];
+        let all = &phases.all()[..=phases.current_index(&player)];
         let victories = all.iter().filter(|it| it.kind == PhaseKind::Victory).count();
         // A lone monitor wins without an election.
         let elected = player.events().iter().filter(|it| it.kind == EventKind::Victory && it.quorum.len() > 1);
@@ -328,7 +334,7 @@ fn previous_visits_every_phase_and_every_victory_has_one() {
         phases.seek(all.len() - 1, &mut player);
         for index in (0..all.len() - 1).rev() {
             phases.seek_previous(&mut player);
-            assert_eq!(phases.current(&player), index, "{}", entry.slug);
+            assert_eq!(phases.current_index(&player), index, "{}", entry.slug);
         }
     }
 }

@@ -23,39 +23,39 @@ fn site_expression(out_dir: &Path) -> Result<String> {
         return Ok(omitted_site_expression("build or install it again without `--no-default-features`"));
     }
     let sources = Sources::new(env::var("DEP_MONSCOPE_PAGE_ROOT")?, env::var("DEP_MONSCOPE_CORE_ROOT")?);
-    let site = out_dir.join("site");
-    if site.exists() {
-        fs::remove_dir_all(&site)?;
+    let site_dir = out_dir.join("site");
+    if site_dir.exists() {
+        fs::remove_dir_all(&site_dir)?;
     }
-    let Some(prebuilt) = env::var_os("MONSCOPE_PAGE").filter(|dir| !dir.is_empty()) else {
-        return build(&sources, &site, out_dir);
+    let Some(prebuilt_dir) = env::var_os("MONSCOPE_PAGE").filter(|dir| !dir.is_empty()) else {
+        return build(&sources, &site_dir, out_dir);
     };
-    let prebuilt = sources.page.join(prebuilt);
-    rerun_if_changed(&prebuilt);
-    copy_dir(&prebuilt, &site)?;
-    embedded_site_expression(&sources, &site, true)
+    let prebuilt_dir = sources.page.join(prebuilt_dir);
+    rerun_if_changed(&prebuilt_dir);
+    copy_dir(&prebuilt_dir, &site_dir)?;
+    embedded_site_expression(&sources, &site_dir, true)
 }
 
 #[cfg(feature = "build-page")]
-fn build(sources: &Sources, site: &Path, out_dir: &Path) -> Result<String> {
+fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<String> {
     if cfg!(feature = "dev-targets") && env::var("PROFILE")? == "debug" {
         return Ok(omitted_site_expression(
             "it was built together with tests or examples; run `cargo build` or `cargo run`",
         ));
     }
     if !wasm::is_target_installed()? {
-        let fix = format!("run `rustup target add {}`, then rebuild, or reinstall with `--force`", wasm::TARGET);
-        println!("cargo::warning=omitting the page because the WebAssembly target is not installed; {fix}");
-        return Ok(omitted_site_expression(&fix));
+        let advice = format!("run `rustup target add {}`, then rebuild, or reinstall with `--force`", wasm::TARGET);
+        println!("cargo::warning=omitting the page because the WebAssembly target is not installed; {advice}");
+        return Ok(omitted_site_expression(&advice));
     }
-    for input in wasm::SOURCE_PATHS {
-        rerun_if_changed(&sources.page.join(input));
+    for source_path in wasm::SOURCE_PATHS {
+        rerun_if_changed(&sources.page.join(source_path));
     }
     rerun_if_changed(&sources.core);
-    wasm::build(sources, site, out_dir)?;
-    fs::write(site.join("index.html"), fs::read(sources.page.join("index.html"))?)?;
-    monscope_site::assemble(sources, site, monscope_site::Profile::Release)?;
-    embedded_site_expression(sources, site, false)
+    wasm::build(sources, site_dir, out_dir)?;
+    fs::write(site_dir.join("index.html"), fs::read(sources.page.join("index.html"))?)?;
+    monscope_site::assemble(sources, site_dir, monscope_site::Profile::Release)?;
+    embedded_site_expression(sources, site_dir, false)
 }
 
 #[cfg(not(feature = "build-page"))]
@@ -63,15 +63,15 @@ fn build(_: &Sources, _: &Path, _: &Path) -> Result<String> {
     anyhow::bail!("enable the feature `build-page`, or set MONSCOPE_PAGE to the output of `trunk build --release`")
 }
 
-fn embedded_site_expression(sources: &Sources, site: &Path, is_optimized: bool) -> Result<String> {
+fn embedded_site_expression(sources: &Sources, site_dir: &Path, is_optimized: bool) -> Result<String> {
     rerun_if_changed(&sources.page.join("www"));
-    add_package_files(sources, site)?;
-    let files = file_table_expression(list_files(site)?);
+    add_package_files(sources, site_dir)?;
+    let site_table = file_table_expression(list_files(site_dir)?);
     let mut sphinx_files = list_files(&sources.page.join("www/sphinx/sphinx_monscope"))?;
     // Embed only the top-level Python files, because a checkout may also contain `dist` and `__pycache__`.
     sphinx_files.retain(|(name, _)| name.ends_with(".py") && !name.contains('/'));
-    let sphinx_files = file_table_expression(sphinx_files);
-    Ok(format!("monscope_cli::Site::embedded({files}, {is_optimized}).with_sphinx_extension({sphinx_files})"))
+    let sphinx_table = file_table_expression(sphinx_files);
+    Ok(format!("monscope_cli::Site::embedded({site_table}, {is_optimized}).with_sphinx_extension({sphinx_table})"))
 }
 
 /// Returns Rust source code for a slice of `(name, contents)` pairs.
@@ -81,8 +81,8 @@ fn file_table_expression(files: Vec<(String, PathBuf)>) -> String {
 }
 
 /// Returns Rust source code for a `Site` without the page. `advice` tells the user how to get a build that has it.
-fn omitted_site_expression(fix: &str) -> String {
-    let message = format!("this build of monscope does not include the page\n{fix}");
+fn omitted_site_expression(advice: &str) -> String {
+    let message = format!("this build of monscope does not include the page\n{advice}");
     format!("monscope_cli::Site::omitted({message:?})")
 }
 

@@ -38,7 +38,7 @@ const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-f
 const SORT_FUNCTIONS_FLAG: &str = "--reorder-functions-by-name";
 
 /// Environment variables that configure the native build, and so are cleared for the wasm build.
-const HOST_VARIABLES: [&str; 5] =
+const NATIVE_BUILD_ENV_VARS: [&str; 5] =
     ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "RUSTC_WORKSPACE_WRAPPER", "RUSTC_WRAPPER", "CLIPPY_ARGS"];
 
 pub fn is_target_installed() -> Result<bool> {
@@ -54,7 +54,7 @@ pub fn is_target_installed() -> Result<bool> {
     Ok(false)
 }
 
-pub fn build(sources: &Sources, site: &Path, out_dir: &Path) -> Result<()> {
+pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<()> {
     // Use a separate target directory, because the Cargo process that runs this script has locked the main one.
     let target_dir = out_dir.join("target");
     let status = cargo_build_command(sources, out_dir)?
@@ -64,9 +64,9 @@ pub fn build(sources: &Sources, site: &Path, out_dir: &Path) -> Result<()> {
         .status()
         .context("cannot run cargo")?;
     ensure!(status.success(), "cannot compile the page");
-    let help = Command::new("wasm-opt").arg("--help").output();
-    let should_sort =
-        !IS_QUICK_BUILD && help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS_FLAG));
+    let wasm_opt_help = Command::new("wasm-opt").arg("--help").output();
+    let should_sort = !IS_QUICK_BUILD
+        && wasm_opt_help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS_FLAG));
     for name in BINARIES {
         Bindgen::new()
             .input_path(target_dir.join(TARGET).join(PROFILE).join(name).with_extension("wasm"))
@@ -75,10 +75,11 @@ pub fn build(sources: &Sources, site: &Path, out_dir: &Path) -> Result<()> {
             .omit_default_module_path(false)
             .remove_name_section(!should_sort)
             .remove_producers_section(true)
-            .generate(site)?;
+            .generate(site_dir)?;
         if should_sort {
-            let wasm = site.join(format!("{name}_bg.wasm"));
-            let status = Command::new("wasm-opt").arg(&wasm).args([SORT_FUNCTIONS_FLAG, "-o"]).arg(&wasm).status()?;
+            let wasm_path = site_dir.join(format!("{name}_bg.wasm"));
+            let status =
+                Command::new("wasm-opt").arg(&wasm_path).args([SORT_FUNCTIONS_FLAG, "-o"]).arg(&wasm_path).status()?;
             if !status.success() {
                 println!("cargo::warning=wasm-opt failed, so {name} works but is larger than necessary");
             }
@@ -90,7 +91,7 @@ pub fn build(sources: &Sources, site: &Path, out_dir: &Path) -> Result<()> {
 fn cargo_build_command(sources: &Sources, out_dir: &Path) -> Result<Command> {
     let mut cargo = Command::new(env::var("CARGO")?);
     cargo.arg("build");
-    for name in HOST_VARIABLES {
+    for name in NATIVE_BUILD_ENV_VARS {
         cargo.env_remove(name);
     }
     if sources.core.starts_with(&sources.page) {
@@ -101,8 +102,8 @@ fn cargo_build_command(sources: &Sources, out_dir: &Path) -> Result<Command> {
     // Cargo does not look for a workspace in the parent directories.
     let page_copy = out_dir.join("page");
     copy_dir(&sources.page, &page_copy)?;
-    let manifest = page_copy.join("Cargo.toml");
-    fs::write(&manifest, fs::read_to_string(&manifest)? + "\n[workspace]\n")?;
+    let manifest_path = page_copy.join("Cargo.toml");
+    fs::write(&manifest_path, fs::read_to_string(&manifest_path)? + "\n[workspace]\n")?;
     cargo.current_dir(page_copy).arg("--config").arg(format!("patch.crates-io.monscope-core.path={:?}", sources.core));
     Ok(cargo)
 }

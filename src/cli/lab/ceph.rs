@@ -45,14 +45,17 @@ pub(super) struct Ceph {
 
 impl Ceph {
     pub fn find(folder: Option<&Path>) -> Result<Self> {
-        let (folders, location) = match folder {
+        let (search_dirs, search_label) = match folder {
             Some(folder) => (vec![folder.to_owned(), folder.join("bin")], format!("`{}`", folder.display())),
             None => (env::var_os("PATH").iter().flat_map(env::split_paths).collect(), "PATH".to_owned()),
         };
         let find_program = |name: &str| {
-            let found = folders.iter().filter_map(|it| path::absolute(it.join(name)).ok()).find(|it| it.is_file());
-            found.ok_or_else(|| {
-                Error::new(format!("cannot find `{name}` in {location}"))
+            let program_path = search_dirs
+                .iter()
+                .filter_map(|folder| path::absolute(folder.join(name)).ok())
+                .find(|path| path.is_file());
+            program_path.ok_or_else(|| {
+                Error::new(format!("cannot find `{name}` in {search_label}"))
                     .help("install the packages ceph-mon and ceph-base; on Debian: `apt install ceph-mon ceph-base`")
                     .help("for your own build, pass the folder that has `ceph-mon` and `monmaptool` with `--ceph`")
             })
@@ -96,16 +99,16 @@ pub(super) fn format_config(plan: &Plan, options: Options, fsid: &str, endpoints
     for (name, value) in non_default_settings(plan, options) {
         text += &format!("{name} = {value}\n");
     }
-    for Endpoint { mon, public, private } in endpoints {
+    for Endpoint { mon, public_addr, bind_addr } in endpoints {
         text += &format!("[mon.{}]\nadmin_socket = {}.asok\n", plan.name(*mon), mon.0);
-        text += &format!("public_addr = v2:{public}\npublic_bind_addr = v2:{private}\n");
+        text += &format!("public_addr = v2:{public_addr}\npublic_bind_addr = v2:{bind_addr}\n");
     }
     text
 }
 
 /// Formats 32 random hexadecimal digits as a UUID.
 pub(super) fn format_fsid(random_hex: &str) -> String {
-    [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &random_hex[part]).join("-")
+    [0..8, 8..12, 12..16, 16..20, 20..32].map(|digit_range| &random_hex[digit_range]).join("-")
 }
 
 /// Builds a keyring with a random key, so that cephx keeps other local users from sending commands to the monitors.
@@ -114,21 +117,21 @@ pub(super) fn format_keyring(random_hex: &str) -> String {
     format!("[mon.]\nkey = AQAAAAAAAAAAABAA{}A==\ncaps mon = \"allow *\"\n", &random_hex[..21])
 }
 
-pub(super) fn send_admin_command(folder: &Path, mon: MonId, prefix: &'static str) -> io::Result<()> {
+pub(super) fn send_admin_command(folder: &Path, mon: MonId, command: &'static str) -> io::Result<()> {
     // Connect through `/proc/self/fd`, because the folder's path can exceed the length limit of a socket address.
     let folder = fs::File::open(folder)?;
     let mut socket = UnixStream::connect(format!("/proc/self/fd/{}/{}.asok", folder.as_raw_fd(), mon.0))?;
     socket.set_read_timeout(Some(ADMIN_TIMEOUT))?;
-    socket.write_all(format!("{{\"prefix\":\"{prefix}\"}}\0").as_bytes())?;
-    let (mut length, mut reply) = ([0; 4], String::new());
-    socket.read_exact(&mut length)?;
-    socket.take(u32::from_be_bytes(length).min(MAX_REPLY_BYTES).into()).read_to_string(&mut reply)?;
+    socket.write_all(format!("{{\"prefix\":\"{command}\"}}\0").as_bytes())?;
+    let (mut length_bytes, mut reply) = ([0; 4], String::new());
+    socket.read_exact(&mut length_bytes)?;
+    socket.take(u32::from_be_bytes(length_bytes).min(MAX_REPLY_BYTES).into()).read_to_string(&mut reply)?;
     if reply.starts_with("ERROR") { Err(io::Error::other(reply)) } else { Ok(()) }
 }
 
 /// Returns whether monitors of this Ceph version may skip pinging their peers after a boot, which leaves those
 /// connections without a score. The simulator's `modern` edition does not reproduce this.
 pub(super) fn skips_first_pings(version: &str) -> bool {
-    let numbers: Vec<u32> = version.split(['.', '-']).map_while(|part| part.parse().ok()).collect();
-    matches!(numbers[..], [..=17, ..] | [18, 2, ..=7, ..] | [19, 2, ..=3, ..])
+    let version_parts: Vec<u32> = version.split(['.', '-']).map_while(|part| part.parse().ok()).collect();
+    matches!(version_parts[..], [..=17, ..] | [18, 2, ..=7, ..] | [19, 2, ..=3, ..])
 }

@@ -35,7 +35,7 @@ pub(super) struct Cluster<'a> {
     plan: &'a Plan,
     fsid: String,
     /// A record of the actions applied so far. `observe` merges a copy of it with the events in the monitors' logs.
-    applied: RealRun,
+    action_record: RealRun,
     pub clock: Clock,
     pub warnings: Vec<String>,
 }
@@ -55,22 +55,28 @@ impl<'a> Cluster<'a> {
             ceph,
             plan,
             fsid: ceph::format_fsid(&random_token()?),
-            applied: RealRun::default(),
+            action_record: RealRun::default(),
             clock: Clock::start(),
             warnings: Vec::new(),
         };
         output::write_file(&cluster.folder.path().join("keyring"), ceph::format_keyring(&random_token()?))?;
         cluster.reset(plan.scenario.options, None)?;
-        cluster.applied.version = cluster.read_version()?;
+        cluster.action_record.version = cluster.read_version()?;
         cluster.check_settings()?;
         let mut args = ["monmap", "--create", "--fsid", &cluster.fsid].map(str::to_owned).to_vec();
         for endpoint in &cluster.relay.endpoints[..plan.scenario.seats()] {
-            args.extend(["--addv".to_owned(), plan.name(endpoint.mon).to_owned(), format!("[v2:{}]", endpoint.public)]);
+            args.extend([
+                "--addv".to_owned(),
+                plan.name(endpoint.mon).to_owned(),
+                format!("[v2:{}]", endpoint.public_addr),
+            ]);
         }
         cluster.run_tool(&ceph.monmaptool, &Vec::from_iter(args.iter().map(String::as_str)))?;
-        for mon in &plan.scenario.monitors {
-            cluster
-                .run_tool(&ceph.ceph_mon, &["-i", &mon.name, "--mkfs", "--monmap", "monmap", "--keyring", "keyring"])?;
+        for monitor in &plan.scenario.monitors {
+            cluster.run_tool(
+                &ceph.ceph_mon,
+                &["-i", &monitor.name, "--mkfs", "--monmap", "monmap", "--keyring", "keyring"],
+            )?;
         }
         Ok(cluster)
     }
@@ -78,8 +84,8 @@ impl<'a> Cluster<'a> {
     fn read_version(&mut self) -> Result<String> {
         let output = self.run_tool(&self.ceph.ceph_mon, &["--version"])?;
         let (_, rest) = output.split_once("ceph version ").unwrap_or_default();
-        let version = rest.chars().take_while(|c| c.is_ascii_alphanumeric() || ".-+~_".contains(*c));
-        Some(String::from_iter(version.take(MAX_VERSION_CHARS)))
+        let version_chars = rest.chars().take_while(|c| c.is_ascii_alphanumeric() || ".-+~_".contains(*c));
+        Some(String::from_iter(version_chars.take(MAX_VERSION_CHARS)))
             .filter(|version| !version.is_empty())
             .ok_or_else(|| Error::new(format!("`{} --version` printed no Ceph version", self.ceph.ceph_mon.display())))
     }
@@ -87,12 +93,14 @@ impl<'a> Cluster<'a> {
     /// Verifies that Ceph uses each option, because it silently ignores unknown options and invalid values.
     fn check_settings(&mut self) -> Result<()> {
         for (name, value) in ceph::non_default_settings(self.plan, self.plan.scenario.options) {
-            let message = format!("Ceph {} does not accept `option {name} {value}`", self.applied.version);
+            let message = format!("Ceph {} does not accept `option {name} {value}`", self.action_record.version);
             let output = self.run_tool(&self.ceph.ceph_mon, &["--show-config-value", name]);
             let output = output.map_err(|error| Error::new(&message).help(error.to_string()))?;
-            let actual = output.lines().last().unwrap_or_default();
-            if actual != value && !actual.parse::<f64>().is_ok_and(|actual| value.parse() == Ok(actual)) {
-                return Err(Error::new(format!("{message}; it would use {actual}")));
+            let actual_value = output.lines().last().unwrap_or_default();
+            if actual_value != value
+                && !actual_value.parse::<f64>().is_ok_and(|actual_value| value.parse() == Ok(actual_value))
+            {
+                return Err(Error::new(format!("{message}; it would use {actual_value}")));
             }
         }
         Ok(())
@@ -102,17 +110,17 @@ impl<'a> Cluster<'a> {
     /// they survive an aborted run.
     pub fn reset(&mut self, options: Options, out_dir: Option<&Path>) -> Result<()> {
         self.processes.clear();
-        self.applied.events.clear();
+        self.action_record.events.clear();
         let config = ceph::format_config(self.plan, options, &self.fsid, &self.relay.endpoints);
         output::write_file(&self.folder.path().join("ceph.conf"), config)?;
-        for name in self.plan.scenario.monitors.iter().map(|mon| logs::file_name(&mon.name)) {
-            let log_path = self.folder.path().join(&name);
+        for log_name in self.plan.scenario.monitors.iter().map(|monitor| logs::file_name(&monitor.name)) {
+            let log_path = self.folder.path().join(&log_name);
             output::write_file(&log_path, "")?;
-            if let Some(out_path) = out_dir.map(|folder| folder.join(&name)) {
-                let created = File::create_new(&out_path).and_then(|_| fs::remove_file(&log_path));
-                created
+            if let Some(out_path) = out_dir.map(|folder| folder.join(&log_name)) {
+                let create_result = File::create_new(&out_path).and_then(|_| fs::remove_file(&log_path));
+                create_result
                     .and_then(|()| symlink(path::absolute(&out_path)?, &log_path))
-                    .map_err(|it| Error::write(&out_path, it))?;
+                    .map_err(|error| Error::cannot_write(&out_path, error))?;
             }
         }
         self.clock = Clock::start();
@@ -121,12 +129,12 @@ impl<'a> Cluster<'a> {
 
     /// Starts one of Ceph's programs, with its output in the file `{label}.out`.
     fn spawn(&self, program: &Path, args: &[&str], label: &str) -> Result<Process> {
-        let spawned = File::create(self.folder.path().join(format!("{label}.out"))).and_then(|file| {
+        let spawn_result = File::create(self.folder.path().join(format!("{label}.out"))).and_then(|file| {
             Process::spawn(
                 ceph::isolated_command(program, self.folder.path()).args(args).stdout(file.try_clone()?).stderr(file),
             )
         });
-        spawned.map_err(io_context(&format!("start `{}`", program.display())))
+        spawn_result.map_err(io_context(&format!("start `{}`", program.display())))
     }
 
     fn read_output(&self, label: &str) -> String {
@@ -158,18 +166,18 @@ impl<'a> Cluster<'a> {
     /// if a monitor exits.
     pub fn wait_until(&mut self, deadline: Time, mut is_done: impl FnMut(&Self) -> Result<bool>) -> Result<bool> {
         while !workers::is_interrupted() {
-            let exited =
+            let exited_monitor =
                 self.processes.iter_mut().find_map(|(mon, process)| Some((*mon, process.exit_status().ok()??)));
-            if let Some((mon, status)) = exited {
+            if let Some((mon, status)) = exited_monitor {
                 self.kill(mon);
                 let name = format!("mon.{}", self.plan.name(mon));
                 return Err(self.error_with_output(format!("{name} exited unexpectedly ({status})"), &name));
             }
-            let (is_done, remaining) = (is_done(self)?, deadline.since(self.clock.now()));
-            if is_done || remaining == Span::ZERO {
+            let (is_done, time_left) = (is_done(self)?, deadline.since(self.clock.now()));
+            if is_done || time_left == Span::ZERO {
                 return Ok(is_done);
             }
-            thread::sleep(Duration::from_micros(remaining.min(POLL_INTERVAL).0));
+            thread::sleep(Duration::from_micros(time_left.min(POLL_INTERVAL).0));
         }
         Err(Error::new("interrupted"))
     }
@@ -177,9 +185,10 @@ impl<'a> Cluster<'a> {
     /// Returns the events of the run so far. Reads them from the logs, because polling `mon_status` would cause Paxos
     /// commits and so disturb the run.
     pub fn observe(&self) -> Result<RealRun> {
-        let applied = RealRun { end: self.clock.now(), ..self.applied.clone() };
-        let logs: Result<Vec<_>> = self.plan.scenario.monitors.iter().map(|mon| self.read_log(&mon.name)).collect();
-        logs::merge_events(applied, self.plan, &logs?, self.clock.origin)
+        let action_record = RealRun { end: self.clock.now(), ..self.action_record.clone() };
+        let logs: Result<Vec<_>> =
+            self.plan.scenario.monitors.iter().map(|monitor| self.read_log(&monitor.name)).collect();
+        logs::merge_events(action_record, self.plan, &logs?, self.clock.wall_clock_start)
     }
 
     fn read_log(&self, name: &str) -> Result<Vec<u8>> {
@@ -213,7 +222,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn record(&mut self, mon: MonId, event: RealEvent) {
-        self.applied.events.push((self.clock.now(), mon, event));
+        self.action_record.events.push((self.clock.now(), mon, event));
     }
 
     fn start(&mut self, mon: MonId) -> Result<()> {
@@ -235,10 +244,14 @@ impl<'a> Cluster<'a> {
     /// Waits for a starting monitor to log its first state, and returns whether it is running. The wait is needed
     /// because scenarios assume that monitors start instantly.
     fn wait_for_start(&mut self, mon: MonId) -> Result<bool> {
-        let start_event = self.applied.events.iter().rfind(|(_, id, event)| *id == mon && *event == RealEvent::Start);
-        let started_at = self.clock.origin.plus(start_event.map_or(0, |(at, ..)| at.0 as i64));
+        let start_event = self
+            .action_record
+            .events
+            .iter()
+            .rfind(|(_, event_mon, event)| *event_mon == mon && *event == RealEvent::Start);
+        let started_at = self.clock.wall_clock_start.plus(start_event.map_or(0, |(time, ..)| time.0 as i64));
         let has_started = |cluster: &Self| {
-            Ok(logged_roles(&cluster.read_log(cluster.plan.name(mon))?).iter().any(|(at, _)| *at > started_at))
+            Ok(logged_roles(&cluster.read_log(cluster.plan.name(mon))?).iter().any(|(time, _)| *time > started_at))
         };
         Ok(self.processes.get(&mon).is_some_and(|process| !process.is_paused)
             && self.wait_until(self.clock.now() + STARTUP_TIMEOUT, has_started)?)

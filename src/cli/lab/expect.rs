@@ -19,7 +19,7 @@ pub(super) enum Status {
 
 /// The result of checking one `expect` line against the real run.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Check {
+pub(super) struct CheckResult {
     pub status: Status,
     /// The time of the expectation in the real run.
     pub due: Time,
@@ -28,46 +28,47 @@ pub(super) struct Check {
     pub held_period: Option<(Time, Time)>,
 }
 
-pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> Check {
-    let (real, context) = (&trial.real, Context { plan, trial });
-    let due = context.real_time(expect.when.time());
-    if expect.what.iter().any(|it| context.holds(it, Time::ZERO, &RealState::default()).is_none()) {
-        return Check { status: Status::Undecidable, due, held_period: None };
+pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> CheckResult {
+    let (real_run, evaluator) = (&trial.real, ConditionEvaluator { plan, trial });
+    let due = evaluator.real_time(expect.when.time());
+    if expect.what.iter().any(|condition| evaluator.holds(condition, Time::ZERO, &RealState::default()).is_none()) {
+        return CheckResult { status: Status::Undecidable, due, held_period: None };
     }
-    let all_hold = |at, state: &RealState| expect.what.iter().all(|it| context.holds(it, at, state) == Some(true));
+    let all_hold =
+        |at, state: &RealState| expect.what.iter().all(|condition| evaluator.holds(condition, at, state) == Some(true));
     // Check an upper limit, such as a maximum outage, only at its due time, because it always holds at the start of a
     // run.
     let is_upper_limit = |condition: &Condition| {
         matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Elections { .. })
     };
-    let periods: Vec<(Time, Time)> = match expect.what.iter().any(is_upper_limit) {
-        true => Vec::from_iter((due <= real.end && all_hold(due, &real.state_at(due))).then_some((due, due))),
-        false => real.periods(all_hold).into_iter().map(|(from, to)| (from, to.unwrap_or(real.end))).collect(),
+    let held_periods: Vec<(Time, Time)> = match expect.what.iter().any(is_upper_limit) {
+        true => Vec::from_iter((due <= real_run.end && all_hold(due, &real_run.state_at(due))).then_some((due, due))),
+        false => real_run.periods(all_hold).into_iter().map(|(from, to)| (from, to.unwrap_or(real_run.end))).collect(),
     };
     let (held_period, held_in_time) = match expect.when {
         When::By(_) => {
-            let last_before_due = periods.iter().rfind(|(from, _)| *from <= due);
-            (last_before_due.or(periods.first()), last_before_due.is_some())
+            let last_before_due = held_periods.iter().rfind(|(from, _)| *from <= due);
+            (last_before_due.or(held_periods.first()), last_before_due.is_some())
         }
         When::At(_) => {
-            let nearest = periods.iter().min_by_key(|(from, to)| from.since(due).max(due.since(*to)));
-            (nearest, due <= real.end && all_hold(due, &real.state_at(due)))
+            let nearest_period = held_periods.iter().min_by_key(|(from, to)| from.since(due).max(due.since(*to)));
+            (nearest_period, due <= real_run.end && all_hold(due, &real_run.state_at(due)))
         }
     };
     let status = match held_in_time {
-        false if due > real.end => Status::NotDue,
+        false if due > real_run.end => Status::NotDue,
         _ if held_in_time == expect.never => Status::NotMet,
         _ => Status::Met,
     };
-    Check { status, due, held_period: held_period.copied() }
+    CheckResult { status, due, held_period: held_period.copied() }
 }
 
-struct Context<'a> {
+struct ConditionEvaluator<'a> {
     plan: &'a Plan,
     trial: &'a Trial,
 }
 
-impl Context<'_> {
+impl ConditionEvaluator<'_> {
     /// Delays a scenario time after the boot by the time that the lab spent waiting for the first quorum.
     fn shift_time(&self, at: Time) -> Time {
         if at <= self.plan.boot_time { at } else { at + self.trial.shift }
@@ -82,39 +83,43 @@ impl Context<'_> {
 
     /// Returns whether `condition` holds, or `None` if the logs cannot decide this kind of condition.
     fn holds(&self, condition: &Condition, at: Time, state: &RealState) -> Option<bool> {
-        let real = &self.trial.real;
+        let real_run = &self.trial.real;
         let quorum = state.leader().map_or(&[][..], |leader| state.quorum_of(leader));
         let members = || self.plan.members().into_iter().chain(state.ever_in_quorum.iter().copied());
         let count_elections = |from, to| {
             let period = self.shift_time(from)..=self.shift_time(to).min(at);
-            real.events.iter().filter(|it| period.contains(&it.0) && matches!(it.2, RealEvent::Victory { .. })).count()
+            real_run
+                .events
+                .iter()
+                .filter(|event| period.contains(&event.0) && matches!(event.2, RealEvent::Victory { .. }))
+                .count()
         };
-        let longest_gap = |find_leader: fn(&RealState) -> Option<MonId>| {
-            let gaps = real.periods(|_, state| find_leader(state).is_none()).into_iter();
+        let longest_time_without = |find_leader: fn(&RealState) -> Option<MonId>| {
+            let gaps = real_run.periods(|_, state| find_leader(state).is_none()).into_iter();
             gaps.map(|(from, to)| to.unwrap_or(at).min(at).since(from)).max().unwrap_or(Span::ZERO)
         };
         Some(match *condition {
             Condition::Leader(leader) => state.leader() == leader,
             Condition::Quorum(ranks) => {
-                let by_rank = self.plan.scenario.by_rank();
-                ranks.len() == quorum.len() && ranks.iter().all(|rank| quorum.contains(&by_rank[rank.index()]))
+                let mons_by_rank = self.plan.scenario.by_rank();
+                ranks.len() == quorum.len() && ranks.iter().all(|rank| quorum.contains(&mons_by_rank[rank.index()]))
             }
             Condition::State(mon, expected) => state.monitor(mon).state == expected,
             Condition::Victories(count) => state.victory_count >= count,
             Condition::Leaders(count) => state.leaders().count() >= count as usize,
             Condition::TwoLeaders => {
-                let epoch = |mon| state.monitor(mon).epoch;
-                state.leaders().any(|a| state.leaders().any(|b| a != b && epoch(a) == epoch(b)))
+                let epoch_of = |mon| state.monitor(mon).epoch;
+                state.leaders().any(|a| state.leaders().any(|b| a != b && epoch_of(a) == epoch_of(b)))
             }
             Condition::Serving => state.serving_leader().is_some(),
             Condition::AllUp => members().all(|mon| state.is_running(mon)),
             Condition::LeftOut => {
-                !quorum.is_empty() && members().any(|it| state.is_running(it) && !quorum.contains(&it))
+                !quorum.is_empty() && members().any(|mon| state.is_running(mon) && !quorum.contains(&mon))
             }
             Condition::Elections { count, from, to } => count_elections(from, to) == count as usize,
             Condition::ElectionsAtLeast { count, from, to } => count_elections(from, to) >= count as usize,
-            Condition::Outage(limit) => longest_gap(RealState::leader) <= limit,
-            Condition::Unwritable(limit) => longest_gap(RealState::serving_leader) <= limit,
+            Condition::Outage(limit) => longest_time_without(RealState::leader) <= limit,
+            Condition::Unwritable(limit) => longest_time_without(RealState::serving_leader) <= limit,
             _ => return None,
         })
     }

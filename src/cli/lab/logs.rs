@@ -12,61 +12,71 @@ use crate::error::{Error, Result};
 
 /// Measures the time since the start of a real run.
 pub(super) struct Clock {
-    started: time::Instant,
+    monotonic_start: time::Instant,
     /// The wall-clock time at which the run started, for converting log timestamps.
-    pub origin: Instant,
+    pub wall_clock_start: Instant,
 }
 
 impl Clock {
     pub fn start() -> Self {
-        let origin = Instant(SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as i64);
-        Self { started: time::Instant::now(), origin }
+        let wall_clock_start = Instant(SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as i64);
+        Self { monotonic_start: time::Instant::now(), wall_clock_start }
     }
 
     pub fn now(&self) -> Time {
-        Time(self.started.elapsed().as_micros() as u64)
+        Time(self.monotonic_start.elapsed().as_micros() as u64)
     }
 }
 
-pub(super) fn file_name(monitor: &str) -> String {
-    format!("ceph-mon.{monitor}.log")
+pub(super) fn file_name(monitor_name: &str) -> String {
+    format!("ceph-mon.{monitor_name}.log")
 }
 
 /// Parses `logs`, which is indexed by `MonId`, and adds the victories and state changes to `real_run`.
-pub(super) fn merge_events(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: Instant) -> Result<RealRun> {
-    let ids = (0..logs.len() as u8).map(MonId);
+pub(super) fn merge_events(
+    mut real_run: RealRun,
+    plan: &Plan,
+    logs: &[Vec<u8>],
+    wall_clock_start: Instant,
+) -> Result<RealRun> {
+    let mons = (0..logs.len() as u8).map(MonId);
     // Drop the incomplete last line that a running monitor may be writing.
-    let logs = logs.iter().map(|log| &log[..log.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1)]);
+    let logs = logs
+        .iter()
+        .map(|log| &log[..log.iter().rposition(|byte| *byte == b'\n').map_or(0, |newline_index| newline_index + 1)]);
     let mut reader = Reader::default();
-    for (mon, log) in ids.clone().zip(logs.clone()) {
+    for (mon, log) in mons.clone().zip(logs.clone()) {
         reader.begin(&file_name(plan.name(mon)));
         reader.feed(log);
     }
-    let run = finish_reading(reader).run;
-    let to_run_time = |at: Instant| Time(at.since(origin).try_into().unwrap_or_default());
-    let id_of_index = |index: usize| ids.clone().find(|mon| plan.name(*mon) == run.name(index));
-    let id_of_rank = |rank: Rank| run.monitors.iter().position(|mon| mon.rank == Some(rank.0)).and_then(id_of_index);
-    for (at, election) in run.elections.iter().filter_map(|election| Some((to_run_time(election.won_at?), election))) {
-        let quorum = election.quorum.as_ref().and_then(|quorum| quorum.iter().copied().map(id_of_index).collect());
-        match (election.won_by.and_then(id_of_index), election.epoch, quorum) {
+    let log_run = finish_reading(reader).run;
+    let to_run_time = |at: Instant| Time(at.since(wall_clock_start).try_into().unwrap_or_default());
+    let mon_at_index = |index: usize| mons.clone().find(|mon| plan.name(*mon) == log_run.name(index));
+    let mon_with_rank =
+        |rank: Rank| log_run.monitors.iter().position(|monitor| monitor.rank == Some(rank.0)).and_then(mon_at_index);
+    for (at, election) in
+        log_run.elections.iter().filter_map(|election| Some((to_run_time(election.won_at?), election)))
+    {
+        let quorum = election.quorum.as_ref().and_then(|quorum| quorum.iter().copied().map(mon_at_index).collect());
+        match (election.won_by.and_then(mon_at_index), election.epoch, quorum) {
             (Some(leader), Some(epoch), Some(quorum)) => {
-                real.events.push((at, leader, RealEvent::Victory { epoch, quorum }));
+                real_run.events.push((at, leader, RealEvent::Victory { epoch, quorum }));
             }
             // Skip an unfinished election: a peon has received the victory message, but the winner is not leader yet.
             _ if election.quorum.is_none() => {}
             _ => return Err(Error::new(format!("cannot identify the monitors in the victory logged at {at} s"))),
         }
     }
-    for (mon, log) in ids.clone().zip(logs) {
+    for (mon, log) in mons.clone().zip(logs) {
         for (at, LoggedRole { state, epoch, supports }) in logged_roles(log) {
-            real.events.push((
+            real_run.events.push((
                 to_run_time(at),
                 mon,
-                RealEvent::Role { state, epoch, leader: supports.and_then(id_of_rank) },
+                RealEvent::Role { state, epoch, leader: supports.and_then(mon_with_rank) },
             ));
         }
     }
-    real.events.retain(|(at, ..)| *at <= real.end);
-    real.events.sort_by_key(|(at, ..)| *at);
-    Ok(real)
+    real_run.events.retain(|(at, ..)| *at <= real_run.end);
+    real_run.events.sort_by_key(|(at, ..)| *at);
+    Ok(real_run)
 }

@@ -22,7 +22,7 @@ use monscope_core::text::Lang;
 use crate::error::{Error, Result};
 use crate::progress::Progress;
 use crate::site::open::Server;
-use crate::workers::{self, INTERRUPTED_STATUS, Jobs, Workers};
+use crate::workers::{self, INTERRUPTED_EXIT_STATUS, Jobs, WorkerPool};
 use crate::{Site, input, output};
 pub(crate) use args::Args;
 use args::Format;
@@ -41,30 +41,30 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     args.out.iter().try_for_each(|folder| check_out_folder(folder, &plan))?;
     plan.notes.iter().for_each(output::note);
 
-    let workers = Workers::start(&Jobs::default())?;
-    let report = run(&ceph, plan, args.out.as_deref(), &workers);
+    let workers = WorkerPool::start(&Jobs::default())?;
+    let report = run_and_compare(&ceph, plan, args.out.as_deref(), &workers);
     if workers::end_interruptible_work() {
         output::warn("interrupted; all monitors have been stopped");
-        return Ok(ExitCode::from(INTERRUPTED_STATUS));
+        return Ok(ExitCode::from(INTERRUPTED_EXIT_STATUS));
     }
     let report = report?;
     report.trial.warnings.iter().for_each(output::warn);
     match args.format {
-        Format::Text => report.text().print()?,
-        Format::Json => output::print_line(report.json().to_string())?,
+        Format::Text => report.to_text().print()?,
+        Format::Json => output::print_line(report.to_json().to_string())?,
     }
-    let replay = report.replay().to_text();
+    let replay_text = report.replay_scenario().to_text();
     if let Some(folder) = &args.out {
-        output::write_file(&folder.join(REPLAY_FILE), &replay)?;
+        output::write_file(&folder.join(REPLAY_FILE), &replay_text)?;
         output::note(format!("saved the logs and `{REPLAY_FILE}` in `{}`", folder.display()));
     }
     match server {
-        Some(server) => server.show_scenario(REPLAY_FILE, replay, lang),
+        Some(server) => server.show_scenario(REPLAY_FILE, replay_text, lang),
         None => Ok(ExitCode::from(u8::from(!report.agrees()))),
     }
 }
 
-fn run(ceph: &Ceph, plan: Plan, out_dir: Option<&Path>, workers: &Workers) -> Result<LabReport> {
+fn run_and_compare(ceph: &Ceph, plan: Plan, out_dir: Option<&Path>, workers: &WorkerPool) -> Result<LabReport> {
     let trial = runner::run(ceph, &plan, out_dir)?;
     let _progress = Progress::start("Simulating", None);
     workers.run(move || LabReport::new(plan, trial)).ok_or_else(|| Error::new("interrupted"))
@@ -73,9 +73,10 @@ fn run(ceph: &Ceph, plan: Plan, out_dir: Option<&Path>, workers: &Workers) -> Re
 /// Checks that the output files can be created. Refuses to overwrite a file, which may be a log from an earlier run or
 /// from a production cluster.
 fn check_out_folder(folder: &Path, plan: &Plan) -> Result<()> {
-    let names = plan.scenario.monitors.iter().map(|mon| logs::file_name(&mon.name)).chain([REPLAY_FILE.to_owned()]);
-    names.map(|name| folder.join(name)).try_for_each(|path| match path.symlink_metadata() {
-        Ok(_) => Err(Error::write(&path, "the file already exists").help("use a new folder for each run")),
+    let file_names =
+        plan.scenario.monitors.iter().map(|monitor| logs::file_name(&monitor.name)).chain([REPLAY_FILE.to_owned()]);
+    file_names.map(|name| folder.join(name)).try_for_each(|path| match path.symlink_metadata() {
+        Ok(_) => Err(Error::cannot_write(&path, "the file already exists").help("use a new folder for each run")),
         Err(_) => output::check_writable(&path),
     })
 }

@@ -14,19 +14,19 @@ use crate::error::{Error, Result};
 
 const MAX_MONITORS: usize = 9;
 /// The latest end time, which bounds the size of the logs that are read into memory.
-const MAX_END: Time = Time::from_ms(3_600_000);
+const MAX_END_TIME: Time = Time::from_ms(3_600_000);
 /// The latency range measured between idle monitors on one host.
 pub(super) const LOOPBACK_LATENCY: (Span, Span) = (Span(200), Span::from_ms(2));
 
-const SUPPORTED_HELP: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, and \
-    two-way cut, partition and heal, on monitors with default settings; `monscope run` simulates any scenario";
+const SUPPORTED_ACTIONS_HELP: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, \
+    and two-way cut, partition and heal, on monitors with default settings; `monscope run` simulates any scenario";
 
 /// A scenario that has been validated and prepared for running on real monitors.
 pub(super) struct Plan {
     /// The parts of the scenario that the lab applies. The script has every action up to `end`, and each `boot` names
     /// its monitors.
     pub scenario: Scenario,
-    pub expects: Vec<Expect>,
+    pub expectations: Vec<Expect>,
     pub end: Time,
     /// The time of the last boot that precedes the first quorum.
     pub boot_time: Time,
@@ -41,22 +41,23 @@ impl Plan {
     /// Validates a scenario, and keeps only the parts that the lab runs. `source` is its text, and `label` its name in
     /// errors.
     pub fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
-        if let Some((feature, line)) = find_unsupported(original, syntax_tree(source).as_ref()) {
-            let location = line.map(|line| format!("line {line}: ")).unwrap_or_default();
-            return Err(
-                Error::new(format!("{label}: {location}the lab does not support {feature}")).help(SUPPORTED_HELP)
-            );
+        if let Some((feature, line_number)) = find_unsupported(original, syntax_tree(source).as_ref()) {
+            let location = line_number.map(|line| format!("line {line}: ")).unwrap_or_default();
+            return Err(Error::new(format!("{label}: {location}the lab does not support {feature}"))
+                .help(SUPPORTED_ACTIONS_HELP));
         }
-        let count = original.monitors.len();
-        if count > MAX_MONITORS {
-            return Err(Error::new(format!("{label}: the lab supports up to {MAX_MONITORS} monitors, found {count}")));
+        let monitor_count = original.monitors.len();
+        if monitor_count > MAX_MONITORS {
+            return Err(Error::new(format!(
+                "{label}: the lab supports up to {MAX_MONITORS} monitors, found {monitor_count}"
+            )));
         }
-        if let Some(MonSpec { name, .. }) = original.monitors.iter().find(|mon| !is_valid_name(&mon.name)) {
+        if let Some(MonSpec { name, .. }) = original.monitors.iter().find(|monitor| !is_valid_name(&monitor.name)) {
             return Err(Error::new(format!("{label}: the lab cannot start a monitor named `{name}`"))
                 .help("begin with a letter, end with a letter or digit, and do not use `+` or the prefix `noname-`"));
         }
         let end = until.unwrap_or_else(|| original.default_end());
-        if end == Time::ZERO || end > MAX_END {
+        if end == Time::ZERO || end > MAX_END_TIME {
             return Err(Error::new(format!("the run must end after 0 s and within one hour, but it ends at {end} s"))
                 .help("set another end with `--until`"));
         }
@@ -69,7 +70,7 @@ impl Plan {
         let (boot_time, first_quorum) = find_first_quorum(&scenario, end).unwrap_or_default();
         Ok(Self {
             scenario,
-            expects: original.expects.clone(),
+            expectations: original.expects.clone(),
             end,
             boot_time,
             first_quorum,
@@ -113,21 +114,24 @@ const fn is_supported(action: &Action) -> bool {
 
 /// Returns a description and the line number of the first action or setting that the lab cannot apply.
 fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String, Option<u32>)> {
-    if let Some(action) = scenario.timeline().into_iter().map(|it| it.action).find(|action| !is_supported(action)) {
+    if let Some(action) =
+        scenario.timeline().into_iter().map(|scripted| scripted.action).find(|action| !is_supported(action))
+    {
         let defines_action = |object: &Value, field: &Field| {
             const TIMING_FIELDS: [&str; 7] = ["at_ms", "after_ms", "every_ms", "from_ms", "to_ms", "then", "by"];
-            let fields = object.fields().iter().filter(|it| !TIMING_FIELDS.contains(&it.name.as_str())).cloned();
-            field.name == "do" && read_action(&Vec::from_iter(fields).into(), scenario).as_ref() == Ok(&action)
+            let action_fields =
+                object.fields().iter().filter(|field| !TIMING_FIELDS.contains(&field.name.as_str())).cloned();
+            field.name == "do" && read_action(&Vec::from_iter(action_fields).into(), scenario).as_ref() == Ok(&action)
         };
         let kind = match action {
             Action::Cut { both: false, .. } | Action::Heal(_) => "one-way action",
             _ => "action",
         };
         let feature = format!("the {kind} `{}`", scenario.action_words(&action));
-        return Some((feature, tree.and_then(|tree| find_line(tree, &defines_action))));
+        return Some((feature, tree.and_then(|tree| find_line_number(tree, &defines_action))));
     }
     let any_monitor = |is_set: fn(&MonSpec) -> bool| scenario.monitors.iter().any(is_set);
-    let settings = [
+    let unsupported_settings = [
         ("disallowed", !scenario.disallowed.is_empty()),
         ("tiebreaker", scenario.tiebreaker.is_some()),
         ("marked_down", !scenario.marked_down.is_empty()),
@@ -144,17 +148,18 @@ fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String
         ("joined", any_monitor(|mon| mon.joined.is_some())),
         ("last_committed", any_monitor(|mon| mon.last_committed.is_some())),
     ];
-    let (name, _) = settings.into_iter().find(|(_, is_set)| *is_set)?;
-    let line = tree.and_then(|tree| find_line(tree, &|_, field| field.name.starts_with(name)));
-    Some((format!("the setting `{name}`"), line))
+    let (name, _) = unsupported_settings.into_iter().find(|(_, is_set)| *is_set)?;
+    let line_number = tree.and_then(|tree| find_line_number(tree, &|_, field| field.name.starts_with(name)));
+    Some((format!("the setting `{name}`"), line_number))
 }
 
 /// Returns the line number of the innermost field for which `predicate(enclosing_object, field)` is true.
-fn find_line(value: &Value, is_wanted: &dyn Fn(&Value, &Field) -> bool) -> Option<u32> {
+fn find_line_number(value: &Value, predicate: &dyn Fn(&Value, &Field) -> bool) -> Option<u32> {
     let fields = value.fields().iter().filter(|field| !["compare", "expect"].contains(&field.name.as_str()));
     let mut children = fields.clone().map(|field| &field.value).chain(value.items());
-    let own_line = || fields.clone().find(|field| is_wanted(value, field)).map(|it| it.at.line.max(it.value.at.line));
-    children.find_map(|child| find_line(child, is_wanted)).or_else(own_line)
+    let find_in_own_fields =
+        || fields.clone().find(|field| predicate(value, field)).map(|field| field.at.line.max(field.value.at.line));
+    children.find_map(|child| find_line_number(child, predicate)).or_else(find_in_own_fields)
 }
 
 /// Returns a copy of `original` with only the settings that the lab applies and the actions up to `end`.
@@ -166,11 +171,11 @@ fn reduce_scenario(original: &Scenario, end: Time) -> Scenario {
     for scripted in script.iter_mut().filter(|scripted| scripted.action == Action::Boot(Vec::new())) {
         scripted.action = Action::Boot(original.by_rank().into_iter().filter(boots_by_default).collect());
     }
-    let reduce_monitor =
-        |mon: &MonSpec| MonSpec { epoch: None, release: None, location: None, state: None, ..mon.clone() };
+    let strip_ignored_settings =
+        |monitor: &MonSpec| MonSpec { epoch: None, release: None, location: None, state: None, ..monitor.clone() };
     Scenario {
         title: original.title.clone(),
-        monitors: original.monitors.iter().map(reduce_monitor).collect(),
+        monitors: original.monitors.iter().map(strip_ignored_settings).collect(),
         rank_order: original.rank_order,
         monmap_epoch: original.monmap_epoch.min(1),
         edition: Edition::Modern,
@@ -184,7 +189,7 @@ fn reduce_scenario(original: &Scenario, end: Time) -> Scenario {
 
 fn ignored_setting_notes(original: &Scenario) -> Vec<String> {
     let any_monitor = |is_set: fn(&MonSpec) -> bool| original.monitors.iter().any(is_set);
-    let ignored = [
+    let ignored_settings = [
         ("`session`", original.network.session != Session::Lossless),
         ("`compare`", !original.compare.is_empty()),
         ("`fsid`", original.fsid.is_some()),
@@ -194,9 +199,10 @@ fn ignored_setting_notes(original: &Scenario) -> Vec<String> {
         ("`epoch`", any_monitor(|mon| mon.epoch.is_some())),
         ("`location`", any_monitor(|mon| mon.location.is_some())),
     ];
-    let ignored: Vec<&str> = ignored.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
+    let ignored_names: Vec<&str> =
+        ignored_settings.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
     let general_note = "the lab ignores `edition`, `seed` and `latency`, and simulates `modern` at loopback latency";
-    let extra_note = (!ignored.is_empty()).then(|| format!("the lab also ignores {}", ignored.join(", ")));
+    let extra_note = (!ignored_names.is_empty()).then(|| format!("the lab also ignores {}", ignored_names.join(", ")));
     [general_note.to_owned()].into_iter().chain(extra_note).collect()
 }
 
@@ -205,14 +211,17 @@ fn ignored_setting_notes(original: &Scenario) -> Vec<String> {
 fn find_first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
     // Try several seeds, because a race can delay the election in any one run.
     const SEED_COUNT: u64 = 10;
-    let startup_actions =
-        scenario.script.iter().take_while(|it| it.at == Time::ZERO || matches!(it.action, Action::Boot(_)));
-    BTreeSet::from_iter(startup_actions.map(|it| it.at)).into_iter().find_map(|at| {
-        let (boot_actions, later_actions) = scenario.script.split_at(scenario.script.partition_point(|it| it.at <= at));
+    let startup_actions = scenario
+        .script
+        .iter()
+        .take_while(|scripted| scripted.at == Time::ZERO || matches!(scripted.action, Action::Boot(_)));
+    BTreeSet::from_iter(startup_actions.map(|scripted| scripted.at)).into_iter().find_map(|boot_time| {
+        let (boot_actions, later_actions) =
+            scenario.script.split_at(scenario.script.partition_point(|scripted| scripted.at <= boot_time));
         (0..SEED_COUNT).find_map(|seed| {
-            let mut run = Simulation::new(&Cluster { seed, ..scenario.cluster() }, boot_actions.to_vec());
-            run.advance_to(later_actions.first().map_or(end, |next| next.at));
-            Some((at, full_quorum(&run.world)?))
+            let mut simulation = Simulation::new(&Cluster { seed, ..scenario.cluster() }, boot_actions.to_vec());
+            simulation.advance_to(later_actions.first().map_or(end, |next| next.at));
+            Some((boot_time, full_quorum(&simulation.world)?))
         })
     })
 }
@@ -221,6 +230,6 @@ fn find_first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>
 pub(super) fn full_quorum(world: &World) -> Option<Vec<MonId>> {
     let quorum_size = world.monitor(world.serving()?).quorum.len();
     let running_mons: Vec<MonId> =
-        world.monitors().iter().filter(|mon| mon.state != State::Down).map(|mon| mon.id).collect();
+        world.monitors().iter().filter(|monitor| monitor.state != State::Down).map(|monitor| monitor.id).collect();
     (running_mons.len() == quorum_size).then_some(running_mons)
 }

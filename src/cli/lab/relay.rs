@@ -26,15 +26,15 @@ type Link = BTreeSet<MonId>;
 pub(super) struct Endpoint {
     pub mon: MonId,
     /// The address in the monmap, where the relay accepts connections for this monitor.
-    pub public: SocketAddr,
+    pub public_addr: SocketAddr,
     /// The address that the monitor binds, and that the relay forwards to.
-    pub private: SocketAddr,
+    pub bind_addr: SocketAddr,
 }
 
 pub(super) struct Relay {
     /// The monitors' endpoints, in rank order.
     pub endpoints: Vec<Endpoint>,
-    cuts: watch::Sender<BTreeSet<Link>>,
+    cut_links: watch::Sender<BTreeSet<Link>>,
     /// Sockets that are bound but not listening, so that no other program is given a monitor's ports while it is down.
     _reserved_ports: Vec<TcpSocket>,
     _runtime: Runtime,
@@ -45,26 +45,32 @@ impl Relay {
     /// preserved if Ceph sorts them by address.
     pub fn start(mons_by_rank: &[MonId]) -> io::Result<Self> {
         let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
-        let [network, subnet, ..] = getrandom::u32().map_err(io::Error::other)?.to_le_bytes();
+        let [second_octet, third_octet, ..] = getrandom::u32().map_err(io::Error::other)?.to_le_bytes();
         let (mut endpoints, mut reserved_ports) = (Vec::<Endpoint>::new(), Vec::new());
-        for (host, &mon) in (11..).zip(mons_by_rank) {
-            let ip = Ipv4Addr::new(127, network.max(1), subnet, host);
-            let public = reserve_port((ip, endpoints.first().map_or(0, |first| first.public.port())).into())?;
-            let private = reserve_port((ip, 0).into())?;
-            endpoints.push(Endpoint { mon, public: public.local_addr()?, private: private.local_addr()? });
-            reserved_ports.extend([public, private]);
+        for (last_octet, &mon) in (11..).zip(mons_by_rank) {
+            let ip = Ipv4Addr::new(127, second_octet.max(1), third_octet, last_octet);
+            let public_socket =
+                reserve_port((ip, endpoints.first().map_or(0, |first| first.public_addr.port())).into())?;
+            let bind_socket = reserve_port((ip, 0).into())?;
+            endpoints.push(Endpoint {
+                mon,
+                public_addr: public_socket.local_addr()?,
+                bind_addr: bind_socket.local_addr()?,
+            });
+            reserved_ports.extend([public_socket, bind_socket]);
         }
-        let cuts = watch::Sender::new(BTreeSet::new());
+        let cut_links = watch::Sender::new(BTreeSet::new());
         for target in &endpoints {
-            runtime.spawn(serve(*target, endpoints.clone(), cuts.subscribe()));
+            runtime.spawn(serve(*target, endpoints.clone(), cut_links.subscribe()));
         }
-        Ok(Self { endpoints, cuts, _reserved_ports: reserved_ports, _runtime: runtime })
+        Ok(Self { endpoints, cut_links, _reserved_ports: reserved_ports, _runtime: runtime })
     }
 
     /// Cuts or heals a link, and returns whether its state changed.
     pub fn set_cut(&self, a: MonId, b: MonId, is_cut: bool) -> bool {
         let link = Link::from([a, b]);
-        self.cuts.send_if_modified(|cuts| if is_cut { cuts.insert(link) } else { cuts.remove(&link) })
+        self.cut_links
+            .send_if_modified(|cut_links| if is_cut { cut_links.insert(link) } else { cut_links.remove(&link) })
     }
 }
 
@@ -72,12 +78,12 @@ impl Relay {
 #[derive(Clone)]
 struct LinkGate {
     link: Link,
-    cuts: watch::Receiver<BTreeSet<Link>>,
+    cut_links: watch::Receiver<BTreeSet<Link>>,
 }
 
 impl LinkGate {
     async fn wait_until_open(&mut self) -> io::Result<()> {
-        self.cuts.wait_for(|cuts| !cuts.contains(&self.link)).await.map(drop).map_err(io::Error::other)
+        self.cut_links.wait_for(|cut_links| !cut_links.contains(&self.link)).await.map(drop).map_err(io::Error::other)
     }
 }
 
@@ -92,12 +98,12 @@ fn reserve_port(address: SocketAddr) -> io::Result<TcpSocket> {
 ///
 /// Connections to a stopped monitor must be refused. Ceph counts one that is accepted and then closed as two attempts,
 /// and so would take longer to reconnect after a restart.
-async fn serve(target: Endpoint, endpoints: Vec<Endpoint>, cuts: watch::Receiver<BTreeSet<Link>>) {
+async fn serve(target: Endpoint, endpoints: Vec<Endpoint>, cut_links: watch::Receiver<BTreeSet<Link>>) {
     loop {
         // Binding the monitor's port fails while the monitor is listening on it.
-        if reserve_port(target.private).is_err() {
+        if reserve_port(target.bind_addr).is_err() {
             // Ignore errors and retry, because they are temporary (such as running out of file descriptors).
-            let _ = accept_connections(target, &endpoints, &cuts).await;
+            let _ = accept_connections(target, &endpoints, &cut_links).await;
         }
         sleep(POLL_INTERVAL).await;
     }
@@ -106,16 +112,16 @@ async fn serve(target: Endpoint, endpoints: Vec<Endpoint>, cuts: watch::Receiver
 async fn accept_connections(
     target: Endpoint,
     endpoints: &[Endpoint],
-    cuts: &watch::Receiver<BTreeSet<Link>>,
+    cut_links: &watch::Receiver<BTreeSet<Link>>,
 ) -> io::Result<()> {
-    let listener = TcpListener::bind(target.public).await?;
-    while reserve_port(target.private).is_err() {
-        let Ok(accepted) = timeout(POLL_INTERVAL, listener.accept()).await else { continue };
-        let (client, address) = accepted?;
-        if let Some(source) = endpoints.iter().find(|endpoint| endpoint.public.ip() == address.ip()) {
-            let gate = LinkGate { link: Link::from([source.mon, target.mon]), cuts: cuts.clone() };
+    let listener = TcpListener::bind(target.public_addr).await?;
+    while reserve_port(target.bind_addr).is_err() {
+        let Ok(accept_result) = timeout(POLL_INTERVAL, listener.accept()).await else { continue };
+        let (client, client_addr) = accept_result?;
+        if let Some(source) = endpoints.iter().find(|endpoint| endpoint.public_addr.ip() == client_addr.ip()) {
+            let gate = LinkGate { link: Link::from([source.mon, target.mon]), cut_links: cut_links.clone() };
             // Ignore the task's result: an error closes the connection, which the monitors detect by themselves.
-            tokio::spawn(relay_connection(client, target.private, gate));
+            tokio::spawn(relay_connection(client, target.bind_addr, gate));
         }
     }
     Ok(())
@@ -124,12 +130,12 @@ async fn accept_connections(
 async fn relay_connection(mut client: TcpStream, target: SocketAddr, mut gate: LinkGate) -> io::Result<()> {
     // Read while the link is cut, to notice when Ceph abandons the connection attempt after 10 s. Otherwise attempts
     // would pile up during a long cut.
-    let mut early_data = Vec::new();
+    let mut pending_data = Vec::new();
     loop {
         tokio::select! {
             biased;
             opened = gate.wait_until_open() => break opened?,
-            read = client.read_buf(&mut early_data), if early_data.len() < BUFFER_BYTES => if read? == 0 {
+            read = client.read_buf(&mut pending_data), if pending_data.len() < BUFFER_BYTES => if read? == 0 {
                 return Ok(());
             },
         }
@@ -137,24 +143,24 @@ async fn relay_connection(mut client: TcpStream, target: SocketAddr, mut gate: L
     let mut server = TcpStream::connect(target).await?;
     client.set_nodelay(true)?;
     server.set_nodelay(true)?;
-    server.write_all(&early_data).await?;
+    server.write_all(&pending_data).await?;
     let ((from_client, to_client), (from_server, to_server)) = (client.split(), server.split());
     tokio::try_join!(forward(from_client, to_server, gate.clone()), forward(from_server, to_client, gate)).map(drop)
 }
 
 async fn forward(
-    mut from: impl AsyncRead + Unpin,
-    mut to: impl AsyncWrite + Unpin,
+    mut reader: impl AsyncRead + Unpin,
+    mut writer: impl AsyncWrite + Unpin,
     mut gate: LinkGate,
 ) -> io::Result<()> {
     let mut buffer = vec![0; BUFFER_BYTES];
     loop {
         // Hold back end-of-file and errors as well as data while the link is cut.
-        let read_result = from.read(&mut buffer).await;
+        let read_result = reader.read(&mut buffer).await;
         gate.wait_until_open().await?;
         match read_result? {
-            0 => return to.shutdown().await,
-            length => to.write_all(&buffer[..length]).await?,
+            0 => return writer.shutdown().await,
+            bytes_read => writer.write_all(&buffer[..bytes_read]).await?,
         }
     }
 }

@@ -9,10 +9,10 @@ use monscope_core::scenario::{By, Change, ENGINE, Expect, Note, Scenario, Script
 use serde_json::{Value, json};
 
 use super::compare::{self, Outcome, RUNS, StepComparison, TOLERANCE, Victory, VictorySummary};
-use super::expect::{self, Check, Status};
+use super::expect::{self, CheckResult, Status};
 use super::plan::Plan;
 use super::runner::{Step, Trial};
-use crate::output::{BAD, BOLD, GOOD, PLAIN, Report, WARNING};
+use crate::output::{BOLD, FAILURE, PLAIN, Report, SUCCESS, WARNING};
 
 /// The maximum number of simulated outcomes that the text report lists for each step.
 const MAX_LISTED_OUTCOMES: usize = 3;
@@ -32,14 +32,14 @@ impl LabReport {
         self.trial.failure.is_none() && self.comparisons.iter().all(StepComparison::agrees)
     }
 
-    pub fn text(&self) -> Report {
+    pub fn to_text(&self) -> Report {
         let (mut report, Trial { real, shift, .. }) = (Report::default(), &self.trial);
         let Scenario { title, monitors, strategy, .. } = &self.plan.scenario;
         if !title.is_empty() {
             report.line(BOLD, title);
         }
-        let (count, strategy, end) = (monitors.len(), strategy.name(), format_seconds(real.end.0));
-        report.line(PLAIN, format!("Ceph {} · monitors: {count} · {strategy} · {end} s", real.version));
+        let (monitor_count, strategy, end_seconds) = (monitors.len(), strategy.name(), format_seconds(real.end.0));
+        report.line(PLAIN, format!("Ceph {} · monitors: {monitor_count} · {strategy} · {end_seconds} s", real.version));
         if *shift > Span::ZERO {
             report.line(
                 PLAIN,
@@ -52,13 +52,13 @@ impl LabReport {
             let outcome = self.describe_outcome(&Some((leader, quorum)));
             report.line(PLAIN, format!("{:>10} s  epoch {epoch}: {outcome}", format_precise_time(at)));
         }
-        self.steps().for_each(|(step, comparison)| self.write_step(report.newline(), step, comparison));
-        if !self.plan.expects.is_empty() {
+        self.compared_steps().for_each(|(step, comparison)| self.write_step(report.newline(), step, comparison));
+        if !self.plan.expectations.is_empty() {
             report.newline().line(BOLD, "Expectations in the real run (they do not affect the exit status)");
         }
-        for (expect, mut line, Check { status, due, held_period }) in self.checks() {
+        for (expect, mut expect_line, CheckResult { status, due, held_period }) in self.check_expectations() {
             if *shift > Span::ZERO {
-                line += &format!(" (due at {} s)", format_seconds(due.0));
+                expect_line += &format!(" (due at {} s)", format_seconds(due.0));
             }
             let detail = match (status, held_period) {
                 (Status::Undecidable, _) => "the logs cannot decide it".to_owned(),
@@ -77,23 +77,28 @@ impl LabReport {
                 (_, None) => "the condition did not hold".to_owned(),
             };
             let style = if status == Status::NotMet { WARNING } else { PLAIN };
-            report.span(style, format!("  {:9}", status_name(status))).line(PLAIN, format!("{line}: {detail}"));
+            report.span(style, format!("  {:9}", status_name(status))).line(PLAIN, format!("{expect_line}: {detail}"));
         }
-        report.newline().line(if self.agrees() { GOOD } else { BAD }, self.conclusion());
+        report.newline().line(if self.agrees() { SUCCESS } else { FAILURE }, self.conclusion());
         report
     }
 
     fn write_step(&self, report: &mut Report, step: &Step, comparison: &StepComparison) {
         let StepComparison { real, simulated } = comparison;
-        let (style, verdict) = if comparison.agrees() { (GOOD, "agrees") } else { (BAD, "DISAGREES") };
-        report.span(BOLD, format!("After {}: ", self.step_name(step))).line(style, verdict);
+        let (style, verdict) = if comparison.agrees() { (SUCCESS, "agrees") } else { (FAILURE, "DISAGREES") };
+        report.span(BOLD, format!("After {}: ", self.describe_step(step))).line(style, verdict);
         let mut outcomes: Vec<_> = simulated.runs_by_outcome.iter().collect();
-        outcomes.sort_by_key(|(outcome, runs)| (!real.runs_by_outcome.contains_key(outcome), Reverse(**runs)));
-        let listed =
-            outcomes.iter().take(MAX_LISTED_OUTCOMES).map(|(outcome, runs)| (self.describe_outcome(outcome), **runs));
-        let unlisted_runs: u64 = outcomes.iter().skip(MAX_LISTED_OUTCOMES).map(|(_, runs)| **runs).sum();
-        let listed = listed.chain((unlisted_runs > 0).then(|| ("other outcomes".to_owned(), unlisted_runs)));
-        let simulated_rows = listed.map(|(outcome, runs)| format!("{outcome} ({runs} of {RUNS} runs)")).collect();
+        outcomes
+            .sort_by_key(|(outcome, run_count)| (!real.runs_by_outcome.contains_key(outcome), Reverse(**run_count)));
+        let listed_outcomes = outcomes
+            .iter()
+            .take(MAX_LISTED_OUTCOMES)
+            .map(|(outcome, run_count)| (self.describe_outcome(outcome), **run_count));
+        let unlisted_runs: u64 = outcomes.iter().skip(MAX_LISTED_OUTCOMES).map(|(_, run_count)| **run_count).sum();
+        let listed_outcomes =
+            listed_outcomes.chain((unlisted_runs > 0).then(|| ("other outcomes".to_owned(), unlisted_runs)));
+        let simulated_rows =
+            listed_outcomes.map(|(outcome, run_count)| format!("{outcome} ({run_count} of {RUNS} runs)")).collect();
         let real_rows: Vec<String> =
             real.runs_by_outcome.keys().map(|outcome| self.describe_outcome(outcome)).collect();
         for (mut label, rows, summary) in [("real", real_rows, real), ("simulated", simulated_rows, simulated)] {
@@ -104,57 +109,63 @@ impl LabReport {
     }
 
     fn conclusion(&self) -> String {
-        let (total, disagreeing_steps) =
-            (self.comparisons.len(), self.comparisons.iter().filter(|it| !it.agrees()).count());
-        let range = format!("the range of {RUNS} simulated runs (±{} s)", format_seconds(TOLERANCE.0));
+        let (step_count, mismatch_count) =
+            (self.comparisons.len(), self.comparisons.iter().filter(|comparison| !comparison.agrees()).count());
+        let range_text = format!("the range of {RUNS} simulated runs (±{} s)", format_seconds(TOLERANCE.0));
         match &self.trial.failure {
             Some(failure) => format!("The real run did not finish: {failure}"),
-            None if disagreeing_steps == 0 => format!("The real run is within {range}. It is only one sample."),
-            None => format!("The real run is outside {range} in {disagreeing_steps} of {total} steps."),
+            None if mismatch_count == 0 => format!("The real run is within {range_text}. It is only one sample."),
+            None => format!("The real run is outside {range_text} in {mismatch_count} of {step_count} steps."),
         }
     }
 
-    pub fn json(&self) -> Value {
+    pub fn to_json(&self) -> Value {
         let Trial { real, shift, failure, .. } = &self.trial;
-        let victory = |victory: Victory| {
-            let (leader, quorum) = (self.plan.name(victory.leader), self.names(&victory.quorum));
+        let victory_json = |victory: Victory| {
+            let (leader, quorum) = (self.plan.name(victory.leader), self.monitor_names(&victory.quorum));
             json!({ "at_ms": victory.at.0 / 1_000, "epoch": victory.epoch, "leader": leader, "quorum": quorum })
         };
-        let step = |(step, result): (&Step, &StepComparison)| {
+        let step_json = |(step, result): (&Step, &StepComparison)| {
             json!({
                 "at_ms": step.started_at.0 / 1_000, "actions": self.action_names(step), "agrees": result.agrees(),
                 "real": self.summary_json(&result.real), "simulated": self.summary_json(&result.simulated),
             })
         };
-        let check_json = |(_, line, Check { status, due, held_period }): (_, String, Check)| {
-            let held = held_period.map(|(from, to)| [from.0 / 1_000, to.0 / 1_000]);
+        let check_json = |(_, line, CheckResult { status, due, held_period }): (_, String, CheckResult)| {
+            let held_ms = held_period.map(|(from, to)| [from.0 / 1_000, to.0 / 1_000]);
             let status = status_name(status).replace(' ', "_");
-            json!({ "expect": line, "status": status, "due_ms": due.0 / 1_000, "held_ms": held })
+            json!({ "expect": line, "status": status, "due_ms": due.0 / 1_000, "held_ms": held_ms })
         };
-        let mut simulated = Vec::new();
-        compare::record_victories(&mut Simulation::from_scenario(&self.replay()), real.end, &mut simulated);
+        let mut simulated_victories = Vec::new();
+        compare::record_victories(
+            &mut Simulation::from_scenario(&self.replay_scenario()),
+            real.end,
+            &mut simulated_victories,
+        );
         json!({
             "agrees": self.agrees(), "warnings": self.trial.warnings,
             "real": {
                 "version": real.version, "shift_ms": shift.0 / 1_000, "end_ms": real.end.0 / 1_000, "failure": failure,
-                "victories": Value::from_iter(compare::real_victories(real).into_iter().map(victory)),
+                "victories": Value::from_iter(compare::real_victories(real).into_iter().map(victory_json)),
             },
             "simulated": {
                 "edition": self.plan.scenario.edition.name(), "runs": RUNS, "tolerance_ms": TOLERANCE.0 / 1_000,
-                "victories": Value::from_iter(simulated.into_iter().map(victory)),
+                "victories": Value::from_iter(simulated_victories.into_iter().map(victory_json)),
             },
-            "steps": Value::from_iter(self.steps().map(step)),
-            "expectations": Value::from_iter(self.checks().map(check_json)),
+            "steps": Value::from_iter(self.compared_steps().map(step_json)),
+            "expectations": Value::from_iter(self.check_expectations().map(check_json)),
         })
     }
 
     fn summary_json(&self, summary: &VictorySummary) -> Value {
         let outcomes = summary.runs_by_outcome.iter().map(|(outcome, runs)| {
-            let (leader, quorum) = outcome.as_ref().map(|it| (self.plan.name(it.0), self.names(&it.1))).unzip();
+            let (leader, quorum) =
+                outcome.as_ref().map(|outcome| (self.plan.name(outcome.0), self.monitor_names(&outcome.1))).unzip();
             json!({ "leader": leader, "quorum": quorum, "runs": runs })
         });
-        let delay_range_ms =
-            |index: usize| summary.delay_ranges.map(|it| [it[index].0, it[index].1].map(|delay| delay.0 / 1_000));
+        let delay_range_ms = |index: usize| {
+            summary.delay_ranges.map(|ranges| [ranges[index].0, ranges[index].1].map(|delay| delay.0 / 1_000))
+        };
         json!({
             "outcomes": Value::from_iter(outcomes),
             "first_victory_ms": delay_range_ms(0),
@@ -164,7 +175,7 @@ impl LabReport {
 
     /// Returns a scenario that plays the real run beside one simulated run. The seed is not tuned to make the two
     /// match.
-    pub fn replay(&self) -> Scenario {
+    pub fn replay_scenario(&self) -> Scenario {
         let Trial { real, steps, .. } = &self.trial;
         let script = steps.iter().flat_map(|step| {
             step.actions.iter().map(|action| Scripted { at: step.due, action: action.clone(), by: By::Author })
@@ -172,26 +183,27 @@ impl LabReport {
         let mut scenario = Scenario { script: script.collect(), engine: Some(ENGINE), ..self.plan.scenario.clone() };
         let recording = RealRun { scenario_hash: RealRun::fingerprint(&scenario), ..real.clone() };
         scenario.compare = vec![Change::Real(recording.to_string())];
-        Scenario { notes: self.notes(), ..scenario }
+        Scenario { notes: self.replay_notes(), ..scenario }
     }
 
     /// Returns the notes at which the replay pauses. Every victory gets a note, so that playback does not skip over two
     /// leaders that coexist for only milliseconds.
-    fn notes(&self) -> Vec<Note> {
+    fn replay_notes(&self) -> Vec<Note> {
         let Trial { real, steps, .. } = &self.trial;
         let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \
             actions, and the states and votes in the logs. It shows no messages or timers.";
-        let actions = steps.iter().filter(|step| step.due > Time::ZERO);
-        let actions = actions.map(|step| (step.finished_at, format!("Scenario action: {}.", self.step_name(step))));
+        let later_steps = steps.iter().filter(|step| step.due > Time::ZERO);
+        let action_notes =
+            later_steps.map(|step| (step.finished_at, format!("Scenario action: {}.", self.describe_step(step))));
         let victories = compare::real_victories(real);
         let serving_periods = real.periods(|_, state| state.serving_leader().is_some());
-        let victories = victories.iter().map(|Victory { at, epoch, leader, quorum }| {
-            let (name, votes) = (self.plan.name(*leader), self.names(quorum).join(", "));
+        let victory_notes = victories.iter().map(|Victory { at, epoch, leader, quorum }| {
+            let (leader_name, voters) = (self.plan.name(*leader), self.monitor_names(quorum).join(", "));
             let earlier_victory = victories.iter().find(|other| other.epoch == *epoch && other.at < *at);
-            let earlier_victory_text =
-                earlier_victory.map(|it| format!(" mon.{} had already won the same epoch.", self.plan.name(it.leader)));
+            let earlier_victory_text = earlier_victory
+                .map(|victory| format!(" mon.{} had already won the same epoch.", self.plan.name(victory.leader)));
             let text = format!(
-                "In the real run, mon.{name} won epoch {epoch} at {} s (votes: {votes}).",
+                "In the real run, mon.{leader_name} won epoch {epoch} at {} s (votes: {voters}).",
                 format_precise_time(*at)
             );
             // Delay the note until the peons have joined, unless playback would then miss a second leader.
@@ -201,7 +213,7 @@ impl LabReport {
                 |at: &Time| earlier_victory_text.is_none() && real.state_at(*at).monitor(*leader).epoch == *epoch;
             (settled_at.filter(can_delay_to).unwrap_or(*at), text + &earlier_victory_text.unwrap_or_default())
         });
-        let notes = [(Time::ZERO, introduction.to_owned())].into_iter().chain(actions).chain(victories);
+        let notes = [(Time::ZERO, introduction.to_owned())].into_iter().chain(action_notes).chain(victory_notes);
         // The recording has millisecond resolution. If several notes share a millisecond, keep the last.
         let notes = notes.take(limits::LINES_MAX - 1).chain([(real.end, self.conclusion())]);
         let notes_by_time = BTreeMap::from_iter(notes.map(|(at, text)| (Time::from_ms(at.0 / 1_000), text)));
@@ -211,33 +223,33 @@ impl LabReport {
             .collect()
     }
 
-    fn steps(&self) -> impl Iterator<Item = (&Step, &StepComparison)> {
+    fn compared_steps(&self) -> impl Iterator<Item = (&Step, &StepComparison)> {
         self.trial.steps.iter().zip(&self.comparisons)
     }
 
-    fn checks(&self) -> impl Iterator<Item = (&Expect, String, Check)> {
+    fn check_expectations(&self) -> impl Iterator<Item = (&Expect, String, CheckResult)> {
         let Self { plan, trial, .. } = self;
-        plan.expects
+        plan.expectations
             .iter()
             .map(|expect| (expect, plan.scenario.expect_line(expect), expect::check(expect, plan, trial)))
     }
 
-    fn names(&self, monitors: &[MonId]) -> Vec<&str> {
-        monitors.iter().map(|mon| self.plan.name(*mon)).collect()
+    fn monitor_names(&self, mons: &[MonId]) -> Vec<&str> {
+        mons.iter().map(|mon| self.plan.name(*mon)).collect()
     }
 
     fn action_names(&self, step: &Step) -> Vec<String> {
         step.actions.iter().map(|action| named_action_text(&self.plan.scenario, action)).collect()
     }
 
-    fn step_name(&self, step: &Step) -> String {
+    fn describe_step(&self, step: &Step) -> String {
         format!("`{}` at {} s", self.action_names(step).join("`, `"), format_seconds(step.started_at.0))
     }
 
     fn describe_outcome(&self, outcome: &Outcome) -> String {
         match outcome {
             Some((leader, quorum)) => {
-                format!("leader mon.{}, quorum {}", self.plan.name(*leader), self.names(quorum).join(" "))
+                format!("leader mon.{}, quorum {}", self.plan.name(*leader), self.monitor_names(quorum).join(" "))
             }
             None => "no victory".to_owned(),
         }

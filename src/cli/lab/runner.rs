@@ -78,17 +78,18 @@ fn prepare_cluster<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
 
 fn run_script(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Result<()> {
     let progress = Progress::start("Running real monitors", Some(plan.end.0));
-    let groups = plan.scenario.script.chunk_by(|a, b| a.at == b.at);
-    let steps = groups.map(|group| (group[0].at, group.iter().map(|it| it.action.clone()).collect()));
-    let mut awaits_quorum = !plan.first_quorum.is_empty();
-    for (at, actions) in steps.chain([(plan.end, Vec::new())]) {
-        if at > plan.boot_time && std::mem::take(&mut awaits_quorum) {
+    let action_groups = plan.scenario.script.chunk_by(|a, b| a.at == b.at);
+    let steps =
+        action_groups.map(|group| (group[0].at, group.iter().map(|scripted| scripted.action.clone()).collect()));
+    let mut needs_first_quorum = !plan.first_quorum.is_empty();
+    for (scenario_time, actions) in steps.chain([(plan.end, Vec::new())]) {
+        if scenario_time > plan.boot_time && std::mem::take(&mut needs_first_quorum) {
             wait_for_quorum(cluster, &plan.first_quorum, quorum_timeout(plan))?;
-            trial.shift = Span::from_ms(cluster.clock.now().since(at).0.div_ceil(1_000));
+            trial.shift = Span::from_ms(cluster.clock.now().since(scenario_time).0.div_ceil(1_000));
         }
-        let due = at + trial.shift;
+        let due = scenario_time + trial.shift;
         cluster.wait_until(due, |cluster| {
-            progress.set(cluster.clock.now().0.saturating_sub(trial.shift.0));
+            progress.advance_to(cluster.clock.now().0.saturating_sub(trial.shift.0));
             Ok(false)
         })?;
         if !actions.is_empty() {
@@ -108,10 +109,11 @@ pub(super) fn quorum_timeout(plan: &Plan) -> Span {
 
 fn wait_for_quorum(cluster: &mut Cluster<'_>, members: &[MonId], timeout: Span) -> Result<()> {
     let has_settled = |cluster: &Cluster<'_>| {
-        let real = cluster.observe()?;
-        let full_quorum_periods = real
-            .periods(|_, state| state.serving_leader().is_some_and(|it| state.quorum_of(it).len() == members.len()));
-        Ok(matches!(full_quorum_periods.last(), Some((since, None)) if *since + SETTLE_TIME <= real.end))
+        let real_run = cluster.observe()?;
+        let full_quorum_periods = real_run.periods(|_, state| {
+            state.serving_leader().is_some_and(|leader| state.quorum_of(leader).len() == members.len())
+        });
+        Ok(matches!(full_quorum_periods.last(), Some((formed_at, None)) if *formed_at + SETTLE_TIME <= real_run.end))
     };
     match cluster.wait_until(cluster.clock.now() + timeout, has_settled)? {
         true => Ok(()),

@@ -22,24 +22,28 @@ use super::report::LabReport;
 use super::runner::{Step, Trial};
 use super::{ceph, compare, logs};
 
-fn try_plan(text: &str) -> Result<Plan, String> {
+fn try_parse_plan(text: &str) -> Result<Plan, String> {
     let scenario = open_document(text.as_bytes()).expect("a scenario").scenario;
     Plan::new(&scenario, text.as_bytes(), "test", None).map_err(|error| error.to_string())
 }
 
-fn plan(text: &str) -> Plan {
-    try_plan(text).expect("a supported scenario")
+fn parse_plan(text: &str) -> Plan {
+    try_parse_plan(text).expect("a supported scenario")
 }
 
-fn ids(ids: &[u8]) -> Vec<MonId> {
+fn mon_ids(ids: &[u8]) -> Vec<MonId> {
     ids.iter().copied().map(MonId).collect()
 }
 
 /// Wraps a recording in a `Trial` in which every action was applied exactly at its scheduled time.
 fn on_time_trial(plan: &Plan, real: RealRun) -> Trial {
     let steps = plan.scenario.script.iter();
-    let steps =
-        steps.map(|it| Step { due: it.at, started_at: it.at, finished_at: it.at, actions: vec![it.action.clone()] });
+    let steps = steps.map(|scripted| Step {
+        due: scripted.at,
+        started_at: scripted.at,
+        finished_at: scripted.at,
+        actions: vec![scripted.action.clone()],
+    });
     Trial { real, steps: steps.collect(), ..Trial::default() }
 }
 
@@ -61,7 +65,7 @@ fn unsupported_scenario_error_names_the_cause_and_line() {
         ("mon a starts down\nmon b starts down\nmon c starts down", "no monitor boots"),
         ("at 3600s kill 0", "the run must end after 0 s and within one hour"),
     ] {
-        let error = try_plan(&format!("monitors 3\n{lines}")).err().expect(lines);
+        let error = try_parse_plan(&format!("monitors 3\n{lines}")).err().expect(lines);
         assert!(error.contains(expected), "{error}");
     }
     let json = "{\"monscope\": 1, \"monitors\": 3, \"script\": [\n{\"at_ms\": 1, \"do\": \"wipe\", \"mon\": 0}]}";
@@ -70,16 +74,19 @@ fn unsupported_scenario_error_names_the_cause_and_line() {
         ("monitors 10", "up to 9 monitors"),
         (r#"{"monscope": 1, "monitors": ["a", "--conf"]}"#, "named `--conf`"),
     ] {
-        let error = try_plan(text).err().expect(text);
+        let error = try_parse_plan(text).err().expect(text);
         assert!(error.contains(expected), "{error}");
     }
 }
 
 #[test]
 fn the_plan_expands_the_script_and_lists_what_it_ignores() {
-    let plan = plan("monitors 3\nseed 7\nmon b starts down epoch 8\nevery 10s from 10s to 20s restart 0");
-    let actions: Vec<_> = plan.scenario.script.iter().map(|it| it.action.clone()).collect();
-    assert_eq!(actions, [Action::Boot(ids(&[0, 2])), Action::Restart(ids(&[0])), Action::Restart(ids(&[0]))]);
+    let plan = parse_plan("monitors 3\nseed 7\nmon b starts down epoch 8\nevery 10s from 10s to 20s restart 0");
+    let actions: Vec<_> = plan.scenario.script.iter().map(|scripted| scripted.action.clone()).collect();
+    assert_eq!(
+        actions,
+        [Action::Boot(mon_ids(&[0, 2])), Action::Restart(mon_ids(&[0])), Action::Restart(mon_ids(&[0]))]
+    );
     assert_eq!((plan.scenario.edition, plan.scenario.seed, plan.end), (Edition::Modern, 0, Time::from_ms(50_000)));
     assert_eq!(plan.notes[1], "the lab also ignores `epoch`");
 }
@@ -93,7 +100,7 @@ fn actions_wait_for_the_first_quorum_only_if_they_are_meant_to_follow_it() {
         ("at 2s boot 1 2\nat 3s boot 0\nat 15s kill 0", &[0, 1, 2]),
         ("at 0s partition 0 | 1 2\nat 20s heal", &[]),
     ] {
-        assert_eq!(plan(&format!("monitors 3\n{lines}")).first_quorum, ids(quorum), "{lines}");
+        assert_eq!(parse_plan(&format!("monitors 3\n{lines}")).first_quorum, mon_ids(quorum), "{lines}");
     }
 }
 
@@ -101,9 +108,12 @@ fn actions_wait_for_the_first_quorum_only_if_they_are_meant_to_follow_it() {
 fn only_known_options_reach_the_configuration() {
     let text = "title \"x\\nlog_file = secret\"\nmonitors 3\nedition modern\nstrategy connectivity\nfsid secret\n\
         mon a addr 192.0.2.1:6789 location secret\noption mon_lease 2500ms\noption mon_initial_members a,b";
-    let [custom, default] =
-        [text, "monitors 3"].map(plan).map(|it| ceph::format_config(&it, it.scenario.options, "id", &[]));
-    assert_eq!(custom, default + "mon_lease = 2.5\nmon_initial_members = a,b\nmon_election_default_strategy = 3\n");
+    let [custom_config, default_config] =
+        [text, "monitors 3"].map(parse_plan).map(|plan| ceph::format_config(&plan, plan.scenario.options, "id", &[]));
+    assert_eq!(
+        custom_config,
+        default_config + "mon_lease = 2.5\nmon_initial_members = a,b\nmon_election_default_strategy = 3\n"
+    );
 }
 
 #[test]
@@ -128,25 +138,25 @@ fn read_byte(stream: &mut TcpStream) -> io::Result<u8> {
 
 #[test]
 fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
-    let relay = Relay::start(&ids(&[0, 1, 2]))?;
+    let relay = Relay::start(&mon_ids(&[0, 1, 2]))?;
     let [a, b, c] = relay.endpoints[..] else { panic!("three endpoints") };
-    let error = connect(b.public.ip(), a.public).expect_err("mon.a is down");
+    let error = connect(b.public_addr.ip(), a.public_addr).expect_err("mon.a is down");
     assert_eq!(error.kind(), ErrorKind::ConnectionRefused);
 
-    let listener = TcpListener::bind(a.private)?;
+    let listener = TcpListener::bind(a.bind_addr)?;
     let try_connect =
-        |_| connect(b.public.ip(), a.public).inspect_err(|_| thread::sleep(Duration::from_millis(10))).ok();
+        |_| connect(b.public_addr.ip(), a.public_addr).inspect_err(|_| thread::sleep(Duration::from_millis(10))).ok();
     let mut b_to_a = (0..6_000).find_map(try_connect).expect("the relay listens once the monitor does");
     let mut a_to_b = listener.accept()?.0;
     assert!(relay.set_cut(a.mon, b.mon, true) && !relay.set_cut(b.mon, a.mon, true));
     b_to_a.write_all(&[1])?;
     a_to_b.write_all(&[2])?;
-    let mut stream_during_cut = connect(b.public.ip(), a.public)?;
+    let mut stream_during_cut = connect(b.public_addr.ip(), a.public_addr)?;
     stream_during_cut.write_all(&[3])?;
 
     // The relay closes a connection that does not come from a monitor's address.
-    assert_eq!(connect([127, 0, 0, 1].into(), a.public)?.read(&mut [0])?, 0);
-    let mut c_to_a = connect(c.public.ip(), a.public)?;
+    assert_eq!(connect([127, 0, 0, 1].into(), a.public_addr)?.read(&mut [0])?, 0);
+    let mut c_to_a = connect(c.public_addr.ip(), a.public_addr)?;
     c_to_a.write_all(&[4])?;
     assert_eq!(read_byte(&mut listener.accept()?.0)?, 4);
     for stream in [&mut a_to_b, &mut b_to_a] {
@@ -164,13 +174,14 @@ fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
 
 /// Builds a trial from the election log lines of five Ceph 20.2.4 monitors, recorded with one link cut.
 fn cut_link_trial(expectations: &str) -> (Plan, Trial) {
-    let plan = plan(&format!("monitors 5\nat 10s cut 0 - 1\n{expectations}"));
-    let applied = "v1 20.2.4 0 57350; 0 0 start; 0 1 start; 0 2 start; 0 3 start; 0 4 start; 10000 0 cut 1";
+    let plan = parse_plan(&format!("monitors 5\nat 10s cut 0 - 1\n{expectations}"));
+    let recorded_actions = "v1 20.2.4 0 57350; 0 0 start; 0 1 start; 0 2 start; 0 3 start; 0 4 start; 10000 0 cut 1";
     let log_path = |name| format!("{}/tests/data/lab/{}", env!("CARGO_MANIFEST_DIR"), logs::file_name(name));
     let logs = ["a", "b", "c", "d", "e"].map(|name| fs::read(log_path(name)).expect("a log"));
-    let origin = Instant::parse("2026-12-28 09:51:57", 0).expect("a time").plus(153_500);
-    let real = logs::merge_events(RealRun::parse(applied, 5).expect("a recording"), &plan, &logs, origin);
-    let trial = on_time_trial(&plan, real.expect("readable logs"));
+    let wall_clock_start = Instant::parse("2026-12-28 09:51:57", 0).expect("a time").plus(153_500);
+    let real_run =
+        logs::merge_events(RealRun::parse(recorded_actions, 5).expect("a recording"), &plan, &logs, wall_clock_start);
+    let trial = on_time_trial(&plan, real_run.expect("readable logs"));
     (plan, trial)
 }
 
@@ -179,23 +190,23 @@ fn real_logs_show_two_leaders_in_one_epoch() {
     let (plan, trial) = cut_link_trial("");
     let victories = compare::real_victories(&trial.real);
     let victory_summaries: Vec<_> =
-        victories.iter().map(|it| (it.at.0 / 1_000_000, it.epoch, plan.name(it.leader))).collect();
+        victories.iter().map(|victory| (victory.at.0 / 1_000_000, victory.epoch, plan.name(victory.leader))).collect();
     assert_eq!(victory_summaries[..4], [(0, 8, "a"), (23, 10, "b"), (26, 10, "a"), (31, 14, "a")]);
-    assert_eq!([&victories[1].quorum, &victories[2].quorum], [&ids(&[1, 2, 3, 4]), &ids(&[0, 2, 3, 4])]);
+    assert_eq!([&victories[1].quorum, &victories[2].quorum], [&mon_ids(&[1, 2, 3, 4]), &mon_ids(&[0, 2, 3, 4])]);
 
     let recording = real_recording(&trial.real, &plan.scenario);
     // Each candidate has four votes: its own, and those of the three monitors that voted for both.
     assert!(recording.scene(Time::from_ms(23_000)).monitors[..2].iter().all(|mon| mon.acked_me.len() == 4));
     let scene = recording.scene(victories[2].at);
-    for (mon, rank) in scene.monitors.iter().zip([0, 1]) {
-        assert_eq!((mon.state, mon.epoch, mon.leader), (Some(State::Leader), Some(10), Some(Rank(rank))));
+    for (monitor, rank) in scene.monitors.iter().zip([0, 1]) {
+        assert_eq!((monitor.state, monitor.epoch, monitor.leader), (Some(State::Leader), Some(10), Some(Rank(rank))));
     }
     assert!(scene.flights.is_empty() && scene.monitors.iter().all(|mon| mon.timer.is_none()));
 }
 
 #[test]
 fn expectation_checks_report_status_and_time() {
-    for (line, status, from_second) in [
+    for (line, status, held_from_secs) in [
         ("by 30s two_leaders", Status::Met, Some(26)),
         ("at 27.35s two_leaders", Status::NotMet, Some(26)),
         ("by 20s two_leaders", Status::NotMet, Some(26)),
@@ -211,31 +222,32 @@ fn expectation_checks_report_status_and_time() {
         ("at 5s leader 0 epoch 4", Status::Undecidable, None),
     ] {
         let (plan, trial) = cut_link_trial(&format!("expect {line}"));
-        let check = expect::check(&plan.expects[0], &plan, &trial);
+        let check = expect::check(&plan.expectations[0], &plan, &trial);
         assert_eq!(
             (check.status, check.held_period.map(|(from, _)| from.0 / 1_000_000)),
-            (status, from_second),
+            (status, held_from_secs),
             "{line}"
         );
     }
     let (plan, trial) = cut_link_trial("expect at 20s leader 1");
-    let shifted = Trial { shift: Span::from_secs(4), ..trial };
-    assert_eq!(expect::check(&plan.expects[0], &plan, &shifted).status, Status::Met);
+    let shifted_trial = Trial { shift: Span::from_secs(4), ..trial };
+    assert_eq!(expect::check(&plan.expectations[0], &plan, &shifted_trial).status, Status::Met);
 }
 
 #[test]
-fn a_recorded_storm_agrees_and_its_replay_opens() {
+fn recorded_election_storm_matches_the_simulation_and_can_be_replayed() {
     let (plan, trial) = cut_link_trial("expect by 50s leader 4");
     let mut report = LabReport::new(plan, trial);
-    let json = report.json();
+    let json = report.to_json();
     assert_eq!((&json["agrees"], &json["expectations"][0]["status"]), (&json!(true), &json!("not_met")));
-    let victory = json!({ "at_ms": 26_137, "epoch": 10, "leader": "a", "quorum": ["a", "c", "d", "e"] });
-    assert_eq!((&json["real"]["version"], &json["real"]["victories"][2]), (&json!("20.2.4"), &victory));
+    let expected_victory = json!({ "at_ms": 26_137, "epoch": 10, "leader": "a", "quorum": ["a", "c", "d", "e"] });
+    assert_eq!((&json["real"]["version"], &json["real"]["victories"][2]), (&json!("20.2.4"), &expected_victory));
 
-    let player = Player::new(read(&report.replay().to_text()).expect("a valid scenario"));
+    let player = Player::new(read(&report.replay_scenario().to_text()).expect("a valid scenario"));
     let comparison = Comparison::of(&player).expect("a comparison");
-    let untimed_events =
-        |real: &RealRun| -> Vec<(MonId, RealEvent)> { real.events.iter().map(|it| (it.1, it.2.clone())).collect() };
+    let untimed_events = |real: &RealRun| -> Vec<(MonId, RealEvent)> {
+        real.events.iter().map(|event| (event.1, event.2.clone())).collect()
+    };
     assert_eq!(compared_real_run(&comparison).map(untimed_events), Some(untimed_events(&report.trial.real)));
     assert_eq!(comparison_warnings(&comparison), []);
 
@@ -244,11 +256,11 @@ fn a_recorded_storm_agrees_and_its_replay_opens() {
 }
 
 #[test]
-fn a_leader_quorum_or_delay_outside_the_simulated_range_disagrees() {
+fn comparison_fails_on_an_unexpected_leader_quorum_or_delay() {
     let recording_prefix = "v1 20.2.4 0 40000; 0 0 start; 0 1 start; 0 2 start; 70 0 probing 0; 74 1 probing 0; \
         80 2 probing 0; \
         300 0 victory 6 0 1 2; 12000 0 stop";
-    for (victories, agrees) in [
+    for (victories, should_agree) in [
         ("; 25000 1 victory 8 1 2", true),
         ("; 25000 1 victory 800 1 2", true),
         ("; 25000 2 victory 8 1 2", false),
@@ -258,11 +270,11 @@ fn a_leader_quorum_or_delay_outside_the_simulated_range_disagrees() {
         ("; 25000 1 victory 8 1 2; 39000 1 victory 10 1 2", false),
         ("", false),
     ] {
-        let plan = plan("monitors 3\nat 12s kill 0");
+        let plan = parse_plan("monitors 3\nat 12s kill 0");
         let trial =
             on_time_trial(&plan, RealRun::parse(&[recording_prefix, victories].concat(), 3).expect("a recording"));
         let report = LabReport::new(plan, trial);
-        assert_eq!((report.comparisons[0].agrees(), report.agrees()), (true, agrees), "{victories}");
+        assert_eq!((report.comparisons[0].agrees(), report.agrees()), (true, should_agree), "{victories}");
     }
 }
 
@@ -272,7 +284,7 @@ fn a_leader_quorum_or_delay_outside_the_simulated_range_disagrees() {
 fn simulated_runs_vary_the_order_of_nearly_simultaneous_boots() {
     let recording = "v1 16.2.15 0 12000; 1 0 start; 5 1 start; 9 2 start; 16 3 start; 20 4 start; 160 1 probing 0; \
         160 4 probing 0; 164 2 probing 0; 169 3 probing 0; 171 0 probing 0; 217 0 victory 10 0 1 2 3 4";
-    let plan = plan("monitors 5");
+    let plan = parse_plan("monitors 5");
     assert!(
         compare::compare(&plan, &on_time_trial(&plan, RealRun::parse(recording, 5).expect("a recording")))[0].agrees()
     );

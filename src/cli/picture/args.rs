@@ -84,7 +84,7 @@ pub(super) enum PictureKind {
     Slides,
     Sequence,
     /// A synthetic cluster (`made-up:NAME`), for testing the layout.
-    Sample,
+    LayoutSample,
     /// The cluster with its legend and timeline.
     Full,
     Timeline,
@@ -97,7 +97,7 @@ impl Args {
             Self { moving: true, .. } | Self { for_page: true, .. } => PictureKind::Animation,
             Self { steps: Some(_), .. } => PictureKind::Slides,
             Self { sequence: true, .. } => PictureKind::Sequence,
-            _ if self.sample_name().is_some() => PictureKind::Sample,
+            _ if self.sample_name().is_some() => PictureKind::LayoutSample,
             Self { whole: true, .. } => PictureKind::Full,
             Self { strip: true, .. } => PictureKind::Timeline,
             _ => PictureKind::Cluster,
@@ -115,21 +115,21 @@ impl Args {
     /// Returns a warning for each option that does not apply. These are not errors, because earlier releases accepted
     /// any combination.
     pub(super) fn unused_option_warnings(&self) -> Vec<String> {
-        use PictureKind::{Animation, Cluster, Full, Sample, Sequence, Slides, Timeline};
+        use PictureKind::{Animation, Cluster, Full, LayoutSample, Sequence, Slides, Timeline};
         let kind = self.kind();
-        let context = match kind {
+        let kind_phrase = match kind {
             Animation if self.for_page => "with `--for-page`",
             Animation => "with `--moving`",
             Slides => "with `--steps`",
             Sequence => "with `--sequence`",
-            Sample => "on a layout sample",
+            LayoutSample => "on a layout sample",
             Full => "with `--whole`",
             Timeline => "with `--strip`",
             Cluster => "on a static image",
         };
         // Each row is (option name, whether it was given, whether it applies to this kind of picture).
         let options = [
-            ("--at", self.at.is_some(), !matches!(kind, Slides | Sample | Sequence) && !self.for_page),
+            ("--at", self.at.is_some(), !matches!(kind, Slides | LayoutSample | Sequence) && !self.for_page),
             ("--size", self.size.is_some(), !matches!(kind, Slides | Sequence)),
             ("--width", self.width.is_some(), kind != Slides),
             ("--theme", self.theme.is_some(), !self.for_page),
@@ -142,14 +142,16 @@ impl Args {
             ("--from", self.from.is_some(), matches!(kind, Animation | Slides | Sequence)),
             ("--to", self.to.is_some(), matches!(kind, Animation | Slides | Sequence)),
         ];
-        let unused = options.iter().filter(|(_, is_given, applies)| *is_given && !applies);
-        let mut warnings: Vec<_> = unused.map(|(name, ..)| format!("`{name}` has no effect {context}")).collect();
-        if self.monitors.is_some() && kind != Sample {
+        let unused_options = options.iter().filter(|(_, is_given, applies)| *is_given && !applies);
+        let mut warnings: Vec<_> =
+            unused_options.map(|(name, ..)| format!("`{name}` has no effect {kind_phrase}")).collect();
+        if self.monitors.is_some() && kind != LayoutSample {
             warnings.push("`--monitors` has no effect: the scenario sets the number of monitors".into());
         }
         if self.size.is_some() && self.width.is_some() && !matches!(kind, Slides | Sequence) {
-            let (unused, used) = if kind == Animation { ("--size", "--width") } else { ("--width", "--size") };
-            warnings.push(format!("`{unused}` has no effect with `{used}`"));
+            let (ignored_option, used_option) =
+                if kind == Animation { ("--size", "--width") } else { ("--width", "--size") };
+            warnings.push(format!("`{ignored_option}` has no effect with `{used_option}`"));
         }
         warnings
     }

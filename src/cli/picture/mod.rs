@@ -27,7 +27,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     let kind = args.kind();
     let scenario =
-        if kind == PictureKind::Sample { Scenario::of(0) } else { input::load_scenario(&args.scenario, lang)? };
+        if kind == PictureKind::LayoutSample { Scenario::of(0) } else { input::load_scenario(&args.scenario, lang)? };
     let mut renderer = Renderer::new(&scenario, args, lang);
     let progress = Progress::start("Drawing", None);
     if let (PictureKind::Slides, Some(folder)) = (kind, &args.steps) {
@@ -52,7 +52,7 @@ pub(crate) fn render_preview(scenario: &Scenario, is_animated: bool) -> Result<S
 }
 
 fn write_slides(folder: &Path, slides: &[String]) -> Result<()> {
-    fs::create_dir_all(folder).map_err(|error| Error::write(folder, error))?;
+    fs::create_dir_all(folder).map_err(|error| Error::cannot_write(folder, error))?;
     let mut slide_paths = Vec::new();
     for (index, svg) in slides.iter().enumerate() {
         let path = folder.join(format!("{:02}.svg", index + 1));

@@ -53,10 +53,10 @@ impl<'a> Renderer<'a> {
     }
 
     pub fn render_slides(&mut self) -> Result<Vec<String>> {
-        let shot = self.requested_shot()?;
-        let slides = film::slides(self.scenario, &shot);
+        let clip = self.requested_clip()?;
+        let slides = film::slides(self.scenario, &clip);
         if slides.is_empty() {
-            self.warnings.push(format!("there are no steps to draw from {} s to {} s", shot.from, shot.to));
+            self.warnings.push(format!("there are no steps to draw from {} s to {} s", clip.from, clip.to));
         }
         Ok(slides.iter().map(|slide| self.to_svg(slide)).collect())
     }
@@ -73,9 +73,10 @@ impl<'a> Renderer<'a> {
             }
             (None, None) => DEFAULT_IMAGE_SIZE,
         };
-        let frame = Still { width, height, text: FONT_SCALE, window: Window::default(), calm: false, lang: self.lang };
+        let image_options =
+            Still { width, height, text: FONT_SCALE, window: Window::default(), calm: false, lang: self.lang };
         if let Some(name) = self.args.sample_name() {
-            return still::ring(&scenes::scene(name, self.args.monitors.unwrap_or(5)), &frame);
+            return still::ring(&scenes::scene(name, self.args.monitors.unwrap_or(5)), &image_options);
         }
         let at = self.args.at.unwrap_or_else(|| film::busiest(self.scenario));
         let mut player = Player::new(self.scenario.clone());
@@ -85,17 +86,18 @@ impl<'a> Renderer<'a> {
         self.warnings.extend(limit_warning(&player, self.lang));
         player.advance_to(at);
         match self.args.kind() {
-            PictureKind::Full => still::picture(&player, &frame),
-            PictureKind::Timeline => draw_timeline(&player, &frame),
+            PictureKind::Full => still::picture(&player, &image_options),
+            PictureKind::Timeline => draw_timeline(&player, &image_options),
             _ if self.args.notes && player.note().is_some() => {
-                let animation = self.record_animation(&Shot { width, height: Some(height), ..self.shot(at, at, at) });
+                let animation =
+                    self.record_animation(&Shot { width, height: Some(height), ..self.clip_options(at, at, at) });
                 Picture::new(animation.size, animation.title, animation.still)
             }
             _ => {
                 if self.args.notes {
                     self.warnings.push(format!("`--notes` has no effect: the scenario shows no note at {at} s"));
                 }
-                still::ring(&focused_scene(&player), &frame)
+                still::ring(&focused_scene(&player), &image_options)
             }
         }
     }
@@ -103,19 +105,19 @@ impl<'a> Renderer<'a> {
     fn render_sequence(&mut self) -> Result<String> {
         let Args { from, to, width, .. } = *self.args;
         let start = from.unwrap_or(Time::ZERO);
-        to.map_or(Ok(()), |to| check_period(start, to))?;
-        let sequence = Sequence::of_scenario(self.scenario, from, to);
+        to.map_or(Ok(()), |to| check_time_range(start, to))?;
+        let sequence = Sequence::from_scenario(self.scenario, from, to);
         if sequence.is_empty() {
-            let period = match to {
+            let period_text = match to {
                 Some(to) => format!("between {start} s and {to} s"),
                 None => format!("in the 10 minutes after {start} s"),
             };
-            return Err(Error::new(format!("there is no election {period}"))
+            return Err(Error::new(format!("there is no election {period_text}"))
                 .help("choose another period with `--from` and `--to`"));
         }
         let width = f32::from(width.unwrap_or(DEFAULT_SEQUENCE_WIDTH));
         let options =
-            SequenceOptions { width, text_scale: FONT_SCALE, lang: self.lang, is_touch: false, expanded: None };
+            SequenceOptions { width, text_scale: FONT_SCALE, lang: self.lang, is_touch: false, expanded_rows: None };
         let layout = SequenceLayout::new(&sequence, &options);
         if layout.size.0 > width {
             self.warnings.push(format!("`--width` is too small; using {} pixels", layout.size.0));
@@ -124,22 +126,22 @@ impl<'a> Renderer<'a> {
     }
 
     fn render_animation(&mut self) -> Result<String> {
-        let mut shot = self.requested_shot()?;
+        let mut clip = self.requested_clip()?;
         let lead_in =
             (self.args.for_page && self.args.from.is_none()).then(|| LeadIn::for_scenario(self.scenario)).flatten();
-        shot.from = lead_in.map_or(shot.from, |lead_in| lead_in.start.min(shot.from));
-        if self.args.at.is_some_and(|at| at != shot.still) {
-            self.warnings.push(format!("`--at` is outside the animation; using {} s", shot.still));
+        clip.from = lead_in.map_or(clip.from, |lead_in| lead_in.start.min(clip.from));
+        if self.args.at.is_some_and(|at| at != clip.still) {
+            self.warnings.push(format!("`--at` is outside the animation; using {} s", clip.still));
         }
-        self.check_keyframe_limit(&shot)?;
-        let (light, dark) = (theme::palette(false), theme::palette(true));
+        self.check_keyframe_limit(&clip)?;
+        let (light_palette, dark_palette) = (theme::palette(false), theme::palette(true));
         let colors = match self.args.theme {
             _ if self.args.for_page => Colours::OfPage,
-            _ if self.args.is_dark() => Colours::Own(&dark, None),
-            Some(Theme::Light) => Colours::Own(&light, None),
-            _ => Colours::Own(&light, Some(&dark)),
+            _ if self.args.is_dark() => Colours::Own(&dark_palette, None),
+            Some(Theme::Light) => Colours::Own(&light_palette, None),
+            _ => Colours::Own(&light_palette, Some(&dark_palette)),
         };
-        let svg = draw::film::svg(&self.record_animation(&shot), colors);
+        let svg = draw::film::svg(&self.record_animation(&clip), colors);
         // Store the time at which playback opens in `data-lead-in`, so that the page can start the preview at that
         // time.
         Ok(match lead_in {
@@ -148,9 +150,9 @@ impl<'a> Renderer<'a> {
         })
     }
 
-    fn record_animation(&mut self, shot: &Shot) -> draw::film::Film {
-        let animation = film::film(self.scenario, shot);
-        if self.args.size.is_some() && shot.height.is_some_and(|height| animation.size.1 > height) {
+    fn record_animation(&mut self, clip: &Shot) -> draw::film::Film {
+        let animation = film::film(self.scenario, clip);
+        if self.args.size.is_some() && clip.height.is_some_and(|height| animation.size.1 > height) {
             self.warnings.push(format!("`--size` is too small; using a height of {} pixels", animation.size.1));
         }
         animation
@@ -158,18 +160,20 @@ impl<'a> Renderer<'a> {
 
     /// Rejects an animation that would exceed `MAX_KEYFRAMES`. Counts the keyframes by simulating without drawing,
     /// which is much faster than building the animation.
-    fn check_keyframe_limit(&mut self, shot: &Shot) -> Result<()> {
+    fn check_keyframe_limit(&mut self, clip: &Shot) -> Result<()> {
         let mut player = Player::new(self.scenario.clone());
         let mut keyframe_count = 0;
-        while let Some(next_time) = player.next_at().filter(|next_time| *next_time <= shot.to) {
+        while let Some(next_time) = player.next_at().filter(|next_time| *next_time <= clip.to) {
             player.advance_to(next_time);
-            if next_time >= shot.from {
+            if next_time >= clip.from {
                 keyframe_count += self.scenario.monitors.len() + player.world().wire().in_flight();
             }
             if keyframe_count > MAX_KEYFRAMES {
-                let (limit, max_end_ms) = (MAX_KEYFRAMES / 1_000_000, next_time.0.saturating_sub(1) / 1_000);
-                return Err(Error::new(format!("the animation exceeds the limit of {limit} million keyframes"))
-                    .help(format!("use `--to {}s` or earlier, or a later `--from`", max_end_ms as f64 / 1e3)));
+                let (limit_millions, max_end_ms) = (MAX_KEYFRAMES / 1_000_000, next_time.0.saturating_sub(1) / 1_000);
+                return Err(Error::new(format!(
+                    "the animation exceeds the limit of {limit_millions} million keyframes"
+                ))
+                .help(format!("use `--to {}s` or earlier, or a later `--from`", max_end_ms as f64 / 1e3)));
             }
         }
         self.warnings.extend(limit_warning(&player, self.lang));
@@ -177,14 +181,14 @@ impl<'a> Renderer<'a> {
     }
 
     /// Returns the time range and drawing options for an animation or slides, as set on the command line.
-    fn requested_shot(&self) -> Result<Shot> {
+    fn requested_clip(&self) -> Result<Shot> {
         let (start, end) = film::whole_story(self.scenario);
         let (from, to) = (self.args.from.unwrap_or(start), self.args.to.unwrap_or(end));
-        check_period(from, to)?;
-        Ok(self.shot(from, to, self.args.at.unwrap_or_else(|| film::busiest(self.scenario)).clamp(from, to)))
+        check_time_range(from, to)?;
+        Ok(self.clip_options(from, to, self.args.at.unwrap_or_else(|| film::busiest(self.scenario)).clamp(from, to)))
     }
 
-    fn shot(&self, from: Time, to: Time, still: Time) -> Shot {
+    fn clip_options(&self, from: Time, to: Time, fallback_frame_time: Time) -> Shot {
         let Args { notes, for_page, .. } = *self.args;
         let (width, height) = match (self.args.width, self.args.size) {
             (Some(width), _) => (width, None),
@@ -192,11 +196,21 @@ impl<'a> Renderer<'a> {
             (None, None) => (if for_page { PREVIEW_WIDTH } else { DEFAULT_ANIMATION_WIDTH }, None),
         };
         let width = width.into();
-        Shot { from, to, still, notes, as_on_page: for_page, width, height, text: FONT_SCALE, lang: self.lang }
+        Shot {
+            from,
+            to,
+            still: fallback_frame_time,
+            notes,
+            as_on_page: for_page,
+            width,
+            height,
+            text: FONT_SCALE,
+            lang: self.lang,
+        }
     }
 }
 
-fn check_period(from: Time, to: Time) -> Result<()> {
+fn check_time_range(from: Time, to: Time) -> Result<()> {
     if to <= from {
         return Err(Error::new(format!("the end time ({to} s) is not after the start time ({from} s)"))
             .help("set them with `--from` and `--to`"));
@@ -205,13 +219,13 @@ fn check_period(from: Time, to: Time) -> Result<()> {
 }
 
 /// Draws the timeline up to one second after the player's current time.
-fn draw_timeline(player: &Player, frame: &Still) -> Picture {
-    let mut facts = timeline::facts_of(player);
-    facts.read(player);
-    let width = frame.width - timeline::picture::GUTTER;
-    let bounds = timeline::Room { width, height: frame.height, text: frame.text, bare: false };
-    let zoom = timeline::Scale::fitting(facts.folding(), true, width - 8.0, player.now() + Span::from_secs(1));
-    let scale = timeline::Scale::new(facts.folding(), true, zoom, player.now());
-    let lanes = timeline::Strip::new(player, &facts, scale, 0, bounds, frame.lang);
-    Picture::new((frame.width, frame.height), String::new(), lanes.shapes("bg"))
+fn draw_timeline(player: &Player, options: &Still) -> Picture {
+    let mut history = timeline::facts_of(player);
+    history.read(player);
+    let width = options.width - timeline::picture::GUTTER;
+    let bounds = timeline::Room { width, height: options.height, text: options.text, bare: false };
+    let zoom = timeline::Scale::fitting(history.folding(), true, width - 8.0, player.now() + Span::from_secs(1));
+    let scale = timeline::Scale::new(history.folding(), true, zoom, player.now());
+    let lanes = timeline::Strip::new(player, &history, scale, 0, bounds, options.lang);
+    Picture::new((options.width, options.height), String::new(), lanes.shapes("bg"))
 }

@@ -6,12 +6,12 @@ use monscope_core::view::{DeedScene, DownScene, FlightScene, MonScene, Scene, Ti
 
 const NOW: Time = Time(25_482_000);
 
-fn monitor_scene(i: u8, state: StateName, epoch: u32) -> MonScene {
-    let letter = if i < 26 { b'a' + i } else { b'A' + i - 26 };
+fn monitor_scene(rank: u8, state: StateName, epoch: u32) -> MonScene {
+    let letter = if rank < 26 { b'a' + rank } else { b'A' + rank - 26 };
     MonScene {
-        id: MonId(i),
+        id: MonId(rank),
         name: char::from(letter).to_string(),
-        rank: Some(Rank(i)),
+        rank: Some(Rank(rank)),
         state: Some(state),
         epoch: Some(epoch),
         electing_me: false,
@@ -29,30 +29,30 @@ fn monitor_scene(i: u8, state: StateName, epoch: u32) -> MonScene {
     }
 }
 
-fn timer(timer: Timer, remaining_ms: u64, length_ms: u64) -> Option<TimerScene> {
+fn timer_scene(timer: Timer, remaining_ms: u64, length_ms: u64) -> Option<TimerScene> {
     Some(TimerScene { timer, at: Some(NOW + Span::from_ms(remaining_ms)), length: Span::from_ms(length_ms) })
 }
 
 fn form_quorum(monitors: &mut [MonScene], leader: u8, quorum: RankSet, epoch: u32) {
-    for monitor in monitors.iter_mut().filter(|monitor| monitor.rank.is_some_and(|r| quorum.contains(r))) {
+    for monitor in monitors.iter_mut().filter(|monitor| monitor.rank.is_some_and(|rank| quorum.contains(rank))) {
         let is_leader = monitor.id.0 == leader;
         monitor.state = Some(if is_leader { StateName::Leader } else { StateName::Peon });
         (monitor.epoch, monitor.leader, monitor.quorum) = (Some(epoch), Some(Rank(leader)), quorum);
-        monitor.timer = if is_leader { None } else { timer(Timer::LeaseTimeout, 7_000, 10_000) };
+        monitor.timer = if is_leader { None } else { timer_scene(Timer::LeaseTimeout, 7_000, 10_000) };
     }
 }
 
 fn make_candidate(monitor: &mut MonScene, voter_ranks: &[u8], epoch: u32) {
     (monitor.state, monitor.epoch, monitor.electing_me) = (Some(StateName::Electing), Some(epoch), true);
-    monitor.acked_me = voter_ranks.iter().map(|v| Rank(*v)).collect();
-    monitor.timer = timer(Timer::Election, 4_960, 5_000);
+    monitor.acked_me = voter_ranks.iter().map(|rank| Rank(*rank)).collect();
+    monitor.timer = timer_scene(Timer::Election, 4_960, 5_000);
 }
 
 fn defer_to(monitor: &mut MonScene, candidate: u8, epoch: u32) {
     (monitor.state, monitor.epoch) = (Some(StateName::Electing), Some(epoch));
     monitor.leader_acked = Some(Rank(candidate));
     monitor.electing_me = false;
-    monitor.timer = timer(Timer::Election, 5_990, 6_000);
+    monitor.timer = timer_scene(Timer::Election, 5_990, 6_000);
 }
 
 fn kill(monitor: &mut MonScene) {
@@ -74,18 +74,18 @@ fn add_message(scene: &mut Scene, kind: Kind, from: u8, to: u8, progress_permill
 }
 
 /// Builds the synthetic scene with the given name. Any unknown name selects the election scene.
-pub fn scene(kind: &str, monitor_count: u8) -> Scene {
+pub fn scene(name: &str, monitor_count: u8) -> Scene {
     let mut scene = Scene { now: NOW, ..Scene::default() };
     scene.monitors = (0..monitor_count).map(|i| monitor_scene(i, StateName::Probing, 4)).collect();
-    match kind {
+    match name {
         "settled" => {
             form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
             scene.leader = Some(MonId(0));
         }
         "partition" => build_partition(&mut scene, monitor_count),
-        "cut" => build_cut(&mut scene, monitor_count),
-        "states" => build_states(&mut scene),
-        "unknown" => build_unknown(&mut scene, monitor_count),
+        "cut" => build_cut_links(&mut scene, monitor_count),
+        "states" => build_mixed_states(&mut scene),
+        "unknown" => build_unknown_states(&mut scene, monitor_count),
         _ => build_election(&mut scene, monitor_count),
     }
     scene
@@ -105,7 +105,7 @@ fn build_partition(scene: &mut Scene, monitor_count: u8) {
     scene.leader = Some(MonId(minority_size));
 }
 
-fn build_cut(scene: &mut Scene, monitor_count: u8) {
+fn build_cut_links(scene: &mut Scene, monitor_count: u8) {
     form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
     let (a, b, c) = (MonId(0), MonId(1), MonId(2));
     scene.cuts = vec![(a, b), (b, a), (c, a)];
@@ -116,18 +116,18 @@ fn build_cut(scene: &mut Scene, monitor_count: u8) {
 
 /// Builds a scene in which every second monitor's state is unknown, as with incomplete logs. Also adds a link that
 /// drops large messages.
-fn build_unknown(scene: &mut Scene, monitor_count: u8) {
+fn build_unknown_states(scene: &mut Scene, monitor_count: u8) {
     form_quorum(&mut scene.monitors, 0, RankSet::below(monitor_count.into()), 4);
     for monitor in scene.monitors.iter_mut().skip(1).step_by(2) {
         (monitor.state, monitor.epoch, monitor.timer, monitor.leader) = (None, None, None, None);
         monitor.quorum = RankSet::EMPTY;
     }
     scene.monitors[usize::from(monitor_count) - 1].epoch = None;
-    let large_kinds = 1 << Kind::Begin as u32 | 1 << Kind::Sync as u32;
-    scene.filters = vec![(MonId(0), MonId(2), large_kinds), (MonId(2), MonId(0), large_kinds)];
+    let large_message_mask = 1 << Kind::Begin as u32 | 1 << Kind::Sync as u32;
+    scene.filters = vec![(MonId(0), MonId(2), large_message_mask), (MonId(2), MonId(0), large_message_mask)];
 }
 
-fn build_states(scene: &mut Scene) {
+fn build_mixed_states(scene: &mut Scene) {
     let monitor_count = scene.monitors.len();
     let quorum = RankSet::below(monitor_count);
     form_quorum(&mut scene.monitors[..monitor_count.min(2)], 0, quorum, 4);
@@ -135,7 +135,7 @@ fn build_states(scene: &mut Scene) {
         match i % 7 {
             2 => make_candidate(monitor, &[2, 3], 5),
             3 => defer_to(monitor, 2, 5),
-            4 => monitor.timer = timer(Timer::Probe, 900, 2_000),
+            4 => monitor.timer = timer_scene(Timer::Probe, 900, 2_000),
             5 => monitor.state = Some(StateName::Synchronizing),
             6 => kill(monitor),
             0 => {
@@ -180,6 +180,6 @@ fn build_election(scene: &mut Scene, monitor_count: u8) {
             add_message(scene, kind, i, 1 + i % 3, progress_permille, 9);
             add_message(scene, Kind::Propose, i, (i * 7 + 3) % monitor_count, 1000 - progress_permille, 9);
         }
-        scene.flights.retain(|f| f.from != f.to);
+        scene.flights.retain(|message| message.from != message.to);
     }
 }

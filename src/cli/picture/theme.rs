@@ -13,11 +13,11 @@ fn default_value(name: &str) -> &'static str {
 /// Returns the default value of a color property in the light or dark theme.
 pub fn colour(name: &str, is_dark: bool) -> &'static str {
     let value = default_value(name);
-    let Some(pair) = value.strip_prefix("light-dark(") else {
-        let alias = value.trim_start_matches("var(--").trim_end_matches(')');
-        return colour(alias, is_dark);
+    let Some(light_dark_args) = value.strip_prefix("light-dark(") else {
+        let referenced_property = value.trim_start_matches("var(--").trim_end_matches(')');
+        return colour(referenced_property, is_dark);
     };
-    let (light_value, dark_value) = pair.split_once(',').expect("a colour for each theme");
+    let (light_value, dark_value) = light_dark_args.split_once(',').expect("a colour for each theme");
     if is_dark { dark_value.trim_end_matches(')').trim() } else { light_value }
 }
 

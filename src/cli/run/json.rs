@@ -33,17 +33,17 @@ pub(super) fn write(
     if let Some(comparison) = Comparison::of(player) {
         outcome.warnings.extend(comparison_warnings(&comparison).iter().map(|warning| warning.text(lang)));
     }
-    for (expect, status) in &outcome.expectations {
+    for (expect_line, status) in &outcome.expectations {
         let is_met = match status {
             Status::Met => Some(true),
             Status::Failed => Some(false),
             Status::Void | Status::NotReached => None,
             Status::NotDue => continue,
         };
-        emit(line(&json!({ "expect": expect, "met": is_met })))?;
+        emit(line(&json!({ "expect": expect_line, "met": is_met })))?;
     }
-    let methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
-    let [report, reports_by_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), methods);
+    let install_methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
+    let [report, reports_by_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), install_methods);
     if let Some(diagnosis) = diagnosis_line(player.scenario(), &report, reports_by_method.each_ref(), lang) {
         emit(line(&json!({ "diagnosis": diagnosis })))?;
     }

@@ -14,19 +14,19 @@ use crate::evidence::{self, LoadedEvidence};
 use crate::{output, report};
 
 pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
-    let zone = args.zone.unwrap_or_default();
-    let LoadedEvidence { input, errors, files_read } = evidence::load(&args.inputs, zone, Window::default());
-    let status = errors.iter().fold(ExitCode::SUCCESS, |_, error| error.report());
+    let utc_offset = args.zone.unwrap_or_default();
+    let LoadedEvidence { input, errors, files_read } = evidence::load(&args.inputs, utc_offset, Window::default());
+    let exit_code = errors.iter().fold(ExitCode::SUCCESS, |_, error| error.report());
     if files_read == 0 {
-        return Ok(status);
+        return Ok(exit_code);
     }
     log_warnings(&input, lang).iter().for_each(output::warn);
     if input.run.is_empty() && !input.evidence.has_log_messages() {
         return Err(Error::new("the input contains no monitor log messages"));
     }
     let mut options = Options::new(&input.evidence, lang);
-    options.zone = zone;
-    print_report(&input, &options, args.format).map(|()| status)
+    options.zone = utc_offset;
+    print_report(&input, &options, args.format).map(|()| exit_code)
 }
 
 fn print_report(input: &Reading, options: &Options, format: Format) -> Result<()> {

@@ -71,8 +71,8 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let mut player = Player::new(scenario);
     let until = args.until.or(args.until_ms).unwrap_or_else(|| player.scenario().default_end());
     // Hide the progress line when JSON events go to the terminal, because the two would overwrite each other.
-    let is_streaming = args.format == Format::Json && io::stdout().is_terminal();
-    let progress = if is_streaming { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };
+    let streams_to_terminal = args.format == Format::Json && io::stdout().is_terminal();
+    let progress = if streams_to_terminal { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };
     let outcome = match args.format {
         Format::Json => {
             let result =

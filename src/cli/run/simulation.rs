@@ -39,24 +39,24 @@ pub(super) fn play<E>(
     until: Time,
     lang: Lang,
     progress: &Progress,
-    mut observe: impl FnMut(&Player, &[Event]) -> Result<(), E>,
+    mut on_events: impl FnMut(&Player, &[Event]) -> Result<(), E>,
 ) -> Result<Outcome, E> {
     while player.next_at().is_some_and(|at| at <= until) {
         let previous_event_id = player.world().last_event();
         player.go_on();
-        observe(player, player.known_between(previous_event_id, player.world().last_event()))?;
-        progress.set(player.now().0);
+        on_events(player, player.known_between(previous_event_id, player.world().last_event()))?;
+        progress.advance_to(player.now().0);
     }
     // Do not advance the clock if a limit stopped the simulation, because later expectations would be checked against
     // stale state.
     if !player.is_full() {
         player.advance_to(until);
     }
-    let rows = player.score().rows().iter();
-    let rows = rows
+    let results = player.score().rows().iter();
+    let expectations = results
         .map(|(expect, met)| (player.scenario().expect_line(expect), expectation_status(player, expect, *met, until)));
     let warnings = limit_warning(player, lang).into_iter().collect();
-    Ok(Outcome { expectations: rows.collect(), end: player.now(), warnings })
+    Ok(Outcome { expectations: expectations.collect(), end: player.now(), warnings })
 }
 
 /// Plays a scenario up to `until`, or to the time at which a limit stops it.
@@ -100,13 +100,14 @@ impl Outcome {
 
     pub fn report_problems(&self, lang: Lang) {
         self.warnings.iter().for_each(output::warn);
-        for (expect, status) in &self.expectations {
-            let message = |phrase: Phrase| phrase.with("expect", expect.as_str());
-            let skipped_message = || message(Phrase::CliExpectSkipped).with("at", self.end.to_string()).text(lang);
+        for (expect_line, status) in &self.expectations {
+            let build_message = |phrase: Phrase| phrase.with("expect", expect_line.as_str());
+            let skipped_message =
+                || build_message(Phrase::CliExpectSkipped).with("at", self.end.to_string()).text(lang);
             match status {
                 Status::Met => {}
-                Status::Failed => output::error(message(Phrase::CliExpectFailed).text(lang)),
-                Status::Void => output::warn(message(Phrase::CliExpectVoid).text(lang)),
+                Status::Failed => output::error(build_message(Phrase::CliExpectFailed).text(lang)),
+                Status::Void => output::warn(build_message(Phrase::CliExpectVoid).text(lang)),
                 Status::NotDue => output::warn(skipped_message()),
                 Status::NotReached => output::error(skipped_message()),
             }

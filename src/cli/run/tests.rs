@@ -14,7 +14,7 @@ use crate::progress::Progress;
 const LONG_SCENARIO: &str =
     "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s\nexpect at 9s leader 1";
 
-fn player() -> Player {
+fn long_scenario_player() -> Player {
     Player::new(scenario::read(LONG_SCENARIO).expect("a scenario"))
 }
 
@@ -36,7 +36,7 @@ impl Write for LimitedPipe {
 
 #[test]
 fn output_is_streamed_during_the_run() {
-    let mut player = player();
+    let mut player = long_scenario_player();
     let until = Time::from_ms(30_000_000);
     let result = json::write(
         &mut player,
@@ -53,7 +53,7 @@ fn output_is_streamed_during_the_run() {
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
 fn every_event_is_printed() {
-    let (mut player, mut out) = (player(), Vec::new());
+    let (mut player, mut out) = (long_scenario_player(), Vec::new());
     let until = Time::from_ms(30_000_000);
     let outcome = json::write(&mut player, &Default::default(), until, Lang::En, &Progress::hidden(), &mut out)
         .expect("memory takes all");

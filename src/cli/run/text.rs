@@ -5,7 +5,7 @@ use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::{Strings, blocked_text, compared_real_run, comparison_warnings, real_difference};
+use monscope_core::internal::{Strings, blocked_text, compare_with_real_run, compared_real_run, comparison_warnings};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
@@ -17,7 +17,7 @@ use monscope_core::view::verdict::verdict;
 use monscope_core::view::{gather, log, still};
 
 use super::simulation::{self, Outcome, Status};
-use crate::output::{BAD, BOLD, GOOD, PLAIN, Report, WARNING};
+use crate::output::{BOLD, FAILURE, PLAIN, Report, SUCCESS, WARNING};
 use crate::progress::Progress;
 
 /// The maximum number of timeline rows. Excess rows are omitted from the middle.
@@ -26,24 +26,24 @@ const MAX_ROWS: usize = 40;
 #[derive(Default)]
 struct Timeline {
     rows: VecDeque<(Time, Style, String)>,
-    omitted_rows: u64,
+    omitted_row_count: u64,
 }
 
 impl Timeline {
     fn push(&mut self, at: Time, style: Style, text: String) {
         if self.rows.len() == MAX_ROWS {
             self.rows.remove(MAX_ROWS / 2);
-            self.omitted_rows += 1;
+            self.omitted_row_count += 1;
         }
         self.rows.push_back((at, style, text));
     }
 
     fn write(&self, report: &mut Report, lang: Lang) {
         for (index, (at, style, text)) in self.rows.iter().enumerate() {
-            if index == MAX_ROWS / 2 && self.omitted_rows > 0 {
+            if index == MAX_ROWS / 2 && self.omitted_row_count > 0 {
                 report.line(
                     PLAIN,
-                    format!("{:>12}  {}", "...", Phrase::CliOmitted.with("n", self.omitted_rows).text(lang)),
+                    format!("{:>12}  {}", "...", Phrase::CliOmitted.with("n", self.omitted_row_count).text(lang)),
                 );
             }
             report.span(PLAIN, format!("{:10.3} s  ", at.0 as f64 / 1e6)).line(*style, text);
@@ -53,20 +53,24 @@ impl Timeline {
 
 pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: &Progress) -> (Outcome, Report) {
     let mut timeline = Timeline::default();
-    let mut leader = None;
+    let mut last_leader = None;
     let mut skewed_mons = Vec::new();
     let Ok(mut outcome) = simulation::play(player, until, lang, progress, |player, events| {
         for action in events.iter().filter_map(|event| player.action(event)) {
             timeline.push(action.at, PLAIN, Names { player, lang }.did(action));
         }
-        if leader != player.world().serving() {
-            leader = player.world().serving();
-            timeline.push(player.now(), if leader.is_some() { GOOD } else { BAD }, describe_state(player, lang));
+        if last_leader != player.world().serving() {
+            last_leader = player.world().serving();
+            timeline.push(
+                player.now(),
+                if last_leader.is_some() { SUCCESS } else { FAILURE },
+                describe_state(player, lang),
+            );
         }
         for timecheck in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
             if !timecheck.skewed().eq(skewed_mons.iter().copied()) {
                 skewed_mons = timecheck.skewed().collect();
-                let style = if skewed_mons.is_empty() { GOOD } else { WARNING };
+                let style = if skewed_mons.is_empty() { SUCCESS } else { WARNING };
                 timeline.push(timecheck.at, style, log::timecheck(player, timecheck, lang).text());
             }
         }
@@ -80,18 +84,19 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
         report.line(PLAIN, lang.say(Phrase::CliSimulated));
     }
     timeline.write(report.newline(), lang);
-    let end = Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe_state(player, lang));
-    report.newline().line(BOLD, end.text(lang));
+    let end_message = Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe_state(player, lang));
+    report.newline().line(BOLD, end_message.text(lang));
     let world = player.world();
     let totals = Phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
     report.line(PLAIN, totals.text(lang));
     if !outcome.expectations.is_empty() {
         let count_with_status =
-            |wanted| outcome.expectations.iter().filter(|(_, status)| *status == wanted).count() as u64;
-        let (met, failed) = (count_with_status(Status::Met), count_with_status(Status::Failed));
-        let skipped = outcome.expectations.len() as u64 - met - failed;
-        let tally = Phrase::CliExpectations.with("met", met).with("failed", failed).with("skipped", skipped);
-        report.line(if outcome.passed() { PLAIN } else { BAD }, tally.text(lang));
+            |wanted_status| outcome.expectations.iter().filter(|(_, status)| *status == wanted_status).count() as u64;
+        let (met_count, failed_count) = (count_with_status(Status::Met), count_with_status(Status::Failed));
+        let skipped_count = outcome.expectations.len() as u64 - met_count - failed_count;
+        let counts_message =
+            Phrase::CliExpectations.with("met", met_count).with("failed", failed_count).with("skipped", skipped_count);
+        report.line(if outcome.passed() { PLAIN } else { FAILURE }, counts_message.text(lang));
     }
     outcome.warnings.extend(write_comparison(&mut report, player, lang));
     (outcome, report)
@@ -103,15 +108,15 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     let Some(comparison) = Comparison::of(first_run) else { return Vec::new() };
     let end = if comparison.includes(first_run.now()) { first_run.now() } else { comparison.end() };
     let second_run = simulation::replay(comparison.second().clone(), end, lang);
-    let truncated_first = (second_run.now() < first_run.now())
+    let truncated_first_run = (second_run.now() < first_run.now())
         .then(|| simulation::replay(first_run.scenario().clone(), second_run.now(), lang));
-    let first_run = truncated_first.as_ref().unwrap_or(first_run);
+    let first_run = truncated_first_run.as_ref().unwrap_or(first_run);
     let Difference { sentence, rows } = match compared_real_run(&comparison) {
-        Some(real) => real_difference(first_run, real, lang),
+        Some(real_run) => compare_with_real_run(first_run, real_run, lang),
         None => Difference::of(first_run, &second_run, lang),
     };
     report.newline();
-    if truncated_first.is_some() {
+    if truncated_first_run.is_some() {
         report.line(PLAIN, Strings::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
     }
     report.line(BOLD, sentence);

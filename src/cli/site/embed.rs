@@ -16,11 +16,11 @@ use crate::progress::Progress;
 
 const FOLDER_NAME: &str = concat!("monscope-", env!("CARGO_PKG_VERSION"));
 
-pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<()> {
-    let folder = parent.join(FOLDER_NAME);
+pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
+    let folder = parent_dir.join(FOLDER_NAME);
     write_site(&folder, site, figures_only)?;
     if figures_only {
-        figures::write_package(&folder, site)?;
+        figures::write_package_files(&folder, site)?;
     }
     output::print_line(folder.to_string_lossy())?;
     output::note("publish this folder next to your pages, and add this to one of them:");
@@ -37,8 +37,8 @@ pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<(
 /// Writes the site to `folder`, and shrinks its wasm files if the build has not already done so.
 pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Result<()> {
     let files = site.files()?;
-    let names: Vec<&str> = if figures_only {
-        figures::write_element(folder, site)?;
+    let file_names: Vec<&str> = if figures_only {
+        figures::write_element_files(folder, site)?;
         figures::ELEMENT_FILES.to_vec()
     } else {
         for (name, contents) in files {
@@ -49,7 +49,7 @@ pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Resul
         files.iter().map(|(name, _)| *name).collect()
     };
     if !site.optimized
-        && let Err(error) = run_wasm_opt(folder, &names)
+        && let Err(error) = run_wasm_opt(folder, &file_names)
     {
         output::warn(format!("cannot run `wasm-opt`, so the files work but are larger than necessary: {error}"));
         output::help("install it with `npm install --global binaryen`, then run this command again");
@@ -63,10 +63,10 @@ pub(super) fn print_web_server_advice() {
     output::help("when you publish them, enable gzip or Brotli compression for .wasm files");
 }
 
-fn run_wasm_opt(folder: &Path, names: &[&str]) -> io::Result<()> {
+fn run_wasm_opt(folder: &Path, file_names: &[&str]) -> io::Result<()> {
     let _progress = Progress::start("Running wasm-opt", None);
     // Start all processes before waiting for any, so that they run in parallel: npm's wasm-opt is single-threaded.
-    let children: Vec<_> = names
+    let children: Vec<_> = file_names
         .iter()
         .copied()
         .filter(|name| name.ends_with(".wasm"))

@@ -22,11 +22,11 @@ pub(super) const ELEMENT_FILES: [&str; 12] = [
     "words.zh.txt",
 ];
 
-pub(super) fn write_element(folder: &Path, site: Site) -> Result<()> {
+pub(super) fn write_element_files(folder: &Path, site: Site) -> Result<()> {
     // Refuse to write over the full application. Published pages may use its files, so they must be neither deleted nor
     // mixed with those of another build.
     if folder.join("monscope-element.js").exists() {
-        return Err(Error::write(folder, "it already contains the full application")
+        return Err(Error::cannot_write(folder, "it already contains the full application")
             .help("to update it, omit `--figures`; the full application includes figures")
             .help("if your pages use only figures, delete the folder and run this command again"));
     }
@@ -35,7 +35,7 @@ pub(super) fn write_element(folder: &Path, site: Site) -> Result<()> {
 }
 
 /// Writes `package.json`, the type declarations, and the adapters for Markdown sites and bundlers.
-pub(super) fn write_package(folder: &Path, site: Site) -> Result<()> {
+pub(super) fn write_package_files(folder: &Path, site: Site) -> Result<()> {
     copy_site_files(folder, site, &["fences.js", "figure.d.ts", "figure.jsx", "monscope.d.ts"])?;
     // Rename the script to match the full package, so that users can switch packages without changing their
     // configuration.
@@ -44,8 +44,8 @@ pub(super) fn write_package(folder: &Path, site: Site) -> Result<()> {
     // Remove the `"."` export, because this package has no `<mon-scope>`. Filter the lines instead of using serde_json,
     // which would sort the keys: the order of export conditions matters.
     let manifest = String::from_utf8_lossy(site.file("package.json")?);
-    let lines = manifest.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("\".\":"));
-    output::write_file(&folder.join("package.json"), lines.collect::<String>())
+    let kept_lines = manifest.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("\".\":"));
+    output::write_file(&folder.join("package.json"), kept_lines.collect::<String>())
 }
 
 fn copy_site_files(folder: &Path, site: Site, names: &[&str]) -> Result<()> {

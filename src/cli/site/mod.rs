@@ -11,16 +11,16 @@ pub(crate) mod sphinx;
 use crate::error::{Error, Result};
 
 /// The relative path and contents of each file.
-type Files = &'static [(&'static str, &'static [u8])];
+type EmbeddedFiles = &'static [(&'static str, &'static [u8])];
 
 /// The web interface's files, embedded in the executable, or the reason why this build omits them.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct Site {
-    files: std::result::Result<Files, &'static str>,
+    files: std::result::Result<EmbeddedFiles, &'static str>,
     /// Whether `wasm-opt` has already processed the wasm files.
     optimized: bool,
-    sphinx_extension: Files,
+    sphinx_extension: EmbeddedFiles,
 }
 
 impl Site {
@@ -47,7 +47,7 @@ impl Site {
         contents.ok_or_else(|| Error::new(format!("this build of monscope does not include `{name}`")))
     }
 
-    fn files(self) -> Result<Files> {
+    fn files(self) -> Result<EmbeddedFiles> {
         self.files.map_err(|message| {
             let (reason, fix) = message.split_once('\n').unwrap_or((message, ""));
             fix.lines().fold(Error::new(reason), Error::help)

@@ -9,7 +9,7 @@ use monscope_core::internal::{finish_reading, is_log};
 use monscope_core::text::Lang;
 
 use super::routes::{Routes, UserFile};
-use super::{Files, Site, server};
+use super::{EmbeddedFiles, Site, server};
 use crate::error::{Error, Result};
 use crate::{args, input, output};
 
@@ -30,35 +30,35 @@ pub(crate) struct Args {
 
 /// Serves the page with the given inputs. Without `lang`, the page follows the browser's language.
 pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<ExitCode> {
-    if let Some(first) = args.inputs.first() {
-        args::require_known_input(first)?;
+    if let Some(first_input) = args.inputs.first() {
+        args::require_known_input(first_input)?;
     }
     // Fail early if this build has no web interface, because loading the inputs may block on standard input.
     site.files()?;
-    let mut query = Vec::new();
+    let mut query_params = Vec::new();
     let files = match args.inputs.iter().find_map(|path| input::find_built_in(path)) {
-        Some(entry) if args.inputs.len() > 1 => {
-            return Err(Error::new(format!("the scenario `{}` cannot be opened with other inputs", entry.slug)));
+        Some(built_in) if args.inputs.len() > 1 => {
+            return Err(Error::new(format!("the scenario `{}` cannot be opened with other inputs", built_in.slug)));
         }
-        Some(entry) => {
-            query.push(format!("scenario={}", entry.slug));
+        Some(built_in) => {
+            query_params.push(format!("scenario={}", built_in.slug));
             Vec::new()
         }
         None => load_inputs(&args.inputs, lang.unwrap_or_default())?,
     };
-    Server::bind(site, args.port, args.no_browser)?.serve(query, files, lang, output::print_line)
+    Server::bind(site, args.port, args.no_browser)?.serve(query_params, files, lang, output::print_line)
 }
 
 /// A server that is bound to its port, but is not serving yet.
 pub(crate) struct Server {
-    site: Files,
+    site_files: EmbeddedFiles,
     listener: TcpListener,
     no_browser: bool,
 }
 
 impl Server {
     pub fn bind(site: Site, port: Option<u16>, no_browser: bool) -> Result<Self> {
-        Ok(Self { site: site.files()?, listener: listen(port)?, no_browser })
+        Ok(Self { site_files: site.files()?, listener: listen(port)?, no_browser })
     }
 
     /// Serves a scenario and opens it in the browser, where playback pauses at each of the scenario's notes.
@@ -74,19 +74,19 @@ impl Server {
 
     fn serve(
         self,
-        mut query: Vec<String>,
-        files: Vec<UserFile>,
+        mut query_params: Vec<String>,
+        user_files: Vec<UserFile>,
         lang: Option<Lang>,
         print_url: fn(String) -> Result<()>,
     ) -> Result<ExitCode> {
-        query.extend(lang.map(|lang| format!("lang={}", lang.tag())));
-        let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
+        query_params.extend(lang.map(|lang| format!("lang={}", lang.tag())));
+        let query = if query_params.is_empty() { String::new() } else { format!("?{}", query_params.join("&")) };
         let token = random_token()?;
         // Put the secret token in the fragment, which browsers omit from Referer headers.
-        let fragment = if files.is_empty() { String::new() } else { format!("#open={token}") };
+        let fragment = if user_files.is_empty() { String::new() } else { format!("#open={token}") };
 
-        let start_error = |error| Error::new(format!("cannot start the server: {error}"));
-        let url = format!("http://{}/{query}{fragment}", self.listener.local_addr().map_err(start_error)?);
+        let to_start_error = |error| Error::new(format!("cannot start the server: {error}"));
+        let url = format!("http://{}/{query}{fragment}", self.listener.local_addr().map_err(to_start_error)?);
         print_url(format!("Serving monscope at {url} (press Ctrl-C to stop)"))?;
         if !self.no_browser
             && let Err(error) = open::that_detached(&url)
@@ -94,8 +94,8 @@ impl Server {
             output::warn(format!("cannot open a browser: {error}"));
             output::help("open the URL above in your browser");
         }
-        let Err(error) = server::serve(self.listener, Routes { site: self.site, token, files });
-        Err(start_error(error))
+        let Err(error) = server::serve(self.listener, Routes { site_files: self.site_files, token, user_files });
+        Err(to_start_error(error))
     }
 }
 
@@ -109,27 +109,29 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     errors.iter().for_each(|error| _ = error.report());
     fatal_error.map_or(Ok(()), Err)?;
     for path in paths {
-        let buffered = buffer_pipe(&path, lang)?;
-        has_logs |= match &buffered {
+        let piped_bytes = read_if_pipe(&path, lang)?;
+        has_logs |= match &piped_bytes {
             Some(bytes) => is_log(bytes),
             None => input::is_log(&path)?,
         };
-        files.push(UserFile { path, pipe_contents: buffered.map(Into::into) });
+        files.push(UserFile { path, pipe_contents: piped_bytes.map(Into::into) });
     }
     if has_logs {
         return Ok(files);
     }
     let read_contents = |file: &UserFile| {
-        file.pipe_contents.as_ref().map_or_else(|| input::read(&file.path, lang), |it| Ok(it.to_vec()))
+        file.pipe_contents.as_ref().map_or_else(|| input::read(&file.path, lang), |bytes| Ok(bytes.to_vec()))
     };
     let mut reader = Reader::default();
     for file in files.iter().filter(|_| files.len() > 1) {
         reader.begin(&input::label(&file.path));
         reader.feed(&read_contents(file)?);
     }
-    if let Some(first) = files.first().filter(|_| !finish_reading(reader).cluster.is_ok_and(|it| it.is_status())) {
-        let label = input::label(&first.path);
-        let document = input::parse(&read_contents(first)?, &label, lang)?;
+    if let Some(first_file) =
+        files.first().filter(|_| !finish_reading(reader).cluster.is_ok_and(|document| document.is_status()))
+    {
+        let label = input::label(&first_file.path);
+        let document = input::parse(&read_contents(first_file)?, &label, lang)?;
         if !document.is_status() {
             input::print_warnings(&document.scenario, &label, lang);
         }
@@ -141,7 +143,7 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
 }
 
 /// Reads a pipe into memory, because a pipe can be read only once. Returns `None` for a regular file.
-fn buffer_pipe(path: &Path, lang: Lang) -> Result<Option<Vec<u8>>> {
+fn read_if_pipe(path: &Path, lang: Lang) -> Result<Option<Vec<u8>>> {
     input::prompt_if_interactive(path, "a scenario, status output or a log");
     input::file_size(path).is_none().then(|| input::read(path, lang)).transpose()
 }

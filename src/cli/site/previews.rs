@@ -20,7 +20,7 @@ pub(super) enum Preview {
 
 impl Preview {
     pub fn all() -> impl Iterator<Item = Self> {
-        [Self::Animation, Self::Image, Self::Text].into_iter().flat_map(|kind| GALLERY.iter().map(kind))
+        [Self::Animation, Self::Image, Self::Text].into_iter().flat_map(|constructor| GALLERY.iter().map(constructor))
     }
 
     pub fn path(self) -> String {
@@ -54,11 +54,11 @@ pub(super) fn write(folder: &Path, previews: &[Preview]) -> Result<()> {
         let index = next_index.fetch_add(1, Ordering::Relaxed);
         let Some(preview) = previews.get(index) else { return Ok(()) };
         output::write_file(&folder.join(preview.path()), preview.render()?)?;
-        progress.set(index as u64);
+        progress.advance_to(index as u64);
     };
     thread::scope(|scope| {
         let core_count = thread::available_parallelism().map_or(1, usize::from);
         let workers: Vec<_> = (0..core_count).map(|_| scope.spawn(drain_queue)).collect();
-        workers.into_iter().try_for_each(|worker| worker.join().unwrap_or_else(|cause| panic::resume_unwind(cause)))
+        workers.into_iter().try_for_each(|worker| worker.join().unwrap_or_else(|payload| panic::resume_unwind(payload)))
     })
 }

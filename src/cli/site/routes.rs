@@ -14,7 +14,7 @@ use hyper::{Method, Request, StatusCode};
 use percent_encoding::percent_decode_str;
 use tokio::io::AsyncReadExt;
 
-use super::Files;
+use super::EmbeddedFiles;
 use super::previews::Preview;
 use crate::input;
 
@@ -36,15 +36,15 @@ pub(super) struct UserFile {
 
 /// The content that the server offers.
 pub(super) struct Routes {
-    pub site: Files,
+    pub site_files: EmbeddedFiles,
     /// The secret that a URL must contain to access the user's files.
     pub token: String,
-    pub files: Vec<UserFile>,
+    pub user_files: Vec<UserFile>,
 }
 
 impl Routes {
     pub async fn respond(&self, request: &Request<Incoming>) -> Response {
-        if !has_local_host(request) {
+        if !has_loopback_host(request) {
             return error_response(StatusCode::FORBIDDEN, "the Host header must be 127.0.0.1 or localhost");
         }
         if !matches!(*request.method(), Method::GET | Method::HEAD) {
@@ -55,7 +55,7 @@ impl Routes {
         let path = percent_decode_str(request.uri().path()).decode_utf8_lossy();
         let path = path.trim_start_matches('/');
         let response = match path.strip_prefix("open/").and_then(|rest| rest.split_once('/')) {
-            Some((token, index)) if token == self.token => self.serve_user_file(index).await,
+            Some((token, file_index)) if token == self.token => self.serve_user_file(file_index).await,
             Some(_) => {
                 Some(error_response(StatusCode::NOT_FOUND, "this link has expired; use the latest URL from monscope"))
             }
@@ -65,7 +65,7 @@ impl Routes {
     }
 
     async fn serve_site_file(&self, path: &str) -> Option<Response> {
-        if let Some((_, contents)) = self.site.iter().find(|(name, _)| *name == path) {
+        if let Some((_, contents)) = self.site_files.iter().find(|(name, _)| *name == path) {
             return Some(ok_response(content_type(path), full_body(*contents)));
         }
         let preview = Preview::all().find(|preview| preview.path() == path)?;
@@ -76,11 +76,11 @@ impl Routes {
     }
 
     /// Serves one of the user's files, or the list of their names if `file_index` is empty.
-    async fn serve_user_file(&self, index: &str) -> Option<Response> {
-        let mut response = if index.is_empty() {
+    async fn serve_user_file(&self, file_index: &str) -> Option<Response> {
+        let mut response = if file_index.is_empty() {
             ok_response(MIME_JSON, full_body(serde_json::Value::from(self.file_names()).to_string()))
         } else {
-            let file = self.files.get(index.parse::<usize>().ok()?)?;
+            let file = self.user_files.get(file_index.parse::<usize>().ok()?)?;
             match &file.pipe_contents {
                 Some(bytes) => ok_response(MIME_BINARY, full_body(bytes.clone())),
                 None => match tokio::fs::File::open(&file.path).await {
@@ -95,19 +95,21 @@ impl Routes {
 
     /// Returns the files' paths relative to their common folder, so that `a/mon.log` and `b/mon.log` stay distinct.
     fn file_names(&self) -> Vec<String> {
-        let paths = || self.files.iter().map(|file| file.path.as_path());
-        let mut folders = paths().take(1).flat_map(|first| first.ancestors().skip(1));
+        let paths = || self.user_files.iter().map(|file| file.path.as_path());
+        let mut ancestors = paths().take(1).flat_map(|first| first.ancestors().skip(1));
         let common_folder =
-            folders.find(|folder| paths().all(|path| path.starts_with(folder))).unwrap_or(Path::new(""));
+            ancestors.find(|folder| paths().all(|path| path.starts_with(folder))).unwrap_or(Path::new(""));
         paths().map(|path| input::label(path.strip_prefix(common_folder).unwrap_or(path)).into_owned()).collect()
     }
 }
 
 /// Returns whether the Host header names the loopback interface, which guards against DNS rebinding. Any port is
 /// accepted, because an SSH tunnel may change it.
-fn has_local_host(request: &Request<Incoming>) -> bool {
+fn has_loopback_host(request: &Request<Incoming>) -> bool {
     let authority = request.headers().get(header::HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
-    authority.is_some_and(|it| matches!(it.host().to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost" | "[::1]"))
+    authority.is_some_and(|authority| {
+        matches!(authority.host().to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost" | "[::1]")
+    })
 }
 
 fn content_type(path: &str) -> &'static str {

@@ -49,10 +49,11 @@ mod tests {
 
     #[test]
     fn the_path_is_percent_decoded_exactly_once() -> io::Result<()> {
-        let site = &[("a b/集群 100%+#1.txt", b"odd".as_slice()), ("%41", b"percent"), ("A", b"letter")];
-        let routes = Arc::new(Routes { site: site.to_vec().leak(), token: "token".into(), files: Vec::new() });
+        let site_files = &[("a b/集群 100%+#1.txt", b"odd".as_slice()), ("%41", b"percent"), ("A", b"letter")];
+        let routes =
+            Arc::new(Routes { site_files: site_files.to_vec().leak(), token: "token".into(), user_files: Vec::new() });
         tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
-            for (path, body) in [
+            for (path, expected_body) in [
                 ("/a%20b/%E9%9B%86%E7%BE%A4%20100%25+%231.txt", "odd"),
                 ("/a%20b/%e9%9b%86%e7%be%a4%20100%25%2B%231.txt", "odd"),
                 ("/a+b/%E9%9B%86%E7%BE%A4%20100%25+%231.txt", "not found\n"),
@@ -65,7 +66,7 @@ mod tests {
                 serve_connection(server, Arc::clone(&routes), IDLE_TIMEOUT).await;
                 let mut response = String::new();
                 client.read_to_string(&mut response).await?;
-                assert!(response.ends_with(body), "{path}: {response}");
+                assert!(response.ends_with(expected_body), "{path}: {response}");
             }
             Ok(())
         })
@@ -73,7 +74,8 @@ mod tests {
 
     #[test]
     fn idle_connections_are_closed_before_during_and_after_a_request() -> io::Result<()> {
-        let routes = Arc::new(Routes { site: &[("index.html", b"page")], token: "token".into(), files: Vec::new() });
+        let routes =
+            Arc::new(Routes { site_files: &[("index.html", b"page")], token: "token".into(), user_files: Vec::new() });
         tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
             for request in ["", "GET / HT", "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"] {
                 let (mut client, server) = tokio::io::duplex(4096);

@@ -9,19 +9,19 @@ use crate::output;
 
 const PACKAGE_NAME: &str = "sphinx_monscope";
 
-pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<()> {
-    let package = parent.join(PACKAGE_NAME);
-    embed::write_site(&package.join("dist"), site, figures_only)?;
+pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
+    let package_dir = parent_dir.join(PACKAGE_NAME);
+    embed::write_site(&package_dir.join("dist"), site, figures_only)?;
     for (name, contents) in site.sphinx_extension {
-        output::write_file(&package.join(name), contents)?;
+        output::write_file(&package_dir.join(name), contents)?;
     }
     // Tell Git to track `dist`: the extension needs it, but most Python projects ignore folders of that name.
-    output::write_file(&package.join(".gitignore"), "!dist/\n__pycache__/\n")?;
-    output::print_line(package.to_string_lossy())?;
+    output::write_file(&package_dir.join(".gitignore"), "!dist/\n__pycache__/\n")?;
+    output::print_line(package_dir.to_string_lossy())?;
 
     output::note("add these lines to conf.py, then write `.. mon-figure:: leader-dies` in a document:");
     // Quote the path as a JSON string, which is also a valid Python literal.
-    let import_path = output::escape(&serde_json::Value::from(import_path(parent)).to_string());
+    let import_path = output::escape(&serde_json::Value::from(import_path(parent_dir)).to_string());
     let _ = writeln!(
         io::stderr(),
         "\nimport os, sys\n\
@@ -36,7 +36,7 @@ pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<(
 /// absolute if there is none.
 fn import_path(folder: &Path) -> String {
     let folder = path::absolute(folder).unwrap_or_else(|_| folder.to_owned());
-    let project = folder.ancestors().find(|dir| dir.join("conf.py").is_file());
-    let path = project.and_then(|project| folder.strip_prefix(project).ok()).unwrap_or(&folder);
+    let project_dir = folder.ancestors().find(|dir| dir.join("conf.py").is_file());
+    let path = project_dir.and_then(|project_dir| folder.strip_prefix(project_dir).ok()).unwrap_or(&folder);
     if path.as_os_str().is_empty() { ".".to_owned() } else { path.to_string_lossy().into_owned() }
 }

@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use clap::ValueHint;
 use monscope_core::experiment::{Sweep, SweepSpec, Tally, Variant};
-use monscope_core::internal::{Strings, lower_bounds, omits_second_run, result_warnings, sweep_warnings};
+use monscope_core::internal::{Strings, lower_bound_flags, omits_compared_changes, result_warnings, sweep_warnings};
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Edition, Scenario, Session};
 use monscope_core::text::{Lang, Phrase, Said};
@@ -19,7 +19,7 @@ use rayon::prelude::*;
 
 use crate::error::{Error, Result};
 use crate::progress::Progress;
-use crate::workers::{INTERRUPTED_STATUS, Jobs, Workers};
+use crate::workers::{INTERRUPTED_EXIT_STATUS, Jobs, WorkerPool};
 use crate::{input, output, values};
 
 const AFTER_HELP: &str = "\
@@ -68,26 +68,26 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if let Some(path) = &args.plot {
         check_plot_path(path, &args.input)?;
     }
-    let workers = Workers::start(&args.jobs)?;
-    note_implied_settings(&scenario, &sweep, lang);
+    let workers = WorkerPool::start(&args.jobs)?;
+    print_implied_settings(&scenario, &sweep, lang);
     if sweep.ends_early() {
         output::note(lang.say(Phrase::CliSweepEndsEarly));
     }
     // Tell the user that the scenario's `compare` lines are ignored, unless the table's subtitle will say so.
-    if omits_second_run(&sweep) && !matches!(args.format, Format::Table) {
+    if omits_compared_changes(&sweep) && !matches!(args.format, Format::Table) {
         output::note(lang.say(Strings::SweepFirstRunOnly));
     }
     sweep_warnings(&sweep).iter().for_each(|warning| output::warn(warning.text(lang)));
 
-    let tallies = measure(&sweep, &workers).map_err(to_error)?;
+    let tallies = run_sweep(&sweep, &workers).map_err(to_error)?;
     let title = if scenario.title.is_empty() { &input::label(&args.input) } else { lang.told(&scenario.title) };
-    let results = Results { title, sweep: &sweep, tallies };
+    let results = SweepResults { title, sweep: &sweep, tallies };
     if results.is_partial() {
-        output::warn(results.with_counts(Phrase::CliSweepInterrupted).text(lang));
+        output::warn(results.fill_run_counts(Phrase::CliSweepInterrupted).text(lang));
     }
     if results.finished_runs() > 0 {
         match args.format {
-            Format::Table => table::report(&results, lang).print()?,
+            Format::Table => table::render(&results, lang).print()?,
             Format::Csv => output::print_raw(records::format_csv(&results).as_bytes())?,
             Format::Json => output::print_raw(records::format_json(&results).as_bytes())?,
         }
@@ -96,20 +96,20 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             output::write_file(path, plot::render_svg(&results, lang))?;
         }
     }
-    Ok(ExitCode::from(if results.is_partial() { INTERRUPTED_STATUS } else { 0 }))
+    Ok(ExitCode::from(if results.is_partial() { INTERRUPTED_EXIT_STATUS } else { 0 }))
 }
 
-fn check_plot_path(path: &Path, scenario: &Path) -> Result<()> {
+fn check_plot_path(path: &Path, scenario_path: &Path) -> Result<()> {
     if path.as_os_str() == "-" {
         return Err(Error::new("`--plot` cannot write to standard output").help("use a file name that ends in `.svg`"));
     }
-    output::check_svg_path(path, scenario)?;
+    output::check_svg_path(path, scenario_path)?;
     output::check_writable(path)
 }
 
 /// Prints a note for each setting that the sweep had to override. For example, varying `strategy` switches all variants
 /// to the modern edition.
-fn note_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
+fn print_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
     let Some(variant) = sweep.variants().first() else { return };
     let is_varied = |setting: &str| variant.values.iter().any(|(name, _)| name == setting);
     if is_varied("strategy") && scenario.edition != Edition::Modern {
@@ -122,23 +122,23 @@ fn note_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
 
 /// Runs the sweep and returns the statistics of each variant. The variants advance together, so their run counts are
 /// equal even after Ctrl-C.
-fn measure(sweep: &Arc<Sweep>, workers: &Workers) -> std::result::Result<Vec<Tally>, Said> {
+fn run_sweep(sweep: &Arc<Sweep>, workers: &WorkerPool) -> std::result::Result<Vec<Tally>, Said> {
     let progress = Progress::start("Simulating", Some(sweep.runs().into()));
-    let (runs, sweep) = (sweep.runs(), Arc::clone(sweep));
+    let (run_count, sweep) = (sweep.runs(), Arc::clone(sweep));
     let mut tallies = vec![Tally::default(); sweep.variants().len()];
-    for batch in workers.batches(runs, move |runs| measure_batch(&sweep, &runs)) {
-        for (tally, partial_tally) in tallies.iter_mut().zip(batch?) {
+    for batch_tallies in workers.run_in_batches(run_count, move |run_indices| measure_batch(&sweep, &run_indices)) {
+        for (tally, partial_tally) in tallies.iter_mut().zip(batch_tallies?) {
             tally.merge(&partial_tally);
-            progress.set(tally.runs.into());
+            progress.advance_to(tally.runs.into());
         }
     }
     Ok(tallies)
 }
 
-fn measure_batch(sweep: &Sweep, runs: &Range<u32>) -> std::result::Result<Vec<Tally>, Said> {
+fn measure_batch(sweep: &Sweep, run_indices: &Range<u32>) -> std::result::Result<Vec<Tally>, Said> {
     let measure_variant = |variant_index| {
         let tallies =
-            runs.clone().into_par_iter().map(|run_index| sweep.measure(variant_index, run_index..run_index + 1));
+            run_indices.clone().into_par_iter().map(|run_index| sweep.measure(variant_index, run_index..run_index + 1));
         tallies.try_reduce(Tally::default, |mut tally, partial_tally| {
             tally.merge(&partial_tally);
             Ok(tally)
@@ -147,14 +147,14 @@ fn measure_batch(sweep: &Sweep, runs: &Range<u32>) -> std::result::Result<Vec<Ta
     (0..sweep.variants().len()).into_par_iter().map(measure_variant).collect()
 }
 
-struct Results<'a> {
+struct SweepResults<'a> {
     title: &'a str,
     sweep: &'a Sweep,
     /// The statistics of each variant, in the order of `sweep.variants()`.
     tallies: Vec<Tally>,
 }
 
-impl Results<'_> {
+impl SweepResults<'_> {
     fn rows(&self) -> impl Iterator<Item = (&Variant, &Tally)> {
         self.sweep.variants().iter().zip(&self.tallies)
     }
@@ -175,30 +175,32 @@ impl Results<'_> {
 
     /// Whether any outage statistic is only a lower bound, because a run ended during the outage.
     fn has_lower_bounds(&self) -> bool {
-        self.tallies.iter().any(|tally| lower_bounds(&tally.unwritable_ms).contains(&true))
+        self.tallies.iter().any(|tally| lower_bound_flags(&tally.unwritable_ms).contains(&true))
     }
 
     /// Returns the lines shown below the title: the run count, then a note if the scenario's `compare` lines were
     /// ignored.
     fn subtitles(&self, lang: Lang) -> Vec<String> {
         let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
-        let runs = self.with_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
-        let scope_note = omits_second_run(self.sweep).then(|| lang.say(Strings::SweepFirstRunOnly).to_owned());
-        [runs].into_iter().chain(scope_note).collect()
+        let run_count_line =
+            self.fill_run_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
+        let comparison_note =
+            omits_compared_changes(self.sweep).then(|| lang.say(Strings::SweepFirstRunOnly).to_owned());
+        [run_count_line].into_iter().chain(comparison_note).collect()
     }
 
-    fn with_counts(&self, phrase: Phrase) -> Said {
+    fn fill_run_counts(&self, phrase: Phrase) -> Said {
         phrase.with("done", u64::from(self.finished_runs())).with("runs", u64::from(self.sweep.runs()))
     }
 }
 
 /// Returns the name of each monitor that was the leader at the end of a run, with the number of such runs.
 fn final_leaders<'a>(variant: &'a Variant, tally: &'a Tally) -> impl Iterator<Item = (&'a str, u32)> {
-    tally.leaders().map(|(mon, runs)| (variant.scenario.monitors[mon.index()].name.as_str(), runs))
+    tally.leaders().map(|(mon, run_count)| (variant.scenario.monitors[mon.index()].name.as_str(), run_count))
 }
 
 /// Formats milliseconds as seconds with one decimal.
-fn rounded_seconds(millis: u64) -> String {
+fn format_rounded_seconds(millis: u64) -> String {
     let tenths = (millis + 50) / 100;
     format!("{}.{}", tenths / 10, tenths % 10)
 }

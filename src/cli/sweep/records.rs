@@ -1,23 +1,24 @@
 //! The results of a sweep as CSV or JSON, with one line per variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
-use monscope_core::internal::lower_bounds;
+use monscope_core::internal::lower_bound_flags;
 use serde_json::{Map, json};
 
-use super::{Results, final_leaders};
+use super::{SweepResults, final_leaders};
 use crate::output::escape;
 
 const CSV_COLUMNS: &str = "runs,unrecovered,unwritable_ms_min,unwritable_ms_median,unwritable_ms_p95,\
     unwritable_ms_max,elections_min,elections_median,elections_p95,elections_max,leaders,partial,\
     unwritable_lower_bounds";
 
-pub(super) fn format_json(results: &Results<'_>) -> String {
+pub(super) fn format_json(results: &SweepResults<'_>) -> String {
     let format_record = |(variant, tally): (&Variant, &Tally)| {
-        let vary: Map<_, _> = variant.values.iter().map(|(name, value)| (name.clone(), json!(value))).collect();
+        let varied_settings: Map<_, _> =
+            variant.values.iter().map(|(name, value)| (name.clone(), json!(value))).collect();
         let leaders: Map<_, _> =
             final_leaders(variant, tally).map(|(name, runs)| (name.to_owned(), json!(runs))).collect();
         let record = json!({
-            "vary": vary,
+            "vary": varied_settings,
             "runs": tally.runs,
             "unrecovered": tally.unrecovered(),
             "unwritable_ms": tally.unwritable_ms.quantiles(),
@@ -31,11 +32,14 @@ pub(super) fn format_json(results: &Results<'_>) -> String {
     results.rows().map(format_record).collect()
 }
 
-pub(super) fn format_csv(results: &Results<'_>) -> String {
+pub(super) fn format_csv(results: &SweepResults<'_>) -> String {
     let quantile_fields = |distribution: &Distribution| {
-        distribution.quantiles().into_iter().flat_map(|it| [it.min, it.median, it.p95, it.max].map(|n| n.to_string()))
+        distribution
+            .quantiles()
+            .into_iter()
+            .flat_map(|stats| [stats.min, stats.median, stats.p95, stats.max].map(|n| n.to_string()))
     };
-    let mut lines = vec![results.varied_settings().chain([CSV_COLUMNS.to_owned()]).collect::<Vec<_>>()];
+    let mut records = vec![results.varied_settings().chain([CSV_COLUMNS.to_owned()]).collect::<Vec<_>>()];
     for (variant, tally) in results.rows() {
         let leaders: Vec<_> = final_leaders(variant, tally).map(|(name, runs)| format!("{name}={runs}")).collect();
         let mut fields: Vec<_> = variant.values.iter().map(|(_, value)| escape_csv_field(value)).collect();
@@ -43,14 +47,14 @@ pub(super) fn format_csv(results: &Results<'_>) -> String {
         fields.extend(quantile_fields(&tally.unwritable_ms).chain(quantile_fields(&tally.elections)));
         fields.extend([escape_csv_field(&leaders.join(" ")), results.is_partial().to_string()]);
         fields.push(lower_bound_names(tally).join(" "));
-        lines.push(fields);
+        records.push(fields);
     }
-    lines.iter().map(|fields| fields.join(",") + "\n").collect()
+    records.iter().map(|fields| fields.join(",") + "\n").collect()
 }
 
 /// Returns the names of the outage statistics, such as `p95`, that are only lower bounds.
 fn lower_bound_names(tally: &Tally) -> Vec<&'static str> {
-    let statistics = ["min", "median", "p95", "max"].into_iter().zip(lower_bounds(&tally.unwritable_ms));
+    let statistics = ["min", "median", "p95", "max"].into_iter().zip(lower_bound_flags(&tally.unwritable_ms));
     statistics.filter_map(|(name, is_lower_bound)| is_lower_bound.then_some(name)).collect()
 }
 

@@ -144,8 +144,8 @@ pub mod strip {
         pub struct Facts(pub(super) timeline::Facts);
 
         impl Facts {
-            pub fn new(monitors: usize, folding: Folding) -> Self {
-                Self(timeline::Facts::new((0..monitors).map(default_name).collect(), folding))
+            pub fn new(monitor_count: usize, folding: Folding) -> Self {
+                Self(timeline::Facts::new((0..monitor_count).map(default_name).collect(), folding))
             }
 
             pub fn read(&mut self, events: &[Event], marks: &[Event]) {
@@ -204,7 +204,7 @@ pub mod svg {
     /// Renders a picture as SVG whose colors are CSS variables, for compatibility with release `432a30c`. The page's
     /// style sheet defines the variables for the class `monscope`.
     pub(super) fn render(picture: &still::Picture) -> String {
-        let palette = Palette { colours: HUES.map(|hue| format!("var(--{hue})")).into(), font: "var(--font)".into() };
+        let palette = Palette { colours: HUES.map(|name| format!("var(--{name})")).into(), font: "var(--font)".into() };
         svg::file(&picture.shapes, picture.size, &picture.title, &palette).replacen(
             "<svg",
             "<svg class=\"monscope\"",

@@ -6,7 +6,7 @@ use crate::input::document::{Document, parse_document};
 use crate::input::logs::Run;
 use crate::input::reader::{Reading, finish_reading, read_evidence};
 use crate::input::status::View;
-use crate::input::{Evidence, Reader, decode_text, detect_install, without_keys};
+use crate::input::{Evidence, Reader, decode_text, detect_install, mask_secret_keys};
 use crate::scenario::{DocError, Scenario};
 use crate::shell::{Install, Method};
 use crate::text::{Lang, Said};
@@ -27,7 +27,7 @@ pub struct Input {
 impl Input {
     /// Returns the cluster if it came from status output rather than from a scenario.
     pub fn status(&self) -> Option<&Opened> {
-        self.cluster.as_ref().ok().filter(|opened| !opened.found.is_empty())
+        self.cluster.as_ref().ok().filter(|document| !document.found.is_empty())
     }
 
     /// Returns notes on how the logs' timestamps were interpreted, and which time range was analyzed.
@@ -67,8 +67,13 @@ impl From<Method> for Installed {
 }
 
 impl Opened {
-    fn new(Document { scenario, outputs }: Document, install: &Install) -> Self {
-        Self { scenario, views: outputs.views(), found: outputs.commands(), installed: install.method.into() }
+    fn new(Document { scenario, status_outputs }: Document, install: &Install) -> Self {
+        Self {
+            scenario,
+            views: status_outputs.views(),
+            found: status_outputs.commands(),
+            installed: install.method.into(),
+        }
     }
 
     /// Extracts the evidence for a diagnosis. `name` and `bytes` must be those of the file that `self` was parsed from.
@@ -83,10 +88,10 @@ pub fn open(bytes: &[u8]) -> Result<Opened, DocError> {
 }
 
 /// Like [`crate::input::read`], but tolerates irregular case and spacing in a scenario, such as `AT 12 S`.
-pub fn open_text(document: &str) -> Result<Opened, DocError> {
+pub fn open_text(text: &str) -> Result<Opened, DocError> {
     let mut install = Install::default();
-    detect_install(without_keys(document).as_deref().unwrap_or(document), &mut install);
-    Ok(Opened::new(parse_document(document)?, &install))
+    detect_install(mask_secret_keys(text).as_deref().unwrap_or(text), &mut install);
+    Ok(Opened::new(parse_document(text)?, &install))
 }
 
 impl Reader {
@@ -101,7 +106,7 @@ impl Report {
     /// Adds simulated predictions, and notes on how the logs were interpreted. If the evidence is anonymized, notes
     /// that name a monitor are omitted.
     pub fn complete(&mut self, input: &Input, lang: Lang) {
-        let scenario = input.cluster.as_ref().ok().map(|opened| &opened.scenario);
+        let scenario = input.cluster.as_ref().ok().map(|document| &document.scenario);
         self.add_predictions_and_assumptions(&input.evidence, &input.run, scenario, lang);
     }
 }

@@ -23,15 +23,15 @@ pub mod json_lines {
     }
 
     /// Returns newline-terminated lines for the elections, outages and findings, then the summary.
-    pub fn lines(run: &Run, lang: Lang) -> impl Iterator<Item = String> {
-        let lines = run.findings.iter().map(move |item| FindingLine {
+    pub fn lines(log_run: &Run, lang: Lang) -> impl Iterator<Item = String> {
+        let finding_lines = log_run.findings.iter().map(move |item| FindingLine {
             kind: item.kind.name(),
-            monitors: item.monitors.iter().map(|monitor| run.name(*monitor)).collect(),
+            monitors: item.monitors.iter().map(|monitor| log_run.name(*monitor)).collect(),
             text: item.text.text(lang),
             from: item.when.from.to_string(),
             to: item.when.to.to_string(),
         });
-        with_findings(run, lines.map(|line| finding(&line)))
+        with_findings(log_run, finding_lines.map(|line| finding(&line)))
     }
 }
 

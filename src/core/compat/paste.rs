@@ -5,9 +5,9 @@ pub use crate::input::status::{FILE_MAX, View};
 use crate::scenario::{DocError, Scenario};
 
 pub fn read_bytes(bytes: &[u8]) -> Result<Scenario, DocError> {
-    open(bytes).map(|opened| opened.scenario)
+    open(bytes).map(|document| document.scenario)
 }
 
-pub fn read(document: &str) -> Result<Scenario, DocError> {
-    open_text(document).map(|opened| opened.scenario)
+pub fn read(text: &str) -> Result<Scenario, DocError> {
+    open_text(text).map(|document| document.scenario)
 }

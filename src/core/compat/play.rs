@@ -30,8 +30,8 @@ pub mod program {
     use crate::scenario::{DocError, Place, Scenario};
     use crate::text::Lang;
 
-    pub fn read_object(object: &str) -> Result<Scenario, DocError> {
-        calls::read_object(&json::parse(object).map_err(|error| error.at(Place::NOWHERE))?)
+    pub fn read_object(json_text: &str) -> Result<Scenario, DocError> {
+        calls::read_object(&json::parse(json_text).map_err(|error| error.at(Place::NOWHERE))?)
     }
 
     pub fn problem(error: &DocError, lang: Lang) -> String {

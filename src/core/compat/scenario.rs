@@ -41,7 +41,7 @@ impl Scenario {
     #[deprecated(note = "use `remarks`")]
     pub fn idle_options(&self) -> impl Iterator<Item = &'static str> {
         let defaults = Options::default();
-        let changed = OPTIONS.iter().filter(move |option| option.get(&self.options) != option.get(&defaults));
-        changed.filter(|option| option.idle).map(|option| option.name)
+        let changed_options = OPTIONS.iter().filter(move |option| option.get(&self.options) != option.get(&defaults));
+        changed_options.filter(|option| option.idle).map(|option| option.name)
     }
 }

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use crate::mon::Branch;
 use crate::player::Player;
 use crate::sim::EventId;
-use crate::text::{Lang, PHRASES, Phrase, Said, parse_catalog};
-use crate::view::why::{Why, explain_with};
+use crate::text::{Lang, PHRASE_TABLES, Phrase, Said, parse_catalog};
+use crate::view::why::{Why, explain_with_texts};
 use crate::view::wording::branches::{ENGLISH_CATALOG, Entry};
 use crate::view::wording::template::collect_styled_line;
 use crate::view::wording::{Line, Tone, hundredths, tenths, thousandths};
@@ -50,7 +50,10 @@ const fn english_templates<const N: usize>(phrases: &[Phrase]) -> [&'static str;
 
 macro_rules! tables {
     ($($index:literal)+) => {
-        &[$((PHRASES[$index].0, &english_templates::<{ PHRASES[$index].1.len() }>(PHRASES[$index].1))),+]
+        &[$((
+            PHRASE_TABLES[$index].0,
+            &english_templates::<{ PHRASE_TABLES[$index].1.len() }>(PHRASE_TABLES[$index].1),
+        )),+]
     };
 }
 
@@ -100,11 +103,11 @@ pub fn fill(template: &str, values: &[(&'static str, Val<'_>)]) -> Line {
         let text = match value {
             Val::Text(text) => text.to_owned(),
             Val::Num(n) => n.to_string(),
-            Val::Tenths(us) => tenths(us),
-            Val::Hundredths(us) => hundredths(us),
-            Val::Millis(us) => thousandths(us),
-            Val::Hue(hue) => {
-                tone.get_or_insert(hue);
+            Val::Tenths(micros) => tenths(micros),
+            Val::Hundredths(micros) => hundredths(micros),
+            Val::Millis(micros) => thousandths(micros),
+            Val::Hue(color) => {
+                tone.get_or_insert(color);
                 String::new()
             }
         };
@@ -144,11 +147,11 @@ fn parse_branch_texts(text: &str) -> impl Iterator<Item = (&str, &str, &str)> {
             let mut parts = rest.split(" | ");
             let [sentence, rule, story] = std::array::from_fn(|_| parts.next().unwrap_or_default());
             let (heading, rule) = rule.split_once(" // ").unwrap_or(("", rule));
-            let (test, effect) = rule.split_once('→').unwrap_or((rule, ""));
+            let (condition, effect) = rule.split_once('→').unwrap_or((rule, ""));
             vec![
                 (id, "", sentence),
                 (id, ".heading", heading),
-                (id, ".test", test.trim()),
+                (id, ".test", condition.trim()),
                 (id, ".effect", effect.trim()),
                 (id, ".story", story),
             ]
@@ -174,29 +177,29 @@ pub fn sentence(text: &str, branch: Branch) -> Option<&str> {
 #[deprecated(note = "use `Lang::branch`")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reference {
-    texts: BTreeMap<String, String>,
+    texts_by_key: BTreeMap<String, String>,
     /// Whether the text passed to `new` was non-empty, even if it had no valid entries.
-    has_source: bool,
+    has_source_text: bool,
 }
 
 impl Reference {
     pub fn new(text: String) -> Self {
-        let texts =
+        let texts_by_key =
             parse_branch_texts(&text).map(|(id, suffix, text)| ([id, suffix].concat(), text.to_owned())).collect();
-        Self { texts, has_source: !text.is_empty() }
+        Self { texts_by_key, has_source_text: !text.is_empty() }
     }
 
     pub fn entry(&self, branch: Branch) -> Entry<'_> {
-        Entry::from_catalog(branch, |id| self.texts.get(id).map(String::as_str))
+        Entry::from_catalog(branch, |id| self.texts_by_key.get(id).map(String::as_str))
     }
 
     pub const fn is_empty(&self) -> bool {
-        !self.has_source
+        !self.has_source_text
     }
 }
 
 #[doc(hidden)]
 #[deprecated(note = "use `view::why::explain`")]
-pub fn why(player: &Player, id: EventId, reference: &Reference, lang: Lang) -> Option<Why> {
-    explain_with(player, id, &|branch| reference.entry(branch), lang)
+pub fn why(player: &Player, event_id: EventId, reference: &Reference, lang: Lang) -> Option<Why> {
+    explain_with_texts(player, event_id, &|branch| reference.entry(branch), lang)
 }

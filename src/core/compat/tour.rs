@@ -42,14 +42,14 @@ pub struct TourStep {
 
 const fn tour_step(
     caption: Phrase,
-    part: Part,
+    highlighted_part: Part,
     pace: Pace,
     (from_ms, preview_ms, to_ms): (u64, u64, u64),
     speed_milli: u32,
 ) -> TourStep {
     TourStep {
         says: caption,
-        part,
+        part: highlighted_part,
         pace,
         section: (Time::from_ms(from_ms), Time::from_ms(to_ms)),
         still: Time::from_ms(preview_ms),
@@ -76,7 +76,7 @@ pub const STOPS: [TourStep; 9] = [
 
 /// Builds the tour's scenario from the first built-in one. The script keeps only its first action and gains a commit;
 /// killing the leader is left to the user.
-fn scenario() -> Scenario {
+fn tour_scenario() -> Scenario {
     let first_scenario = gallery::first();
     let commit = Scripted { at: Time::from_ms(6_000), action: Action::Commit { count: 1, mon: None }, by: By::Author };
     let script = first_scenario.script.iter().take(1).cloned().chain([commit]);
@@ -86,16 +86,16 @@ fn scenario() -> Scenario {
 /// Returns a player at the start of tour step `index`, with that step's events already simulated. Returns `None` if
 /// `index` is out of range.
 pub fn player(index: usize) -> Option<Player> {
-    let stop = STOPS.get(index)?;
-    let mut player = Player::new(scenario());
-    if STOPS[..index].iter().any(|stop| stop.pace == Pace::Waits) {
+    let step = STOPS.get(index)?;
+    let mut player = Player::new(tour_scenario());
+    if STOPS[..index].iter().any(|step| step.pace == Pace::Waits) {
         player.advance_to(LEADER_KILL_TIME);
         // Cannot fail, because the leader exists in this scenario.
         player.apply(Action::Kill(vec![LEADER])).ok()?;
     }
-    let simulate_until = if stop.pace == Pace::Waits { LEADER_KILL_TIME } else { stop.section.1 };
+    let simulate_until = if step.pace == Pace::Waits { LEADER_KILL_TIME } else { step.section.1 };
     player.advance_to(simulate_until);
-    player.seek(stop.section.0);
+    player.seek(step.section.0);
     Some(player)
 }
 

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use super::conflict::{self, Conflict};
-use super::monitor::{Monitor, is_cleared, latest};
-use super::quorum::{self, Inputs, QuorumClaim, QuorumState, Verdict};
+use super::monitor::{Monitor, is_check_cleared, latest};
+use super::quorum::{self, QuorumClaim, QuorumState, Verdict, VerdictInputs};
 use crate::input::cluster::{choose_monmap, is_unrelated};
 use crate::input::logs::{Instant, Kind};
-use crate::input::observation::{Fact, Message, Monmap, Observation, parse_placeholder};
+use crate::input::observation::{Fact, Message, Monmap, Observation, parse_rank_placeholder};
 
 /// The maximum number of monitors tracked. Corrupt input could otherwise name arbitrarily many.
 const MAX_MONITORS: usize = 64;
@@ -22,7 +22,7 @@ pub(super) struct Cluster<'a> {
     /// All known monitors, with the members of the monmap first.
     pub monitors: Vec<Monitor<'a>>,
     /// Monitors that answered for an unrelated cluster. They are not in `monitors`.
-    pub unrelated: Vec<String>,
+    pub unrelated_monitors: Vec<String>,
     pub verdict: Verdict<'a>,
     /// The latest timestamp in the input, excluding client timeouts.
     pub logs_end: Option<Instant>,
@@ -32,13 +32,16 @@ impl<'a> Cluster<'a> {
     pub fn new(observations: &'a [Observation]) -> Self {
         let monmap = choose_monmap(observations);
         let mut names: Vec<&str> = Vec::new();
-        let members = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
-        let (foreign, related): (Vec<_>, Vec<_>) = observations.iter().partition(|it| is_unrelated(it, monmap));
-        let related_names: BTreeSet<&String> = related.iter().flat_map(|observation| &observation.monitors).collect();
-        let foreign_names: BTreeSet<&String> = foreign.iter().flat_map(|observation| &observation.monitors).collect();
-        let unrelated =
+        let member_names = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
+        let (foreign_observations, related_observations): (Vec<_>, Vec<_>) =
+            observations.iter().partition(|observation| is_unrelated(observation, monmap));
+        let related_names: BTreeSet<&String> =
+            related_observations.iter().flat_map(|observation| &observation.monitors).collect();
+        let foreign_names: BTreeSet<&String> =
+            foreign_observations.iter().flat_map(|observation| &observation.monitors).collect();
+        let unrelated_monitors =
             foreign_names.difference(&related_names).take(MAX_MONITORS).map(|name| (*name).clone()).collect();
-        for name in members.chain(related_names) {
+        for name in member_names.chain(related_names) {
             if !names.contains(&name.as_str()) && names.len() < MAX_MONITORS {
                 names.push(name);
             }
@@ -48,24 +51,27 @@ impl<'a> Cluster<'a> {
         let conflicts: Vec<Conflict<'a>> =
             find_cluster_conflict(observations, monmap).into_iter().chain(monitor_conflicts).collect();
         conflict::discard_disputed_replies(&conflicts, &mut monitors);
-        let logs_end =
-            observations.iter().filter(|it| !it.is(Message::ClientTimeout)).filter_map(Observation::at).max();
+        let logs_end = observations
+            .iter()
+            .filter(|observation| !observation.is_message(Message::ClientTimeout))
+            .filter_map(Observation::at)
+            .max();
         let names = monitors.iter().map(|monitor| monitor.name);
         let standalone_monitors =
             names.filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty()).collect();
         let verdict = quorum::determine_verdict(
-            &Inputs { observations, monitors: &monitors, monmap, logs_end, standalone_monitors },
+            &VerdictInputs { observations, monitors: &monitors, monmap, logs_end, standalone_monitors },
             conflicts,
         );
         conflict::discard_disputed_replies(&verdict.conflicts, &mut monitors);
-        let claim = verdict.last_quorum.as_ref().filter(|claim| verdict.is_current && !claim.members.is_empty());
+        let quorum = verdict.last_quorum.as_ref().filter(|quorum| verdict.is_current && !quorum.members.is_empty());
         for monitor in &mut monitors {
-            monitor.in_quorum = match claim {
-                Some(claim) if !monitor.name.is_empty() => Some(claim.contains(monitor.name)),
+            monitor.in_quorum = match quorum {
+                Some(quorum) if !monitor.name.is_empty() => Some(quorum.contains(monitor.name)),
                 _ => in_quorum_by_own_evidence(monitor, observations),
             };
         }
-        Self { observations, monmap, monitors, unrelated, verdict, logs_end }
+        Self { observations, monmap, monitors, unrelated_monitors, verdict, logs_end }
     }
 
     /// Returns the current quorum, if its members are known.
@@ -88,17 +94,19 @@ impl<'a> Cluster<'a> {
     /// Whether a monitor is in the monmap. `None` if the monmap or the monitor's name is unknown.
     pub fn is_member(&self, name: &str) -> Option<bool> {
         self.monmap
-            .filter(|_| !name.is_empty() && parse_placeholder(name).is_none())
-            .map(|it| it.member(name).is_some())
+            .filter(|_| !name.is_empty() && parse_rank_placeholder(name).is_none())
+            .map(|monmap| monmap.member(name).is_some())
     }
 
     /// Returns whether the monmap can be assumed current. Returns `false` if only out-of-quorum monitors reported the
     /// monmap, because they may have missed a change.
     pub fn is_monmap_current(&self) -> bool {
         let epoch = self.monmap.map(|monmap| monmap.epoch);
-        let mut sources =
-            self.observations.iter().filter(|it| it.monmap().is_some_and(|monmap| Some(monmap.epoch) == epoch));
-        sources.any(|it| !matches!(&it.fact, Fact::Answer(answer) if !answer.state.in_quorum()))
+        let mut sources = self
+            .observations
+            .iter()
+            .filter(|observation| observation.monmap().is_some_and(|monmap| Some(monmap.epoch) == epoch));
+        sources.any(|observation| !matches!(&observation.fact, Fact::Answer(answer) if !answer.state.in_quorum()))
     }
 
     pub fn address(&self, name: &str) -> Option<&'a str> {
@@ -111,7 +119,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns the disallowed leaders and the output that lists them. Only output with the current monmap is
     /// considered.
-    pub fn barred_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
+    pub fn disallowed_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
         let current_monmap = self.monmap?;
         let read_disallowed = |observation: &'a Observation| {
             let monmap = observation.monmap()?;
@@ -119,28 +127,37 @@ impl<'a> Cluster<'a> {
                 && monmap.members.iter().all(|member| current_monmap.member(&member.name).is_some());
             Some((monmap.epoch, (observation, monmap.barred_leaders.as_deref().filter(|_| is_current)?)))
         };
-        self.observations.iter().filter_map(read_disallowed).max_by_key(|(epoch, _)| *epoch).map(|(_, barred)| barred)
+        self.observations
+            .iter()
+            .filter_map(read_disallowed)
+            .max_by_key(|(epoch, _)| *epoch)
+            .map(|(_, disallowed)| disallowed)
     }
 
     /// Returns the quorum members that are not known to be disallowed leaders, in rank order.
     pub fn eligible_leaders(&self, quorum: &QuorumClaim<'a>) -> Vec<&'a str> {
-        let disallowed = self.barred_leaders().map_or(&[][..], |(_, disallowed)| disallowed);
+        let disallowed = self.disallowed_leaders().map_or(&[][..], |(_, disallowed)| disallowed);
         quorum.members.iter().filter(|member| !disallowed.contains(member)).map(String::as_str).collect()
     }
 
     /// Whether the input shows stretch mode, in which connection scores decide the leader.
     pub fn is_stretch_mode(&self) -> bool {
-        self.observations.iter().any(|it| it.fact == Fact::StretchMode || it.is(Message::NoLocation))
+        self.observations
+            .iter()
+            .any(|observation| observation.fact == Fact::StretchMode || observation.is_message(Message::NoLocation))
     }
 
     pub fn fsid(&self) -> Option<&'a str> {
-        let logged_fsid = || latest(self.observations.iter().filter(|it| it.is(Message::Fsid)))?.value();
+        let logged_fsid =
+            || latest(self.observations.iter().filter(|observation| observation.is_message(Message::Fsid)))?.value();
         self.monmap.and_then(|monmap| monmap.fsid.as_deref()).or_else(logged_fsid)
     }
 
     /// The lines of status output that give the overall health, such as `HEALTH_WARN`.
     pub fn health_lines(&self) -> impl Iterator<Item = &'a Observation> {
-        self.observations.iter().filter(|it| matches!(it.fact, Fact::Quorum(_)) && it.source.summary == "HEALTH_")
+        self.observations.iter().filter(|observation| {
+            matches!(observation.fact, Fact::Quorum(_)) && observation.source.summary == "HEALTH_"
+        })
     }
 
     pub fn has_outdated_log(&self, monitor: &Monitor<'_>) -> bool {
@@ -156,18 +173,26 @@ impl<'a> Cluster<'a> {
 }
 
 /// Returns a conflict if the input describes two clusters, since it is unclear which one to diagnose.
-fn find_cluster_conflict<'a>(observations: &'a [Observation], chosen: Option<&'a Monmap>) -> Option<Conflict<'a>> {
-    let source = observations
-        .iter()
-        .find(|it| it.monmap().zip(chosen).is_some_and(|(other, chosen)| std::ptr::eq(other, chosen)))?;
-    let is_other_quorum = |obs: &Observation| {
-        let fsids = obs.monmap().and_then(|monmap| monmap.fsid.as_ref()).zip(chosen.and_then(|it| it.fsid.as_ref()));
-        matches!(obs.fact, Fact::Quorum(_))
-            && obs.monitors.len() > 1
+fn find_cluster_conflict<'a>(
+    observations: &'a [Observation],
+    chosen_monmap: Option<&'a Monmap>,
+) -> Option<Conflict<'a>> {
+    let monmap_source = observations.iter().find(|observation| {
+        observation.monmap().zip(chosen_monmap).is_some_and(|(other, chosen)| std::ptr::eq(other, chosen))
+    })?;
+    let is_foreign_quorum = |observation: &Observation| {
+        let fsids = observation
+            .monmap()
+            .and_then(|monmap| monmap.fsid.as_ref())
+            .zip(chosen_monmap.and_then(|monmap| monmap.fsid.as_ref()));
+        matches!(observation.fact, Fact::Quorum(_))
+            && observation.monitors.len() > 1
             && fsids.is_some_and(|(other, chosen)| other != chosen)
     };
-    let mut foreign_observations = observations.iter().filter(|it| is_unrelated(it, chosen) || is_other_quorum(it));
-    foreign_observations.find_map(|other| Conflict::between_clusters(source, other))
+    let mut foreign_observations = observations
+        .iter()
+        .filter(|observation| is_unrelated(observation, chosen_monmap) || is_foreign_quorum(observation));
+    foreign_observations.find_map(|other| Conflict::between_clusters(monmap_source, other))
 }
 
 /// Returns whether a monitor is in quorum, judging only by observations of that monitor. This is the fallback when the
@@ -178,21 +203,27 @@ fn in_quorum_by_own_evidence(monitor: &Monitor<'_>, observations: &[Observation]
     }
     let health_notice = latest(monitor.messages(&[Message::OutOfQuorum, Message::BackInQuorum]).into_iter());
     let is_superseded = |health_notice: &Observation| {
-        is_cleared(observations, health_notice, "MON_DOWN")
-            || monitor.last_joined.is_some_and(|election| election.is_after(health_notice))
+        is_check_cleared(observations, health_notice, "MON_DOWN")
+            || monitor.last_joined_election.is_some_and(|election| election.is_after(health_notice))
     };
     // Ignore a state that precedes a stop or loss, because the log of a killed monitor ends while it is still in
     // quorum.
-    let departures =
-        monitor.observations.iter().filter(|it| matches!(it.fact, Fact::Incident(Kind::Stop | Kind::Lost)));
-    match monitor.state().filter(|(state_obs, _)| !departures.clone().any(|loss| loss.is_after(state_obs))) {
-        Some((state_obs, state))
-            if state.in_quorum() && health_notice.is_none_or(|health_notice| !health_notice.is_after(state_obs)) =>
+    let departures = monitor
+        .observations
+        .iter()
+        .filter(|observation| matches!(observation.fact, Fact::Incident(Kind::Stop | Kind::Lost)));
+    match monitor
+        .state()
+        .filter(|(state_evidence, _)| !departures.clone().any(|departure| departure.is_after(state_evidence)))
+    {
+        Some((state_evidence, state))
+            if state.in_quorum()
+                && health_notice.is_none_or(|health_notice| !health_notice.is_after(state_evidence)) =>
         {
             Some(true)
         }
         _ => health_notice
             .filter(|health_notice| !is_superseded(health_notice))
-            .map(|health_notice| health_notice.is(Message::BackInQuorum)),
+            .map(|health_notice| health_notice.is_message(Message::BackInQuorum)),
     }
 }

@@ -14,15 +14,20 @@ pub(super) struct Conflict<'a> {
     /// The monitor whose state is in doubt.
     pub disputed_monitor: Option<&'a str>,
     /// The monitor name to insert into `phrase`, or an empty string.
-    subject: &'a str,
-    text: Phrase,
+    monitor_name: &'a str,
+    phrase: Phrase,
     /// The conflicting observations, with the healthy one first.
     pub sides: [&'a Observation; 2],
 }
 
 impl<'a> Conflict<'a> {
-    fn new(text: Phrase, subject: &'a str, sides: [&'a Observation; 2]) -> Option<Self> {
-        (sides[0].source.file != sides[1].source.file).then_some(Self { disputed_monitor: None, subject, text, sides })
+    fn new(phrase: Phrase, monitor_name: &'a str, sides: [&'a Observation; 2]) -> Option<Self> {
+        (sides[0].source.file != sides[1].source.file).then_some(Self {
+            disputed_monitor: None,
+            monitor_name,
+            phrase,
+            sides,
+        })
     }
 
     /// Creates a conflict between status output from two different clusters.
@@ -33,32 +38,33 @@ impl<'a> Conflict<'a> {
     /// Returns whether the failure is a missing admin socket, which may only mean that the command ran on the wrong
     /// host or outside the container.
     pub fn is_missing_socket(&self) -> bool {
-        self.sides[1].is(Message::SocketMissing)
+        self.sides[1].is_message(Message::SocketMissing)
     }
 
     /// Whether a named member of a quorum appears to have stopped.
     pub fn is_member_failure(&self) -> bool {
-        self.text == Strings::ConflictMemberFailed && !self.subject.is_empty() && !self.is_missing_socket()
+        self.phrase == Strings::ConflictMemberFailed && !self.monitor_name.is_empty() && !self.is_missing_socket()
     }
 
     /// Creates a conflict between output that shows a stable quorum and logs that end during an election storm.
     /// `election` is the storm's last election.
-    pub fn with_storm(stable: &'a Observation, election: &'a Observation) -> Option<Self> {
-        Self::new(Strings::ConflictStorm, "", [stable, election])
+    pub fn with_storm(stable_quorum: &'a Observation, election: &'a Observation) -> Option<Self> {
+        Self::new(Strings::ConflictStorm, "", [stable_quorum, election])
     }
 
     pub fn describe(&self, files: &[String]) -> Said {
         let [first, second] = self.sides.map(|side| files.get(side.source.file).cloned().unwrap_or_default());
-        self.text.with("mon", name(self.subject)).with("first", first).with("second", second)
+        self.phrase.with("mon", name(self.monitor_name)).with("first", first).with("second", second)
     }
 }
 
 /// Removes the replies of each monitor whose state is disputed, so that no finding is based on contradictory evidence.
 pub(super) fn discard_disputed_replies(conflicts: &[Conflict<'_>], monitors: &mut [Monitor<'_>]) {
-    for monitor in
-        monitors.iter_mut().filter(|monitor| conflicts.iter().any(|it| it.disputed_monitor == Some(monitor.name)))
+    for monitor in monitors
+        .iter_mut()
+        .filter(|monitor| conflicts.iter().any(|conflict| conflict.disputed_monitor == Some(monitor.name)))
     {
-        monitor.observations.retain(|it| !is_reply(it));
+        monitor.observations.retain(|observation| !is_reply(observation));
     }
 }
 
@@ -78,11 +84,11 @@ fn is_failure(observation: &Observation) -> bool {
 
 /// The monitor's last reply in each file.
 fn last_replies<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
-    let replies = || monitor.observations.iter().copied().filter(|it| is_reply(it));
-    replies().filter(|reply| !replies().any(|other| supersedes(other, reply))).collect()
+    let replies = || monitor.observations.iter().copied().filter(|observation| is_reply(observation));
+    replies().filter(|reply| !replies().any(|other| is_later_in_file(other, reply))).collect()
 }
 
-fn supersedes(later: &Observation, earlier: &Observation) -> bool {
+fn is_later_in_file(later: &Observation, earlier: &Observation) -> bool {
     later.source.file == earlier.source.file && later.source.line > earlier.source.line
 }
 
@@ -96,7 +102,7 @@ pub(super) fn find_for_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>
     let replies = last_replies(monitor);
     let find_conflict = |first: &'a Observation, second: &'a Observation| {
         let first_answer = status_answer(first)?;
-        let text = match status_answer(second) {
+        let phrase = match status_answer(second) {
             None => Strings::ConflictFailed,
             Some(second_answer)
                 if first_answer.state.in_quorum()
@@ -107,7 +113,7 @@ pub(super) fn find_for_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>
             }
             Some(_) => return None,
         };
-        Some(Conflict { disputed_monitor: Some(monitor.name), ..Conflict::new(text, monitor.name, [first, second])? })
+        Some(Conflict { disputed_monitor: Some(monitor.name), ..Conflict::new(phrase, monitor.name, [first, second])? })
     };
     replies.iter().find_map(|first| replies.iter().find_map(|second| find_conflict(first, second)))
 }
@@ -121,27 +127,30 @@ pub(super) fn find_for_quorum<'a>(
     observations: &'a [Observation],
 ) -> Vec<Conflict<'a>> {
     let quorum_observation = quorum.observation;
-    let is_last_in_file = |obs: &Observation| !claims.iter().any(|claim| supersedes(claim.observation, obs));
+    let is_last_in_file =
+        |observation: &Observation| !claims.iter().any(|claim| is_later_in_file(claim.observation, observation));
     let is_order_unknown = |epoch: Option<u64>| epoch.zip(quorum.epoch).is_none();
-    let failure_count =
-        monitors.iter().filter(|it| last_replies(it).into_iter().any(is_failed_or_out_of_quorum)).count();
+    let failed_monitor_count =
+        monitors.iter().filter(|monitor| last_replies(monitor).into_iter().any(is_failed_or_out_of_quorum)).count();
     let is_member = |monitor: &&Monitor<'a>| match quorum.size {
         // Output without a member list is assumed to include every monitor if it is healthy, or if at least half of the
         // monitors have failed.
-        _ if quorum.members.is_empty() => is_healthy(quorum, observations) || 2 * failure_count >= monitors.len(),
+        _ if quorum.members.is_empty() => {
+            is_healthy(quorum, observations) || 2 * failed_monitor_count >= monitors.len()
+        }
         size if monitor.name.is_empty() => size == Some(quorum.members.len()),
         _ => quorum.contains(monitor.name),
     };
     let members: Vec<&Monitor<'a>> = monitors.iter().filter(is_member).collect();
     let member_conflicts = members.iter().filter_map(|monitor| {
-        last_replies(monitor).into_iter().filter(|it| is_last_in_file(it)).find_map(|reply| {
-            let text = match status_answer(reply) {
+        last_replies(monitor).into_iter().filter(|reply| is_last_in_file(reply)).find_map(|reply| {
+            let phrase = match status_answer(reply) {
                 None => Strings::ConflictMemberFailed,
                 Some(status) if !status.state.in_quorum() && is_order_unknown(status.epoch) => Strings::ConflictLeft,
                 Some(_) => return None,
             };
             let disputed_monitor = is_failure(reply).then_some(monitor.name);
-            Some(Conflict { disputed_monitor, ..Conflict::new(text, monitor.name, [quorum_observation, reply])? })
+            Some(Conflict { disputed_monitor, ..Conflict::new(phrase, monitor.name, [quorum_observation, reply])? })
         })
     });
     let mut conflicting_claims = claims.iter().filter(|other| {
@@ -155,14 +164,16 @@ pub(super) fn find_for_quorum<'a>(
         .find_map(|other| Conflict::new(Strings::ConflictQuorums, "", [quorum_observation, other.observation]));
     // Ignore timestamped timeouts, which are past log entries. The exception is the `ceph` command's own "timed out"
     // error, which also has a timestamp.
-    let is_timeout = |obs: &&Observation| {
-        let is_error = obs.is(Message::ClientTimeout) && (obs.period.is_none() || obs.source.summary == "timed out");
-        (is_error || obs.fact == Fact::NoAnswer && obs.monitors.is_empty()) && is_last_in_file(obs)
+    let is_timeout = |observation: &&Observation| {
+        let is_command_timeout = observation.is_message(Message::ClientTimeout)
+            && (observation.period.is_none() || observation.source.summary == "timed out");
+        (is_command_timeout || observation.fact == Fact::NoAnswer && observation.monitors.is_empty())
+            && is_last_in_file(observation)
     };
     let timeout_conflict = observations
         .iter()
         .filter(is_timeout)
-        .find_map(|it| Conflict::new(Strings::ConflictTimeout, "", [quorum_observation, it]));
+        .find_map(|timeout| Conflict::new(Strings::ConflictTimeout, "", [quorum_observation, timeout]));
     member_conflicts
         .chain(quorum_conflict)
         .chain(timeout_conflict)
@@ -176,14 +187,16 @@ fn is_failed_or_out_of_quorum(reply: &Observation) -> bool {
 
 fn is_healthy(quorum: &QuorumClaim<'_>, observations: &[Observation]) -> bool {
     let file = quorum.observation.source.file;
-    observations
-        .iter()
-        .any(|it| it.source.file == file && it.is_health_output() && it.source.text.contains("HEALTH_OK"))
+    observations.iter().any(|observation| {
+        observation.source.file == file
+            && observation.is_health_output()
+            && observation.source.text.contains("HEALTH_OK")
+    })
 }
 
 fn known_leader<'a>(claim: &QuorumClaim<'a>) -> Option<&'a str> {
-    let is_classic = claim.observation.monmap().is_some_and(|monmap| monmap.is_classic);
-    claim.leader.or(claim.members.first().filter(|_| is_classic).map(String::as_str))
+    let uses_classic_strategy = claim.observation.monmap().is_some_and(|monmap| monmap.is_classic);
+    claim.leader.or(claim.members.first().filter(|_| uses_classic_strategy).map(String::as_str))
 }
 
 /// Returns a conflict if the logs show that the quorum in status output ended, or if they end without a quorum. In all
@@ -193,22 +206,25 @@ fn find_in_logs<'a>(
     members: &[&Monitor<'a>],
     observations: &'a [Observation],
 ) -> Option<Conflict<'a>> {
-    let mut elections = observations.iter().filter(|it| it.period.is_some()).filter_map(QuorumClaim::from_observation);
-    let last_election = elections.rfind(|it| matches!(it.observation.fact, Fact::Election(_)));
+    let mut logged_quorums = observations
+        .iter()
+        .filter(|observation| observation.period.is_some())
+        .filter_map(QuorumClaim::from_observation);
+    let last_election = logged_quorums.rfind(|claim| matches!(claim.observation.fact, Fact::Election(_)));
     let epochs = quorum.epoch.zip(last_election.as_ref().and_then(|election| election.epoch));
     if epochs.is_some_and(|(status_epoch, logged_epoch)| status_epoch > logged_epoch) {
         return None;
     }
     let find_departure = |monitor: &&Monitor<'a>| {
-        let logged_monitor = monitor.as_logged();
-        let stuck_evidence = logged_monitor.stuck_state().map(|(state_obs, _)| state_obs);
+        let logged_monitor = monitor.with_logs_only();
+        let stuck_evidence = logged_monitor.stuck_state().map(|(evidence, _)| evidence);
         let evidence = logged_monitor.stop_evidence().first().copied().or(stuck_evidence)?;
         let is_after_election = last_election.as_ref().is_none_or(|election| evidence.is_after(election.observation));
         is_after_election.then_some((monitor.name, evidence, stuck_evidence.is_some()))
     };
-    let departures: Vec<_> = members.iter().filter_map(find_departure).collect();
-    let lacks_majority = 2 * departures.len() >= quorum.members.len().max(members.len()).max(2);
+    let departed_members: Vec<_> = members.iter().filter_map(find_departure).collect();
+    let lacks_majority = 2 * departed_members.len() >= quorum.members.len().max(members.len()).max(2);
     let (name, evidence, _) =
-        departures.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;
+        departed_members.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;
     Conflict::new(Strings::ConflictLog, name, [quorum.observation, evidence])
 }

@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 use super::Cause;
 use super::cluster::Cluster;
 use super::report::Options;
-use super::rules::{Confidence, Detection, Match, Role, Scope, Severity, Step, StepCondition};
+use super::rules::{Confidence, Detection, FindingRole, RuleMatch, Severity, Step, StepCondition, StepScope};
 use super::wording::{format_duration, names};
 use crate::input::logs::{Kind, When};
 use crate::input::observation::{Fact, Message, Observation, Period, StepResult};
-use crate::shell::{Command, Target};
+use crate::shell::{Command, CommandTarget};
 use crate::text::{Lang, Phrase, Said, Strings};
 
 /// One conclusion of the diagnosis, with its evidence and next steps.
@@ -133,7 +133,7 @@ pub(super) struct FindingWriter<'a> {
 }
 
 impl FindingWriter<'_> {
-    pub fn render_finding(&self, (rule, detection): &Match<'_>) -> Finding {
+    pub fn render_finding(&self, (rule, detection): &RuleMatch<'_>) -> Finding {
         let plural_title = rule.plural_title.filter(|_| detection.monitors.len() > 1);
         let render = |phrase: Phrase| {
             let time = detection.last_seen.map(|at| at.in_zone(self.options.zone)).unwrap_or_default();
@@ -145,12 +145,12 @@ impl FindingWriter<'_> {
                 .text(self.options.lang)
         };
         let lang = self.options.lang;
-        let likely = detection.likely.or(rule.likely).map(render);
-        let remarks = detection.remarks.iter().map(|remark| remark.text(lang)).chain(likely);
+        let likely = detection.likely_cause.or(rule.likely_cause).map(render);
+        let sentences = detection.remarks.iter().map(|remark| remark.text(lang)).chain(likely);
         Finding {
             cause: rule.cause.id(),
             kind: rule.cause,
-            explains: rule.explains,
+            explains: rule.explained_incidents,
             severity: detection.severity(rule),
             confidence: detection.confidence,
             monitors: detection
@@ -160,13 +160,13 @@ impl FindingWriter<'_> {
                 .map(|name| (*name).to_owned())
                 .collect(),
             title: render(detection.title.or(plural_title).unwrap_or(rule.title)),
-            likely: remarks
+            likely: sentences
                 .reduce(|first, second| Phrase::ReportSentences.with("first", first).with("second", second).text(lang)),
             when: self.occurrence(detection),
             evidence: self.quotes(&detection.evidence),
-            next: self.steps(detection.steps.unwrap_or(rule.steps), &detection.monitors, &detection.peers),
+            next: self.render_steps(detection.steps.unwrap_or(rule.steps), &detection.monitors, &detection.peers),
             learn_more: rule.learn_more.map(|(story, lesson)| LearnMore { story: story.into(), lesson: lesson.into() }),
-            is_explanation: rule.role == Role::Explanation,
+            is_explanation: rule.role == FindingRole::Explanation,
         }
     }
 
@@ -180,7 +180,7 @@ impl FindingWriter<'_> {
                     && observation.period.is_some()
                     && matches!(observation.fact, Fact::Message(..))
                     || (&existing.file, existing.line) == (&quote.file, quote.line)
-                        && (quote.line.is_some() && !observation.is(Message::ClusterCheck)
+                        && (quote.line.is_some() && !observation.is_message(Message::ClusterCheck)
                             || existing.text == quote.text)
             };
             if !quotes.iter().any(is_duplicate) {
@@ -214,96 +214,96 @@ impl FindingWriter<'_> {
     /// Returns when and how often a finding occurred, based on its strongest timestamped evidence and all other
     /// evidence of the same kind.
     fn occurrence(&self, detection: &Detection<'_>) -> Option<Occurrence> {
-        let strongest = detection.evidence.iter().find(|it| it.period.is_some())?;
-        let is_same_kind = |other: &&&Observation| match (&strongest.fact, &other.fact) {
+        let strongest_evidence = detection.evidence.iter().find(|observation| observation.period.is_some())?;
+        let is_same_kind = |other: &&&Observation| match (&strongest_evidence.fact, &other.fact) {
             (Fact::Message(a, _), Fact::Message(b, _)) => a == b,
             (a, b) => discriminant(a) == discriminant(b),
         };
-        let same_kind = || detection.evidence.iter().filter(is_same_kind);
-        let period = same_kind().filter_map(|it| it.period).reduce(Period::union)?;
+        let similar_evidence = || detection.evidence.iter().filter(is_same_kind);
+        let period = similar_evidence().filter_map(|observation| observation.period).reduce(Period::union)?;
         // For a single election, report only the time at which it ended.
-        let is_one_election = matches!(strongest.fact, Fact::Election(_)) && same_kind().count() == 1;
+        let is_one_election = matches!(strongest_evidence.fact, Fact::Election(_)) && similar_evidence().count() == 1;
         let period = if is_one_election { Period::at(period.last) } else { period };
-        let counts = same_kind().map(|it| it.count);
-        let count = if matches!(strongest.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
+        let counts = similar_evidence().map(|observation| observation.count);
+        let count = if matches!(strongest_evidence.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
         let mean_interval_us =
-            (count > 2).then(|| period.duration_us() / i64::from(count - 1)).filter(|mean| *mean >= 1_000_000);
+            (count > 2).then(|| period.duration_us() / i64::from(count - 1)).filter(|mean_us| *mean_us >= 1_000_000);
         let [from, to] = [period.first, period.last].map(|at| at.in_zone(self.options.zone));
         let text: Said = match mean_interval_us {
             _ if from == to => Phrase::verbatim("{from}").into(),
-            Some(mean) => {
-                Phrase::ReportRepeated.with("count", u64::from(count)).with("span", format_duration(mean as f64 / 1e6))
-            }
+            Some(mean_us) => Phrase::ReportRepeated
+                .with("count", u64::from(count))
+                .with("span", format_duration(mean_us as f64 / 1e6)),
             None => Phrase::ReportPeriod.into(),
         };
         Some(Occurrence {
             first: period.first.to_string(),
             last: period.last.to_string(),
             count,
-            period_ms: mean_interval_us.map(|mean| mean.unsigned_abs() / 1_000),
+            period_ms: mean_interval_us.map(|mean_us| mean_us.unsigned_abs() / 1_000),
             text: text.with("from", from).with("to", to).text(self.options.lang),
             span: When { from: period.first, to: period.last },
         })
     }
 
-    pub fn steps(&self, steps: &[Step], monitors: &[&str], peers: &[&str]) -> Vec<NextStep> {
+    pub fn render_steps(&self, steps: &[Step], monitors: &[&str], peers: &[&str]) -> Vec<NextStep> {
         // Trust only a quorum from status output with no stopped member. Any other quorum may have ended since.
         let has_quorum = self.cluster.has_quorum()
-            && self.cluster.quorum().is_some_and(|quorum| !quorum.is_logged())
+            && self.cluster.quorum().is_some_and(|quorum| !quorum.is_from_log())
             && !self.cluster.monitors.iter().any(|monitor| monitor.in_quorum == Some(true) && monitor.is_stopped());
         let address_of = |name: &str| self.cluster.address(name);
         let render = |step: &Step| {
             let mut step = *step;
             let [mut monitors, mut peers] = [monitors, peers].map(<[&str]>::to_vec);
-            let applies = match step.condition {
+            let step_applies = match step.condition {
                 StepCondition::Always => true,
                 StepCondition::WithQuorum => has_quorum,
                 StepCondition::WithoutQuorum => !has_quorum,
-                StepCondition::ShortenedIfKnown(text) => {
+                StepCondition::ShortenedIfOutputKnown(short_text) => {
                     let has_all_output =
                         |name: &&str| step.commands.iter().all(|command| self.has_command_output(*command, name));
                     if !monitors.is_empty() && monitors.iter().all(has_all_output) {
-                        (step.text, step.commands) = (text, &[]);
+                        (step.text, step.commands) = (short_text, &[]);
                     }
                     true
                 }
-                StepCondition::UnlessKnown => {
+                StepCondition::UnlessOutputKnown => {
                     let targets =
-                        if monitors.is_empty() || step.scope == Scope::Peers { &mut peers } else { &mut monitors };
+                        if monitors.is_empty() || step.scope == StepScope::Peers { &mut peers } else { &mut monitors };
                     let is_cluster_wide = targets.is_empty();
                     targets.retain(|name| !step.commands.iter().all(|command| self.has_command_output(*command, name)));
                     !targets.is_empty()
-                        || is_cluster_wide && !step.commands.iter().all(|it| self.has_command_output(*it, ""))
+                        || is_cluster_wide && !step.commands.iter().all(|command| self.has_command_output(*command, ""))
                 }
             };
-            applies.then(|| render_step(&step, &monitors, &peers, self.cluster.fsid(), &address_of, self.options))
+            step_applies.then(|| render_step(&step, &monitors, &peers, self.cluster.fsid(), &address_of, self.options))
         };
         steps.iter().filter_map(render).collect()
     }
 
     /// Whether the input already has the output of a command for this monitor.
     fn has_command_output(&self, command: Command, name: &str) -> bool {
-        self.cluster.observations.iter().any(|obs| match (command, &obs.fact) {
+        self.cluster.observations.iter().any(|observation| match (command, &observation.fact) {
             (Command::MonStatus, Fact::Answer(_)) | (Command::ServiceStatus, Fact::Process { .. }) => {
-                obs.is_about(name)
+                observation.is_about(name)
             }
             // Require a log that spans some time, because a single line is only an excerpt.
             (Command::ReadLog, Fact::Log) => {
-                obs.is_about(name) && obs.period.is_some_and(|period| period.duration_us() > 0)
+                observation.is_about(name) && observation.period.is_some_and(|period| period.duration_us() > 0)
             }
-            (Command::DiskSpace, Fact::StepResult(StepResult::DiskSpace)) => obs.is_about(name),
+            (Command::DiskSpace, Fact::StepResult(StepResult::DiskSpace)) => observation.is_about(name),
             (Command::PlacementGroups, Fact::StepResult(StepResult::CleanPlacementGroups)) => true,
             // Require log lines after the command, which may have been pasted without its output.
-            (Command::Journal, Fact::StepResult(StepResult::Journal)) if obs.is_about(name) => {
+            (Command::Journal, Fact::StepResult(StepResult::Journal)) if observation.is_about(name) => {
                 let log_lines =
                     self.cluster.observations.iter().filter(|line| line.is_about(name) && line.period.is_some());
                 log_lines
                     .map(|line| &line.source)
-                    .any(|line| line.file == obs.source.file && line.line > obs.source.line)
+                    .any(|source| source.file == observation.source.file && source.line > observation.source.line)
             }
             (Command::ConnectionScores, Fact::Ping { .. }) => true,
             (Command::HealthDetail, Fact::Message(Message::OtherCheck, Some(code))) => {
-                obs.period.is_none() && obs.source.text.starts_with(code)
+                observation.period.is_none() && observation.source.text.starts_with(code)
             }
             _ => false,
         })
@@ -321,14 +321,14 @@ pub(super) fn render_step<'a>(
     // If the finding names no monitors, it is about the whole cluster, so run the step on `peers`.
     let subjects = if monitors.is_empty() { peers } else { monitors };
     let targets = match step.scope {
-        Scope::Monitors => subjects,
-        Scope::LastMonitor => &subjects[subjects.len().saturating_sub(1)..],
-        Scope::Peers => peers,
+        StepScope::Monitors => subjects,
+        StepScope::LastMonitor => &subjects[subjects.len().saturating_sub(1)..],
+        StepScope::Peers => peers,
     };
     let targets = if targets.is_empty() { &[""] } else { targets };
     let mut commands: Vec<String> = Vec::new();
     for name in targets {
-        let target = Target::new(&options.install, name, fsid, address_of(name));
+        let target = CommandTarget::new(&options.install, name, fsid, address_of(name));
         for line in step.commands.iter().flat_map(|command| command.lines(&target)) {
             if !commands.contains(&line) {
                 commands.push(line);
@@ -336,7 +336,7 @@ pub(super) fn render_step<'a>(
         }
     }
     let host: Said = match targets {
-        [""] if monitors == [""] && step.scope != Scope::Peers => Strings::StepOwnHost.into(),
+        [""] if monitors == [""] && step.scope != StepScope::Peers => Strings::StepOwnHost.into(),
         [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
         _ => Phrase::ReportHost.with("mon", names(targets)),
     };

@@ -7,11 +7,11 @@ use crate::mon::State;
 const SECOND_US: i64 = 1_000_000;
 /// How long a monitor must be probing or electing to be considered stuck. A healthy monitor needs a few seconds at
 /// most.
-const MIN_STUCK_US: i64 = 20 * SECOND_US;
+const MIN_STUCK_DURATION_US: i64 = 20 * SECOND_US;
 /// The longest time for which a monitor keeps logging after a fatal error.
 const MAX_EXIT_DELAY_US: i64 = 30 * SECOND_US;
 /// The longest time between the log lines of one startup.
-const MAX_STARTUP_US: i64 = 2 * SECOND_US;
+const MAX_STARTUP_DURATION_US: i64 = 2 * SECOND_US;
 /// The maximum number of a monitor's last errors to report as possible causes of its exit. Earlier errors get a
 /// separate finding.
 const MAX_LAST_ERRORS: usize = 3;
@@ -50,48 +50,54 @@ pub(super) struct Monitor<'a> {
     /// The observations about this monitor.
     pub observations: Vec<&'a Observation>,
     /// The last logged election that included this monitor.
-    pub last_joined: Option<&'a Observation>,
+    pub last_joined_election: Option<&'a Observation>,
     /// Whether the monitor is in quorum, or `None` if the input does not say.
     pub in_quorum: Option<bool>,
 }
 
 impl<'a> Monitor<'a> {
     pub fn new(name: &'a str, all_observations: &'a [Observation]) -> Self {
-        let is_subject = |obs: &&Observation| match obs.fact {
+        let is_about_monitor = |observation: &&Observation| match observation.fact {
             // Attribute these messages only to their first monitor, the receiver. The second is the sender.
-            Fact::Message(Message::LeaseExpired | Message::FutureStamp, _) => obs.monitors[0] == name,
+            Fact::Message(Message::LeaseExpired | Message::FutureStamp, _) => observation.monitors[0] == name,
             Fact::Election(_) | Fact::Quorum(_) => false,
-            _ => obs.is_about(name),
+            _ => observation.is_about(name),
         };
-        let joined_elections =
-            all_observations.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_about(name));
+        let joined_elections = all_observations
+            .iter()
+            .filter(|observation| matches!(observation.fact, Fact::Election(_)) && observation.is_about(name));
         Self {
             name,
-            observations: all_observations.iter().filter(is_subject).collect(),
-            last_joined: latest(joined_elections),
+            observations: all_observations.iter().filter(is_about_monitor).collect(),
+            last_joined_election: latest(joined_elections),
             in_quorum: None,
         }
     }
 
     /// Returns a copy that has only the timestamped observations, which come from logs.
-    pub fn as_logged(&self) -> Self {
-        let observations = self.observations.iter().copied().filter(|it| it.period.is_some()).collect();
+    pub fn with_logs_only(&self) -> Self {
+        let observations =
+            self.observations.iter().copied().filter(|observation| observation.period.is_some()).collect();
         Self { observations, in_quorum: None, ..*self }
     }
 
-    pub fn find_latest(&self, is_wanted: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
-        latest(self.observations.iter().copied().filter(|it| is_wanted(&it.fact)))
+    pub fn find_latest(&self, predicate: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
+        latest(self.observations.iter().copied().filter(|observation| predicate(&observation.fact)))
     }
 
     /// Returns all messages of the given kinds, including superseded ones.
     pub fn messages(&self, kinds: &[Message]) -> Vec<&'a Observation> {
-        self.observations.iter().copied().filter(|it| kinds.iter().any(|kind| it.is(*kind))).collect()
+        self.observations
+            .iter()
+            .copied()
+            .filter(|observation| kinds.iter().any(|kind| observation.is_message(*kind)))
+            .collect()
     }
 
     /// Returns the monitor's newest `mon_status` output.
-    pub fn answer(&self) -> Option<(&'a Observation, &'a Answer)> {
-        let answers = self.observations.iter().filter_map(|obs| match &obs.fact {
-            Fact::Answer(answer) => Some((*obs, answer)),
+    pub fn status_answer(&self) -> Option<(&'a Observation, &'a Answer)> {
+        let answers = self.observations.iter().filter_map(|observation| match &observation.fact {
+            Fact::Answer(answer) => Some((*observation, answer)),
             _ => None,
         });
         answers.reduce(|newest, candidate| {
@@ -103,16 +109,17 @@ impl<'a> Monitor<'a> {
 
     /// Returns the last state that the monitor logged since it started.
     pub fn logged_state(&self) -> Option<(&'a Observation, State)> {
-        let start = self.find_latest(|fact| matches!(fact, Fact::Message(Message::Started, _)));
+        let last_start = self.find_latest(|fact| matches!(fact, Fact::Message(Message::Started, _)));
         let observation = self.find_latest(|fact| matches!(fact, Fact::State(_)));
-        let observation = observation.filter(|state_obs| start.is_none_or(|start| !start.is_after(state_obs)))?;
+        let observation = observation
+            .filter(|state_evidence| last_start.is_none_or(|last_start| !last_start.is_after(state_evidence)))?;
         let Fact::State(state) = observation.fact else { return None };
         Some((observation, state))
     }
 
     /// Returns the state from `mon_status`, or else the last logged state.
     pub fn state(&self) -> Option<(&'a Observation, State)> {
-        self.answer().map(|(observation, answer)| (observation, answer.state)).or_else(|| self.logged_state())
+        self.status_answer().map(|(observation, answer)| (observation, answer.state)).or_else(|| self.logged_state())
     }
 
     pub fn log_end(&self) -> Option<Instant> {
@@ -128,10 +135,11 @@ impl<'a> Monitor<'a> {
         let end = if state == State::Electing { period.last } else { self.log_end().unwrap_or(period.last) };
         // A slow-ops warning also shows that the monitor is stuck, because Ceph reports operations as slow only after
         // 30 s.
-        let has_slow_ops = (state != State::Electing || period.duration_us() >= MIN_STUCK_US / 2 - SECOND_US)
-            && self.messages(&[Message::SlowOps]).iter().any(|it| it.at() >= Some(period.first));
-        let has_rejoined = self.last_joined.is_some_and(|election| election.at() >= Some(period.last));
-        ((end.since(period.first) >= MIN_STUCK_US || has_slow_ops) && !has_rejoined).then_some((observation, state))
+        let has_slow_ops = (state != State::Electing || period.duration_us() >= MIN_STUCK_DURATION_US / 2 - SECOND_US)
+            && self.messages(&[Message::SlowOps]).iter().any(|warning| warning.at() >= Some(period.first));
+        let has_rejoined = self.last_joined_election.is_some_and(|election| election.at() >= Some(period.last));
+        ((end.since(period.first) >= MIN_STUCK_DURATION_US || has_slow_ops) && !has_rejoined)
+            .then_some((observation, state))
     }
 
     /// Returns the occurrences of these messages that newer evidence has not superseded.
@@ -150,62 +158,69 @@ impl<'a> Monitor<'a> {
 
     /// Returns whether newer evidence, such as a restart or an election, makes `message` obsolete.
     fn is_superseded(&self, message: &Observation) -> bool {
-        let is_later = |other: &Observation, margin_us: i64| match other.at().zip(message.at()) {
-            Some((other, logged_at)) => other.since(logged_at) > margin_us,
+        let is_after_message = |other: &Observation, margin_us: i64| match other.at().zip(message.at()) {
+            Some((other_at, logged_at)) => other_at.since(logged_at) > margin_us,
             None => other.is_after(message),
         };
-        if self.last_joined.is_some_and(|election| is_later(election, 0)) {
+        if self.last_joined_election.is_some_and(|election| is_after_message(election, 0)) {
             return true;
         }
-        let start = latest(self.messages(&[Message::Started, Message::Loopback]).into_iter());
+        let last_start = latest(self.messages(&[Message::Started, Message::Loopback]).into_iter());
         let state = self.logged_state();
-        if !FATAL_MESSAGES.iter().any(|kind| message.is(*kind)) {
-            return start.is_some_and(|start| is_later(start, MAX_STARTUP_US))
-                || state.is_some_and(|(state_obs, state)| state.in_quorum() && is_later(state_obs, 0));
+        if !FATAL_MESSAGES.iter().any(|kind| message.is_message(*kind)) {
+            return last_start.is_some_and(|last_start| is_after_message(last_start, MAX_STARTUP_DURATION_US))
+                || state
+                    .is_some_and(|(state_evidence, state)| state.in_quorum() && is_after_message(state_evidence, 0));
         }
-        if message.is(Message::Terminated) && start.is_some_and(|start| start.is_after(message)) {
+        if message.is_message(Message::Terminated) && last_start.is_some_and(|last_start| last_start.is_after(message))
+        {
             return true;
         }
         // Status output has no timestamp. Treat it as newer than the message, unless its position in the same file
         // shows otherwise.
         let answer = self.find_latest(|fact| matches!(fact, Fact::Answer(_)));
-        let has_restarted = start.filter(|start| start.is_after(message)).is_some_and(|start| {
-            state.is_some_and(|(state_obs, _)| state_obs.is_after(start))
-                || self.messages(FATAL_MESSAGES).iter().any(|it| it.is_after(start))
+        let has_restarted = last_start.filter(|last_start| last_start.is_after(message)).is_some_and(|last_start| {
+            state.is_some_and(|(state_evidence, _)| state_evidence.is_after(last_start))
+                || self.messages(FATAL_MESSAGES).iter().any(|error| error.is_after(last_start))
         });
-        answer.is_some_and(|status_obs| !message.is_after(status_obs) || message.at().is_some())
+        answer.is_some_and(|answer| !message.is_after(answer) || message.at().is_some())
             || has_restarted
             || self.has_service_recovered(message)
-            || state.is_some_and(|(state_obs, _)| state_obs.at().is_some() && is_later(state_obs, MAX_EXIT_DELAY_US))
+            || state.is_some_and(|(state_evidence, _)| {
+                state_evidence.at().is_some() && is_after_message(state_evidence, MAX_EXIT_DELAY_US)
+            })
     }
 
     /// Returns whether the service restarted after `failure` and kept running. The systemd journal records every exit,
     /// so a start with no later exit is considered successful.
     fn has_service_recovered(&self, failure: &Observation) -> bool {
-        let Some(start) = latest(self.messages(&[Message::ServiceStarted]).into_iter()) else { return false };
+        let Some(last_start) = latest(self.messages(&[Message::ServiceStarted]).into_iter()) else { return false };
         // Compare line numbers, because the journal's timestamps and Ceph's may be in different time zones.
-        let precedes_start =
-            |obs: &Observation| obs.source.file == start.source.file && obs.source.line < start.source.line;
-        start.is_after(failure)
+        let precedes_start = |observation: &Observation| {
+            observation.source.file == last_start.source.file && observation.source.line < last_start.source.line
+        };
+        last_start.is_after(failure)
             && self.messages(FATAL_MESSAGES).into_iter().all(precedes_start)
             && self.find_latest(|fact| *fact == Fact::Process { is_running: false }).is_none()
     }
 
     /// Returns the evidence that the process is not running. Empty if it may be running.
     pub fn stop_evidence(&self) -> Vec<&'a Observation> {
-        let answer = self.answer().map(|(observation, _)| observation);
-        let process = self.find_latest(|fact| matches!(fact, Fact::Process { .. }));
+        let answer = self.status_answer().map(|(observation, _)| observation);
+        let process_status = self.find_latest(|fact| matches!(fact, Fact::Process { .. }));
         let mut evidence = self.messages(&[Message::SocketRefused]);
-        evidence.extend(process.filter(|it| it.fact == Fact::Process { is_running: false }));
-        evidence.retain(|it| answer.is_none_or(|answer| it.is_after(answer)));
-        if process.is_none_or(|it| it.fact != Fact::Process { is_running: true }) {
+        evidence.extend(process_status.filter(|observation| observation.fact == Fact::Process { is_running: false }));
+        evidence.retain(|observation| answer.is_none_or(|answer| observation.is_after(answer)));
+        if process_status.is_none_or(|observation| observation.fact != Fact::Process { is_running: true }) {
             // Ignore a locked store or a port in use. These errors come from a duplicate process, while the original
             // keeps running.
-            let is_second_process = |obs: &&Observation| obs.is(Message::StoreLocked) || obs.is(Message::AddressInUse);
+            let is_from_duplicate_process = |observation: &&Observation| {
+                observation.is_message(Message::StoreLocked) || observation.is_message(Message::AddressInUse)
+            };
             let fatal_messages = self
                 .messages(FATAL_MESSAGES)
                 .into_iter()
-                .filter(|it| !is_second_process(it) && !self.is_superseded(it));
+                .filter(|message| !is_from_duplicate_process(message) && !self.is_superseded(message));
             evidence.extend(fatal_messages);
         }
         evidence
@@ -218,7 +233,7 @@ impl<'a> Monitor<'a> {
     /// Returns the state of a monitor that is running but out of quorum. A state from the logs is used only if the
     /// monitor is stuck in it.
     pub fn out_of_quorum_state(&self) -> Option<(&'a Observation, State)> {
-        let state = match self.answer() {
+        let state = match self.status_answer() {
             Some((observation, answer)) => Some((observation, answer.state)),
             None => self.stuck_state(),
         };
@@ -231,8 +246,8 @@ pub(super) fn latest<'a>(observations: impl Iterator<Item = &'a Observation>) ->
 }
 
 /// Whether a later log line says that the health check `code` has cleared.
-pub(super) fn is_cleared(observations: &[Observation], check: &Observation, code: &str) -> bool {
-    observations
-        .iter()
-        .any(|it| it.is(Message::Cleared) && it.value().is_none_or(|it| it == code) && it.is_after(check))
+pub(super) fn is_check_cleared(observations: &[Observation], check: &Observation, code: &str) -> bool {
+    observations.iter().any(|line| {
+        line.is_message(Message::Cleared) && line.value().is_none_or(|value| value == code) && line.is_after(check)
+    })
 }

@@ -18,11 +18,11 @@ pub(crate) struct ObservedMonitor {
     /// Whether the monitor is in the monmap. Assumed if no monmap is known.
     pub is_member: bool,
     /// Whether the monitor's position in the list is its rank. Some outputs list the members in another order.
-    pub is_ranked: bool,
+    pub has_known_rank: bool,
     /// The monitor's state, or `None` if the input does not show it.
     pub state: Option<State>,
     /// Whether the state follows from other output, rather than being reported.
-    pub is_inferred: bool,
+    pub is_state_inferred: bool,
     /// Whether the monitor is known to be running. Relevant only if `state` is `None`.
     pub is_running: bool,
     pub in_quorum: Option<bool>,
@@ -30,19 +30,19 @@ pub(crate) struct ObservedMonitor {
     /// Whether the input includes this monitor's `mon_status`.
     pub has_answered: bool,
     /// The monitors that have answered this monitor's probes, including itself.
-    pub reached: Vec<String>,
+    pub reached_monitors: Vec<String>,
 }
 
 /// The monitors that the input names, members of the monmap first.
 pub(crate) fn monitors(evidence: &Evidence, findings: &[Finding]) -> Vec<ObservedMonitor> {
     let cluster = Cluster::new(&evidence.observations);
     let named_monitors = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
-    named_monitors.map(|monitor| observe(monitor, &cluster, findings)).collect()
+    named_monitors.map(|monitor| derive_state(monitor, &cluster, findings)).collect()
 }
 
 /// Returns whether the input includes status output from monitors of another cluster.
 pub(crate) fn has_unrelated_monitors(evidence: &Evidence) -> bool {
-    !Cluster::new(&evidence.observations).unrelated.is_empty()
+    !Cluster::new(&evidence.observations).unrelated_monitors.is_empty()
 }
 
 fn is_disputed(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> bool {
@@ -51,11 +51,14 @@ fn is_disputed(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> bool {
 
 /// The last logged state, unless newer evidence may have superseded it.
 fn current_logged_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> Option<State> {
-    let (state_obs, state) = monitor.logged_state()?;
+    let (state_evidence, state) = monitor.logged_state()?;
     let lag_us =
-        cluster.logs_end.zip(monitor.log_end().or(state_obs.at())).map_or(0, |(end, log_end)| end.since(log_end));
+        cluster.logs_end.zip(monitor.log_end().or(state_evidence.at())).map_or(0, |(end, log_end)| end.since(log_end));
     let is_current = lag_us <= MAX_LOG_LAG_US
-        && !cluster.observations.iter().any(|it| it.is_status() || it.fact == Fact::NoAnswer)
+        && !cluster
+            .observations
+            .iter()
+            .any(|observation| observation.is_status() || observation.fact == Fact::NoAnswer)
         && monitor.in_quorum.is_none_or(|is_in_quorum| is_in_quorum == state.in_quorum());
     (is_current || monitor.out_of_quorum_state().is_some() && !cluster.has_outdated_log(monitor)).then_some(state)
 }
@@ -67,11 +70,11 @@ fn implies_running(finding: &Finding) -> bool {
         && matches!(finding.kind, BrokenLink | NotInMonmap | OwnCluster | QuorumExit | WrongKey)
 }
 
-fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -> ObservedMonitor {
+fn derive_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -> ObservedMonitor {
     let quorum = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.contains(monitor.name));
-    let answer = monitor.answer().map(|(_, answer)| answer);
+    let answer = monitor.status_answer().map(|(_, answer)| answer);
     let is_disputed = is_disputed(monitor, cluster);
-    let (state, is_inferred, epoch) = match (quorum, answer) {
+    let (state, is_state_inferred, epoch) = match (quorum, answer) {
         _ if is_disputed => (None, false, None),
         // Don't guess the leader in stretch mode, where it may not be the monitor with the lowest rank.
         (Some(quorum), _) if quorum.leader.is_none() && cluster.is_stretch_mode() => {
@@ -81,18 +84,23 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
             // If the input does not name the leader, assume that it is the member with the lowest rank.
             let is_leader = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
             let state = if is_leader { State::Leader } else { State::Peon };
-            let is_role_listed = quorum.leader.is_some() && (is_leader || !quorum.is_logged());
-            let own_state = if quorum.is_logged() { monitor.state().map(|it| it.1) } else { answer.map(|it| it.state) };
-            let is_reported = is_role_listed || own_state == Some(state);
+            let is_role_listed = quorum.leader.is_some() && (is_leader || !quorum.is_from_log());
+            let self_reported_state = if quorum.is_from_log() {
+                monitor.state().map(|entry| entry.1)
+            } else {
+                answer.map(|status| status.state)
+            };
+            let is_reported = is_role_listed || self_reported_state == Some(state);
             (Some(state), !is_reported, quorum.epoch)
         }
         _ if monitor.is_stopped() => (Some(State::Down), false, None),
         (_, Some(answer)) => (Some(answer.state), false, answer.epoch),
         _ => (current_logged_state(monitor, cluster), true, None),
     };
-    let is_listed = |names: &[String]| names.iter().any(|name| name == monitor.name);
-    let mut answers = cluster.monitors.iter().filter_map(Monitor::answer);
-    let has_answered_probe = answers.any(|(_, it)| it.state == State::Probing && is_listed(&it.reached));
+    let includes_monitor = |names: &[String]| names.iter().any(|name| name == monitor.name);
+    let mut answers = cluster.monitors.iter().filter_map(Monitor::status_answer);
+    let has_answered_probe =
+        answers.any(|(_, answer)| answer.state == State::Probing && includes_monitor(&answer.reached_mons));
     // If the only evidence is an outdated state in the monitor's own log, don't report the monitor as in quorum.
     let is_outdated = state.is_none() && cluster.quorum().is_none() && monitor.logged_state().is_some();
     let in_quorum = monitor
@@ -102,26 +110,28 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
     let is_running = has_answered_probe
         || in_quorum == Some(true)
         || monitor.find_latest(|fact| *fact == Fact::Process { is_running: true }).is_some()
-        || findings.iter().any(|finding| implies_running(finding) && is_listed(&finding.monitors));
+        || findings.iter().any(|finding| implies_running(finding) && includes_monitor(&finding.monitors));
     let probing_answer = answer.filter(|_| state == Some(State::Probing));
     ObservedMonitor {
         name: monitor.name.to_owned(),
         is_member: cluster.is_member(monitor.name) != Some(false),
-        is_ranked: cluster.monmap.is_some_and(|monmap| monmap.is_ranked && monmap.member(monitor.name).is_some()),
+        has_known_rank: cluster
+            .monmap
+            .is_some_and(|monmap| monmap.is_in_rank_order && monmap.member(monitor.name).is_some()),
         state,
-        is_inferred,
+        is_state_inferred,
         is_running: is_running && !is_disputed,
         in_quorum: in_quorum.filter(|_| !is_disputed),
         epoch,
         has_answered: answer.is_some(),
-        reached: probing_answer.map(|answer| answer.reached.clone()).unwrap_or_default(),
+        reached_monitors: probing_answer.map(|answer| answer.reached_mons.clone()).unwrap_or_default(),
     }
 }
 
 /// Builds the monitor's row in the report's monitor list.
-pub(super) fn status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, findings: &[Finding]) -> MonitorStatus {
+pub(super) fn monitor_status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, findings: &[Finding]) -> MonitorStatus {
     let lang = writer.options.lang;
-    let (text, source) = describe_state(&observe(monitor, writer.cluster, findings), monitor, writer);
+    let (text, source) = describe_state(&derive_state(monitor, writer.cluster, findings), monitor, writer);
     MonitorStatus {
         name: monitor.name.to_owned(),
         label: name(monitor.name).text(lang),
@@ -144,17 +154,17 @@ fn describe_state<'a>(
     if observed.state == Some(State::Down) {
         return (Phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
     }
-    let is_in_reported_quorum = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_logged());
-    let own_state = monitor.state().filter(|_| observed.has_answered || !is_in_reported_quorum);
-    if let Some((state_obs, state)) = own_state.filter(|(_, state)| observed.state == Some(*state)) {
-        let text = match state_obs.period.filter(|_| !observed.has_answered) {
+    let is_in_reported_quorum = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_from_log());
+    let self_reported_state = monitor.state().filter(|_| observed.has_answered || !is_in_reported_quorum);
+    if let Some((state_evidence, state)) = self_reported_state.filter(|(_, state)| observed.state == Some(*state)) {
+        let text = match state_evidence.period.filter(|_| !observed.has_answered) {
             Some(period) if monitor.stuck_state().is_some() => {
                 Phrase::StatusSince.with("time", period.first.in_zone(zone))
             }
             Some(period) => Phrase::StatusLogged.with("time", period.last.in_zone(zone)),
             None => Phrase::verbatim("{state}").into(),
         };
-        return (text.with("state", state.name()), Some(state_obs));
+        return (text.with("state", state.name()), Some(state_evidence));
     }
     if let Some(no_answer) = monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| observed.state.is_none()) {
         return (Phrase::StatusSilent.into(), Some(no_answer));
@@ -166,12 +176,12 @@ fn describe_state<'a>(
         None if observed.is_running => Phrase::StatusRunning,
         None => Phrase::StatusUnknown,
     };
-    if let Some((state_obs, state)) = own_state.filter(|_| observed.state.is_none())
-        && let Some(at) = state_obs.at()
+    if let Some((state_evidence, state)) = self_reported_state.filter(|_| observed.state.is_none())
+        && let Some(at) = state_evidence.at()
     {
         let text = Strings::StatusWas.with("status", phrase).with("state", state.name());
-        return (text.with("time", at.in_zone(zone)), Some(state_obs));
+        return (text.with("time", at.in_zone(zone)), Some(state_evidence));
     }
-    let process = monitor.find_latest(|fact| *fact == Fact::Process { is_running: true });
-    (phrase.into(), quorum.map(|quorum| quorum.observation).or(process))
+    let running_evidence = monitor.find_latest(|fact| *fact == Fact::Process { is_running: true });
+    (phrase.into(), quorum.map(|quorum| quorum.observation).or(running_evidence))
 }

@@ -3,12 +3,12 @@
 use serde::Serialize;
 
 use super::conflict::{self, Conflict};
-use super::monitor::{Monitor, is_cleared, latest};
+use super::monitor::{Monitor, is_check_cleared, latest};
 pub(super) use crate::input::cluster::QuorumClaim;
 use crate::input::cluster::{StatusClaims, is_stray_solo_monmap};
 use crate::input::logs::Instant;
 use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Period};
-use crate::input::timeline::Change;
+use crate::input::timeline::ClusterChange;
 use crate::mon::State;
 
 const SECOND_US: i64 = 1_000_000;
@@ -16,9 +16,9 @@ const SECOND_US: i64 = 1_000_000;
 const MIN_STORM_ELECTIONS: usize = 4;
 /// The maximum time between the starts of consecutive elections in an election storm.
 const MAX_STORM_GAP_US: i64 = 40 * SECOND_US;
-const MIN_STORM_US: i64 = 15 * SECOND_US;
+const MIN_STORM_DURATION_US: i64 = 15 * SECOND_US;
 /// The minimum age at which a quorum is considered to have outlasted any election storm in the logs.
-const MIN_STABLE_SECS: u64 = 45;
+const MIN_STABLE_QUORUM_AGE_SECS: u64 = 45;
 /// How long after an election health checks can still report the previous quorum.
 const MAX_HEALTH_LAG_US: i64 = 60 * SECOND_US;
 /// The minimum time without a quorum that is reported as an outage. A shorter gap may be an ordinary election.
@@ -48,7 +48,7 @@ pub(super) struct Verdict<'a> {
     /// Whether `last_quorum` still describes the current membership.
     pub is_current: bool,
     /// The elections of a storm that lasts until the logs end.
-    pub storm: Vec<&'a Observation>,
+    pub storm_elections: Vec<&'a Observation>,
     /// The monitors that are known to be stopped or out of quorum.
     pub lost_monitors: Vec<&'a str>,
     /// The running monitors whose logs end without a quorum, and the time at which the last of them lost it.
@@ -60,7 +60,7 @@ pub(super) struct Verdict<'a> {
 }
 
 /// The evidence from which the quorum state is determined.
-pub(super) struct Inputs<'a, 'b> {
+pub(super) struct VerdictInputs<'a, 'b> {
     pub observations: &'a [Observation],
     pub monitors: &'b [Monitor<'a>],
     pub monmap: Option<&'a Monmap>,
@@ -70,44 +70,46 @@ pub(super) struct Inputs<'a, 'b> {
 }
 
 /// Determines the quorum state. `conflicts` holds the conflicts found so far.
-pub(super) fn determine_verdict<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a>>) -> Verdict<'a> {
+pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflicts: Vec<Conflict<'a>>) -> Verdict<'a> {
     let logged_claim = inputs.logged_claim();
     let is_outdated = |status: &QuorumClaim<'_>| {
         logged_claim.as_ref().is_some_and(|logged| {
             logged.epoch.zip(status.epoch).is_some_and(|(log_epoch, status_epoch)| log_epoch > status_epoch)
         })
     };
-    let status = inputs.status_claims().newest().filter(|status| !is_outdated(status));
-    let mut storm = inputs.find_storm();
-    if let Some(stable) = status.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
+    let status_claim = inputs.status_claims().newest().filter(|status_claim| !is_outdated(status_claim));
+    let mut storm_elections = inputs.find_storm();
+    if let Some(stable_quorum) =
+        status_claim.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_QUORUM_AGE_SECS))
+    {
         // Report a conflict if the status has no epoch, because it may then be older than the election storm.
-        let election = storm.last().filter(|_| stable.epoch.is_none());
-        conflicts.extend(election.and_then(|election| Conflict::with_storm(stable.observation, election)));
-        storm.clear();
+        let election = storm_elections.last().filter(|_| stable_quorum.epoch.is_none());
+        conflicts.extend(election.and_then(|election| Conflict::with_storm(stable_quorum.observation, election)));
+        storm_elections.clear();
     }
     // Do not look for conflicts during an election storm, when outputs differ because the quorum keeps changing.
-    if let Some(status) = status.as_ref().filter(|_| storm.is_empty()) {
+    if let Some(status) = status_claim.as_ref().filter(|_| storm_elections.is_empty()) {
         let claims: Vec<QuorumClaim<'a>> = inputs.status_claims().iter().collect();
         conflicts.extend(conflict::find_for_quorum(status, &claims, inputs.monitors, inputs.observations));
     }
-    let mut last_quorum =
-        status.filter(|status| !status.members.is_empty() || logged_claim.is_none() || !storm.is_empty());
-    let has_status = inputs.status_claims().newest().is_some_and(|status| inputs.is_still_valid(&status));
+    let mut last_quorum = status_claim
+        .filter(|status| !status.members.is_empty() || logged_claim.is_none() || !storm_elections.is_empty());
+    let has_valid_status = inputs.status_claims().newest().is_some_and(|status| inputs.is_still_valid(&status));
     last_quorum = last_quorum.or(logged_claim).map(|claim| inputs.status_claims().fill_in_details(claim));
     let monmap_size =
         last_quorum.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
 
     let is_current = conflicts.is_empty() && last_quorum.as_ref().is_some_and(|claim| inputs.is_still_valid(claim));
     let is_member = |monitor: &&Monitor<'_>| inputs.monmap.is_none_or(|monmap| monmap.member(monitor.name).is_some());
-    let is_out = |monitor: &&Monitor<'_>| {
+    let is_out_of_quorum = |monitor: &&Monitor<'_>| {
         monitor.is_stopped() || monitor.out_of_quorum_state().is_some() || inputs.logged_outage(monitor).is_some()
     };
     let lost_monitors: Vec<&str> = inputs
         .monitors
         .iter()
         .filter(is_member)
-        .filter(is_out)
-        .map(|it| it.name)
+        .filter(is_out_of_quorum)
+        .map(|monitor| monitor.name)
         .filter(|name| !name.is_empty())
         .collect();
     let lacks_majority = |claim: &QuorumClaim<'_>| {
@@ -117,13 +119,15 @@ pub(super) fn determine_verdict<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<
     let in_quorum_evidence = inputs.in_quorum_evidence().filter(|_| last_quorum.is_none());
     let state = match &last_quorum {
         _ if !conflicts.is_empty() => QuorumState::Unknown,
-        _ if !storm.is_empty() => QuorumState::Unstable,
+        _ if !storm_elections.is_empty() => QuorumState::Unstable,
         Some(claim) if lacks_majority(claim) => QuorumState::Lost,
-        Some(claim) if is_current && (!claim.is_logged() || has_status || inputs.has_own_log(claim)) => {
+        Some(claim) if is_current && (!claim.is_from_log() || has_valid_status || inputs.has_member_log(claim)) => {
             QuorumState::Shown
         }
         _ if monmap_size.is_some_and(|monmap_size| lost_monitors.len() >= monmap_size.div_ceil(2)) => QuorumState::Lost,
-        None if in_quorum_evidence.is_some_and(|(state_obs, _)| inputs.is_recent(state_obs.at())) => QuorumState::Shown,
+        None if in_quorum_evidence.is_some_and(|(state_evidence, _)| inputs.is_recent(state_evidence.at())) => {
+            QuorumState::Shown
+        }
         _ => QuorumState::Unknown,
     };
     let is_current = match state {
@@ -131,7 +135,8 @@ pub(super) fn determine_verdict<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<
         QuorumState::Lost => last_quorum.as_ref().is_some_and(lacks_majority),
         _ => is_current,
     };
-    let outages = inputs.monitors.iter().filter_map(|it| Some((it.name, inputs.logged_outage(it)?.first)));
+    let outages =
+        inputs.monitors.iter().filter_map(|monitor| Some((monitor.name, inputs.logged_outage(monitor)?.first)));
     let (outage_monitors, outage_starts): (Vec<&str>, Vec<Instant>) =
         outages.filter(|(name, _)| lost_monitors.contains(name)).unzip();
     let outage = outage_starts.into_iter().max().map(|since| (outage_monitors, since));
@@ -141,7 +146,7 @@ pub(super) fn determine_verdict<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<
         state,
         last_quorum: last_quorum.map(|claim| QuorumClaim { size: monmap_size, ..claim }),
         is_current,
-        storm,
+        storm_elections,
         lost_monitors,
         conflicts,
     }
@@ -158,12 +163,13 @@ pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observatio
         };
         // Accept a logged one-member monmap only if a larger monmap was logged before it. Otherwise it may simply date
         // from the cluster's creation.
-        let is_larger =
-            |it: &&Observation| it.monmap().is_some_and(|it| it.members.len() > 1 && it.epoch >= monmap.epoch);
+        let has_larger_monmap = |observation: &&Observation| {
+            observation.monmap().is_some_and(|other_map| other_map.members.len() > 1 && other_map.epoch >= monmap.epoch)
+        };
         match observation.period {
             Some(_) => observations
                 .iter()
-                .filter(is_larger)
+                .filter(has_larger_monmap)
                 .any(|larger| larger.period.is_some() && observation.is_after(larger)),
             None => observation.monitors == [name],
         }
@@ -171,36 +177,45 @@ pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observatio
     observations.iter().filter(is_evidence).collect()
 }
 
-impl<'a> Inputs<'a, '_> {
+impl<'a> VerdictInputs<'a, '_> {
     fn status_claims(&self) -> StatusClaims<'a> {
         StatusClaims { observations: self.observations, monmap: self.monmap }
     }
 
     fn elections(&self) -> impl DoubleEndedIterator<Item = &'a Observation> {
-        let is_standalone =
-            |obs: &Observation| obs.monitors.len() == 1 && self.standalone_monitors.contains(&obs.monitors[0].as_str());
-        self.observations.iter().filter(move |it| matches!(it.fact, Fact::Election(_)) && !is_standalone(it))
+        let is_standalone = |observation: &Observation| {
+            observation.monitors.len() == 1 && self.standalone_monitors.contains(&observation.monitors[0].as_str())
+        };
+        self.observations
+            .iter()
+            .filter(move |observation| matches!(observation.fact, Fact::Election(_)) && !is_standalone(observation))
     }
 
     /// Returns the newest quorum in the logs, from either an election or a health check.
     fn logged_claim(&self) -> Option<QuorumClaim<'a>> {
-        let election =
-            self.elections().filter(|it| !it.monitors.is_empty()).filter_map(QuorumClaim::from_observation).next_back();
-        let health =
-            latest(self.observations.iter().filter(|it| it.period.is_some() && matches!(it.fact, Fact::Quorum(_))));
-        let health = health
-            .filter(|health| !is_cleared(self.observations, health, "MON_DOWN"))
+        let election = self
+            .elections()
+            .filter(|observation| !observation.monitors.is_empty())
+            .filter_map(QuorumClaim::from_observation)
+            .next_back();
+        let health_check = latest(
+            self.observations
+                .iter()
+                .filter(|observation| observation.period.is_some() && matches!(observation.fact, Fact::Quorum(_))),
+        );
+        let health_check = health_check
+            .filter(|health_check| !is_check_cleared(self.observations, health_check, "MON_DOWN"))
             .and_then(QuorumClaim::from_observation);
-        match (election, health) {
-            (Some(election), Some(health)) => {
-                let health_lag_us = health.observation.at()?.since(election.observation.at()?);
-                if election.has_same_members(&health) {
-                    Some(QuorumClaim { size: health.size.filter(|_| health_lag_us >= 0), ..election })
+        match (election, health_check) {
+            (Some(election), Some(health_check)) => {
+                let health_lag_us = health_check.observation.at()?.since(election.observation.at()?);
+                if election.has_same_members(&health_check) {
+                    Some(QuorumClaim { size: health_check.size.filter(|_| health_lag_us >= 0), ..election })
                 } else {
-                    Some(if health_lag_us > MAX_HEALTH_LAG_US { health } else { election })
+                    Some(if health_lag_us > MAX_HEALTH_LAG_US { health_check } else { election })
                 }
             }
-            (election, health) => election.or(health),
+            (election, health_check) => election.or(health_check),
         }
     }
 
@@ -208,33 +223,42 @@ impl<'a> Inputs<'a, '_> {
     fn is_still_valid(&self, claim: &QuorumClaim<'_>) -> bool {
         let claim_observation = claim.observation;
         let members = || self.monitors.iter().filter(|monitor| claim.contains(monitor.name));
-        let has_left =
-            |monitor: &Monitor<'_>| monitor.answer().is_some_and(|(observation, _)| claim.is_ended_by(observation));
-        let mut timeouts = self.observations.iter().filter(|it| it.is(Message::ClientTimeout));
-        let has_timed_out =
-            timeouts.any(|it| it.is_after(claim_observation) || claim.is_logged() && it.period.is_none());
+        let has_left = |monitor: &Monitor<'_>| {
+            monitor.status_answer().is_some_and(|(observation, _)| claim.is_ended_by(observation))
+        };
+        let mut timeouts =
+            self.observations.iter().filter(|observation| observation.is_message(Message::ClientTimeout));
+        let has_timed_out = timeouts
+            .any(|timeout| timeout.is_after(claim_observation) || claim.is_from_log() && timeout.period.is_none());
         if members().any(has_left)
-            || has_timed_out && claim_observation.reporter.as_ref().is_none_or(|_| claim.is_logged())
+            || has_timed_out && claim_observation.reporter.as_ref().is_none_or(|_| claim.is_from_log())
         {
             return false;
         }
-        if claim.is_logged() {
+        if claim.is_from_log() {
             return !members().any(|monitor| monitor.is_stopped() || has_left_since(monitor, claim))
-                && !self.elections().any(|it| it.is_after(claim_observation) && self.may_replace_quorum(it, claim));
+                && !self
+                    .elections()
+                    .any(|election| election.is_after(claim_observation) && self.may_replace_quorum(election, claim));
         }
         // Check for stopped members, because a leader keeps reporting its quorum for ten seconds after its peons have
         // died.
         let is_dead = |monitor: &&Monitor<'_>| {
             monitor.stop_evidence().iter().any(|stop| stop.period.is_none() && !claim_observation.is_after(stop))
         };
-        let out_of_quorum = self.monitors.iter().filter(|it| it.answer().is_some_and(|(_, it)| !it.state.in_quorum()));
+        let out_of_quorum_monitors = self
+            .monitors
+            .iter()
+            .filter(|monitor| monitor.status_answer().is_some_and(|(_, status)| !status.state.in_quorum()));
         let monmap_size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
         // A log that was pasted after the status output may still be older, so it overrides the status only if it shows
         // that every member failed.
         let has_failed =
             |monitor: &Monitor<'_>| monitor.stop_evidence().iter().any(|stop| stop.is_after(claim_observation));
         match members().filter(is_dead).count() {
-            _ if claim.members.is_empty() => monmap_size == 0 || out_of_quorum.count() < monmap_size.div_ceil(2),
+            _ if claim.members.is_empty() => {
+                monmap_size == 0 || out_of_quorum_monitors.count() < monmap_size.div_ceil(2)
+            }
             _ if members().all(has_failed) => false,
             0 => true,
             dead_count => claim.members.len() - dead_count > monmap_size / 2,
@@ -245,7 +269,9 @@ impl<'a> Inputs<'a, '_> {
     /// monitor can leave the quorum intact.
     fn may_replace_quorum(&self, election: &Observation, claim: &QuorumClaim<'_>) -> bool {
         let is_in_quorum = |monitor: &Monitor<'_>| {
-            monitor.logged_state().is_some_and(|(state_obs, state)| state.in_quorum() && state_obs.at() > election.at())
+            monitor
+                .logged_state()
+                .is_some_and(|(state_evidence, state)| state.in_quorum() && state_evidence.at() > election.at())
         };
         !self.monitors.iter().any(|monitor| claim.contains(monitor.name) && is_in_quorum(monitor))
             || !election.monitors.is_empty()
@@ -253,10 +279,10 @@ impl<'a> Inputs<'a, '_> {
 
     /// Returns whether a member's own log extends to the time at which the quorum formed. The cluster log is not
     /// enough: it is written only with a quorum, so it cannot show that the quorum ended.
-    fn has_own_log(&self, claim: &QuorumClaim<'_>) -> bool {
+    fn has_member_log(&self, claim: &QuorumClaim<'_>) -> bool {
         // Allow 1 ms of slack, because the timeline adds microseconds to order events that have the same timestamp.
         let formed_at = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));
-        self.monitors.iter().any(|it| claim.contains(it.name) && it.log_end() >= formed_at)
+        self.monitors.iter().any(|monitor| claim.contains(monitor.name) && monitor.log_end() >= formed_at)
     }
 
     fn is_recent(&self, at: Option<Instant>) -> bool {
@@ -265,11 +291,11 @@ impl<'a> Inputs<'a, '_> {
 
     /// The period at the end of the logs in which the monitor is running without a quorum.
     fn logged_outage(&self, monitor: &Monitor<'_>) -> Option<Period> {
-        let outage = monitor.find_latest(|fact| *fact == Fact::Change(Change::NoQuorum));
-        let outage = outage.filter(|it| it.period.is_some_and(|period| period.duration_us() >= MIN_OUTAGE_US));
+        let outage = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::NoQuorum));
+        let outage = outage.filter(|outage| outage.period.is_some_and(|period| period.duration_us() >= MIN_OUTAGE_US));
         let period = outage.or_else(|| Some(monitor.stuck_state()?.0))?.period?;
-        let has_rejoined = monitor.state().is_some_and(|(state_obs, state)| {
-            state.in_quorum() && state_obs.at().is_none_or(|at| at.since(period.first) > SECOND_US)
+        let has_rejoined = monitor.state().is_some_and(|(state_evidence, state)| {
+            state.in_quorum() && state_evidence.at().is_none_or(|at| at.since(period.first) > SECOND_US)
         });
         (self.is_recent(monitor.log_end()) && !has_rejoined && !monitor.is_stopped()).then_some(period)
     }
@@ -282,19 +308,21 @@ impl<'a> Inputs<'a, '_> {
                 && monitor.find_latest(|fact| matches!(fact, Fact::Answer(_) | Fact::NoAnswer)).is_none()
         };
         let states = self.monitors.iter().filter(is_candidate).filter_map(Monitor::logged_state);
-        let (state_obs, state) =
-            states.filter(|(_, state)| state.in_quorum()).max_by_key(|(state_obs, _)| state_obs.at())?;
+        let (state_evidence, state) =
+            states.filter(|(_, state)| state.in_quorum()).max_by_key(|(state_evidence, _)| state_evidence.at())?;
         // The log of a killed or hung monitor also ends with it in quorum, so look for later failures in the other
         // logs.
-        let is_later_failure = |obs: &Observation| {
-            let is_out = matches!(obs.fact, Fact::State(state) if !state.in_quorum());
-            is_out && obs.period.map(|period| period.first) > state_obs.at().map(|at| at.plus(SECOND_US))
+        let is_later_failure = |observation: &Observation| {
+            let is_out_of_quorum = matches!(observation.fact, Fact::State(state) if !state.in_quorum());
+            is_out_of_quorum
+                && observation.period.map(|period| period.first) > state_evidence.at().map(|at| at.plus(SECOND_US))
         };
-        let has_ended = self
-            .observations
-            .iter()
-            .any(|it| it.is(Message::ClientTimeout) || is_later_failure(it) || is_outage_since(it, state_obs));
-        (state_obs.period.is_some() && !has_ended).then_some((state_obs, state))
+        let has_ended = self.observations.iter().any(|observation| {
+            observation.is_message(Message::ClientTimeout)
+                || is_later_failure(observation)
+                || is_outage_since(observation, state_evidence)
+        });
+        (state_evidence.period.is_some() && !has_ended).then_some((state_evidence, state))
     }
 
     fn find_storm(&self) -> Vec<&'a Observation> {
@@ -304,24 +332,26 @@ impl<'a> Inputs<'a, '_> {
             let is_requested = matches!(election.fact, Fact::Election(Election { is_requested: true, .. }));
             // Measure from the election's start, so that a long election without a winner is not treated as part of a
             // storm.
-            let is_near_next = election
+            let is_within_storm_gap = election
                 .period
                 .zip(next_start)
                 .is_some_and(|(period, next_start)| next_start.since(period.first) <= MAX_STORM_GAP_US);
-            if is_requested || !is_near_next {
+            if is_requested || !is_within_storm_gap {
                 break;
             }
             next_start = election.period.map(|period| period.first);
             storm.insert(0, election);
         }
-        let is_long = self.logs_end.zip(next_start).is_some_and(|(end, start)| end.since(start) >= MIN_STORM_US);
+        let is_long_enough =
+            self.logs_end.zip(next_start).is_some_and(|(end, start)| end.since(start) >= MIN_STORM_DURATION_US);
         // The storm is over if its last election, and no other, included every monitor.
-        let is_over = storm.split_last().is_some_and(|(last, earlier)| {
-            earlier
-                .iter()
-                .all(|it| it.monitors.len() < last.monitors.len() && it.monitors.iter().all(|name| last.is_about(name)))
+        let has_storm_ended = storm.split_last().is_some_and(|(last, earlier_elections)| {
+            earlier_elections.iter().all(|election| {
+                election.monitors.len() < last.monitors.len()
+                    && election.monitors.iter().all(|name| last.is_about(name))
+            })
         });
-        if storm.len() >= MIN_STORM_ELECTIONS && is_long && !is_over { storm } else { Vec::new() }
+        if storm.len() >= MIN_STORM_ELECTIONS && is_long_enough && !has_storm_ended { storm } else { Vec::new() }
     }
 }
 
@@ -330,11 +360,12 @@ fn has_left_since(monitor: &Monitor<'_>, claim: &QuorumClaim<'_>) -> bool {
     // the winner logs a victory.
     let has_left = |state: State| state == State::Probing || state == State::Peon && claim.leader == Some(monitor.name);
     let state = monitor.stuck_state().or(monitor.logged_state().filter(|(_, state)| has_left(*state)));
-    state.is_some_and(|(state_obs, _)| state_obs.is_after(claim.observation))
-        || monitor.observations.iter().any(|it| is_outage_since(it, claim.observation))
+    state.is_some_and(|(state_evidence, _)| state_evidence.is_after(claim.observation))
+        || monitor.observations.iter().any(|observation| is_outage_since(observation, claim.observation))
 }
 
 /// Returns whether `observation` is an ongoing outage that began no earlier than `quorum` was logged.
 fn is_outage_since(observation: &Observation, quorum: &Observation) -> bool {
-    observation.fact == Fact::Change(Change::NoQuorum) && observation.period.map(|period| period.first) >= quorum.at()
+    observation.fact == Fact::Change(ClusterChange::NoQuorum)
+        && observation.period.map(|period| period.first) >= quorum.at()
 }

@@ -10,7 +10,7 @@ use super::finding::{Finding, FindingWriter, NextStep, Quote, render_step};
 use super::observed;
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
-use super::rules::{self, COLLECTION_STEPS, Match, RESTART_PLAN, Severity};
+use super::rules::{self, COLLECTION_STEPS, RESTART_PLAN, RuleMatch, Severity};
 use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
@@ -121,7 +121,7 @@ fn build_reports<const N: usize>(
     let cluster = Cluster::new(&evidence.observations);
     let matches = rules::apply(&cluster);
     let writer = FindingWriter { cluster: &cluster, files: &evidence.files, options };
-    let mut report = assemble(evidence, &matches, &writer);
+    let mut report = assemble_report(evidence, &matches, &writer);
     add_details(&mut report);
     methods.map(|method| {
         let (mut report, mut options) = (report.clone(), options.clone());
@@ -134,19 +134,20 @@ fn build_reports<const N: usize>(
     })
 }
 
-fn assemble(evidence: &Evidence, matches: &[Match<'_>], writer: &FindingWriter<'_>) -> Report {
+fn assemble_report(evidence: &Evidence, matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Report {
     let FindingWriter { cluster, options, .. } = *writer;
     let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
     let tolerance = quorum.and_then(|quorum| Tolerance::compute(cluster, quorum, matches));
     let can_restart = tolerance.as_ref().is_some_and(Tolerance::allows_restart);
     let named_monitors = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
-    let assumed_leader =
-        quorum.filter(|it| it.leader.is_none() && !cluster.is_stretch_mode()).map(|it| name(&it.members[0]));
+    let assumed_leader = quorum
+        .filter(|claim| claim.leader.is_none() && !cluster.is_stretch_mode())
+        .map(|claim| name(&claim.members[0]));
     let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.render_finding(rule_match)).collect();
     let mut report = Report {
         quorum: verdict::summarize(writer, tolerance),
         install: options.install.method,
-        monitors: named_monitors.map(|monitor| observed::status(monitor, writer, &findings)).collect(),
+        monitors: named_monitors.map(|monitor| observed::monitor_status(monitor, writer, &findings)).collect(),
         findings,
         next: Vec::new(),
         restart_plan: None,
@@ -160,7 +161,7 @@ fn assemble(evidence: &Evidence, matches: &[Match<'_>], writer: &FindingWriter<'
     let has_diagnosis = report.has_faults() || report.is_fault_outside_monitors();
     let is_inconclusive = quorum.is_none() && (!has_diagnosis || report.quorum.has_conflict);
     if is_inconclusive {
-        report.next = status_steps(writer);
+        report.next = status_query_steps(writer);
     }
     report.restart_plan = restart_plan(writer).filter(|_| can_restart && !report.has_faults());
     report.checks = (quorum.is_some() && !has_diagnosis).then(|| summarize_checks(cluster, options.lang));
@@ -170,13 +171,13 @@ fn assemble(evidence: &Evidence, matches: &[Match<'_>], writer: &FindingWriter<'
 }
 
 /// Regenerates the report's next steps for the installation method in `writer`.
-fn rewrite_steps(report: &mut Report, matches: &[Match<'_>], writer: &FindingWriter<'_>) {
+fn rewrite_steps(report: &mut Report, matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) {
     report.install = writer.options.install.method;
     for (finding, rule_match) in report.findings.iter_mut().zip(matches) {
         finding.next = writer.render_finding(rule_match).next;
     }
     if !report.next.is_empty() {
-        report.next = status_steps(writer);
+        report.next = status_query_steps(writer);
     }
     if report.restart_plan.is_some() {
         report.restart_plan = restart_plan(writer);
@@ -184,23 +185,28 @@ fn rewrite_steps(report: &mut Report, matches: &[Match<'_>], writer: &FindingWri
 }
 
 /// Returns the steps that collect `mon_status` from each monitor whose output is not in the input.
-fn status_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
+fn status_query_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
     let monitors_without_status =
-        writer.cluster.monitors.iter().filter(|it| !it.name.is_empty() && it.answer().is_none());
-    writer.steps(&COLLECTION_STEPS[..1], &monitors_without_status.map(|it| it.name).collect::<Vec<_>>(), &[])
+        writer.cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty() && monitor.status_answer().is_none());
+    writer.render_steps(
+        &COLLECTION_STEPS[..1],
+        &monitors_without_status.map(|monitor| monitor.name).collect::<Vec<_>>(),
+        &[],
+    )
 }
 
 fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
-    let has_health = cluster.observations.iter().any(Observation::is_health_output);
+    let has_health_output = cluster.observations.iter().any(Observation::is_health_output);
     let topics = [
         (Strings::CheckedQuorum, true),
-        (Strings::CheckedHealth, has_health),
+        (Strings::CheckedHealth, has_health_output),
         (Strings::CheckedLogs, cluster.logs_end.is_some()),
         (Strings::CheckedPast, cluster.monitors.iter().any(|monitor| monitor.log_end().is_some())),
         (Strings::CheckedStores, false),
     ];
     let list_topics = |is_checked: bool| {
-        let texts: Vec<&str> = topics.iter().filter(|it| it.1 == is_checked).map(|it| lang.say(it.0)).collect();
+        let texts: Vec<&str> =
+            topics.iter().filter(|topic| topic.1 == is_checked).map(|topic| lang.say(topic.0)).collect();
         texts.join(lang.say(Phrase::ListComma))
     };
     Strings::ReportChecked.with("checked", list_topics(true)).with("unchecked", list_topics(false)).text(lang)
@@ -212,13 +218,13 @@ impl Report {
     pub(crate) fn add_predictions_and_assumptions(
         &mut self,
         evidence: &Evidence,
-        run: &Run,
+        log_run: &Run,
         scenario: Option<&Scenario>,
         lang: Lang,
     ) {
-        let has_names = !evidence.is_anonymized;
-        scenario.into_iter().filter(|_| has_names).for_each(|scenario| self.predict(scenario, lang));
-        let assumptions = run.assumptions().filter(|note| has_names || note.value("mons").is_none());
+        let may_show_names = !evidence.is_anonymized;
+        scenario.into_iter().filter(|_| may_show_names).for_each(|scenario| self.predict(scenario, lang));
+        let assumptions = log_run.assumptions().filter(|note| may_show_names || note.value("mons").is_none());
         self.notes.extend(assumptions.map(|note| note.text(lang)));
     }
 
@@ -244,7 +250,9 @@ impl Report {
         self.predictions = prediction::for_report(self, scenario, lang);
         if self.quorum.state == QuorumState::Shown {
             self.notes.extend(
-                prediction::shared_location_warnings(scenario, &self.quorum.members).iter().map(|it| it.text(lang)),
+                prediction::shared_location_warnings(scenario, &self.quorum.members)
+                    .iter()
+                    .map(|warning| warning.text(lang)),
             );
         }
     }
@@ -262,7 +270,7 @@ pub fn causes() -> impl Iterator<Item = &'static str> {
 
 fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     const MIN_MONITORS: usize = 3;
-    let quorum = writer.cluster.quorum().filter(|quorum| writer.cluster.has_quorum() && !quorum.is_logged())?;
+    let quorum = writer.cluster.quorum().filter(|quorum| writer.cluster.has_quorum() && !quorum.is_from_log())?;
     let has_error = writer.cluster.health_lines().any(|line| line.source.text.contains("HEALTH_ERR"));
     if has_error || quorum.size != Some(quorum.members.len()) || quorum.members.len() < MIN_MONITORS {
         return None;
@@ -272,7 +280,7 @@ fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     let order: Vec<&str> = peons.chain([leader]).collect();
     Some(RestartPlan {
         text: Phrase::DiagnosisOrder.with("mons", names(&order)).text(writer.options.lang),
-        steps: writer.steps(RESTART_PLAN, &order[..1], &[]),
+        steps: writer.render_steps(RESTART_PLAN, &order[..1], &[]),
         order: order.into_iter().map(str::to_owned).collect(),
     })
 }
@@ -293,15 +301,15 @@ fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bo
     if evidence.is_outside_window {
         notes.push(Strings::NoteOutsideWindow.into());
     }
-    let is_foreign = |obs: &&Observation| {
-        let fsid = obs.monmap().and_then(|monmap| monmap.fsid.as_deref());
-        matches!(obs.fact, Fact::Quorum(_))
+    let is_foreign_quorum = |observation: &&Observation| {
+        let fsid = observation.monmap().and_then(|monmap| monmap.fsid.as_deref());
+        matches!(observation.fact, Fact::Quorum(_))
             && fsid.zip(cluster.fsid()).is_some_and(|(actual, expected)| actual != expected)
     };
-    if let Some(other) = cluster.observations.iter().find(is_foreign) {
-        notes.push(Phrase::NoteOtherCluster.with("mons", names(&other.monitors)));
-    } else if !cluster.unrelated.is_empty() {
-        notes.push(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated)));
+    if let Some(foreign_quorum) = cluster.observations.iter().find(is_foreign_quorum) {
+        notes.push(Phrase::NoteOtherCluster.with("mons", names(&foreign_quorum.monitors)));
+    } else if !cluster.unrelated_monitors.is_empty() {
+        notes.push(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated_monitors)));
     }
     let has_status = cluster.observations.iter().any(Observation::is_status);
     if let Some(end) = cluster.logs_end.filter(|_| cluster.verdict.conflicts.is_empty()) {

@@ -59,29 +59,32 @@ fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<Said>, utc_offse
     let verdict = &cluster.verdict;
     let format_time = |observation: &Observation| observation.at().map(|at| at.in_zone(utc_offset)).unwrap_or_default();
     let last_quorum = verdict.last_quorum.as_ref().filter(|claim| !claim.members.is_empty());
-    let describe_logged = |phrase: Phrase, claim: &QuorumClaim<'_>| {
+    let describe_logged_quorum = |phrase: Phrase, claim: &QuorumClaim<'_>| {
         phrase.with("quorum", describe_quorum(claim)).with("time", format_time(claim.observation))
     };
-    let outage = verdict.outage.as_ref().zip(cluster.logs_end).map(|((monitors, since), end)| {
-        let span = format_duration(end.since(*since) as f64 / 1e6);
-        Strings::SummaryOutage.with("mons", names(monitors)).with("span", span).with("time", since.in_zone(utc_offset))
+    let outage_sentence = verdict.outage.as_ref().zip(cluster.logs_end).map(|((monitors, outage_start), end)| {
+        let duration_text = format_duration(end.since(*outage_start) as f64 / 1e6);
+        Strings::SummaryOutage
+            .with("mons", names(monitors))
+            .with("span", duration_text)
+            .with("time", outage_start.in_zone(utc_offset))
     });
     let role_sentence = verdict.in_quorum_evidence.map(|(observation, state)| {
         let phrase = if state == State::Leader { Strings::SummaryWasLeader } else { Strings::SummaryWasPeon };
         phrase.with("mon", names(&observation.monitors)).with("time", format_time(observation))
     });
     match (verdict.state, last_quorum) {
-        (QuorumState::Shown, Some(claim)) if claim.is_logged() => {
-            (describe_logged(Phrase::SummaryLogged, claim), tolerance)
+        (QuorumState::Shown, Some(claim)) if claim.is_from_log() => {
+            (describe_logged_quorum(Phrase::SummaryLogged, claim), tolerance)
         }
         (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe_quorum(claim)), tolerance),
         (QuorumState::Shown, None) if verdict.last_quorum.is_some() => (Phrase::SummaryUnlisted.into(), None),
         (QuorumState::Shown, None) => (Phrase::SummaryLoggedUnlisted.into(), role_sentence),
         (QuorumState::Unstable, _) => {
-            let start = verdict.storm.first().and_then(|election| election.period).map(|period| period.first);
+            let start = verdict.storm_elections.first().and_then(|election| election.period).map(|period| period.first);
             let storm_duration_us = cluster.logs_end.zip(start).map_or(0, |(end, start)| end.since(start));
             let headline = Phrase::SummaryUnstable
-                .with("count", verdict.storm.len() as u64)
+                .with("count", verdict.storm_elections.len() as u64)
                 .with("span", format_duration(storm_duration_us as f64 / 1e6));
             (headline, last_quorum.map(|claim| Phrase::SummaryLast.with("quorum", describe_quorum(claim))))
         }
@@ -90,9 +93,9 @@ fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<Said>, utc_offse
             let down_count = cluster
                 .monitors
                 .iter()
-                .filter(|it| verdict.lost_monitors.contains(&it.name) && it.is_stopped())
+                .filter(|monitor| verdict.lost_monitors.contains(&monitor.name) && monitor.is_stopped())
                 .count();
-            let tally = Phrase::SummaryTally
+            let counts_sentence = Phrase::SummaryTally
                 .with("down", down_count as u64)
                 .with("outside", (verdict.lost_monitors.len() - down_count) as u64);
             let (headline, detail) = match cluster.quorum() {
@@ -100,20 +103,26 @@ fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<Said>, utc_offse
                     Phrase::SummaryMinority.with("count", claim.members.len() as u64),
                     suggest_monitors_to_start(cluster, claim),
                 ),
-                None if verdict.outage.as_ref().is_some_and(|(outside, _)| *outside == verdict.lost_monitors) => {
-                    (Phrase::SummaryLost.into(), outage)
+                None if verdict
+                    .outage
+                    .as_ref()
+                    .is_some_and(|(outage_monitors, _)| *outage_monitors == verdict.lost_monitors) =>
+                {
+                    (Phrase::SummaryLost.into(), outage_sentence)
                 }
-                None => (Phrase::SummaryLost.into(), Some(join_sentences(tally, outage))),
+                None => (Phrase::SummaryLost.into(), Some(join_sentences(counts_sentence, outage_sentence))),
             };
             (headline.with("size", size as u64).with("needed", size as u64 / 2 + 1), detail)
         }
-        (QuorumState::Unknown, Some(claim)) if claim.is_logged() && verdict.is_current => {
-            (describe_logged(Phrase::SummaryClusterLog, claim), Some(Phrase::SummaryMayHaveEnded.into()))
+        (QuorumState::Unknown, Some(claim)) if claim.is_from_log() && verdict.is_current => {
+            (describe_logged_quorum(Phrase::SummaryClusterLog, claim), Some(Phrase::SummaryMayHaveEnded.into()))
         }
         (QuorumState::Unknown, last_quorum) => {
             let last_quorum = last_quorum.map(|claim| Phrase::SummaryEnded.with("quorum", describe_quorum(claim)));
-            match outage {
-                Some(outage) => (outage, Some(join_sentences(Strings::SummaryOthersUnknown.into(), last_quorum))),
+            match outage_sentence {
+                Some(outage_sentence) => {
+                    (outage_sentence, Some(join_sentences(Strings::SummaryOthersUnknown.into(), last_quorum)))
+                }
                 None => (Phrase::DiagnosisUnsaid.into(), last_quorum.or(role_sentence)),
             }
         }
@@ -147,10 +156,10 @@ fn describe_quorum(claim: &QuorumClaim<'_>) -> Said {
 /// Suggests how many of the missing monitors to start, unless a majority needs all of them.
 fn suggest_monitors_to_start(cluster: &Cluster<'_>, minority: &QuorumClaim<'_>) -> Option<Said> {
     let members = cluster.monmap?.members.iter().map(|member| member.name.as_str());
-    let missing: Vec<&str> = members.filter(|name| !minority.contains(name)).collect();
+    let missing_monitors: Vec<&str> = members.filter(|name| !minority.contains(name)).collect();
     match (minority.size? / 2 + 1).saturating_sub(minority.members.len()) {
-        count if count >= missing.len() => None,
-        1 => Some(Phrase::SummaryStartAny.with("mons", join_names(&missing, Phrase::ListOr))),
-        count => Some(Phrase::SummaryStartSome.with("count", count as u64).with("mons", names(&missing))),
+        count if count >= missing_monitors.len() => None,
+        1 => Some(Phrase::SummaryStartAny.with("mons", join_names(&missing_monitors, Phrase::ListOr))),
+        count => Some(Phrase::SummaryStartSome.with("count", count as u64).with("mons", names(&missing_monitors))),
     }
 }

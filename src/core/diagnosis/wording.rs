@@ -1,11 +1,11 @@
 //! Formats names, lists and durations for findings.
 
-use crate::input::observation::parse_placeholder;
+use crate::input::observation::parse_rank_placeholder;
 use crate::text::{Phrase, Said};
 
 /// Formats a monitor's name as `mon.a`, `rank 0`, or `the monitor` if the input does not name it.
 pub(crate) fn name(monitor: &str) -> Said {
-    match parse_placeholder(monitor) {
+    match parse_rank_placeholder(monitor) {
         Some(rank) => Phrase::ReportRank.with("rank", rank as u64),
         None if monitor.is_empty() => Phrase::ReportUnnamed.into(),
         None => Phrase::verbatim("mon.{name}").with("name", monitor),
@@ -19,11 +19,11 @@ pub(crate) fn names<S: AsRef<str>>(monitors: &[S]) -> Said {
 
 pub(crate) fn join_names<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> Said {
     let items = monitors.iter().enumerate().map(|(index, monitor)| (index, name(monitor.as_ref())));
-    let joined = items.reduce(|(_, list), (index, item)| {
+    let joined_names = items.reduce(|(_, list), (index, item)| {
         let separator = if index + 1 == monitors.len() { conjunction } else { Phrase::ListComma };
         (index, Phrase::verbatim("{a}{by}{b}").with("a", list).with("by", separator).with("b", item))
     });
-    joined.map_or_else(|| Phrase::verbatim("").into(), |(_, list)| list)
+    joined_names.map_or_else(|| Phrase::verbatim("").into(), |(_, list)| list)
 }
 
 /// Formats a duration in seconds, minutes, hours or days, with about two significant digits.

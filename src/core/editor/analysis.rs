@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::problems::{self, EditorProblem};
-use crate::input::without_keys;
+use crate::input::mask_secret_keys;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::recovery::parse_with_recovery;
@@ -20,7 +20,7 @@ pub struct Analysis {
     /// Remarks on a scenario that is valid, but may not do what its author intends.
     pub warnings: Vec<Said>,
     /// The indexes of the lines that were left out of the scenario because of errors.
-    pub skipped: BTreeSet<usize>,
+    pub skipped_lines: BTreeSet<usize>,
     /// Whether the text contains a secret key, or was imported from a real cluster.
     pub is_sensitive: bool,
     /// The line index of each `expect` statement, sorted by the expectation's time.
@@ -31,16 +31,20 @@ pub struct Analysis {
 
 impl Analysis {
     pub(super) fn new(text: &str) -> Self {
-        let (recovered, redacted_text) = (parse_with_recovery(text), without_keys(text));
+        let (partial_parse, redacted_text) = (parse_with_recovery(text), mask_secret_keys(text));
         let mut analysis = Self {
-            problems: problems::collect(text, &recovered, redacted_text.as_deref()),
-            skipped: recovered.skipped_lines.iter().filter_map(|number| (*number as usize).checked_sub(1)).collect(),
+            problems: problems::collect(text, &partial_parse, redacted_text.as_deref()),
+            skipped_lines: partial_parse
+                .skipped_lines
+                .iter()
+                .filter_map(|line_number| (*line_number as usize).checked_sub(1))
+                .collect(),
             is_sensitive: redacted_text.is_some(),
             ..Self::default()
         };
-        if let Some((scenario, tree)) = recovered.scenario.zip(recovered.tree) {
+        if let Some((scenario, tree)) = partial_parse.scenario.zip(partial_parse.tree) {
             analysis.expectation_lines =
-                sorted_by_time(timed_lines(&tree, "expect")).into_iter().map(|(_, line)| line).collect();
+                sorted_by_time(timed_lines(&tree, "expect")).into_iter().map(|(_, line_index)| line_index).collect();
             analysis.lines_by_time = collect_lines_by_time(&scenario, &tree);
             analysis.warnings = scenario.remarks();
             analysis.is_sensitive |= scenario.origin != Origin::Written;
@@ -54,7 +58,7 @@ impl Analysis {
         let next_action_at = player.script().get(player.applied_action_count()).map(|entry| entry.at);
         let reached_count =
             self.lines_by_time.partition_point(|(at, _)| *at <= player.now() && Some(*at) != next_action_at);
-        self.lines_by_time[..reached_count].last().map(|(_, line)| *line)
+        self.lines_by_time[..reached_count].last().map(|(_, line_index)| *line_index)
     }
 }
 
@@ -64,7 +68,7 @@ fn collect_lines_by_time(scenario: &Scenario, tree: &Value) -> Vec<(Time, usize)
     for (repeat, item) in scenario.every.iter().zip(list_items(tree, "every")) {
         let mut script = Vec::new();
         repeat.expand_into(&mut script);
-        lines.extend(script.iter().map(|entry| (entry.at, line_of(item))));
+        lines.extend(script.iter().map(|entry| (entry.at, line_index_of(item))));
     }
     for question in list_items(tree, "ask") {
         let correct_answer =
@@ -84,7 +88,7 @@ fn timed_lines(parent: &Value, key: &str) -> Vec<(Time, usize)> {
     let read_time_us = |node: Node<'_>| node.get("at_ms").or_else(|| node.get("by_ms"))?.as_number()?.scaled(1_000);
     list_items(parent, key)
         .iter()
-        .filter_map(|item| Some((Time(read_time_us(Node::root(item))?), line_of(item))))
+        .filter_map(|item| Some((Time(read_time_us(Node::root(item))?), line_index_of(item))))
         .collect()
 }
 
@@ -92,6 +96,6 @@ fn list_items<'a>(parent: &'a Value, key: &str) -> &'a [Value] {
     parent.fields().iter().find(|field| field.name == key).map_or(&[], |field| field.value.items())
 }
 
-const fn line_of(item: &Value) -> usize {
+const fn line_index_of(item: &Value) -> usize {
     item.at.line as usize - 1
 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::lines;
 use crate::mon::Time;
 use crate::scenario::Scenario;
-use crate::scenario::format::text::outline::{TokenRole, highlight_tokens, next_words};
+use crate::scenario::format::text::outline::{TokenRole, completions, highlight_tokens};
 
 /// Maximum length of a line that gets highlighting and completion.
 const MAX_LINE_BYTES: usize = 8_000;
@@ -42,12 +42,12 @@ impl TextEdit {
 
 /// Splits a whole line into byte ranges with their roles. Whitespace gets the role `Value`.
 pub fn highlight(line: &str) -> Vec<(Range<usize>, TokenRole)> {
-    let (mut parts, mut end) = (Vec::new(), 0);
+    let (mut parts, mut previous_end) = (Vec::new(), 0);
     for (range, role) in if line.len() > MAX_LINE_BYTES { Vec::new() } else { highlight_tokens(line) } {
-        parts.push((std::mem::replace(&mut end, range.end)..range.start, TokenRole::Value));
+        parts.push((std::mem::replace(&mut previous_end, range.end)..range.start, TokenRole::Value));
         parts.push((range, role));
     }
-    parts.push((end..line.len(), TokenRole::Value));
+    parts.push((previous_end..line.len(), TokenRole::Value));
     parts.retain(|(range, _)| !range.is_empty());
     parts
 }
@@ -65,22 +65,22 @@ pub struct Completion {
 impl Completion {
     /// Returns the completions at `caret`, or `None` if there are none or the word is already complete.
     pub fn at_caret(text: &str, caret: usize, scenario: &Scenario) -> Option<Self> {
-        let (before, after) = text.split_at_checked(caret)?;
-        let line = before.rsplit('\n').next().filter(|line| line.len() <= MAX_LINE_BYTES)?;
+        let (before_caret, after_caret) = text.split_at_checked(caret)?;
+        let line = before_caret.rsplit('\n').next().filter(|line| line.len() <= MAX_LINE_BYTES)?;
         let is_word_char = |c: char| !c.is_whitespace() && !"|>".contains(c);
-        let (context, prefix) = line.split_at(line.trim_end_matches(is_word_char).len());
-        let mut words = next_words(context, scenario);
-        let is_complete = after.starts_with(is_word_char) || words.iter().any(|word| word == prefix);
+        let (preceding_text, prefix) = line.split_at(line.trim_end_matches(is_word_char).len());
+        let mut words = completions(preceding_text, scenario);
+        let is_word_complete = after_caret.starts_with(is_word_char) || words.iter().any(|word| word == prefix);
         // Also match after an underscore, so that `lease` finds `mon_lease`.
         let infix = format!("_{prefix}");
         words.retain(|word| word.starts_with(prefix) || prefix.len() > 1 && word.contains(&infix));
         words.sort_by_cached_key(|word| u64::from(!word.starts_with(prefix)));
-        let (line, range) = (before.matches('\n').count(), caret - prefix.len()..caret);
-        (!is_complete && !words.is_empty()).then_some(Self { line, range, words })
+        let (line, range) = (before_caret.matches('\n').count(), caret - prefix.len()..caret);
+        (!is_word_complete && !words.is_empty()).then_some(Self { line, range, words })
     }
 }
 
 /// Parses the time from the line that contains the caret, such as `5s` in `at 5s kill a`.
 pub fn time_at_caret(text: &str, caret: usize) -> Option<Time> {
-    lines::time_of(lines::with_offsets(text).find(|(offset, line)| caret <= offset + line.len())?.1)
+    lines::parse_line_time(lines::with_offsets(text).find(|(offset, line)| caret <= offset + line.len())?.1)
 }

@@ -27,7 +27,7 @@ impl ExpectationCheck {
             if self.player.is_full() {
                 return true;
             }
-            if self.player.next_at().is_none_or(|next| next > self.end) {
+            if self.player.next_at().is_none_or(|next_event_at| next_event_at > self.end) {
                 // Advance just past the end, because an expectation gets its result only after its time has passed.
                 self.player.advance_to(Time(self.end.0 + 1));
                 return true;
@@ -35,7 +35,7 @@ impl ExpectationCheck {
             self.player.go_on();
         }
         self.steps_taken += steps;
-        self.steps_taken >= MAX_STEPS || self.player.score().rows().iter().all(|(_, met)| *met != Met::Open)
+        self.steps_taken >= MAX_STEPS || self.player.score().rows().iter().all(|(_, result)| *result != Met::Open)
     }
 
     /// Returns the line index and result of each expectation. `draft` must still describe the scenario that was

@@ -21,7 +21,7 @@ pub(super) fn keyword(line: &str) -> Option<&str> {
 }
 
 /// Parses the time from an action, note, question or expectation line.
-pub(super) fn time_of(line: &str) -> Option<Time> {
+pub(super) fn parse_line_time(line: &str) -> Option<Time> {
     let time_word_index = match keyword(line)? {
         "at" | "note" | "ask" => 1,
         "expect" => 2,
@@ -40,24 +40,26 @@ pub(super) fn code_range(line: &str) -> Range<usize> {
 /// Returns an edit that inserts `new_line` after all lines timed at or before `at`, so that it also runs after them.
 pub(super) fn insert(text: &str, at: Time, new_line: &str) -> TextEdit {
     let statements: Vec<_> = with_offsets(text).filter(|(_, line)| keyword(line).is_some()).collect();
-    let preceding_index = statements.iter().rposition(|(_, line)| time_of(line).is_some_and(|time| time <= at));
-    let first_timed = || statements.iter().position(|(_, line)| time_of(line).is_some());
-    let start = preceding_index.map(|index| index + 1).or_else(first_timed).unwrap_or(statements.len());
+    let preceding_index = statements.iter().rposition(|(_, line)| parse_line_time(line).is_some_and(|time| time <= at));
+    let find_first_timed_index = || statements.iter().position(|(_, line)| parse_line_time(line).is_some());
+    let insert_index =
+        preceding_index.map(|index| index + 1).or_else(find_first_timed_index).unwrap_or(statements.len());
     // Insert after any continuation lines, such as a translation, which must directly follow their statement.
-    let continuations = statements[start..].iter().take_while(|(_, line)| keyword(line).is_some_and(is_continuation));
-    match statements[..start + continuations.count()].last().map(|(offset, line)| offset + line.len()) {
+    let continuations =
+        statements[insert_index..].iter().take_while(|(_, line)| keyword(line).is_some_and(is_continuation));
+    match statements[..insert_index + continuations.count()].last().map(|(offset, line)| offset + line.len()) {
         Some(end) => TextEdit::new(end..end, format!("\n{new_line}")),
         None => TextEdit::new(0..0, format!("{new_line}\n")),
     }
 }
 
-pub(super) fn count_occurrences(text: &str, target: &str) -> usize {
-    text.split('\n').filter(|line| *line == target).count()
+pub(super) fn count_occurrences(text: &str, target_line: &str) -> usize {
+    text.split('\n').filter(|line| *line == target_line).count()
 }
 
-pub(super) fn remove_last(text: &str, target: &str) -> String {
+pub(super) fn remove_last(text: &str, target_line: &str) -> String {
     let mut lines: Vec<&str> = text.split('\n').collect();
-    if let Some(index) = lines.iter().rposition(|line| *line == target) {
+    if let Some(index) = lines.iter().rposition(|line| *line == target_line) {
         lines.remove(index);
     }
     lines.join("\n")
@@ -65,15 +67,20 @@ pub(super) fn remove_last(text: &str, target: &str) -> String {
 
 /// Updates the setting lines in `text` that differ between `old` and `new`. Trailing comments are kept.
 pub(super) fn with_settings(text: &str, old: &Scenario, new: &Scenario) -> String {
-    let (old, mut new) = (setting_lines_by_name(old), setting_lines_by_name(new));
-    let changed_names: Vec<String> =
-        old.keys().chain(new.keys()).filter(|it| old.get(*it) != new.get(*it)).cloned().collect();
+    let (old_settings, mut new_settings) = (setting_lines_by_name(old), setting_lines_by_name(new));
+    let changed_names: Vec<String> = old_settings
+        .keys()
+        .chain(new_settings.keys())
+        .filter(|name| old_settings.get(*name) != new_settings.get(*name))
+        .cloned()
+        .collect();
     let (mut lines, mut settings_end) = (Vec::new(), 0);
     for line in text.split('\n') {
         let name = setting_name(line);
         if let Some(name) = name.as_ref().filter(|name| changed_names.contains(name)) {
-            let replaced = TextEdit::new(code_range(line), new.remove(name).unwrap_or_default().join("\n")).apply(line);
-            lines.extend((!replaced.trim().is_empty()).then_some(replaced));
+            let updated_line =
+                TextEdit::new(code_range(line), new_settings.remove(name).unwrap_or_default().join("\n")).apply(line);
+            lines.extend((!updated_line.trim().is_empty()).then_some(updated_line));
         } else {
             lines.push(line.to_owned());
         }
@@ -81,14 +88,17 @@ pub(super) fn with_settings(text: &str, old: &Scenario, new: &Scenario) -> Strin
             settings_end = lines.len();
         }
     }
-    lines.splice(settings_end..settings_end, changed_names.iter().filter_map(|name| new.remove(name)).flatten());
+    lines.splice(
+        settings_end..settings_end,
+        changed_names.iter().filter_map(|name| new_settings.remove(name)).flatten(),
+    );
     lines.join("\n")
 }
 
 /// Returns the scenario's formatted setting lines, by setting name.
 fn setting_lines_by_name(scenario: &Scenario) -> BTreeMap<String, Vec<String>> {
     let mut settings = BTreeMap::<_, Vec<_>>::new();
-    for line in scenario.to_named_text().lines() {
+    for line in scenario.to_text_with_names().lines() {
         if let Some(name) = setting_name(line) {
             settings.entry(name).or_default().push(line.to_owned());
         }

@@ -9,7 +9,7 @@ pub(crate) mod problems;
 #[cfg(test)]
 mod tests;
 
-use crate::input::without_keys;
+use crate::input::mask_secret_keys;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::recovery::parse_with_recovery;
@@ -54,12 +54,13 @@ impl Draft {
         let scenario = player.begun_anew(false);
         let Scenario { seed, overlays, .. } = scenario;
         let describes_run = |text: &&str| {
-            let recovered = parse_with_recovery(text);
-            let parsed = recovered.scenario.filter(|_| recovered.tree.is_some());
+            let partial_parse = parse_with_recovery(text);
+            let parsed = partial_parse.scenario.filter(|_| partial_parse.tree.is_some());
             parsed.is_some_and(|parsed| Scenario { seed, overlays, ..parsed } == scenario)
         };
-        let built_in = Player::new(scenario.clone()).built_in().map(|entry| entry.text);
-        let text = source.filter(describes_run).or(built_in).map_or_else(|| scenario.to_named_text(), str::to_owned);
+        let built_in_text = Player::new(scenario.clone()).built_in().map(|entry| entry.text);
+        let text =
+            source.filter(describes_run).or(built_in_text).map_or_else(|| scenario.to_text_with_names(), str::to_owned);
         let mut draft = Self::new(&text, &scenario);
         draft.record_changes(player);
         draft
@@ -89,11 +90,11 @@ impl Draft {
     /// Returns the text without skipped lines or secret keys, for links, embeds and exports.
     pub fn valid_text(&self) -> String {
         if self.analysis.scenario.is_none() {
-            return self.run.to_named_text();
+            return self.run.to_text_with_names();
         }
-        let lines = self.text.lines().enumerate().filter(|(index, _)| !self.analysis.skipped.contains(index));
+        let lines = self.text.lines().enumerate().filter(|(index, _)| !self.analysis.skipped_lines.contains(index));
         let text: String = lines.flat_map(|(_, line)| [line, "\n"]).collect();
-        let text = without_keys(&text).unwrap_or(text);
+        let text = mask_secret_keys(&text).unwrap_or(text);
         [text.trim_start_matches('\n').trim_end(), "\n"].concat()
     }
 
@@ -113,7 +114,7 @@ impl Draft {
             }
             let mut insertion = Insertion { action: entry.clone(), lines: Vec::new() };
             for (at, action) in new_actions {
-                let line = self.run.named_action_line(at, &action);
+                let line = self.run.action_line_with_names(at, &action);
                 text = lines::insert(&text, at, &line).apply(&text);
                 insertion.lines.push((line.clone(), lines::count_occurrences(&text, &line)));
             }
@@ -140,15 +141,17 @@ impl Draft {
     }
 
     fn last_intact_insertion_index(&self) -> Option<usize> {
-        let is_intact = |(line, copies): &(String, usize)| lines::count_occurrences(&self.text, line) >= *copies;
+        let is_intact = |(line, count_at_insertion): &(String, usize)| {
+            lines::count_occurrences(&self.text, line) >= *count_at_insertion
+        };
         self.insertions.iter().rposition(|insertion| insertion.lines.iter().all(is_intact))
     }
 
     /// Returns an edit that inserts a note and selects its `placeholder` text.
     pub fn add_note(&self, at: Time, placeholder: &str) -> TextEdit {
         let mut edit = lines::insert(&self.text, at, &format!("note {} \"{placeholder}\"", format_duration(at.0)));
-        let end = edit.range.start + edit.text.rfind('"').unwrap_or_default();
-        edit.selection = end - placeholder.len()..end;
+        let closing_quote_offset = edit.range.start + edit.text.rfind('"').unwrap_or_default();
+        edit.selection = closing_quote_offset - placeholder.len()..closing_quote_offset;
         edit
     }
 }
@@ -165,5 +168,8 @@ pub fn playable_scenario(scenario: &Scenario) -> Scenario {
 /// keeps the result before the next event.
 pub fn rounded_now(player: &Player) -> Time {
     let candidates = [100_000, 10_000, 1_000].map(|unit_us| Time(player.now().0.next_multiple_of(unit_us)));
-    candidates.into_iter().find(|at| player.next_at().is_none_or(|next| *at < next)).unwrap_or(player.now())
+    candidates
+        .into_iter()
+        .find(|at| player.next_at().is_none_or(|next_event_at| *at < next_event_at))
+        .unwrap_or(player.now())
 }

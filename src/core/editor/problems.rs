@@ -22,11 +22,11 @@ pub struct EditorProblem {
 
 /// Converts parse errors to problems. If the text has secret keys, `redacted_text` is a copy without them, which is
 /// used to keep the keys out of the messages.
-pub(super) fn collect(text: &str, recovered: &PartialParse, redacted_text: Option<&str>) -> Vec<EditorProblem> {
-    if let Some(scenario) = recovered.scenario.as_ref().filter(|_| recovered.tree.is_none()) {
+pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: Option<&str>) -> Vec<EditorProblem> {
+    if let Some(scenario) = partial_parse.scenario.as_ref().filter(|_| partial_parse.tree.is_none()) {
         return vec![document_problem(
             Strings::EditorJson.into(),
-            Some(TextEdit::new(0..text.len(), scenario.to_named_text())),
+            Some(TextEdit::new(0..text.len(), scenario.to_text_with_names())),
         )];
     }
     let lines: Vec<_> = with_offsets(text).collect();
@@ -38,7 +38,7 @@ pub(super) fn collect(text: &str, recovered: &PartialParse, redacted_text: Optio
         }
         problem
     };
-    recovered.errors.iter().map(to_problem).collect()
+    partial_parse.errors.iter().map(to_problem).collect()
 }
 
 const fn document_problem(message: Said, fix: Option<TextEdit>) -> EditorProblem {
@@ -48,14 +48,14 @@ const fn document_problem(message: Said, fix: Option<TextEdit>) -> EditorProblem
 fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> EditorProblem {
     let message = error.said.clone();
     let line_index = (error.line as usize).checked_sub(1).filter(|line_index| *line_index < lines.len());
-    let Some((offset, line)) = line_index.map(|line_index| lines[line_index]) else {
+    let Some((line_offset, line)) = line_index.map(|line_index| lines[line_index]) else {
         if [Phrase::DocEmpty.into(), Phrase::DocMissing.with("name", "monitors")].contains(&message) {
             return document_problem(Strings::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")));
         }
         return document_problem(message, None);
     };
     let word_range = word_at(line, error.column);
-    let to_absolute = |range: Range<usize>| offset + range.start..offset + range.end;
+    let to_absolute = |range: Range<usize>| line_offset + range.start..line_offset + range.end;
     let fix = if message == Phrase::DocNeedsModern.into() {
         Some(add_setting(text, "edition modern"))
     } else {
@@ -76,36 +76,41 @@ fn word_at(line: &str, column: u32) -> Range<usize> {
 /// Returns the parser's suggested replacement, or else a common correction that makes the line parse.
 fn suggest_replacement(message: &Said, line: &str, word_range: Range<usize>) -> Option<(Range<usize>, String)> {
     let text_argument = |name| if let Arg::Text(text) = message.value(name)? { Some(text.clone()) } else { None };
-    let code = code_range(line);
+    let statement_range = code_range(line);
     if let Some(statement) = text_argument("statement") {
-        return Some((code, statement));
+        return Some((statement_range, statement));
     }
     if let Some((typo, suggestion)) = text_argument("word").zip(text_argument("near")) {
         let start = word_range.start + line[word_range].rfind(&typo)?;
         return Some((start..start + typo.len(), suggestion));
     }
     // Treat `#` as a comment only if a space follows: in an unquoted note, `#1` is more likely part of the text.
-    let end = if line[code.end..].trim_start().starts_with("# ") { code.end } else { line.trim_end().len() };
-    let (token, rest) = (&line[word_range.clone()], word_range.start..end);
+    let content_end = if line[statement_range.end..].trim_start().starts_with("# ") {
+        statement_range.end
+    } else {
+        line.trim_end().len()
+    };
+    let (token, rest_range) = (&line[word_range.clone()], word_range.start..content_end);
     let correction = if token.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
         (word_range, format!("{token}s"))
     } else if keyword(line) == Some("note") {
-        (rest.clone(), quote(line.get(rest)?.trim_matches(['"', '\'', '“', '”'])))
+        (rest_range.clone(), quote(line.get(rest_range)?.trim_matches(['"', '\'', '“', '”'])))
     } else {
         return None;
     };
-    let corrected = TextEdit::new(correction.0.clone(), correction.1.clone()).apply(line);
-    (!has_valid_syntax(line) && has_valid_syntax(&corrected)).then_some(correction)
+    let corrected_line = TextEdit::new(correction.0.clone(), correction.1.clone()).apply(line);
+    (!has_valid_syntax(line) && has_valid_syntax(&corrected_line)).then_some(correction)
 }
 
 /// Returns an edit that replaces the line with the same keyword as `new_line`, or else adds `new_line` below the title.
 fn add_setting(text: &str, new_line: &str) -> TextEdit {
     if let Some((offset, line)) = with_offsets(text).find(|(_, line)| keyword(line) == keyword(new_line)) {
-        let code = code_range(line);
-        return TextEdit::new(offset + code.start..offset + code.end, new_line.to_owned());
+        let statement_range = code_range(line);
+        return TextEdit::new(offset + statement_range.start..offset + statement_range.end, new_line.to_owned());
     }
-    let is_body = |line| keyword(line).is_some_and(|first_word| !["title", "in"].contains(&first_word));
-    let insert_offset = with_offsets(text).find(|(_, line)| is_body(*line)).map_or(text.len(), |(offset, _)| offset);
+    let is_body_line = |line| keyword(line).is_some_and(|first_word| !["title", "in"].contains(&first_word));
+    let insert_offset =
+        with_offsets(text).find(|(_, line)| is_body_line(*line)).map_or(text.len(), |(offset, _)| offset);
     let line_break = if insert_offset == 0 || text[..insert_offset].ends_with('\n') { "" } else { "\n" };
     TextEdit::new(insert_offset..insert_offset, format!("{line_break}{new_line}\n"))
 }

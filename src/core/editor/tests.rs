@@ -31,7 +31,9 @@ fn underlined_words(draft: &Draft) -> Vec<&str> {
 }
 
 fn completions(text: &str) -> String {
-    Completion::at_caret(text, text.len(), &Scenario::of(3)).map(|it| it.words.join(",")).unwrap_or_default()
+    Completion::at_caret(text, text.len(), &Scenario::of(3))
+        .map(|completion| completion.words.join(","))
+        .unwrap_or_default()
 }
 
 #[test]
@@ -45,16 +47,16 @@ fn all_errors_are_reported_and_their_lines_are_skipped() {
 
 #[test]
 fn lines_below_a_skipped_line_do_not_attach_to_an_earlier_one() {
-    let valid = "monitors 3\nask 5s \"Who?\" a* b\n";
+    let valid_text = "monitors 3\nask 5s \"Who?\" a* b\n";
     for question in ["ask 9 \"Now?\" a b*", "aks 9s \"Now?\" a b*", "ask 9s kind what \"Now?\" a b*"] {
-        let draft = draft(&format!("{valid}{question}\nin zh \"谁\"\nbecause a \"No.\"\n"));
-        assert_eq!((draft.valid_text().as_str(), draft.analysis.problems.len()), (valid, 1), "{question}");
+        let draft = draft(&format!("{valid_text}{question}\nin zh \"谁\"\nbecause a \"No.\"\n"));
+        assert_eq!((draft.valid_text().as_str(), draft.analysis.problems.len()), (valid_text, 1), "{question}");
     }
 }
 
 #[test]
 fn a_fix_makes_its_line_valid() {
-    for (invalid_line, fixed) in [
+    for (invalid_line, fixed_line) in [
         ("  at 7s restrat a # why", "  at 7s restart a # why"),
         ("kill a # why", "at 10s kill a # why"),
         ("sede 4", "seed 4"),
@@ -68,7 +70,7 @@ fn a_fix_makes_its_line_valid() {
     ] {
         let draft = draft(&format!("{invalid_line}\nmonitors 3"));
         let text = draft.analysis.problems[0].fix.as_ref().expect(invalid_line).apply(&draft.text);
-        assert_eq!(text, format!("{fixed}\nmonitors 3"));
+        assert_eq!(text, format!("{fixed_line}\nmonitors 3"));
         assert!(parse(&text).is_ok());
     }
     for text in ["", r#"{"monscope": 1, "monitors": 3}"#] {
@@ -77,19 +79,19 @@ fn a_fix_makes_its_line_valid() {
 }
 
 #[test]
-fn messages_do_not_quote_keys() {
+fn error_messages_do_not_reveal_secret_keys() {
     let key = "AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==";
     let draft = draft(&format!("monitors 3\n{key}\nat 1s kill {key}\n# {key}"));
     assert!(!draft.valid_text().contains(key));
     assert!(draft.analysis.is_sensitive);
     assert_eq!(draft.analysis.problems.len(), 2);
-    assert!(draft.analysis.problems.iter().all(|it| !it.message.text(Lang::En).contains(&key[..12])));
+    assert!(draft.analysis.problems.iter().all(|problem| !problem.message.text(Lang::En).contains(&key[..12])));
 }
 
 #[test]
 fn only_the_repetition_that_is_too_long_is_skipped() {
     let draft = draft("monitors 3\nevery 9s from 9s to 20s heal\nevery 1ms from 0s to 900s kill a");
-    assert_eq!(draft.analysis.skipped, [2].into());
+    assert_eq!(draft.analysis.skipped_lines, [2].into());
 }
 
 #[test]
@@ -134,7 +136,7 @@ fn every_story_opens_as_written_and_its_expectations_hold() {
         assert_eq!((draft.text(), underlined_words(&draft)), (entry.text, vec![]));
         let mut check = ExpectationCheck::new(&draft);
         while !check.advance(1_000) {}
-        assert!(check.results(&draft).iter().all(|(_, met)| *met == Met::Yes), "{}", entry.slug);
+        assert!(check.results(&draft).iter().all(|(_, result)| *result == Met::Yes), "{}", entry.slug);
     }
 }
 
@@ -164,12 +166,12 @@ const SAMPLE_LINES: &[&str] = &[
 enum EditorStep {
     AddLine(Index, &'static str),
     DeleteLine(Index),
-    Type(Index, &'static str),
-    Fix,
+    ReplaceChar(Index, &'static str),
+    ApplyFix,
     Seek(u64),
-    Act(Action),
-    Overlay,
-    Note,
+    ApplyAction(Action),
+    ToggleOverlay,
+    AddNote,
     Undo,
 }
 
@@ -178,10 +180,13 @@ fn arbitrary_step() -> impl Strategy<Value = EditorStep> {
         3 => (any::<Index>(), select(SAMPLE_LINES)).prop_map(|(position, line)| EditorStep::AddLine(position, line)),
         1 => any::<Index>().prop_map(EditorStep::DeleteLine),
         2 => (any::<Index>(), select(&["", " ", "\n", "\"", "#", "2", "中"][..]))
-            .prop_map(|(position, it)| EditorStep::Type(position, it)),
+            .prop_map(|(position, it)| EditorStep::ReplaceChar(position, it)),
         2 => prop_oneof![0..40_000_000_u64, Just(12_000_000)].prop_map(EditorStep::Seek),
-        4 => prop_oneof![round_trip_test::action(3), Just(Action::Kill(vec![MonId(1)]))].prop_map(EditorStep::Act),
-        4 => select(vec![EditorStep::Fix, EditorStep::Overlay, EditorStep::Note, EditorStep::Undo, EditorStep::Undo]),
+        4 => prop_oneof![round_trip_test::arb_action(3), Just(Action::Kill(vec![MonId(1)]))]
+            .prop_map(EditorStep::ApplyAction),
+        4 => select(vec![
+            EditorStep::ApplyFix, EditorStep::ToggleOverlay, EditorStep::AddNote, EditorStep::Undo, EditorStep::Undo,
+        ]),
     ]
 }
 
@@ -197,15 +202,18 @@ fn check_action(draft: &mut Draft, now: Time, action: Action) {
     assert_eq!(draft.text, original_text);
     draft.record_changes(&reference_player);
     let mut lines = draft.text.lines();
-    assert!(original_text.lines().all(|line| lines.any(|kept| kept == line)), "the author's lines stay, in order");
+    assert!(
+        original_text.lines().all(|line| lines.any(|kept_line| kept_line == line)),
+        "the author's lines stay, in order"
+    );
     // Skip actions that need the modern edition: the page would not have offered them for this scenario.
     if draft.analysis.problems.iter().any(|problem| problem.message == crate::text::Phrase::DocNeedsModern.into()) {
         return;
     }
     assert_eq!(draft.analysis.problems.len(), problem_count, "{}", draft.text);
-    let later = Time(now.0 + 20_000_000);
-    reference_player.seek(later);
-    assert!(player_at(draft.run(), later).events() == reference_player.events(), "{}", draft.text);
+    let compare_at = Time(now.0 + 20_000_000);
+    reference_player.seek(compare_at);
+    assert!(player_at(draft.run(), compare_at).events() == reference_player.events(), "{}", draft.text);
 }
 
 fn apply_step(step: EditorStep, draft: &mut Draft, now: &mut Time) {
@@ -220,28 +228,29 @@ fn apply_step(step: EditorStep, draft: &mut Draft, now: &mut Time) {
             lines.remove(position.index(lines.len()));
             draft.set_text(lines.join("\n"));
         }
-        EditorStep::Type(position, typed) => {
+        EditorStep::ReplaceChar(position, typed_text) => {
             let (start, old_char) =
                 text.char_indices().nth(position.index(text.chars().count().max(1))).unwrap_or((0, ' '));
-            draft
-                .set_text(TextEdit::new(start..text.len().min(start + old_char.len_utf8()), typed.into()).apply(&text));
+            draft.set_text(
+                TextEdit::new(start..text.len().min(start + old_char.len_utf8()), typed_text.into()).apply(&text),
+            );
         }
-        EditorStep::Fix => {
+        EditorStep::ApplyFix => {
             if let Some(fix) = draft.analysis.problems.iter().find_map(|problem| problem.fix.clone()) {
                 draft.set_text(fix.apply(&text));
             }
         }
         EditorStep::Seek(micros) => *now = rounded_now(&player_at(draft.run(), Time(micros))),
-        EditorStep::Act(action) => check_action(draft, *now, action),
-        EditorStep::Overlay => {
+        EditorStep::ApplyAction(action) => check_action(draft, *now, action),
+        EditorStep::ToggleOverlay => {
             let mut player = Player::new(draft.run().clone());
             player.toggle_overlay(Overlay::ALL[0]);
             draft.record_changes(&player);
             assert!(draft.analysis.scenario.is_none() || draft.run.overlays == player.scenario().overlays);
         }
-        EditorStep::Note => {
+        EditorStep::AddNote => {
             draft.set_text(draft.add_note(*now, "Here.").apply(&text));
-            assert!(draft.analysis.scenario.iter().all(|it| it.notes.iter().any(|note| note.at == *now)));
+            assert!(draft.analysis.scenario.iter().all(|scenario| scenario.notes.iter().any(|note| note.at == *now)));
         }
         EditorStep::Undo => *now = draft.undo().unwrap_or(*now),
     }

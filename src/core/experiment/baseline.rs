@@ -12,7 +12,7 @@ pub const NO_LEADER_AT: Time = Time::from_ms(10_000);
 #[derive(Clone, Debug)]
 pub struct Baseline {
     scenario: Scenario,
-    run: Simulation,
+    simulation: Simulation,
     leader: Option<MonId>,
 }
 
@@ -31,14 +31,14 @@ impl Baseline {
     /// Starts the scenario's cluster, and ignores its script.
     pub fn new(scenario: &Scenario) -> Self {
         let scenario = without_script(scenario);
-        let settled = SettlingRun::new(Simulation::from_scenario(&scenario), STARTUP_TIMEOUT).finish();
-        let leader = settled.stable_quorum().map(|quorum| quorum.leader);
-        let mut run = settled.run;
+        let settled_run = SettlingRun::new(Simulation::from_scenario(&scenario), STARTUP_TIMEOUT).finish();
+        let leader = settled_run.stable_quorum().map(|quorum| quorum.leader);
+        let mut simulation = settled_run.simulation;
         if leader.is_none() {
-            run = Simulation::from_scenario(&scenario);
-            run.advance_to(NO_LEADER_AT);
+            simulation = Simulation::from_scenario(&scenario);
+            simulation.advance_to(NO_LEADER_AT);
         }
-        Self { scenario, run, leader }
+        Self { scenario, simulation, leader }
     }
 
     pub const fn leader(&self) -> Option<MonId> {
@@ -47,24 +47,24 @@ impl Baseline {
 
     /// Returns the time that action delays are relative to.
     pub const fn at(&self) -> Time {
-        self.run.now()
+        self.simulation.now()
     }
 
     /// Performs each action after its delay, and runs until the cluster has settled again.
     pub fn simulate(&self, actions: &[(Span, Action)]) -> Recovery {
-        let mut run = self.run.clone();
+        let mut simulation = self.simulation.clone();
         for (delay, action) in actions {
-            run.advance_to(self.at() + *delay);
-            if run.apply(action).is_err() {
+            simulation.advance_to(self.at() + *delay);
+            if simulation.apply(action).is_err() {
                 break;
             }
         }
-        let last_action_at = run.now();
-        let settled = SettlingRun::new(run, RECOVERY_TIMEOUT).finish();
+        let last_action_at = simulation.now();
+        let settled_run = SettlingRun::new(simulation, RECOVERY_TIMEOUT).finish();
         Recovery {
-            leads: settled.stable_quorum().map(|quorum| quorum.leader),
-            outage: settled.run.world.unwritable() - self.run.world.unwritable(),
-            settles: settled.quorum_changed_at.since(last_action_at),
+            leads: settled_run.stable_quorum().map(|quorum| quorum.leader),
+            outage: settled_run.simulation.world.unwritable() - self.simulation.world.unwritable(),
+            settles: settled_run.quorum_changed_at.since(last_action_at),
         }
     }
 
@@ -88,12 +88,12 @@ pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
     if scenario.engine.is_some() || matches!(scenario.origin, Origin::Written | Origin::Ceph { led: Led::Nobody, .. }) {
         return None;
     }
-    let settled = SettlingRun::new(Simulation::from_scenario(scenario), STARTUP_TIMEOUT).finish();
-    let quorum = settled.stable_quorum()?;
+    let settled_run = SettlingRun::new(Simulation::from_scenario(scenario), STARTUP_TIMEOUT).finish();
+    let quorum = settled_run.stable_quorum()?;
     for mon in &mut scenario.monitors {
         // Do not lower an epoch below 2, which would change the monitor's startup behavior.
-        let stored_epoch = mon.epoch.map(|printed_epoch| (2 * printed_epoch).saturating_sub(quorum.epoch));
+        let stored_epoch = mon.epoch.map(|reported_epoch| (2 * reported_epoch).saturating_sub(quorum.epoch));
         mon.epoch = stored_epoch.filter(|stored_epoch| *stored_epoch >= 2).or(mon.epoch);
     }
-    Some((settled.run.now(), quorum.leader))
+    Some((settled_run.simulation.now(), quorum.leader))
 }

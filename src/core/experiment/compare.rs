@@ -14,7 +14,7 @@ const MIN_DIFFERENCE_DURATION: Span = Span::from_secs(1);
 
 /// Maximum events per run when searching for the first difference. Kept low, because the search blocks the page's main
 /// thread.
-const MAX_EVENTS: u32 = 300_000;
+const MAX_EVENTS_PER_RUN: u32 = 300_000;
 
 /// A player's run paired with a second run, with the time of their first difference and any warnings.
 #[derive(Clone, Debug)]
@@ -96,12 +96,14 @@ impl Comparison {
     /// # Errors
     /// Fails if only one of the runs can perform the action.
     pub fn for_both(&self, at: Time, action: Action, uses_second_ids: bool) -> Result<Action, Said> {
-        let source = if uses_second_ids { &self.second } else { &self.first };
-        let name_of = |mon: MonId| source.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
-        let index_in = |run: &Scenario, mon: MonId| run.monitors.iter().position(|spec| spec.name == name_of(mon));
-        let unshared_mon =
-            action.monitors().find(|mon| index_in(&self.first, *mon).and(index_in(&self.second, *mon)).is_none());
-        let make_error = || match unshared_mon {
+        let source_scenario = if uses_second_ids { &self.second } else { &self.first };
+        let name_of = |mon: MonId| source_scenario.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
+        let find_monitor_index =
+            |scenario: &Scenario, mon: MonId| scenario.monitors.iter().position(|spec| spec.name == name_of(mon));
+        let mon_in_one_run = action
+            .monitors()
+            .find(|mon| find_monitor_index(&self.first, *mon).and(find_monitor_index(&self.second, *mon)).is_none());
+        let make_error = || match mon_in_one_run {
             Some(mon) => Phrase::CompareOnlyInOne.with("mon", name_of(mon)),
             None => Phrase::CompareNotInSecond.into(),
         };
@@ -111,12 +113,13 @@ impl Comparison {
             // Drop monitors that the first run lacks instead of failing, because the second run adapts a partition to
             // its own monitors.
             Action::Partition { groups, .. } => {
-                groups.iter_mut().for_each(|group| group.retain(|mon| index_in(&self.first, *mon).is_some()));
+                groups.iter_mut().for_each(|group| group.retain(|mon| find_monitor_index(&self.first, *mon).is_some()));
             }
-            _ if unshared_mon.is_some() => return Err(make_error()),
+            _ if mon_in_one_run.is_some() => return Err(make_error()),
             _ => {}
         }
-        mapped_action.each_mon(&mut |mon| mon.0 = index_in(&self.first, *mon).map_or(mon.0, |index| index as u8));
+        mapped_action
+            .each_mon(&mut |mon| mon.0 = find_monitor_index(&self.first, *mon).map_or(mon.0, |index| index as u8));
 
         let mut first = self.first.clone();
         first.script.push(Scripted { at, action: mapped_action.clone(), by: By::User });
@@ -148,7 +151,8 @@ fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
 /// Returns the first time, up to `until`, from which the runs differ for at least one second. They differ if map
 /// updates are blocked in only one, or if both have a quorum but their leaders or election counts differ.
 pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Option<Time> {
-    let mut runs = [first, second].map(|scenario| Simulation::from_scenario(scenario).with_event_limit(MAX_EVENTS));
+    let mut runs =
+        [first, second].map(|scenario| Simulation::from_scenario(scenario).with_event_limit(MAX_EVENTS_PER_RUN));
     let compared_state = |run: &Simulation, scenario: &'_ Scenario| {
         let Outcome { leader, elections, .. } = Outcome::of(&run.world);
         // Compare leaders by name, because ids can differ between runs with different numbers of monitors.
@@ -156,16 +160,18 @@ pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Opt
     };
     let mut differs_since = None;
     loop {
-        let next = runs.iter().filter_map(Simulation::next_at).min().unwrap_or(Time(u64::MAX));
+        let next_event_at = runs.iter().filter_map(Simulation::next_at).min().unwrap_or(Time(u64::MAX));
         if runs.iter().any(Simulation::has_reached_limit) {
             return None;
         }
         match differs_since {
-            Some(differs_since) if next.since(differs_since) >= MIN_DIFFERENCE_DURATION => return Some(differs_since),
-            None if next > until => return None,
-            _ => runs.iter_mut().for_each(|run| run.advance_to(next)),
+            Some(differs_since) if next_event_at.since(differs_since) >= MIN_DIFFERENCE_DURATION => {
+                return Some(differs_since);
+            }
+            None if next_event_at > until => return None,
+            _ => runs.iter_mut().for_each(|run| run.advance_to(next_event_at)),
         }
         differs_since = (compared_state(&runs[0], first) != compared_state(&runs[1], second))
-            .then(|| differs_since.unwrap_or(next));
+            .then(|| differs_since.unwrap_or(next_event_at));
     }
 }

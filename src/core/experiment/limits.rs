@@ -13,17 +13,17 @@ const MAX_SIMULATED_SECONDS: u64 = 1_000_000_000;
 pub(super) const MAX_EVENTS_PER_RUN: u32 = 20_000_000;
 
 /// Checks that `run_count` runs, each simulated up to `until`, are within the limits.
-pub(super) fn check(runs: u64, until: Time) -> Result<(), Said> {
-    if runs == 0 || runs > MAX_RUNS.into() {
-        return Err(Phrase::ExperimentRuns.with("runs", runs).with("most", u64::from(MAX_RUNS)));
+pub(super) fn check(run_count: u64, until: Time) -> Result<(), Said> {
+    if run_count == 0 || run_count > MAX_RUNS.into() {
+        return Err(Phrase::ExperimentRuns.with("runs", run_count).with("most", u64::from(MAX_RUNS)));
     }
     if until == Time::ZERO || until > MAX_UNTIL {
         return Err(Phrase::ExperimentUntil.into());
     }
-    let seconds = until.0.div_ceil(1_000_000);
-    if runs * seconds > MAX_SIMULATED_SECONDS {
-        let too_large = Phrase::ExperimentTooLarge.with("runs", runs).with("seconds", seconds);
-        return Err(too_large.with("most", MAX_SIMULATED_SECONDS / seconds));
+    let seconds_per_run = until.0.div_ceil(1_000_000);
+    if run_count * seconds_per_run > MAX_SIMULATED_SECONDS {
+        let error = Phrase::ExperimentTooLarge.with("runs", run_count).with("seconds", seconds_per_run);
+        return Err(error.with("most", MAX_SIMULATED_SECONDS / seconds_per_run));
     }
     Ok(())
 }

@@ -23,7 +23,7 @@ impl Outcome {
             leader: world.serving(),
             elections: startup.map_or(0, |startup| world.victories() - startup.victory_count),
             blocked: world.unwritable() - startup.unwrap_or_default().blocked_time,
-            longest_blocked: world.longest_unwritable_after_startup(),
+            longest_blocked: world.longest_blocked_time_after_startup(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Suggests faults to add to a scenario that has none, so that the Compare and Sweep experiments have a recovery to
 //! measure.
 
-use super::settle::{STARTUP_TIMEOUT, SettlingRun, live_monitors};
+use super::settle::{STARTUP_TIMEOUT, SettlingRun, running_monitors};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, By, How, Scenario, Scripted};
@@ -33,24 +33,30 @@ impl FaultQuestion {
         if first_scripted_fault(scenario).is_some() || last_action_at > Time::ZERO + STARTUP_TIMEOUT {
             return Vec::new();
         }
-        let mut run = Simulation::from_scenario(&scenario.plain());
-        run.advance_to(last_action_at);
-        let settled = SettlingRun::new(run, STARTUP_TIMEOUT).finish();
-        let Some(leader) = settled.stable_quorum().map(|quorum| quorum.leader) else { return Vec::new() };
-        let (world, at) = (&settled.run.world, Time(settled.run.now().0.next_multiple_of(FAULT_TIME_GRANULARITY.0)));
-        let members: Vec<MonId> = live_monitors(world).filter(|mon| world.monitor(*mon).state.in_quorum()).collect();
+        let mut simulation = Simulation::from_scenario(&scenario.plain());
+        simulation.advance_to(last_action_at);
+        let settled_run = SettlingRun::new(simulation, STARTUP_TIMEOUT).finish();
+        let Some(leader) = settled_run.stable_quorum().map(|quorum| quorum.leader) else { return Vec::new() };
+        let (world, at) = (
+            &settled_run.simulation.world,
+            Time(settled_run.simulation.now().0.next_multiple_of(FAULT_TIME_GRANULARITY.0)),
+        );
+        let members: Vec<MonId> = running_monitors(world).filter(|mon| world.monitor(*mon).state.in_quorum()).collect();
 
-        let question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
-        let mut questions =
-            vec![question(FaultQuestionKind::LeaderCrash, Strings::AskLeaderCrash.into(), Action::Kill(vec![leader]))];
+        let make_question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
+        let mut questions = vec![make_question(
+            FaultQuestionKind::LeaderCrash,
+            Strings::AskLeaderCrash.into(),
+            Action::Kill(vec![leader]),
+        )];
         if let Some(&peon) = members.iter().find(|mon| **mon != leader) {
             let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
-            questions.push(question(FaultQuestionKind::BrokenLink, Strings::AskBrokenLink.into(), cut));
+            questions.push(make_question(FaultQuestionKind::BrokenLink, Strings::AskBrokenLink.into(), cut));
         }
         let crash_count = members.len().saturating_sub(scenario.seats() / 2);
         if crash_count > 1 {
             let text = Strings::AskCrashes.with("n", crash_count as u64);
-            questions.push(question(
+            questions.push(make_question(
                 FaultQuestionKind::LostMajority,
                 text,
                 Action::Kill(members[..crash_count].to_vec()),
@@ -62,8 +68,8 @@ impl FaultQuestion {
 
 /// The first action that can disturb the cluster.
 pub fn first_scripted_fault(scenario: &Scenario) -> Option<Scripted> {
-    let is_routine = |action: &Action| matches!(action, Action::Boot(_) | Action::Commit { .. } | Action::Heal(_));
-    scenario.timeline().into_iter().find(|entry| !is_routine(&entry.action))
+    let is_harmless = |action: &Action| matches!(action, Action::Boot(_) | Action::Commit { .. } | Action::Heal(_));
+    scenario.timeline().into_iter().find(|entry| !is_harmless(&entry.action))
 }
 
 #[cfg(test)]
@@ -73,7 +79,7 @@ mod tests {
 
     #[test]
     fn only_applicable_faults_are_offered() {
-        for (text, count) in [
+        for (text, expected_count) in [
             ("monitors 1", 1),
             ("monitors 2", 2),
             ("monitors 5", 3),
@@ -81,7 +87,7 @@ mod tests {
             ("monitors 5\nat 0s cut 3 - 4", 0),
             ("monitors 5\nat 0s boot 0 1", 0),
         ] {
-            assert_eq!(FaultQuestion::offered_for(&parse(text).expect(text)).len(), count, "{text}");
+            assert_eq!(FaultQuestion::offered_for(&parse(text).expect(text)).len(), expected_count, "{text}");
         }
     }
 }

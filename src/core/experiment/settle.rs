@@ -37,7 +37,7 @@ impl Quorum {
 /// A simulation that runs until its quorum is stable or its deadline passes.
 #[derive(Clone, Debug)]
 pub(super) struct SettlingRun {
-    pub run: Simulation,
+    pub simulation: Simulation,
     /// When the quorum last changed.
     pub quorum_changed_at: Time,
     quorum: Option<Quorum>,
@@ -45,24 +45,24 @@ pub(super) struct SettlingRun {
 }
 
 impl SettlingRun {
-    pub fn new(run: Simulation, timeout: Span) -> Self {
+    pub fn new(simulation: Simulation, timeout: Span) -> Self {
         Self {
-            quorum_changed_at: run.now(),
-            quorum: Quorum::from_world(&run.world),
-            deadline: run.now() + timeout,
-            run,
+            quorum_changed_at: simulation.now(),
+            quorum: Quorum::from_world(&simulation.world),
+            deadline: simulation.now() + timeout,
+            simulation,
         }
     }
 
     /// Takes one step. Returns `false` once the cluster has settled or the time is up.
     pub fn step(&mut self) -> bool {
-        if !self.run.step_if_due(self.deadline) {
-            self.run.advance_to(self.deadline);
+        if !self.simulation.step_if_due(self.deadline) {
+            self.simulation.advance_to(self.deadline);
             return false;
         }
-        let quorum = Quorum::from_world(&self.run.world);
+        let quorum = Quorum::from_world(&self.simulation.world);
         if quorum != self.quorum {
-            (self.quorum, self.quorum_changed_at) = (quorum, self.run.now());
+            (self.quorum, self.quorum_changed_at) = (quorum, self.simulation.now());
         }
         self.stable_quorum().is_none()
     }
@@ -75,15 +75,15 @@ impl SettlingRun {
     /// Returns the quorum if it has lasted long enough to rule out an election storm.
     pub fn stable_quorum(&self) -> Option<Quorum> {
         self.quorum.filter(|quorum| {
-            let is_full = live_monitors(&self.run.world).count() == quorum.members.len();
-            self.run.now().since(self.quorum_changed_at)
-                >= if is_full { FULL_QUORUM_SETTLE_TIME } else { PARTIAL_QUORUM_SETTLE_TIME }
+            let includes_all_running = running_monitors(&self.simulation.world).count() == quorum.members.len();
+            self.simulation.now().since(self.quorum_changed_at)
+                >= if includes_all_running { FULL_QUORUM_SETTLE_TIME } else { PARTIAL_QUORUM_SETTLE_TIME }
         })
     }
 }
 
-pub(super) fn live_monitors(world: &World) -> impl Iterator<Item = MonId> + '_ {
-    world.monitors().iter().filter(|mon| mon.state != State::Down).map(|mon| mon.id)
+pub(super) fn running_monitors(world: &World) -> impl Iterator<Item = MonId> + '_ {
+    world.monitors().iter().filter(|monitor| monitor.state != State::Down).map(|monitor| monitor.id)
 }
 
 /// Returns a copy of the scenario with no scripted or repeated actions.

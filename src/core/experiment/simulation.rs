@@ -60,11 +60,11 @@ impl Simulation {
 
     /// The time of the next event or action, if there is one.
     pub fn next_at(&self) -> Option<Time> {
-        let next = match (self.world.next_at(), self.pending_actions.last()) {
-            (Some(event), Some(action)) => Some(event.min(action.at)),
-            (event, action) => event.or(action.map(|action| action.at)),
+        let next_time = match (self.world.next_at(), self.pending_actions.last()) {
+            (Some(event_time), Some(action)) => Some(event_time.min(action.at)),
+            (event_time, action) => event_time.or(action.map(|action| action.at)),
         };
-        next.filter(|_| !self.has_reached_limit())
+        next_time.filter(|_| !self.has_reached_limit())
     }
 
     /// Runs the next event or action, unless it is later than `until`. Returns whether one was run.

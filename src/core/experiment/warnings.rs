@@ -10,13 +10,13 @@ use crate::text::{Said, Strings};
 pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Scenario]) -> Vec<Said> {
     // Omit warnings that also arise with the changed options at their defaults: the user saw those when loading the
     // scenario.
-    let mut unchanged = base.clone();
+    let mut baseline = base.clone();
     for change in changes {
-        if let Change::Option(index, _) = change {
-            OPTIONS[*index].set(&mut unchanged.options, OPTIONS[*index].get(&Options::default()));
+        if let Change::Option(option_index, _) = change {
+            OPTIONS[*option_index].set(&mut baseline.options, OPTIONS[*option_index].get(&Options::default()));
         }
     }
-    let base_remarks = unchanged.remarks();
+    let base_remarks = baseline.remarks();
     let remarks = variants.iter().flat_map(|variant| variant.remarks()).filter(|remark| !base_remarks.contains(remark));
     let overrides = variants.iter().flat_map(|variant| override_warnings(variant, changes));
     let mut warnings = Vec::new();
@@ -31,7 +31,7 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
 /// Returns a warning for each changed setting that a scripted action later overrides for the whole cluster.
 fn override_warnings(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
     let timeline = scenario.timeline();
-    let first_override = |change: &Change| {
+    let warn_if_overridden = |change: &Change| {
         timeline.iter().find_map(|scripted| {
             let setting = match (change, &scripted.action) {
                 (Change::Latency(..), Action::Latency { link: None, .. }) => "latency",
@@ -43,5 +43,5 @@ fn override_warnings(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
             Some(Strings::ExperimentOverridden.with("option", setting).with("action", action))
         })
     };
-    changes.iter().filter_map(first_override).collect()
+    changes.iter().filter_map(warn_if_overridden).collect()
 }

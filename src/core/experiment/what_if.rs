@@ -4,7 +4,7 @@
 //! several times, because the outage depends on when the lease was last renewed. The caller simulates a few events at a
 //! time, so that the page stays responsive.
 
-use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, SettlingRun, live_monitors, without_script};
+use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, SettlingRun, running_monitors, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, RankSet, Span, Time};
 use crate::player::Player;
@@ -14,7 +14,7 @@ use crate::scenario::{Action, By, Scenario, Scripted};
 pub const RUNS: usize = 3;
 
 /// The offset between the failure times of consecutive runs. It spreads the runs over the 3 s lease renewal interval.
-const RUN_STAGGER: Span = Span::from_ms(1_100);
+const FAILURE_TIME_STEP: Span = Span::from_ms(1_100);
 
 /// The result of simulating one case once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +72,7 @@ impl Case {
 #[derive(Clone, Debug)]
 struct SettledCluster {
     seed: u64,
-    run: Simulation,
+    simulation: Simulation,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -81,7 +81,7 @@ pub struct WhatIf {
     /// The state that every run continues from. `None`: each run starts at 0 s with its own seed.
     initial_state: Option<Simulation>,
     /// The members of the settled quorum.
-    members: Vec<MonId>,
+    quorum_members: Vec<MonId>,
     /// The starting points for the failures: run `n` of every case starts from entry `n`.
     baselines: Vec<SettledCluster>,
     cases: Vec<Case>,
@@ -100,8 +100,8 @@ impl WhatIf {
     /// Examines the cluster at the player's current time. Scripted actions after that time are ignored.
     pub fn at(player: &Player) -> Self {
         // Always include the actions at 0 s, even if they have not been played yet, because they set up the cluster.
-        let setup_len = player.script().partition_point(|entry| entry.at == Time::ZERO);
-        let script_end = player.applied_action_count().max(setup_len);
+        let setup_action_count = player.script().partition_point(|entry| entry.at == Time::ZERO);
+        let script_end = player.applied_action_count().max(setup_action_count);
         let scenario = Scenario { script: player.script()[..script_end].to_vec(), ..without_script(player.scenario()) };
         Self { scenario, initial_state: Some(Simulation::fork(player, script_end)), ..Self::default() }
     }
@@ -114,14 +114,14 @@ impl WhatIf {
 
     /// Whether `scenario` has the same cluster, regardless of its script and seed.
     pub fn is_about(&self, scenario: &Scenario) -> bool {
-        let current = &self.scenario;
-        current.origin == scenario.origin
-            && current.monitors == scenario.monitors
-            && current.edition == scenario.edition
-            && current.strategy == scenario.strategy
-            && current.network == scenario.network
-            && current.options == scenario.options
-            && current.fsid == scenario.fsid
+        let own_scenario = &self.scenario;
+        own_scenario.origin == scenario.origin
+            && own_scenario.monitors == scenario.monitors
+            && own_scenario.edition == scenario.edition
+            && own_scenario.strategy == scenario.strategy
+            && own_scenario.network == scenario.network
+            && own_scenario.options == scenario.options
+            && own_scenario.fsid == scenario.fsid
     }
 
     /// Returns the cases: each monitor, then each pair, in the scenario's order. Empty until the cluster has settled.
@@ -135,11 +135,11 @@ impl WhatIf {
     }
 
     pub fn alive(&self) -> usize {
-        self.members.len()
+        self.quorum_members.len()
     }
 
     pub fn leader(&self) -> Option<MonId> {
-        self.baselines.first()?.run.world.leader()
+        self.baselines.first()?.simulation.world.leader()
     }
 
     pub fn needed(&self) -> usize {
@@ -147,15 +147,15 @@ impl WhatIf {
     }
 
     pub fn monmap_size(&self) -> usize {
-        let monmap = self.baselines.first().and_then(|base| base.run.world.newest_map());
+        let monmap = self.baselines.first().and_then(|baseline| baseline.simulation.world.newest_map());
         monmap.map_or(self.scenario.seats(), |monmap| monmap.len())
     }
 
     /// Returns how many more monitor failures the cluster tolerates. With broken links, quorum can be lost even though
     /// a majority is still running.
     pub fn spare(&self) -> usize {
-        let fatal_cases = self.cases.iter().filter(|case| case.survives() == Some(false));
-        fatal_cases.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)
+        let quorum_loss_cases = self.cases.iter().filter(|case| case.survives() == Some(false));
+        quorum_loss_cases.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)
     }
 
     pub fn answered(&self) -> usize {
@@ -165,28 +165,33 @@ impl WhatIf {
     /// Returns a placeholder run for a case that leaves no majority and is therefore not simulated. Returns `None`
     /// until the cluster has settled.
     pub fn bare_run(&self) -> Option<Run> {
-        self.baselines.first().map(|base| Run { seed: base.seed, at: base.run.now(), leads: None, outage: Span::ZERO })
+        self.baselines.first().map(|baseline| Run {
+            seed: baseline.seed,
+            at: baseline.simulation.now(),
+            leads: None,
+            outage: Span::ZERO,
+        })
     }
 
     /// The scenario that replays a run.
     pub fn document(&self, case: &Case, run: &Run) -> Scenario {
-        let mut document = Scenario { seed: run.seed, ..self.scenario.clone() };
-        document.script.push(Scripted { at: run.at, action: Action::Kill(case.lost.clone()), by: By::Author });
-        document
+        let mut scenario = Scenario { seed: run.seed, ..self.scenario.clone() };
+        scenario.script.push(Scripted { at: run.at, action: Action::Kill(case.lost.clone()), by: By::Author });
+        scenario
     }
 
     /// Simulates up to `events` events. Returns `false` once all cases are done.
     pub fn work(&mut self, events: u32) -> bool {
         for _ in 0..events {
-            let Some(mut current) = self.current_run.take().or_else(|| self.next_run().map(Box::new)) else {
+            let Some(mut current_run) = self.current_run.take().or_else(|| self.next_run().map(Box::new)) else {
                 return false;
             };
-            if current.step() {
-                self.current_run = Some(current);
+            if current_run.step() {
+                self.current_run = Some(current_run);
             } else if self.baselines.len() < RUNS {
-                self.add_baseline(*current);
+                self.add_baseline(*current_run);
             } else {
-                self.add_run(&current);
+                self.record_run_result(&current_run);
             }
         }
         true
@@ -205,49 +210,50 @@ impl WhatIf {
             return Some(SettlingRun::new(self.initial_state.clone().unwrap_or_else(new_run), STARTUP_TIMEOUT));
         }
         let case = self.cases.iter().find(|case| !case.done)?;
-        let mut run = self.baselines[case.runs.len()].run.clone();
-        run.advance_to(run.now());
-        run.apply(&Action::Kill(case.lost.clone())).ok()?;
-        Some(SettlingRun::new(run, RECOVERY_TIMEOUT))
+        let mut simulation = self.baselines[case.runs.len()].simulation.clone();
+        simulation.advance_to(simulation.now());
+        simulation.apply(&Action::Kill(case.lost.clone())).ok()?;
+        Some(SettlingRun::new(simulation, RECOVERY_TIMEOUT))
     }
 
-    fn add_baseline(&mut self, settled: SettlingRun) {
-        let Some(quorum) = settled.stable_quorum() else {
+    fn add_baseline(&mut self, finished_run: SettlingRun) {
+        let Some(quorum) = finished_run.stable_quorum() else {
             self.failed_to_settle = true;
             return;
         };
-        let mut run = settled.run;
-        run.advance_to(run.now() + Span(RUN_STAGGER.0 * self.baselines.len() as u64));
+        let mut simulation = finished_run.simulation;
+        simulation.advance_to(simulation.now() + Span(FAILURE_TIME_STEP.0 * self.baselines.len() as u64));
         if self.baselines.is_empty() {
-            let is_member = |mon: &MonId| run.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
-            self.members = live_monitors(&run.world).filter(is_member).collect();
+            let is_member =
+                |mon: &MonId| simulation.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
+            self.quorum_members = running_monitors(&simulation.world).filter(is_member).collect();
         }
-        self.baselines.push(SettledCluster { seed: self.next_seed(), run });
+        self.baselines.push(SettledCluster { seed: self.next_seed(), simulation });
         if self.baselines.len() == RUNS {
             self.create_cases();
         }
     }
 
-    fn add_run(&mut self, settled: &SettlingRun) {
+    fn record_run_result(&mut self, finished_run: &SettlingRun) {
         let Some(case) = self.cases.iter_mut().find(|case| !case.done) else { return };
-        let base = &self.baselines[case.runs.len()];
+        let baseline = &self.baselines[case.runs.len()];
         case.runs.push(Run {
-            seed: base.seed,
-            at: base.run.now(),
-            leads: settled.stable_quorum().map(|quorum| (quorum.leader, quorum.members)),
-            outage: settled.run.world.unwritable() - base.run.world.unwritable(),
+            seed: baseline.seed,
+            at: baseline.simulation.now(),
+            leads: finished_run.stable_quorum().map(|quorum| (quorum.leader, quorum.members)),
+            outage: finished_run.simulation.world.unwritable() - baseline.simulation.world.unwritable(),
         });
         case.done = case.runs.len() == RUNS;
     }
 
     fn create_cases(&mut self) {
-        let (members, majority) = (&self.members, self.needed());
+        let (members, majority) = (&self.quorum_members, self.needed());
         let pairs = members.iter().enumerate().flat_map(|(i, a)| members[i + 1..].iter().map(|b| vec![*a, *b]));
         // Count all running monitors, because one that is out of quorum may join the next quorum.
-        let running_count = live_monitors(&self.baselines[0].run.world).count();
+        let running_count = running_monitors(&self.baselines[0].simulation.world).count();
         let new_case = |lost: Vec<MonId>| {
-            let left = members.len() - lost.len();
-            Case { done: running_count - lost.len() < majority, lost, left, runs: Vec::new() }
+            let remaining_count = members.len() - lost.len();
+            Case { done: running_count - lost.len() < majority, lost, left: remaining_count, runs: Vec::new() }
         };
         self.cases = members.iter().map(|mon| vec![*mon]).chain(pairs).map(new_case).collect();
     }

@@ -24,7 +24,7 @@ const MAX_SEGMENTS: usize = 96;
 const MAX_EVENTS: u32 = 200_000;
 
 /// How far to advance the simulation at a time during a phase whose end is not yet known.
-const SKIP_INTERVAL: Span = Span::from_secs(60);
+const OPEN_ENDED_PHASE_STEP: Span = Span::from_secs(60);
 
 /// Minimum playback duration used to size a segment in the scrubber, so that a short phase has room for its label.
 const MIN_WEIGHT_US: u64 = 1_400_000;
@@ -46,7 +46,7 @@ pub struct ClipSegment {
 impl ClipSegment {
     /// Returns the segment's relative width in the scrubber.
     pub fn weight(&self) -> u64 {
-        self.kind.and_then(PhaseKind::screen_us).unwrap_or(0).clamp(MIN_WEIGHT_US, MAX_WEIGHT_US)
+        self.kind.and_then(PhaseKind::default_screen_time_us).unwrap_or(0).clamp(MIN_WEIGHT_US, MAX_WEIGHT_US)
     }
 }
 
@@ -84,28 +84,29 @@ impl Clip {
         let mut phases = Phases::new(&player);
         let event_limit = player.world().last_event().saturating_add(MAX_EVENTS);
         let mut clip = Self(Vec::new());
-        let mut later_round_starts = Vec::new();
+        let mut extra_round_starts = Vec::new();
         while clip.0.len() < MAX_SEGMENTS && player.world().last_event() < event_limit {
             phases.update(&player);
-            let index = phases.current(&player);
-            let (phase, now) = (phases.all()[index], player.now());
+            let phase_index = phases.current_index(&player);
+            let (phase, now) = (phases.all()[phase_index], player.now());
             // If the phase's end is unknown, stop no later than the next action. In a large cluster, `Phases` may not
             // have simulated far enough ahead to see that action.
             let action_times = player.script().iter().map(|entry| entry.at).filter(|at| *at > now);
-            let end = phase.end.unwrap_or_else(|| action_times.fold(now + SKIP_INTERVAL, Time::min));
-            let starts_round = phases.round_at(index).start == index;
-            clip.push(Some(phase), now, end, starts_round);
+            let end = phase.end.unwrap_or_else(|| action_times.fold(now + OPEN_ENDED_PHASE_STEP, Time::min));
+            let starts_round = phases.round_indices(phase_index).start == phase_index;
+            clip.push_segment(Some(phase), now, end, starts_round);
             if end > until {
                 if !until_settled {
                     return clip.ending_at(until);
                 }
                 if phase.kind.is_steady() && phase.end.is_none_or(|end| next_action_at.is_some_and(|at| at <= end)) {
-                    let tail = if until == start && clip.0.len() == 1 { IDLE_CLIP_DURATION } else { TAIL_DURATION };
-                    let limit = next_action_at.filter(|at| *at > now).map_or(end, |at| end.min(at));
-                    return clip.ending_at((now.max(until) + tail).min(Time(limit.0 - 1)));
+                    let tail_duration =
+                        if until == start && clip.0.len() == 1 { IDLE_CLIP_DURATION } else { TAIL_DURATION };
+                    let end_limit = next_action_at.filter(|at| *at > now).map_or(end, |at| end.min(at));
+                    return clip.ending_at((now.max(until) + tail_duration).min(Time(end_limit.0 - 1)));
                 }
-                later_round_starts.extend((starts_round && !phase.kind.is_steady()).then_some(now));
-                if later_round_starts.len() > MAX_ROUNDS {
+                extra_round_starts.extend((starts_round && !phase.kind.is_steady()).then_some(now));
+                if extra_round_starts.len() > MAX_ROUNDS {
                     break;
                 }
             }
@@ -115,18 +116,21 @@ impl Clip {
             }
         }
         if clip.end() < until {
-            clip.push(None, clip.end(), until, true);
+            clip.push_segment(None, clip.end(), until, true);
         }
-        let end = later_round_starts.get(UNSETTLED_ROUNDS_SHOWN).map_or(clip.end(), |at| Time(at.0.saturating_sub(1)));
+        let end = extra_round_starts.get(UNSETTLED_ROUNDS_SHOWN).map_or(clip.end(), |at| Time(at.0.saturating_sub(1)));
         clip.ending_at(end)
     }
 
-    fn push(&mut self, phase: Option<Phase>, start: Time, end: Time, starts_round: bool) {
+    fn push_segment(&mut self, phase: Option<Phase>, start: Time, end: Time, starts_round: bool) {
         let (kind, phase_start) = phase.map_or((None, start), |phase| (Some(phase.kind), phase.start));
         match self.0.last_mut() {
-            Some(last) if last.kind == kind && kind.is_some_and(PhaseKind::is_steady) => last.end = end,
-            last => {
-                let round_index = last.map_or(0, |last| last.round_index + usize::from(starts_round));
+            Some(last_segment) if last_segment.kind == kind && kind.is_some_and(PhaseKind::is_steady) => {
+                last_segment.end = end
+            }
+            last_segment => {
+                let round_index =
+                    last_segment.map_or(0, |last_segment| last_segment.round_index + usize::from(starts_round));
                 self.0.push(ClipSegment { kind, start, end, phase_start, round_index });
             }
         }
@@ -157,9 +161,9 @@ impl Clip {
     }
 
     /// Returns the first segment of this kind, preferring election rounds that produced a leader.
-    pub fn find(&self, kind: PhaseKind) -> Option<ClipSegment> {
-        let has_victory = |round| {
-            self.0.iter().any(|segment| segment.round_index == round && segment.kind == Some(PhaseKind::Victory))
+    pub fn find_phase(&self, kind: PhaseKind) -> Option<ClipSegment> {
+        let has_victory = |round_index| {
+            self.0.iter().any(|segment| segment.round_index == round_index && segment.kind == Some(PhaseKind::Victory))
         };
         self.0
             .iter()
@@ -171,7 +175,7 @@ impl Clip {
     /// Returns the time at which to stop after playing one phase: usually just before its end, while its messages are
     /// still visible. A phase whose result appears only at its end, such as a timeout or the last vote, is played in
     /// full.
-    pub fn final_frame(&self, segment: ClipSegment) -> Time {
+    pub fn final_frame_time(&self, segment: ClipSegment) -> Time {
         match (segment.kind, self.0[self.index_at(segment.end)].kind) {
             (Some(PhaseKind::Detect | PhaseKind::Commit), _) | (Some(PhaseKind::Vote), Some(PhaseKind::Wait)) => {
                 segment.end
@@ -182,23 +186,25 @@ impl Clip {
 
     /// The position of `at` on the scrubber, from 0 to 1.
     pub fn position(&self, at: Time) -> f64 {
-        let progress = |segment: &ClipSegment| match at {
+        let fraction_played = |segment: &ClipSegment| match at {
             at if at >= segment.end => 1.0,
             at if at <= segment.start => 0.0,
             at => at.since(segment.start).0 as f64 / segment.end.since(segment.start).0 as f64,
         };
-        self.0.iter().map(|segment| progress(segment) * segment.weight() as f64).sum::<f64>() / self.total_weight()
+        self.0.iter().map(|segment| fraction_played(segment) * segment.weight() as f64).sum::<f64>()
+            / self.total_weight()
     }
 
     /// Returns the simulated time at a scrubber position from 0 to 1.
     pub fn time_at(&self, position: f64) -> Time {
-        let mut remaining = position.max(0.0) * self.total_weight();
+        let mut remaining_weight = position.max(0.0) * self.total_weight();
         for segment in &self.0 {
             let weight = segment.weight() as f64;
-            if remaining < weight {
-                return segment.start + Span((segment.end.since(segment.start).0 as f64 * remaining / weight) as u64);
+            if remaining_weight < weight {
+                return segment.start
+                    + Span((segment.end.since(segment.start).0 as f64 * remaining_weight / weight) as u64);
             }
-            remaining -= weight;
+            remaining_weight -= weight;
         }
         self.end()
     }

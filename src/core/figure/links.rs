@@ -12,7 +12,7 @@ use crate::text::Strings;
 use crate::view::MonScene;
 use crate::view::stage::display::Look;
 
-const PHASES: [(&str, PhaseKind); 8] = [
+const PHASES_BY_NAME: [(&str, PhaseKind); 8] = [
     ("detect", PhaseKind::Detect),
     ("probe", PhaseKind::Probe),
     ("propose", PhaseKind::Propose),
@@ -48,8 +48,8 @@ impl ProseLink {
             time if time.starts_with(|c: char| c.is_ascii_digit()) => {
                 parse_time("data-play", time, scenario).map(PlayTarget::Time)
             }
-            name => parse_choice("data-play", Strings::FigurePhase, name, &PHASES.map(|(name, _)| name))
-                .map(|index| PlayTarget::Phase(PHASES[index].1)),
+            name => parse_choice("data-play", Strings::FigurePhase, name, &PHASES_BY_NAME.map(|(name, _)| name))
+                .map(|index| PlayTarget::Phase(PHASES_BY_NAME[index].1)),
         };
         let monitor = get_attribute("data-mon").map(|name| parse_monitor(name.trim())?.find(scenario)).transpose();
         Ok(Self {
@@ -61,7 +61,7 @@ impl ProseLink {
 
     /// Returns a new player in the state that this link expects, if the reader has skipped or repeated links. The new
     /// player replays the actions of `earlier_links` from the start of the figure. Returns `None` to keep `player`.
-    pub fn assumed_run(
+    pub fn replacement_player(
         &self,
         earlier_links: &[Self],
         spec: &FigureSpec,
@@ -75,7 +75,7 @@ impl ProseLink {
         }
         let Some(target) = self.play else { return Ok(None) };
         let has_target = |player: &Player| match target {
-            PlayTarget::Phase(kind) => Clip::new(spec, player).find(kind).is_some(),
+            PlayTarget::Phase(kind) => Clip::new(spec, player).find_phase(kind).is_some(),
             PlayTarget::Time(_) => true,
         };
         let mut user_actions = player.script().iter().filter(|entry| entry.by == By::User);
@@ -89,13 +89,13 @@ impl ProseLink {
 }
 
 /// Returns the border, text and fill colors of the monitor badge in a `data-mon` link.
-pub fn badge_hues(monitor: &MonScene) -> [&'static str; 3] {
-    Look::of(monitor).hues()
+pub fn badge_colors(monitor: &MonScene) -> [&'static str; 3] {
+    Look::from_monitor(monitor).hues()
 }
 
 /// Applies the actions of each link, and lets the cluster settle after each.
 fn replay_links(links: &[ProseLink], spec: &FigureSpec) -> Player {
-    let mut player = spec.player();
+    let mut player = spec.new_player();
     for link in links.iter().filter(|link| !link.actions.is_empty()) {
         for action in &link.actions {
             // Ignore the result, because the parser has already validated the action.

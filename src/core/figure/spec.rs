@@ -1,7 +1,7 @@
 //! Reads and validates the scenario and the attributes of a figure.
 
 use super::actions::parse_actions;
-use crate::input::parse_own_format;
+use crate::input::parse_scenario_only;
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::lead_in::LeadIn;
@@ -16,7 +16,7 @@ use crate::text::{Phrase, Strings};
 const MAX_SEEK_STEPS: usize = 500_000;
 
 /// By default, a figure opens this long before the first action.
-const LEAD_IN: Span = Span::from_secs(2);
+const LEAD_IN_DURATION: Span = Span::from_secs(2);
 
 /// The diagram that a figure shows, as chosen by its `view` attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub struct FigureSpec {
     pub scenario: Scenario,
     pub from: Time,
     pub to: Option<Time>,
-    pub loops: bool,
+    pub should_loop: bool,
     pub autoplay: bool,
     pub view: FigureView,
     pub actions: Vec<Action>,
@@ -49,11 +49,13 @@ impl FigureSpec {
             return Err(attribute_error(name, Strings::FigureForeignAttribute));
         }
         let scenario = load_scenario(text, &options)?;
-        let time_attribute = |name| get_attribute(name).map(|value| parse_time(name, &value, &scenario)).transpose();
-        let (from, to, loops) = match (time_attribute("from")?, time_attribute("to")?, scenario.loops.first()) {
-            (None, None, Some(section)) => (Some(section.from), Some(section.to), true),
-            (from, to, _) => (from, to, false),
-        };
+        let parse_time_attribute =
+            |name| get_attribute(name).map(|value| parse_time(name, &value, &scenario)).transpose();
+        let (from, to, should_loop) =
+            match (parse_time_attribute("from")?, parse_time_attribute("to")?, scenario.loops.first()) {
+                (None, None, Some(loop_range)) => (Some(loop_range.from), Some(loop_range.to), true),
+                (from, to, _) => (from, to, false),
+            };
         let default_from = || default_start(&scenario).filter(|start| to.is_none_or(|to| *start < to));
         let from = from.or_else(default_from).unwrap_or(Time::ZERO);
         if to.is_some_and(|to| to <= from) {
@@ -66,7 +68,7 @@ impl FigureSpec {
         Ok(Self {
             from,
             to,
-            loops: get_attribute("loop").map_or(Ok(loops), |value| parse_flag("loop", &value))?,
+            should_loop: get_attribute("loop").map_or(Ok(should_loop), |value| parse_flag("loop", &value))?,
             autoplay: options.autoplay == Some(true),
             view: [FigureView::Cluster, FigureView::Sequence][get_attribute("view").map_or(Ok(0), parse_view)?],
             actions: parse_actions("actions", &get_attribute("actions").unwrap_or_default(), &scenario)?,
@@ -75,7 +77,7 @@ impl FigureSpec {
     }
 
     /// Creates a player for the unmodified scenario, positioned at the figure's start time.
-    pub(super) fn player(&self) -> Player {
+    pub(super) fn new_player(&self) -> Player {
         let mut player = Player::new(self.scenario.clone());
         player.seek(self.from);
         player
@@ -86,7 +88,7 @@ fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError
     let mut scenario = match options.scenario.and_then(gallery::find) {
         Some(entry) if text.trim().is_empty() => entry.scenario(),
         None if text.trim().is_empty() => return Err(attribute_error("", Strings::FigureNoScenario)),
-        _ => parse_own_format(text).map_err(|error| {
+        _ => parse_scenario_only(text).map_err(|error| {
             if is_ceph_output(text) { attribute_error("", Strings::FigureCephOutput) } else { error }
         })?,
     };
@@ -118,8 +120,9 @@ fn is_ceph_output(text: &str) -> bool {
 
 /// Returns the position of the first `keyword` that starts a line.
 fn find_keyword(keyword: &str, text: &str) -> Place {
-    let found = (1..).zip(text.lines()).find(|(_, line)| line.split_whitespace().next() == Some(keyword));
-    found.map_or(Place::NOWHERE, |(line, text)| Place { line, column: text.find(keyword).unwrap_or(0) as u32 + 1 })
+    let numbered_line = (1..).zip(text.lines()).find(|(_, line)| line.split_whitespace().next() == Some(keyword));
+    numbered_line
+        .map_or(Place::NOWHERE, |(line, text)| Place { line, column: text.find(keyword).unwrap_or(0) as u32 + 1 })
 }
 
 /// The time of the last action or note.
@@ -135,7 +138,7 @@ fn default_start(scenario: &Scenario) -> Option<Time> {
     let player = Player::new(scenario.clone());
     let first_action_at = player.script().iter().find(|entry| entry.at > Time::ZERO)?.at;
     let settled_at = Phases::new(&player).all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?.start;
-    (settled_at + LEAD_IN <= first_action_at).then(|| Time(first_action_at.0 - LEAD_IN.0))
+    (settled_at + LEAD_IN_DURATION <= first_action_at).then(|| Time(first_action_at.0 - LEAD_IN_DURATION.0))
 }
 
 pub(super) fn parse_time(attribute: &str, value: &str, scenario: &Scenario) -> Result<Time, DocError> {

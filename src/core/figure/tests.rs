@@ -12,22 +12,23 @@ use crate::text::Lang;
 
 type Attributes<'a> = &'a [(&'a str, &'a str)];
 
-fn lookup(attributes: Attributes<'_>, name: &str) -> Option<String> {
+fn find_attribute(attributes: Attributes<'_>, name: &str) -> Option<String> {
     attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned())
 }
 
-fn parse(text: &str, attributes: Attributes<'_>) -> Result<FigureSpec, DocError> {
-    FigureSpec::parse(text, &|name| lookup(attributes, name))
+fn parse_figure(text: &str, attributes: Attributes<'_>) -> Result<FigureSpec, DocError> {
+    FigureSpec::parse(text, &|name| find_attribute(attributes, name))
 }
 
 fn parse_link(spec: &FigureSpec, attribute: &str, value: &str) -> Result<ProseLink, DocError> {
-    ProseLink::parse(&|name| lookup(&[(attribute, value)], name), &spec.scenario)
+    ProseLink::parse(&|name| find_attribute(&[(attribute, value)], name), &spec.scenario)
 }
 
 #[test]
-fn a_readers_action_gives_a_clip_that_ends_in_the_new_quorum() -> Result<(), DocError> {
-    let spec = parse("monitors 5\nat 90s kill b", &[("from", "10s"), ("to", "12s"), ("actions", "kill a; heal;")])?;
-    let mut player = spec.player();
+fn clip_after_a_user_action_ends_at_the_new_quorum() -> Result<(), DocError> {
+    let spec =
+        parse_figure("monitors 5\nat 90s kill b", &[("from", "10s"), ("to", "12s"), ("actions", "kill a; heal;")])?;
+    let mut player = spec.new_player();
     assert_eq!(Clip::new(&spec, &player).end(), Time::from_ms(12_000));
     assert_eq!(action_label(&spec.actions[0], &spec.scenario, Lang::En), "Kill mon.a");
     assert!(!is_redundant(&spec.actions[0], &player) && is_redundant(&spec.actions[1], &player));
@@ -45,8 +46,8 @@ fn a_readers_action_gives_a_clip_that_ends_in_the_new_quorum() -> Result<(), Doc
 #[test]
 fn every_built_in_clip_is_contiguous_and_includes_the_last_note() -> Result<(), DocError> {
     for entry in GALLERY.iter().filter(|entry| entry.scenario().compare.is_empty()) {
-        let spec = parse("", &[("scenario", entry.slug)])?;
-        let clip = Clip::new(&spec, &spec.player());
+        let spec = parse_figure("", &[("scenario", entry.slug)])?;
+        let clip = Clip::new(&spec, &spec.new_player());
         assert_eq!(clip.start(), spec.from, "{}", entry.slug);
         assert!(clip.segments().windows(2).all(|pair| pair[0].end == pair[1].start), "{}: {clip:?}", entry.slug);
         assert!(spec.scenario.notes.iter().all(|note| note.at <= clip.end()), "{}", entry.slug);
@@ -61,13 +62,13 @@ fn every_built_in_clip_is_contiguous_and_includes_the_last_note() -> Result<(), 
 #[test]
 fn a_cluster_that_never_settles_has_a_finite_clip() -> Result<(), DocError> {
     let text = "monitors 3\nat 10s kill a b";
-    let spec = parse(text, &[])?;
-    let clip = Clip::new(&spec, &spec.player());
+    let spec = parse_figure(text, &[])?;
+    let clip = Clip::new(&spec, &spec.new_player());
     assert_eq!(clip.start(), Time::from_ms(8_000));
     assert!((20_000_000..40_000_000).contains(&clip.end().0), "{clip:?}");
 
-    let spec = parse(text, &[("to", "3600s")])?;
-    let clip = Clip::new(&spec, &spec.player());
+    let spec = parse_figure(text, &[("to", "3600s")])?;
+    let clip = Clip::new(&spec, &spec.new_player());
     assert_eq!(clip.end(), Time::from_ms(3_600_000));
     assert!(clip.segments().len() < 100);
     Ok(())
@@ -76,11 +77,15 @@ fn a_cluster_that_never_settles_has_a_finite_clip() -> Result<(), DocError> {
 #[test]
 fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> {
     let text = "monitors 3\nnote 0s \"Calm.\"\nat 12s kill a";
-    let late_spec = parse(text, &[("from", "13s")])?;
-    assert_eq!(Clip::new(&late_spec, &late_spec.player()).note(&late_spec.player(), Lang::En), None);
+    let spec_starting_after_kill = parse_figure(text, &[("from", "13s")])?;
+    assert_eq!(
+        Clip::new(&spec_starting_after_kill, &spec_starting_after_kill.new_player())
+            .note(&spec_starting_after_kill.new_player(), Lang::En),
+        None
+    );
 
-    let spec = parse(text, &[("from", "10s")])?;
-    let mut player = spec.player();
+    let spec = parse_figure(text, &[("from", "10s")])?;
+    let mut player = spec.new_player();
     let clip = Clip::new(&spec, &player);
     assert_eq!(clip.note(&player, Lang::En), Some("Calm."));
     player.seek(Time::from_ms(13_000));
@@ -92,16 +97,19 @@ fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> 
 }
 
 #[test]
-fn a_link_catches_up_with_the_links_that_the_reader_skipped() -> Result<(), DocError> {
-    let spec = parse("monitors 5", &[("from", "10s")])?;
-    let (kill, vote) = ([parse_link(&spec, "data-do", "kill a")?], parse_link(&spec, "data-play", "vote")?);
-    let assumed_run = vote.assumed_run(&kill, &spec, &spec.player())?.expect("a calm run has no vote");
-    assert_eq!(assumed_run.snapshot().leader, Some(1));
-    assert!(vote.assumed_run(&kill, &spec, &assumed_run)?.is_none());
-    let before_kill = parse_link(&spec, "data-play", "30s")?.assumed_run(&[], &spec, &assumed_run)?;
-    assert_eq!(before_kill.map(|player| player.by_hand()), Some(0));
-    let reset_run = kill[0].assumed_run(&[], &spec, &assumed_run)?.expect("mon.a is already down");
-    assert_eq!(reset_run.snapshot().leader, Some(0));
+fn a_link_first_replays_the_actions_of_skipped_links() -> Result<(), DocError> {
+    let spec = parse_figure("monitors 5", &[("from", "10s")])?;
+    let (kill_links, vote_link) = ([parse_link(&spec, "data-do", "kill a")?], parse_link(&spec, "data-play", "vote")?);
+    let player_after_kill =
+        vote_link.replacement_player(&kill_links, &spec, &spec.new_player())?.expect("a calm run has no vote");
+    assert_eq!(player_after_kill.snapshot().leader, Some(1));
+    assert!(vote_link.replacement_player(&kill_links, &spec, &player_after_kill)?.is_none());
+    let player_before_kill =
+        parse_link(&spec, "data-play", "30s")?.replacement_player(&[], &spec, &player_after_kill)?;
+    assert_eq!(player_before_kill.map(|player| player.by_hand()), Some(0));
+    let reset_player =
+        kill_links[0].replacement_player(&[], &spec, &player_after_kill)?.expect("mon.a is already down");
+    assert_eq!(reset_player.snapshot().leader, Some(0));
     Ok(())
 }
 
@@ -123,10 +131,10 @@ fn errors_name_their_cause() -> Result<(), DocError> {
         ("monitors 3", &[("t", "5000")], "t: only <mon-scope> has this attribute"),
     ];
     for (text, attributes, expected) in cases {
-        let message = parse(text, attributes).expect_err(expected).to_string();
+        let message = parse_figure(text, attributes).expect_err(expected).to_string();
         assert!(message.starts_with(expected), "{message}");
     }
-    let spec = parse("monitors 3", &[])?;
+    let spec = parse_figure("monitors 3", &[])?;
     for (attribute, value) in [("data-do", ""), ("data-do", "kil a"), ("data-play", "votes"), ("data-mon", "x")] {
         assert_eq!(parse_link(&spec, attribute, value).expect_err(value).path, attribute);
     }

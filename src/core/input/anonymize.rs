@@ -5,7 +5,7 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use super::observation::{Evidence, Fact, Message, parse_placeholder};
+use super::observation::{Evidence, Fact, Message, parse_rank_placeholder};
 use crate::scenario::placeholder_name;
 
 /// The networks that RFC 5737 reserves for documentation.
@@ -13,18 +13,18 @@ const EXAMPLE_NETWORKS: [[u8; 3]; 3] = [[192, 0, 2], [198, 51, 100], [203, 0, 11
 
 /// Assigns consecutive numbers to distinct values.
 #[derive(Default)]
-struct Numbering(Vec<String>);
+struct ValueIndexer(Vec<String>);
 
-impl Numbering {
-    fn index_of(&mut self, value: &str) -> usize {
-        self.0.iter().position(|known| known == value).unwrap_or_else(|| {
+impl ValueIndexer {
+    fn index_or_insert(&mut self, value: &str) -> usize {
+        self.0.iter().position(|known_value| known_value == value).unwrap_or_else(|| {
             self.0.push(value.to_owned());
             self.0.len() - 1
         })
     }
 
     fn replace_fsid(&mut self, fsid: &mut String) {
-        *fsid = format!("00000000-0000-0000-0000-{:012}", self.index_of(fsid) + 1);
+        *fsid = format!("00000000-0000-0000-0000-{:012}", self.index_or_insert(fsid) + 1);
     }
 
     /// Replaces the host with one in the given network. Keeps loopback and unspecified addresses: they identify
@@ -33,7 +33,7 @@ impl Numbering {
         *address = match address.parse::<SocketAddr>() {
             Ok(socket) if socket.ip().is_loopback() || socket.ip().is_unspecified() => return,
             Ok(socket) => {
-                let host = IpAddr::from([a, b, c, (self.index_of(&socket.ip().to_string()) % 254 + 1) as u8]);
+                let host = IpAddr::from([a, b, c, (self.index_or_insert(&socket.ip().to_string()) % 254 + 1) as u8]);
                 SocketAddr::new(host, socket.port()).to_string()
             }
             Err(_) => "ADDRESS".to_owned(),
@@ -45,19 +45,26 @@ impl Evidence {
     /// Replaces monitor names, addresses, fsids, file names and the namespace, and drops the text of quoted lines.
     /// Returns the original names, in the order of their placeholders: `MON_1`, `MON_2` and so on.
     pub fn anonymize(&mut self) -> Vec<String> {
-        let [mut names, mut hosts, mut fsids] = [(); 3].map(|()| Numbering::default());
+        let [mut names, mut hosts, mut fsids] = [(); 3].map(|()| ValueIndexer::default());
         // Register the monmap's members first, so that placeholders are numbered in rank order.
-        let monmap = self.observations.iter().filter_map(|it| it.monmap()).max_by_key(|monmap| monmap.members.len());
-        monmap.into_iter().flat_map(|monmap| &monmap.members).for_each(|member| _ = names.index_of(&member.name));
-        let is_real_name = |name: &str| parse_placeholder(name).is_none() && !name.is_empty();
+        let monmap = self
+            .observations
+            .iter()
+            .filter_map(|observation| observation.monmap())
+            .max_by_key(|monmap| monmap.members.len());
+        monmap
+            .into_iter()
+            .flat_map(|monmap| &monmap.members)
+            .for_each(|member| _ = names.index_or_insert(&member.name));
+        let is_real_name = |name: &str| parse_rank_placeholder(name).is_none() && !name.is_empty();
         for observation in &mut self.observations {
-            observation.rename(&mut |name| _ = is_real_name(name).then(|| names.index_of(name)));
+            observation.rename(&mut |name| _ = is_real_name(name).then(|| names.index_or_insert(name)));
         }
         let network = self.unused_network();
         for observation in &mut self.observations {
             observation.rename(&mut |name| {
                 if is_real_name(name) {
-                    *name = placeholder_name(names.index_of(name), &names.0);
+                    *name = placeholder_name(names.index_or_insert(name), &names.0);
                 }
             });
             observation.source.text = observation.source.summary.trim().to_owned();
@@ -98,7 +105,9 @@ impl Evidence {
     /// Returns a documentation network that no monitor uses, so that a placeholder cannot equal a real address. Test
     /// clusters sometimes use these networks.
     fn unused_network(&self) -> [u8; 3] {
-        let members = || self.observations.iter().filter_map(|it| it.monmap()).flat_map(|monmap| &monmap.members);
+        let members = || {
+            self.observations.iter().filter_map(|observation| observation.monmap()).flat_map(|monmap| &monmap.members)
+        };
         let is_unused = |[a, b, c]: &[u8; 3]| {
             members().flat_map(|member| &member.address).all(|address| !address.starts_with(&format!("{a}.{b}.{c}.")))
         };
@@ -107,7 +116,7 @@ impl Evidence {
 }
 
 /// Formats a legend such as `MON_1 = a, MON_2 = b` from the names that [`Evidence::anonymize`] returns.
-pub fn name_mapping(names: &[String]) -> String {
+pub fn format_name_mapping(names: &[String]) -> String {
     let format_pair = |(index, name)| format!("{} = {name}", placeholder_name(index, names));
     names.iter().enumerate().map(format_pair).collect::<Vec<_>>().join(", ")
 }

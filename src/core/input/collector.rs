@@ -9,7 +9,7 @@ use super::logs::parse::mentions::restore_at_sign;
 use super::logs::parse::origin::{is_comment, is_heading};
 use super::logs::{Assumed, LogReader, Trouble, Window};
 use super::masked_copy::MaskedCopy;
-use super::observation::{Evidence, Fact, Observation, Period, Source, parse_placeholder};
+use super::observation::{Evidence, Fact, Observation, Period, Source, parse_rank_placeholder};
 use super::own_report::ReportFilter;
 use super::reader::{Progress, Reading};
 use super::status::refusal::with_next_step;
@@ -22,33 +22,33 @@ use crate::text::{Arg, Phrase, Strings};
 
 /// The number of lines at the start of each file that get two extra steps: detecting how Ceph was installed, and
 /// restoring `@` characters that a mailing list archive replaced.
-const HEAD_LINES: u64 = 1_000;
+const HEAD_LINE_COUNT: u64 = 1_000;
 /// Maximum length of a log line. Longer lines are assumed to be compact JSON.
 const MAX_LOG_LINE_BYTES: usize = 8_192;
 
 /// Accumulates observations and errors from the decoded lines of all input files.
 #[derive(Default)]
 pub(super) struct Collector {
-    pub logs: LogReader,
+    pub log_reader: LogReader,
     outputs: Outputs,
     /// The first file that is a scenario.
     scenario: Option<Scenario>,
     /// The error from the first text file that could not be parsed as a cluster.
-    first_refusal: Option<DocError>,
-    window: Window,
-    file: OpenFile,
+    first_parse_error: Option<DocError>,
+    time_window: Window,
+    current_file: OpenFile,
     pub evidence: Evidence,
     rank_by_name: BTreeMap<String, u8>,
     /// Observations whose monitor is guessed from a file or host name. Kept only if that monitor is otherwise known.
     tentative_observations: Vec<Observation>,
     /// Observations from the output of commands that a report suggested. They are kept only if other evidence mentions
     /// their monitors.
-    step_results: Vec<Observation>,
+    follow_up_observations: Vec<Observation>,
     /// The file index and guessed monitor name for each file whose monitor is known only from the file name.
     guessed_monitors: Vec<(usize, String)>,
     /// The indexes of empty files that are named after a `ceph` command. These suggest a lost quorum, because the
     /// command then times out without printing anything.
-    empty_outputs: Vec<usize>,
+    empty_output_files: Vec<usize>,
     problems: Vec<(usize, DocError)>,
     /// Errors by file index, reported only if the file yields no observations and has no other problem.
     deferred_errors: Vec<(usize, DocError)>,
@@ -70,17 +70,18 @@ struct OpenFile {
     has_ceph_log: bool,
     is_other_daemon_log: bool,
     /// Whether the last log entry continues on the following lines.
-    is_in_entry: bool,
+    is_in_multiline_entry: bool,
     /// The lines that are not entries of a Ceph log.
-    status: StatusText,
+    status_text: StatusText,
     report_filter: ReportFilter,
 }
 
 impl Sink for Collector {
     fn begin(&mut self, name: &str) {
-        self.logs.begin_file(name);
+        self.log_reader.begin_file(name);
         self.masked_copy.iter_mut().for_each(|copy| copy.begin_file(name));
-        self.file = OpenFile { is_other_daemon_log: file_names::is_other_daemon_log(name), ..OpenFile::default() };
+        self.current_file =
+            OpenFile { is_other_daemon_log: file_names::is_other_daemon_log(name), ..OpenFile::default() };
         self.evidence.files.push(name.to_owned());
     }
 
@@ -90,7 +91,7 @@ impl Sink for Collector {
 
     fn line(&mut self, line: &[u8]) {
         self.masked_copy.iter_mut().for_each(|copy| copy.line(line));
-        let file = &mut self.file;
+        let file = &mut self.current_file;
         self.progress.lines += 1;
         file.line_count += 1;
         file.has_output |= !line.is_empty();
@@ -98,7 +99,7 @@ impl Sink for Collector {
         // Replace a skipped line with an empty one to preserve line numbers.
         let line = if file.report_filter.should_skip(file.line_count, line) { &[] } else { line };
         let mut restored_line = None;
-        if file.line_count <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
+        if file.line_count <= HEAD_LINE_COUNT && line.len() < MAX_LOG_LINE_BYTES {
             let text = String::from_utf8_lossy(line);
             install::detect(&text, &mut self.evidence.install);
             self.has_container_log |= install::is_container_line(&text);
@@ -106,108 +107,118 @@ impl Sink for Collector {
             restored_line = restore_at_sign(&text);
         }
         let line = restored_line.as_ref().map_or(line, String::as_bytes);
-        let entry = self.logs.line(line);
+        let entry = self.log_reader.parse_line(line);
         if file.is_other_daemon_log {
             return;
         }
-        if let Some(entry) = entry.filter(|entry| entry.is_ceph) {
-            self.has_entry_in_window |= self.window.contains(entry.at);
+        if let Some(entry) = entry.filter(|entry| entry.is_ceph_format) {
+            self.has_entry_in_window |= self.time_window.contains(entry.at);
             self.evidence.is_outside_window = !self.has_entry_in_window;
         }
         match entry {
-            Some(entry) if entry.is_ceph => {
-                (file.has_ceph_log, file.is_in_entry) = (true, entry.message.ends_with(b":"))
+            Some(entry) if entry.is_ceph_format => {
+                (file.has_ceph_log, file.is_in_multiline_entry) = (true, entry.message.ends_with(b":"))
             }
-            None if file.is_in_entry && !is_heading(line) => file.is_in_entry = !line.is_empty(),
+            None if file.is_in_multiline_entry && !is_heading(line) => file.is_in_multiline_entry = !line.is_empty(),
             _ => {
-                file.is_in_entry &= entry.is_some();
+                file.is_in_multiline_entry &= entry.is_some();
                 file.timestamped_line_count += u64::from(entry.is_some() && line.len() < MAX_LOG_LINE_BYTES);
                 let is_log = file.has_ceph_log || 2 * file.timestamped_line_count > file.line_count;
-                file.status.push(if is_comment(line) { b"#" } else { line }, file.line_count, is_log);
+                file.status_text.push(if is_comment(line) { b"#" } else { line }, file.line_count, is_log);
             }
         }
     }
 
     fn end(&mut self, problem: Option<Problem>) {
-        let parsed = self.logs.end_file(problem.as_ref());
+        let parsed_log = self.log_reader.end_file(problem.as_ref());
         if matches!(problem, Some(Problem::Unsupported(_))) {
             self.masked_copy.iter_mut().for_each(MaskedCopy::discard_file);
         }
-        let mut file = std::mem::take(&mut self.file);
+        let mut file = std::mem::take(&mut self.current_file);
         let file_index = self.evidence.files.len().saturating_sub(1);
         let name = self.evidence.files.last().cloned().unwrap_or_default();
         let file_name = file_names::parse(&name);
-        self.guessed_monitors.extend(parsed.guessed_writer.map(|name| (file_index, name)));
-        self.rank_by_name.extend(parsed.ranks);
-        let mut file_observations = parsed.observations;
+        self.guessed_monitors.extend(parsed_log.guessed_writer.map(|name| (file_index, name)));
+        self.rank_by_name.extend(parsed_log.ranks);
+        let mut file_observations = parsed_log.observations;
 
         let mut error = None;
-        if file.status.is_too_long {
-            error = Some(refusal(Phrase::GivenLong));
+        if file.status_text.is_too_long {
+            error = Some(unusable_input_error(Phrase::GivenLong));
         } else if file.has_text && !file.is_other_daemon_log {
-            let text = file.status.take();
+            let text = file.status_text.take();
             install::detect(&text, &mut self.evidence.install);
-            let (document, outputs) = document::find_or_derive(&text);
+            let (document, outputs) = document::find_or_derive_scenario(&text);
             let mut observations = outputs.observations(file_index);
             for mut observation in detail::observe_output(&text, file_index) {
                 if matches!(observation.fact, Fact::StepResult(_)) {
-                    observation.source.line = file.status.file_line(observation.source.line);
-                    self.step_results.push(observation);
+                    observation.source.line = file.status_text.file_line(observation.source.line);
+                    self.follow_up_observations.push(observation);
                 } else {
                     observations.push(observation);
                 }
             }
             match document {
                 // Report the input as too long: lines were dropped, so the remaining text is not a complete document.
-                _ if file.status.has_dropped_lines && outputs.is_empty() => {
-                    error = Some(refusal(Strings::InputLongText))
+                _ if file.status_text.has_dropped_lines && outputs.is_empty() => {
+                    error = Some(unusable_input_error(Strings::InputLongText))
                 }
                 Ok(FoundScenario::Written(scenario)) => {
                     observations = facts::scenario_observations(&scenario);
                     observations.iter_mut().for_each(|observation| observation.source.file = file_index);
-                    error = Some(refusal(Phrase::InputScenario));
+                    error = Some(unusable_input_error(Phrase::InputScenario));
                     self.scenario.get_or_insert(scenario);
                     // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
                     // messages.
                     file_observations.clear();
                 }
                 Ok(FoundScenario::Derived(_)) => {}
-                Err(refusal) => {
-                    self.first_refusal.get_or_insert_with(|| refusal.clone());
-                    error = Some(refusal);
+                Err(parse_error) => {
+                    self.first_parse_error.get_or_insert_with(|| parse_error.clone());
+                    error = Some(parse_error);
                 }
             }
             for (phrase, line) in
-                outputs.omissions().filter(|_| !file_observations.is_empty() || !observations.is_empty())
+                outputs.ignored_output_warnings().filter(|_| !file_observations.is_empty() || !observations.is_empty())
             {
-                let warning = phrase.with("line", file.status.file_line(line));
+                let warning = phrase.with("line", file.status_text.file_line(line));
                 self.problems.push((file_index, DocError::new(Place::NOWHERE, warning)));
             }
             self.outputs.append(outputs);
             file_observations.extend(observations.into_iter().map(|mut observation| {
-                observation.source.line = file.status.file_line(observation.source.line);
+                observation.source.line = file.status_text.file_line(observation.source.line);
                 observation
             }));
         }
-        if let Some(host) = parsed.host {
-            let unattributed = file_observations.iter().filter(|it| it.monitors == [""]);
-            self.tentative_observations
-                .extend(unattributed.map(|it| Observation { monitors: vec![host.clone()], ..it.clone() }));
+        if let Some(host) = parsed_log.host {
+            let unnamed_observations = file_observations.iter().filter(|observation| observation.monitors == [""]);
+            self.tentative_observations.extend(
+                unnamed_observations
+                    .map(|observation| Observation { monitors: vec![host.clone()], ..observation.clone() }),
+            );
         }
-        let is_log = file_name.as_ref().is_some_and(|it| it.is_log) || file.has_ceph_log;
+        let is_log = file_name.as_ref().is_some_and(|file_name| file_name.is_log) || file.has_ceph_log;
         let is_empty_output = !file.has_output && !is_log && problem.is_none() && !file_names::is_standard_error(&name);
         if let Some(file_name) = file_name.filter(|_| !is_log && problem.is_none()) {
             let monitors = vec![file_name.monitor.to_owned()];
             if is_empty_output {
                 let source = Source { file: file_index, ..Source::default() };
-                let list = if file_name.is_certain { &mut file_observations } else { &mut self.tentative_observations };
-                list.push(Observation::new(Fact::NoAnswer, monitors.clone(), source));
+                let destination = if file_name.is_explicit_monitor {
+                    &mut file_observations
+                } else {
+                    &mut self.tentative_observations
+                };
+                destination.push(Observation::new(Fact::NoAnswer, monitors.clone(), source));
             }
-            let unattributed = file_observations.iter().filter(|it| it.monitors == [""] && !file_name.is_certain);
-            self.tentative_observations
-                .extend(unattributed.map(|it| Observation { monitors: monitors.clone(), ..it.clone() }));
+            let unnamed_observations = file_observations
+                .iter()
+                .filter(|observation| observation.monitors == [""] && !file_name.is_explicit_monitor);
+            self.tentative_observations.extend(
+                unnamed_observations
+                    .map(|observation| Observation { monitors: monitors.clone(), ..observation.clone() }),
+            );
         }
-        self.empty_outputs
+        self.empty_output_files
             .extend((is_empty_output && file_names::is_cluster_command_output(&name)).then_some(file_index));
         let problem = problem.map(|problem| match problem {
             Problem::Unsupported(message) => message,
@@ -215,8 +226,8 @@ impl Sink for Collector {
             Problem::Damaged => Phrase::InputDamaged.into(),
         });
         // Report an empty file as an error unless it is a log, because log rotation leaves empty logs.
-        let error = if file.has_text || is_log { error } else { Some(refusal(Phrase::GivenEmpty)) };
-        match problem.or(file.report_filter.first_line.map(|line| Strings::InputOwnReport.with("line", line))) {
+        let error = if file.has_text || is_log { error } else { Some(unusable_input_error(Phrase::GivenEmpty)) };
+        match problem.or(file.report_filter.first_line_number.map(|line| Strings::InputOwnReport.with("line", line))) {
             Some(message) => self.problems.push((file_index, DocError::new(Place::NOWHERE, message))),
             None => self.deferred_errors.extend(error.filter(|_| !file.has_ceph_log).map(|error| (file_index, error))),
         }
@@ -225,142 +236,156 @@ impl Sink for Collector {
 }
 
 impl Collector {
-    pub fn new(assumed: Assumed, window: Window) -> Self {
-        Self { logs: LogReader::new(assumed, window), window, ..Self::default() }
+    pub fn new(assumed: Assumed, time_window: Window) -> Self {
+        Self { log_reader: LogReader::new(assumed, time_window), time_window, ..Self::default() }
     }
 
     pub fn finish(mut self) -> Reading {
         if self.has_container_log && self.evidence.install.method == Method::Packages {
             // Tell the two container deployments apart by monitor names: Rook uses letters, and cephadm uses host
             // names.
-            let is_host_name = |name: &String| name.len() > 2 && parse_placeholder(name).is_none();
-            let has_host_names = self.evidence.observations.iter().flat_map(|it| &it.monitors).any(is_host_name);
+            let is_host_name = |name: &String| name.len() > 2 && parse_rank_placeholder(name).is_none();
+            let has_host_names =
+                self.evidence.observations.iter().flat_map(|observation| &observation.monitors).any(is_host_name);
             self.evidence.install.method = if has_host_names { Method::Cephadm } else { Method::Rook };
         }
         let Self {
-            logs,
-            outputs,
+            log_reader,
+            outputs: status_outputs,
             scenario,
-            first_refusal,
+            first_parse_error,
             mut evidence,
             mut rank_by_name,
             tentative_observations,
-            mut step_results,
+            mut follow_up_observations,
             guessed_monitors,
-            empty_outputs,
+            empty_output_files,
             mut problems,
             deferred_errors,
             ..
         } = self;
-        let mut run = logs.finish();
+        let mut log_run = log_reader.finish();
         let observations = &mut evidence.observations;
         for observation in observations.iter_mut() {
             let Source { file, line, .. } = observation.source;
             observation.period = observation.period.map(|period| {
-                let shift = run.corrected_time(file, line, period.last).since(period.last);
-                Period { first: period.first.plus(shift), last: period.last.plus(shift) }
+                let clock_correction = log_run.corrected_time(file, line, period.last).since(period.last);
+                Period { first: period.first.plus(clock_correction), last: period.last.plus(clock_correction) }
             });
         }
         let known_names = KnownNames::new(observations, &guessed_monitors);
-        observations.extend(timeline::observe(&run));
-        for (file, guess) in &guessed_monitors {
-            let name = known_names.resolve(guess);
-            if name == Some(guess) {
+        observations.extend(timeline::log_observations(&log_run));
+        for (file, guessed_name) in &guessed_monitors {
+            let name = known_names.resolve(guessed_name);
+            if name == Some(guessed_name) {
                 continue;
             }
-            if name.is_none() && observations.iter().any(|it| it.source.file == *file && it.is_about(guess)) {
+            if name.is_none()
+                && observations
+                    .iter()
+                    .any(|observation| observation.source.file == *file && observation.is_about(guessed_name))
+            {
                 problems.push((*file, DocError::new(Place::NOWHERE, Strings::InputUnknownName)));
             }
-            file_names::reassign_monitor(observations, *file, guess, name);
-            for monitor in run.monitors.iter_mut().filter(|monitor| monitor.name == *guess) {
+            file_names::reassign_monitor(observations, *file, guessed_name, name);
+            for monitor in log_run.monitors.iter_mut().filter(|monitor| monitor.name == *guessed_name) {
                 name.unwrap_or("?").clone_into(&mut monitor.name);
             }
         }
         // Ignore a single empty file whose name matches no monitor, because it may be unrelated. Keep several, because
         // they are probably the output of unresponsive monitors, named by host.
-        let is_unnamed_no_answer = |it: &Observation| it.fact == Fact::NoAnswer && it.monitors == [""];
-        if observations.iter().filter(|it| is_unnamed_no_answer(it)).count() == 1 {
-            observations.retain(|it| !is_unnamed_no_answer(it));
+        let is_unnamed_no_answer =
+            |observation: &Observation| observation.fact == Fact::NoAnswer && observation.monitors == [""];
+        if observations.iter().filter(|observation| is_unnamed_no_answer(observation)).count() == 1 {
+            observations.retain(|observation| !is_unnamed_no_answer(observation));
         }
-        let no_answer = |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
-        observations.extend(empty_outputs.into_iter().map(no_answer));
+        let no_answer_observation =
+            |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
+        observations.extend(empty_output_files.into_iter().map(no_answer_observation));
         for mut observation in tentative_observations {
             let name = known_names.resolve(&observation.monitors[0]).unwrap_or(&observation.monitors[0]).to_owned();
-            let is_known =
-                |it: &Observation| it.is_about(&name) || it.monmap().is_some_and(|it| it.member(&name).is_some());
-            if observations.iter().any(is_known) {
+            let mentions_monitor = |observation: &Observation| {
+                observation.is_about(&name) || observation.monmap().is_some_and(|monmap| monmap.member(&name).is_some())
+            };
+            if observations.iter().any(mentions_monitor) {
                 observation.monitors[0] = name;
-                observations.retain(|it| it.source != observation.source);
+                observations.retain(|existing| existing.source != observation.source);
                 observations.push(observation);
             }
         }
-        let logged_ranks = run
+        let logged_ranks = log_run
             .monitors
             .iter()
             .enumerate()
-            .filter_map(|(index, it)| Some((timeline::monitor_name(&run, index), it.rank?)));
-        rank_by_name.extend(logged_ranks.filter(|(name, _)| parse_placeholder(name).is_none()));
+            .filter_map(|(index, monitor)| Some((timeline::monitor_name(&log_run, index), monitor.rank?)));
+        rank_by_name.extend(logged_ranks.filter(|(name, _)| parse_rank_placeholder(name).is_none()));
         resolve_ranks(observations, &rank_by_name);
-        let names: BTreeSet<&String> = observations.iter().flat_map(|it| &it.monitors).collect();
-        step_results.retain(|it| !names.is_empty() && it.monitors.iter().all(|name| names.contains(name)));
-        observations.append(&mut step_results);
+        let names: BTreeSet<&String> = observations.iter().flat_map(|observation| &observation.monitors).collect();
+        follow_up_observations
+            .retain(|observation| !names.is_empty() && observation.monitors.iter().all(|name| names.contains(name)));
+        observations.append(&mut follow_up_observations);
 
-        let mut handled_files: BTreeSet<usize> = observations.iter().map(|it| it.source.file).collect();
+        let mut handled_files: BTreeSet<usize> =
+            observations.iter().map(|observation| observation.source.file).collect();
         handled_files.extend(problems.iter().map(|(file, _)| *file));
         problems.extend(deferred_errors.into_iter().filter(|(file, _)| !handled_files.contains(file)));
         problems.sort_by_key(|(file, _)| *file);
         // Drop the "not a log" remark for files that were used as status output.
-        let is_used = |file: &usize| {
-            run.files[*file].trouble == Some(Trouble::NoLog) && observations.iter().any(|it| it.source.file == *file)
+        let is_status_file = |file: &usize| {
+            log_run.files[*file].trouble == Some(Trouble::NoLog)
+                && observations.iter().any(|observation| observation.source.file == *file)
         };
         let status_file_names: Vec<Arg> =
-            (0..run.files.len()).filter(is_used).map(|file| Arg::from(&run.files[file].name)).collect();
-        run.remarks.retain(|remark| remark.value("file").is_none_or(|file| !status_file_names.contains(file)));
+            (0..log_run.files.len()).filter(is_status_file).map(|file| Arg::from(&log_run.files[file].name)).collect();
+        log_run.remarks.retain(|remark| remark.value("file").is_none_or(|file| !status_file_names.contains(file)));
 
         let problems: Vec<_> =
             problems.into_iter().map(|(file, error)| (evidence.files[file].clone(), error)).collect();
-        let derived = outputs.merge().ok().map(|scenario| Document { scenario, outputs });
-        let cluster = derived.or(scenario.map(Document::from_scenario)).ok_or_else(|| {
-            first_refusal.or_else(|| Some(problems.first()?.1.clone())).unwrap_or_else(|| refusal(Phrase::GivenNothing))
+        let derived_document = status_outputs.merge().ok().map(|scenario| Document { scenario, status_outputs });
+        let cluster = derived_document.or(scenario.map(Document::from_scenario)).ok_or_else(|| {
+            first_parse_error
+                .or_else(|| Some(problems.first()?.1.clone()))
+                .unwrap_or_else(|| unusable_input_error(Phrase::GivenNothing))
         });
-        match clusters::find_mixed(&evidence) {
-            Some(files) => refuse_mixed(evidence.files, files),
-            None => Reading { evidence, run, cluster, problems },
+        match clusters::find_conflicting_files(&evidence) {
+            Some(files) => reject_mixed_clusters(evidence.files, files),
+            None => Reading { evidence, run: log_run, cluster, problems },
         }
     }
 }
 
 /// Returns an empty result with an error that names two files from different clusters. Their logs are already merged,
 /// so none of the input can be used.
-fn refuse_mixed(files: Vec<String>, [first, second]: [usize; 2]) -> Reading {
-    let error = DocError::new(Place::NOWHERE, Strings::InputTwoClusters.with("other", &files[first]));
-    let mut run = LogReader::default().finish();
-    run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second]).with("why", error.said.clone()));
+fn reject_mixed_clusters(files: Vec<String>, [first_file, second_file]: [usize; 2]) -> Reading {
+    let error = DocError::new(Place::NOWHERE, Strings::InputTwoClusters.with("other", &files[first_file]));
+    let mut log_run = LogReader::default().finish();
+    log_run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second_file]).with("why", error.said.clone()));
     Reading {
-        problems: vec![(files[second].clone(), error.clone())],
+        problems: vec![(files[second_file].clone(), error.clone())],
         cluster: Err(error),
-        run,
+        run: log_run,
         evidence: Evidence { files, ..Evidence::default() },
     }
 }
 
-fn refusal(reason: Phrase) -> DocError {
+fn unusable_input_error(reason: Phrase) -> DocError {
     DocError::new(Place::NOWHERE, with_next_step(reason))
 }
 
 /// Replaces rank placeholders with monitor names, where a log or a monmap shows which monitor has the rank.
 fn resolve_ranks(observations: &mut [Observation], rank_by_name: &BTreeMap<String, u8>) {
-    let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_ranked);
+    let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_in_rank_order);
     let monmap = monmaps.max_by_key(|monmap| (monmap.epoch, monmap.members.len())).cloned().unwrap_or_default();
     let name_of = |rank: usize| {
-        let mut holders = rank_by_name.iter().filter(|(_, known)| usize::from(**known) == rank).map(|(name, _)| name);
-        let sole_holder = holders.next().filter(|_| holders.next().is_none());
-        sole_holder.or_else(|| monmap.members.get(rank).map(|member| &member.name)).cloned()
+        let mut names_with_rank =
+            rank_by_name.iter().filter(|(_, known_rank)| usize::from(**known_rank) == rank).map(|(name, _)| name);
+        let unique_name = names_with_rank.next().filter(|_| names_with_rank.next().is_none());
+        unique_name.or_else(|| monmap.members.get(rank).map(|member| &member.name)).cloned()
     };
     for observation in observations {
         observation.rename(&mut |name| {
-            if let Some(resolved) = parse_placeholder(name).and_then(name_of) {
-                *name = resolved;
+            if let Some(resolved_name) = parse_rank_placeholder(name).and_then(name_of) {
+                *name = resolved_name;
             }
         });
     }

@@ -11,16 +11,16 @@ use crate::text::Phrase;
 pub struct Document {
     pub scenario: Scenario,
     /// The status output that the scenario was derived from, if any.
-    pub(crate) outputs: Outputs,
+    pub(crate) status_outputs: Outputs,
 }
 
 impl Document {
     pub(super) fn from_scenario(scenario: Scenario) -> Self {
-        Self { scenario, outputs: Outputs::default() }
+        Self { scenario, status_outputs: Outputs::default() }
     }
 
     pub const fn is_status(&self) -> bool {
-        !self.outputs.is_empty()
+        !self.status_outputs.is_empty()
     }
 }
 
@@ -29,25 +29,25 @@ impl Document {
 /// # Errors
 /// Fails if the document is empty, too large or invalid.
 pub fn read(document: &str) -> Result<Scenario, DocError> {
-    parse_own_format(document).or_else(|error| {
+    parse_scenario_only(document).or_else(|scenario_error| {
         if is_scenario(document) {
-            return Err(error);
+            return Err(scenario_error);
         }
-        parse_document(document).map(|parsed| parsed.scenario).map_err(|refusal| {
-            let is_unrecognized = refusal.said == refusal::with_next_step(Phrase::GivenNothing);
-            if is_unrecognized { error } else { refusal }
+        parse_document(document).map(|parsed| parsed.scenario).map_err(|document_error| {
+            let is_unrecognized = document_error.said == refusal::with_next_step(Phrase::GivenNothing);
+            if is_unrecognized { scenario_error } else { document_error }
         })
     })
 }
 
 /// Parses a scenario, but not Ceph output. Secret keys are masked in any error message that quotes the text.
-pub(crate) fn parse_own_format(document: &str) -> Result<Scenario, DocError> {
+pub(crate) fn parse_scenario_only(document: &str) -> Result<Scenario, DocError> {
     scenario::parse(document)
-        .map_err(|error| without_keys(document).and_then(|masked| scenario::parse(&masked).err()).unwrap_or(error))
+        .map_err(|error| mask_secret_keys(document).and_then(|masked| scenario::parse(&masked).err()).unwrap_or(error))
 }
 
 /// Returns the document with its secret keys masked, or `None` if it has none.
-pub(crate) fn without_keys(document: &str) -> Option<String> {
+pub(crate) fn mask_secret_keys(document: &str) -> Option<String> {
     let masked = keys::mask(document.as_bytes());
     (masked != document.as_bytes()).then(|| String::from_utf8_lossy(&masked).into_owned())
 }
@@ -65,9 +65,9 @@ fn is_scenario(document: &str) -> bool {
             Err(_) => has_scenario_fields(document) || !document.contains("mon"),
         };
     }
-    let word = first_statement.split_whitespace().next().unwrap_or_default();
+    let first_word = first_statement.split_whitespace().next().unwrap_or_default();
     // Exclude `fsid` and `cluster`, which also start lines in Ceph's output.
-    format::text::statement_keywords().contains(&word) && !matches!(word, "fsid" | "cluster")
+    format::text::statement_keywords().contains(&first_word) && !matches!(first_word, "fsid" | "cluster")
 }
 
 fn has_scenario_fields(json: &str) -> bool {
@@ -89,10 +89,10 @@ pub fn open_document(bytes: &[u8]) -> Result<Document, DocError> {
 
 /// Like [`read`], but also accepts a scenario with typing variations such as `AT 12 S`.
 pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
-    let (found, outputs) = find_or_derive(without_keys(text).as_deref().unwrap_or(text));
-    found.map(|found| match found {
+    let (found_scenario, status_outputs) = find_or_derive_scenario(mask_secret_keys(text).as_deref().unwrap_or(text));
+    found_scenario.map(|found_scenario| match found_scenario {
         FoundScenario::Written(scenario) => Document::from_scenario(scenario),
-        FoundScenario::Derived(scenario) => Document { scenario, outputs },
+        FoundScenario::Derived(scenario) => Document { scenario, status_outputs },
     })
 }
 
@@ -105,7 +105,7 @@ pub(super) enum FoundScenario {
 
 /// Finds a scenario in the document, or derives one from its status output. Also returns the Ceph command outputs
 /// found, which the diagnosis can use even if they yield no scenario.
-pub(super) fn find_or_derive(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
+pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, DocError>, Outputs) {
     if document.len() > FILE_MAX {
         return (refusal::reject(Phrase::GivenLong), Outputs::default());
     }
@@ -121,19 +121,19 @@ pub(super) fn find_or_derive(document: &str) -> (Result<FoundScenario, DocError>
         }
     }
     let text = whitespace::normalize(document);
-    let stripped = surroundings::strip_formatting(&text);
-    let outputs = Outputs::from_text(&stripped);
-    let found = outputs
+    let stripped_text = surroundings::strip_formatting(&text);
+    let outputs = Outputs::from_text(&stripped_text);
+    let found_scenario = outputs
         .merge()
         .map(FoundScenario::Derived)
-        .or_else(|error| find_scenario(&text, &stripped, error, scenario_error).map(FoundScenario::Written));
-    (found, outputs)
+        .or_else(|error| find_scenario(&text, &stripped_text, error, scenario_error).map(FoundScenario::Written));
+    (found_scenario, outputs)
 }
 
 /// Looks for a scenario in text that has no usable status output. On failure, the error says what the text seems to be.
 fn find_scenario(
     text: &str,
-    stripped: &str,
+    stripped_text: &str,
     status_error: Option<DocError>,
     scenario_error: DocError,
 ) -> Result<Scenario, DocError> {
@@ -148,19 +148,19 @@ fn find_scenario(
     {
         return scenario;
     }
-    let values = status::json_values(stripped);
+    let values = status::json_values(stripped_text);
     if let Some((value, range)) = values.iter().find(|(value, _)| import::classify(value) == import::JsonKind::Scenario)
     {
-        let line_breaks = "\n".repeat(stripped[range.clone()].matches('\n').count());
-        let surrounding_text = [&stripped[..range.start], &line_breaks, &stripped[range.end..]].concat();
+        let line_breaks = "\n".repeat(stripped_text[range.clone()].matches('\n').count());
+        let surrounding_text = [&stripped_text[..range.start], &line_breaks, &stripped_text[range.end..]].concat();
         return prose::check_text_around_json(scenario::parse_value(value)?, &surrounding_text);
     }
-    let is_json = stripped.trim_start().starts_with(['{', '`']);
-    if is_json && has_scenario_fields(stripped) {
+    let is_json = stripped_text.trim_start().starts_with(['{', '`']);
+    if is_json && has_scenario_fields(stripped_text) {
         return Err(scenario_error);
     }
     // For truncated JSON, build the error from the original text: `strip_formatting` may have removed the start of each
     // line, mistaking it for a log prefix.
-    let text_to_explain = if status_error.is_none() && hint::is_truncated(text) { text } else { stripped };
-    Err(refusal::explain(text_to_explain, status_error, values.first().map(|(value, _)| value)))
+    let text_to_explain = if status_error.is_none() && hint::is_truncated(text) { text } else { stripped_text };
+    Err(refusal::explain_unusable_input(text_to_explain, status_error, values.first().map(|(value, _)| value)))
 }

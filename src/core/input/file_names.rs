@@ -11,20 +11,20 @@ const SEPARATORS: [char; 3] = ['.', '-', '_'];
 pub(super) fn is_other_daemon_log(path: &str) -> bool {
     const PREFIXES: [&str; 6] = ["ceph-osd.", "ceph-mgr.", "ceph-mds.", "ceph-client.", "ceph-volume", "cephadm.log"];
     let name = base_name(path);
-    name.contains(".log") && PREFIXES.iter().any(|start| name.starts_with(start))
+    name.contains(".log") && PREFIXES.iter().any(|prefix| name.starts_with(prefix))
 }
 
 /// What a file name says about its contents.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct FileName<'a> {
+pub(super) struct FileNameHints<'a> {
     pub monitor: &'a str,
     /// Whether the file name marks `monitor` as a monitor, as `mon.a.txt` does. If not, other input must confirm the
     /// name.
-    pub is_certain: bool,
+    pub is_explicit_monitor: bool,
     pub is_log: bool,
 }
 
-pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
+pub(super) fn parse(path: &str) -> Option<FileNameHints<'_>> {
     const EXTENSIONS: [&str; 5] = [".gz", ".txt", ".json", ".out", ".err"];
     let mut stem = base_name(path);
     while let Some(rest) = EXTENSIONS.iter().find_map(|extension| stem.strip_suffix(extension)) {
@@ -32,11 +32,11 @@ pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
     }
     let is_log = stem.contains(".log") || stem.contains("journal");
     let stem = stem.split(".log").next()?;
-    let range_without_affix = |stem: &'_ str, words: &[&str]| -> Option<(usize, usize)> {
-        words.iter().find_map(|word| {
-            let start = stem.strip_prefix(word).filter(|rest| rest.starts_with(SEPARATORS)).map(|_| word.len() + 1);
-            let end = || stem.strip_suffix(word)?.strip_suffix(SEPARATORS).map(str::len);
-            start.map(|start| (start, stem.len())).or_else(|| Some((0, end()?)))
+    let range_without_affix = |stem: &'_ str, affixes: &[&str]| -> Option<(usize, usize)> {
+        affixes.iter().find_map(|affix| {
+            let start = stem.strip_prefix(affix).filter(|rest| rest.starts_with(SEPARATORS)).map(|_| affix.len() + 1);
+            let find_end = || stem.strip_suffix(affix)?.strip_suffix(SEPARATORS).map(str::len);
+            start.map(|start| (start, stem.len())).or_else(|| Some((0, find_end()?)))
         })
     };
     if ["mon_status", "mon-status"].contains(&stem) {
@@ -47,18 +47,18 @@ pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
         name_range.or_else(|| range_without_affix(stem, &["status"])).map_or(stem, |(start, end)| &stem[start..end]);
     let explicit_name = stem.strip_prefix("ceph-mon.").or_else(|| stem.strip_prefix("mon."));
     let monitor = explicit_name.unwrap_or(stem);
-    mentions::parse_name(monitor.as_bytes()).is_some().then_some(FileName {
+    mentions::parse_name(monitor.as_bytes()).is_some().then_some(FileNameHints {
         monitor,
-        is_certain: name_range.is_some() || explicit_name.is_some(),
+        is_explicit_monitor: name_range.is_some() || explicit_name.is_some(),
         is_log,
     })
 }
 
 /// The monitor names that appear in the files' contents, as opposed to their paths.
 pub(super) struct KnownNames {
-    members: BTreeSet<String>,
+    monmap_members: BTreeSet<String>,
     /// Monitors that any line mentions. This includes removed and not yet joined monitors, which are in no monmap.
-    mentioned: BTreeSet<String>,
+    mentioned_monitors: BTreeSet<String>,
 }
 
 impl KnownNames {
@@ -66,28 +66,37 @@ impl KnownNames {
     /// index and guessed name, sorted by index.
     pub fn new(observations: &[Observation], guesses: &[(usize, String)]) -> Self {
         let members = observations.iter().filter_map(Observation::monmap).flat_map(|monmap| &monmap.members);
-        let is_guess = |observation: &Observation, name: &String| {
-            let found = guesses.binary_search_by_key(&observation.source.file, |(file, _)| *file);
-            found.is_ok_and(|index| guesses[index].1 == *name)
+        let is_from_file_name = |observation: &Observation, name: &String| {
+            let search_result = guesses.binary_search_by_key(&observation.source.file, |(file, _)| *file);
+            search_result.is_ok_and(|index| guesses[index].1 == *name)
         };
-        let mentioned = observations.iter().flat_map(|it| it.monitors.iter().filter(move |name| !is_guess(it, name)));
-        Self { members: members.map(|member| member.name.clone()).collect(), mentioned: mentioned.cloned().collect() }
+        let mentioned_names = observations.iter().flat_map(|observation| {
+            observation.monitors.iter().filter(move |name| !is_from_file_name(observation, name))
+        });
+        Self {
+            monmap_members: members.map(|member| member.name.clone()).collect(),
+            mentioned_monitors: mentioned_names.cloned().collect(),
+        }
     }
 
     /// Returns the monitor that a name such as `b.20260301` or `b.example.com` refers to. Returns `None` if the name is
     /// ambiguous, or if there is a monmap and no monitor matches.
     pub fn resolve<'a>(&'a self, guess: &'a str) -> Option<&'a str> {
-        let known = || self.members.union(&self.mentioned).map(String::as_str).filter(|name| !name.is_empty());
-        if known().any(|name| name == guess) {
+        let known_names =
+            || self.monmap_members.union(&self.mentioned_monitors).map(String::as_str).filter(|name| !name.is_empty());
+        if known_names().any(|name| name == guess) {
             return Some(guess);
         }
         let bare_name = without_suffixes(guess);
-        let is_short_host = |name: &str| name.split_once('.').is_some_and(|(host, _)| host == bare_name);
-        let candidates: Vec<&str> = known().filter(|name| contains_name(guess, name) || is_short_host(name)).collect();
-        let longest = candidates.iter().copied().max_by_key(|name| name.len());
-        match longest {
-            Some(longest) => candidates.iter().all(|name| contains_name(longest, name)).then_some(longest),
-            None => self.members.is_empty().then_some(bare_name),
+        let has_same_hostname = |name: &str| name.split_once('.').is_some_and(|(host, _)| host == bare_name);
+        let candidates: Vec<&str> =
+            known_names().filter(|name| contains_name(guess, name) || has_same_hostname(name)).collect();
+        let longest_name = candidates.iter().copied().max_by_key(|name| name.len());
+        match longest_name {
+            Some(longest_name) => {
+                candidates.iter().all(|name| contains_name(longest_name, name)).then_some(longest_name)
+            }
+            None => self.monmap_members.is_empty().then_some(bare_name),
         }
     }
 }
@@ -95,12 +104,16 @@ impl KnownNames {
 /// Reassigns a file's observations from `guess` to `name`. If `name` is `None`, drops those that require a name.
 pub(super) fn reassign_monitor(observations: &mut Vec<Observation>, file: usize, guess: &str, name: Option<&str>) {
     // Include elections, incidents and changes whichever file they cite, because they are derived from all files.
-    let is_affected = |it: &Observation| {
-        it.source.file == file || matches!(it.fact, Fact::Election(_) | Fact::Incident(_) | Fact::Change(_))
+    let is_affected = |observation: &Observation| {
+        observation.source.file == file
+            || matches!(observation.fact, Fact::Election(_) | Fact::Incident(_) | Fact::Change(_))
     };
-    let needs_name = |it: &Observation| matches!(it.fact, Fact::Log | Fact::Incident(_) | Fact::Change(_));
-    observations.retain(|it| name.is_some() || !(is_affected(it) && it.is_about(guess) && needs_name(it)));
-    for observation in observations.iter_mut().filter(|it| is_affected(it)) {
+    let needs_name =
+        |observation: &Observation| matches!(observation.fact, Fact::Log | Fact::Incident(_) | Fact::Change(_));
+    observations.retain(|observation| {
+        name.is_some() || !(is_affected(observation) && observation.is_about(guess) && needs_name(observation))
+    });
+    for observation in observations.iter_mut().filter(|observation| is_affected(observation)) {
         observation.rename(&mut |monitor| {
             if monitor == guess {
                 name.unwrap_or_default().clone_into(monitor);
@@ -130,17 +143,18 @@ fn base_name(path: &str) -> &str {
 
 /// Whether `text` is the monitor's `name`, possibly with affixes such as a date or domain. A short numeric suffix makes
 /// a different name: `node-1-2` does not match `node-1`.
-fn contains_name(text: &str, word: &str) -> bool {
+fn contains_name(text: &str, name: &str) -> bool {
     let is_ignorable_suffix = |part: &str, separator: &str| {
         let is_index = part.len() < 4 && part.parse::<u16>().is_ok();
         separator == "." || !is_index
     };
-    text.match_indices(word).any(|(offset, _)| {
-        let (before, after) = (&text[..offset], &text[offset + word.len()..]);
-        let next = after.strip_prefix(SEPARATORS).and_then(|rest| rest.split(SEPARATORS).next());
-        let previous = before.strip_suffix(SEPARATORS).and_then(|rest| rest.rsplit(SEPARATORS).next());
-        (after.is_empty() || next.is_some_and(|part| is_ignorable_suffix(part, &after[..1])))
-            && (before.is_empty() || previous.is_some_and(|part| part.parse::<u64>().is_ok() || is_copy_suffix(part)))
+    text.match_indices(name).any(|(offset, _)| {
+        let (before, after) = (&text[..offset], &text[offset + name.len()..]);
+        let next_part = after.strip_prefix(SEPARATORS).and_then(|rest| rest.split(SEPARATORS).next());
+        let previous_part = before.strip_suffix(SEPARATORS).and_then(|rest| rest.rsplit(SEPARATORS).next());
+        (after.is_empty() || next_part.is_some_and(|part| is_ignorable_suffix(part, &after[..1])))
+            && (before.is_empty()
+                || previous_part.is_some_and(|part| part.parse::<u64>().is_ok() || is_copy_suffix(part)))
     })
 }
 
@@ -165,12 +179,15 @@ mod tests {
     use super::*;
 
     fn known_names(members: &[&str]) -> KnownNames {
-        KnownNames { members: members.iter().map(|name| (*name).to_owned()).collect(), mentioned: BTreeSet::new() }
+        KnownNames {
+            monmap_members: members.iter().map(|name| (*name).to_owned()).collect(),
+            mentioned_monitors: BTreeSet::new(),
+        }
     }
 
     #[test]
     fn names_are_matched_against_the_monmap() {
-        let known = known_names(&["b", "node-1", "node-1.lan", "elm.example.com"]);
+        let names = known_names(&["b", "node-1", "node-1.lan", "elm.example.com"]);
         for (guess, name) in [
             ("b.20260301", Some("b")),
             ("b-2026-03-01", Some("b")),
@@ -184,7 +201,7 @@ mod tests {
             ("site-b", None),
             ("old", None),
         ] {
-            assert_eq!(known.resolve(guess), name, "{guess}");
+            assert_eq!(names.resolve(guess), name, "{guess}");
         }
     }
 
@@ -205,7 +222,11 @@ mod tests {
             ("status-b.txt", Some(("b", false, false))),
             ("mon_status.json", None),
         ] {
-            assert_eq!(parse(path).map(|it| (it.monitor, it.is_certain, it.is_log)), expected, "{path}");
+            assert_eq!(
+                parse(path).map(|hints| (hints.monitor, hints.is_explicit_monitor, hints.is_log)),
+                expected,
+                "{path}"
+            );
         }
     }
 }

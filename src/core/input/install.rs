@@ -13,8 +13,8 @@ const MARKERS: &[(Method, &[&str])] = &[
 
 /// Updates the installation method and Kubernetes namespace from the markers in `text`.
 pub(crate) fn detect(text: &str, install: &mut Install) {
-    let is_match = |(method, words): &&(Method, &[&str])| {
-        *method == install.method || words.iter().any(|word| text.contains(word))
+    let is_match = |(method, markers): &&(Method, &[&str])| {
+        *method == install.method || markers.iter().any(|marker| text.contains(marker))
     };
     install.method = MARKERS.iter().find(is_match).map_or(install.method, |(method, _)| *method);
     if install.namespace.is_none() && install.method == Method::Rook {
@@ -31,12 +31,12 @@ pub(super) fn is_container_line(line: &str) -> bool {
 }
 
 fn find_namespace(text: &str) -> Option<&str> {
-    let from_option = text.lines().find_map(|line| {
+    let namespace_argument = text.lines().find_map(|line| {
         let words = line.split([' ', '=']).skip_while(|word| !["kubectl", "oc"].contains(word));
         words
             .take_while(|word| !["--", "|"].contains(word))
             .skip_while(|word| !["-n", "--namespace"].contains(word))
             .nth(1)
     });
-    from_option.or_else(|| text.contains("openshift-storage").then_some("openshift-storage"))
+    namespace_argument.or_else(|| text.contains("openshift-storage").then_some("openshift-storage"))
 }

@@ -4,13 +4,13 @@
 pub const MAX_SAVED_BYTES: usize = 2_000_000;
 
 /// The name and the text of each file.
-pub type Files = Vec<(String, Vec<u8>)>;
+pub type MaskedFiles = Vec<(String, Vec<u8>)>;
 
 #[derive(Default)]
 pub(super) struct MaskedCopy {
-    files: Files,
+    files: MaskedFiles,
     total_bytes: usize,
-    has_key: bool,
+    has_secret_key: bool,
 }
 
 impl MaskedCopy {
@@ -27,7 +27,7 @@ impl MaskedCopy {
     }
 
     pub fn mark_key_found(&mut self) {
-        self.has_key = true;
+        self.has_secret_key = true;
     }
 
     /// Removes the current file from the copy. Otherwise, a binary file would be saved as an empty file, which is later
@@ -37,7 +37,7 @@ impl MaskedCopy {
     }
 
     /// Returns the masked files, an empty list if they are too large to store, or `None` if no key was masked.
-    pub fn finish(self) -> Option<Files> {
-        self.has_key.then(|| if self.total_bytes <= MAX_SAVED_BYTES { self.files } else { Vec::new() })
+    pub fn finish(self) -> Option<MaskedFiles> {
+        self.has_secret_key.then(|| if self.total_bytes <= MAX_SAVED_BYTES { self.files } else { Vec::new() })
     }
 }

@@ -31,7 +31,7 @@ pub(crate) mod timeline;
 pub(crate) mod warnings;
 
 pub(crate) use decode::encoding::decode as decode_text;
-pub(crate) use document::{parse_own_format, without_keys};
+pub(crate) use document::{mask_secret_keys, parse_scenario_only};
 pub use document::{read, read_value};
 pub(crate) use install::detect as detect_install;
 pub use logs::{Assumed, Instant, Window};

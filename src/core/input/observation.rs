@@ -2,7 +2,7 @@
 
 use super::detail::{Detail, SlowOps};
 use super::logs::{Instant, Kind};
-use super::timeline::Change;
+use super::timeline::ClusterChange;
 use crate::mon::State;
 use crate::shell::Install;
 
@@ -34,7 +34,7 @@ impl Evidence {
 
     /// Whether the input has a log message from Ceph or a host, with or without a timestamp.
     pub fn has_log_messages(&self) -> bool {
-        self.observations.iter().any(|it| matches!(it.fact, Fact::Message(..) | Fact::State(_)))
+        self.observations.iter().any(|observation| matches!(observation.fact, Fact::Message(..) | Fact::State(_)))
     }
 }
 
@@ -120,7 +120,7 @@ pub(crate) enum Fact {
     /// An incident in the timeline of the logs.
     Incident(Kind),
     /// A change of the quorum or the monmap that the timeline shows.
-    Change(Change),
+    Change(ClusterChange),
     /// The input already includes the output of a troubleshooting command, so the report need not recommend it.
     StepResult(StepResult),
 }
@@ -139,7 +139,7 @@ pub(crate) struct Monmap {
     pub fsid: Option<String>,
     pub members: Vec<Member>,
     /// Whether the members are known to be in order of rank.
-    pub is_ranked: bool,
+    pub is_in_rank_order: bool,
     /// Whether the leader is known to be the quorum's lowest rank, as with the `classic` election strategy.
     pub is_classic: bool,
     pub min_release: Option<u8>,
@@ -179,7 +179,7 @@ pub(crate) struct Answer {
     pub state: State,
     pub epoch: Option<u64>,
     /// The monitors that this monitor has reached while probing, including itself.
-    pub reached: Vec<String>,
+    pub reached_mons: Vec<String>,
     pub monmap: Monmap,
 }
 
@@ -298,7 +298,7 @@ impl Observation {
         self.monitors.iter().any(|name| name == monitor)
     }
 
-    pub fn is(&self, message: Message) -> bool {
+    pub fn is_message(&self, message: Message) -> bool {
         matches!(self.fact, Fact::Message(kind, _) if kind == message)
     }
 
@@ -311,7 +311,7 @@ impl Observation {
     }
 
     pub fn is_netsplit(&self) -> bool {
-        self.is(Message::Netsplit) || self.value() == Some("MON_NETSPLIT")
+        self.is_message(Message::Netsplit) || self.value() == Some("MON_NETSPLIT")
     }
 
     /// Returns the amount, address or health code of a `Fact::Message`.
@@ -337,12 +337,12 @@ impl Observation {
             Fact::Quorum(Quorum { leader, .. }) | Fact::Election(Election { leader, .. }) => {
                 leader.iter_mut().for_each(&mut *rename);
             }
-            Fact::Answer(answer) => answer.reached.iter_mut().for_each(&mut *rename),
+            Fact::Answer(answer) => answer.reached_mons.iter_mut().for_each(&mut *rename),
             _ => {}
         }
         if let Some(Monmap { members, barred_leaders, .. }) = self.monmap_mut() {
-            let barred = barred_leaders.iter_mut().flatten();
-            members.iter_mut().map(|member| &mut member.name).chain(barred).for_each(rename);
+            let barred_names = barred_leaders.iter_mut().flatten();
+            members.iter_mut().map(|member| &mut member.name).chain(barred_names).for_each(rename);
         }
     }
 
@@ -370,6 +370,6 @@ pub(crate) fn rank_placeholder(rank: impl std::fmt::Display) -> String {
 }
 
 /// Parses the rank from a name made by [`rank_placeholder`].
-pub(crate) fn parse_placeholder(name: &str) -> Option<usize> {
+pub(crate) fn parse_rank_placeholder(name: &str) -> Option<usize> {
     name.strip_prefix("rank ")?.parse().ok()
 }

@@ -2,17 +2,17 @@
 
 use std::sync::LazyLock;
 
-use crate::text::{Lang, PHRASES, Phrase, Piece, Said, Strings};
+use crate::text::{Lang, PHRASE_TABLES, Phrase, Said, Strings, TemplatePiece};
 
-const MAX_EXAMINED_BYTES: usize = 1_000;
+const MAX_SCANNED_LINE_BYTES: usize = 1_000;
 /// Minimum number of bytes of a template's literal text that a wrapped line or a finding's title must match.
-const MIN_FIXED_BYTES: usize = 14;
+const MIN_LITERAL_BYTES: usize = 14;
 /// The names of the phrase tables that contain the titles of findings.
 const TITLE_TABLES: [&str; 6] = ["findings", "errors", "history", "peers", "diagnosis", "steps"];
 
 /// Patterns for the first line of a report or finding, in each language. Each pattern lists the literal parts of a
 /// message template.
-static OPENING_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
+static FIRST_LINE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let plain_phrases = [
         Phrase::SummaryLogged,
         Phrase::SummaryClusterLog,
@@ -25,14 +25,15 @@ static OPENING_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
         Strings::SummaryConflict,
     ];
     // Include the member count, because `Quorum:` alone also occurs in other text.
-    let quorum = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);
-    let evidence = Phrase::verbatim("{label}  {file}:{line}").with("label", Phrase::ReportEvidence);
-    let heading = |severity: Phrase| Phrase::verbatim("### {label}: ").with("label", severity);
+    let quorum_line = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);
+    let evidence_line = Phrase::verbatim("{label}  {file}:{line}").with("label", Phrase::ReportEvidence);
+    let heading_for = |severity: Phrase| Phrase::verbatim("### {label}: ").with("label", severity);
     // Start the pattern with the literal `mon.`, so that unrelated lines are rejected quickly.
-    let outage = Strings::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
-    let composed_phrases = [quorum, outage, evidence, heading(Phrase::ReportError), heading(Phrase::ReportWarning)];
+    let outage_line = Strings::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
+    let composed_phrases =
+        [quorum_line, outage_line, evidence_line, heading_for(Phrase::ReportError), heading_for(Phrase::ReportWarning)];
     let headlines: Vec<Said> = plain_phrases.into_iter().map(Said::from).chain(composed_phrases).collect();
-    Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| fixed_parts(headline, *lang))).collect()
+    Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| literal_parts(headline, *lang))).collect()
 });
 
 /// The severity prefixes, such as `error: `, in each language.
@@ -44,19 +45,21 @@ static SEVERITY_LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
 /// Patterns for the titles of findings. A severity label alone does not identify a report, because other tools also
 /// print `error: `.
 static TITLE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
-    let phrases = PHRASES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
+    let phrases =
+        PHRASE_TABLES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
     let subjects = [Phrase::verbatim("mon.{name}"), Phrase::ReportRank, Phrase::ReportUnnamed];
     let titles = phrases.flat_map(|phrase| subjects.map(|subject| phrase.with("mons", subject)));
-    let mut titles: Vec<_> = titles.flat_map(|it| Lang::ALL.iter().map(move |lang| fixed_parts(&it, *lang))).collect();
-    titles.retain(|parts| parts.concat().len() >= MIN_FIXED_BYTES);
-    titles
+    let mut patterns: Vec<_> =
+        titles.flat_map(|title| Lang::ALL.iter().map(move |lang| literal_parts(&title, *lang))).collect();
+    patterns.retain(|parts| parts.concat().len() >= MIN_LITERAL_BYTES);
+    patterns
 });
 
 /// Returns the literal text between the placeholders of `template`.
-fn fixed_parts(headline: &Said, lang: Lang) -> Vec<String> {
+fn literal_parts(template: &Said, lang: Lang) -> Vec<String> {
     let mut parts = vec![String::new()];
-    headline.render(lang, &mut |piece| match (piece, parts.last_mut()) {
-        (Piece::Text(text), Some(part)) => part.push_str(text),
+    template.render(lang, &mut |piece| match (piece, parts.last_mut()) {
+        (TemplatePiece::Text(text), Some(part)) => part.push_str(text),
         _ => parts.push(String::new()),
     });
     parts
@@ -67,7 +70,7 @@ fn fixed_parts(headline: &Said, lang: Lang) -> Vec<String> {
 pub(super) struct ReportFilter {
     is_in_report: bool,
     /// The line number at which the first report begins.
-    pub first_line: Option<u64>,
+    pub first_line_number: Option<u64>,
 }
 
 impl ReportFilter {
@@ -77,22 +80,25 @@ impl ReportFilter {
         if !self.is_in_report && line.first().is_none_or(u8::is_ascii_digit) {
             return false;
         }
-        let line = String::from_utf8_lossy(&line[..line.len().min(MAX_EXAMINED_BYTES)]);
+        let line = String::from_utf8_lossy(&line[..line.len().min(MAX_SCANNED_LINE_BYTES)]);
         self.is_in_report = self.is_in_report && !begins_other_output(&line) || begins_report(&line);
-        self.first_line = self.first_line.or(self.is_in_report.then_some(line_number));
+        self.first_line_number = self.first_line_number.or(self.is_in_report.then_some(line_number));
         self.is_in_report
     }
 }
 
 fn begins_report(line: &str) -> bool {
     let line = line.trim_start_matches(['>', '*', ' ', '\t']).trim_end();
-    let item = line.trim_start_matches(['-', '#', ' ']);
-    let title = SEVERITY_LABELS.iter().find_map(|label| item.strip_prefix(label)).map(|title| title.replace('\\', ""));
+    let unbulleted_line = line.trim_start_matches(['-', '#', ' ']);
+    let title = SEVERITY_LABELS
+        .iter()
+        .find_map(|label| unbulleted_line.strip_prefix(label))
+        .map(|title| title.replace('\\', ""));
     // Recognize a JSON report by its first key: `quorum`, or `findings` after `jq --sort-keys`. Ceph's own `quorum`
     // does not match, because it is a list.
     ["\"quorum\": {", "\"findings\": ["].contains(&line)
-        || ["{\"quorum\":{\"state\":", "{\"findings\":["].iter().any(|start| line.starts_with(start))
-        || OPENING_PATTERNS.iter().any(|parts| matches_pattern(line, parts))
+        || ["{\"quorum\":{\"state\":", "{\"findings\":["].iter().any(|prefix| line.starts_with(prefix))
+        || FIRST_LINE_PATTERNS.iter().any(|parts| matches_pattern(line, parts))
         || title.is_some_and(|title| TITLE_PATTERNS.iter().any(|parts| matches_pattern(&title, parts)))
 }
 
@@ -100,13 +106,14 @@ fn begins_report(line: &str) -> bool {
 /// have been wrapped.
 fn matches_pattern(line: &str, parts: &[String]) -> bool {
     let Some(mut rest) = line.strip_prefix(parts[0].as_str()) else {
-        return line.len() >= 2 * MIN_FIXED_BYTES && parts[0].starts_with(line);
+        return line.len() >= 2 * MIN_LITERAL_BYTES && parts[0].starts_with(line);
     };
     let mut matched_bytes = parts[0].len();
     for part in &parts[1..] {
         let Some((_, after)) = rest.split_once(part.as_str()) else {
-            let partial = rest.char_indices().map(|(index, _)| &rest[index..]).find(|end| part.starts_with(end));
-            return matched_bytes + partial.map_or(0, str::len) >= MIN_FIXED_BYTES;
+            let partial_match =
+                rest.char_indices().map(|(index, _)| &rest[index..]).find(|suffix| part.starts_with(suffix));
+            return matched_bytes + partial_match.map_or(0, str::len) >= MIN_LITERAL_BYTES;
         };
         (rest, matched_bytes) = (after, matched_bytes + part.len());
     }
@@ -120,6 +127,6 @@ fn begins_other_output(line: &str) -> bool {
     let is_prompt = |word: &str| word.ends_with(['#', '$']) && !word.starts_with("##");
     let is_timestamp = matches!(line.as_bytes(), [b'2', _, _, _, b'-', _, _, b'-', _, _, b'T' | b' ', ..]);
     is_timestamp
-        || OUTPUT_PREFIXES.iter().any(|start| line.starts_with(start))
+        || OUTPUT_PREFIXES.iter().any(|prefix| line.starts_with(prefix))
         || !line.starts_with(' ') && line.split(' ').take(3).any(is_prompt)
 }

@@ -4,7 +4,7 @@ use super::collector::Collector;
 use super::decode::Decoder;
 use super::document::Document;
 use super::logs::{Assumed, Run, Window};
-use super::masked_copy::{Files, MaskedCopy};
+use super::masked_copy::{MaskedCopy, MaskedFiles};
 use super::observation::Evidence;
 use crate::scenario::DocError;
 
@@ -80,7 +80,7 @@ impl Reader {
     }
 
     pub fn progress(&self) -> Progress {
-        Progress { events: self.collector.logs.event_count(), ..self.collector.progress }
+        Progress { events: self.collector.log_reader.event_count(), ..self.collector.progress }
     }
 
     /// Makes the reader keep the decoded text for [`Self::take_masked_copy`].
@@ -89,7 +89,7 @@ impl Reader {
     }
 
     /// Returns the files with their secret keys masked, or `None` if no file contains a key.
-    pub(crate) fn take_masked_copy(&mut self) -> Option<Files> {
+    pub(crate) fn take_masked_copy(&mut self) -> Option<MaskedFiles> {
         self.end();
         self.collector.masked_copy.take()?.finish()
     }
@@ -103,5 +103,5 @@ pub fn finish_reading(mut reader: Reader) -> Reading {
 
 /// Whether the current file is not text, so that the rest of it need not be read.
 pub fn is_file_refused(reader: &Reader) -> bool {
-    reader.decoder.as_ref().is_some_and(Decoder::is_refused)
+    reader.decoder.as_ref().is_some_and(Decoder::is_unsupported)
 }

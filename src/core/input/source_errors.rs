@@ -1,7 +1,7 @@
 //! Collects all errors in a scenario file, each with its source line.
 
 use super::decode::{encoding, strip_colors, whitespace};
-use super::document::without_keys;
+use super::document::mask_secret_keys;
 use super::status::prose;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Value, json};
@@ -15,9 +15,9 @@ pub struct SourceError {
 
 /// Lists all errors of a file that [`open`](super::open) rejected with `first_error`.
 pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
-    let text = encoding::decode(bytes).map(|text| without_keys(&text).unwrap_or_else(|| text.to_string()));
+    let text = encoding::decode(bytes).map(|text| mask_secret_keys(&text).unwrap_or_else(|| text.to_string()));
     let text = text.unwrap_or_default();
-    let with_line = |error: DocError, text: &str| {
+    let quote_line = |error: DocError, text: &str| {
         let line = (error.line as usize).checked_sub(1).and_then(|index| text.lines().nth(index));
         SourceError { line: line.map(str::to_owned), error }
     };
@@ -25,16 +25,18 @@ pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
     let statements =
         prose::extract_statements(&strip_colors(&whitespace::normalize(&text))).map(|(statements, _)| statements);
     let Some(statements) = statements.filter(|statements| reproduces_error(statements)) else {
-        return vec![with_line(first_error.clone(), if reproduces_error(&text) { &text } else { "" })];
+        return vec![quote_line(first_error.clone(), if reproduces_error(&text) { &text } else { "" })];
     };
     // Prefer to quote the line as the user wrote it. Fall back to the normalized `statements` if the original text does
     // not produce the same error.
     let original_errors = parse_with_recovery(&text).errors;
-    let attach_source =
-        |error: DocError| match original_errors.iter().find(|it| it.line == error.line && it.said == error.said) {
-            Some(original) => with_line(original.clone(), &text),
-            None => with_line(error, &statements),
-        };
+    let attach_source = |error: DocError| match original_errors
+        .iter()
+        .find(|other| other.line == error.line && other.said == error.said)
+    {
+        Some(original) => quote_line(original.clone(), &text),
+        None => quote_line(error, &statements),
+    };
     parse_with_recovery(&statements).errors.into_iter().map(attach_source).collect()
 }
 

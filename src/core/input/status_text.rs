@@ -7,7 +7,7 @@ use super::status::{FILE_MAX, Outputs, surroundings};
 use crate::scenario::limits::DOCUMENT_MAX;
 
 /// Maximum bytes of another tool's log to search for quoted status output.
-const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
+const MAX_SEARCHED_LOG_BYTES: usize = 1 << 20;
 /// Substrings that identify documents that must be kept whole, however large: Ceph's JSON about monitors, and saved
 /// runs.
 const LARGE_OUTPUT_MARKERS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengine ", "\"engine\""];
@@ -35,7 +35,7 @@ pub(super) struct StatusText {
 
 impl StatusText {
     pub fn push(&mut self, line: &[u8], file_line: u64, is_log: bool) {
-        if self.total_bytes + line.len() > if is_log { MAX_FOREIGN_LOG_BYTES } else { FILE_MAX } {
+        if self.total_bytes + line.len() > if is_log { MAX_SEARCHED_LOG_BYTES } else { FILE_MAX } {
             self.is_too_long |= !is_log;
             return;
         }
@@ -80,12 +80,14 @@ impl StatusText {
     }
 
     /// Converts a line number in the buffer to the line number in the file.
-    pub fn file_line(&self, line: u64) -> u64 {
-        let gap_count = self.line_map.partition_point(|(text_start, _)| *text_start <= line);
-        self.line_map[..gap_count].last().map_or(line, |(text_start, file_start)| file_start + (line - text_start))
+    pub fn file_line(&self, buffer_line: u64) -> u64 {
+        let gap_count = self.line_map.partition_point(|(text_start, _)| *text_start <= buffer_line);
+        self.line_map[..gap_count]
+            .last()
+            .map_or(buffer_line, |(text_start, file_start)| file_start + (buffer_line - text_start))
     }
 }
 
 fn has_large_output(text: &[u8]) -> bool {
-    LARGE_OUTPUT_MARKERS.iter().any(|field| memmem::find(text, field.as_bytes()).is_some())
+    LARGE_OUTPUT_MARKERS.iter().any(|marker| memmem::find(text, marker.as_bytes()).is_some())
 }

@@ -7,16 +7,16 @@ use crate::scenario::DocError;
 use crate::text::{Lang, Said, Strings};
 
 const MAX_WARNINGS: usize = 10;
-const MAX_NAMED_FILES: usize = 3;
+const MAX_FILES_PER_WARNING: usize = 3;
 
 /// Returns one warning line per distinct problem, with the names of the affected files.
 pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String> {
-    let mut groups: BTreeMap<String, (usize, Vec<&str>)> = BTreeMap::new();
+    let mut files_by_problem: BTreeMap<String, (usize, Vec<&str>)> = BTreeMap::new();
     for (index, (file, problem)) in problems.iter().enumerate() {
-        groups.entry(problem.text(lang)).or_insert((index, Vec::new())).1.push(file);
+        files_by_problem.entry(problem.text(lang)).or_insert((index, Vec::new())).1.push(file);
     }
-    let mut groups: Vec<_> = groups.into_iter().collect();
-    groups.sort_by_key(|(_, (first, _))| *first);
+    let mut groups: Vec<_> = files_by_problem.into_iter().collect();
+    groups.sort_by_key(|(_, (first_index, _))| *first_index);
     let overflow_files: Vec<&str> =
         groups.iter().skip(MAX_WARNINGS).flat_map(|(_, (_, files))| files).copied().collect();
     let shown_groups = groups.iter().take(MAX_WARNINGS).map(|(problem, (_, files))| (files, problem.as_str()));
@@ -43,9 +43,9 @@ pub fn log_warnings(input: &Reading, lang: Lang) -> Vec<String> {
 }
 
 fn format_files(files: &[&str], lang: Lang) -> String {
-    if files.len() <= MAX_NAMED_FILES + 1 {
+    if files.len() <= MAX_FILES_PER_WARNING + 1 {
         return files.join(", ");
     }
-    let (listed_files, unlisted_files) = files.split_at(MAX_NAMED_FILES);
+    let (listed_files, unlisted_files) = files.split_at(MAX_FILES_PER_WARNING);
     Strings::InputMoreFiles.with("files", listed_files.join(", ")).with("count", unlisted_files.len() as u64).text(lang)
 }

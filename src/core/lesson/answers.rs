@@ -37,7 +37,7 @@ pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<A
     let Some(question) = scenario.asks.get(ask_index) else { return Vec::new() };
     let build_label = |index: usize, source_text: &str| {
         let (monitor, range) = (find_monitor(scenario, source_text), parse_range(source_text, question.at));
-        let text = match (scenario.answer_in(ask_index, index, lang), range, monitor) {
+        let text = match (scenario.translated_answer(ask_index, index, lang), range, monitor) {
             (Some(translated), ..) => translated.to_owned(),
             (_, Some(range), _) => format_range(Phrase::AnswerRange, range, lang),
             (_, _, Some(mon)) => format!("mon.{}", scenario.monitors[mon.index()].name),
@@ -51,9 +51,10 @@ pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<A
 
 /// Finds a monitor by its starting rank or its name.
 fn find_monitor(scenario: &Scenario, text: &str) -> Option<MonId> {
-    let by_rank = text.parse::<usize>().ok().and_then(|rank| scenario.by_rank().get(rank).copied());
-    let is_named = |name: &str| name == text || text.strip_prefix("mon.") == Some(name);
-    by_rank.or_else(|| scenario.monitors.iter().position(|mon| is_named(&mon.name)).map(|index| MonId(index as u8)))
+    let mon_with_rank = text.parse::<usize>().ok().and_then(|rank| scenario.by_rank().get(rank).copied());
+    let matches_name = |name: &str| name == text || text.strip_prefix("mon.") == Some(name);
+    mon_with_rank
+        .or_else(|| scenario.monitors.iter().position(|mon| matches_name(&mon.name)).map(|index| MonId(index as u8)))
 }
 
 fn parse_range(text: &str, asked_at: Time) -> Option<(Span, Span)> {
@@ -74,19 +75,19 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    pub fn new(scenario: &Scenario, ask_index: usize, chosen: Option<usize>, lang: Lang) -> Self {
+    pub fn new(scenario: &Scenario, ask_index: usize, chosen_answer: Option<usize>, lang: Lang) -> Self {
         let labels = answer_labels(scenario, ask_index, lang);
         let join_labels_with = |separator: Phrase, is_included: &dyn Fn(usize) -> bool| {
-            let included = labels.iter().enumerate().filter(|(index, _)| is_included(*index));
-            included.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(separator))
+            let included_labels = labels.iter().enumerate().filter(|(index, _)| is_included(*index));
+            included_labels.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(separator))
         };
         let join_labels = |is_included: &dyn Fn(usize) -> bool| join_labels_with(Phrase::AnswerSeparator, is_included);
         let is_correct = |answer: usize| scenario.asks[ask_index].answers[answer].right;
         let explanation_of = |answer: usize| scenario.because_in(ask_index, answer, lang);
-        let chosen = chosen.filter(|answer| *answer < labels.len());
+        let chosen_answer = chosen_answer.filter(|answer| *answer < labels.len());
         let (right, correct_answers) =
-            (chosen.is_some_and(is_correct), join_labels_with(Phrase::AnswerAlternative, &is_correct));
-        let phrase = match chosen {
+            (chosen_answer.is_some_and(is_correct), join_labels_with(Phrase::AnswerAlternative, &is_correct));
+        let phrase = match chosen_answer {
             _ if right => Phrase::VerdictCorrect,
             None if correct_answers.is_empty() => Phrase::QuestionWatch,
             None => Phrase::VerdictRevealed,
@@ -94,10 +95,10 @@ impl Verdict {
             Some(_) => Phrase::VerdictIncorrect,
         };
         let summary = phrase
-            .with("answer", join_labels(&|answer| Some(answer) == chosen))
+            .with("answer", join_labels(&|answer| Some(answer) == chosen_answer))
             .with("right", &correct_answers)
             .text(lang);
-        let grouped_explanation = |answer: usize| {
+        let format_shared_explanation = |answer: usize| {
             let text = explanation_of(answer)
                 .filter(|text| (0..answer).all(|earlier| explanation_of(earlier) != Some(text)))?;
             let is_wrong = !(0..labels.len()).any(|other| explanation_of(other) == Some(text) && is_correct(other));
@@ -109,9 +110,9 @@ impl Verdict {
             let answers = join_labels_with(separator, &|other| explanation_of(other) == Some(text));
             Some(phrase.with("answers", answers).with("because", text).text(lang))
         };
-        let explanations = match chosen {
+        let explanations = match chosen_answer {
             Some(answer) => explanation_of(answer).map(str::to_owned).into_iter().collect(),
-            None => (0..labels.len()).filter_map(grouped_explanation).collect(),
+            None => (0..labels.len()).filter_map(format_shared_explanation).collect(),
         };
         Self { right, summary, explanations }
     }
@@ -128,12 +129,12 @@ pub struct AnswerReport {
 }
 
 impl AnswerReport {
-    pub(super) fn new(scenario: &Scenario, ask_index: usize, answer: Option<usize>) -> Self {
-        let ask = &scenario.asks[ask_index];
-        let answer = answer.and_then(|answer| ask.answers.get(answer));
+    pub(super) fn new(scenario: &Scenario, ask_index: usize, answer_index: Option<usize>) -> Self {
+        let question = &scenario.asks[ask_index];
+        let answer = answer_index.and_then(|answer| question.answers.get(answer));
         Self {
-            at_ms: ask.at.0 as f64 / 1_000.0,
-            question: ask.question.clone(),
+            at_ms: question.at.0 as f64 / 1_000.0,
+            question: question.question.clone(),
             answer: answer.map(|answer| answer.text.clone()),
             right: answer.is_some_and(|answer| answer.right),
         }

@@ -1,19 +1,20 @@
 //! Serializes the learner's answers and task state, so that they survive a reload or a change of language.
 
 use super::Lesson;
-use super::task::Attempt;
+use super::task::TaskAttempt;
 use crate::player::Player;
 
 const SEPARATOR: &str = ",";
-const OPEN_TASK: &str = "task";
-const SOLVED_TASK: &str = "solved";
+const OPEN_TASK_FIELD: &str = "task";
+const SOLVED_TASK_FIELD: &str = "solved";
 
 impl Lesson {
     /// Returns one comma-separated field per question or task: the chosen answer's index, the attempt's state, or an
     /// empty string.
     pub fn bookmark(&self, player: &Player) -> String {
-        let encode_field = |ask_index| match self.attempt.as_ref().filter(|attempt| attempt.ask_index == ask_index) {
-            Some(attempt) => if attempt.solved { SOLVED_TASK } else { OPEN_TASK }.to_owned(),
+        let encode_field = |ask_index| match self.task_attempt.as_ref().filter(|attempt| attempt.ask_index == ask_index)
+        {
+            Some(attempt) => if attempt.is_solved { SOLVED_TASK_FIELD } else { OPEN_TASK_FIELD }.to_owned(),
             None => self.chosen(ask_index).map(|answer| answer.to_string()).unwrap_or_default(),
         };
         let fields: Vec<String> = (0..player.scenario().asks.len()).map(encode_field).collect();
@@ -30,16 +31,16 @@ impl Lesson {
             if !scenario.is_task(ask_index) {
                 let answer = field.parse().ok().filter(|answer| *answer < scenario.asks[ask_index].answers.len());
                 self.answers.extend(answer.map(|answer| (ask_index, Some(answer))));
-            } else if field == OPEN_TASK || field == SOLVED_TASK {
-                let mut attempt = Attempt::new(ask_index);
+            } else if field == OPEN_TASK_FIELD || field == SOLVED_TASK_FIELD {
+                let mut attempt = TaskAttempt::new(ask_index);
                 // Keep the task solved only if the learner's actions are still there. Changing the language discards
                 // them.
-                attempt.solved = field == SOLVED_TASK && player.by_hand() > 0;
-                self.attempt = Some(attempt);
+                attempt.is_solved = field == SOLVED_TASK_FIELD && player.by_hand() > 0;
+                self.task_attempt = Some(attempt);
             }
         }
         // When restoring a task, mark unanswered questions as skipped, because they would otherwise block it.
-        for ask_index in self.steps.iter().filter_map(|step| step.question).filter(|_| self.attempt.is_some()) {
+        for ask_index in self.steps.iter().filter_map(|step| step.question).filter(|_| self.task_attempt.is_some()) {
             self.answers.entry(ask_index).or_insert(None);
         }
         self.attach(player);

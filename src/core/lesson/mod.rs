@@ -26,7 +26,7 @@ pub use task::TaskStatus;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::{By, Scenario};
-use task::{Attempt, Solution};
+use task::{Solution, TaskAttempt};
 
 /// The state of a lesson as the learner sees it. Each `usize` is an index into [`Scenario::asks`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,7 +87,7 @@ pub struct Lesson {
     steps: Vec<Step>,
     /// The chosen answer's index, by question index. `None` if the question was skipped or its answer was revealed.
     answers: BTreeMap<usize, Option<usize>>,
-    attempt: Option<Attempt>,
+    task_attempt: Option<TaskAttempt>,
     /// The index of the step whose loop is playing. That step remains current throughout the loop.
     looping_step: Option<usize>,
     pending_reports: Vec<AnswerReport>,
@@ -98,7 +98,7 @@ impl Lesson {
         Self {
             steps: steps::build_steps(scenario),
             answers: BTreeMap::new(),
-            attempt: None,
+            task_attempt: None,
             looping_step: None,
             pending_reports: Vec::new(),
         }
@@ -136,7 +136,7 @@ impl Lesson {
     }
 
     pub fn phase(&self, player: &Player) -> Phase {
-        if let Some(attempt) = &self.attempt {
+        if let Some(attempt) = &self.task_attempt {
             return Phase::Task(attempt.ask_index, attempt.status(player));
         }
         if player.by_hand() > 0 {
@@ -150,11 +150,11 @@ impl Lesson {
     }
 
     fn follows_script(&self, player: &Player) -> bool {
-        self.attempt.is_none() && player.by_hand() == 0
+        self.task_attempt.is_none() && player.by_hand() == 0
     }
 
     pub(crate) fn solution(&self) -> Option<&Solution> {
-        self.attempt.as_ref()?.solution.as_ref()
+        self.task_attempt.as_ref()?.solution.as_ref()
     }
 
     /// The answer that the learner chose, if any.
@@ -191,9 +191,9 @@ impl Lesson {
     pub fn arm_next_stop(&self, player: &mut Player, after: Time) -> Option<Time> {
         let after = after.max(player.now());
         let next_step_at = self.steps.iter().map(|step| step.at).find(|at| *at > after);
-        let stop = next_step_at.filter(|_| !self.is_looping() && self.follows_script(player));
-        player.pause_at(stop);
-        stop
+        let pause_time = next_step_at.filter(|_| !self.is_looping() && self.follows_script(player));
+        player.pause_at(pause_time);
+        pause_time
     }
 
     /// Drains the reports of answered questions and solved tasks, which the page emits as `monscope-answer` events.
@@ -206,7 +206,7 @@ impl Lesson {
         for ask_index in self.steps.iter().filter(|step| step.at < at).filter_map(|step| step.question) {
             self.answers.entry(ask_index).or_insert(None);
         }
-        self.hold_at_open_question(player);
+        self.pause_at_unanswered_question(player);
     }
 
     /// Updates the loop, task and questions after the player has advanced, seeked or applied an action.
@@ -218,7 +218,7 @@ impl Lesson {
         if self.active_loop().is_some_and(|(from, to)| !follows_script || now < from || now > to) {
             self.looping_step = None;
         }
-        if let Some(attempt) = &mut self.attempt
+        if let Some(attempt) = &mut self.task_attempt
             && attempt.update_solved(player)
         {
             self.pending_reports.push(AnswerReport::new(player.scenario(), attempt.ask_index, Some(0)));
@@ -226,7 +226,7 @@ impl Lesson {
         self.skip_to(player, if follows_script { now } else { Time::ZERO });
     }
 
-    fn hold_at_open_question(&self, player: &mut Player) {
+    fn pause_at_unanswered_question(&self, player: &mut Player) {
         let unanswered_step = self.first_unanswered_step().filter(|_| self.follows_script(player));
         player.ask_from(unanswered_step.map_or(Time(u64::MAX), |index| self.steps[index].at));
     }
@@ -234,27 +234,31 @@ impl Lesson {
     /// Applies the existing answers and the task's goal to a new player of the same scenario. See [`Plan::restart`].
     pub fn attach(&mut self, player: &mut Player) {
         for (ask_index, answer) in &self.answers {
-            answer.iter().for_each(|answer| player.play_answer(*ask_index, *answer));
+            answer.iter().for_each(|answer| player.schedule_answer_actions(*ask_index, *answer));
         }
-        if let Some(attempt) = &mut self.attempt {
+        if let Some(attempt) = &mut self.task_attempt {
             attempt.watch_goal(player);
         }
-        self.hold_at_open_question(player);
+        self.pause_at_unanswered_question(player);
     }
 
     /// Handles a command. Returns `None`, and changes nothing, if it does not apply in the current phase.
-    pub fn handle(&mut self, command: Command, player: &mut Player, playing: bool) -> Option<Plan> {
+    pub fn handle(&mut self, command: Command, player: &mut Player, is_playing: bool) -> Option<Plan> {
         let plan = match (command, self.phase(player)) {
             (Command::StartTask(ask_index), _) => self.start_task(ask_index, player)?,
             (Command::Return, _) => self.return_to_script(player),
             (Command::Next, Phase::Task(_, TaskStatus::Open)) => Plan { play: !task::skip_ahead(player), ..Plan::PLAY },
             (_, Phase::Task(..) | Phase::Left) => return None,
-            (Command::Next, Phase::Question(ask_index)) => self.answer(ask_index, None, player)?,
-            (Command::Answer(answer), Phase::Question(ask_index)) => self.answer(ask_index, Some(answer), player)?,
-            (Command::Next, _) => self.plan_next_step(player, playing)?,
+            (Command::Next, Phase::Question(ask_index)) => self.submit_answer(ask_index, None, player)?,
+            (Command::Answer(answer), Phase::Question(ask_index)) => {
+                self.submit_answer(ask_index, Some(answer), player)?
+            }
+            (Command::Next, _) => self.plan_next_step(player, is_playing)?,
             (Command::Back, _) => {
-                let at = self.current_step(player)?.at;
-                Plan::pause_at(self.steps.iter().rfind(|step| step.at < at).map_or(at, |step| step.at))
+                let current_step_at = self.current_step(player)?.at;
+                Plan::pause_at(
+                    self.steps.iter().rfind(|step| step.at < current_step_at).map_or(current_step_at, |step| step.at),
+                )
             }
             (Command::GoTo(index), _) => {
                 self.steps.get(index)?;
@@ -277,24 +281,24 @@ impl Lesson {
             (Command::Answer(_) | Command::Replay, _) => return None,
         };
         self.looping_step = None;
-        self.hold_at_open_question(player);
+        self.pause_at_unanswered_question(player);
         Some(plan)
     }
 
-    fn plan_next_step(&self, player: &Player, playing: bool) -> Option<Plan> {
+    fn plan_next_step(&self, player: &Player, is_playing: bool) -> Option<Plan> {
         let next_step = self.steps.get(self.step_index(player).map_or(0, |index| index + 1))?;
         Some(match self.looping_step {
             Some(_) if player.now() >= next_step.at => Plan::pause_at(next_step.at),
             Some(index) => Plan::play_from(player.now().max(self.steps[index].at)),
-            None if playing => Plan::pause_at(next_step.at),
+            None if is_playing => Plan::pause_at(next_step.at),
             None => Plan::PLAY,
         })
     }
 
-    fn answer(&mut self, ask_index: usize, answer: Option<usize>, player: &mut Player) -> Option<Plan> {
+    fn submit_answer(&mut self, ask_index: usize, answer: Option<usize>, player: &mut Player) -> Option<Plan> {
         if let Some(answer) = answer {
             player.scenario().asks[ask_index].answers.get(answer)?;
-            player.play_answer(ask_index, answer);
+            player.schedule_answer_actions(ask_index, answer);
         }
         self.answers.insert(ask_index, answer);
         self.pending_reports.push(AnswerReport::new(player.scenario(), ask_index, answer));
@@ -305,16 +309,16 @@ impl Lesson {
     fn start_task(&mut self, ask_index: usize, player: &Player) -> Option<Plan> {
         let scenario = player.scenario();
         let task = scenario.asks.get(ask_index).filter(|_| scenario.is_task(ask_index) && !self.has_unanswered())?;
-        self.attempt = Some(Attempt::new(ask_index));
+        self.task_attempt = Some(TaskAttempt::new(ask_index));
         Some(Plan { restart: true, ..Plan::play_from(task.at) })
     }
 
     fn return_to_script(&mut self, player: &Player) -> Plan {
         let first_action = player.script().iter().find(|scripted| scripted.by == By::User);
-        let at = match (self.attempt.take(), self.steps.last()) {
-            (Some(_), Some(last)) => last.at,
+        let return_time = match (self.task_attempt.take(), self.steps.last()) {
+            (Some(_), Some(last_step)) => last_step.at,
             _ => first_action.map_or(player.now(), |scripted| scripted.at),
         };
-        Plan { restart: true, ..Plan::pause_at(at) }
+        Plan { restart: true, ..Plan::pause_at(return_time) }
     }
 }

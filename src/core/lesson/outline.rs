@@ -51,11 +51,11 @@ pub struct ListedLesson {
 impl ListedLesson {
     /// Creates a numbered lesson for each path. `topics_text` is the content of the course's `topics.txt`, whose lines
     /// are `NAME.topic = ID` or `NAME.LANG = SUMMARY`. Both are optional.
-    pub fn list(paths: Vec<LessonPath>, topics: &str, lang: Lang) -> Vec<Self> {
+    pub fn list(paths: Vec<LessonPath>, topics_text: &str, lang: Lang) -> Vec<Self> {
         let build_lesson = |(number, path): (u64, LessonPath)| {
             let lookup_field = |name: &str| {
                 let key = format!("{}.{name}", path.name);
-                parse_catalog(topics).flatten().find(|(id, _)| *id == key).map(|(_, text)| text)
+                parse_catalog(topics_text).flatten().find(|(id, _)| *id == key).map(|(_, text)| text)
             };
             let (_, topic) = TOPICS.into_iter().find(|(id, _)| Some(*id) == lookup_field("topic")).unwrap_or(TOPICS[0]);
             let summary = lookup_field(lang.tag()).or_else(|| lookup_field("en")).unwrap_or_default().to_owned();
@@ -128,14 +128,14 @@ impl LearnEntry {
     /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
     pub fn scores(&self, progress: &Progress) -> Vec<Said> {
         let Self::Lesson(ListedLesson { scenario: Some(scenario), path, .. }) = self else { return Vec::new() };
-        let (correct, guess_count) = progress.score(scenario, Some(&path.url()));
-        let (solved, task_count) = progress.solved_tasks(scenario, Some(&path.url()));
+        let (correct_count, guess_count) = progress.score(scenario, Some(&path.url()));
+        let (solved_count, task_count) = progress.count_solved_tasks(scenario, Some(&path.url()));
         let mut scores = Vec::new();
         if guess_count > 0 {
-            scores.push(Phrase::CourseScore.with("right", correct as u64).with("all", guess_count as u64));
+            scores.push(Phrase::CourseScore.with("right", correct_count as u64).with("all", guess_count as u64));
         }
-        if task_count > 0 && (guess_count + solved > 0 || self.is_finished(progress)) {
-            scores.push(Strings::LearnTasks.with("n", solved as u64).with("all", task_count as u64));
+        if task_count > 0 && (guess_count + solved_count > 0 || self.is_finished(progress)) {
+            scores.push(Strings::LearnTasks.with("n", solved_count as u64).with("all", task_count as u64));
         }
         scores
     }
@@ -150,7 +150,7 @@ impl LearnEntry {
                 if let Some(scenario) = &lesson.scenario {
                     texts.push(scenario.title_in(lang));
                     texts.extend((0..scenario.notes.len()).map(|note_index| scenario.note_in(note_index, lang)));
-                    texts.extend((0..scenario.asks.len()).map(|ask| scenario.question_in(ask, lang)));
+                    texts.extend((0..scenario.asks.len()).map(|ask_index| scenario.question_in(ask_index, lang)));
                 }
                 matches_query(&texts.join(" "), query)
             }
@@ -203,11 +203,11 @@ mod tests {
 
     #[test]
     fn a_solved_task_is_kept_across_languages_and_is_not_a_guess() {
-        let (entry, src) = (LearnEntry::Lesson(lessons("").remove(0)), "v2/course/quiz/lesson.zh.txt");
+        let (entry, lesson_url) = (LearnEntry::Lesson(lessons("").remove(0)), "v2/course/quiz/lesson.zh.txt");
         let mut progress = Progress::parse(r#"{"course/quiz#q":false}"#);
-        record_solved(&mut progress, &read(LESSON).expect("a lesson"), Some(src), 1);
+        record_solved(&mut progress, &read(LESSON).expect("a lesson"), Some(lesson_url), 1);
         assert!(!entry.is_finished(&progress));
-        record_finished(&mut progress, src);
+        record_finished(&mut progress, lesson_url);
         let progress = Progress::parse(&progress.to_json());
         let scores: Vec<_> = entry.scores(&progress).iter().map(|score| score.text(Lang::En)).collect();
         assert_eq!(scores, ["0 of 1 correct on the first try", "1 of 1 tasks solved"]);

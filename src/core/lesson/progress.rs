@@ -7,7 +7,7 @@ use crate::scenario::Scenario;
 
 /// The old texts of the built-in questions, as lines of `LESSON ID TEXT`. Earlier releases used these texts as storage
 /// keys, so do not update the file when you reword a question.
-const FORMER_WORDINGS: &str = include_str!("former_wordings.txt");
+const LEGACY_QUESTION_TEXTS: &str = include_str!("former_wordings.txt");
 
 /// The learner's stored progress. Guesses are keyed by `COURSE/LESSON#ID`, or by the text of a question without an id.
 /// Other keys have a prefix such as `solved.v1:`, which earlier releases preserve and ignore.
@@ -32,8 +32,8 @@ impl Progress {
     /// Records an answer, unless the question was answered before. `src` is the URL of the lesson.
     pub fn record(&mut self, scenario: &Scenario, src: Option<&str>, ask_index: usize, answer: usize) {
         let Some(answer) = scenario.asks.get(ask_index).and_then(|ask| ask.answers.get(answer)) else { return };
-        let first_guess = self.first_guess_result(scenario, src, ask_index).unwrap_or(answer.right);
-        self.0.insert(question_key(scenario, src, ask_index), first_guess);
+        let is_first_guess_correct = self.first_guess_result(scenario, src, ask_index).unwrap_or(answer.right);
+        self.0.insert(question_key(scenario, src, ask_index), is_first_guess_correct);
     }
 
     /// Returns the number of correct first guesses in a lesson, and the total number of first guesses.
@@ -41,11 +41,11 @@ impl Progress {
         let guesses: Vec<bool> = (0..scenario.asks.len())
             .filter_map(|ask_index| self.first_guess_result(scenario, src, ask_index))
             .collect();
-        (guesses.iter().filter(|right| **right).count(), guesses.len())
+        (guesses.iter().filter(|is_correct| **is_correct).count(), guesses.len())
     }
 
     /// Returns the number of solved tasks in a lesson, and the total number of tasks.
-    pub(super) fn solved_tasks(&self, scenario: &Scenario, lesson_url: Option<&str>) -> (usize, usize) {
+    pub(super) fn count_solved_tasks(&self, scenario: &Scenario, lesson_url: Option<&str>) -> (usize, usize) {
         let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
         (
             tasks
@@ -64,11 +64,11 @@ impl Progress {
     fn first_guess_result(&self, scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> Option<bool> {
         let path_and_id = lesson_url.and_then(LessonPath::parse).zip(scenario.question_id(ask_index));
         let prefix = path_and_id.map(|(path, id)| format!("{} {id} ", path.name));
-        let former_keys = FORMER_WORDINGS.lines().filter_map(|line| line.strip_prefix(prefix.as_deref()?));
+        let legacy_keys = LEGACY_QUESTION_TEXTS.lines().filter_map(|line| line.strip_prefix(prefix.as_deref()?));
         let key = question_key(scenario, lesson_url, ask_index);
         // Also look up the question's text, so that adding an id to a question preserves its stored guess.
         let mut keys =
-            [key.as_str()].into_iter().chain(former_keys).chain([scenario.asks[ask_index].question.as_str()]);
+            [key.as_str()].into_iter().chain(legacy_keys).chain([scenario.asks[ask_index].question.as_str()]);
         keys.find_map(|key| self.0.get(key).copied())
     }
 }
@@ -94,7 +94,7 @@ fn finished_key(id: &str) -> String {
 
 fn question_key(scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> String {
     let Some(id) = scenario.question_id(ask_index) else { return scenario.asks[ask_index].question.clone() };
-    let scope =
+    let lesson_key =
         lesson_url.and_then(LessonPath::parse).map_or_else(|| scenario.title.clone(), |path| path.progress_key());
-    format!("{scope}#{id}")
+    format!("{lesson_key}#{id}")
 }

@@ -44,8 +44,8 @@ pub(super) fn build_steps(scenario: &Scenario) -> Vec<Step> {
 
 /// Attaches a loop to the first step within `from..=to`, or else to the last step before `from`.
 fn add_loop(steps: &mut [Step], from: Time, to: Time) {
-    let first_inside = steps.iter().position(|step| (from..=to).contains(&step.at));
-    let Some(index) = first_inside.or_else(|| steps.iter().rposition(|step| step.at < from)) else { return };
+    let first_index_in_range = steps.iter().position(|step| (from..=to).contains(&step.at));
+    let Some(index) = first_index_in_range.or_else(|| steps.iter().rposition(|step| step.at < from)) else { return };
     let to = steps.get(index + 1).map_or(to, |next| to.min(next.at));
     if from < to {
         steps[index].section.get_or_insert((from, to));
@@ -54,7 +54,7 @@ fn add_loop(steps: &mut [Step], from: Time, to: Time) {
 
 /// Moves the first step past the cluster's startup, so that going back to that step does not replay the startup.
 pub fn postpone_first_step(lesson: &mut Lesson, lead_in: LeadIn) {
-    if let Some(first) = lesson.steps.first_mut() {
-        first.at = lead_in.first_step;
+    if let Some(first_step) = lesson.steps.first_mut() {
+        first_step.at = lead_in.first_note_at;
     }
 }

@@ -24,22 +24,22 @@ pub(crate) struct Solution {
     pub action: Scripted,
     pub elapsed: Span,
     /// The part of `elapsed` in which map updates were blocked.
-    pub blocked: Span,
+    pub blocked_duration: Span,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Attempt {
+pub(super) struct TaskAttempt {
     pub(super) ask_index: usize,
-    pub(super) solved: bool,
+    pub(super) is_solved: bool,
     /// How the task was solved. `None` while it is unsolved, and after a page reload.
     pub(super) solution: Option<Solution>,
     /// The error message, if the goal is not a valid condition.
     goal_error: Option<Said>,
 }
 
-impl Attempt {
+impl TaskAttempt {
     pub(super) const fn new(ask_index: usize) -> Self {
-        Self { ask_index, solved: false, solution: None, goal_error: None }
+        Self { ask_index, is_solved: false, solution: None, goal_error: None }
     }
 
     fn goal<'a>(&self, player: &'a Player) -> &'a str {
@@ -56,10 +56,11 @@ impl Attempt {
 
     /// Marks the attempt as solved if it has reached the goal within the rules. Returns whether this call did so.
     pub(super) fn update_solved(&mut self, player: &Player) -> bool {
-        let is_solved_now = !self.solved && self.is_at_goal(player) && self.status(player) == TaskStatus::Open;
-        self.solved |= is_solved_now;
-        if is_solved_now && let Some((action, blocked)) = player.last_deed() {
-            self.solution = Some(Solution { action: action.clone(), elapsed: player.now().since(action.at), blocked });
+        let is_solved_now = !self.is_solved && self.is_at_goal(player) && self.status(player) == TaskStatus::Open;
+        self.is_solved |= is_solved_now;
+        if is_solved_now && let Some((action, blocked_duration)) = player.last_deed() {
+            self.solution =
+                Some(Solution { action: action.clone(), elapsed: player.now().since(action.at), blocked_duration });
         }
         is_solved_now
     }
@@ -69,13 +70,16 @@ impl Attempt {
     }
 
     pub(super) fn status(&self, player: &Player) -> TaskStatus {
-        if self.solved {
+        if self.is_solved {
             return TaskStatus::Solved;
         }
-        self.goal_error.clone().or_else(|| self.broken_rule(player)).map_or(TaskStatus::Open, TaskStatus::Failed)
+        self.goal_error
+            .clone()
+            .or_else(|| self.find_rule_violation(player))
+            .map_or(TaskStatus::Open, TaskStatus::Failed)
     }
 
-    fn broken_rule(&self, player: &Player) -> Option<Said> {
+    fn find_rule_violation(&self, player: &Player) -> Option<Said> {
         let scenario = player.scenario();
         let rules = &scenario.question_spec(self.ask_index)?.rules;
         let user_entries =

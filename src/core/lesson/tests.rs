@@ -33,7 +33,7 @@ limit 2
 struct Session {
     lesson: Lesson,
     player: Player,
-    playing: bool,
+    is_playing: bool,
 }
 
 impl Session {
@@ -41,7 +41,7 @@ impl Session {
         let mut player = Player::new(read(text).expect("a scenario"));
         let mut lesson = Lesson::new(player.scenario());
         lesson.attach(&mut player);
-        let mut session = Self { lesson, player, playing: false };
+        let mut session = Self { lesson, player, is_playing: false };
         session.send(Command::GoTo(0));
         session
     }
@@ -53,17 +53,17 @@ impl Session {
         lesson.skip_to(&mut player, self.player.now());
         player.seek(self.player.now());
         lesson.sync(&mut player);
-        Self { lesson, player, playing: false }
+        Self { lesson, player, is_playing: false }
     }
 
     fn send(&mut self, command: Command) -> bool {
-        let Some(plan) = self.lesson.handle(command, &mut self.player, self.playing) else { return false };
+        let Some(plan) = self.lesson.handle(command, &mut self.player, self.is_playing) else { return false };
         if plan.restart {
             self.player = Player::new(self.player.begun_anew(false));
             self.lesson.attach(&mut self.player);
         }
         plan.seek.iter().for_each(|at| self.player.seek(*at));
-        self.playing = plan.play;
+        self.is_playing = plan.play;
         self.lesson.sync(&mut self.player);
         true
     }
@@ -73,15 +73,15 @@ impl Session {
         let (mut clock, mut loop_count) = (Clock::default(), 0);
         clock.slow_down = false;
         for _ in 0..600 {
-            let stop = self.lesson.arm_next_stop(&mut self.player, Time::ZERO);
+            let pause_time = self.lesson.arm_next_stop(&mut self.player, Time::ZERO);
             clock.play(100_000, &mut self.player);
-            self.playing = stop.is_none_or(|at| self.player.now() < at) && self.player.stopped().is_none();
+            self.is_playing = pause_time.is_none_or(|at| self.player.now() < at) && self.player.stopped().is_none();
             if let Some((from, _)) = self.lesson.active_loop().filter(|(_, to)| self.player.now() >= *to) {
                 self.player.seek(from);
                 loop_count += 1;
             }
             self.lesson.sync(&mut self.player);
-            if !self.playing {
+            if !self.is_playing {
                 break;
             }
         }
@@ -91,7 +91,7 @@ impl Session {
     fn run_commands(&mut self, commands: &[Command]) -> &mut Self {
         for command in commands {
             assert!(self.send(*command), "{command:?}");
-            if self.playing {
+            if self.is_playing {
                 self.play();
             }
         }
@@ -154,9 +154,13 @@ fn back_and_replay_keep_the_answers() {
     assert_eq!((session.time_and_phase(), session.lesson.chosen(0)), ((12_000, Phase::Answered(0)), Some(2)));
     assert!(!session.send(Command::Answer(1)));
     session.run_commands(&[Command::Next]).send(Command::Replay);
-    assert_eq!((session.time_and_phase().0, session.playing), (12_000, true));
+    assert_eq!((session.time_and_phase().0, session.is_playing), (12_000, true));
     session.send(Command::Next);
-    assert_eq!((session.time_and_phase(), session.playing), ((30_000, Phase::Note), false), "Next skips while playing");
+    assert_eq!(
+        (session.time_and_phase(), session.is_playing),
+        ((30_000, Phase::Note), false),
+        "Next skips while playing"
+    );
 }
 
 #[test]
@@ -164,12 +168,12 @@ fn replay_starts_at_the_configured_time_unless_it_is_after_the_note() {
     for (replay, expected_ms) in [("20s", 20_000), ("31s", 12_000)] {
         let mut session = Session::new(&format!("monitors 3\nask 12s \"A?\" x* y\nreplay {replay}\nnote 30s \"x\""));
         session.run_commands(&[Command::Next, Command::Answer(0)]).send(Command::Replay);
-        assert_eq!((session.time_and_phase().0, session.playing), (expected_ms, true));
+        assert_eq!((session.time_and_phase().0, session.is_playing), (expected_ms, true));
     }
 }
 
 #[test]
-fn the_time_of_a_step_opens_that_step() {
+fn seeking_to_a_step_makes_it_current() {
     for (index, step) in Session::new(QUIZ_LESSON).lesson.steps().iter().enumerate() {
         let Session { mut lesson, mut player, .. } = Session::new(QUIZ_LESSON);
         lesson.skip_to(&mut player, step.at);
@@ -184,7 +188,7 @@ fn questions_at_one_instant_are_asked_in_turn() {
     let mut session = Session::new("monitors 3\nask 5s \"A?\" x* y\nask 5s \"B?\" x* y");
     assert_eq!(session.time_and_phase(), (0, Phase::Note), "the title is the setting");
     session.run_commands(&[Command::Next]).send(Command::Answer(0));
-    assert_eq!((session.time_and_phase(), session.playing), ((5_000, Phase::Question(1)), false));
+    assert_eq!((session.time_and_phase(), session.is_playing), ((5_000, Phase::Question(1)), false));
     session.send(Command::Answer(1));
     assert_eq!(session.lesson.due_questions(&session.player), [0, 1], "no later note gives the verdicts");
     assert_eq!(session.run_commands(&[Command::Back]).time_and_phase().0, 0);
@@ -204,14 +208,14 @@ fn the_run_plays_the_actions_of_the_chosen_answer() {
 fn the_chosen_actions_survive_a_restart_and_are_saved_once() {
     let mut session = session_at_last_step(QUIZ_LESSON, 1);
     session.apply_action(Action::Restart(vec![MonId(1)]));
-    let saved = read(&session.player.document().to_text()).expect("a saved run");
-    assert_eq!(saved.timeline(), session.player.script());
+    let saved_scenario = read(&session.player.document().to_text()).expect("a saved run");
+    assert_eq!(saved_scenario.timeline(), session.player.script());
     session.run_commands(&[Command::Return]);
     assert_eq!((session.time_and_phase(), session.player.world().leader()), ((50_000, Phase::Note), None));
 }
 
 #[test]
-fn a_reload_keeps_the_answers_and_the_run_that_they_chose() {
+fn a_reload_keeps_the_answers_and_their_actions() {
     let session = session_at_last_step(QUIZ_LESSON, 1);
     let mut reloaded = session.reloaded(session.player.as_made());
     assert_eq!((reloaded.lesson.chosen(0), reloaded.lesson.chosen(1)), (Some(1), Some(1)));
@@ -234,7 +238,7 @@ fn a_reload_keeps_the_task() {
 }
 
 #[test]
-fn a_bookmark_that_does_not_fit_is_ignored() {
+fn an_invalid_bookmark_is_ignored() {
     for bookmark in ["", "9,-1", "task,solved,0", ",,,task", "\u{e9},1e3"] {
         let Session { mut lesson, mut player, .. } = Session::new(QUIZ_LESSON);
         lesson.resume(bookmark, &mut player);
@@ -273,7 +277,7 @@ fn a_task_is_solved_only_by_allowed_actions() {
     session.apply_action(Action::QuorumExit(MonId(0)));
     session.play();
     session.lesson.sync(&mut session.player);
-    assert_eq!((session.task_status().as_str(), session.playing), ("Solved", false));
+    assert_eq!((session.task_status().as_str(), session.is_playing), ("Solved", false));
     assert_eq!(session.lesson.take_reports().len(), 1);
     assert_eq!(session.run_commands(&[Command::Return]).time_and_phase(), (50_000, Phase::Note));
     assert_eq!(session.player.stops(), []);
@@ -287,7 +291,7 @@ fn skipping_ahead_in_a_task_stops_at_the_goal() {
     assert_eq!(session.time_and_phase(), (80_000, Phase::Task(2, TaskStatus::Open)));
     session.apply_action(Action::Pause(vec![MonId(1), MonId(2)]));
     session.send(Command::Next);
-    assert_eq!((session.task_status().as_str(), session.playing), ("Solved", false));
+    assert_eq!((session.task_status().as_str(), session.is_playing), ("Solved", false));
     assert!(session.time_and_phase().0 < 100_000 && !session.send(Command::Next));
 }
 
@@ -310,7 +314,7 @@ fn a_task_can_allow_or_require_actions() {
 }
 
 #[test]
-fn the_kind_is_inferred_only_if_it_is_not_stated() {
+fn question_kind_is_inferred_unless_explicit() {
     let is_task = |ask: &str| read(&format!("monitors 3\nask 5s {ask}")).expect("a scenario").is_task(0);
     assert!(
         is_task("\"Go.\" \"leader 1\"*") && is_task("\"Go.\" two_leaders*") && is_task("kind task \"Go.\" serving*")
@@ -323,7 +327,7 @@ fn the_kind_is_inferred_only_if_it_is_not_stated() {
 }
 
 #[test]
-fn a_loop_repeats_while_its_note_waits_and_stops_short_of_a_question() {
+fn a_loop_repeats_without_entering_the_next_question() {
     let mut session = Session::new(&format!("{QUIZ_LESSON}loop 8s..40s"));
     assert_eq!(session.lesson.pending_loop(&session.player), Some((Time::from_ms(8_000), Time::from_ms(12_000))));
     session.send(Command::Loop);
@@ -386,12 +390,12 @@ fn answers_name_monitors_and_time_ranges() {
 #[test]
 fn progress_keeps_the_first_guess_across_languages_versions_and_rewording() {
     let scenario = read(QUIZ_LESSON).expect("a scenario");
-    let reworded = read(&QUIZ_LESSON.replace("Who leads?", "Which monitor wins?")).expect("a scenario");
+    let reworded_scenario = read(&QUIZ_LESSON.replace("Who leads?", "Which monitor wins?")).expect("a scenario");
     let mut progress = Progress::default();
     progress.record(&scenario, Some("v1/course/quiz/lesson.en.txt"), 0, 1);
-    progress.record(&reworded, Some("v2/course/quiz/lesson.zh.txt"), 0, 0);
+    progress.record(&reworded_scenario, Some("v2/course/quiz/lesson.zh.txt"), 0, 0);
     assert_eq!(progress.to_json(), r#"{"course/quiz#leader":true}"#);
-    assert_eq!(progress.score(&reworded, Some("course/quiz/lesson.zh.txt")), (1, 1));
+    assert_eq!(progress.score(&reworded_scenario, Some("course/quiz/lesson.zh.txt")), (1, 1));
     assert_eq!(progress.score(&scenario, Some("school/quiz/lesson.en.txt")), (0, 0));
 
     let without_id = read(&QUIZ_LESSON.replace("id repair", "")).expect("a scenario");

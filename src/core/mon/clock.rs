@@ -30,14 +30,14 @@ impl ClockOffset {
 
     /// Returns the time that this clock shows at virtual time `time`, in microseconds. The result can be negative if
     /// the clock is behind.
-    pub const fn reading(self, at: Time) -> i64 {
-        (at.0 as i64).saturating_add(self.0 as i64 * 1_000)
+    pub const fn reading(self, time: Time) -> i64 {
+        (time.0 as i64).saturating_add(self.0 as i64 * 1_000)
     }
 
     /// Returns the virtual time at which this clock shows `wall_time_us`, clamped to the start of the run.
-    pub const fn time_of(self, reading: i64) -> Time {
-        let at = reading.saturating_sub(self.0 as i64 * 1_000);
-        Time(if at < 0 { 0 } else { at as u64 })
+    pub const fn time_of(self, wall_time_us: i64) -> Time {
+        let virtual_time_us = wall_time_us.saturating_sub(self.0 as i64 * 1_000);
+        Time(if virtual_time_us < 0 { 0 } else { virtual_time_us as u64 })
     }
 }
 
@@ -55,18 +55,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_may_be_behind_at_time_zero() {
+    fn a_slow_clock_can_show_a_negative_time() {
         let slow_clock = ClockOffset::from_ms(-60_000);
-        let reading = slow_clock.reading(Time::from_ms(5_000));
-        assert_eq!(reading, -55_000_000);
-        assert_eq!(slow_clock.time_of(reading), Time::from_ms(5_000));
-        assert_eq!(ClockOffset::ZERO.time_of(reading), Time::ZERO);
+        let wall_time_us = slow_clock.reading(Time::from_ms(5_000));
+        assert_eq!(wall_time_us, -55_000_000);
+        assert_eq!(slow_clock.time_of(wall_time_us), Time::from_ms(5_000));
+        assert_eq!(ClockOffset::ZERO.time_of(wall_time_us), Time::ZERO);
     }
 
     #[test]
-    fn offsets_are_bounded() {
-        let (max, min) = (ClockOffset::from_ms(i32::MAX), ClockOffset::from_ms(i32::MIN));
-        assert_eq!(max, ClockOffset::MAX);
-        assert_eq!(min.distance(max), Span::from_secs(7_200));
+    fn offsets_are_clamped_to_one_hour() {
+        let (max_offset, min_offset) = (ClockOffset::from_ms(i32::MAX), ClockOffset::from_ms(i32::MIN));
+        assert_eq!(max_offset, ClockOffset::MAX);
+        assert_eq!(min_offset.distance(max_offset), Span::from_secs(7_200));
     }
 }

@@ -179,7 +179,7 @@ impl MonMap {
 
     /// Returns the sites that have no monitor in `quorum`. Monitors without a site are ignored.
     pub fn dead_sites(&self, quorum: RankSet) -> DeadSites {
-        let mut dead = DeadSites::default();
+        let mut dead_sites = DeadSites::default();
         let ranked_members = || self.members.iter().zip(0..);
         let site_bit = |site: Option<Site>| site.map_or(0, |site| 1 << (site.0 & 63));
         let live_site_mask = ranked_members()
@@ -188,20 +188,20 @@ impl MonMap {
         for (member, _) in ranked_members() {
             let site_mask = site_bit(member.site);
             if site_mask & !live_site_mask != 0 {
-                dead.sites |= site_mask;
-                dead.mons.insert(member.name);
+                dead_sites.sites |= site_mask;
+                dead_sites.mons.insert(member.name);
             }
         }
-        dead
+        dead_sites
     }
 
     /// Returns the subset of `mons` that are not at the tiebreaker's site.
     pub fn at_data_sites(&self, mons: NameSet) -> NameSet {
-        let site_of = |name| self.members.iter().find(|m| m.name == name)?.site;
+        let site_of = |name| self.members.iter().find(|member| member.name == name)?.site;
         let tiebreaker_site = self.rules.tiebreaker.and_then(site_of);
         self.members
             .iter()
-            .filter(|m| mons.contains(m.name) && m.site != tiebreaker_site)
+            .filter(|member| mons.contains(member.name) && member.site != tiebreaker_site)
             .map(|member| member.name)
             .collect()
     }
@@ -219,10 +219,10 @@ impl MonMap {
     }
 
     /// Returns all ranks except `own_rank`.
-    pub fn others(&self, me: Option<Rank>) -> RankSet {
+    pub fn others(&self, own_rank: Option<Rank>) -> RankSet {
         let mut ranks = RankSet::below(self.members.len());
-        if let Some(me) = me {
-            ranks.remove(me);
+        if let Some(own_rank) = own_rank {
+            ranks.remove(own_rank);
         }
         ranks
     }

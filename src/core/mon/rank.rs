@@ -88,8 +88,8 @@ bit_set!(RankSet of Rank);
 
 impl RankSet {
     /// Returns the set of the ranks `0..count`.
-    pub const fn below(n: usize) -> Self {
-        if n >= 64 { Self(u64::MAX) } else { Self((1 << n) - 1) }
+    pub const fn below(count: usize) -> Self {
+        if count >= 64 { Self(u64::MAX) } else { Self((1 << count) - 1) }
     }
 
     pub const fn one(rank: Rank) -> Self {
@@ -101,8 +101,8 @@ impl RankSet {
         if removed.0 >= 64 {
             return self;
         }
-        let low_mask = (1 << removed.0) - 1;
-        Self(self.0 & low_mask | (self.0 >> 1) & !low_mask)
+        let lower_ranks_mask = (1 << removed.0) - 1;
+        Self(self.0 & lower_ranks_mask | (self.0 >> 1) & !lower_ranks_mask)
     }
 
     pub fn first(self) -> Option<Rank> {

@@ -25,8 +25,9 @@ pub struct Breakpoint {
 
 /// Rewrites a leading `outage >=` or `unwritable >=` to use `<=`, the only operator that the expectation parser accepts
 /// for durations. Returns `None` for any other text.
-pub(crate) fn as_upper_bound(text: &str) -> Option<String> {
-    let flip_bound = |name| Some([name, " <=", text.strip_prefix(name)?.trim_start().strip_prefix(">=")?].concat());
+pub(crate) fn rewrite_as_upper_bound(text: &str) -> Option<String> {
+    let flip_bound =
+        |keyword| Some([keyword, " <=", text.strip_prefix(keyword)?.trim_start().strip_prefix(">=")?].concat());
     ["outage", "unwritable"].into_iter().find_map(flip_bound)
 }
 
@@ -39,16 +40,16 @@ impl Breakpoint {
     pub fn read(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
         let text = text.trim();
         // The expectation parser accepts only upper bounds, so flip the operator.
-        let upper_bound = as_upper_bound(text);
+        let upper_bound_text = rewrite_as_upper_bound(text);
         // The parser does not accept `branch any`, so substitute an arbitrary branch id, which `is_met` ignores.
         let any_branch_text =
             text.strip_prefix("branch any ").map(|rest| ["branch ", Branch::Propose4.id(), " ", rest].concat());
-        let rewritten = upper_bound.as_ref().or(any_branch_text.as_ref());
-        let (is_negated, conditions) = read_conditions(rewritten.map_or(text, String::as_str), scenario)?;
-        if upper_bound.is_none()
-            && let Some(name) = conditions.iter().find_map(duration_keyword)
+        let rewritten_text = upper_bound_text.as_ref().or(any_branch_text.as_ref());
+        let (is_negated, conditions) = read_conditions(rewritten_text.map_or(text, String::as_str), scenario)?;
+        if upper_bound_text.is_none()
+            && let Some(keyword) = conditions.iter().find_map(duration_keyword)
         {
-            return Err(DocError::new(Place::NOWHERE, Phrase::StopLonger.with("name", name)));
+            return Err(DocError::new(Place::NOWHERE, Phrase::StopLonger.with("name", keyword)));
         }
         Ok(Self {
             words: text.to_owned(),
@@ -67,16 +68,17 @@ impl Breakpoint {
                 (mon.is_none() || event.mon == *mon)
                     && if self.matches_any_branch { is_decision() } else { took_branch() }
             }),
-            Condition::Violation(id) => {
+            Condition::Violation(invariant_id) => {
                 let is_violation = |event: &Event| {
                     let property = Property::ALL.get(event.index as usize);
-                    let is_match = property.is_some_and(|p| id.as_ref().is_none_or(|id| p.id() == id));
-                    event.kind == EventKind::Violation && is_match
+                    let matches_id =
+                        property.is_some_and(|property| invariant_id.as_ref().is_none_or(|id| property.id() == id));
+                    event.kind == EventKind::Violation && matches_id
                 };
                 // `violation none` holds if this step has no violation.
-                events.iter().any(is_violation) == id.is_some()
+                events.iter().any(is_violation) == invariant_id.is_some()
             }
-            other => match threshold_time(other, world) {
+            other => match outage_trigger_time(other, world) {
                 Some(at) => at.is_some_and(|at| at <= world.now()),
                 None => holds(other, world.now(), world, trace),
             },
@@ -95,13 +97,13 @@ const fn duration_keyword(condition: &Condition) -> Option<&'static str> {
 
 /// Returns the time at which the current outage reaches the condition's duration. Returns `Some(None)` if there is no
 /// outage, and `None` for other kinds of condition.
-fn threshold_time(condition: &Condition, world: &World) -> Option<Option<Time>> {
+fn outage_trigger_time(condition: &Condition, world: &World) -> Option<Option<Time>> {
     let (outage_start, min_duration) = match condition {
         Condition::Outage(span) => (world.leaderless_since(), span),
         Condition::Unwritable(span) => (world.unwritable_since(), span),
         _ => return None,
     };
-    Some(outage_start.map(|since| since + *min_duration))
+    Some(outage_start.map(|start| start + *min_duration))
 }
 
 /// The breakpoints, notes and questions that can pause playback.
@@ -134,20 +136,20 @@ impl StopConditions {
                 self.hit_index.get_or_insert(index);
             }
             // Treat a branch or violation breakpoint as unmet again, so that it can trigger on consecutive steps.
-            breakpoint.was_met = is_met && !breakpoint.conditions.iter().any(is_transient);
+            breakpoint.was_met = is_met && !breakpoint.conditions.iter().any(is_single_step_condition);
         }
     }
 
     /// Returns the next time at which the current outage would trigger a breakpoint, if it lasts.
-    pub(super) fn next_threshold_time(&self, world: &World) -> Option<Time> {
+    pub(super) fn next_outage_trigger_time(&self, world: &World) -> Option<Time> {
         let conditions = self.breakpoints.iter().flat_map(|breakpoint| &breakpoint.conditions);
-        let thresholds = conditions.filter_map(|condition| threshold_time(condition, world).flatten());
-        thresholds.filter(|at| *at > world.now()).min()
+        let trigger_times = conditions.filter_map(|condition| outage_trigger_time(condition, world).flatten());
+        trigger_times.filter(|at| *at > world.now()).min()
     }
 }
 
 /// Returns whether the condition describes a single step rather than a lasting state.
-const fn is_transient(condition: &Condition) -> bool {
+const fn is_single_step_condition(condition: &Condition) -> bool {
     matches!(condition, Condition::BranchTaken(..) | Condition::Violation(_))
 }
 
@@ -159,7 +161,7 @@ impl Player {
     /// Fails if the text is invalid; see [`Breakpoint::read`].
     pub fn stop_when(&mut self, text: &str) -> Result<(), DocError> {
         let breakpoint = Breakpoint::read(text, &self.scenario)?;
-        let stops = &mut self.stops;
+        let stops = &mut self.stop_conditions;
         if stops.breakpoints.len() < STOPS_MAX
             && stops.breakpoints.iter().all(|existing| existing.words != breakpoint.words)
         {
@@ -170,19 +172,19 @@ impl Player {
     }
 
     pub fn remove_stop(&mut self, index: usize) {
-        if index < self.stops.breakpoints.len() {
-            self.stops.breakpoints.remove(index);
-            self.stops.hit_index = None;
+        if index < self.stop_conditions.breakpoints.len() {
+            self.stop_conditions.breakpoints.remove(index);
+            self.stop_conditions.hit_index = None;
         }
     }
 
     pub fn stops(&self) -> &[Breakpoint] {
-        &self.stops.breakpoints
+        &self.stop_conditions.breakpoints
     }
 
     /// Returns the breakpoint that the latest step triggered, if any. The caller should then stop playback.
     pub fn stopped(&self) -> Option<&Breakpoint> {
-        self.stops.breakpoints.get(self.stops.hit_index?)
+        self.stop_conditions.breakpoints.get(self.stop_conditions.hit_index?)
     }
 
     /// Advances to the next pause that no event causes: a scenario's note, or an outage that reaches a breakpoint's
@@ -191,22 +193,22 @@ impl Player {
         if self.advance_to_note(until) {
             return true;
         }
-        let Some(at) = self.stops.next_threshold_time(&self.world) else {
+        let Some(trigger_at) = self.stop_conditions.next_outage_trigger_time(&self.world) else {
             return false;
         };
-        if at > until || self.next_at().is_some_and(|next| next <= at) {
+        if trigger_at > until || self.next_at().is_some_and(|next_at| next_at <= trigger_at) {
             return false;
         }
-        self.idle_until(at);
-        self.stops.check(&[], &self.world, &self.trace);
+        self.idle_until(trigger_at);
+        self.stop_conditions.check(&[], &self.world, &self.trace);
         self.version += 1;
-        self.stops.hit_index.is_some()
+        self.stop_conditions.hit_index.is_some()
     }
 
     /// Restores the trace around the new position after a seek, and resets the breakpoints.
     pub(super) fn finish_seek(&mut self) {
         self.restore_trace();
         self.version += 1;
-        self.stops.reset(&self.world, &self.trace);
+        self.stop_conditions.reset(&self.world, &self.trace);
     }
 }

@@ -8,7 +8,7 @@ const FLIGHT_DISPLAY_US: u64 = 2_000_000;
 
 /// The lower bound on the message latency from which the slow motion factor is computed. It keeps a link with no
 /// latency from nearly freezing playback.
-const MIN_FLIGHT_US: u64 = 100;
+const MIN_LATENCY_US: u64 = 100;
 
 /// The real time that the transition from slow motion back to full speed takes.
 const EASE_DURATION_US: u64 = 200_000;
@@ -55,14 +55,14 @@ pub struct Clock {
     /// The slowdown from which the transition back to full speed starts.
     peak_slowdown: u64,
     /// The real time spent on the transition back to full speed, up to [`EASE_DURATION_US`].
-    eased_us: u64,
+    ease_elapsed_us: u64,
     /// The real time spent in continuous slow motion, scaled to normal speed.
-    slow_motion_us: u64,
+    slow_motion_elapsed_us: u64,
     /// The last time at which a message in flight caused slow motion.
     last_flight_at: Time,
     /// The virtual time that rounding left over, which the next call adds back. The unit is `1 / (1000 * slowdown)`
     /// microseconds.
-    remainder: u64,
+    virtual_remainder: u64,
     /// How long the current frame has been shown in stepped playback.
     frame_elapsed_us: u64,
 }
@@ -75,10 +75,10 @@ impl Default for Clock {
             hurries: false,
             slowdown: 1,
             peak_slowdown: 1,
-            eased_us: EASE_DURATION_US,
-            slow_motion_us: 0,
+            ease_elapsed_us: EASE_DURATION_US,
+            slow_motion_elapsed_us: 0,
             last_flight_at: Time::ZERO,
-            remainder: 0,
+            virtual_remainder: 0,
             frame_elapsed_us: 0,
         }
     }
@@ -90,8 +90,8 @@ impl Clock {
     }
 
     /// Sets the speed, in thousandths of real time; kept within [`SPEED_MIN`] and [`SPEED_MAX`].
-    pub fn set_speed_milli(&mut self, speed: u32) {
-        self.speed_milli = speed.clamp(SPEED_MIN, SPEED_MAX);
+    pub fn set_speed_milli(&mut self, speed_milli: u32) {
+        self.speed_milli = speed_milli.clamp(SPEED_MIN, SPEED_MAX);
     }
 
     /// Returns the current slow motion factor, or 1 at full speed.
@@ -127,27 +127,28 @@ impl Clock {
         for _ in 0..MAX_STEPS_PER_CALL {
             let slowdown = self.compute_slowdown(player, second_player.as_deref());
             // The remainder's unit depends on the slowdown, so rescale it.
-            self.remainder = self.remainder * slowdown / self.slowdown;
+            self.virtual_remainder = self.virtual_remainder * slowdown / self.slowdown;
             self.slowdown = slowdown;
-            let target = player.now() + self.virtual_span(remaining_us);
-            let (first_event_at, second_event_at) =
+            let target_time = player.now() + self.virtual_span(remaining_us);
+            let (first_run_next_at, second_run_next_at) =
                 (player.next_at(), second_player.as_deref().and_then(Player::next_at));
-            let next_event_at = first_event_at.into_iter().chain(second_event_at).min().filter(|at| *at <= target);
-            if player.advance_to_stop(next_event_at.unwrap_or(target)) {
+            let next_event_at =
+                first_run_next_at.into_iter().chain(second_run_next_at).min().filter(|at| *at <= target_time);
+            if player.advance_to_stop(next_event_at.unwrap_or(target_time)) {
                 return;
             }
-            let Some(at) = next_event_at else {
-                return self.advance_idle(remaining_us, target, player);
+            let Some(event_at) = next_event_at else {
+                return self.advance_without_events(remaining_us, target_time, player);
             };
             // Consume time only up to this event, because it may change the slowdown.
-            let used_us = self.consume_virtual_span(at.since(player.now())).min(remaining_us);
-            remaining_us -= used_us;
-            self.advance_easing(used_us);
-            match second_player.as_deref_mut().filter(|_| first_event_at != next_event_at) {
+            let used_real_us = self.consume_virtual_span(event_at.since(player.now())).min(remaining_us);
+            remaining_us -= used_real_us;
+            self.advance_easing(used_real_us);
+            match second_player.as_deref_mut().filter(|_| first_run_next_at != next_event_at) {
                 Some(second_player) => {
-                    player.advance_to(at);
+                    player.advance_to(event_at);
                     // If the first run has stopped at an unanswered question, the second must not get ahead of it.
-                    if player.now() < at {
+                    if player.now() < event_at {
                         return;
                     }
                     second_player.go_on();
@@ -167,54 +168,55 @@ impl Clock {
     ///
     /// A `real_us` of zero means that playback has just started, and takes a step immediately.
     pub fn play_in_steps(&mut self, real_us: u64, player: &mut Player) -> bool {
-        let steps = self.steps_due(real_us);
-        for _ in 0..steps {
+        let step_count = self.steps_due(real_us);
+        for _ in 0..step_count {
             player.advance_frame(self.slow_down);
             if player.stopped().is_some() {
                 break;
             }
         }
-        steps > 0
+        step_count > 0
     }
 
     /// Returns the number of steps due after another `real_us` of stepped playback.
     pub(crate) fn steps_due(&mut self, real_us: u64) -> u64 {
         self.slowdown = 1;
         self.frame_elapsed_us += real_us;
-        let step_us = FRAME_DURATION_US * 1_000 / u64::from(self.speed_milli);
-        let frame_us = step_us.clamp(MIN_FRAME_DURATION_US, MAX_FRAME_DURATION_US);
-        if real_us > 0 && self.frame_elapsed_us < frame_us {
+        let step_duration_us = FRAME_DURATION_US * 1_000 / u64::from(self.speed_milli);
+        let frame_duration_us = step_duration_us.clamp(MIN_FRAME_DURATION_US, MAX_FRAME_DURATION_US);
+        if real_us > 0 && self.frame_elapsed_us < frame_duration_us {
             return 0;
         }
         self.frame_elapsed_us = 0;
         // At high speeds, one frame covers several steps.
-        (frame_us / step_us).max(1)
+        (frame_duration_us / step_duration_us).max(1)
     }
 
-    fn advance_idle(&mut self, remaining_us: u64, target: Time, player: &mut Player) {
+    fn advance_without_events(&mut self, remaining_us: u64, target_time: Time, player: &mut Player) {
         let scaled_us = remaining_us * self.effective_speed_milli();
-        self.remainder = (self.remainder + scaled_us % (1_000 * self.slowdown)) % (1_000 * self.slowdown);
+        self.virtual_remainder =
+            (self.virtual_remainder + scaled_us % (1_000 * self.slowdown)) % (1_000 * self.slowdown);
         self.advance_easing(remaining_us);
-        player.advance_to(target);
+        player.advance_to(target_time);
     }
 
     fn virtual_span(&self, real_us: u64) -> Span {
-        Span((real_us * self.effective_speed_milli() + self.remainder) / (1_000 * self.slowdown))
+        Span((real_us * self.effective_speed_milli() + self.virtual_remainder) / (1_000 * self.slowdown))
     }
 
     /// Returns the real microseconds needed to play `span`, rounded up. Saves the rounding excess in
     /// `virtual_remainder`.
     fn consume_virtual_span(&mut self, span: Span) -> u64 {
-        let (scaled_span, speed) = (span.0.saturating_mul(1_000 * self.slowdown), self.effective_speed_milli());
-        let used_us = scaled_span.saturating_sub(self.remainder).div_ceil(speed);
-        self.remainder = (self.remainder + used_us * speed).saturating_sub(scaled_span);
-        used_us
+        let (scaled_span, speed_milli) = (span.0.saturating_mul(1_000 * self.slowdown), self.effective_speed_milli());
+        let used_real_us = scaled_span.saturating_sub(self.virtual_remainder).div_ceil(speed_milli);
+        self.virtual_remainder = (self.virtual_remainder + used_real_us * speed_milli).saturating_sub(scaled_span);
+        used_real_us
     }
 
     fn advance_easing(&mut self, real_us: u64) {
-        self.eased_us = (self.eased_us + real_us).min(EASE_DURATION_US);
+        self.ease_elapsed_us = (self.ease_elapsed_us + real_us).min(EASE_DURATION_US);
         if self.slowdown > 1 {
-            self.slow_motion_us += real_us * u64::from(self.speed_milli) / 1_000;
+            self.slow_motion_elapsed_us += real_us * u64::from(self.speed_milli) / 1_000;
         }
     }
 
@@ -224,36 +226,38 @@ impl Clock {
         if !self.slow_down {
             return 1;
         }
-        let flight_us = shortest_flight_us(player).into_iter().chain(second_player.and_then(shortest_flight_us)).min();
+        let latency_us =
+            shortest_latency_us(player).into_iter().chain(second_player.and_then(shortest_latency_us)).min();
         let now = player.now();
         if now < self.last_flight_at || now.since(self.last_flight_at) >= QUIET_PERIOD {
-            self.slow_motion_us = 0;
+            self.slow_motion_elapsed_us = 0;
         }
-        if let Some(flight_us) = flight_us {
+        if let Some(latency_us) = latency_us {
             self.last_flight_at = now;
-            self.eased_us = 0;
-            self.peak_slowdown = (FLIGHT_DISPLAY_US / flight_us.max(MIN_FLIGHT_US)).max(1);
+            self.ease_elapsed_us = 0;
+            self.peak_slowdown = (FLIGHT_DISPLAY_US / latency_us.max(MIN_LATENCY_US)).max(1);
         }
-        let remaining_us = EASE_DURATION_US - self.eased_us;
-        let slowdown = 1 + (self.peak_slowdown - 1) * remaining_us / EASE_DURATION_US * remaining_us / EASE_DURATION_US;
-        let halvings = self.slow_motion_us.saturating_sub(MAX_SLOW_MOTION_US) / SLOWDOWN_HALF_LIFE_US;
+        let ease_remaining_us = EASE_DURATION_US - self.ease_elapsed_us;
+        let slowdown =
+            1 + (self.peak_slowdown - 1) * ease_remaining_us / EASE_DURATION_US * ease_remaining_us / EASE_DURATION_US;
+        let halvings = self.slow_motion_elapsed_us.saturating_sub(MAX_SLOW_MOTION_US) / SLOWDOWN_HALF_LIFE_US;
         (slowdown >> halvings.min(63)).max(1)
     }
 }
 
 /// Returns the shortest latency among messages in flight. Ignores leases and pings, because their constant traffic
 /// would cause permanent slow motion.
-fn shortest_flight_us(player: &Player) -> Option<u64> {
+fn shortest_latency_us(player: &Player) -> Option<u64> {
     let now = player.now();
-    let wire = player.world().wire();
-    let latencies = wire.flying().filter_map(|flight| {
-        let due = flight.due.filter(|due| *due > now)?;
+    let network = player.world().wire();
+    let latencies = network.flying().filter_map(|flight| {
+        let arrival_time = flight.due.filter(|arrival_time| *arrival_time > now)?;
         if matches!(flight.message.body.kind(), Kind::Lease | Kind::LeaseAck | Kind::Ping) {
             return None;
         }
         // Use the link's mean latency to keep the speed steady, unless this message exceeds the link's maximum.
-        let (min_latency, max_latency) = wire.latency_of(flight.message.from, flight.to);
-        let latency = due.since(flight.left);
+        let (min_latency, max_latency) = network.latency_of(flight.message.from, flight.to);
+        let latency = arrival_time.since(flight.left);
         Some(if latency > max_latency { latency.0 } else { u64::midpoint(min_latency.0, max_latency.0) })
     });
     latencies.min()

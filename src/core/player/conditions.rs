@@ -20,7 +20,7 @@ pub(crate) fn needs_full_period(conditions: &[Condition]) -> bool {
     })
 }
 
-pub(super) fn holds_all(conditions: &[Condition], at: Time, world: &World, trace: &Trace) -> bool {
+pub(super) fn all_conditions_hold(conditions: &[Condition], at: Time, world: &World, trace: &Trace) -> bool {
     conditions.iter().all(|condition| holds(condition, at, world, trace))
 }
 
@@ -28,18 +28,18 @@ pub(super) fn holds_all(conditions: &[Condition], at: Time, world: &World, trace
 pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> bool {
     match condition {
         Condition::Leader(expected) => world.leader() == *expected,
-        Condition::Quorum(expected) => quorum(world) == *expected,
+        Condition::Quorum(expected) => quorum_starting_ranks(world) == *expected,
         Condition::State(mon, state) => world.monitor(*mon).state == *state,
-        Condition::Epoch(epoch) => world.monitors().iter().map(|m| m.elector.epoch()).max() == Some(*epoch),
-        Condition::Victories(min) => world.victories() >= *min,
+        Condition::Epoch(epoch) => world.monitors().iter().map(|monitor| monitor.elector.epoch()).max() == Some(*epoch),
+        Condition::Victories(min_count) => world.victories() >= *min_count,
         Condition::BranchTaken(branch, mon) => world.has_taken(*branch, *mon),
         Condition::TwoLeaders => {
             let epoch_of = |mon| world.monitor(mon).elector.epoch();
             leaders(world).any(|mon| leaders(world).any(|other| other != mon && epoch_of(other) == epoch_of(mon)))
         }
-        Condition::Leaders(min) => leaders(world).count() >= *min as usize,
-        Condition::Outage(max) => world.longest_outage_by(at) <= *max,
-        Condition::Unwritable(max) => world.longest_unwritable_by(at) <= *max,
+        Condition::Leaders(min_count) => leaders(world).count() >= *min_count as usize,
+        Condition::Outage(max_duration) => world.longest_outage_by(at) <= *max_duration,
+        Condition::Unwritable(max_duration) => world.longest_unwritable_by(at) <= *max_duration,
         Condition::Serving => world.serving().is_some(),
         Condition::Elections { count, .. } => count_events(condition, world, trace) == *count,
         Condition::ElectionsAtLeast { count, .. } => count_events(condition, world, trace) >= *count,
@@ -49,11 +49,11 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
         Condition::LeftOut => world.leader().map(|leader| world.monitor(leader)).is_some_and(|leader| {
             world.members(&leader.monmap).any(|(rank, mon)| !leader.quorum.contains(rank) && world.is_running(mon))
         }),
-        Condition::Messages { most: max, .. } => count_events(condition, world, trace) <= *max,
+        Condition::Messages { most: max_count, .. } => count_events(condition, world, trace) <= *max_count,
         Condition::Violation(None) => world.violations().is_empty(),
         Condition::Violation(Some(id)) => world.violations().iter().any(|(_, property)| property.id() == id),
         Condition::MonmapEpoch(mon, epoch) => world.monitor(*mon).monmap.epoch == *epoch,
-        Condition::LastCommitted(mon, min) => world.monitor(*mon).store.paxos.last_committed >= *min,
+        Condition::LastCommitted(mon, min_version) => world.monitor(*mon).store.paxos.last_committed >= *min_version,
         Condition::Lease(mon, state) => world.monitor(*mon).lease_state(at) == Some(*state),
         Condition::ClockWarning(None) => world.clock_warning().is_empty(),
         Condition::ClockWarning(Some(mon)) => world.clock_warning().iter().any(|skew| skew.mon == *mon),
@@ -62,14 +62,14 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
 
 /// Returns a filter for the events that `condition` counts, or `None` if it does not count events.
 pub(crate) fn event_filter(condition: &Condition) -> Option<Stretch> {
-    let (kind, message, from, to) = match *condition {
+    let (kind, message_kind, from, to) = match *condition {
         Condition::Elections { from, to, .. } | Condition::ElectionsAtLeast { from, to, .. } => {
             (EventKind::Victory, None, from, to)
         }
         Condition::Messages { kind, from, to, .. } => (EventKind::Send, Some(kind), from, to),
         _ => return None,
     };
-    Some(Stretch { kind, message, from, to })
+    Some(Stretch { kind, message: message_kind, from, to })
 }
 
 /// Counts the events that the condition refers to, using the world's counter if it has one. Breakpoints have no
@@ -84,11 +84,11 @@ fn count_events(condition: &Condition, world: &World, trace: &Trace) -> u32 {
 }
 
 fn leaders(world: &World) -> impl Iterator<Item = MonId> + '_ {
-    world.monitors().iter().filter(|m| m.state == crate::mon::State::Leader).map(|m| m.id)
+    world.monitors().iter().filter(|monitor| monitor.state == crate::mon::State::Leader).map(|monitor| monitor.id)
 }
 
 /// Returns the starting ranks of the leader's quorum, or an empty set if there is no leader.
-pub(super) fn quorum(world: &World) -> RankSet {
+pub(super) fn quorum_starting_ranks(world: &World) -> RankSet {
     let Some(leader) = world.leader().map(|leader| world.monitor(leader)) else {
         return RankSet::EMPTY;
     };

@@ -1,8 +1,8 @@
 //! Evaluates a scenario's `expect` lines during a run.
 
+use super::conditions::all_conditions_hold;
 pub use super::conditions::holds;
-use super::conditions::holds_all;
-pub(super) use super::conditions::quorum;
+pub(super) use super::conditions::quorum_starting_ranks;
 pub(crate) use super::conditions::{event_filter, needs_full_period};
 use crate::mon::Time;
 use crate::scenario::{Condition, Expect, When};
@@ -23,12 +23,15 @@ pub enum Met {
 #[derive(Clone, Debug, Default)]
 pub struct Score {
     rows: Vec<(Expect, Met)>,
-    open_count: usize,
+    undecided_count: usize,
 }
 
 impl Score {
     pub fn new(expects: &[Expect]) -> Self {
-        Self { rows: expects.iter().map(|expect| (expect.clone(), Met::Open)).collect(), open_count: expects.len() }
+        Self {
+            rows: expects.iter().map(|expect| (expect.clone(), Met::Open)).collect(),
+            undecided_count: expects.len(),
+        }
     }
 
     pub fn rows(&self) -> &[(Expect, Met)] {
@@ -37,27 +40,27 @@ impl Score {
 
     /// Marks the expectations due at or after `action_time` as void, because a user's action has changed the run. An
     /// `expect by` line that was already decided keeps its status.
-    pub(super) fn void_from(&mut self, at: Time) {
+    pub(super) fn invalidate_from(&mut self, action_time: Time) {
         for (expect, status) in &mut self.rows {
-            let early_status = if expect.never { Met::No } else { Met::Yes };
-            let was_decided_early = matches!(expect.when, When::By(_)) && *status == early_status;
-            if expect.when.time() >= at && !was_decided_early {
+            let status_if_decided_early = if expect.never { Met::No } else { Met::Yes };
+            let was_decided_early = matches!(expect.when, When::By(_)) && *status == status_if_decided_early;
+            if expect.when.time() >= action_time && !was_decided_early {
                 *status = Met::Void;
             }
         }
-        self.open_count = self.rows.iter().filter(|(_, status)| *status == Met::Open).count();
+        self.undecided_count = self.rows.iter().filter(|(_, status)| *status == Met::Open).count();
     }
 
     /// Resolves the expectations that are due, using the world's current state.
     pub(super) fn resolve_due(&mut self, is_due: impl Fn(Time) -> bool, world: &World, trace: &Trace) {
-        if self.open_count == 0 {
+        if self.undecided_count == 0 {
             return;
         }
         for (expect, status) in &mut self.rows {
             if *status == Met::Open && is_due(expect.when.time()) {
-                let holds = holds_all(&expect.what, expect.when.time(), world, trace);
-                *status = if holds == expect.never { Met::No } else { Met::Yes };
-                self.open_count -= 1;
+                let conditions_hold = all_conditions_hold(&expect.what, expect.when.time(), world, trace);
+                *status = if conditions_hold == expect.never { Met::No } else { Met::Yes };
+                self.undecided_count -= 1;
             }
         }
     }
@@ -65,34 +68,35 @@ impl Score {
     /// Checks the `expect by … lease` lines just before `next_event_at`. Checking after each step is not enough,
     /// because a lease expires without an event.
     pub(super) fn check_leases_before(&mut self, next_event_at: Time, world: &World, trace: &Trace) {
-        if self.open_count == 0 {
+        if self.undecided_count == 0 {
             return;
         }
-        let at = Time(next_event_at.0.saturating_sub(1)).max(world.now());
+        let check_time = Time(next_event_at.0.saturating_sub(1)).max(world.now());
         for (expect, status) in &mut self.rows {
-            let is_open = *status == Met::Open && matches!(expect.when, When::By(deadline) if at <= deadline);
-            if is_open
+            let can_resolve =
+                *status == Met::Open && matches!(expect.when, When::By(deadline) if check_time <= deadline);
+            if can_resolve
                 && expect.what.iter().any(|condition| matches!(condition, Condition::Lease(..)))
                 && !needs_full_period(&expect.what)
-                && holds_all(&expect.what, at, world, trace)
+                && all_conditions_hold(&expect.what, check_time, world, trace)
             {
                 *status = if expect.never { Met::No } else { Met::Yes };
-                self.open_count -= 1;
+                self.undecided_count -= 1;
             }
         }
     }
 
     /// Resolves the `expect by` lines whose conditions hold after the latest step.
     pub(super) fn check_after_step(&mut self, world: &World, trace: &Trace) {
-        if self.open_count == 0 {
+        if self.undecided_count == 0 {
             return;
         }
         for (expect, status) in &mut self.rows {
             let When::By(deadline) = expect.when else { continue };
-            let is_open = *status == Met::Open && world.now() <= deadline && !needs_full_period(&expect.what);
-            if is_open && holds_all(&expect.what, world.now(), world, trace) {
+            let can_resolve = *status == Met::Open && world.now() <= deadline && !needs_full_period(&expect.what);
+            if can_resolve && all_conditions_hold(&expect.what, world.now(), world, trace) {
                 *status = if expect.never { Met::No } else { Met::Yes };
-                self.open_count -= 1;
+                self.undecided_count -= 1;
             }
         }
     }
@@ -107,7 +111,7 @@ mod tests {
     use crate::sim::EventKind;
 
     /// Returns the status of each `expect` line in a run whose leader dies at 12 s.
-    fn evaluate(expect_lines: &str) -> Vec<Met> {
+    fn evaluate_expectations(expect_lines: &str) -> Vec<Met> {
         let document = format!("monitors 5\nat 12s kill 0\n{expect_lines}");
         let mut player = Player::new(read(&document).expect("a document without mistakes"));
         player.advance_to(Time::from_ms(31_000));
@@ -132,7 +136,7 @@ mod tests {
             format_condition(sent_count - 1),
             format_condition(sent_count),
         );
-        assert_eq!(evaluate(&expect_lines), [Met::Yes, Met::No, Met::Yes, Met::No]);
+        assert_eq!(evaluate_expectations(&expect_lines), [Met::Yes, Met::No, Met::Yes, Met::No]);
     }
 
     #[test]
@@ -148,14 +152,14 @@ mod tests {
 
     #[test]
     fn invalid_conditions_have_clear_errors() {
-        for (condition, message) in [
+        for (condition, expected_message) in [
             ("messages proposal <= 4 from 1s to 2s", "did you mean `propose`?"),
             ("messages propose 4 from 1s to 2s", "expected `<=`, found `4`"),
             ("messages propose <= 4", "expected `from`, found the end of the line"),
             ("messages propose <= 4 from 2s to 1s", "the end time (1 s) is before the start time (2 s)"),
         ] {
             let error = read(&format!("monitors 3\nexpect at 5s {condition}")).expect_err("a mistake");
-            assert!(error.to_string().contains(message), "{condition}: {error}");
+            assert!(error.to_string().contains(expected_message), "{condition}: {error}");
         }
     }
 }

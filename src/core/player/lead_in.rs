@@ -17,7 +17,7 @@ pub struct LeadIn {
     pub start: Time,
     /// The time at which the first note is shown. A note timed during startup is postponed until the cluster has
     /// settled.
-    pub first_step: Time,
+    pub first_note_at: Time,
 }
 
 impl LeadIn {
@@ -27,11 +27,11 @@ impl LeadIn {
         let phases = Phases::new(&Player::new(scenario.clone()));
         let first_quorum = phases.all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?;
         // Round up to a whole second, which is easier to read on the clock and in the URL.
-        let earliest_step = Time(first_quorum.start.0.next_multiple_of(1_000_000)) + SETTLE_TIME + LEAD_IN_DURATION;
+        let earliest_note_at = Time(first_quorum.start.0.next_multiple_of(1_000_000)) + SETTLE_TIME + LEAD_IN_DURATION;
         let action_times = scenario.script.iter().map(|entry| entry.at).filter(|at| *at > Time::ZERO);
-        let next_change = action_times.chain(scenario.notes.get(1).map(|note| note.at)).min()?;
-        let first_step = scenario.notes.first()?.at.max(earliest_step);
-        (earliest_step < next_change)
-            .then(|| Self { start: Time(first_step.min(next_change).0 - LEAD_IN_DURATION.0), first_step })
+        let first_change_at = action_times.chain(scenario.notes.get(1).map(|note| note.at)).min()?;
+        let first_note_at = scenario.notes.first()?.at.max(earliest_note_at);
+        (earliest_note_at < first_change_at)
+            .then(|| Self { start: Time(first_note_at.min(first_change_at).0 - LEAD_IN_DURATION.0), first_note_at })
     }
 }

@@ -13,7 +13,7 @@ pub struct Reign {
     /// The serving leader, or `None` if map updates are blocked.
     pub leader: Option<MonId>,
     /// The id of the last event of the step that started this period.
-    event: u32,
+    start_event_id: u32,
     /// The total time for which map updates were blocked before this period.
     prior_blocked_time: Span,
     /// The script index of the action that caused this change, if any.
@@ -31,24 +31,29 @@ const MAX_CAUSE_DEPTH: usize = 200;
 pub(super) struct LeaderHistory {
     pub(super) periods: Vec<Reign>,
     /// The id of the latest event processed. Used to skip events that are replayed after a backward seek.
-    last_event: u32,
+    last_processed_event: u32,
 }
 
 impl Default for LeaderHistory {
     fn default() -> Self {
-        let initial_period =
-            Reign { at: Time::ZERO, leader: None, event: 0, prior_blocked_time: Span::ZERO, action_index: None };
-        Self { periods: vec![initial_period], last_event: 0 }
+        let initial_period = Reign {
+            at: Time::ZERO,
+            leader: None,
+            start_event_id: 0,
+            prior_blocked_time: Span::ZERO,
+            action_index: None,
+        };
+        Self { periods: vec![initial_period], last_processed_event: 0 }
     }
 }
 
 impl LeaderHistory {
     pub(super) fn update(&mut self, world: &World, trace: &Trace) {
-        if world.last_event() <= self.last_event {
+        if world.last_event() <= self.last_processed_event {
             return;
         }
-        let first_new_event = self.last_event + 1;
-        self.last_event = world.last_event();
+        let first_new_event = self.last_processed_event + 1;
+        self.last_processed_event = world.last_event();
         let leader = world.serving();
         if self.periods.last().is_none_or(|last| last.leader != leader) {
             if self.periods.len() == MAX_PERIODS {
@@ -57,7 +62,7 @@ impl LeaderHistory {
             self.periods.push(Reign {
                 at: world.now(),
                 leader,
-                event: self.last_event,
+                start_event_id: self.last_processed_event,
                 prior_blocked_time: world.unwritable(),
                 action_index: std::num::NonZeroU32::new(first_new_event)
                     .and_then(|id| find_causing_action(EventId(id), trace)),
@@ -66,9 +71,9 @@ impl LeaderHistory {
     }
 
     /// Returns the total time for which map updates were blocked before `at`.
-    fn unwritable_before(&self, at: Time) -> Span {
+    fn blocked_time_before(&self, at: Time) -> Span {
         let current_period =
-            self.periods.partition_point(|period| period.at <= at).checked_sub(1).map(|last| &self.periods[last]);
+            self.periods.partition_point(|period| period.at <= at).checked_sub(1).map(|index| &self.periods[index]);
         current_period.map_or(Span::ZERO, |period| match period.leader {
             Some(_) => period.prior_blocked_time,
             None => period.prior_blocked_time + at.since(period.at),
@@ -76,15 +81,15 @@ impl LeaderHistory {
     }
 
     pub(super) fn truncate(&mut self, last_event: u32) {
-        self.periods.retain(|period| period.event <= last_event);
-        self.last_event = self.last_event.min(last_event);
+        self.periods.retain(|period| period.start_event_id <= last_event);
+        self.last_processed_event = self.last_processed_event.min(last_event);
     }
 }
 
 /// Follows an event's causes back to an action, and returns its script index. Returns `None` if the event was routine
 /// or due to random loss.
-fn find_causing_action(event: EventId, trace: &Trace) -> Option<u32> {
-    let mut event = trace.get(event)?;
+fn find_causing_action(event_id: EventId, trace: &Trace) -> Option<u32> {
+    let mut event = trace.get(event_id)?;
     for _ in 0..MAX_CAUSE_DEPTH {
         let cause = match (event.kind, event.timer) {
             (EventKind::User, _) => return Some(event.index),
@@ -104,11 +109,11 @@ impl Player {
     /// Returns the action that caused the current outage, if any, and how long map updates have been blocked since that
     /// action.
     pub fn unwritable_because(&self) -> Option<(&Scripted, Span)> {
-        let started_count =
-            self.leader_history.periods.partition_point(|period| period.event <= self.world.last_event());
-        let period = &self.leader_history.periods[started_count.checked_sub(1)?];
+        let started_period_count =
+            self.leader_history.periods.partition_point(|period| period.start_event_id <= self.world.last_event());
+        let period = &self.leader_history.periods[started_period_count.checked_sub(1)?];
         let action_index = period.action_index.filter(|_| period.leader.is_none())?;
         let action = self.timeline.entries.get(action_index as usize)?;
-        Some((action, self.world.unwritable() - self.leader_history.unwritable_before(action.at)))
+        Some((action, self.world.unwritable() - self.leader_history.blocked_time_before(action.at)))
     }
 }

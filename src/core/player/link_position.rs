@@ -13,8 +13,8 @@ impl Player {
     /// Returns the playback position as a time and an event count. The count is `Some` only if the time alone is
     /// ambiguous, because more events are due at the same instant.
     pub fn moment(&self) -> (Time, Option<u32>) {
-        let has_more_due = self.next_at().is_some_and(|next| next <= self.now());
-        (self.now(), has_more_due.then(|| self.world.last_event()))
+        let has_more_events_now = self.next_at().is_some_and(|next_at| next_at <= self.now());
+        (self.now(), has_more_events_now.then(|| self.world.last_event()))
     }
 
     /// Returns a scenario that replays this run: the original, unless the user has acted.
@@ -29,8 +29,8 @@ impl Player {
             return;
         };
         match NonZeroU32::new(event_count) {
-            Some(event) => {
-                self.go_to_event(EventId(event));
+            Some(event_id) => {
+                self.go_to_event(EventId(event_id));
             }
             None => self.restart(),
         }

@@ -62,11 +62,11 @@ pub struct Player {
     trace: Trace,
     history: History,
     leader_history: LeaderHistory,
-    stops: StopConditions,
+    stop_conditions: StopConditions,
     abandoned_run: Option<AbandonedRun>,
     /// The furthest time that playback had reached before any backward seek.
     furthest_time: Time,
-    score: Score,
+    expectations: Score,
     /// A change counter; see [`Self::version`].
     version: u64,
     /// The number of times that already-played events were discarded.
@@ -80,9 +80,9 @@ impl Player {
         let conditions = scenario.expects.iter().flat_map(|expect| &expect.what);
         conditions.filter_map(expectations::event_filter).for_each(|filter| world.count(filter));
         let timeline = Timeline::new(&scenario);
-        let score = Score::new(&scenario.expects);
-        let history = History::new(&world, &score);
-        Self { trace: Trace::default(), history, score, ..Self::without_history(scenario, world, timeline) }
+        let expectations = Score::new(&scenario.expects);
+        let history = History::new(&world, &expectations);
+        Self { trace: Trace::default(), history, expectations, ..Self::without_history(scenario, world, timeline) }
     }
 
     /// Returns the current virtual time.
@@ -113,15 +113,15 @@ impl Player {
         action.check(self.scenario.monitors.len(), self.scenario.network.session)?;
         let now = self.now();
         self.advance_to(now);
-        self.fork();
-        self.score.void_from(now);
+        self.fork_run();
+        self.expectations.invalidate_from(now);
         let index = self.timeline.insert(Scripted { at: now, action, by: By::User });
-        let event = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
+        let event_id = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
         self.version += 1;
-        self.score.check_after_step(&self.world, &self.trace);
+        self.expectations.check_after_step(&self.world, &self.trace);
         self.leader_history.update(&self.world, &self.trace);
-        self.history.record_if_due(&self.world, self.timeline.applied_count, &self.score);
-        Ok(event)
+        self.history.record_if_due(&self.world, self.timeline.applied_count, &self.expectations);
+        Ok(event_id)
     }
 
     /// Returns a scenario that replays this run, including the actions passed to [`Self::apply`].
@@ -240,7 +240,7 @@ impl Player {
     }
 
     pub const fn score(&self) -> &Score {
-        &self.score
+        &self.expectations
     }
 
     /// Returns a counter that changes with every event, action and seek, for invalidating cached views.
@@ -254,7 +254,7 @@ impl Player {
             return None;
         }
         let next_step_at = self.world.next_at().into_iter().chain(self.timeline.next_at()).min();
-        next_step_at.filter(|at| self.stops.question_at.is_none_or(|question_at| *at <= question_at))
+        next_step_at.filter(|at| self.stop_conditions.question_at.is_none_or(|question_at| *at <= question_at))
     }
 
     // Stepping
@@ -274,45 +274,49 @@ impl Player {
     /// Handles one queue entry or scripted action. Returns `Some(None)` if that records no event, as with a connection
     /// attempt, and `None` if the run cannot advance.
     pub fn go_on(&mut self) -> Option<Option<EventId>> {
-        let at = self.next_at()?;
-        let previous_event = self.world.last_event();
+        let step_time = self.next_at()?;
+        let previous_event_id = self.world.last_event();
         // Resolve the expectations due before this step, while the world is still unchanged.
-        self.score.resolve_due(|due| due < at, &self.world, &self.trace);
-        self.score.check_leases_before(at, &self.world, &self.trace);
-        let event = if self.world.next_at().is_some_and(|next| next <= at) {
+        self.expectations.resolve_due(|deadline| deadline < step_time, &self.world, &self.trace);
+        self.expectations.check_leases_before(step_time, &self.world, &self.trace);
+        let event_id = if self.world.next_at().is_some_and(|next_at| next_at <= step_time) {
             self.world.step(&mut self.trace)
         } else {
-            self.apply_next_action(at)
+            self.apply_next_action(step_time)
         };
         self.version += 1;
-        self.score.check_after_step(&self.world, &self.trace);
+        self.expectations.check_after_step(&self.world, &self.trace);
         self.leader_history.update(&self.world, &self.trace);
-        if !self.stops.breakpoints.is_empty() {
-            self.stops.check(self.trace.between(previous_event, self.world.last_event()), &self.world, &self.trace);
+        if !self.stop_conditions.breakpoints.is_empty() {
+            self.stop_conditions.check(
+                self.trace.between(previous_event_id, self.world.last_event()),
+                &self.world,
+                &self.trace,
+            );
         }
-        self.history.record_if_due(&self.world, self.timeline.applied_count, &self.score);
-        Some(event)
+        self.history.record_if_due(&self.world, self.timeline.applied_count, &self.expectations);
+        Some(event_id)
     }
 
     /// Applies the script's next action, which is due at `at`.
     fn apply_next_action(&mut self, at: Time) -> Option<EventId> {
         self.world.wait_until(at);
         let index = self.timeline.applied_count as u32;
-        let scripted = self.timeline.take_next_entry()?;
-        if scripted.by == By::User {
-            self.score.void_from(at);
+        let entry = self.timeline.take_next_entry()?;
+        if entry.by == By::User {
+            self.expectations.invalidate_from(at);
         }
         // Ignore the error, because every action is validated before it enters the script.
-        self.world.act(&scripted.action, index, &mut self.trace).ok()
+        self.world.act(&entry.action, index, &mut self.trace).ok()
     }
 
     /// Advances the clock to `until` without running events, so the caller must ensure that none is due. Stops early at
     /// an unanswered question.
     fn idle_until(&mut self, until: Time) {
-        let until = self.stops.question_at.map_or(until, |question_at| until.min(question_at));
+        let until = self.stop_conditions.question_at.map_or(until, |question_at| until.min(question_at));
         if until > self.world.now() {
             self.world.wait_until(until);
-            self.score.resolve_due(|due| due <= until, &self.world, &self.trace);
+            self.expectations.resolve_due(|deadline| deadline <= until, &self.world, &self.trace);
         }
     }
 
@@ -330,17 +334,20 @@ impl Player {
         else {
             return false;
         };
-        let at = self.timeline.entries[action_index].at;
-        self.restore_keyframe(|world, applied_count| world.now() <= at && applied_count <= action_index);
-        while self.timeline.applied_count < action_index && self.next_at().is_some_and(|next| next <= at) {
+        let action_time = self.timeline.entries[action_index].at;
+        self.restore_keyframe(|world, applied_count| world.now() <= action_time && applied_count <= action_index);
+        while self.timeline.applied_count < action_index && self.next_at().is_some_and(|next_at| next_at <= action_time)
+        {
             self.go_on();
         }
-        while self.world.next_at().is_some_and(|next| next <= at) && self.timeline.applied_count == action_index {
+        while self.world.next_at().is_some_and(|next_at| next_at <= action_time)
+            && self.timeline.applied_count == action_index
+        {
             self.go_on();
         }
-        self.idle_until(at);
+        self.idle_until(action_time);
         // The run is now just before the action, so discarding everything after this position removes the action.
-        self.fork();
+        self.fork_run();
         self.finish_seek();
         true
     }
@@ -353,8 +360,8 @@ impl Player {
         if !self.trace.get(id)?.kind.is_handled() {
             return None;
         }
-        let mut replay =
-            self.replay(self.history.latest_matching(|frame| frame.world.last_event() < id.get()), Trace::off());
+        let mut replay = self
+            .replay_from(self.history.latest_matching(|keyframe| keyframe.world.last_event() < id.get()), Trace::off());
         replay.world.watch(id);
         while replay.world.last_event() < id.get() {
             replay.go_on()?;
@@ -378,17 +385,20 @@ impl Player {
     }
 
     /// Returns a player that resumes from the latest keyframe before `event_id`, with tracing enabled.
-    pub(crate) fn replay_before(&self, event: u32) -> Self {
-        self.replay(self.history.latest_matching(|frame| frame.world.last_event() < event), Trace::default())
+    pub(crate) fn replay_before(&self, event_id: u32) -> Self {
+        self.replay_from(
+            self.history.latest_matching(|keyframe| keyframe.world.last_event() < event_id),
+            Trace::default(),
+        )
     }
 
     /// Returns the time of the next unanswered question, beyond which the run cannot advance.
     pub(crate) const fn question_time(&self) -> Option<Time> {
-        self.stops.question_at
+        self.stop_conditions.question_at
     }
 
     /// Creates a player that resumes from a keyframe. Its scenario is empty, so it has no monitor names.
-    fn replay(&self, keyframe: &Keyframe, trace: Trace) -> Self {
+    fn replay_from(&self, keyframe: &Keyframe, trace: Trace) -> Self {
         let mut replay = Self::without_history(Scenario::of(0), keyframe.world.clone(), self.timeline.clone());
         replay.timeline.applied_count = keyframe.applied_count;
         replay.trace = trace;
@@ -404,10 +414,10 @@ impl Player {
             trace: Trace::off(),
             history: History::default(),
             leader_history: LeaderHistory::default(),
-            stops: StopConditions::default(),
+            stop_conditions: StopConditions::default(),
             abandoned_run: None,
             furthest_time: Time::ZERO,
-            score: Score::default(),
+            expectations: Score::default(),
             version: 0,
             fork_count: 0,
         }

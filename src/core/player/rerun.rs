@@ -19,11 +19,11 @@ impl Player {
     /// Returns a scenario that restarts this run with new settings, and a summary of the parts that had to be removed.
     /// The story is kept only if its expectations still hold. Returns `None` if the settings are invalid.
     pub fn again(&self, settings: &Settings, keep_user_actions: bool) -> Option<(Scenario, Left)> {
-        let (mut scenario, mut removed) = settings.apply(&self.begun_anew(keep_user_actions))?;
+        let (mut scenario, mut removed_parts) = settings.apply(&self.begun_anew(keep_user_actions))?;
         if !is_story_valid(&scenario) {
-            removed.story |= scenario.forget_story();
+            removed_parts.story |= scenario.forget_story();
         }
-        Some((scenario, removed))
+        Some((scenario, removed_parts))
     }
 
     /// Returns this run's scenario, with or without the user's actions.

@@ -39,25 +39,25 @@ impl Timeline {
     /// Removes `old_entries` from the entries that have not been applied yet, and adds `new_entries` in time order.
     pub(super) fn replace_pending(&mut self, old_entries: &[Scripted], new_entries: Vec<Scripted>) {
         self.revision += 1;
-        let mut pending = self.entries.split_off(self.applied_count);
+        let mut pending_entries = self.entries.split_off(self.applied_count);
         for entry in old_entries {
-            if let Some(index) = pending.iter().rposition(|other| other == entry) {
-                pending.remove(index);
+            if let Some(index) = pending_entries.iter().rposition(|other| other == entry) {
+                pending_entries.remove(index);
             }
         }
-        pending.extend(new_entries);
-        pending.sort_by_cached_key(|entry| entry.at.0);
-        self.entries.extend(pending);
+        pending_entries.extend(new_entries);
+        pending_entries.sort_by_cached_key(|entry| entry.at.0);
+        self.entries.extend(pending_entries);
     }
 
     /// Removes the user's pending actions, and keeps the author's.
     pub(super) fn remove_pending_user_actions(&mut self) {
         self.revision += 1;
-        let mut position = 0;
+        let mut visited_count = 0;
         let applied_count = self.applied_count;
         self.entries.retain(|entry| {
-            position += 1;
-            position <= applied_count || entry.by == By::Author
+            visited_count += 1;
+            visited_count <= applied_count || entry.by == By::Author
         });
     }
 }

@@ -21,14 +21,14 @@ impl Player {
     pub fn wait_at_next_note(&mut self, after: Time) -> Option<Time> {
         let search_start = self.now().max(after);
         let question_times = self.scenario.asks.iter().map(|ask| ask.at);
-        self.stops.note_at = self.steps().chain(question_times).filter(|at| *at > search_start).min();
-        self.stops.note_at
+        self.stop_conditions.note_at = self.steps().chain(question_times).filter(|at| *at > search_start).min();
+        self.stop_conditions.note_at
     }
 
     /// Prevents the run from advancing past the first question at or after `from`, so that playback cannot reveal the
     /// answer.
     pub fn ask_from(&mut self, from: Time) {
-        self.stops.question_at = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
+        self.stop_conditions.question_at = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
     }
 
     /// Returns the text of the current note in `lang`.
@@ -38,15 +38,15 @@ impl Player {
 
     /// Sets or clears the time at which playback pauses.
     pub(crate) const fn pause_at(&mut self, at: Option<Time>) {
-        self.stops.note_at = at;
+        self.stop_conditions.note_at = at;
     }
 
     /// Replaces a question's default actions with those of the chosen answer. The run must not be past the question.
-    pub(crate) fn play_answer(&mut self, question_index: usize, answer_index: usize) {
+    pub(crate) fn schedule_answer_actions(&mut self, question_index: usize, answer_index: usize) {
         let script_for = |answer_index| self.scenario.answer_script(question_index, answer_index).to_vec();
         let (default_script, chosen_script) = (script_for(None), script_for(Some(answer_index)));
         if default_script != chosen_script {
-            self.fork();
+            self.fork_run();
             self.timeline.replace_pending(&default_script, chosen_script);
             self.version += 1;
         }
@@ -54,14 +54,14 @@ impl Player {
 
     /// Advances to the pending note if it is due by `until` and before the next event. Returns whether it did.
     pub(super) fn advance_to_note(&mut self, until: Time) -> bool {
-        let Some(at) = self.stops.note_at.filter(|at| *at <= until) else {
+        let Some(note_at) = self.stop_conditions.note_at.filter(|note_at| *note_at <= until) else {
             return false;
         };
-        if self.next_at().is_some_and(|next| next <= at) {
+        if self.next_at().is_some_and(|next_at| next_at <= note_at) {
             return false;
         }
-        self.idle_until(at);
-        self.stops.note_at = None;
+        self.idle_until(note_at);
+        self.stop_conditions.note_at = None;
         self.version += 1;
         true
     }
@@ -80,7 +80,7 @@ mod tests {
             let previous_time = player.now();
             let pause_at = player.wait_at_next_note(Time::ZERO);
             clock.play(10_000, player);
-            if pause_at.is_some_and(|next| player.now() == next) && previous_time < player.now() {
+            if pause_at.is_some_and(|at| player.now() == at) && previous_time < player.now() {
                 break;
             }
         }
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn the_run_cannot_pass_an_open_question() {
+    fn the_run_stops_at_an_unanswered_question() {
         let text = "monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*\nask 40s \"And now?\" 1* 2";
         let mut player = Player::new(read(text).expect("a scenario"));
         player.ask_from(Time::ZERO);

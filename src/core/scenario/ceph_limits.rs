@@ -35,21 +35,25 @@ impl Scenario {
     }
 }
 
-fn range_warning((name, (min, max), bounds): &OptionRange, option: &OptionInfo, scenario: &Scenario) -> Option<Said> {
+fn range_warning(
+    (name, (min, max), bound_texts): &OptionRange,
+    option: &OptionInfo,
+    scenario: &Scenario,
+) -> Option<Said> {
     let raw_value = option.get(&scenario.options);
     if (*min..=*max).contains(&raw_value) {
         return None;
     }
     let (scale, _) = crate::scenario::limits::option_scale_and_range(option.unit);
-    let value = Number::millionths(raw_value * u64::from(1_000_000 / scale)).to_string();
-    let [min_text, max_text] = *bounds;
+    let value_text = Number::millionths(raw_value * u64::from(1_000_000 / scale)).to_string();
+    let [min_text, max_text] = *bound_texts;
     let range_phrase = match (min_text, max_text) {
         ("", _) => Phrase::CephBelow,
         (_, "") => Phrase::CephAtLeast,
         _ => Phrase::CephBetween,
     };
     let range_phrase = range_phrase.with("lowest", min_text).with("highest", max_text);
-    Some(Phrase::CephRefusesOption.with("value", value).with("name", *name).with("range", range_phrase))
+    Some(Phrase::CephRefusesOption.with("value", value_text).with("name", *name).with("range", range_phrase))
 }
 
 #[cfg(test)]
@@ -64,8 +68,8 @@ mod tests {
 
     #[test]
     fn out_of_range_option_parses_with_warning() {
-        let suffix = "the simulation uses this value anyway.";
-        for (line, expected) in [
+        let expected_suffix = "the simulation uses this value anyway.";
+        for (line, expected_prefix) in [
             ("mon_lease_renew_interval_factor 0.999", ""),
             (
                 "mon_lease_renew_interval_factor 1",
@@ -94,12 +98,12 @@ mod tests {
             ),
         ] {
             let warnings = warnings_for(&["monitors 3\nedition modern\noption ", line].concat());
-            if expected.is_empty() {
+            if expected_prefix.is_empty() {
                 assert!(warnings.is_empty(), "{line}: {warnings:?}");
             } else {
                 assert_eq!(warnings.len(), 1, "{line}");
-                assert!(warnings[0].starts_with(expected), "{line}: {warnings:?}");
-                assert!(warnings[0].to_lowercase().ends_with(suffix), "{line}: {warnings:?}");
+                assert!(warnings[0].starts_with(expected_prefix), "{line}: {warnings:?}");
+                assert!(warnings[0].to_lowercase().ends_with(expected_suffix), "{line}: {warnings:?}");
             }
         }
     }

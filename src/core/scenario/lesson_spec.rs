@@ -82,11 +82,12 @@ impl QuestionKind {
 
 impl LessonSpec {
     pub(super) fn translations_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        let questions = self.questions.values_mut().flat_map(|question| {
-            let answers = question.answers.values_mut().flat_map(|answer| [&mut answer.text, &mut answer.because]);
-            answers.chain([&mut question.question])
+        let question_translations = self.questions.values_mut().flat_map(|question| {
+            let answer_translations =
+                question.answers.values_mut().flat_map(|answer| [&mut answer.text, &mut answer.because]);
+            answer_translations.chain([&mut question.question])
         });
-        self.notes.values_mut().chain(questions).chain([&mut self.title]).flat_map(BTreeMap::values_mut)
+        self.notes.values_mut().chain(question_translations).chain([&mut self.title]).flat_map(BTreeMap::values_mut)
     }
 
     /// Returns the actions of all answers and rules.
@@ -122,26 +123,27 @@ impl Scenario {
     }
 
     pub fn note_in(&self, note_index: usize, lang: Lang) -> &str {
-        let original = || self.notes.get(note_index).map_or("", |note| lang.told(&note.text));
-        find_translation(self.lesson.notes.get(&note_index), lang).unwrap_or_else(original)
+        let untranslated_text = || self.notes.get(note_index).map_or("", |note| lang.told(&note.text));
+        find_translation(self.lesson.notes.get(&note_index), lang).unwrap_or_else(untranslated_text)
     }
 
     pub fn question_in(&self, question_index: usize, lang: Lang) -> &str {
-        let original = || self.asks.get(question_index).map_or("", |ask| &ask.question);
-        find_translation(self.question_spec(question_index).map(|spec| &spec.question), lang).unwrap_or_else(original)
+        let untranslated_text = || self.asks.get(question_index).map_or("", |ask| &ask.question);
+        find_translation(self.question_spec(question_index).map(|spec| &spec.question), lang)
+            .unwrap_or_else(untranslated_text)
     }
 
     /// Returns the translated label of an answer, if there is one.
-    pub(crate) fn answer_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
+    pub(crate) fn translated_answer(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
         find_translation(self.answer_spec(question_index, answer_index).map(|spec| &spec.text), lang)
     }
 
     /// Returns the explanation of an answer in `lang`, or `None` if the answer has no explanation.
     pub fn because_in(&self, question_index: usize, answer_index: usize, lang: Lang) -> Option<&str> {
-        let original = self.asks.get(question_index)?.answers.get(answer_index)?.because.as_deref()?;
+        let untranslated_text = self.asks.get(question_index)?.answers.get(answer_index)?.because.as_deref()?;
         Some(
             find_translation(self.answer_spec(question_index, answer_index).map(|spec| &spec.because), lang)
-                .unwrap_or(original),
+                .unwrap_or(untranslated_text),
         )
     }
 
@@ -164,8 +166,8 @@ impl Scenario {
 
     /// Returns the actions of the answer with the given index. `None` selects the first correct answer, whose actions
     /// run unless the learner chooses another.
-    pub(crate) fn answer_script(&self, question: usize, answer: Option<usize>) -> &[Scripted] {
-        let answer = answer.or_else(|| self.asks.get(question)?.answers.iter().position(|answer| answer.right));
-        answer.and_then(|answer| self.answer_spec(question, answer)).map_or(&[], |spec| &spec.script)
+    pub(crate) fn answer_script(&self, question_index: usize, answer: Option<usize>) -> &[Scripted] {
+        let answer = answer.or_else(|| self.asks.get(question_index)?.answers.iter().position(|answer| answer.right));
+        answer.and_then(|answer| self.answer_spec(question_index, answer)).map_or(&[], |spec| &spec.script)
     }
 }

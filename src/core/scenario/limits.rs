@@ -50,6 +50,6 @@ pub(crate) const fn option_scale_and_range(unit: Unit) -> (u32, (u64, u64)) {
     }
 }
 
-pub(crate) const fn describe_time_limit(micros: u64) -> Phrase {
-    if micros == LATENCY_MAX { Phrase::DocHour } else { Phrase::DocDays }
+pub(crate) const fn describe_time_limit(limit_us: u64) -> Phrase {
+    if limit_us == LATENCY_MAX { Phrase::DocHour } else { Phrase::DocDays }
 }

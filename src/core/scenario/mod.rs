@@ -48,7 +48,7 @@ const MAX_SAVED_TIME_US: u64 = 10_000 * limits::TIME_MAX;
 /// Returns the document without its byte order mark if it is in the text format, or `None` if it is JSON. Fails if the
 /// document is empty or too large.
 fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
-    let is_saved_run = || ["\nengine ", "\"engine\""].iter().any(|word| document.contains(word));
+    let is_saved_run = || ["\nengine ", "\"engine\""].iter().any(|marker| document.contains(marker));
     if document.len() > SAVED_MAX || document.len() > limits::DOCUMENT_MAX && !is_saved_run() {
         return Err(DocError::new(Place::NOWHERE, Phrase::DocTooLong));
     }
@@ -62,7 +62,7 @@ fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
 /// Parses a scenario in monscope's own text or JSON format.
 pub(crate) fn parse(document: &str) -> Result<Scenario, DocError> {
     if let Some(text) = detect_text_format(document)? {
-        return format::read::scenario(&format::text::parse(text)?).map_err(DocError::without_path);
+        return format::read::read_scenario(&format::text::parse(text)?).map_err(DocError::without_path);
     }
     let mut cursor = Cursor::new(document.trim_start_matches('\u{feff}'));
     let value = syntax::json::parse_value(&mut cursor)?;
@@ -78,7 +78,7 @@ pub(crate) fn parse_value(value: &Value) -> Result<Scenario, DocError> {
     if Node::root(value).get("monscope").is_none() {
         return Err(DocError::new(value.at, Phrase::DocNoVersion).with_path("monscope".to_owned()));
     }
-    format::read::scenario(value)
+    format::read::read_scenario(value)
 }
 
 /// Returns the first line that is neither blank nor a comment.
@@ -90,13 +90,13 @@ pub(crate) fn first_statement(document: &str) -> Option<&str> {
 /// with `never`, and the conditions.
 pub fn read_conditions(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let line = ["expect by 0s ", &text.replace('\n', " ")].concat();
-    let result = format::text::parse(&line).and_then(|value| format::read::conditions(&value, scenario));
+    let result = format::text::parse(&line).and_then(|value| format::read::read_first_expectation(&value, scenario));
     result.map_err(|error| error.without_path().at(Place::NOWHERE))
 }
 
 /// Parses the arguments of a `compare` line, such as `option mon_lease 2s` or `at 12s kill 0`.
 pub fn read_change(text: &str, scenario: &Scenario) -> Result<Change, DocError> {
     let line = ["compare ", &text.replace('\n', " ")].concat();
-    let result = format::text::parse(&line).and_then(|value| format::read::change(&value, scenario));
+    let result = format::text::parse(&line).and_then(|value| format::read::read_change(&value, scenario));
     result.map_err(|error| error.without_path().at(Place::NOWHERE))
 }

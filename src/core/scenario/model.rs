@@ -162,23 +162,23 @@ pub struct Then {
 impl Every {
     /// Returns the total number of actions that this line expands to.
     pub fn count(&self) -> u64 {
-        let rounds = self.to.since(self.from).0 / self.period.0.max(1) + 1;
-        rounds.saturating_mul(1 + self.then.len() as u64)
+        let repetition_count = self.to.since(self.from).0 / self.period.0.max(1) + 1;
+        repetition_count.saturating_mul(1 + self.then.len() as u64)
     }
 
     pub(crate) fn expand_into(&self, script: &mut Vec<Scripted>) {
-        let mut round_start = self.from;
-        while round_start <= self.to {
-            let mut at = round_start;
-            let mut push = |at, action: &Action| {
+        let mut repetition_start = self.from;
+        while repetition_start <= self.to {
+            let mut at = repetition_start;
+            let mut push_action = |at, action: &Action| {
                 script.push(Scripted { at, action: action.clone(), by: By::Author });
             };
-            push(at, &self.action);
+            push_action(at, &self.action);
             for follow_up in &self.then {
                 at += follow_up.after;
-                push(at, &follow_up.action);
+                push_action(at, &follow_up.action);
             }
-            round_start += Span(self.period.0.max(1));
+            repetition_start += Span(self.period.0.max(1));
         }
     }
 }
@@ -209,7 +209,7 @@ pub enum When {
 impl When {
     pub const fn time(self) -> Time {
         match self {
-            Self::At(t) | Self::By(t) => t,
+            Self::At(time) | Self::By(time) => time,
         }
     }
 }
@@ -317,8 +317,8 @@ pub enum Led {
 impl Scenario {
     /// Creates a scenario with an already formed cluster of `monitor_count` monitors, default settings and an empty
     /// script.
-    pub fn of(n: usize) -> Self {
-        Self { monitors: (0..n).map(MonSpec::nth).collect(), monmap_epoch: 1, ..Self::default() }
+    pub fn of(monitor_count: usize) -> Self {
+        Self { monitors: (0..monitor_count).map(MonSpec::nth).collect(), monmap_epoch: 1, ..Self::default() }
     }
 
     /// Returns `min_mon_release`, or its default if unset. The default is the edition's release. If every initial

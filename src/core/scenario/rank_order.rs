@@ -13,7 +13,7 @@ impl Scenario {
     /// Returns all monitors, including those outside the initial monmap, sorted by address or as listed, depending on
     /// `rank_order`. Every monmap ranks its members in this order.
     pub fn by_addr(&self) -> Vec<MonId> {
-        addr_order(&self.monitors, self.rank_order)
+        ordered_mon_ids(&self.monitors, self.rank_order)
     }
 
     /// Returns a monitor's initial rank, or `None` if it is not in the initial monmap.
@@ -40,17 +40,17 @@ impl Scenario {
 
 /// Returns the initial monmap members in rank order, followed by the other monitors.
 pub fn rank_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
-    let mut ids = addr_order(monitors, order);
+    let mut ids = ordered_mon_ids(monitors, order);
     ids.sort_by_cached_key(|id| u64::from(!monitors[id.index()].seat));
     ids
 }
 
 /// Returns all monitor ids. `ByAddress` sorts them by address and then by name, as Luminous does.
-fn addr_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
+fn ordered_mon_ids(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
     let mut ids: Vec<MonId> = (0..monitors.len()).map(|i| MonId(i as u8)).collect();
     if order == RankOrder::ByAddress {
-        let keys: Vec<_> = monitors.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
-        ids.sort_by_cached_key(|id| keys.iter().filter(|key| **key < keys[id.index()]).count() as u64);
+        let sort_keys: Vec<_> = monitors.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
+        ids.sort_by_cached_key(|id| sort_keys.iter().filter(|key| **key < sort_keys[id.index()]).count() as u64);
     }
     ids
 }
@@ -61,8 +61,10 @@ fn addr_order(monitors: &[MonSpec], order: RankOrder) -> Vec<MonId> {
 pub fn addr_key(addr: &str) -> (bool, u128, u16, String) {
     use std::net::SocketAddr;
     match addr.split('/').next().unwrap_or(addr).parse::<SocketAddr>() {
-        Ok(SocketAddr::V4(a)) => (false, u128::from(u32::from(*a.ip())), a.port(), String::new()),
-        Ok(SocketAddr::V6(a)) => (true, u128::from(*a.ip()), a.port(), String::new()),
+        Ok(SocketAddr::V4(socket_addr)) => {
+            (false, u128::from(u32::from(*socket_addr.ip())), socket_addr.port(), String::new())
+        }
+        Ok(SocketAddr::V6(socket_addr)) => (true, u128::from(*socket_addr.ip()), socket_addr.port(), String::new()),
         Err(_) => (true, u128::MAX, 0, addr.to_owned()),
     }
 }

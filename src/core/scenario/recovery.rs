@@ -27,28 +27,28 @@ pub(crate) struct PartialParse {
 
 /// Parses `document`. In the text format, skips each invalid line and continues, so that all errors are reported.
 pub(crate) fn parse_with_recovery(document: &str) -> PartialParse {
-    let mut result = PartialParse::default();
-    let outcome = match detect_text_format(document) {
-        Ok(Some(text)) => result.read_text(text),
-        _ => super::parse(document).map(|scenario| result.scenario = Some(scenario)),
+    let mut partial_parse = PartialParse::default();
+    let parse_result = match detect_text_format(document) {
+        Ok(Some(text)) => partial_parse.parse_valid_lines(text),
+        _ => super::parse(document).map(|scenario| partial_parse.scenario = Some(scenario)),
     };
-    result.errors.sort_by_cached_key(|error| u64::from(error.line));
-    result.errors.truncate(MAX_ERRORS);
-    result.errors.extend(outcome.err());
-    result
+    partial_parse.errors.sort_by_cached_key(|error| u64::from(error.line));
+    partial_parse.errors.truncate(MAX_ERRORS);
+    partial_parse.errors.extend(parse_result.err());
+    partial_parse
 }
 
 impl PartialParse {
     /// Parses `text`, skipping invalid lines and adding their errors to `errors`. Returns `Err` only for an error that
     /// belongs to no single line.
-    fn read_text(&mut self, text: &str) -> Result<(), DocError> {
+    fn parse_valid_lines(&mut self, text: &str) -> Result<(), DocError> {
         for _ in 0..(MAX_REPARSED_BYTES / text.len()).clamp(2, MAX_ERRORS) {
-            let (tree, errors) = format::text::parse_lines(text, &mut self.skipped_lines, MAX_ERRORS);
+            let (tree, errors) = format::text::parse_skipping_errors(text, &mut self.skipped_lines, MAX_ERRORS);
             self.errors.extend(errors);
             if self.errors.len() > MAX_ERRORS {
                 break;
             }
-            let error = match format::read::scenario(&tree) {
+            let error = match format::read::read_scenario(&tree) {
                 Ok(scenario) => {
                     (self.scenario, self.tree) = (Some(scenario), Some(tree));
                     return Ok(());

@@ -33,63 +33,70 @@ impl Scenario {
                 _ => false,
             })
         };
-        let unstarted_names = self.join_names(|id| {
+        let unstarted_names = self.join_mon_names_where(|id| {
             let mon = &self.monitors[id.index()];
             mon.seat && mon.starts == Starts::Up && !is_ever_started(id)
         });
-        unstarted_names.map(|mons| Phrase::RemarkDown.with("mons", mons))
+        unstarted_names.map(|mon_names| Phrase::RemarkDown.with("mons", mon_names))
     }
 
     /// Warns about disallowed leaders in a cluster that only uses the classic strategy, which ignores that list.
     fn check_ignored_disallow(&self, timeline: &[Scripted]) -> Option<Said> {
         let sets_non_classic_strategy =
-            |entry: &Scripted| matches!(entry.action, Action::SetStrategy(next) if next != Strategy::Classic);
+            |scripted: &Scripted| matches!(scripted.action, Action::SetStrategy(new) if new != Strategy::Classic);
         if self.strategy != Strategy::Classic || timeline.iter().any(sets_non_classic_strategy) {
             return None;
         }
         let is_disallowed = |id| {
-            let is_disallow = |scripted: &Scripted| scripted.action == Action::Disallow(id);
-            self.disallowed.contains(&id) || timeline.iter().any(is_disallow)
+            let disallows_this_mon = |scripted: &Scripted| scripted.action == Action::Disallow(id);
+            self.disallowed.contains(&id) || timeline.iter().any(disallows_this_mon)
         };
-        let mons = self.join_names(is_disallowed)?;
-        Some(Phrase::RemarkUnheeded.with("mons", mons))
+        let mon_names = self.join_mon_names_where(is_disallowed)?;
+        Some(Phrase::RemarkUnheeded.with("mons", mon_names))
     }
 
     /// Warns if there is a tiebreaker, but fewer than two sites besides the tiebreaker's own.
     fn check_stretch_sites(&self) -> Option<Said> {
         let tiebreaker = &self.monitors[self.tiebreaker?.index()];
-        let mut sites = self.monitors.iter().filter_map(|mon| {
+        let mut data_sites = self.monitors.iter().filter_map(|mon| {
             let site = mon.location.as_ref();
             site.filter(|site| tiebreaker.location.as_ref() != Some(site))
         });
-        let first_site = sites.next();
-        let is_stretched = first_site.is_some_and(|first_site| sites.any(|site| site != first_site));
-        (!is_stretched).then(|| Phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str()))
+        let first_site = data_sites.next();
+        let has_two_data_sites = first_site.is_some_and(|first_site| data_sites.any(|site| site != first_site));
+        (!has_two_data_sites).then(|| Phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str()))
     }
 
     /// Warns about monitors that cannot start because `min_mon_release` was left at its default.
     fn check_release_too_new(&self) -> Option<Said> {
-        let min_release = self.min_release.is_none().then(|| self.effective_min_release())?;
+        let default_min_release = self.min_release.is_none().then(|| self.effective_min_release())?;
         let exits_on_boot = |id: MonId| {
-            self.monitors[id.index()].release.is_some_and(|release| !self.edition.can_use_map_of(release, min_release))
+            self.monitors[id.index()]
+                .release
+                .is_some_and(|release| !self.edition.can_use_map_of(release, default_min_release))
         };
-        Some(Phrase::RemarkTooNew.with("mons", self.join_names(exits_on_boot)?).with("release", min_release.name()))
+        Some(
+            Phrase::RemarkTooNew
+                .with("mons", self.join_mon_names_where(exits_on_boot)?)
+                .with("release", default_min_release.name()),
+        )
     }
 
     /// Warns about options that have no effect in the simulator, in this edition or in this cluster.
     fn check_unused_options(&self, warnings: &mut Vec<Said>) {
-        let groups = Group::ALL.into_iter().filter(|group| group.is_modern());
-        let modern_settings: Vec<Setting> = groups.flat_map(Group::settings).collect();
+        let modern_groups = Group::ALL.into_iter().filter(|group| group.is_modern());
+        let modern_settings: Vec<Setting> = modern_groups.flat_map(Group::settings).collect();
         let defaults = Options::default();
         for option in OPTIONS {
             let setting = Setting::named(option.name);
-            let is_strategy = option.unit == Unit::Strategy;
-            let is_modern = is_strategy || setting.is_some_and(|setting| modern_settings.contains(&setting));
+            let is_strategy_option = option.unit == Unit::Strategy;
+            let needs_modern_edition =
+                is_strategy_option || setting.is_some_and(|setting| modern_settings.contains(&setting));
             let phrase = match self.edition {
                 _ if option.get(&self.options) == option.get(&defaults) => continue,
                 _ if option.idle => Phrase::RemarkIdle,
-                Edition::Luminous if is_modern => Phrase::RemarkModern,
-                Edition::Modern if is_strategy && !self.is_new() => Phrase::RemarkNewOnly,
+                Edition::Luminous if needs_modern_edition => Phrase::RemarkModern,
+                Edition::Modern if is_strategy_option && !self.is_new() => Phrase::RemarkNewOnly,
                 _ => continue,
             };
             warnings.push(phrase.with("option", option.name));
@@ -97,7 +104,7 @@ impl Scenario {
     }
 
     /// Lists the monitors that match `predicate`, as in "mon.a, mon.b". Returns `None` if none match.
-    fn join_names(&self, predicate: impl Fn(MonId) -> bool) -> Option<String> {
+    fn join_mon_names_where(&self, predicate: impl Fn(MonId) -> bool) -> Option<String> {
         let ids = (0..self.monitors.len()).map(|index| MonId(index as u8)).filter(|id| predicate(*id));
         let names: Vec<String> = ids.map(|id| ["mon.", &self.monitors[id.index()].name].concat()).collect();
         (!names.is_empty()).then(|| names.join(", "))

@@ -57,12 +57,14 @@ impl Scenario {
     /// Returns a copy without notes, questions, expectations or `compare` lines. Actions that the user added
     /// interactively become ordinary scripted actions.
     pub fn plain(&self) -> Self {
-        let mut plain = Self { expects: Vec::new(), compare: Vec::new(), ..self.clone() };
-        plain.script.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
-        plain.script.sort_by_cached_key(|scripted| scripted.at.0);
-        plain.script.iter_mut().for_each(|scripted| scripted.by = By::Author);
-        plain.forget_story();
-        plain
+        let mut scenario = Self { expects: Vec::new(), compare: Vec::new(), ..self.clone() };
+        scenario
+            .script
+            .extend((0..self.asks.len()).flat_map(|question_index| self.answer_script(question_index, None)).cloned());
+        scenario.script.sort_by_cached_key(|scripted| scripted.at.0);
+        scenario.script.iter_mut().for_each(|scripted| scripted.by = By::Author);
+        scenario.forget_story();
+        scenario
     }
 
     /// Returns the time at which the comparison ends, if any.
@@ -75,17 +77,17 @@ impl Scenario {
     ///
     /// Build all variants from this copy, so that they differ only in the changes themselves.
     pub fn prepared_for(&self, changes: &[Change]) -> Result<Self, Said> {
-        let mut prepared = self.clone();
+        let mut baseline = self.clone();
         for change in changes {
             match change {
-                Change::Strategy(_) => prepared.apply(&Change::Edition(Edition::Modern))?,
-                Change::Loss(share) if *share > Share::NONE && !prepared.network.session.may_lose() => {
-                    prepared.network.session = Session::Messenger;
+                Change::Strategy(_) => baseline.apply_change(&Change::Edition(Edition::Modern))?,
+                Change::Loss(loss_rate) if *loss_rate > Share::NONE && !baseline.network.session.may_lose() => {
+                    baseline.network.session = Session::Messenger;
                 }
                 _ => {}
             }
         }
-        Ok(prepared)
+        Ok(baseline)
     }
 
     /// Returns the [`plain`](Self::plain) scenario with these changes, applied in order.
@@ -94,7 +96,7 @@ impl Scenario {
     /// Fails if the script cannot be played with the changes, for example because it names a removed monitor.
     pub fn variant(&self, changes: &[Change]) -> Result<Self, Said> {
         let mut variant = self.plain();
-        changes.iter().try_for_each(|change| variant.apply(change))?;
+        changes.iter().try_for_each(|change| variant.apply_change(change))?;
         variant.apply_default_strategy(self, changes);
         Ok(variant)
     }
@@ -110,9 +112,9 @@ impl Scenario {
         let mut second_run = self.variant(&script_changes)?;
         for change in &setting_changes {
             if let Change::Monitors(count) = change {
-                second_run.narrow_partitions(*count);
+                second_run.restrict_partitions_to(*count);
             }
-            second_run.apply(change)?;
+            second_run.apply_change(change)?;
         }
         second_run.apply_default_strategy(self, &setting_changes);
         Ok(second_run)
@@ -120,47 +122,47 @@ impl Scenario {
 
     /// Returns the strategy that this scenario has without a `strategy` line.
     fn default_strategy(&self) -> Strategy {
-        let configured =
+        let configured_strategy =
             Strategy::ALL.into_iter().find(|strategy| *strategy as u64 == self.options.mon_election_default_strategy);
-        configured.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
+        configured_strategy.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
     }
 
     /// Sets the strategy from `mon_election_default_strategy`, unless one was chosen explicitly. This is needed after a
     /// change to the options, because otherwise only the parser applies that option.
     fn apply_default_strategy(&mut self, original: &Self, changes: &[Change]) {
-        let is_explicit = original.strategy != original.default_strategy()
+        let has_explicit_strategy = original.strategy != original.default_strategy()
             || changes.iter().any(|change| matches!(change, Change::Strategy(_)));
-        if !is_explicit {
+        if !has_explicit_strategy {
             self.strategy = self.default_strategy();
         }
     }
 
     fn partitions_mut(&mut self) -> impl Iterator<Item = &mut Vec<Vec<MonId>>> {
-        let repeated = self.every.iter_mut().flat_map(|every| {
+        let repeated_actions = self.every.iter_mut().flat_map(|every| {
             std::iter::once(&mut every.action).chain(every.then.iter_mut().map(|then| &mut then.action))
         });
-        let actions = self.script.iter_mut().map(|scripted| &mut scripted.action).chain(repeated);
+        let actions = self.script.iter_mut().map(|scripted| &mut scripted.action).chain(repeated_actions);
         actions.filter_map(|action| if let Action::Partition { groups, .. } = action { Some(groups) } else { None })
     }
 
     /// Restricts each partition to the first `count` monitors, provided that at least two groups remain.
-    fn narrow_partitions(&mut self, count: usize) {
+    fn restrict_partitions_to(&mut self, count: usize) {
         let removed_indices = count..self.seats();
         for groups in self.partitions_mut() {
             let remaining_members = |group: &Vec<MonId>| {
                 group.iter().copied().filter(|mon| !removed_indices.contains(&mon.index())).collect()
             };
-            let narrowed: Vec<Vec<MonId>> =
+            let remaining_groups: Vec<Vec<MonId>> =
                 groups.iter().map(remaining_members).filter(|group: &Vec<MonId>| !group.is_empty()).collect();
-            if narrowed.len() > 1 {
-                *groups = narrowed;
+            if remaining_groups.len() > 1 {
+                *groups = remaining_groups;
             }
         }
     }
 
     /// Adds the new monitors to the largest group of each network partition, because a monitor in no group could reach
     /// every side. Skips partitions that already omit one of the `old_count` original monitors.
-    fn widen_partitions(&mut self, old_count: usize) {
+    fn add_new_mons_to_partitions(&mut self, old_count: usize) {
         let added_indices = old_count..self.seats();
         for groups in self.partitions_mut() {
             let covers_all_monitors =
@@ -189,7 +191,7 @@ impl Scenario {
         }
     }
 
-    fn apply(&mut self, change: &Change) -> Result<(), Said> {
+    fn apply_change(&mut self, change: &Change) -> Result<(), Said> {
         match change {
             Change::Edition(Edition::Luminous) if self.strategy != Strategy::Classic => {
                 return Err(Phrase::VariantNeedsModern.into());
@@ -200,19 +202,19 @@ impl Scenario {
                 let old_count = self.seats();
                 self.check_referenced_monitors(*count)?;
                 self.apply_setting(Setting::Monitors, &count.to_string())?;
-                self.widen_partitions(old_count);
+                self.add_new_mons_to_partitions(old_count);
             }
             Change::Option(index, value) => OPTIONS[*index].set(&mut self.options, *value),
-            Change::Latency(shortest, longest) => self.network.latency = (*shortest, *longest),
-            Change::Loss(share) => self.network.loss = *share,
+            Change::Latency(min_latency, max_latency) => self.network.latency = (*min_latency, *max_latency),
+            Change::Loss(loss_rate) => self.network.loss = *loss_rate,
             Change::With(at, action) => {
                 let index = self.script.partition_point(|scripted| scripted.at <= *at);
                 self.script.insert(index, Scripted { at: *at, action: action.clone(), by: By::Author });
             }
             Change::Real(_) => {}
-            Change::Until(until) => {
+            Change::Until(end_time) => {
                 (self.script, self.every) = (self.timeline(), Vec::new());
-                self.script.retain(|scripted| scripted.at <= *until);
+                self.script.retain(|scripted| scripted.at <= *end_time);
             }
             Change::Without(at, action) => {
                 (self.script, self.every) = (self.timeline(), Vec::new());
@@ -227,14 +229,14 @@ impl Scenario {
     fn apply_setting(&mut self, setting: Setting, text: &str) -> Result<(), Said> {
         let mut settings = Settings::of(self);
         settings.set(setting, text);
-        let (changed, dropped) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
+        let (updated_scenario, dropped) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
         if dropped.tiebreaker && setting == Setting::Monitors {
             return Err(Phrase::VariantNoTiebreaker.into());
         }
         if dropped.rules || dropped.tiebreaker || !dropped.script.is_empty() {
             return Err(Phrase::VariantNeedsModern.into());
         }
-        *self = changed;
+        *self = updated_scenario;
         Ok(())
     }
 

@@ -3,7 +3,7 @@
 //! Each output follows a `$ COMMAND` heading, and a failure adds `[exit status N]`. Status 124 means that a query to
 //! Ceph timed out. Status 137 means that a tool hung before reaching Ceph and was killed.
 
-use super::{Command, Install, Method, Target};
+use super::{Command, CommandTarget, Install, Method};
 
 /// The number of log lines to collect per monitor. It must well exceed the several hundred that RocksDB logs at
 /// startup.
@@ -13,7 +13,7 @@ const TIMEOUT_COMMAND: &str = "timeout -s KILL 45";
 /// arguments can be passwords or private keys.
 ///
 /// Logged `mon` and `quorum` commands are kept, because they help the diagnosis and contain no secrets.
-const MASK_SECRETS: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0-9+/\\=]*,KEY_REDACTED,g' \
+const REDACT_SECRETS_COMMAND: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0-9+/\\=]*,KEY_REDACTED,g' \
     -e 's/(type=key val=|decode key |--key[= ]).*/\1KEY_REDACTED/' \
     -e '/"prefix": ?"(mon |quorum)/!s/[{].*"prefix".*/REDACTED/'"#;
 
@@ -22,7 +22,7 @@ const MASK_SECRETS: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0
 /// The script is a here-document, so it neither depends on nor changes the shell into which it is pasted. Display it
 /// without indentation, or the shell will not recognize the closing `EOF`.
 pub fn collection_script(install: &Install) -> String {
-    let target = Target { name: "$name", fsid: "$fsid", ..Target::new(install, "", None, None) };
+    let target = CommandTarget { name: "$name", fsid: "$fsid", ..CommandTarget::new(install, "", None, None) };
     let timeout_prefix = match target.method {
         // Use `timeout` only if it exists, because `kubectl` may run on macOS, which lacks it.
         Method::Rook => format!("$(command -v timeout >/dev/null && echo {TIMEOUT_COMMAND})"),
@@ -42,7 +42,7 @@ run() {{
   $limit "$@" </dev/null 2>&1 || {{ echo "[exit status $?]"; false; }}
 }}
 mask() {{
-  {MASK_SECRETS}
+  {REDACT_SECRETS_COMMAND}
 }}
 {discovery_code}
 [ -n "$monitors" ] || {{ echo "No monitors were found." >&2; exit 1; }}
@@ -58,10 +58,10 @@ EOF"#
 
 /// Returns shell code that lists the host's monitors in `$monitors`. It prefers systemd units to data directories,
 /// because a directory may be missing or may only be a backup.
-fn build_discovery_code(target: &Target<'_>) -> String {
+fn build_discovery_code(target: &CommandTarget<'_>) -> String {
     let list_units = |pattern: &str, prefix: &str| {
-        let list = format!("$limit systemctl list-units --all --plain '{pattern}'");
-        format!("monitors=$({list} |\n  sed -En 's/^[* ]*{prefix}(.*)\\.service +(loaded|masked).*/\\1/p')")
+        let list_command = format!("$limit systemctl list-units --all --plain '{pattern}'");
+        format!("monitors=$({list_command} |\n  sed -En 's/^[* ]*{prefix}(.*)\\.service +(loaded|masked).*/\\1/p')")
     };
     let list_data_dirs =
         format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.data_dir("").trim_end_matches("/ceph-"));
@@ -73,24 +73,29 @@ fn build_discovery_code(target: &Target<'_>) -> String {
         Method::Cephadm => list_units("ceph-*@mon.*", "ceph-"),
         Method::MicroCeph => list_data_dirs,
         Method::Rook => {
-            let list = target.kubectl("get deploy -l 'app=rook-ceph-mon,!mon_canary'");
-            format!("monitors=$($limit {list} \\\n  -o 'jsonpath={{.items[*].metadata.labels.mon}}' </dev/null)")
+            let list_command = target.kubectl("get deploy -l 'app=rook-ceph-mon,!mon_canary'");
+            format!(
+                "monitors=$($limit {list_command} \\\n  -o 'jsonpath={{.items[*].metadata.labels.mon}}' </dev/null)"
+            )
         }
     }
 }
 
 /// Returns the commands that query one monitor. The log is read last, so that it includes the moment of the status
 /// query.
-fn build_monitor_queries(target: &Target<'_>) -> Vec<String> {
+fn build_monitor_queries(target: &CommandTarget<'_>) -> Vec<String> {
     let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.systemd_unit() };
-    let socket_query = |query: &str| match target.method {
+    let build_socket_query = |query: &str| match target.method {
         // Run `timeout` inside the container. Killing the outer command would leave the query running.
         Method::Cephadm | Method::Rook => format!("$enter timeout 10 ceph daemon mon.$name {query}"),
         _ => target.daemon_command(query),
     };
-    let status_queries =
-        format!("run {} &&\n      run {}", socket_query("mon_status"), socket_query("connection scores dump"));
-    let host_commands = |log_dir: &str| {
+    let status_queries = format!(
+        "run {} &&\n      run {}",
+        build_socket_query("mon_status"),
+        build_socket_query("connection scores dump")
+    );
+    let build_host_commands = |log_dir: &str| {
         vec![
             status_queries.clone(),
             // Include the journal, because a monitor that fails to start may exit before flushing its log.
@@ -100,8 +105,8 @@ fn build_monitor_queries(target: &Target<'_>) -> Vec<String> {
         ]
     };
     match target.method {
-        Method::Packages | Method::Proxmox => host_commands("/var/log/ceph"),
-        Method::MicroCeph => host_commands("/var/snap/microceph/common/logs"),
+        Method::Packages | Method::Proxmox => build_host_commands("/var/log/ceph"),
+        Method::MicroCeph => build_host_commands("/var/snap/microceph/common/logs"),
         Method::Cephadm => vec![
             "fsid=${unit%%@*} name=${unit#*@mon.}".into(),
             r#"enter="cephadm enter --fsid $fsid --name mon.$name --""#.into(),
@@ -111,19 +116,19 @@ fn build_monitor_queries(target: &Target<'_>) -> Vec<String> {
             format!("run journalctl -u {unit} -n {MAX_LOG_LINES} -o short-iso-precise"),
         ],
         Method::Rook => {
-            let container = format!("{} -c mon --pod-running-timeout=5s", target.deployment());
+            let container_args = format!("{} -c mon --pod-running-timeout=5s", target.deployment());
             vec![
-                format!(r#"enter="{}""#, target.kubectl(&format!("exec {container} --"))),
+                format!(r#"enter="{}""#, target.kubectl(&format!("exec {container_args} --"))),
                 status_queries,
                 format_run_line(Command::ServiceStatus, target),
                 "run $enter df -h /var/lib/ceph/mon/ceph-$name".into(),
-                format!("run {}", target.kubectl(&format!("logs {container} --tail={MAX_LOG_LINES}"))),
+                format!("run {}", target.kubectl(&format!("logs {container_args} --tail={MAX_LOG_LINES}"))),
             ]
         }
     }
 }
 
-fn build_cluster_queries(target: &Target<'_>) -> String {
+fn build_cluster_queries(target: &CommandTarget<'_>) -> String {
     let precondition = match target.method {
         // Run the cluster queries only if there is an admin keyring. Only hosts with the `_admin` label have one.
         Method::Cephadm => Some("run ls /etc/ceph/ceph.client.admin.keyring".into()),
@@ -137,6 +142,6 @@ fn build_cluster_queries(target: &Target<'_>) -> String {
 }
 
 /// Formats a call to the script's `run` function, which prints a heading and then runs `command`.
-fn format_run_line(command: Command, target: &Target<'_>) -> String {
+fn format_run_line(command: Command, target: &CommandTarget<'_>) -> String {
     format!("run {}", command.lines(target).concat())
 }

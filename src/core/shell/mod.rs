@@ -54,10 +54,10 @@ pub(crate) enum Command {
     Journal,
     KernelLog,
     /// Lists the operations that the monitor is processing.
-    Operations,
+    InFlightOps,
     CpuInfo,
     /// Shows the configured monitor addresses (`mon_host`).
-    MonHost,
+    MonHostConfig,
     DescribeContainer,
     MonStatus,
     ConnectionScores,
@@ -66,9 +66,9 @@ pub(crate) enum Command {
     ListStore,
     DiskSpace,
     DiskLatency,
-    Memory,
+    MemoryUsage,
     TimeSource,
-    Addresses,
+    HostAddresses,
     ListeningPorts,
     TestPorts,
     TestMtu,
@@ -101,7 +101,7 @@ pub(crate) enum Command {
 }
 
 /// The monitor that a command applies to. Every field is validated, and so is safe to include in a shell command.
-pub(crate) struct Target<'a> {
+pub(crate) struct CommandTarget<'a> {
     method: Method,
     namespace: &'a str,
     name: &'a str,
@@ -109,7 +109,7 @@ pub(crate) struct Target<'a> {
     address: Option<SocketAddr>,
 }
 
-impl<'a> Target<'a> {
+impl<'a> CommandTarget<'a> {
     pub(crate) fn new(install: &'a Install, name: &'a str, fsid: Option<&'a str>, address: Option<&str>) -> Self {
         let namespace = install.namespace.as_deref().unwrap_or("rook-ceph");
         Self {
@@ -121,13 +121,13 @@ impl<'a> Target<'a> {
         }
     }
 
-    fn host(&self) -> String {
+    fn ip_or_placeholder(&self) -> String {
         self.address.map_or_else(|| "ADDRESS".to_owned(), |address| address.ip().to_string())
     }
 
     /// Returns the ports to test for connectivity. For the default v1 port, also returns the v2 port: monitors prefer
     /// v2, but monscope's parsers keep only the v1 address.
-    fn ports(&self) -> Vec<u16> {
+    fn ports_to_test(&self) -> Vec<u16> {
         match self.address.map(|address| address.port()) {
             None | Some(MSGR1_PORT) => vec![MSGR2_PORT, MSGR1_PORT],
             Some(port) => vec![port],
@@ -159,7 +159,7 @@ impl<'a> Target<'a> {
         format!("deploy/rook-ceph-mon-{}", self.name)
     }
 
-    fn scale_to_zero(&self) -> String {
+    fn scale_to_zero_command(&self) -> String {
         self.kubectl(&format!("scale {} --replicas=0", self.deployment()))
     }
 
@@ -217,10 +217,10 @@ impl Command {
     }
 
     /// Returns the lines to run, in order, or none if the installation has no equivalent command.
-    pub(crate) fn lines(self, target: &Target<'_>) -> Vec<String> {
+    pub(crate) fn lines(self, target: &CommandTarget<'_>) -> Vec<String> {
         use Method::*;
-        let Target { method, name, .. } = *target;
-        let (unit, store, deployment) = (target.systemd_unit(), target.data_dir(name), target.deployment());
+        let CommandTarget { method, name, .. } = *target;
+        let (unit, data_dir, deployment) = (target.systemd_unit(), target.data_dir(name), target.deployment());
         let line = match (self, method) {
             (Self::ServiceStatus, Rook) => target.kubectl(&format!("get pods -l mon={name}")),
             (Self::ServiceStatus, MicroCeph) => "snap services microceph.mon".into(),
@@ -235,12 +235,12 @@ impl Command {
             (Self::Journal, _) => format!("journalctl -u {unit} -n 100"),
             (Self::DescribeContainer, Rook) => target.kubectl(&format!("describe pods -l mon={name}")),
             (Self::DescribeContainer, _) => return Self::Journal.lines(target),
-            (Self::Operations, _) => target.daemon_command(r#"ops | grep -E '"(description|age|num_ops)"'"#),
+            (Self::InFlightOps, _) => target.daemon_command(r#"ops | grep -E '"(description|age|num_ops)"'"#),
             (Self::CpuInfo, _) => "lscpu".into(),
-            (Self::MonHost, Rook) => target.kubectl("get configmap rook-ceph-mon-endpoints -o yaml"),
-            (Self::MonHost, Cephadm) => format!("grep 'mon.host' {store}/config"),
-            (Self::MonHost, MicroCeph) => "grep 'mon.host' /var/snap/microceph/current/conf/ceph.conf".into(),
-            (Self::MonHost, _) => "grep 'mon.host' /etc/ceph/ceph.conf".into(),
+            (Self::MonHostConfig, Rook) => target.kubectl("get configmap rook-ceph-mon-endpoints -o yaml"),
+            (Self::MonHostConfig, Cephadm) => format!("grep 'mon.host' {data_dir}/config"),
+            (Self::MonHostConfig, MicroCeph) => "grep 'mon.host' /var/snap/microceph/current/conf/ceph.conf".into(),
+            (Self::MonHostConfig, _) => "grep 'mon.host' /etc/ceph/ceph.conf".into(),
             (Self::PlacementGroups, _) => target.cluster_query("pg stat"),
             (Self::OsdsDown, _) => target.cluster_query("osd tree down"),
             (Self::KernelLog, _) => "journalctl -k -n 100".into(),
@@ -256,16 +256,20 @@ impl Command {
             (Self::KeyChecksum, Rook) => target.kubectl(&format!(
                 "exec {deployment} -c mon -- {EXTRACT_KEY_COMMAND} /var/lib/ceph/mon/ceph-{name}/keyring | sha256sum"
             )),
-            (Self::KeyChecksum, _) => format!("{EXTRACT_KEY_COMMAND} {store}/keyring | sha256sum"),
-            (Self::ListStore, _) => format!("ls -l {store} {store}/store.db"),
-            (Self::DiskSpace, _) => format!("df -h {store}"),
+            (Self::KeyChecksum, _) => format!("{EXTRACT_KEY_COMMAND} {data_dir}/keyring | sha256sum"),
+            (Self::ListStore, _) => format!("ls -l {data_dir} {data_dir}/store.db"),
+            (Self::DiskSpace, _) => format!("df -h {data_dir}"),
             (Self::DiskLatency, _) => "iostat -x 1 5".into(),
-            (Self::Memory, _) => "free -h".into(),
+            (Self::MemoryUsage, _) => "free -h".into(),
             (Self::TimeSource, _) => "timedatectl".into(),
-            (Self::Addresses, _) => "ip addr".into(),
+            (Self::HostAddresses, _) => "ip addr".into(),
             (Self::ListeningPorts, _) => "ss -ltnp".into(),
             (Self::TestPorts, _) => {
-                return target.ports().iter().map(|port| format!("nc -zv -w 5 {} {port}", target.host())).collect();
+                return target
+                    .ports_to_test()
+                    .iter()
+                    .map(|port| format!("nc -zv -w 5 {} {port}", target.ip_or_placeholder()))
+                    .collect();
             }
             // Ping the pod directly. The monmap usually has the address of a Kubernetes Service, which forwards only
             // TCP.
@@ -276,8 +280,10 @@ impl Command {
             (Self::TestMtu, _) => {
                 // The largest payloads for MTUs of 1500 and 9000.
                 let payload_sizes =
-                    if target.address.is_some_and(|it| it.is_ipv6()) { [1452, 8952] } else { [1472, 8972] };
-                return payload_sizes.map(|size| format!("ping -c 3 -M do -s {size} {}", target.host())).into();
+                    if target.address.is_some_and(|address| address.is_ipv6()) { [1452, 8952] } else { [1472, 8972] };
+                return payload_sizes
+                    .map(|size| format!("ping -c 3 -M do -s {size} {}", target.ip_or_placeholder()))
+                    .into();
             }
             (Self::ClusterStatus, _) => target.cluster_query("-s"),
             (Self::HealthDetail, _) => target.cluster_query("health detail"),
@@ -294,15 +300,16 @@ impl Command {
             // Scale up and also restart: scaling starts a stopped deployment, and the restart ends a crashed pod's
             // back-off.
             (Self::Start, Rook) => {
-                let commands = [format!("scale {deployment} --replicas=1"), format!("rollout restart {deployment}")];
-                return commands.map(|arguments| target.kubectl(&arguments)).into();
+                let kubectl_args =
+                    [format!("scale {deployment} --replicas=1"), format!("rollout restart {deployment}")];
+                return kubectl_args.map(|arguments| target.kubectl(&arguments)).into();
             }
             (Self::Start, MicroCeph) => "snap start microceph.mon".into(),
             // Run `reset-failed` first, because systemd refuses a sixth start within 30 minutes.
             (Self::Start, _) => format!("systemctl reset-failed {unit}; systemctl start {unit}"),
             (Self::Stop, Rook) => {
-                let label = format!("label {deployment} {ROOK_PAUSE_LABEL}=true --overwrite");
-                return vec![target.kubectl(&label), target.scale_to_zero()];
+                let pause_operator_args = format!("label {deployment} {ROOK_PAUSE_LABEL}=true --overwrite");
+                return vec![target.kubectl(&pause_operator_args), target.scale_to_zero_command()];
             }
             (Self::Stop, MicroCeph) => "snap stop microceph.mon".into(),
             (Self::Stop, _) => format!("systemctl stop {unit}"),
@@ -313,21 +320,22 @@ impl Command {
             // Run the monitor once with `--set-crush-location`, which stores the location in the monmap. Pass
             // `--foreground`, or `timeout` signals twice and kills the monitor during its shutdown.
             (Self::JoinWithLocation, Packages | Proxmox) => {
-                let daemon = format!("ceph-mon -f -i {name} --setuser ceph --setgroup ceph");
-                let join = format!("timeout --foreground --preserve-status 30 {daemon} --set-crush-location LOCATION");
-                return [Self::Stop.lines(target), vec![join], Self::Start.lines(target)].concat();
+                let daemon_command = format!("ceph-mon -f -i {name} --setuser ceph --setgroup ceph");
+                let join_command =
+                    format!("timeout --foreground --preserve-status 30 {daemon_command} --set-crush-location LOCATION");
+                return [Self::Stop.lines(target), vec![join_command], Self::Start.lines(target)].concat();
             }
             (Self::JoinWithLocation, Cephadm) => target.client_command("", &format!("orch daemon redeploy mon.{name}")),
             (Self::JoinWithLocation, _) => return Vec::new(),
-            (Self::RestoreOwner, Packages | Proxmox) => format!("chown -R ceph:ceph {store}"),
+            (Self::RestoreOwner, Packages | Proxmox) => format!("chown -R ceph:ceph {data_dir}"),
             (Self::RestoreOwner, _) => return Vec::new(),
             (Self::RestoreKey, Packages | Proxmox) => {
-                let stop = Self::Stop.lines(target);
-                let restore = [
-                    format!("cp -a --backup=numbered {store}/keyring {store}/keyring.old"),
-                    target.cluster_query(&format!("auth get mon. -o {store}/keyring")),
+                let stop_commands = Self::Stop.lines(target);
+                let restore_commands = [
+                    format!("cp -a --backup=numbered {data_dir}/keyring {data_dir}/keyring.old"),
+                    target.cluster_query(&format!("auth get mon. -o {data_dir}/keyring")),
                 ];
-                return [stop, restore.into(), Self::Start.lines(target)].concat();
+                return [stop_commands, restore_commands.into(), Self::Start.lines(target)].concat();
             }
             (Self::RestoreKey | Self::Rebuild, _) => return rebuild_commands(target),
         };
@@ -336,9 +344,9 @@ impl Command {
 }
 
 /// Returns the commands that replace a monitor's store with an empty one, which then syncs from the quorum.
-fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
-    let (name, store) = (target.name, target.data_dir(target.name));
-    let backup_command = format!(r#"[ ! -e {store} ] || mv {store} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#);
+fn rebuild_commands(target: &CommandTarget<'_>) -> Vec<String> {
+    let (name, data_dir) = (target.name, target.data_dir(target.name));
+    let backup_command = format!(r#"[ ! -e {data_dir} ] || mv {data_dir} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#);
     match target.method {
         Method::Packages => {
             let steps = [
@@ -346,7 +354,7 @@ fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
                 backup_command,
                 format!(r#"ceph-mon --mkfs -i {name} --monmap "$D/map" --keyring "$D/key""#),
                 r#"rm -r "$D""#.to_owned(),
-                format!("chown -R ceph:ceph {store} /var/log/ceph/ceph-mon.{name}.log"),
+                format!("chown -R ceph:ceph {data_dir} /var/log/ceph/ceph-mon.{name}.log"),
             ];
             [Command::Stop.lines(target), steps.into(), Command::Start.lines(target)].concat()
         }
@@ -355,7 +363,7 @@ fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
         Method::Proxmox => {
             let steps = [
                 backup_command,
-                format!("mkdir -p {store}"),
+                format!("mkdir -p {data_dir}"),
                 format!("pveceph mon destroy {name}"),
                 format!("systemctl reset-failed {}; pveceph mon create --monid {name}", target.systemd_unit()),
             ];
@@ -364,7 +372,7 @@ fn rebuild_commands(target: &Target<'_>) -> Vec<String> {
         // Removing the daemon is enough, because cephadm redeploys it according to the service's placement.
         Method::Cephadm => vec![target.client_command("", &format!("orch daemon rm mon.{name} --force"))],
         // Stopping the monitor is enough, because Rook's operator replaces it after ten minutes out of quorum.
-        Method::Rook => vec![target.scale_to_zero()],
+        Method::Rook => vec![target.scale_to_zero_command()],
         Method::MicroCeph => Vec::new(),
     }
 }

@@ -38,10 +38,10 @@ impl Cluster {
 #[cfg(test)]
 impl Cluster {
     /// Creates an established cluster (monmap epoch 1) of `count` monitors with default settings.
-    pub(super) fn with_monitors(n: usize, edition: Edition) -> Self {
+    pub(super) fn with_monitors(count: usize, edition: Edition) -> Self {
         Self {
-            monitors: (0..n).map(MonSpec::nth).collect(),
-            by_addr: (0..n).map(|i| MonId(i as u8)).collect(),
+            monitors: (0..count).map(MonSpec::nth).collect(),
+            by_addr: (0..count).map(|i| MonId(i as u8)).collect(),
             monmap_epoch: 1,
             rules: Rules { min_release: edition.release(), ..Rules::default() },
             edition,

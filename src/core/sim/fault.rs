@@ -18,12 +18,12 @@ impl World {
     ///
     /// # Errors
     /// Fails without changing the world if the action is invalid.
-    pub fn act(&mut self, action: &Action, index: u32, trace: &mut Trace) -> Result<EventId, BadAction> {
+    pub fn act(&mut self, action: &Action, script_index: u32, trace: &mut Trace) -> Result<EventId, BadAction> {
         action.check(self.monitors.len(), self.wire.session())?;
         let (mon, peer) = action.about();
-        let event = self.record(Event { peer, index, ..self.draft_event(EventKind::User, mon) }, trace);
+        let event = self.record(Event { peer, index: script_index, ..self.draft_event(EventKind::User, mon) }, trace);
         if !matches!(action, Action::Boot(_)) {
-            self.last_action = Some((index, self.unwritable()));
+            self.last_action = Some((script_index, self.unwritable()));
         }
         self.checker.disturbed(event);
         self.finish_startup();
@@ -51,8 +51,10 @@ impl World {
             }
             Action::Pause(mons) => mons.iter().for_each(|mon| self.pause(*mon, event)),
             Action::Resume(mons) => mons.iter().for_each(|mon| self.resume(*mon, trace)),
-            Action::Cut { from, to, both, how } => self.cut((*from, *to, *both), *how, event, trace),
-            Action::Partition { groups, how } => self.apply_partition(groups, *how, event, trace),
+            Action::Cut { from, to, both, how: cut_mode } => {
+                self.cut_link((*from, *to, *both), *cut_mode, event, trace)
+            }
+            Action::Partition { groups, how: cut_mode } => self.apply_partition(groups, *cut_mode, event, trace),
             Action::Filter { from, to, both, kinds } => {
                 self.checker.distrust_sessions();
                 self.wire.filter(*from, *to, kinds, event);
@@ -62,23 +64,23 @@ impl World {
             }
             Action::Heal(link) => self.heal(*link),
             Action::Latency { link, range } => self.wire.set_latency(*link, *range),
-            Action::Loss { link, share } => self.wire.set_loss(*link, *share, event),
-            Action::Message { message, deed } => {
+            Action::Loss { link, share: loss_rate } => self.wire.set_loss(*link, *loss_rate, event),
+            Action::Message { message, deed: operation } => {
                 self.checker.distrust_sessions();
-                let order = Order { message: *message, deed: *deed, by: event };
-                if let Some(flight) = self.wire.meddle(self.now, order, &mut self.queue) {
-                    self.record_lost_flight(&flight, Loss::ByHand, event, trace);
+                let tamper_request = Order { message: *message, deed: *operation, by: event };
+                if let Some(lost_message) = self.wire.meddle(self.now, tamper_request, &mut self.queue) {
+                    self.record_lost_message(&lost_message, Loss::ByHand, event, trace);
                 }
             }
             Action::Commit { count, mon } => {
-                let first_value = self.next_value;
-                self.next_value = first_value.wrapping_add(*count);
+                let first_value = self.next_commit_value;
+                self.next_commit_value = first_value.wrapping_add(*count);
                 let count = *count;
                 self.submit_request(*mon, Request::Commit { first: first_value, count }, event, trace);
             }
             Action::Add(mon) => {
-                let added = self.monitor(*mon);
-                let (name, addr, site) = (added.name, added.addr, added.settings.site);
+                let added_monitor = self.monitor(*mon);
+                let (name, addr, site) = (added_monitor.name, added_monitor.addr, added_monitor.settings.site);
                 self.submit_request(None, Request::Add { name, addr, site }, event, trace);
             }
             Action::Remove(mon) => {
@@ -112,28 +114,28 @@ impl World {
 
     pub(super) fn boot(&mut self, mons: &[MonId], cause: EventId, trace: &mut Trace) {
         // Mark all processes as up before booting any, so that the first one's messages can reach the rest.
-        let mut started = Vec::with_capacity(mons.len());
+        let mut started_mons = Vec::with_capacity(mons.len());
         for mon in mons {
             let process = &mut self.processes[mon.index()];
             if !process.up {
                 process.up = true;
                 process.since = self.now;
-                started.push(*mon);
+                started_mons.push(*mon);
             }
         }
-        for mon in &started {
+        for mon in &started_mons {
             self.wire.started(*mon);
         }
-        for mon in started {
-            let draft = Event { cause: Some(cause), ..self.draft_event(EventKind::Boot, Some(mon)) };
-            self.handle_input(mon, Input::Boot, draft, trace);
+        for mon in started_mons {
+            let draft_event = Event { cause: Some(cause), ..self.draft_event(EventKind::Boot, Some(mon)) };
+            self.handle_input(mon, Input::Boot, draft_event, trace);
         }
     }
 
-    fn kill(&mut self, mons: &[MonId], end: End, cause: EventId, trace: &mut Trace) {
+    fn kill(&mut self, mons: &[MonId], disconnect_kind: End, cause: EventId, trace: &mut Trace) {
         for mon in mons {
             if self.process(*mon).up {
-                self.end_process(*mon, end, cause, trace);
+                self.end_process(*mon, disconnect_kind, cause, trace);
             }
         }
     }
@@ -196,13 +198,13 @@ impl World {
         process.last_pause = Some((paused_by, now));
         process.since = now;
         self.wire.paused(now, mon, false, &mut self.queue);
-        let mut deferred_entries = std::mem::take(&mut process.deferred);
+        let mut deferred_entries = std::mem::take(&mut process.deferred_tasks);
         // Requeue the timers and messages that came due during the pause, oldest first. With messenger sessions, put
         // all timers first: a real daemon fires its timers before it reads its sockets, even if a pending message would
         // have canceled them.
         let timers_first = self.wire.session() == Session::Messenger;
-        let priority = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
-        deferred_entries.sort_by_cached_key(|(due_at, due)| priority(due) << 63 | due_at.0);
+        let sort_group = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
+        deferred_entries.sort_by_cached_key(|(due_at, due)| sort_group(due) << 63 | due_at.0);
         let terminated_by = process.terminated_by.take();
         for (due_at, due) in deferred_entries {
             self.queue.push(due_at.max(now), due);
@@ -212,17 +214,17 @@ impl World {
         }
     }
 
-    fn cut(
+    fn cut_link(
         &mut self,
         (from, to, both_directions): (MonId, MonId, bool),
         cut_mode: How,
         cause: EventId,
         trace: &mut Trace,
     ) {
-        let reverse = both_directions.then_some((to, from));
-        for (from, to) in [(from, to)].into_iter().chain(reverse) {
-            for flight in self.wire.cut(self.now, (from, to), cut_mode, cause, &mut self.queue) {
-                self.record_lost_flight(&flight, Loss::Cut, cause, trace);
+        let reverse_link = both_directions.then_some((to, from));
+        for (from, to) in [(from, to)].into_iter().chain(reverse_link) {
+            for lost_message in self.wire.cut(self.now, (from, to), cut_mode, cause, &mut self.queue) {
+                self.record_lost_message(&lost_message, Loss::Cut, cause, trace);
             }
         }
     }
@@ -232,7 +234,7 @@ impl World {
             for other_group in &groups[i + 1..] {
                 for a in group {
                     for b in other_group {
-                        self.cut((*a, *b, true), cut_mode, cause, trace);
+                        self.cut_link((*a, *b, true), cut_mode, cause, trace);
                     }
                 }
             }
@@ -259,8 +261,8 @@ impl World {
     fn run_command(&mut self, mon: MonId, input: Input<'_>, cause: EventId, trace: &mut Trace) {
         let process = self.process(mon);
         if process.up && process.paused_by.is_none() {
-            let draft = Event { cause: Some(cause), ..self.draft_event(EventKind::Command, Some(mon)) };
-            let event = self.handle_input(mon, input, draft, trace);
+            let draft_event = Event { cause: Some(cause), ..self.draft_event(EventKind::Command, Some(mon)) };
+            let event = self.handle_input(mon, input, draft_event, trace);
             let has_exited_quorum = !self.monitor(mon).elector.participating();
             self.processes[mon.index()].exited_by = has_exited_quorum.then_some(event);
         }
@@ -283,8 +285,9 @@ mod tests {
         assert!(world.act(&Action::Boot(Vec::new()), 0, &mut trace).is_ok());
         world.run_until(Time::from_ms(10_000), &mut trace);
         assert!(world.has_taken(Branch::Boot5b, Some(MonId(2))));
-        let boots = trace.events().iter().filter(|event| event.kind == EventKind::Boot && event.mon == Some(MonId(2)));
-        assert_eq!(boots.count(), 2);
+        let boot_events =
+            trace.events().iter().filter(|event| event.kind == EventKind::Boot && event.mon == Some(MonId(2)));
+        assert_eq!(boot_events.count(), 2);
         assert_eq!(world.leader(), Some(MonId(0)));
         assert_eq!(world.monitor(MonId(0)).quorum.len(), 3);
         assert_eq!(world.violations(), []);

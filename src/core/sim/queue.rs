@@ -39,20 +39,20 @@ pub enum Due {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Entry {
-    at: Time,
-    seq: u64,
+struct QueueEntry {
+    due_at: Time,
+    insertion_index: u64,
     task: Due,
 }
 
-impl Ord for Entry {
+impl Ord for QueueEntry {
     fn cmp(&self, other: &Self) -> Ordering {
         // Reversed, because `BinaryHeap` is a max-heap.
-        (other.at, other.seq).cmp(&(self.at, self.seq))
+        (other.due_at, other.insertion_index).cmp(&(self.due_at, self.insertion_index))
     }
 }
 
-impl PartialOrd for Entry {
+impl PartialOrd for QueueEntry {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
@@ -60,22 +60,22 @@ impl PartialOrd for Entry {
 
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
-    heap: BinaryHeap<Entry>,
-    next_seq: u64,
+    heap: BinaryHeap<QueueEntry>,
+    next_insertion_index: u64,
 }
 
 impl Queue {
     /// Schedules a task. Tasks with equal times run in insertion order.
-    pub fn push(&mut self, at: Time, task: Due) {
-        self.heap.push(Entry { at, seq: self.next_seq, task });
-        self.next_seq += 1;
+    pub fn push(&mut self, due_at: Time, task: Due) {
+        self.heap.push(QueueEntry { due_at, insertion_index: self.next_insertion_index, task });
+        self.next_insertion_index += 1;
     }
 
     pub fn peek(&self) -> Option<(Time, Due)> {
-        self.heap.peek().map(|entry| (entry.at, entry.task))
+        self.heap.peek().map(|entry| (entry.due_at, entry.task))
     }
 
     pub fn pop(&mut self) -> Option<(Time, Due)> {
-        self.heap.pop().map(|entry| (entry.at, entry.task))
+        self.heap.pop().map(|entry| (entry.due_at, entry.task))
     }
 }

@@ -28,14 +28,14 @@ pub struct Chance(Pcg32);
 impl Chance {
     /// Creates the stream for a link and a purpose.
     pub fn of_link(seed: u64, purpose: Purpose, from: MonId, to: MonId) -> Self {
-        let stream = (purpose as u64) << 32 | u64::from(from.0) << 16 | u64::from(to.0);
-        Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream)), stream))
+        let stream_id = (purpose as u64) << 32 | u64::from(from.0) << 16 | u64::from(to.0);
+        Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream_id)), stream_id))
     }
 
     /// Creates the stream for one run of an experiment. The stream is independent of all link streams.
     pub(crate) fn for_run(seed: u64, run_index: u32) -> Self {
-        let stream = u64::from(u32::MAX) << 32 | u64::from(run_index);
-        Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream)), stream))
+        let stream_id = u64::from(u32::MAX) << 32 | u64::from(run_index);
+        Self(Pcg32::new(mix_bits(seed ^ mix_bits(stream_id)), stream_id))
     }
 
     /// Creates one stream per link, in the order of [`all_links`].
@@ -44,16 +44,16 @@ impl Chance {
     }
 
     /// Returns a uniformly distributed number below `bound`, or 0 if `bound` is 0.
-    pub fn below(&mut self, n: u64) -> u64 {
-        if n <= 1 {
+    pub fn below(&mut self, bound: u64) -> u64 {
+        if bound <= 1 {
             return 0;
         }
         // Use rejection sampling to avoid modulo bias.
-        let rejection_threshold = u64::MAX - u64::MAX % n;
+        let rejection_threshold = u64::MAX - u64::MAX % bound;
         loop {
             let sample = u64::from(self.0.next_u32()) << 32 | u64::from(self.0.next_u32());
             if sample < rejection_threshold {
-                return sample % n;
+                return sample % bound;
             }
         }
     }

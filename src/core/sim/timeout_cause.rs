@@ -59,10 +59,10 @@ impl RecentLosses {
         self.0.push_back(loss);
     }
 
-    fn first_between(&self, a: MonId, b: MonId, class: MessageClass, since: EventId) -> Option<EventId> {
+    fn first_loss_between(&self, a: MonId, b: MonId, class: MessageClass, after_event: EventId) -> Option<EventId> {
         let is_on_link = |loss: &&LostMessage| (loss.from, loss.to) == (a, b) || (loss.from, loss.to) == (b, a);
-        let mut recent = self.0.iter().filter(|loss| loss.class == class && loss.event > since);
-        recent.find(is_on_link).map(|loss| loss.event)
+        let mut matching_losses = self.0.iter().filter(|loss| loss.class == class && loss.event > after_event);
+        matching_losses.find(is_on_link).map(|loss| loss.event)
     }
 }
 
@@ -70,22 +70,23 @@ impl RecentLosses {
 fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
     let peer_ranks = monitor.monmap.others(monitor.rank);
     let difference = |set: RankSet, excluded: RankSet| RankSet(set.0 & !excluded.0);
-    let members = monitor.members();
+    let quorum_members = monitor.members();
     match timer {
         Timer::Probe => (peer_ranks, MessageClass::Probe),
         Timer::Election => match monitor.elector.leader_acked() {
             Some(leader) => (RankSet::one(leader), MessageClass::Election),
             None => (difference(peer_ranks, monitor.elector.voters()), MessageClass::Election),
         },
-        Timer::Collect => {
-            (difference(members, monitor.paxos.peers.iter().map(|peer| peer.peer).collect()), MessageClass::Collect)
-        }
-        Timer::Accept => (difference(members, monitor.paxos.accepted), MessageClass::Commit),
+        Timer::Collect => (
+            difference(quorum_members, monitor.paxos.peers.iter().map(|peer| peer.peer).collect()),
+            MessageClass::Collect,
+        ),
+        Timer::Accept => (difference(quorum_members, monitor.paxos.accepted), MessageClass::Commit),
         Timer::Sync => {
             let provider = monitor.syncing.as_ref().and_then(|sync| monitor.monmap.rank_of_addr(sync.provider));
             (provider.map_or(RankSet::EMPTY, RankSet::one), MessageClass::Sync)
         }
-        Timer::LeaseAck => (difference(members, monitor.paxos.acked_lease), MessageClass::Lease),
+        Timer::LeaseAck => (difference(quorum_members, monitor.paxos.acked_lease), MessageClass::Lease),
         Timer::LeaseTimeout => (monitor.leader.map_or(RankSet::EMPTY, RankSet::one), MessageClass::Lease),
         // These timers do not wait for a peer.
         Timer::LeaseRenew => (RankSet::EMPTY, MessageClass::Lease),
@@ -95,28 +96,37 @@ fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
 }
 
 /// Returns the event that explains why `timer` expired on `mon`, if any.
-pub(super) fn explain(world: &World, mon: MonId, timer: Timer, armed: ArmedTimer) -> Option<EventId> {
+pub(super) fn find_cause(world: &World, mon: MonId, timer: Timer, armed_timer: ArmedTimer) -> Option<EventId> {
     let monitor = world.monitor(mon);
     let (peers, class) = awaited_peers(monitor, timer);
     let peer_ids = || peers.iter().filter_map(|rank| monitor.monmap.addr(rank)).filter_map(|addr| world.owner(addr));
-    let losses = peer_ids().filter_map(|peer| world.losses.first_between(mon, peer, class, armed.armed_by));
-    losses
+    let loss_events =
+        peer_ids().filter_map(|peer| world.recent_losses.first_loss_between(mon, peer, class, armed_timer.armed_by));
+    loss_events
         .min()
-        .or_else(|| peer_ids().find_map(|peer| world.silence_cause(mon, peer, (armed.armed_by, armed.armed_at))))
+        .or_else(|| {
+            peer_ids()
+                .find_map(|peer| world.find_silence_cause(mon, peer, (armed_timer.armed_by, armed_timer.armed_at)))
+        })
         .or_else(|| peer_ids().find_map(|peer| leader_stall_cause(world, peer)))
-        .or_else(|| peer_ids().find_map(|peer| clock_jump_cause(world, (mon, peer), timer, armed)))
+        .or_else(|| peer_ids().find_map(|peer| clock_jump_cause(world, (mon, peer), timer, armed_timer)))
 }
 
 /// Returns the clock change that made `timer` fire early, or that delayed the lease that the timer was waiting for.
-fn clock_jump_cause(world: &World, (mon, peer): (MonId, MonId), timer: Timer, armed: ArmedTimer) -> Option<EventId> {
-    let own_jump = world.process(mon).jump.filter(|jump| jump.is_forward && jump.by > armed.armed_by);
+fn clock_jump_cause(
+    world: &World,
+    (mon, peer): (MonId, MonId),
+    timer: Timer,
+    armed_timer: ArmedTimer,
+) -> Option<EventId> {
+    let own_forward_jump = world.process(mon).jump.filter(|jump| jump.is_forward && jump.by > armed_timer.armed_by);
     // Include jumps since the leader's last lease renewal. That lease may have been in flight when the clock jumped, in
     // which case the jump precedes this timer.
-    let since = world
+    let after_event = world
         .armed_timer(peer, Timer::LeaseRenew)
-        .map_or(armed.armed_by, |renewal| renewal.armed_by.min(armed.armed_by));
-    let leader_jump = world.process(peer).jump.filter(|jump| !jump.is_forward && jump.by > since);
-    own_jump.or(leader_jump.filter(|_| timer == Timer::LeaseTimeout)).map(|jump| jump.by)
+        .map_or(armed_timer.armed_by, |renewal| renewal.armed_by.min(armed_timer.armed_by));
+    let leader_backward_jump = world.process(peer).jump.filter(|jump| !jump.is_forward && jump.by > after_event);
+    own_forward_jump.or(leader_backward_jump.filter(|_| timer == Timer::LeaseTimeout)).map(|jump| jump.by)
 }
 
 /// Returns the fault that keeps a peon from answering `leader`, and so keeps `leader` from granting leases.
@@ -125,11 +135,11 @@ fn leader_stall_cause(world: &World, leader: MonId) -> Option<EventId> {
         return None;
     }
     [Timer::Collect, Timer::Accept, Timer::LeaseAck].into_iter().find_map(|timer| {
-        let armed = world.armed_timer(leader, timer)?;
+        let armed_timer = world.armed_timer(leader, timer)?;
         let monitor = world.monitor(leader);
         let (peers, _) = awaited_peers(monitor, timer);
         let mut peer_ids =
             peers.iter().filter_map(|rank| monitor.monmap.addr(rank)).filter_map(|addr| world.owner(addr));
-        peer_ids.find_map(|peer| world.silence_cause(leader, peer, (armed.armed_by, armed.armed_at)))
+        peer_ids.find_map(|peer| world.find_silence_cause(leader, peer, (armed_timer.armed_by, armed_timer.armed_at)))
     })
 }

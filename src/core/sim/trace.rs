@@ -128,8 +128,8 @@ impl Event {
 
     /// The monitors that a time check found to have clock skew. Empty for other events.
     pub fn skewed(&self) -> impl Iterator<Item = MonId> + use<> {
-        let bits = if self.kind == EventKind::Timecheck { self.index } else { 0 };
-        RankSet(bits.into()).iter().map(|bit| MonId(bit.0))
+        let skew_mask = if self.kind == EventKind::Timecheck { self.index } else { 0 };
+        RankSet(skew_mask.into()).iter().map(|bit| MonId(bit.0))
     }
 
     /// Returns whether this is a key event, which the trace keeps after discarding the events around it. Key events are
@@ -149,8 +149,8 @@ impl Event {
     /// Packs the event into words for the run's rolling hash.
     fn hash_words(&self) -> [u64; 6] {
         let encode_event_id = |event: Option<EventId>| event.map_or(0, |event| u64::from(event.get()));
-        let mon = |mon: Option<MonId>| mon.map_or(255, |mon| u64::from(mon.0));
-        let path = pack_path(&self.path[..BRANCHES_PER_WORD]);
+        let encode_mon = |mon: Option<MonId>| mon.map_or(255, |mon| u64::from(mon.0));
+        let packed_branches = pack_branches(&self.path[..BRANCHES_PER_WORD]);
         let packed_discriminants = (self.kind as u64) << 32
             | self.message.map_or(255, |kind| kind as u64) << 24
             | self.timer.map_or(255, |timer| timer as u64) << 16
@@ -158,26 +158,26 @@ impl Event {
             | self.state as u64;
         [
             self.at.0,
-            packed_discriminants << 16 | mon(self.mon) << 8 | mon(self.peer),
+            packed_discriminants << 16 | encode_mon(self.mon) << 8 | encode_mon(self.peer),
             u64::from(self.epoch) << 32 | u64::from(self.message_epoch),
             encode_event_id(self.cause) << 32 | encode_event_id(self.missing),
-            path,
+            packed_branches,
             self.quorum.0,
         ]
     }
 
     /// Folds the event into a rolling hash that identifies the run's history.
     pub fn fold(&self, hash: u64) -> u64 {
-        let path_tail = pack_path(&self.path[BRANCHES_PER_WORD..]);
+        let extra_branches = pack_branches(&self.path[BRANCHES_PER_WORD..]);
         let words = self.hash_words().into_iter();
-        words.chain((path_tail > 0).then_some(path_tail)).fold(hash, |hash, word| {
+        words.chain((extra_branches > 0).then_some(extra_branches)).fold(hash, |hash, word| {
             let mixed = (hash ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
             mixed ^ (mixed >> 29)
         })
     }
 }
 
-fn pack_path(path: &[Option<Branch>]) -> u64 {
+fn pack_branches(path: &[Option<Branch>]) -> u64 {
     path.iter().fold(0, |word, branch| word << 16 | branch.map_or(0, |branch| branch as u64 + 1))
 }
 
@@ -225,7 +225,7 @@ impl Trace {
         if id > self.last_id {
             self.last_id = id;
             if event.is_kept() {
-                self.push_mark(event);
+                self.push_key_event(event);
             }
         }
     }
@@ -246,28 +246,28 @@ impl Trace {
     }
 
     #[inline(never)]
-    fn push_mark(&mut self, event: Event) {
+    fn push_key_event(&mut self, event: Event) {
         if self.marks.len() >= MARKS_KEPT {
-            self.evict_marks();
+            self.evict_old_key_events();
         }
         self.marks.push(event);
     }
 
     /// Removes old state changes from the first half of `marks`, except each monitor's last. If that frees too little
     /// room, removes everything but actions from that half.
-    fn evict_marks(&mut self) {
-        let cutoff = self.marks[MARKS_KEPT / 2].id;
+    fn evict_old_key_events(&mut self) {
+        let cutoff_id = self.marks[MARKS_KEPT / 2].id;
         let mut last_state_changes = [None; MONITORS_MAX];
-        for mark in self.marks.iter().take_while(|mark| mark.id < cutoff) {
-            if let (EventKind::State, Some(mon)) = (mark.kind, mark.mon) {
-                last_state_changes[mon.index()] = Some(mark.id);
+        for event in self.marks.iter().take_while(|event| event.id < cutoff_id) {
+            if let (EventKind::State, Some(mon)) = (event.kind, event.mon) {
+                last_state_changes[mon.index()] = Some(event.id);
             }
         }
-        self.marks.retain(|mark| {
-            mark.id >= cutoff || mark.kind != EventKind::State || last_state_changes.contains(&Some(mark.id))
+        self.marks.retain(|event| {
+            event.id >= cutoff_id || event.kind != EventKind::State || last_state_changes.contains(&Some(event.id))
         });
         if self.marks.len() > MARKS_KEPT / 4 * 3 {
-            self.marks.retain(|mark| mark.id >= cutoff || mark.kind == EventKind::User);
+            self.marks.retain(|event| event.id >= cutoff_id || event.kind == EventKind::User);
         }
     }
 
@@ -281,8 +281,8 @@ impl Trace {
     pub fn truncate(&mut self, last_id: u32) {
         self.events.truncate(last_id.saturating_sub(self.window_offset) as usize);
         self.window_offset = self.window_offset.min(last_id);
-        let mark_count = self.marks.partition_point(|mark| mark.id.get() <= last_id);
-        self.marks.truncate(mark_count);
+        let key_event_count = self.marks.partition_point(|event| event.id.get() <= last_id);
+        self.marks.truncate(key_event_count);
         self.last_id = self.last_id.min(last_id);
     }
 
@@ -292,17 +292,17 @@ impl Trace {
     }
 
     /// Returns the events in the window with ids greater than `after_id`, up to and including `last_id`.
-    pub fn between(&self, after: u32, until: u32) -> &[Event] {
+    pub fn between(&self, after_id: u32, last_id: u32) -> &[Event] {
         let index_after = |event_id: u32| self.events.len().min(event_id.saturating_sub(self.window_offset) as usize);
-        let end_index = index_after(until);
-        &self.events[index_after(after).min(end_index)..end_index]
+        let end_index = index_after(last_id);
+        &self.events[index_after(after_id).min(end_index)..end_index]
     }
 
     pub fn get(&self, id: EventId) -> Option<&Event> {
         match (id.get() - 1).checked_sub(self.window_offset) {
             Some(index) if (index as usize) < self.events.len() => self.events.get(index as usize),
             _ => {
-                let index = self.marks.binary_search_by_key(&id, |mark| mark.id);
+                let index = self.marks.binary_search_by_key(&id, |event| event.id);
                 index.ok().map(|index| &self.marks[index])
             }
         }

@@ -8,7 +8,7 @@ pub struct Term {
     id: &'static str,
     pub name: &'static str,
     /// The term's spellings and inflections, in lowercase.
-    forms: &'static [&'static str],
+    word_forms: &'static [&'static str],
     pub meaning: &'static str,
     /// The gallery scenario that illustrates the term.
     pub scenario: &'static str,
@@ -38,7 +38,7 @@ impl Term {
     /// Looks up a term by any of its forms.
     #[must_use]
     pub fn of(word: &str) -> Option<&'static Self> {
-        TERMS.iter().find(|term| term.forms.iter().any(|form| form.eq_ignore_ascii_case(word)))
+        TERMS.iter().find(|term| term.word_forms.iter().any(|form| form.eq_ignore_ascii_case(word)))
     }
 }
 
@@ -47,7 +47,7 @@ macro_rules! terms {
         pub const TERMS: &[Term] = &[$(Term {
             id: stringify!($id),
             name: $name,
-            forms: &[$($form),+],
+            word_forms: &[$($form),+],
             meaning: $meaning,
             scenario: $scenario,
         },)+];
@@ -170,7 +170,7 @@ mod tests {
         for term in TERMS {
             let sentence_count = term.meaning.matches(['.', '?']).count();
             assert!((1..=3).contains(&sentence_count), "{}", term.name);
-            for form in term.forms {
+            for form in term.word_forms {
                 assert_eq!(Term::of(form), Some(term), "{form}");
             }
             assert_eq!(Term::of(term.name), Some(term));

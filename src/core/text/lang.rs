@@ -19,23 +19,23 @@ macro_rules! catalogs {
 }
 
 // Only the descriptions of decision branches need an English catalog. All other English text is in the Rust source.
-static EN: LazyLock<Catalog> = LazyLock::new(|| catalog::load(catalogs!("en": branches)));
-static ZH: OnceLock<Catalog> = OnceLock::new();
+static ENGLISH_CATALOG: LazyLock<Catalog> = LazyLock::new(|| catalog::load(catalogs!("en": branches)));
+static CHINESE_CATALOG: OnceLock<Catalog> = OnceLock::new();
 
 /// Loads the translations that are compiled into the binary. With the `fetch-catalogs` feature, they are left out of
 /// any binary that never calls this function.
 pub fn install_embedded_catalogs() {
-    ZH.get_or_init(|| catalog::load(catalogs!("zh")));
+    CHINESE_CATALOG.get_or_init(|| catalog::load(catalogs!("zh")));
 }
 
 /// Loads the catalog for `lang` from the text that `read_source` returns, unless it is already loaded. Returns whether
 /// the language is now available.
-pub fn install_catalog(lang: Lang, source: impl FnOnce() -> Option<String>) -> bool {
+pub fn install_catalog(lang: Lang, read_source: impl FnOnce() -> Option<String>) -> bool {
     if lang == Lang::Zh
         && lang.catalog().is_none()
-        && let Some(source) = source()
+        && let Some(source) = read_source()
     {
-        ZH.get_or_init(|| catalog::load(&[source.leak()]));
+        CHINESE_CATALOG.get_or_init(|| catalog::load(&[source.leak()]));
     }
     lang.catalog().is_some()
 }
@@ -97,12 +97,12 @@ impl Lang {
 
     fn catalog(self) -> Option<&'static Catalog> {
         match self {
-            Self::En => Some(&EN),
+            Self::En => Some(&ENGLISH_CATALOG),
             Self::Zh => {
                 if !cfg!(feature = "fetch-catalogs") {
                     install_embedded_catalogs();
                 }
-                ZH.get()
+                CHINESE_CATALOG.get()
             }
         }
     }

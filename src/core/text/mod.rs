@@ -76,7 +76,7 @@ pub use catalog::parse_catalog;
 pub use lang::Lang;
 pub(crate) use strings::Strings;
 pub use template::{Arg, Said, decimal, push_decimal};
-pub(crate) use template::{Piece, parse_template};
+pub(crate) use template::{TemplatePiece, parse_template};
 
 #[doc(hidden)]
 #[allow(deprecated, reason = "released paths")]
@@ -84,7 +84,7 @@ pub use crate::compat::text::{TABLES, translation};
 
 /// Every phrase table, with the name that its source file and translation file share. Add new tables at the end,
 /// because the public `TABLES` constant exposes the first ten.
-pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
+pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
     ("page", page::ALL),
     ("run", run::ALL),
     ("settings", settings::ALL),

@@ -7,7 +7,7 @@ use super::{Lang, Phrase};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Said {
     phrase: Phrase,
-    values: Vec<(&'static str, Arg)>,
+    arguments: Vec<(&'static str, Arg)>,
 }
 
 /// The value of a placeholder.
@@ -22,7 +22,7 @@ pub enum Arg {
 impl Said {
     /// Binds a value to the placeholder `{name}`.
     pub fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
-        self.values.push((name, value.into()));
+        self.arguments.push((name, value.into()));
         self
     }
 
@@ -30,7 +30,7 @@ impl Said {
     pub fn text(&self, lang: Lang) -> String {
         let mut text = String::new();
         self.render(lang, &mut |piece| {
-            if let Piece::Text(part) = piece {
+            if let TemplatePiece::Text(part) = piece {
                 text.push_str(part);
             }
         });
@@ -42,29 +42,29 @@ impl Said {
     pub(crate) fn text_around(&self, placeholder: &str, lang: Lang) -> (String, String) {
         let (mut before, mut after) = (String::new(), None);
         self.render(lang, &mut |piece| match piece {
-            Piece::Text(part) => after.as_mut().unwrap_or(&mut before).push_str(part),
-            Piece::Name(name) if name == placeholder => after = Some(String::new()),
-            Piece::Name(_) => {}
+            TemplatePiece::Text(part) => after.as_mut().unwrap_or(&mut before).push_str(part),
+            TemplatePiece::Placeholder(name) if name == placeholder => after = Some(String::new()),
+            TemplatePiece::Placeholder(_) => {}
         });
         (before, after.unwrap_or_default())
     }
 
     pub(crate) fn value(&self, name: &str) -> Option<&Arg> {
-        self.values.iter().find_map(|(key, value)| (*key == name).then_some(value))
+        self.arguments.iter().find_map(|(key, value)| (*key == name).then_some(value))
     }
 
     /// Passes the rendered message to `emit`, one piece at a time. Style tags and placeholders that have no value are
     /// passed as `TemplatePiece::Placeholder`.
-    pub(crate) fn render(&self, lang: Lang, emit: &mut dyn FnMut(Piece<'_>)) {
+    pub(crate) fn render(&self, lang: Lang, emit: &mut dyn FnMut(TemplatePiece<'_>)) {
         self.substitute(lang.template(self.phrase), lang, emit);
     }
 
-    pub(crate) fn substitute(&self, template: &str, lang: Lang, emit: &mut dyn FnMut(Piece<'_>)) {
+    pub(crate) fn substitute(&self, template: &str, lang: Lang, emit: &mut dyn FnMut(TemplatePiece<'_>)) {
         parse_template(template, &mut |piece| match piece {
-            Piece::Text(_) => emit(piece),
-            Piece::Name(name) => match self.value(name) {
-                Some(Arg::Text(value)) => emit(Piece::Text(value)),
-                Some(Arg::Said(nested)) => nested.render(lang, emit),
+            TemplatePiece::Text(_) => emit(piece),
+            TemplatePiece::Placeholder(name) => match self.value(name) {
+                Some(Arg::Text(value)) => emit(TemplatePiece::Text(value)),
+                Some(Arg::Said(nested_message)) => nested_message.render(lang, emit),
                 None => emit(piece),
             },
         });
@@ -73,7 +73,7 @@ impl Said {
 
 impl From<Phrase> for Said {
     fn from(phrase: Phrase) -> Self {
-        Self { phrase, values: Vec::new() }
+        Self { phrase, arguments: Vec::new() }
     }
 }
 
@@ -105,22 +105,22 @@ pub fn decimal(n: u64) -> String {
 }
 
 /// A part of a template: literal text, or the name between a pair of braces.
-pub(crate) enum Piece<'a> {
+pub(crate) enum TemplatePiece<'a> {
     Text(&'a str),
-    Name(&'a str),
+    Placeholder(&'a str),
 }
 
-pub(crate) fn parse_template<'a>(template: &'a str, emit: &mut dyn FnMut(Piece<'a>)) {
+pub(crate) fn parse_template<'a>(template: &'a str, emit: &mut dyn FnMut(TemplatePiece<'a>)) {
     let mut rest = template;
     while let Some((literal, after_open_brace)) = rest.split_once('{') {
-        emit(Piece::Text(literal));
+        emit(TemplatePiece::Text(literal));
         rest = after_open_brace;
         if let Some((name, after_close_brace)) = after_open_brace.split_once('}') {
-            emit(Piece::Name(name));
+            emit(TemplatePiece::Placeholder(name));
             rest = after_close_brace;
         }
     }
-    emit(Piece::Text(rest));
+    emit(TemplatePiece::Text(rest));
 }
 
 #[cfg(test)]

@@ -27,15 +27,15 @@ pub enum Telling<'a> {
 
 /// Describes an action. `name_of` returns a monitor's name without the `mon.` prefix.
 pub fn action<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, form: Telling<'_>, lang: Lang) -> String {
-    let full_name = |id: &MonId| Phrase::Mon.with("mon", name_of(id)).text(lang);
+    let format_mon_name = |id: &MonId| Phrase::Mon.with("mon", name_of(id)).text(lang);
     let [past_phrase, command_phrase, _] = action.told();
-    let target = match action {
+    let target_text = match action {
         Action::Partition { groups, .. } => format_groups(groups, name_of),
         Action::Latency { range, .. } => range_words(*range, lang),
-        Action::Loss { share, .. } => loss_words(*share, lang),
+        Action::Loss { share: loss_rate, .. } => loss_words(*loss_rate, lang),
         Action::Message { message, .. } => format_message(message, name_of, lang),
         Action::SetStrategy(strategy) => strategy.name().to_owned(),
-        _ => lang.list(&action.monitors().map(|id| full_name(&id)).collect::<Vec<_>>()),
+        _ => lang.list(&action.monitors().map(|id| format_mon_name(&id)).collect::<Vec<_>>()),
     };
     let (phrase, actor) = match form {
         Telling::Past { who } => (past_phrase, who),
@@ -52,8 +52,8 @@ pub fn action<'n>(action: &Action, name_of: &dyn Fn(&MonId) -> &'n str, form: Te
     let text = phrase
         .with("who", actor)
         .with("count", &amount_text)
-        .with("mons", &target)
-        .with("groups", &target)
+        .with("mons", &target_text)
+        .with("groups", &target_text)
         .with("from", from)
         .with("to", to)
         .text(lang);
@@ -76,26 +76,26 @@ fn format_message<'n>(message: &Address, name_of: &dyn Fn(&MonId) -> &'n str, la
 }
 
 /// Formats a latency range: `20–60 ms`, `1–2 s`.
-pub fn range_words((shortest, longest): (Span, Span), lang: Lang) -> String {
-    if shortest == longest {
-        return lang.span_fine(shortest);
+pub fn range_words((min_latency, max_latency): (Span, Span), lang: Lang) -> String {
+    if min_latency == max_latency {
+        return lang.span_fine(min_latency);
     }
     let (phrase, unit_us) =
-        if longest.0 < 1_000_000 { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
-    let (from, to) = (format_in_units(shortest.0, unit_us), format_in_units(longest.0, unit_us));
+        if max_latency.0 < 1_000_000 { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
+    let (from, to) = (format_in_units(min_latency.0, unit_us), format_in_units(max_latency.0, unit_us));
     phrase.with("from", &from).with("to", &to).text(lang)
 }
 
 /// Formats a loss rate: `10 %`, `0.5 %`.
-pub fn loss_words(share: Share, lang: Lang) -> String {
-    let percent = format_in_units(share.0.into(), 10_000);
+pub fn loss_words(loss_rate: Share, lang: Lang) -> String {
+    let percent = format_in_units(loss_rate.0.into(), 10_000);
     Phrase::Percent.with("n", &percent).text(lang)
 }
 
 /// Formats `value / unit` with up to three decimals and no trailing zeros.
-fn format_in_units(n: u64, unit: u64) -> String {
+fn format_in_units(value: u64, unit: u64) -> String {
     let mut out = String::new();
-    push_fixed(&mut out, n * 1_000 / unit, 3);
+    push_fixed(&mut out, value * 1_000 / unit, 3);
     let trimmed_len = out.trim_end_matches('0').trim_end_matches('.').len();
     out.truncate(trimmed_len);
     out
@@ -104,12 +104,12 @@ fn format_in_units(n: u64, unit: u64) -> String {
 /// Formats the groups of a partition: `a b | c d e`.
 fn format_groups<'n>(groups: &[Vec<MonId>], name_of: &dyn Fn(&MonId) -> &'n str) -> String {
     let mut out = String::new();
-    for (i, group) in groups.iter().enumerate() {
-        if i > 0 {
+    for (group_index, group) in groups.iter().enumerate() {
+        if group_index > 0 {
             out.push_str(" | ");
         }
-        for (k, id) in group.iter().enumerate() {
-            if k > 0 {
+        for (member_index, id) in group.iter().enumerate() {
+            if member_index > 0 {
                 out.push(' ');
             }
             out.push_str(name_of(id));

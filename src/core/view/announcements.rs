@@ -39,7 +39,7 @@ impl ClusterStatus {
         let is_electing = |state| state == Some(StateName::Electing);
         match scene.leader.and_then(|id| scene.mon(id)) {
             Some(leader) => Self::Leader(leader.id, leader.epoch),
-            None if scene.monitors.iter().any(|m| is_electing(m.state)) => Self::Electing,
+            None if scene.monitors.iter().any(|monitor| is_electing(monitor.state)) => Self::Electing,
             None => Self::NoLeader,
         }
     }
@@ -63,10 +63,10 @@ impl Aloud {
     /// Returns the announcement for the current time during playback, if any. States that came and went between two
     /// calls are not announced.
     pub fn passes(&mut self, player: &Player, scene: &Scene, lang: Lang) -> Option<String> {
-        let status_change = self.announce_status(scene, player.now(), lang);
+        let status_announcement = self.announce_status(scene, player.now(), lang);
         let mut sentences: Vec<String> =
-            self.announce_action(scene, status_change.is_some(), lang).into_iter().collect();
-        sentences.extend(status_change);
+            self.announce_action(scene, status_announcement.is_some(), lang).into_iter().collect();
+        sentences.extend(status_announcement);
         sentences.extend(self.announce_note(player, lang));
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
@@ -78,22 +78,23 @@ impl Aloud {
         let mut sentences = vec![Phrase::AloudAt.with("at", thousandths(now.0)).text(lang)];
         sentences.extend(describe_last_event(player, lang));
         self.last_action_time = scene.last_deed.as_ref().map(|action| action.at);
-        let (previous, current) = (self.last_status, ClusterStatus::from_scene(scene));
-        if current != previous && (current.has_leader() || previous.has_leader() || previous == ClusterStatus::Unknown)
+        let (previous_status, status) = (self.last_status, ClusterStatus::from_scene(scene));
+        if status != previous_status
+            && (status.has_leader() || previous_status.has_leader() || previous_status == ClusterStatus::Unknown)
         {
             sentences.push(describe_leadership(scene, now, lang));
-            self.last_status = current;
+            self.last_status = status;
         }
         sentences.extend(self.announce_note(player, lang));
         sentences.join(" ")
     }
 
     fn announce_status(&mut self, scene: &Scene, now: Time, lang: Lang) -> Option<String> {
-        let (previous, current) = (self.last_status, ClusterStatus::from_scene(scene));
+        let (previous_status, status) = (self.last_status, ClusterStatus::from_scene(scene));
         let outage_duration = scene.unwritable_since.map(|since| now.since(since));
-        if current.has_leader() {
-            self.last_status = current;
-            return (current != previous).then(|| describe_leadership(scene, now, lang));
+        if status.has_leader() {
+            self.last_status = status;
+            return (status != previous_status).then(|| describe_leadership(scene, now, lang));
         }
         if let Some(outage_duration) =
             outage_duration.filter(|outage_duration| *outage_duration >= LONG_OUTAGE_THRESHOLD)
@@ -107,20 +108,20 @@ impl Aloud {
                 ]
                 .concat()
             };
-            return (previous != ClusterStatus::LongOutage).then(describe_outage);
+            return (previous_status != ClusterStatus::LongOutage).then(describe_outage);
         }
-        match (previous, current) {
+        match (previous_status, status) {
             (ClusterStatus::Unknown, ClusterStatus::NoLeader) => {
-                self.last_status = current;
+                self.last_status = status;
                 None
             }
             (ClusterStatus::Leader(..), ClusterStatus::NoLeader) => {
-                self.last_status = current;
+                self.last_status = status;
                 Some(describe_leadership(scene, now, lang))
             }
             (ClusterStatus::Unknown | ClusterStatus::Leader(..) | ClusterStatus::NoLeader, ClusterStatus::Electing) => {
                 let announcement = describe_election_start(scene, lang)?;
-                self.last_status = current;
+                self.last_status = status;
                 Some(announcement)
             }
             _ => None,
@@ -129,10 +130,10 @@ impl Aloud {
 
     /// Announces a new action if the user performed it or it caused the current outage.
     fn announce_action(&mut self, scene: &Scene, has_status_changed: bool, lang: Lang) -> Option<String> {
-        let started_outage = |action: &&DeedScene| has_status_changed && scene.unwritable_since == Some(action.at);
+        let caused_outage = |action: &&DeedScene| has_status_changed && scene.unwritable_since == Some(action.at);
         let is_by_user = |action: &&DeedScene| action.by == By::User;
-        let cause = scene.because.as_ref().filter(started_outage);
-        let action = cause.or_else(|| scene.last_deed.as_ref().filter(is_by_user))?;
+        let outage_cause = scene.because.as_ref().filter(caused_outage);
+        let action = outage_cause.or_else(|| scene.last_deed.as_ref().filter(is_by_user))?;
         if self.last_action_time >= Some(action.at) {
             return None;
         }
@@ -173,8 +174,8 @@ fn describe_election_start(scene: &Scene, lang: Lang) -> Option<String> {
     };
     let candidates = || scene.monitors.iter().filter(is_candidate);
     let epoch = candidates().filter_map(|monitor| monitor.epoch).max()?;
-    let full_name = |monitor: &MonScene| Phrase::Mon.with("mon", &monitor.name).text(lang);
-    let names = lang.list(&candidates().map(full_name).collect::<Vec<_>>());
+    let format_mon_name = |monitor: &MonScene| Phrase::Mon.with("mon", &monitor.name).text(lang);
+    let names = lang.list(&candidates().map(format_mon_name).collect::<Vec<_>>());
     Some(Phrase::AloudBegins.with("mons", &names).with("epoch", u64::from(epoch)).text(lang))
 }
 
@@ -206,13 +207,13 @@ fn is_primary_event(player: &Player, event: &Event) -> bool {
 /// Converts a line to speech text. A comma precedes dimmed text, so that the screen reader pauses.
 fn to_speech_text(line: &Line) -> String {
     let mut out = String::new();
-    for run in &line.0 {
-        if run.role == Role::Dim && !out.is_empty() {
+    for segment in &line.0 {
+        if segment.role == Role::Dim && !out.is_empty() {
             out.truncate(out.trim_end().len());
             out.push_str(", ");
-            out.push_str(run.text.trim_start());
+            out.push_str(segment.text.trim_start());
         } else {
-            out.push_str(&run.text);
+            out.push_str(&segment.text);
         }
     }
     out

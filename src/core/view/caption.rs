@@ -46,13 +46,13 @@ fn slugify(title: &str) -> String {
 
 /// Returns the settings shown in the caption: the monitor count, edition, election strategy and seed.
 pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
-    let monitors = match scenario.seats() {
+    let monitor_count_text = match scenario.seats() {
         1 => lang.owned(Phrase::PageFactMonitor),
-        n => Phrase::PageFactMonitors.with("n", n as u64).text(lang),
+        count => Phrase::PageFactMonitors.with("n", count as u64).text(lang),
     };
-    let seed = Phrase::PageFactSeed.with("seed", scenario.seed).text(lang);
+    let seed_text = Phrase::PageFactSeed.with("seed", scenario.seed).text(lang);
     let (edition, strategy) = (scenario.edition.name(), scenario.strategy.name());
-    [monitors, edition.to_owned(), strategy.to_owned(), seed]
+    [monitor_count_text, edition.to_owned(), strategy.to_owned(), seed_text]
 }
 
 #[cfg(test)]

@@ -22,8 +22,8 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
             let version = RealRun::parse_version(recording).unwrap_or_default();
             return [lang.owned(Strings::RealSimulated), Strings::RealLabel.with("version", version).text(lang)];
         }
-        if let Some(counterpart) = change.counterpart(scenario) {
-            first_parts.push(change_label(scenario, &counterpart, lang));
+        if let Some(original_setting) = change.counterpart(scenario) {
+            first_parts.push(change_label(scenario, &original_setting, lang));
             second_parts.push(change_label(scenario, change, lang));
         }
     }
@@ -39,15 +39,15 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
         }
     }
     let has_actions = scenario.compare.iter().any(|change| change.action().is_some());
-    let fallback = if has_actions { Phrase::CompareNoAction } else { Phrase::CompareUnchanged };
-    let [first, second] = [first_parts, second_parts]
-        .map(|parts| if parts.is_empty() { lang.owned(fallback) } else { parts.join(" + ") });
-    if first != second {
-        return [first, second];
+    let fallback_label = if has_actions { Phrase::CompareNoAction } else { Phrase::CompareUnchanged };
+    let [first_label, second_label] = [first_parts, second_parts]
+        .map(|parts| if parts.is_empty() { lang.owned(fallback_label) } else { parts.join(" + ") });
+    if first_label != second_label {
+        return [first_label, second_label];
     }
     // Add a number to tell identical labels apart. They occur when, for example, the runs apply the same action at
     // different times.
-    let numbered_label = |number: u64| Phrase::CompareNumbered.with("label", &first).with("n", number).text(lang);
+    let numbered_label = |number: u64| Phrase::CompareNumbered.with("label", &first_label).with("n", number).text(lang);
     [numbered_label(1), numbered_label(2)]
 }
 
@@ -86,8 +86,8 @@ impl Difference {
         let [first_label, second_label] = labels(first.scenario(), lang);
         let rows = [build_row(first, first_label, lang), build_row(second, second_label, lang)];
         let describe_stop = |(player, row): (&Player, &Row)| {
-            let at = lang.span_left(Span(stopped_at(player)?.0));
-            Some(Strings::CompareStopped.with("run", &row.label).with("at", at).text(lang))
+            let stop_time_text = lang.span_left(Span(stopped_at(player)?.0));
+            Some(Strings::CompareStopped.with("run", &row.label).with("at", stop_time_text).text(lang))
         };
         let stop_message = [first, second].into_iter().zip(&rows).find_map(describe_stop);
         Self { sentence: stop_message.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
@@ -95,21 +95,22 @@ impl Difference {
 }
 
 pub(super) fn build_row(player: &Player, label: String, lang: Lang) -> Row {
-    let Outcome { leader, elections, blocked, .. } = Outcome::of(player.world());
+    let Outcome { leader, elections, blocked: blocked_time, .. } = Outcome::of(player.world());
     if let Some(stop_time) = stopped_at(player) {
         // Exclude the time since the run stopped, during which the clock advanced but nothing was simulated.
-        let unsimulated_time = if leader.is_none() { player.now().since(stop_time).min(blocked) } else { Span::ZERO };
+        let unsimulated_time =
+            if leader.is_none() { player.now().since(stop_time).min(blocked_time) } else { Span::ZERO };
         return Row {
             label,
             leader: lang.owned(Strings::CompareUnknown),
             elections,
-            blocked: blocked - unsimulated_time,
+            blocked: blocked_time - unsimulated_time,
         };
     }
     let leader = leader_name(player.scenario(), leader, lang);
     // Don't report a brief initial election as blocked time.
-    let is_starting = player.world().startup().is_none() && blocked < Span::from_secs(1);
-    Row { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked } }
+    let is_starting = player.world().startup().is_none() && blocked_time < Span::from_secs(1);
+    Row { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked_time } }
 }
 
 pub(super) fn leader_name(scenario: &Scenario, leader: Option<MonId>, lang: Lang) -> String {
@@ -122,21 +123,21 @@ pub(super) fn leader_name(scenario: &Scenario, leader: Option<MonId>, lang: Lang
 /// Returns a sentence that states the most important difference between two runs.
 fn describe_difference([first, second]: &[Row; 2], lang: Lang) -> String {
     let order_rows = |is_first_greater: bool| if is_first_greater { (first, second) } else { (second, first) };
-    let (longer, shorter) = order_rows(first.blocked > second.blocked);
+    let (longer_outage_row, shorter_outage_row) = order_rows(first.blocked > second.blocked);
     let (with_more_elections, with_fewer_elections) = order_rows(first.elections > second.elections);
     let with_labels =
         |phrase: Phrase, subject: &Row, other: &Row| phrase.with("one", &subject.label).with("other", &other.label);
     let has_leader = |row: &Row| row.leader != lang.say(Phrase::CompareNoLeader);
-    let message = if longer.blocked - shorter.blocked >= MIN_BLOCKED_DIFFERENCE {
-        with_labels(Phrase::CompareBlocked, longer, shorter)
-            .with("span", lang.span_left(longer.blocked - shorter.blocked))
+    let message = if longer_outage_row.blocked - shorter_outage_row.blocked >= MIN_BLOCKED_DIFFERENCE {
+        with_labels(Phrase::CompareBlocked, longer_outage_row, shorter_outage_row)
+            .with("span", lang.span_left(longer_outage_row.blocked - shorter_outage_row.blocked))
     } else if with_more_elections.elections > with_fewer_elections.elections {
         with_labels(Phrase::CompareMoreElections, with_more_elections, with_fewer_elections)
     } else if first.leader != second.leader && has_leader(first) && has_leader(second) {
         with_labels(Phrase::CompareLeaders, first, second).with("first", &first.leader).with("second", &second.leader)
     } else if first.leader != second.leader {
-        let (with_leader, leaderless) = order_rows(has_leader(first));
-        with_labels(Phrase::CompareOneBlocked, leaderless, with_leader)
+        let (row_with_leader, leaderless_row) = order_rows(has_leader(first));
+        with_labels(Phrase::CompareOneBlocked, leaderless_row, row_with_leader)
     } else {
         Phrase::CompareSame.into()
     };

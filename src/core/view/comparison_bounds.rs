@@ -13,6 +13,6 @@ pub fn stopped_at(player: &Player) -> Option<Time> {
 /// Formats a row's blocked time, prefixed with `≥` if the outage has not ended or the run has stopped.
 pub fn blocked_text(row: &Row, lang: Lang) -> String {
     let is_lower_bound =
-        [Phrase::CompareNoLeader, Strings::CompareUnknown].iter().any(|it| row.leader == lang.say(*it));
+        [Phrase::CompareNoLeader, Strings::CompareUnknown].iter().any(|phrase| row.leader == lang.say(*phrase));
     format!("{}{}", if is_lower_bound && row.blocked > Span::ZERO { "≥" } else { "" }, lang.span_left(row.blocked))
 }

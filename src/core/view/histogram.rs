@@ -13,10 +13,11 @@ impl HistogramAxis {
     /// Returns the axis with the narrowest bins that covers all `distributions` in at most `max_bins` bins.
     pub fn fitting<'a>(distributions: impl IntoIterator<Item = &'a Distribution>, max_bins: u64) -> Self {
         const MIN_BINS: u64 = 5;
-        let largest = distributions.into_iter().filter_map(Distribution::quantiles).map(|it| it.max).max();
-        let largest = largest.unwrap_or_default();
-        let bin_width = round_numbers().find(|width| largest / width < max_bins).unwrap_or(u64::MAX);
-        Self { bin_width, bins: (largest / bin_width + 1).max(MIN_BINS) }
+        let max_value =
+            distributions.into_iter().filter_map(Distribution::quantiles).map(|quantiles| quantiles.max).max();
+        let max_value = max_value.unwrap_or_default();
+        let bin_width = round_numbers().find(|width| max_value / width < max_bins).unwrap_or(u64::MAX);
+        Self { bin_width, bins: (max_value / bin_width + 1).max(MIN_BINS) }
     }
 
     /// The value at the end of the last bin.

@@ -34,9 +34,9 @@ pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> O
 
 /// Returns the state for the icon beside a monitor's name in a note. Returns `None` if the state differs between two
 /// compared runs, because the note could refer to either.
-pub fn icon_state(mon: MonId, scene: &Scene, compared: Option<&Scene>) -> Option<StateName> {
+pub fn icon_state(mon: MonId, scene: &Scene, compared_scene: Option<&Scene>) -> Option<StateName> {
     let mon = scene.mon(mon)?;
-    let mut compared_mons = compared.iter().flat_map(|scene| &scene.monitors);
+    let mut compared_mons = compared_scene.iter().flat_map(|scene| &scene.monitors);
     mon.state.filter(|_| !compared_mons.any(|other| other.name == mon.name && other.state != mon.state))
 }
 
@@ -44,15 +44,15 @@ pub fn icon_state(mon: MonId, scene: &Scene, compared: Option<&Scene>) -> Option
 pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String> {
     let solution = lesson.solution()?;
     let Scripted { at, action, by } = solution.action.clone();
-    let action = did(&DeedScene { at, action, by, unwritable: solution.blocked }, scene, lang);
-    let phrase = match (solution.elapsed, solution.blocked) {
+    let action_text = did(&DeedScene { at, action, by, unwritable: solution.blocked_duration }, scene, lang);
+    let phrase = match (solution.elapsed, solution.blocked_duration) {
         (Span(0), _) => Strings::TaskReachedAtOnce,
         (_, Span(0)) => Strings::TaskReached,
         (elapsed, blocked) if blocked >= elapsed => Strings::TaskReachedAllBlocked,
         _ => Strings::TaskReachedBlocked,
     };
-    let (span, blocked) = (lang.span_fine(solution.elapsed), lang.span_fine(solution.blocked));
-    Some(phrase.with("action", action).with("span", span).with("blocked", blocked).text(lang))
+    let (elapsed_text, blocked_text) = (lang.span_fine(solution.elapsed), lang.span_fine(solution.blocked_duration));
+    Some(phrase.with("action", action_text).with("span", elapsed_text).with("blocked", blocked_text).text(lang))
 }
 
 /// Returns the number of monitors that get a lane in the timeline. A monitor gets none if it would only be started by a

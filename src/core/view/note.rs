@@ -23,32 +23,32 @@ pub fn pieces<'a>(text: &'a str, names: &[&str]) -> Vec<Piece<'a>> {
         let Some((code, after)) = after.split_once('`').filter(|(code, _)| !code.is_empty()) else {
             break;
         };
-        split_words(before, names, &mut tokens);
+        tokenize_prose(before, names, &mut tokens);
         tokens.push(Piece::Code(code));
         rest = after;
     }
-    split_words(rest, names, &mut tokens);
+    tokenize_prose(rest, names, &mut tokens);
     tokens
 }
 
 /// Splits text that contains no inline code into plain text, monitor names and terms, and appends them to `tokens`.
-fn split_words<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>) {
+fn tokenize_prose<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>) {
     let is_word_char = |c: char| c.is_alphanumeric() || "-_.+".contains(c);
     let (mut text_start, mut offset) = (0, 0);
     while offset < text.len() {
-        let length = text[offset..].find(|c| !is_word_char(c));
-        let word = &text[offset..offset + length.unwrap_or(text.len() - offset)];
+        let word_len = text[offset..].find(|c| !is_word_char(c));
+        let word = &text[offset..offset + word_len.unwrap_or(text.len() - offset)];
         // Prefer two-word terms, such as "lease timeout".
         let next_word =
             text[offset + word.len()..].strip_prefix(' ').and_then(|rest| rest.split(|c| !is_word_char(c)).next());
-        let two_words = next_word.map(|next| &text[offset..offset + word.len() + 1 + next.len()]);
+        let two_words = next_word.map(|next_word| &text[offset..offset + word.len() + 1 + next_word.len()]);
         let word = two_words.filter(|two_words| Term::of(two_words.trim_end_matches('.')).is_some()).unwrap_or(word);
-        if let Some((piece, consumed)) = recognize_word(word, names, tokens) {
+        if let Some((piece, token_len)) = recognize_word(word, names, tokens) {
             if text_start < offset {
                 tokens.push(Piece::Text(&text[text_start..offset]));
             }
             tokens.push(piece);
-            offset += consumed;
+            offset += token_len;
             text_start = offset;
         } else {
             let next_char = text[offset + word.len()..].chars().next();
@@ -64,30 +64,30 @@ fn split_words<'a>(text: &'a str, names: &[&str], tokens: &mut Vec<Piece<'a>>) {
 /// excluded.
 fn recognize_word<'a>(word: &'a str, names: &[&str], tokens: &[Piece<'_>]) -> Option<(Piece<'a>, usize)> {
     if let Some(name) = word.strip_prefix("mon.") {
-        let is_match = |(_, candidate): &(usize, &&str)| {
+        let matches_name = |(_, candidate): &(usize, &&str)| {
             let rest = name.strip_prefix(**candidate);
             rest.is_some_and(|rest| rest.chars().all(|c| "-.+".contains(c)))
         };
-        let longest = names.iter().enumerate().filter(is_match).max_by_key(|(_, name)| name.len());
-        let (mon_index, name) = longest?;
-        let consumed = "mon.".len() + name.len();
-        return Some((Piece::Mon(MonId(mon_index as u8), &word[..consumed]), consumed));
+        let longest_match = names.iter().enumerate().filter(matches_name).max_by_key(|(_, name)| name.len());
+        let (mon_index, name) = longest_match?;
+        let token_len = "mon.".len() + name.len();
+        return Some((Piece::Mon(MonId(mon_index as u8), &word[..token_len]), token_len));
     }
     let word = word.trim_end_matches('.');
     let term = Term::of(word)?;
-    let seen = |piece: &Piece<'_>| matches!(piece, Piece::Term(seen, _) if *seen == term);
-    (!tokens.iter().any(seen)).then_some((Piece::Term(term, word), word.len()))
+    let is_same_term = |piece: &Piece<'_>| matches!(piece, Piece::Term(other, _) if *other == term);
+    (!tokens.iter().any(is_same_term)).then_some((Piece::Term(term, word), word.len()))
 }
 
 /// Estimates the time needed to read a text: a fixed delay, plus 300 ms per word or 150 ms per Chinese character.
 pub fn reading_ms(text: &str) -> u32 {
-    let byte_ms = |byte| match byte {
+    let reading_ms_for_byte = |byte| match byte {
         b' ' => 300,
         // Count each Chinese character once, by matching the first byte of its UTF-8 encoding.
         0xe3..=0xef => 150,
         _ => 0,
     };
-    1_800 + text.bytes().map(byte_ms).sum::<u32>()
+    1_800 + text.bytes().map(reading_ms_for_byte).sum::<u32>()
 }
 
 /// Converts a note to a line in which inline code is emphasized.
@@ -108,13 +108,13 @@ mod tests {
 
     /// Parses a note and tags each token: a space for text, a backtick for code, `?` for a term, or a monitor's ID.
     fn tagged_pieces(text: &str) -> Vec<(char, &str)> {
-        let tag = |piece| match piece {
+        let tag_piece = |piece| match piece {
             Piece::Text(text) => (' ', text),
             Piece::Code(code) => ('`', code),
             Piece::Mon(mon, name) => (char::from(b'0' + mon.0), name),
             Piece::Term(_, word) => ('?', word),
         };
-        pieces(text, &["a", "a.b", "c"]).into_iter().map(tag).collect()
+        pieces(text, &["a", "a.b", "c"]).into_iter().map(tag_piece).collect()
     }
 
     #[test]
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_monitors_and_terms_are_found() {
+    fn parses_inline_code_monitor_names_and_terms() {
         assert_eq!(
             tagged_pieces("`quorum exit` takes mon.a.b out; mon.a's epoch, the Epoch of mon.c."),
             [

@@ -102,10 +102,10 @@ pub enum Claim {
 impl Claim {
     pub fn current(player: &Player, phases: &Phases) -> Self {
         let side = phases.focus(player).side;
-        let builder = ClaimBuilder { player, phase: phases.all()[phases.current(player)], side: &side };
+        let builder = ClaimBuilder { player, phase: phases.all()[phases.current_index(player)], partition_side: &side };
         let phase_claim = match builder.phase.kind {
             PhaseKind::Quorum | PhaseKind::Blocked => None,
-            PhaseKind::Detect => builder.undetected_claim(),
+            PhaseKind::Detect => builder.undetected_fault_claim(),
             PhaseKind::Probe => {
                 builder.sync_claim().or_else(|| builder.probe_claim()).or_else(|| builder.propose_claim())
             }
@@ -122,13 +122,13 @@ impl Claim {
     }
 
     pub fn sentence(&self, player: &Player, lang: Lang) -> Line {
-        let name = |mon: &MonId| {
+        let name_of = |mon: &MonId| {
             let name = player.scenario().monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
             Phrase::Mon.with("mon", name).text(lang)
         };
-        let with_mon = |phrase: Phrase, mon| phrase.with("mon", name(mon));
+        let with_mon = |phrase: Phrase, mon| phrase.with("mon", name_of(mon));
         // Show at least 0.1 s, so that a running timer is never rounded to zero.
-        let with_timer = |phrase, mon, remaining: &Span| {
+        let with_time_left = |phrase, mon, remaining: &Span| {
             with_mon(phrase, mon).with("left", lang.span_left(Span(remaining.0.max(100_000))))
         };
         let (message, tone) = match self {
@@ -147,20 +147,20 @@ impl Claim {
                     Timer::LeaseAck => Strings::ClaimDetectLeaseAck,
                     _ => Strings::ClaimDetectOther,
                 };
-                (with_timer(phrase, mon, remaining), Tone::Fault)
+                (with_time_left(phrase, mon, remaining), Tone::Fault)
             }
             Self::Probing { mon, count: 1 } => (with_mon(Strings::ClaimProbing, mon), Tone::Probing),
             Self::Probing { count, .. } => (Strings::ClaimManyProbing.with("count", *count as u64), Tone::Probing),
             Self::ProbingAgain { mon, remaining } => {
-                (with_timer(Strings::ClaimProbingAgain, mon, remaining), Tone::Probing)
+                (with_time_left(Strings::ClaimProbingAgain, mon, remaining), Tone::Probing)
             }
             Self::Synchronizing { mon } => (with_mon(Strings::ClaimSynchronizing, mon), Tone::Sync),
-            Self::Nak { mon, peer } => (with_mon(Strings::ClaimNak, mon).with("peer", name(peer)), Tone::Fault),
+            Self::Nak { mon, peer } => (with_mon(Strings::ClaimNak, mon).with("peer", name_of(peer)), Tone::Fault),
             Self::Proposing { mon, epoch } => {
                 (with_mon(Strings::ClaimProposing, mon).with("epoch", u64::from(*epoch)), Tone::Electing)
             }
             Self::Voting { mon, votes, needed, total, strategy } => {
-                let rule = match strategy {
+                let voting_rule_phrase = match strategy {
                     Some(Strategy::Classic) => Strings::ClaimVoteByRank,
                     Some(Strategy::Disallow) => Strings::ClaimVoteByAllowedRank,
                     Some(Strategy::Connectivity) => Strings::ClaimVoteByScore,
@@ -173,31 +173,34 @@ impl Claim {
                     1 => with_mon(Strings::ClaimOwnVote, mon).with("needed", *needed as u64),
                     _ => with_mon(Strings::ClaimVotes, mon).with("votes", *votes as u64).with("needed", *needed as u64),
                 };
-                let mut line = Said::from(rule).toned_line(Tone::Peon, lang);
+                let mut line = Said::from(voting_rule_phrase).toned_line(Tone::Peon, lang);
                 line.append(&vote_summary.line(lang));
                 return line;
             }
             Self::AwaitingVotes { mon, missing, remaining } => {
-                let missing = match missing.len() {
-                    ..=MAX_NAMED_VOTERS => lang.list(&missing.iter().map(name).collect::<Vec<_>>()),
+                let missing_text = match missing.len() {
+                    ..=MAX_NAMED_VOTERS => lang.list(&missing.iter().map(name_of).collect::<Vec<_>>()),
                     count => Strings::ClaimManyMissing.with("count", count as u64).text(lang),
                 };
-                (with_timer(Strings::ClaimAwaitingVotes, mon, remaining).with("missing", missing), Tone::Electing)
+                (
+                    with_time_left(Strings::ClaimAwaitingVotes, mon, remaining).with("missing", missing_text),
+                    Tone::Electing,
+                )
             }
             Self::TooFewVotes { mon, votes, needed, remaining } => (
-                with_timer(Strings::ClaimTooFewVotes, mon, remaining)
+                with_time_left(Strings::ClaimTooFewVotes, mon, remaining)
                     .with("votes", *votes as u64)
                     .with("needed", *needed as u64),
                 Tone::Electing,
             ),
             Self::AwaitingVictory { mon, remaining } => {
-                (with_timer(Strings::ClaimAwaitingVictory, mon, remaining), Tone::Electing)
+                (with_time_left(Strings::ClaimAwaitingVictory, mon, remaining), Tone::Electing)
             }
             Self::Won { mon, epoch } => {
                 (with_mon(Strings::ClaimWon, mon).with("epoch", u64::from(*epoch)), Tone::Leader)
             }
             Self::TwoLeaders { mon, peer, epoch } => (
-                with_mon(Strings::ClaimTwoLeaders, mon).with("peer", name(peer)).with("epoch", u64::from(*epoch)),
+                with_mon(Strings::ClaimTwoLeaders, mon).with("peer", name_of(peer)).with("epoch", u64::from(*epoch)),
                 Tone::Leader,
             ),
             Self::Recovering { mon } => (with_mon(Strings::ClaimRecovering, mon), Tone::Leader),
@@ -213,12 +216,12 @@ struct ClaimBuilder<'a> {
     player: &'a Player,
     phase: Phase,
     /// The monitors on the displayed side of a partition. Empty if there is no partition.
-    side: &'a [MonId],
+    partition_side: &'a [MonId],
 }
 
 impl ClaimBuilder<'_> {
-    fn contains(&self, mon: MonId) -> bool {
-        self.side.is_empty() || self.side.contains(&mon)
+    fn is_on_shown_side(&self, mon: MonId) -> bool {
+        self.partition_side.is_empty() || self.partition_side.contains(&mon)
     }
 
     /// Returns the monitors in `state`, except those that are paused or have left with `quorum exit`.
@@ -226,19 +229,19 @@ impl ClaimBuilder<'_> {
         let world = self.player.world();
         world.monitors().iter().filter(move |monitor| {
             monitor.state == state
-                && self.contains(monitor.id)
+                && self.is_on_shown_side(monitor.id)
                 && monitor.elector.participating()
                 && world.process(monitor.id).paused_by.is_none()
         })
     }
 
     fn time_left(&self, monitor: &Monitor, timer: Timer) -> Option<Span> {
-        monitor.armed(timer).map(|armed| armed.at.since(self.player.now()))
+        monitor.armed(timer).map(|armed_timer| armed_timer.at.since(self.player.now()))
     }
 
     /// Returns the candidate to describe. Prefers the one recorded in the phase, then the newest epoch, the most votes
     /// and the lowest rank.
-    fn candidate(&self) -> Option<&Monitor> {
+    fn leading_candidate(&self) -> Option<&Monitor> {
         self.monitors_in_state(State::Electing).filter(|monitor| monitor.elector.electing_me()).max_by_key(|monitor| {
             let is_phase_candidate = self.phase.candidate == Some(monitor.id);
             (
@@ -259,13 +262,13 @@ impl ClaimBuilder<'_> {
 
     /// Returns the fallback claim, which only says whether the cluster has a working leader.
     fn steady_claim(&self) -> Claim {
-        let (world, is_one_side) = (self.player.world(), !self.side.is_empty());
-        match world.serving().filter(|leader| self.contains(*leader)).map(|leader| world.monitor(leader)) {
+        let (world, is_one_side) = (self.player.world(), !self.partition_side.is_empty());
+        match world.serving().filter(|leader| self.is_on_shown_side(*leader)).map(|leader| world.monitor(leader)) {
             Some(leader) => Claim::Leading { mon: leader.id, size: leader.quorum.len(), total: leader.monmap.len() },
             None if world
                 .monitors()
                 .iter()
-                .any(|monitor| self.contains(monitor.id) && world.process(monitor.id).up) =>
+                .any(|monitor| self.is_on_shown_side(monitor.id) && world.process(monitor.id).up) =>
             {
                 Claim::Blocked { is_one_side }
             }
@@ -273,7 +276,7 @@ impl ClaimBuilder<'_> {
         }
     }
 
-    fn undetected_claim(&self) -> Option<Claim> {
+    fn undetected_fault_claim(&self) -> Option<Claim> {
         let (mon, timer) = self.phase.timeout?;
         Some(Claim::Undetected { mon, timer, remaining: self.phase.end?.since(self.player.now()) })
     }
@@ -288,19 +291,19 @@ impl ClaimBuilder<'_> {
     }
 
     fn nak_claim(&self) -> Option<Claim> {
-        let mut flights = self.player.world().wire().flying();
-        let nak = flights.find(|flight| {
-            flight.message.body.kind() == Kind::Nak && flight.due.is_some() && self.contains(flight.to)
+        let mut in_flight = self.player.world().wire().flying();
+        let nak = in_flight.find(|flight| {
+            flight.message.body.kind() == Kind::Nak && flight.due.is_some() && self.is_on_shown_side(flight.to)
         })?;
         Some(Claim::Nak { mon: nak.message.from, peer: nak.to })
     }
 
     fn propose_claim(&self) -> Option<Claim> {
-        self.candidate().map(|monitor| Claim::Proposing { mon: monitor.id, epoch: monitor.elector.epoch() })
+        self.leading_candidate().map(|monitor| Claim::Proposing { mon: monitor.id, epoch: monitor.elector.epoch() })
     }
 
     fn vote_claim(&self) -> Option<Claim> {
-        let candidate = self.candidate()?;
+        let candidate = self.leading_candidate()?;
         let strategy_of = |monitor: &Monitor| {
             monitor.elector.modern().map_or(Strategy::Classic, |modern_elector| modern_elector.logic.strategy)
         };
@@ -318,30 +321,33 @@ impl ClaimBuilder<'_> {
     }
 
     fn wait_claim(&self) -> Option<Claim> {
-        let awaiting_victory = || {
+        let awaiting_victory_claim = || {
             let monitor =
                 self.monitors_in_state(State::Electing).find(|monitor| monitor.elector.leader_acked().is_some())?;
             Some(Claim::AwaitingVictory { mon: monitor.id, remaining: self.time_left(monitor, Timer::Election)? })
         };
-        let probing = || {
-            let next_probe = |monitor: &Monitor| Some((self.time_left(monitor, Timer::Probe)?, monitor.id));
-            let (remaining, mon) = self.monitors_in_state(State::Probing).filter_map(next_probe).min()?;
+        let probe_retry_claim = || {
+            let next_probe_of = |monitor: &Monitor| Some((self.time_left(monitor, Timer::Probe)?, monitor.id));
+            let (remaining, mon) = self.monitors_in_state(State::Probing).filter_map(next_probe_of).min()?;
             Some(Claim::ProbingAgain { mon, remaining })
         };
-        self.awaiting_votes_claim().or_else(awaiting_victory).or_else(|| self.sync_claim()).or_else(probing)
+        self.awaiting_votes_claim()
+            .or_else(awaiting_victory_claim)
+            .or_else(|| self.sync_claim())
+            .or_else(probe_retry_claim)
     }
 
     fn awaiting_votes_claim(&self) -> Option<Claim> {
-        let candidate = self.candidate()?;
+        let candidate = self.leading_candidate()?;
         let (mon, remaining) = (candidate.id, self.time_left(candidate, Timer::Election)?);
-        let (voters, needed) = (candidate.elector.voters(), candidate.monmap.majority());
-        if voters.len() < needed {
-            return Some(Claim::TooFewVotes { mon, votes: voters.len(), needed, remaining });
+        let (voters, votes_needed) = (candidate.elector.voters(), candidate.monmap.majority());
+        if voters.len() < votes_needed {
+            return Some(Claim::TooFewVotes { mon, votes: voters.len(), needed: votes_needed, remaining });
         }
         let missing_ranks = candidate.monmap.others(None).iter().filter(|rank| !voters.contains(*rank));
-        let missing: Vec<_> =
+        let missing_voters: Vec<_> =
             missing_ranks.filter_map(|rank| self.player.world().owner(candidate.monmap.addr(rank)?)).collect();
-        (!missing.is_empty()).then_some(Claim::AwaitingVotes { mon, missing, remaining })
+        (!missing_voters.is_empty()).then_some(Claim::AwaitingVotes { mon, missing: missing_voters, remaining })
     }
 
     fn two_leaders_claim(&self) -> Option<Claim> {
@@ -367,10 +373,16 @@ impl ClaimBuilder<'_> {
     }
 
     fn commit_claim(&self) -> Option<Claim> {
-        let mut flights =
-            self.player.world().wire().flying().filter(|flight| flight.due.is_some() && self.contains(flight.to));
+        let mut in_flight = self
+            .player
+            .world()
+            .wire()
+            .flying()
+            .filter(|flight| flight.due.is_some() && self.is_on_shown_side(flight.to));
         let is_writing = self.monitors_in_state(State::Leader).any(|leader| leader.paxos.phase.is_writing());
-        let is_update = |kind| matches!(kind, Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join);
-        (is_writing || flights.any(|flight| is_update(flight.message.body.kind()))).then_some(Claim::Committing)
+        let is_update_message =
+            |kind| matches!(kind, Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join);
+        (is_writing || in_flight.any(|flight| is_update_message(flight.message.body.kind())))
+            .then_some(Claim::Committing)
     }
 }

@@ -9,31 +9,35 @@ use crate::scenario::{Change, Scenario};
 use crate::text::{Lang, Phrase, Strings};
 
 /// Compares the simulation with the real run, up to the player's current time.
-pub fn real_difference(player: &Player, real_run: &RealRun, lang: Lang) -> Difference {
-    let [simulated_label, label] = labels(player.scenario(), lang);
+pub fn compare_with_real_run(player: &Player, real_run: &RealRun, lang: Lang) -> Difference {
+    let [simulated_label, real_label] = labels(player.scenario(), lang);
     let simulated_row = build_row(player, simulated_label, lang);
     if real_run.events.is_empty() {
-        let unknown_row = Row { label, leader: lang.owned(Strings::CompareUnknown), elections: 0, blocked: Span::ZERO };
+        let unknown_row =
+            Row { label: real_label, leader: lang.owned(Strings::CompareUnknown), elections: 0, blocked: Span::ZERO };
         return Difference { sentence: lang.owned(Strings::RealUnreadable), rows: [simulated_row, unknown_row] };
     }
     let Outcome { leader, elections, blocked, .. } = real_run.outcome(player.now());
-    let blocked_difference = Span(blocked.0.abs_diff(simulated_row.blocked.0));
-    let has_started =
+    let blocked_time_gap = Span(blocked.0.abs_diff(simulated_row.blocked.0));
+    let has_had_real_leader =
         real_run.periods(|_, state| state.serving_leader().is_some()).iter().any(|(from, _)| *from <= player.now());
     let sentence = match (player.world().serving(), leader) {
-        _ if !has_started => Strings::RealStarting,
-        _ if blocked_difference >= MIN_BLOCKED_DIFFERENCE && blocked > simulated_row.blocked => {
+        _ if !has_had_real_leader => Strings::RealStarting,
+        _ if blocked_time_gap >= MIN_BLOCKED_DIFFERENCE && blocked > simulated_row.blocked => {
             Strings::RealBlockedLonger
         }
-        _ if blocked_difference >= MIN_BLOCKED_DIFFERENCE => Strings::RealBlockedShorter,
+        _ if blocked_time_gap >= MIN_BLOCKED_DIFFERENCE => Strings::RealBlockedShorter,
         (Some(_), None) => Strings::RealOnlySimulatedLeader,
         (None, Some(_)) => Strings::RealOnlyRealLeader,
         (simulated_leader, real_leader) if simulated_leader != real_leader => Strings::RealLeadersDiffer,
         _ if elections != simulated_row.elections => Strings::RealElectionsDiffer,
         _ => Phrase::CompareSame,
     };
-    let rows = [simulated_row, Row { label, leader: leader_name(player.scenario(), leader, lang), elections, blocked }];
-    Difference { sentence: sentence.with("span", lang.span_left(blocked_difference)).text(lang), rows }
+    let rows = [
+        simulated_row,
+        Row { label: real_label, leader: leader_name(player.scenario(), leader, lang), elections, blocked },
+    ];
+    Difference { sentence: sentence.with("span", lang.span_left(blocked_time_gap)).text(lang), rows }
 }
 
 pub fn has_real_run(scenario: &Scenario) -> bool {
@@ -42,6 +46,6 @@ pub fn has_real_run(scenario: &Scenario) -> bool {
 
 /// Returns a caption prefix that labels an exported image as simulated. Returns `None` unless the scenario is compared
 /// with a real run, for which the image could be mistaken.
-pub(super) fn image_label(scenario: &Scenario, lang: Lang) -> Option<String> {
+pub(super) fn simulated_caption_prefix(scenario: &Scenario, lang: Lang) -> Option<String> {
     has_real_run(scenario).then(|| [lang.say(Strings::RealSimulated), " · "].concat())
 }

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::real_comparison::image_label;
+use super::real_comparison::simulated_caption_prefix;
 use super::stage::headline::stage_verdict;
 use super::stage::scene::Scene;
 use super::timeline::{Facts, Notes, facts_of};
@@ -49,7 +49,7 @@ pub struct Provenance {
 impl Provenance {
     /// Returns the label for a monitor whose exact state is unknown: out of quorum, in quorum (observed), or running
     /// (inferred).
-    pub(super) const fn partial_state(self, state: Option<State>) -> Option<Phrase> {
+    pub(super) const fn partial_state_label(self, state: Option<State>) -> Option<Phrase> {
         match (state, self.known) {
             _ if self.is_only_out => Some(Phrase::RecordedOut),
             (None, Known::InLog) => Some(Phrase::StatusInQuorum),
@@ -228,12 +228,12 @@ impl Source for Player {
         let (events, past_count) =
             window_around_now(past.iter().filter(matches_filter), future.iter().filter(matches_filter), count);
         let to_row = |event: &Event| {
-            let line = log::line(self, event, lang);
+            let log_line = log::line(self, event, lang);
             Told {
                 at_ms: event.at.0 / 1_000,
-                clock: Phrase::Seconds.with("n", line.at).text(lang),
+                clock: Phrase::Seconds.with("n", log_line.at).text(lang),
                 known: Known::InLog,
-                text: line.words.text(),
+                text: log_line.words.text(),
                 because: Vec::new(),
                 lines: Vec::new(),
             }
@@ -242,8 +242,8 @@ impl Source for Player {
     }
 
     fn caption(&self, lang: Lang) -> (String, String) {
-        let label = image_label(self.scenario(), lang).unwrap_or_default();
-        (still::title(self.scenario(), lang).to_owned(), label + &still::facts(self.scenario(), lang).join(" · "))
+        let prefix = simulated_caption_prefix(self.scenario(), lang).unwrap_or_default();
+        (still::title(self.scenario(), lang).to_owned(), prefix + &still::facts(self.scenario(), lang).join(" · "))
     }
 
     fn file_name(&self, extension: &str, lang: Lang) -> String {

@@ -6,14 +6,14 @@ use super::draw::text_width::{text_width, wrapped};
 use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, svg, unit_vector};
 use super::phase_bar::PhaseBar;
 use super::stage::display::{Look, StagePicture};
-use super::stage::emphasis::phased_picture;
+use super::stage::emphasis::picture_with_phases;
 use super::stage::headline::stage_verdict;
 use super::stage::in_motion::Moving;
 use super::stage::layout::{Layout, Rect, Room};
 use super::stage::legend::{ROWS, counts, word};
 use super::stage::scene::{MonScene, Scene};
 use super::stage::scene_of_player::gather;
-use super::timeline::phase_axis::BAR_HEIGHT;
+use super::timeline::phase_axis::PHASE_BAR_HEIGHT;
 use super::timeline::picture::GUTTER;
 use super::timeline::scale::{SUB, ZOOM_ONE};
 use super::timeline::{Scale, Strip, VERTICAL_MARGINS};
@@ -68,8 +68,8 @@ pub fn overlays(width: f32, has_notes: bool) -> Vec<Rect> {
 
 /// Returns the area of the cluster view that is covered by the verdict's headline, the only overlay during a story.
 pub fn overlay_of_story(width: f32) -> Vec<Rect> {
-    let headline = Rect { right: f32::min(368.0, width * 0.4), bottom: 76.0, ..Rect::default() };
-    if width < OVERLAYS_FROM { Vec::new() } else { vec![headline] }
+    let headline_area = Rect { right: f32::min(368.0, width * 0.4), bottom: 76.0, ..Rect::default() };
+    if width < OVERLAYS_FROM { Vec::new() } else { vec![headline_area] }
 }
 
 /// The scale and scroll position of the timeline in an exported image.
@@ -121,50 +121,56 @@ const SMALL_STYLE: Type = Type::new("ink-2", 12.0);
 
 /// Renders a simulation at the player's current time.
 pub fn picture(player: &Player, still: &Still) -> Picture {
-    phased_picture(player, &Phases::new(player), still)
+    picture_with_phases(player, &Phases::new(player), still)
 }
 
 /// Renders a simulated or recorded run at its current time, without a phase bar.
 pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
-    picture_of_scene(source, &source.scene(), None, still)
+    render_scene(source, &source.scene(), None, still)
 }
 
-pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, bar: Option<&PhaseBar>, still: &Still) -> Picture {
+pub(super) fn render_scene(
+    source: &dyn Source,
+    scene: &Scene,
+    phase_bar: Option<&PhaseBar>,
+    options: &Still,
+) -> Picture {
     let provenance = source.provenance();
     let is_snapshot = !provenance.is_empty() && source.end() == Time::ZERO;
     let lane_count = scene.monitors.len() as f32;
     let lane_height = if lane_count > 10.0 { LANE_HEIGHTS.1 } else { LANE_HEIGHTS.0 };
-    let margins = if bar.is_some() { BAR_HEIGHT + 8.0 } else { VERTICAL_MARGINS };
+    let margins = if phase_bar.is_some() { PHASE_BAR_HEIGHT + 8.0 } else { VERTICAL_MARGINS };
     let timeline_height = if is_snapshot { 0.0 } else { margins + lane_count * lane_height };
-    let height = still.height + CAPTION_HEIGHT + timeline_height + 8.0;
-    let verdict = source.verdict(scene, still.lang);
-    let (name, details) = source.caption(still.lang);
-    let clock_text = source.clock_text(still.lang);
+    let height = options.height + CAPTION_HEIGHT + timeline_height + 8.0;
+    let verdict = source.verdict(scene, options.lang);
+    let (name, details) = source.caption(options.lang);
+    let clock_text = source.clock_text(options.lang);
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
     let title = [name.as_str(), if clock_text.is_empty() { "" } else { ", " }, &clock_text, ": ", &headline].concat();
 
-    let mut shapes = stage_shapes(scene, &provenance, overlays(still.width, false), still);
-    let verdict_width = f32::min(344.0, still.width * 0.42);
-    shapes.extend(verdict_shapes(&verdict, verdict_width, still.text));
-    shapes.extend(if provenance.is_empty() { message_legend(scene, still) } else { provenance_legend(still) });
+    let mut shapes = stage_shapes(scene, &provenance, overlays(options.width, false), options);
+    let verdict_width = f32::min(344.0, options.width * 0.42);
+    shapes.extend(verdict_shapes(&verdict, verdict_width, options.text));
+    shapes.extend(if provenance.is_empty() { message_legend(scene, options) } else { provenance_legend(options) });
 
-    let panel_rect = [0.0, still.height, still.width, height - still.height];
+    let panel_rect = [0.0, options.height, options.width, height - options.height];
     shapes.push(Shape::filled_box("panel", panel_rect));
-    shapes.push(Shape::filled_box("line", [0.0, still.height, still.width, 1.0]));
-    let baseline = still.height + 29.0;
-    let left = if clock_text.is_empty() { 20.0 } else { 40.0 + text_width(&clock_text, 20.0, true, still.text) };
+    shapes.push(Shape::filled_box("line", [0.0, options.height, options.width, 1.0]));
+    let baseline = options.height + 29.0;
+    let name_x = if clock_text.is_empty() { 20.0 } else { 40.0 + text_width(&clock_text, 20.0, true, options.text) };
     shapes.push(Shape::text(Line::plain(clock_text), (20.0, baseline), HEADLINE_STYLE));
 
-    let right = still.width - RIGHT_MARGIN;
-    let name_width = right - text_width(&details, 12.0, false, still.text) - 20.0 - left;
-    let name = Line::plain(truncate_to_width(&name, name_width, still.text));
-    shapes.push(Shape::text(name, (left, baseline), Type::new("ink", 13.0)));
+    let right = options.width - RIGHT_MARGIN;
+    let max_name_width = right - text_width(&details, 12.0, false, options.text) - 20.0 - name_x;
+    let name = Line::plain(truncate_to_width(&name, max_name_width, options.text));
+    shapes.push(Shape::text(name, (name_x, baseline), Type::new("ink", 13.0)));
     let style = SMALL_STYLE.anchor(Anchor::End);
     shapes.push(Shape::text(Line::plain(details), (right, baseline), style));
-    let mut timeline = if is_snapshot { Vec::new() } else { timeline_shapes(source, bar, still, timeline_height) };
-    timeline.iter_mut().for_each(|shape| shape.move_by(0.0, still.height + CAPTION_HEIGHT));
+    let mut timeline =
+        if is_snapshot { Vec::new() } else { timeline_shapes(source, phase_bar, options, timeline_height) };
+    timeline.iter_mut().for_each(|shape| shape.move_by(0.0, options.height + CAPTION_HEIGHT));
     shapes.extend(timeline);
-    Picture::new((still.width, height), title, shapes)
+    Picture::new((options.width, height), title, shapes)
 }
 
 /// Draws only the ring of monitors and the verdict.
@@ -183,16 +189,16 @@ pub const SIGN: f32 = 48.0;
 /// Returns the SVG elements of a built-in scenario's thumbnail: the unlabeled ring at the scenario's key moment. The
 /// page's style sheet supplies the colors.
 pub fn sign(entry: &Entry) -> String {
-    thumbnail(entry.scenario(), entry.moment)
+    render_thumbnail(entry.scenario(), entry.moment)
 }
 
-pub(crate) fn thumbnail(scenario: Scenario, at: Time) -> String {
+pub(crate) fn render_thumbnail(scenario: Scenario, at: Time) -> String {
     let mut player = Player::new(scenario);
     player.advance_to(at);
     let mut scene = gather(&player);
     scene.monitors.retain(MonScene::exists);
     let monitor_count = scene.monitors.len();
-    let position = |mon: MonId| {
+    let position_of = |mon: MonId| {
         let (x, y) = unit_vector(f32::from(mon.0) / monitor_count as f32);
         let radius = if monitor_count > 1 { 17.0 } else { 0.0 };
         (SIGN / 2.0 + x * radius, SIGN / 2.0 + y * radius)
@@ -210,13 +216,13 @@ pub(crate) fn thumbnail(scenario: Scenario, at: Time) -> String {
                 continue;
             };
             if a.down.is_none() && b.down.is_none() {
-                shapes.push(Shape::line(pen, position(a.id), position(b.id)));
+                shapes.push(Shape::line(pen, position_of(a.id), position_of(b.id)));
             }
         }
     }
     shapes.extend(scene.monitors.iter().map(|mon| {
-        let pen = Look::of(mon).pen(true);
-        Shape::circle(pen, position(mon.id), 5.0)
+        let pen = Look::from_monitor(mon).pen(true);
+        Shape::circle(pen, position_of(mon.id), 5.0)
     }));
     shapes.iter().map(svg::element).collect()
 }
@@ -244,58 +250,58 @@ pub(crate) fn text_bounds(shape: &Shape, text_scale: f32) -> Rect {
 }
 
 /// Truncates `text` to `width` pixels, appending an ellipsis if it was too long.
-fn truncate_to_width(text: &str, width: f32, scale: f32) -> String {
+fn truncate_to_width(text: &str, width: f32, text_scale: f32) -> String {
     let mut used_width = 0.0;
-    let overflow = text.char_indices().find(|(offset, c)| {
-        used_width += text_width(&text[*offset..*offset + c.len_utf8()], 13.0, false, scale);
+    let first_overflowing_char = text.char_indices().find(|(offset, c)| {
+        used_width += text_width(&text[*offset..*offset + c.len_utf8()], 13.0, false, text_scale);
         used_width > width
     });
-    overflow.map_or_else(|| text.to_owned(), |(offset, _)| [&text[..offset], "…"].concat())
+    first_overflowing_char.map_or_else(|| text.to_owned(), |(offset, _)| [&text[..offset], "…"].concat())
 }
 
-fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved_areas: Vec<Rect>, still: &Still) -> Vec<Shape> {
-    let room = Room { width: still.width, height: still.height, text: still.text, clear: reserved_areas };
-    let layout = Layout::new(&room, scene, still.lang);
-    let mut moving = Moving::default();
-    moving.update(scene, &layout, scene.now, still.calm);
-    StagePicture::with_provenance(scene, provenance, &layout, still.lang).shapes(&moving)
+fn stage_shapes(scene: &Scene, provenance: &[Provenance], reserved_areas: Vec<Rect>, options: &Still) -> Vec<Shape> {
+    let viewport = Room { width: options.width, height: options.height, text: options.text, clear: reserved_areas };
+    let layout = Layout::new(&viewport, scene, options.lang);
+    let mut moving_parts = Moving::default();
+    moving_parts.update(scene, &layout, scene.now, options.calm);
+    StagePicture::with_provenance(scene, provenance, &layout, options.lang).shapes(&moving_parts)
 }
 
 /// Draws the legend that distinguishes logged, inferred and unknown states.
-fn provenance_legend(still: &Still) -> Vec<Shape> {
-    let row = |(index, known): (u8, Known)| {
-        let (x, y) = (still.width - 145.0, 30.0 + 20.0 * f32::from(index));
-        let pen = match known {
+fn provenance_legend(options: &Still) -> Vec<Shape> {
+    let draw_row = |(index, certainty): (u8, Known)| {
+        let (x, y) = (options.width - 145.0, 30.0 + 20.0 * f32::from(index));
+        let pen = match certainty {
             Known::InLog => Pen::line("ink-2", 2.0),
             Known::Concluded => Pen::line("ink-2", 4.0).dashed(1.5, 2.0),
             Known::Unknown => Look::Unknown.pen(true),
         };
         [
             Shape::circle(pen, (x, y - 4.0), 6.0),
-            Shape::text(still.lang.plain(known.phrase()), (x + 14.0, y), SMALL_STYLE),
+            Shape::text(options.lang.plain(certainty.phrase()), (x + 14.0, y), SMALL_STYLE),
         ]
     };
-    (0..).zip(Known::ALL).flat_map(row).collect()
+    (0..).zip(Known::ALL).flat_map(draw_row).collect()
 }
 
-fn message_legend(scene: &Scene, still: &Still) -> Vec<Shape> {
-    let (left, right) = (still.width - 152.0, still.width - 20.0);
+fn message_legend(scene: &Scene, options: &Still) -> Vec<Shape> {
+    let (left, right) = (options.width - 152.0, options.width - 20.0);
     let counts = counts(scene);
-    let number_line = |n: u32| Line::plain(n.to_string());
+    let format_count = |count: u32| Line::plain(count.to_string());
     let heading_style = Type::new("ink-3", 12.0).weight(600);
-    let label = |phrase| still.lang.plain(phrase);
-    let total = number_line(counts.iter().sum());
+    let translate = |phrase| options.lang.plain(phrase);
+    let total = format_count(counts.iter().sum());
     let mut shapes = vec![
-        Shape::text(label(Phrase::PageInFlight), (left, 30.0), heading_style),
+        Shape::text(translate(Phrase::PageInFlight), (left, 30.0), heading_style),
         Shape::text(total, (right, 30.0), heading_style.anchor(Anchor::End)),
         Shape::filled_box("line", [left, 36.0, right - left, 1.0]),
     ];
     for (row, (kind, count)) in ROWS.into_iter().zip(counts).filter(|(_, count)| *count > 0).enumerate() {
         let (y, glyph) = (54.0 + 20.0 * row as f32, glyph::of(kind));
         shapes.push(Shape::path(glyph.pen(), glyph.path, [left + 7.0, y - 4.0, 0.0, 0.7]));
-        shapes.push(Shape::text(Line::plain(word(kind, still.lang)), (left + 20.0, y), SMALL_STYLE));
+        shapes.push(Shape::text(Line::plain(word(kind, options.lang)), (left + 20.0, y), SMALL_STYLE));
         shapes.push(Shape::text(
-            number_line(count),
+            format_count(count),
             (right, y),
             Type::new("ink", 12.0).weight(600).anchor(Anchor::End),
         ));
@@ -303,30 +309,30 @@ fn message_legend(scene: &Scene, still: &Still) -> Vec<Shape> {
     shapes
 }
 
-fn timeline_shapes(source: &dyn Source, bar: Option<&PhaseBar>, still: &Still, height: f32) -> Vec<Shape> {
-    let room =
-        super::timeline::Room { width: still.width - GUTTER - RIGHT_MARGIN, height, text: still.text, bare: false };
+fn timeline_shapes(source: &dyn Source, phase_bar: Option<&PhaseBar>, options: &Still, height: f32) -> Vec<Shape> {
+    let viewport =
+        super::timeline::Room { width: options.width - GUTTER - RIGHT_MARGIN, height, text: options.text, bare: false };
     let mut facts = source.new_facts();
     source.update_facts(&mut facts);
-    if let Some(bar) = bar {
-        let room = super::timeline::Room { height: height - BAR_HEIGHT, ..room };
-        let scale = bar.scale(facts.folding(), room.width, facts.until);
-        let mut shapes = Strip::new(source, &facts, scale, 0, room, still.lang).shapes("panel");
-        shapes.iter_mut().for_each(|shape| shape.move_by(0.0, BAR_HEIGHT));
-        shapes.extend(bar.shapes(room, still.lang));
+    if let Some(phase_bar) = phase_bar {
+        let viewport = super::timeline::Room { height: height - PHASE_BAR_HEIGHT, ..viewport };
+        let scale = phase_bar.scale(facts.folding(), viewport.width, facts.until);
+        let mut shapes = Strip::new(source, &facts, scale, 0, viewport, options.lang).shapes("panel");
+        shapes.iter_mut().for_each(|shape| shape.move_by(0.0, PHASE_BAR_HEIGHT));
+        shapes.extend(phase_bar.shapes(viewport, options.lang));
         return shapes;
     }
-    let Window { real_time, mut zoom, left } = still.window;
+    let Window { real_time, mut zoom, left } = options.window;
     if facts.is_recorded() && left.is_none() {
-        zoom = Scale::filling(facts.folding(), !real_time, room.width, facts.until);
+        zoom = Scale::filling(facts.folding(), !real_time, viewport.width, facts.until);
     }
     let scale = Scale::new(facts.folding(), !real_time, zoom, facts.until);
-    let left = left.unwrap_or_else(|| {
+    let scroll_offset = left.unwrap_or_else(|| {
         // Keep the current time in view, near the right edge.
-        let (now_x, view_width) = (scale.x(facts.now), (room.width * SUB as f32) as i64);
+        let (now_x, view_width) = (scale.x(facts.now), (viewport.width * SUB as f32) as i64);
         if now_x > view_width { now_x - view_width * 6 / 7 } else { 0 }
     });
-    Strip::new(source, &facts, scale, left, room, still.lang).shapes("panel")
+    Strip::new(source, &facts, scale, scroll_offset, viewport, options.lang).shapes("panel")
 }
 
 #[cfg(test)]
@@ -335,7 +341,7 @@ mod tests {
     use crate::scenario::{gallery, read};
     use crate::view::draw::{Palette, svg};
 
-    fn titled_player(title: &str, monitor_count: usize) -> Player {
+    fn player_with_title(title: &str, monitor_count: usize) -> Player {
         let mut scenario = Scenario::of(monitor_count);
         scenario.title = title.to_owned();
         let mut player = Player::new(scenario);
@@ -358,7 +364,7 @@ mod tests {
     };
 
     #[test]
-    fn picture_contains_the_text_of_the_page() {
+    fn picture_contains_labels_title_verdict_and_time() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(25_482));
         let text = render_svg(&player);
@@ -371,7 +377,7 @@ mod tests {
     #[test]
     fn markup_in_title_is_escaped() {
         let title = "<script>alert(1)</script>\"]]>&lt; ".repeat(40);
-        let text = render_svg(&titled_player(&title, 3));
+        let text = render_svg(&player_with_title(&title, 3));
         assert!(!text.contains("<script") && !text.contains("]]>"));
         assert!(text.contains("&lt;script&gt;"));
         assert!(text.contains("…</text>"), "it is cut where the room ends");
@@ -379,8 +385,8 @@ mod tests {
 
     #[test]
     fn renders_any_cluster_size() {
-        for monitors in [1, 2, 9, 31] {
-            assert!(render_svg(&titled_player("", monitors)).ends_with("</svg>"));
+        for monitor_count in [1, 2, 9, 31] {
+            assert!(render_svg(&player_with_title("", monitor_count)).ends_with("</svg>"));
         }
     }
 

@@ -1,6 +1,6 @@
 //! Thumbnails for the list of stories and lessons.
 
-use super::still::thumbnail;
+use super::still::render_thumbnail;
 use crate::lesson::outline::LearnEntry;
 
 /// Returns the SVG elements of a story's or lesson's thumbnail, or `None` for a lesson that is not loaded.
@@ -9,5 +9,5 @@ pub fn entry_thumbnail(entry: &LearnEntry) -> Option<String> {
         LearnEntry::Story(story) => story.scenario(),
         LearnEntry::Lesson(lesson) => lesson.scenario.as_deref()?.clone(),
     };
-    Some(thumbnail(scenario, entry.thumbnail_time()))
+    Some(render_thumbnail(scenario, entry.thumbnail_time()))
 }

@@ -46,9 +46,9 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
             .unwrap_or_else(|| (builder.leader_line(Phrase::VerdictLeader, leader), builder.describe_quorum(leader)));
         return verdict;
     }
-    let outage_start = scene.unwritable_since.filter(|t| *t > Time::ZERO);
+    let outage_start = scene.unwritable_since.filter(|since| *since > Time::ZERO);
     let startup = startup_status(scene, now);
-    if startup == Some(Startup::NotStarted) {
+    if startup == Some(StartupStatus::NotStarted) {
         return Verdict { headline: lang.plain(Phrase::VerdictNotStarted), ..Verdict::default() };
     }
     let phrase = match outage_start {
@@ -65,36 +65,37 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
 
 /// The progress of a cluster toward its first leader.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Startup {
+pub(super) enum StartupStatus {
     NotStarted,
     Electing,
 }
 
 /// Returns the progress of a leaderless cluster's first election, or `None` if startup is over, overdue or disrupted by
 /// a fault.
-pub(super) fn startup_status(scene: &Scene, now: Time) -> Option<Startup> {
+pub(super) fn startup_status(scene: &Scene, now: Time) -> Option<StartupStatus> {
     let is_first_election = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= STARTUP_DEADLINE;
     let has_fault = scene.last_deed.as_ref().is_some_and(|last| !matches!(last.action, Action::Boot(_)));
     if !is_first_election || has_fault || !scene.cuts.is_empty() || now >= BOOT_DEADLINE && lacks_majority(scene) {
         return None;
     }
     let all_down = scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down));
-    Some(if all_down { Startup::NotStarted } else { Startup::Electing })
+    Some(if all_down { StartupStatus::NotStarted } else { StartupStatus::Electing })
 }
 
 /// Whether too few monitors are running, or connected to each other, for any election to succeed.
 pub(super) fn lacks_majority(scene: &Scene) -> bool {
     let members = scene.monitors.iter().filter(|mon| mon.rank.is_some());
-    let running = members.clone().filter(|mon| mon.state != Some(StateName::Down));
-    let reachable_count = |from: MonId| running.clone().filter(|to| !scene.cuts.contains(&(from, to.id))).count();
-    let half = members.count() / 2;
-    running.clone().all(|mon| reachable_count(mon.id) <= half)
+    let running_members = members.clone().filter(|mon| mon.state != Some(StateName::Down));
+    let reachable_count =
+        |from: MonId| running_members.clone().filter(|to| !scene.cuts.contains(&(from, to.id))).count();
+    let max_minority_size = members.count() / 2;
+    running_members.clone().all(|mon| reachable_count(mon.id) <= max_minority_size)
 }
 
 /// Formats the duration of an outage: `for 3.0 s`.
 pub(super) fn outage_duration_line(since: Option<Time>, now: Time, lang: Lang) -> Line {
-    let span = since.and_then(|since| format_nonzero_span(now.since(since), lang));
-    span.map(|span| Phrase::VerdictFor.with("span", &span).line(lang)).unwrap_or_default()
+    let duration_text = since.and_then(|since| format_nonzero_span(now.since(since), lang));
+    duration_text.map(|duration_text| Phrase::VerdictFor.with("span", &duration_text).line(lang)).unwrap_or_default()
 }
 
 /// Lists the quorum and the monitors that are out of it.
@@ -113,13 +114,13 @@ fn format_nonzero_span(span: Span, lang: Lang) -> Option<String> {
 }
 
 /// Formats a number, or `?` if it is unknown.
-fn format_optional(n: Option<u32>) -> String {
+fn format_or_unknown(n: Option<u32>) -> String {
     n.map_or_else(|| "?".to_owned(), |n| n.to_string())
 }
 
 impl VerdictBuilder<'_> {
     fn leader_line(&self, phrase: Phrase, mon: &MonScene) -> Line {
-        phrase.with("mon", &mon.name).with("epoch", format_optional(mon.epoch)).toned_line(Tone::Leader, self.lang)
+        phrase.with("mon", &mon.name).with("epoch", format_or_unknown(mon.epoch)).toned_line(Tone::Leader, self.lang)
     }
 
     /// Returns the headline and detail line if `leader` and one other monitor both won the same epoch.
@@ -138,18 +139,18 @@ impl VerdictBuilder<'_> {
 
     /// Lists the quorum, followed by either a stale leader or the monitors that are out of quorum.
     fn describe_quorum(&self, leader: &MonScene) -> Line {
-        let is_out_of_quorum = |mon: &&MonScene| mon.rank.is_some_and(|r| !leader.quorum.contains(r));
-        let absent: Vec<&MonScene> = self.scene.monitors.iter().filter(is_out_of_quorum).collect();
+        let is_out_of_quorum = |mon: &&MonScene| mon.rank.is_some_and(|rank| !leader.quorum.contains(rank));
+        let out_of_quorum: Vec<&MonScene> = self.scene.monitors.iter().filter(is_out_of_quorum).collect();
         let names = self.scene.names_of(leader.quorum);
         let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
         let mut line = phrase.with("quorum", names).with("n", leader.quorum.len() as u64).line(self.lang);
-        let stale_leader = absent.iter().find(|mon| mon.state == Some(StateName::Leader) && mon.epoch.is_some());
+        let stale_leader = out_of_quorum.iter().find(|mon| mon.state == Some(StateName::Leader) && mon.epoch.is_some());
         let detail = match stale_leader {
             Some(mon) => self.leader_line(Phrase::VerdictLost, mon),
-            None if absent.is_empty() => return line,
+            None if out_of_quorum.is_empty() => return line,
             None => {
-                let phrase = if absent.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside };
-                phrase.with("mons", self.format_names(&absent)).line(self.lang)
+                let phrase = if out_of_quorum.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside };
+                phrase.with("mons", self.format_names(&out_of_quorum)).line(self.lang)
             }
         };
         line.push(super::wording::Role::Plain, self.lang.say(Phrase::VerdictStop));
@@ -158,13 +159,14 @@ impl VerdictBuilder<'_> {
     }
 
     fn format_names(&self, mons: &[&MonScene]) -> String {
-        let name = |mon: &&MonScene| Phrase::Mon.with("mon", &mon.name).text(self.lang);
-        self.lang.list(&mons.iter().map(name).collect::<Vec<_>>())
+        let format_name = |mon: &&MonScene| Phrase::Mon.with("mon", &mon.name).text(self.lang);
+        self.lang.list(&mons.iter().map(format_name).collect::<Vec<_>>())
     }
 
     /// Explains why map updates are blocked.
     fn blocked_reason(&self) -> Line {
-        let in_state = |state: StateName| self.scene.monitors.iter().filter(move |mon| mon.state == Some(state));
+        let monitors_in_state =
+            |state: StateName| self.scene.monitors.iter().filter(move |mon| mon.state == Some(state));
         let member_count = self.scene.monitors.iter().filter(|mon| mon.rank.is_some()).count();
         let running_count = self
             .scene
@@ -172,11 +174,12 @@ impl VerdictBuilder<'_> {
             .iter()
             .filter(|mon| mon.rank.is_some() && mon.state != Some(StateName::Down) && !mon.paused)
             .count();
-        let candidate_count = in_state(StateName::Electing).filter(|mon| mon.electing_me && mon.participating).count();
+        let candidate_count =
+            monitors_in_state(StateName::Electing).filter(|mon| mon.electing_me && mon.participating).count();
         let (electing_count, probing_count) =
-            (in_state(StateName::Electing).count(), in_state(StateName::Probing).count());
-        if let Some(leaders) = self.describe_blocked_leaders() {
-            return leaders;
+            (monitors_in_state(StateName::Electing).count(), monitors_in_state(StateName::Probing).count());
+        if let Some(description) = self.describe_blocked_leaders() {
+            return description;
         }
         let (phrase, count) = match (candidate_count, electing_count, probing_count) {
             _ if running_count == 0 => (Phrase::VerdictNothingRuns, 0),
@@ -218,7 +221,7 @@ impl VerdictBuilder<'_> {
         let members: Vec<&MonScene> = leader.quorum.iter().filter_map(|rank| self.monitor_by_rank(rank)).collect();
         let is_blocked = |from, to, kind: Kind| {
             let drops_kind =
-                |&(a, b, kinds): &(MonId, MonId, u32)| (a, b) == (from, to) && kinds & (1 << kind as u32) != 0;
+                |&(a, b, kind_mask): &(MonId, MonId, u32)| (a, b) == (from, to) && kind_mask & (1 << kind as u32) != 0;
             self.scene.cuts.contains(&(from, to)) || self.scene.filters.iter().any(drops_kind)
         };
         let is_unreachable = |mon: &&MonScene| {
@@ -229,10 +232,10 @@ impl VerdictBuilder<'_> {
         };
         let is_following =
             |mon: &&MonScene| mon.epoch == leader.epoch && mon.leader == leader.rank && !is_unreachable(mon);
-        let missing: Vec<&MonScene> = members.iter().copied().filter(|mon| !is_following(mon)).collect();
+        let missing_members: Vec<&MonScene> = members.iter().copied().filter(|mon| !is_following(mon)).collect();
         let phrase = if members.iter().any(|mon| mon.epoch > leader.epoch) {
             Phrase::VerdictLost
-        } else if !leader.active && !missing.iter().any(is_unreachable) {
+        } else if !leader.active && !missing_members.iter().any(is_unreachable) {
             Phrase::VerdictWon
         } else {
             Phrase::VerdictWithout
@@ -241,10 +244,10 @@ impl VerdictBuilder<'_> {
         let peon_count = leader.quorum.len().saturating_sub(1);
         phrase
             .with("mon", &leader.name)
-            .with("epoch", format_optional(leader.epoch))
-            .with("have", peon_count.saturating_sub(missing.len()) as u64)
+            .with("epoch", format_or_unknown(leader.epoch))
+            .with("have", peon_count.saturating_sub(missing_members.len()) as u64)
             .with("all", peon_count as u64)
-            .with("mons", self.format_names(&missing))
+            .with("mons", self.format_names(&missing_members))
             .line(self.lang)
     }
 
@@ -255,8 +258,8 @@ impl VerdictBuilder<'_> {
     /// Names the failed leader that the peons are still following.
     fn describe_undetected_failure(&self) -> Line {
         let peon = self.scene.monitors.iter().find(|mon| mon.state == Some(StateName::Peon));
-        let leader = peon.and_then(|p| p.leader);
-        match leader.and_then(|r| self.scene.monitors.iter().find(|mon| mon.rank == Some(r))) {
+        let leader_rank = peon.and_then(|peon| peon.leader);
+        match leader_rank.and_then(|rank| self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))) {
             Some(leader) => self.leader_line(Phrase::VerdictUnnoticed, leader),
             None => Line::default(),
         }
@@ -270,9 +273,12 @@ impl VerdictBuilder<'_> {
             1 => Phrase::VerdictSplit,
             _ => Phrase::VerdictSplits,
         };
-        let ends = splits.first().map(|(a, b)| [*a, *b]);
-        let ends = ends.iter().flatten().filter_map(|id| self.scene.mon(*id));
-        phrase.with("mons", self.format_names(&ends.collect::<Vec<_>>())).with("n", splits.len() as u64).line(self.lang)
+        let first_pair = splits.first().map(|(a, b)| [*a, *b]);
+        let first_pair = first_pair.iter().flatten().filter_map(|id| self.scene.mon(*id));
+        phrase
+            .with("mons", self.format_names(&first_pair.collect::<Vec<_>>()))
+            .with("n", splits.len() as u64)
+            .line(self.lang)
     }
 
     /// Names the action that caused the outage: `Because you killed mon.a.` Adds the total time blocked since that
@@ -283,11 +289,11 @@ impl VerdictBuilder<'_> {
         let Some(cause) = cause.filter(|cause| !is_initial_boot(&cause.action)) else {
             return Line::default();
         };
-        let outage = self.scene.unwritable_since.map(|since| now.since(since));
-        let total = Span(cause.unwritable.0 + now.since(self.scene.now).0);
-        let outage_text = outage.map(|outage| self.lang.span(outage));
-        let total_text =
-            format_nonzero_span(total, self.lang).filter(|total_text| outage_text.as_ref() != Some(total_text));
+        let outage_duration = self.scene.unwritable_since.map(|since| now.since(since));
+        let total_blocked_time = Span(cause.unwritable.0 + now.since(self.scene.now).0);
+        let outage_text = outage_duration.map(|outage| self.lang.span(outage));
+        let total_text = format_nonzero_span(total_blocked_time, self.lang)
+            .filter(|total_text| outage_text.as_ref() != Some(total_text));
         let phrase = match total_text {
             Some(_) => Phrase::VerdictBecauseAll,
             None => Phrase::VerdictBecause,

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::page::widgets::focus;
 
 /// Pairs of selectors: a container, and the element to focus when a focused control in that container disappears.
-const FOCUS_SUCCESSORS: [(&str, &str); 5] = [
+const FOCUS_FALLBACKS: [(&str, &str); 5] = [
     (".hint", ".tools .row [tabindex='0']"),
     (".summary, .fold", "[role=tab].on"),
     (".stops", ".more > .chip"),
@@ -20,7 +20,7 @@ struct FocusedControl {
     element: Element,
     /// The selector of the element to focus if this control disappears. It depends on the control's ancestors, so it is
     /// chosen while the control is still in the DOM.
-    successor: Option<&'static str>,
+    fallback_selector: Option<&'static str>,
 }
 
 impl FocusedControl {
@@ -28,9 +28,10 @@ impl FocusedControl {
         // Use a fallback only for keyboard focus. After a mouse click, Space should toggle playback, not press another
         // button.
         let is_keyboard_focus = element.matches(":focus-visible").unwrap_or_default();
-        let part =
-            FOCUS_SUCCESSORS.iter().find(|(part, _)| is_keyboard_focus && matches!(element.closest(part), Ok(Some(_))));
-        Self { successor: part.map(|(_, successor)| *successor), element }
+        let fallback_rule = FOCUS_FALLBACKS
+            .iter()
+            .find(|(container, _)| is_keyboard_focus && matches!(element.closest(container), Ok(Some(_))));
+        Self { fallback_selector: fallback_rule.map(|(_, selector)| *selector), element }
     }
 }
 
@@ -44,43 +45,44 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
     layout: T,
 ) -> (Callback<FocusEvent>, Callback<FocusEvent>) {
     // Track the focused control on `focusin`, because Firefox and Safari fire no `focusout` for a removed element.
-    let focused = use_mut_ref(|| None::<FocusedControl>);
+    let focused_control = use_mut_ref(|| None::<FocusedControl>);
     {
-        let (root, focused) = (root.clone(), focused.clone());
+        let (root, focused_control) = (root.clone(), focused_control.clone());
         use_effect(move || {
-            let last_focused = focused.borrow().clone();
+            let last_focused = focused_control.borrow().clone();
             if let Some(last_focused) =
                 last_focused.filter(|last_focused| is_removed_or_disabled(&last_focused.element))
             {
-                restore_focus(&root, last_focused.successor);
+                restore_focus(&root, last_focused.fallback_selector);
             }
         });
     }
     {
         // Check visibility only when `layout` changes: the check forces a reflow, which is too slow for every render.
-        let (root, focused) = (root.clone(), focused.clone());
+        let (root, focused_control) = (root.clone(), focused_control.clone());
         use_effect_with(layout, move |_| {
-            let element = focused.borrow().clone().map(|last_focused| last_focused.element);
+            let element = focused_control.borrow().clone().map(|last_focused| last_focused.element);
             if element.as_ref().is_some_and(is_hidden) {
                 root.cast::<HtmlElement>().map(|root| root.focus());
             }
         });
     }
     let onfocusin = {
-        let focused = focused.clone();
+        let focused_control = focused_control.clone();
         Callback::from(move |event: FocusEvent| {
-            *focused.borrow_mut() = event.target_dyn_into().map(FocusedControl::new)
+            *focused_control.borrow_mut() = event.target_dyn_into().map(FocusedControl::new)
         })
     };
     let root = root.clone();
     let onfocusout = Callback::from(move |event: FocusEvent| {
         let Some(element) = event.target_dyn_into::<Element>() else { return };
-        let (root, focused, is_focus_lost) = (root.clone(), focused.clone(), event.related_target().is_none());
+        let (root, focused_control, is_focus_lost) =
+            (root.clone(), focused_control.clone(), event.related_target().is_none());
         // Defer the check, because Chromium fires `focusout` just before it removes the element.
         wasm_bindgen_futures::spawn_local(async move {
-            let last_focused = focused.borrow_mut().take_if(|last_focused| last_focused.element == element);
+            let last_focused = focused_control.borrow_mut().take_if(|entry| entry.element == element);
             if is_focus_lost && (is_removed_or_disabled(&element) || is_hidden(&element)) {
-                restore_focus(&root, last_focused.and_then(|last_focused| last_focused.successor));
+                restore_focus(&root, last_focused.and_then(|last_focused| last_focused.fallback_selector));
             }
         });
     });
@@ -99,13 +101,11 @@ fn is_hidden(element: &Element) -> bool {
 }
 
 /// Focuses the fallback control or the root, unless another usable element already has the focus.
-fn restore_focus(root: &NodeRef, successor: Option<&str>) {
+fn restore_focus(root: &NodeRef, fallback_selector: Option<&str>) {
     let Some(root) = root.cast::<HtmlElement>() else { return };
-    let active = root.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|shadow| shadow.active_element());
-    if active.as_ref().is_none_or(is_removed_or_disabled) {
-        let successor = successor.and_then(|selector| root.query_selector(selector).ok()?);
-        focus(
-            successor.filter(|element| !is_removed_or_disabled(element) && !is_hidden(element)).or(Some(root.into())),
-        );
+    let active_element = root.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|shadow| shadow.active_element());
+    if active_element.as_ref().is_none_or(is_removed_or_disabled) {
+        let fallback = fallback_selector.and_then(|selector| root.query_selector(selector).ok()?);
+        focus(fallback.filter(|element| !is_removed_or_disabled(element) && !is_hidden(element)).or(Some(root.into())));
     }
 }

@@ -18,7 +18,7 @@ use super::browser::{VisibilityObserver, icon, prefers_reduced_motion, scroll_in
 use super::controls::bar::TopBar;
 use super::controls::presenter::PresenterHelp;
 use super::controls::toolbar::Toolbar;
-use super::controls::transport::{Transport, clock_state, use_clock};
+use super::controls::transport::{Transport, playback_status, use_clock};
 use super::controls::{breakpoints, context_menu, keyboard, timeline_options};
 use super::dialogs::export::PrintSheet;
 use super::dialogs::share::{EmbedDialog, ShareDialog};
@@ -48,11 +48,11 @@ pub struct InitialState {
     /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
     /// Whether the run comes from storage rather than from the URL.
-    pub restored: bool,
+    pub is_restored: bool,
     /// The run saved on a previous visit, which the user can choose to resume.
     pub last_run: Option<Rc<SavedRun>>,
     /// Dispatches UI changes from outside yew. Set on the first render.
-    pub dispatch: OnceCell<UseReducerDispatcher<UiState>>,
+    pub dispatcher: OnceCell<UseReducerDispatcher<UiState>>,
 }
 
 impl PartialEq for InitialState {
@@ -76,7 +76,7 @@ enum ColumnContent {
     /// A banner that names the fix being simulated, above the panels.
     Simulation,
     /// The list of stories and lessons.
-    Learn,
+    LessonList,
     /// The Troubleshoot view, before any cluster data has been loaded.
     Symptoms,
     /// The Troubleshoot view, with the diagnosis of a loaded cluster.
@@ -86,7 +86,7 @@ enum ColumnContent {
 impl ColumnContent {
     fn from_page(page: &PageHandle) -> Self {
         match page.view {
-            View::Lessons => Self::Learn,
+            View::Lessons => Self::LessonList,
             View::Troubleshoot if page.case.has_cluster() => Self::Report,
             View::Troubleshoot => Self::Symptoms,
             View::Run if page.run.story().is_shown() => Self::Story,
@@ -95,12 +95,12 @@ impl ColumnContent {
         }
     }
 
-    const fn name(self) -> &'static str {
+    const fn attribute_value(self) -> &'static str {
         match self {
             Self::Sandbox => "sandbox",
             Self::Story => "story",
             Self::Simulation => "simulation",
-            Self::Learn => "learn",
+            Self::LessonList => "learn",
             Self::Symptoms => "symptoms",
             Self::Report => "report",
         }
@@ -111,7 +111,7 @@ impl ColumnContent {
             Self::Sandbox => Html::default(),
             Self::Story => html! { <Story /> },
             Self::Simulation => html! { <SimulationBanner /> },
-            Self::Learn => {
+            Self::LessonList => {
                 let story_url = move |slug: &str| share::page_url(standalone, &format!("scenario={slug}&notes=wait"));
                 html! { <div key="learn" class="column"><Course {story_url} /></div> }
             }
@@ -125,34 +125,35 @@ pub fn App(props: &AppProps) -> Html {
     let initial = &props.initial;
     let standalone = initial.standalone;
     let ui = use_reducer(|| initial.ui.clone());
-    initial.dispatch.get_or_init(|| ui.dispatcher());
+    initial.dispatcher.get_or_init(|| ui.dispatcher());
     let page = PageHandle::new(&initial.run, &ui);
-    let (run, story, parts) = (&page.run, page.run.story(), &page.parts);
+    let (run, story, shown_parts) = (&page.run, page.run.story(), &page.parts);
     let (root, clock) = (use_node_ref(), use_node_ref());
     let (revision, _) = use_run(run, |run| (run.revision(), run.export_progress()));
     let load_count = revision.loads;
     let column = ColumnContent::from_page(&page);
     let (is_run_view, in_story, is_question_open) =
         (page.view == View::Run, column == ColumnContent::Story, story.is_question_open());
-    let has_panels = is_run_view && panels::available(&page).next().is_some();
+    let has_panels = is_run_view && panels::available_panels(&page).next().is_some();
     let shows_editor = is_run_view && page.tab == EDITOR_TAB;
     let has_duration = run.recording().is_none_or(|recording| recording.has_duration());
-    let has_cluster = !matches!(column, ColumnContent::Learn | ColumnContent::Symptoms);
-    let has_time_bar = (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && has_cluster && has_duration;
+    let has_cluster = !matches!(column, ColumnContent::LessonList | ColumnContent::Symptoms);
+    let has_time_bar =
+        (shown_parts.has(Panel::Transport) || shown_parts.has(Panel::Timeline)) && has_cluster && has_duration;
 
     use_playback(initial, &root);
-    let (second, inspected) = (page.second(), page.inspected());
-    let second_ring = comparison::use_second_ring(second.as_ref(), &initial.ring);
+    let (second_page, inspected_page) = (page.for_second_run(), page.for_inspected_run());
+    let second_ring = comparison::use_second_ring(second_page.as_ref(), &initial.ring);
     comparison::use_comparison_height(&root, &page);
-    let inspected_ring = second_ring.as_ref().filter(|_| inspected.run.is_second()).unwrap_or(&initial.ring);
-    use_clock(run, page.lang, &clock, has_time_bar && parts.has(Panel::Transport));
+    let inspected_ring = second_ring.as_ref().filter(|_| inspected_page.run.is_second()).unwrap_or(&initial.ring);
+    use_clock(run, page.lang, &clock, has_time_bar && shown_parts.has(Panel::Transport));
     troubleshoot::use_case(&page, standalone);
     use_editor(&page);
-    use_history(&page, standalone, initial.restored);
+    use_history(&page, standalone, initial.is_restored);
     transfer::use_paste(&page, &root, standalone);
     let (onfocusin, onfocusout) = focus::use_focus_retention(
         &root,
-        (column, is_question_open, page.is_presenting, page.sheet(), page.is_screen_blank),
+        (column, is_question_open, page.is_presenting, page.open_sheet_name(), page.is_screen_blank),
     );
     use_scroll_on_open(&root, ".tools", page.shows_all_tools);
     use_scroll_on_open(&root, ".transport", page.shows_time_controls);
@@ -174,7 +175,7 @@ pub fn App(props: &AppProps) -> Html {
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
     let has_notes = is_run_view && !in_story && run.with_player(|player| !player.scenario().notes.is_empty());
 
-    let layout = match (parts.has(Panel::Stage), has_panels || !is_run_view) {
+    let layout = match (shown_parts.has(Panel::Stage), has_panels || !is_run_view) {
         (true, true) => "both",
         (true, false) => "stage",
         _ => "panels",
@@ -182,86 +183,86 @@ pub fn App(props: &AppProps) -> Html {
     let uses_phase_axis = has_phase_axis(&page);
     // In a story, hide the button that ends a playback loop until the time controls are expanded.
     let hides_time_controls = in_story && !page.shows_time_controls;
-    let flag = |is_set: bool| is_set.then_some("");
+    let bool_attr = |is_set: bool| is_set.then_some("");
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
-            ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.name()}
+            ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.attribute_value()}
             data-view={mode_name(page.view).unwrap_or("run")}
             data-story={in_story.then(|| if story.is_followed() || story.is_task_open() { "told" } else { "left" })}
-            data-compares={flag(second.is_some())} data-course={flag(story.has_questions())}
-            data-asks={flag(is_question_open)}
-            data-expanded={flag(in_story && has_panels && panels::is_expanded(&page))}
-            data-sequence={flag(panels::shows_sequence(&page))} data-editor={flag(shows_editor)}
-            data-over={page.sheet()} data-stops={flag(page.shows_breakpoints)}
-            data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)}
-            data-blank={flag(page.is_screen_blank)}
+            data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
+            data-asks={bool_attr(is_question_open)}
+            data-expanded={bool_attr(in_story && has_panels && panels::is_expanded(&page))}
+            data-sequence={bool_attr(panels::shows_sequence(&page))} data-editor={bool_attr(shows_editor)}
+            data-over={page.open_sheet_name()} data-stops={bool_attr(page.shows_breakpoints)}
+            data-armed={bool_attr(page.tool != Tool::Select)} data-noted={bool_attr(has_notes)}
+            data-blank={bool_attr(page.is_screen_blank)}
             data-presents={page.is_presenting.then_some(if page.has_presenter_panel { "panel" } else { "" })}
-            data-time={if parts.has(Panel::Timeline) { "strip" } else { "row" }}
+            data-time={if shown_parts.has(Panel::Timeline) { "strip" } else { "row" }}
             {ontransitionend} {onfocusin} {onfocusout} onkeydown={page.callback(keyboard::on_key)}
             ondragover={page.callback(transfer::on_drag_over)} ondragleave={page.callback(transfer::on_drag_leave)}
             ondrop={page.callback(transfer::on_drop)}>
-            if parts.has_bar() {
+            if shown_parts.has_top_bar() {
                 <TopBar {standalone} {in_story} {last_run} />
             }
             <>{ column.view(standalone) }</>
-            if parts.has(Panel::Stage) {
-                <div class={classes!("stage", (!parts.has_all()).then_some("beside"))} part="stage">
-                    if let Some(second) = &second {
+            if shown_parts.has(Panel::Stage) {
+                <div class={classes!("stage", (!shown_parts.has_all()).then_some("beside"))} part="stage">
+                    if let Some(second) = &second_page {
                         { comparison::difference_view(&page, second, has_notes) }
                         { comparison::run_heading(&page) }
                     } else {
                         { verdict::view_with_note(&page, has_notes) }
-                        if parts.has_all() && is_run_view {
+                        if shown_parts.has_all() && is_run_view {
                             <legend::Legend />
                         }
                     }
                     { render_stage(&page, &initial.ring) }
-                    if let Some((second, ring)) = second.as_ref().zip(second_ring.as_ref()) {
+                    if let Some((second, ring)) = second_page.as_ref().zip(second_ring.as_ref()) {
                         { comparison::run_heading(second) }
-                        { with_page(second, render_stage(second, ring)) }
+                        { with_page_context(second, render_stage(second, ring)) }
                     }
                     if column == ColumnContent::Sandbox && !run.is_playing() && run.now() == Time::ZERO {
-                        { start_button(&page) }
+                        { render_start_button(&page) }
                     }
                     { share::standalone_link(&page) }
                 </div>
             }
             { notifications::view(&page) }
             <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
-            if parts.has_all() && is_run_view {
+            if shown_parts.has_all() && is_run_view {
                 <Toolbar {in_story} />
             }
             if has_panels {
-                { with_page(&inspected, html! { <Panels {in_story} /> }) }
+                { with_page_context(&inspected_page, html! { <Panels {in_story} /> }) }
             }
             if has_time_bar {
                 <div class={classes!("time", uses_phase_axis.then_some("by-phase"))} part="time">
-                    if parts.has(Panel::Transport) {
-                        <Transport {clock} state={clock_state(run, page.lang)} />
+                    if shown_parts.has(Panel::Transport) {
+                        <Transport {clock} state={playback_status(run, page.lang)} />
                     }
                     if page.shows_breakpoints && is_run_view {
                         { breakpoints::view(&page) }
                     }
-                    if parts.has(Panel::Transport) && !hides_time_controls && !is_question_open {
-                        { timeline_options::overlay(&page) }
+                    if shown_parts.has(Panel::Transport) && !hides_time_controls && !is_question_open {
+                        { timeline_options::corner_buttons(&page) }
                     }
                     if uses_phase_axis {
                         <PhaseButtons run={run.clone()} lang={page.lang} />
                     }
-                    <Timeline verdict={headline} cover={html! { <TimelineCover /> }} />
-                    if let Some(second) = &second {
-                        { with_page(second, second_timeline(second)) }
+                    <Timeline {headline} cover={html! { <TimelineCover /> }} />
+                    if let Some(second) = &second_page {
+                        { with_page_context(second, render_second_timeline(second)) }
                     }
                 </div>
             }
-            if parts.has_bar() {
+            if shown_parts.has_top_bar() {
                 <SettingsView />
             }
             <Experiments />
             if page.is_presenting {
                 <PresenterHelp />
             }
-            { with_page(&inspected, context_menu::view(&page, inspected_ring)) }
+            { with_page_context(&inspected_page, context_menu::view(&page, inspected_ring)) }
             { render_dialog(&page, standalone) }
             <PrintSheet {standalone} />
             if page.is_dragging {
@@ -269,33 +270,36 @@ pub fn App(props: &AppProps) -> Html {
             }
         </section>
     };
-    with_page(&page, content)
+    with_page_context(&page, content)
 }
 
 /// Provides `page` as the yew context for `content`, which determines the run that its components show.
-fn with_page(page: &PageHandle, content: Html) -> Html {
+fn with_page_context(page: &PageHandle, content: Html) -> Html {
     html! { <ContextProvider<PageHandle> context={page.clone()}>{ content }</ContextProvider<PageHandle>> }
 }
 
 fn render_stage(page: &PageHandle, ring: &Ring) -> Html {
-    html! { <Stage ring={ring.clone()} on_monitor={page.callback(on_monitor)} on_link={page.callback(on_link)} /> }
+    html! {
+        <Stage ring={ring.clone()} on_monitor_click={page.callback(on_monitor)}
+            on_link_click={page.callback(on_link)} />
+    }
 }
 
-fn second_timeline(page: &PageHandle) -> Html {
+fn render_second_timeline(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
-    html! { <Timeline verdict={[verdict.headline.text(), verdict.count.text()].concat()} cover={html! {}} /> }
+    html! { <Timeline headline={[verdict.headline.text(), verdict.count.text()].concat()} cover={html! {}} /> }
 }
 
-fn on_monitor(page: &PageHandle, id: MonId) {
+fn on_monitor(page: &PageHandle, mon: MonId) {
     match page.view {
-        View::Troubleshoot => page.dispatch(Change::Select(Some(id))),
+        View::Troubleshoot => page.dispatch(Change::Select(Some(mon))),
         View::Run if page.run.is_recorded() => page.notify(false, page.lang.plain(Strings::RealReadOnly)),
         View::Lessons => {}
         View::Run if page.run.story().is_question_open() && page.tool == Tool::Select => {
-            story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), id);
+            story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), mon);
         }
-        View::Run if page.apply_to_monitor(page.tool, id) => {}
-        View::Run => page.dispatch(Change::OpenMenu(Menu::Monitor(id))),
+        View::Run if page.apply_to_monitor(page.tool, mon) => {}
+        View::Run => page.dispatch(Change::OpenMenu(Menu::Monitor(mon))),
     }
 }
 
@@ -311,7 +315,7 @@ fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
 
 /// Renders the Start button. It shows that the monitors are down because the run has not started, not because of an
 /// outage.
-fn start_button(page: &PageHandle) -> Html {
+fn render_start_button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class="solid start-run" onclick={page.callback(|page, _| page.run.set_playing(true))}>
             { icon::PLAY.view() }{ page.lang.say(Phrase::PageStart) }

@@ -11,21 +11,21 @@ use crate::page::troubleshoot;
 
 pub fn on_drag_over(page: &PageHandle, event: DragEvent) {
     event.prevent_default();
-    page.dispatch(Change::Dragging(true));
+    page.dispatch(Change::SetDragging(true));
 }
 
 pub fn on_drag_leave(page: &PageHandle, event: DragEvent) {
     // Ignore moves between two elements of the page, for which `dragleave` also fires.
     if event.related_target().is_none() {
-        page.dispatch(Change::Dragging(false));
+        page.dispatch(Change::SetDragging(false));
     }
 }
 
 pub fn on_drop(page: &PageHandle, event: DragEvent) {
     event.prevent_default();
-    page.dispatch(Change::Dragging(false));
-    if let Some(data) = event.data_transfer() {
-        troubleshoot::open_transfer(page, &data);
+    page.dispatch(Change::SetDragging(false));
+    if let Some(dropped_data) = event.data_transfer() {
+        troubleshoot::open_transfer(page, &dropped_data);
     }
 }
 
@@ -37,14 +37,17 @@ pub fn use_paste(page: &PageHandle, root: &NodeRef, standalone: bool) {
     use_element(root, (), move |root: Element| {
         let options = EventListenerOptions::enable_prevent_default();
         Some(EventListener::new_with_options(&root.owner_document()?.into(), "paste", options, move |event| {
-            let Some(data) = event.dyn_ref::<ClipboardEvent>().and_then(ClipboardEvent::clipboard_data) else { return };
-            let contains = |selector| root.query_selector(selector).is_ok_and(|found| found.is_some());
-            let has_files = data.files().is_some_and(|files| files.length() > 0);
-            let is_typing = contains("textarea:focus, input:is([type=text], [type=search]):focus") && !has_files;
-            let is_active = standalone || root.matches(":focus-within").unwrap_or_default();
-            if is_active && !is_typing && !contains("dialog[open]") && !event.default_prevented() {
+            let Some(clipboard_data) = event.dyn_ref::<ClipboardEvent>().and_then(ClipboardEvent::clipboard_data)
+            else {
+                return;
+            };
+            let has_descendant = |selector| root.query_selector(selector).is_ok_and(|element| element.is_some());
+            let has_files = clipboard_data.files().is_some_and(|files| files.length() > 0);
+            let is_typing = has_descendant("textarea:focus, input:is([type=text], [type=search]):focus") && !has_files;
+            let accepts_paste = standalone || root.matches(":focus-within").unwrap_or_default();
+            if accepts_paste && !is_typing && !has_descendant("dialog[open]") && !event.default_prevented() {
                 event.prevent_default();
-                troubleshoot::open_transfer(&page, &data);
+                troubleshoot::open_transfer(&page, &clipboard_data);
             }
         }))
     });

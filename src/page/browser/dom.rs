@@ -42,8 +42,9 @@ impl VisibilityObserver {
     /// Calls `callback` with the new visibility whenever `element` enters or leaves the viewport.
     pub fn new(element: &Element, callback: impl Fn(bool) + 'static) -> Option<Self> {
         let closure = Closure::new(move |entries: Array| {
-            let last = entries.iter().last().and_then(|e| e.dyn_into::<IntersectionObserverEntry>().ok());
-            if let Some(entry) = last {
+            let latest_entry =
+                entries.iter().last().and_then(|entry| entry.dyn_into::<IntersectionObserverEntry>().ok());
+            if let Some(entry) = latest_entry {
                 callback(entry.is_intersecting());
             }
         });
@@ -67,9 +68,9 @@ pub fn listen(
     handler: impl Fn(&Event) + 'static,
 ) -> Vec<EventListener> {
     let handler = Rc::new(handler);
-    let add_listener = |name: &&'static str| {
+    let add_listener = |event_type: &&'static str| {
         let (handler, options) = (handler.clone(), EventListenerOptions::enable_prevent_default());
-        EventListener::new_with_options(element, *name, options, move |event| handler(event))
+        EventListener::new_with_options(element, *event_type, options, move |event| handler(event))
     };
     event_types.iter().map(add_listener).collect()
 }
@@ -133,10 +134,10 @@ pub fn write_to_clipboard(text: &str) -> bool {
 /// Positions the top left corner of `element` in its container, in CSS pixels. Uses the CSSOM, because a content
 /// security policy may forbid `style` attributes.
 pub fn set_position(element: &HtmlElement, x: f32, y: f32) {
-    let px = |length: f32| [&tenths(length), "px"].concat();
+    let format_px = |length: f32| [&tenths(length), "px"].concat();
     // Ignore the results, because setting a known property to a length cannot fail.
-    let _ = element.style().set_property("left", &px(x));
-    let _ = element.style().set_property("top", &px(y));
+    let _ = element.style().set_property("left", &format_px(x));
+    let _ = element.style().set_property("top", &format_px(y));
 }
 
 /// Returns the element's CSS zoom, or 1 if the browser lacks `currentCSSZoom`. In that case, zoomed canvases are

@@ -12,6 +12,6 @@ pub async fn fetch_text(url: &str) -> Result<String, String> {
     if !response.ok() {
         return Err(format!("{url}: {} {}", response.status(), response.status_text()));
     }
-    let text = response.text().map_err(|_| url.to_owned())?;
-    JsFuture::from(text).await.ok().and_then(|text| text.as_string()).ok_or_else(|| url.to_owned())
+    let text_promise = response.text().map_err(|_| url.to_owned())?;
+    JsFuture::from(text_promise).await.ok().and_then(|text| text.as_string()).ok_or_else(|| url.to_owned())
 }

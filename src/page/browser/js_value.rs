@@ -18,14 +18,14 @@ pub fn to_js(value: &impl Serialize) -> JsValue {
 /// Converts a JavaScript value to the scenario parser's `Value`. Serde is not used because it cannot distinguish
 /// `undefined` (an omitted field) from `null` (an explicit "none").
 pub fn from_js(value: &JsValue) -> Result<Value, DocError> {
-    convert(value, "", 0)
+    convert_at_path(value, "", 0)
 }
 
 /// Converts a value recursively. `path`, such as `monitors[0].name`, identifies it in errors.
-fn convert(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError> {
-    let error = |message| DocError::new(Place::NOWHERE, message).with_path(path.to_owned());
+fn convert_at_path(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError> {
+    let make_error = |message| DocError::new(Place::NOWHERE, message).with_path(path.to_owned());
     if depth > DEPTH_MAX {
-        return Err(error(Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
+        return Err(make_error(Phrase::DocTooDeep.with("most", DEPTH_MAX as u64)));
     }
     if let Some(text) = value.as_string() {
         return Ok(Data::Text(text).into());
@@ -37,14 +37,14 @@ fn convert(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError>
         // Round to the six decimal places that the scenario format supports.
         let number = js_sys::Number::from((number * 1e6).round() / 1e6);
         // Format in JavaScript, because Rust's float formatting adds 5 kB to the wasm.
-        let number = number.to_string_with_radix(10).map(String::from).unwrap_or_default();
-        let parsed = Number::parse(&number).map(Value::from);
-        return parsed.ok_or_else(|| error(Phrase::CallNumber.with("number", number)));
+        let number_text = number.to_string_with_radix(10).map(String::from).unwrap_or_default();
+        let parsed_number = Number::parse(&number_text).map(Value::from);
+        return parsed_number.ok_or_else(|| make_error(Phrase::CallNumber.with("number", number_text)));
     }
     if let Some(number) = value.dyn_ref::<BigInt>() {
         let digits = number.to_string(10).map(String::from).unwrap_or_default();
-        let parsed = Number::parse(&digits).map(Data::Number);
-        return Ok(parsed.unwrap_or(Data::Digits(digits)).into());
+        let parsed_number = Number::parse(&digits).map(Data::Number);
+        return Ok(parsed_number.unwrap_or(Data::Digits(digits)).into());
     }
     if value.is_null() {
         return Ok(Data::Null.into());
@@ -52,14 +52,14 @@ fn convert(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError>
     if let Some(list) = value.dyn_ref::<Array>() {
         let item = |(index, item): (usize, JsValue)| {
             let item = if item.is_undefined() { JsValue::NULL } else { item };
-            convert(&item, &format!("{path}[{index}]"), depth + 1)
+            convert_at_path(&item, &format!("{path}[{index}]"), depth + 1)
         };
         let items: Result<Vec<Value>, DocError> = list.iter().enumerate().map(item).collect();
         return items.map(Value::from);
     }
     if !value.is_object() || value.is_function() {
-        let kind = value.js_typeof().as_string().unwrap_or_default();
-        return Err(error(Phrase::CallPlain.with("kind", kind)));
+        let type_name = value.js_typeof().as_string().unwrap_or_default();
+        return Err(make_error(Phrase::CallPlain.with("kind", type_name)));
     }
     let mut fields = Vec::new();
     for entry in Object::entries(value.unchecked_ref()).iter() {
@@ -67,7 +67,7 @@ fn convert(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError>
         let (name, value) = (entry.get(0).as_string().unwrap_or_default(), entry.get(1));
         if !value.is_undefined() {
             let field_path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
-            fields.push(Field::new(&name, convert(&value, &field_path, depth + 1)?));
+            fields.push(Field::new(&name, convert_at_path(&value, &field_path, depth + 1)?));
         }
     }
     Ok(fields.into())

@@ -50,18 +50,18 @@ pub fn asset_url(file: &str) -> String {
 }
 
 /// Returns the URL of the directory that contains the page's assets, or `None` if a bundler has renamed them.
-pub fn site_folder() -> Option<String> {
-    const FILE: &str = "monscope.sheet.txt";
-    asset_url(FILE).strip_suffix(FILE).map(str::to_owned)
+pub fn asset_base_url() -> Option<String> {
+    const KNOWN_ASSET: &str = "monscope.sheet.txt";
+    asset_url(KNOWN_ASSET).strip_suffix(KNOWN_ASSET).map(str::to_owned)
 }
 
 /// Returns the translation catalog for `host`'s language, if it has been fetched.
-pub fn catalog(host: &HtmlElement) -> Option<String> {
+pub fn translation_catalog(host: &HtmlElement) -> Option<String> {
     KIT.with_borrow(|kit| kit.as_ref()?.catalog(host))
 }
 
 /// Creates a `Painter` (see `painter.js`) for `canvas`. Unless `on_main_thread` is set, it may run in a worker.
-pub fn painter<T: JsCast>(canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<T> {
+pub fn create_painter<T: JsCast>(canvas: &HtmlCanvasElement, on_main_thread: bool) -> Option<T> {
     KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, on_main_thread)?.unchecked_into()))
 }
 
@@ -76,11 +76,11 @@ pub async fn run_job(
 ) -> Option<Response> {
     let kit = KIT.with_borrow(Clone::clone)?;
     let request = postcard::to_allocvec(&Request { lang: lang.tag().to_owned(), job }).ok()?;
-    let progress = Closure::<dyn Fn(Vec<u8>)>::new(move |response: Vec<u8>| {
-        if let Ok(progress) = postcard::from_bytes(&response) {
+    let progress_callback = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
+        if let Ok(progress) = postcard::from_bytes(&bytes) {
             on_progress(progress);
         }
     });
-    let response = kit.run_job(request, files, &progress, controller.signal()).await.ok()?;
+    let response = kit.run_job(request, files, &progress_callback, controller.signal()).await.ok()?;
     postcard::from_bytes(&response.dyn_into::<Uint8Array>().ok()?.to_vec()).ok()
 }

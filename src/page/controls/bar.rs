@@ -19,13 +19,13 @@ use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_shortc
 /// Renders a button that summarizes the run and opens its settings.
 fn settings_button(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let facts = page.run.with_player(|player| facts(player.scenario(), lang));
-    let name = Phrase::SetOpen.with("facts", facts.join(" · ")).text(lang);
-    let [summary @ .., _seed] = facts;
+    let run_details = page.run.with_player(|player| facts(player.scenario(), lang));
+    let label = Phrase::SetOpen.with("facts", run_details.join(" · ")).text(lang);
+    let [summary @ .., _seed] = run_details;
     html! {
-        <button type="button" class="facts" aria-label={name.clone()} title={name}
+        <button type="button" class="facts" aria-label={label.clone()} title={label}
             aria-expanded={page.shows_settings.to_string()}
-            onclick={page.on_click(Change::Settings(!page.shows_settings))}>
+            onclick={page.on_click(Change::ShowSettings(!page.shows_settings))}>
             { icon::SETTINGS.view() }<span>{ summary.join(" · ") }</span>
         </button>
     }
@@ -45,8 +45,8 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
-    let has_settings = page.view == View::Run && (!props.in_story || page.shows_all_tools);
-    let has_overlays = page.view == View::Run && !page.run.is_recorded();
+    let shows_settings_button = page.view == View::Run && (!props.in_story || page.shows_all_tools);
+    let shows_overlay_menu = page.view == View::Run && !page.run.is_recorded();
     let (theme_label, theme_icon) = theme_label_and_icon(page.theme);
     let cycle_theme = page.on_click(Change::Theme(page.next_theme()));
     let (help, open_help) = (lang.say(Phrase::PageHelp), page.on_click(Change::Dialog(Dialog::Help)));
@@ -54,9 +54,9 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     let switch_language = page.callback(move |page, _: MouseEvent| {
         spawn_local(navigation::switch_language(page.clone(), other_lang_tag, share::fragment(page)));
     });
-    let last_run = props.last_run.clone().map(|saved| {
-        let label = Phrase::NavLastRun.with("title", title(&saved.scenario, lang)).text(lang);
-        (label, page.callback(move |page, _: MouseEvent| navigation::restore_saved_run(page, &saved, "")))
+    let resume_item = props.last_run.clone().map(|saved_run| {
+        let label = Phrase::NavLastRun.with("title", title(&saved_run.scenario, lang)).text(lang);
+        (label, page.callback(move |page, _: MouseEvent| navigation::restore_saved_run(page, &saved_run, "")))
     });
     let go_home =
         page.callback(|page, ()| gallery::find(gallery::FIRST).into_iter().for_each(|entry| page.open_built_in(entry)));
@@ -68,16 +68,16 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             if page.view == View::Run && !props.in_story {
                 <b class="title">{ page.run.with_player(|player| title(player.scenario(), lang).to_owned()) }</b>
             }
-            if has_settings {
+            if shows_settings_button {
                 <span class="wide">{ settings_button(page) }</span>
             }
             <span class="grow"></span>
-            if let Some((label, onclick)) = last_run.clone() {
+            if let Some((label, onclick)) = resume_item.clone() {
                 <button type="button" class="wide last-run" {onclick}><span>{ label }</span></button>
             }
-            if has_overlays {
+            if shows_overlay_menu {
                 <MenuButton menu={Menu::Overlays} name={lang.say(Phrase::OverlayMenu)} icon={icon::LAYERS}
-                    class="wide overlays">{ overlays::items(page) }</MenuButton>
+                    class="wide overlays">{ overlays::menu_items(page) }</MenuButton>
             }
             { share::menu(page) }
             <span class="wide">
@@ -90,19 +90,19 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                     aria-keyshortcuts="?" onclick={open_help.clone()}>{ icon::HELP.view() }</button>
             </span>
             <MenuButton menu={Menu::More} name={lang.say(Phrase::NavMore)} icon={icon::MORE} class="narrow">
-                { last_run.map(|(label, onclick)| menu_item(&label, onclick)) }
-                if has_settings {
-                    { menu_item(lang.say(Phrase::SetTitle), page.on_click(Change::Settings(true))) }
+                { resume_item.map(|(label, onclick)| menu_item(&label, onclick)) }
+                if shows_settings_button {
+                    { menu_item(lang.say(Phrase::SetTitle), page.on_click(Change::ShowSettings(true))) }
                 }
                 if props.standalone {
                     { menu_item(lang.say(Phrase::PageSwitchName), switch_language) }
                 }
                 { menu_item(lang.say(theme_label), cycle_theme) }
                 { menu_item(help, open_help) }
-                if has_overlays {
+                if shows_overlay_menu {
                     <div role="group" aria-label={lang.say(Phrase::OverlayMenu)}>
                         <span aria-hidden="true">{ lang.say(Phrase::OverlayMenu) }</span>
-                        { overlays::items(page) }
+                        { overlays::menu_items(page) }
                     </div>
                 }
             </MenuButton>
@@ -111,14 +111,14 @@ pub fn TopBar(props: &TopBarProps) -> Html {
 }
 
 fn mode_links(page: &PageHandle, standalone: bool) -> Html {
-    let current = Mode::from_page(page);
-    let item = |mode: Mode| {
+    let current_mode = Mode::from_page(page);
+    let render_link = |mode: Mode| {
         let url = share::page_url(standalone, &format!("mode={}", mode.name()));
         let open = page.callback(move |page, ()| mode.open(page));
         let label = page.lang.say(mode.label()).into();
-        html! { <li data-mode={mode.name()}>{ link(url, (mode == current).then_some("page"), open, label) }</li> }
+        html! { <li data-mode={mode.name()}>{ link(url, (mode == current_mode).then_some("page"), open, label) }</li> }
     };
-    let items = html! { <ul class="modes">{ for Mode::ALL.map(item) }</ul> };
+    let items = html! { <ul class="modes">{ for Mode::ALL.map(render_link) }</ul> };
     // Use `<nav>` only on the standalone page: an embedded element must not add a landmark to its host page.
     if standalone {
         html! { <nav aria-label={page.lang.say(Phrase::NavLabel)}>{ items }</nav> }

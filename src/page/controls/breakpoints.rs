@@ -21,7 +21,7 @@ const PRESETS: [(Phrase, &str); 3] = [
 /// as in `branch any mon 2`.
 const ANY_BRANCH_PREFIX: &str = "branch any mon ";
 
-const EXAMPLES: [&str; 6] = [
+const EXAMPLE_CONDITIONS: [&str; 6] = [
     "branch PROPOSE-5a mon 2",
     "leader none",
     "two_leaders",
@@ -31,7 +31,7 @@ const EXAMPLES: [&str; 6] = [
 ];
 
 /// Renders the button that shows or hides the breakpoint form.
-pub fn button(page: &PageHandle) -> Html {
+pub fn toggle_button(page: &PageHandle) -> Html {
     let count = page.run.with_player(|player| player.stops().len());
     html! {
         <button type="button" class={classes!("chip", (count > 0).then_some("act"))}
@@ -48,31 +48,32 @@ pub fn breakpoint_label(run: &RunHandle, lang: Lang, condition: &str) -> String 
     if let Some((phrase, _)) = PRESETS.iter().find(|(_, preset)| *preset == condition) {
         return lang.owned(*phrase);
     }
-    let name = run.with_player(|player| {
+    let mon_name = run.with_player(|player| {
         let rank = condition.strip_prefix(ANY_BRANCH_PREFIX)?;
         let mut monitors = player.world().monitors().iter();
         let monitor = monitors.find(|monitor| player.starting_rank(monitor.id).to_string() == rank)?;
         Some(player.scenario().monitors.get(monitor.id.index())?.name.clone())
     });
-    match name {
-        Some(name) => Phrase::StopDecides.with("mon", &name).text(lang),
+    match mon_name {
+        Some(mon_name) => Phrase::StopDecides.with("mon", &mon_name).text(lang),
         None => condition.to_owned(),
     }
 }
 
 /// Returns the conditions of the preset breakpoints, including one for the selected monitor.
 fn preset_conditions(page: &PageHandle) -> Vec<String> {
-    let selected = page.selected_monitor().unwrap_or_default();
-    let rank = page.run.with_player(|player| player.starting_rank(selected));
+    let selected_mon = page.selected_monitor().unwrap_or_default();
+    let rank = page.run.with_player(|player| player.starting_rank(selected_mon));
     let conditions = PRESETS.iter().map(|(_, condition)| (*condition).to_owned());
     conditions.chain([format!("{ANY_BRANCH_PREFIX}{rank}")]).collect()
 }
 
 /// Renders a toggle button for each preset breakpoint.
 fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
-    let button = |condition: &String| {
+    let render_button = |condition: &String| {
         let condition = condition.clone();
-        let index = page.run.with_player(|player| player.stops().iter().position(|stop| stop.words == condition));
+        let index =
+            page.run.with_player(|player| player.stops().iter().position(|breakpoint| breakpoint.words == condition));
         let label = breakpoint_label(&page.run, page.lang, &condition);
         let onclick = page.callback(move |page, _: MouseEvent| match index {
             Some(index) => page.run.remove_breakpoint(index),
@@ -87,7 +88,7 @@ fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
     };
     html! {
         <span class="plain" role="group" aria-label={page.lang.say(Phrase::StopWhen)}>
-            { page.lang.say(Phrase::StopWhen) }{ for presets.iter().map(button) }</span>
+            { page.lang.say(Phrase::StopWhen) }{ for presets.iter().map(render_button) }</span>
     }
 }
 
@@ -97,30 +98,30 @@ pub fn view(page: &PageHandle) -> Html {
     let onsubmit = page.callback(|page, event: SubmitEvent| {
         event.prevent_default();
         let form = event.target_dyn_into::<Element>();
-        let field = form.and_then(|form| form.query_selector("input").ok()?);
-        if let Some(field) = field {
+        let input = form.and_then(|form| form.query_selector("input").ok()?);
+        if let Some(input) = input {
             // The cast is safe, because the selector matches only `input` elements.
-            let field = field.unchecked_into::<HtmlInputElement>();
-            if add_breakpoint(page, &field.value()) {
-                field.set_value("");
+            let input = input.unchecked_into::<HtmlInputElement>();
+            if add_breakpoint(page, &input.value()) {
+                input.set_value("");
             }
         }
     });
-    let list_item = |index: usize, condition: &str| {
-        let name = [lang.say(Phrase::StopRemove), " ", condition].concat();
-        let remove = page.callback(move |page, _| page.run.remove_breakpoint(index));
+    let render_item = |index: usize, condition: &str| {
+        let remove_label = [lang.say(Phrase::StopRemove), " ", condition].concat();
+        let on_remove = page.callback(move |page, _| page.run.remove_breakpoint(index));
         let label = breakpoint_label(&page.run, lang, condition);
-        html! { <li class="chip"><code>{ label }</code>{ icon_button(icon::CROSS, &name, remove) }</li> }
+        html! { <li class="chip"><code>{ label }</code>{ icon_button(icon::CROSS, &remove_label, on_remove) }</li> }
     };
     let presets = preset_conditions(page);
-    let stops = page.run.with_player(|player| {
-        let stops = player.stops().iter().enumerate();
-        stops
-            .filter(|(_, stop)| !presets.contains(&stop.words))
-            .map(|(index, stop)| list_item(index, &stop.words))
+    let custom_items = page.run.with_player(|player| {
+        let breakpoints = player.stops().iter().enumerate();
+        breakpoints
+            .filter(|(_, breakpoint)| !presets.contains(&breakpoint.words))
+            .map(|(index, breakpoint)| render_item(index, &breakpoint.words))
             .collect::<Html>()
     });
-    let bound_button = |label: Phrase, hint: Phrase, key: &'static str, is_start: bool| {
+    let loop_bound_button = |label: Phrase, hint: Phrase, key: &'static str, is_start: bool| {
         html! {
             <button type="button" aria-keyshortcuts={key} title={with_shortcut(lang, lang.say(hint), key)}
                 onclick={page.callback(move |page, _| set_loop_bound(&page.run, is_start))}>{ lang.say(label) }</button>
@@ -130,17 +131,17 @@ pub fn view(page: &PageHandle) -> Html {
         <form class="stops" {onsubmit}>
             { preset_buttons(page, &presets) }
             <input type="text" aria-label={lang.say(Phrase::StopWhen)} list="stop-examples" size="26"
-                placeholder={EXAMPLES[0]} />
+                placeholder={EXAMPLE_CONDITIONS[0]} />
             <datalist id="stop-examples">
-                { for EXAMPLES.iter().map(|text| html! { <option value={*text} /> }) }
+                { for EXAMPLE_CONDITIONS.iter().map(|text| html! { <option value={*text} /> }) }
             </datalist>
             <button class="line">{ lang.say(Phrase::StopAdd) }</button>
-            <ul>{ stops }</ul>
+            <ul>{ custom_items }</ul>
             <span class="loop" role="group" aria-label={lang.say(Phrase::TimeLoop)}>
                 { lang.say(Phrase::TimeLoop) }
                 <span class="choice">
-                    { bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, "[", true) }
-                    { bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, "]", false) }
+                    { loop_bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, "[", true) }
+                    { loop_bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, "]", false) }
                 </span>
             </span>
         </form>

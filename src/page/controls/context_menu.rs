@@ -75,8 +75,8 @@ fn belongs_in_submenu(item: &Item) -> bool {
 pub fn ContextMenu(props: &ContextMenuProps) -> Html {
     let page = &use_page();
     let (ring, target, lang) = (&props.ring, props.menu, page.lang);
-    let (card, highlight) = (use_node_ref(), use_node_ref());
-    let hovered_message = use_state(|| None::<u32>);
+    let (card, highlight_ref) = (use_node_ref(), use_node_ref());
+    let hovered_message_id = use_state(|| None::<u32>);
     use_popup_focus(&card, target, "[role^=menuitem]");
     let run = page.run.clone();
     use_element(&card, (), move |_: Element| run.suspend());
@@ -94,39 +94,39 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
             move || set_open(false)
         });
     }
-    let message = match target {
+    let highlighted_message_id = match target {
         Menu::Message(id) => Some(id),
-        Menu::MessageList => *hovered_message,
+        Menu::MessageList => *hovered_message_id,
         _ => None,
     };
     {
-        let (card, highlight, ring) = (card.clone(), highlight.clone(), ring.clone());
-        use_effect_with((target, message), move |_| {
-            let element = ring.element().clone();
+        let (card, highlight_ref, ring) = (card.clone(), highlight_ref.clone(), ring.clone());
+        use_effect_with((target, highlighted_message_id), move |_| {
+            let ring_element = ring.element().clone();
             let reposition = move || {
                 if let Some(card) = card.cast::<HtmlElement>() {
                     position_menu(&card, &ring, target);
                 }
-                if let Some(highlight) = highlight.cast::<HtmlElement>() {
-                    highlight_message(&highlight, &ring, message);
+                if let Some(highlight_element) = highlight_ref.cast::<HtmlElement>() {
+                    highlight_message(&highlight_element, &ring, highlighted_message_id);
                 }
             };
             reposition();
             // Reposition the menu when the cluster view is resized, because its target moves.
-            let observer = SizeObserver::new(&element, reposition);
+            let observer = SizeObserver::new(&ring_element, reposition);
             move || drop(observer)
         });
     }
-    let (name, header, items) = if target == Menu::MessageList {
-        let name = lang.say(Phrase::MenuFlights);
+    let (menu_label, header, items) = if target == Menu::MessageList {
+        let menu_label = lang.say(Phrase::MenuFlights);
         let (messages, hidden_count) = page.run.with_player(|player| flight::coming(player, MAX_LISTED_MESSAGES, lang));
         let header = html! {
             <>
-                <h2><span><b>{ name }</b></span></h2>
+                <h2><span><b>{ menu_label }</b></span></h2>
                 if messages.is_empty() { <p>{ lang.say(Phrase::FlightNone) }</p> }
             </>
         };
-        (name.to_owned(), header, message_list(page, &messages, hidden_count, &hovered_message))
+        (menu_label.to_owned(), header, message_list(page, &messages, hidden_count, &hovered_message_id))
     } else if let Some(menu) = build_menu(page, target) {
         let header = html! {
             <>
@@ -138,7 +138,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
         };
         let items = html! {
             <>
-                { groups(page, &menu.groups) }
+                { render_groups(page, &menu.groups) }
                 if let Menu::Monitor(id) = target {
                     <div role="group">
                         <button type="button" role="menuitem" tabindex="-1" aria-haspopup="menu"
@@ -159,7 +159,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
     let list_class = (target == Menu::MessageList).then_some("flights");
     html! {
         <>
-            <div class="spot" hidden=true ref={highlight}></div>
+            <div class="spot" hidden=true ref={highlight_ref}></div>
             <div class={classes!("card", list_class)} tabindex="-1" ref={card} onmousedown={Callback::from(keep_focus)}
                 onkeydown={page.callback(on_key)} onfocusout={close_on_blur(page, ".card")}>
                 <header>
@@ -168,7 +168,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                         onclick={page.on_click(Change::CloseMenu)}>{ icon::CROSS.view() }</button>
                 </header>
                 if items != Html::default() {
-                    <div role="menu" aria-label={name} aria-describedby="menu-about">{ items }</div>
+                    <div role="menu" aria-label={menu_label} aria-describedby="menu-about">{ items }</div>
                 }
             </div>
         </>
@@ -176,8 +176,8 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
 }
 
 /// Renders the menu items. Each reason for disabling an item is shown once, in the first group that it applies to.
-fn groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
-    let mut reasons: Vec<&str> = Vec::new();
+fn render_groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
+    let mut disabled_reasons: Vec<&str> = Vec::new();
     // Hide the "What if" items unless the full interface is shown, because they open a panel that exists only then.
     let is_what_if = |group: &Group| {
         let mut items = group.items.iter();
@@ -185,15 +185,15 @@ fn groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
     };
     let visible_groups = groups.iter().filter(|group| page.parts.has_all() || !is_what_if(group));
     let render_group = |group: &'a Group| {
-        let first_new_reason = reasons.len();
+        let shown_reason_count = disabled_reasons.len();
         for item in &group.items {
             let reason = item.refused.as_str();
-            if !reason.is_empty() && !reasons.contains(&reason) {
-                reasons.push(reason);
+            if !reason.is_empty() && !disabled_reasons.contains(&reason) {
+                disabled_reasons.push(reason);
             }
         }
         let reason_id = |reason: &str| {
-            let index = reasons.iter().position(|existing| *existing == reason)?;
+            let index = disabled_reasons.iter().position(|existing| *existing == reason)?;
             Some(format!("menu-why-{index}"))
         };
         let label = (!group.title.is_empty()).then_some(group.title);
@@ -203,7 +203,7 @@ fn groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
                     <span aria-hidden="true">{ title }</span>
                 }
                 { for group.items.iter().map(|item| item_button(page, group, item, reason_id(&item.refused))) }
-                { for reasons[first_new_reason..].iter().map(|reason| html! {
+                { for disabled_reasons[shown_reason_count..].iter().map(|reason| html! {
                     <span class="reason" id={reason_id(reason)}>{ *reason }</span>
                 }) }
             </div>
@@ -213,24 +213,24 @@ fn groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
 }
 
 fn item_button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<String>) -> Html {
-    let (effect, is_disabled) = (item.does.clone(), reason_id.is_some());
-    let onclick = page.callback(move |page, event: MouseEvent| match &effect {
+    let (item_action, is_disabled) = (item.does.clone(), reason_id.is_some());
+    let onclick = page.callback(move |page, event: MouseEvent| match &item_action {
         _ if is_disabled => {}
         Does::Link(a, b) => switch_menu(page, &event, Menu::Link(*a, *b, None)),
         Does::Act(action) => {
             page.dispatch(Change::CloseMenu);
             page.apply(action.clone());
         }
-        Does::WhatIf(lost) => {
+        Does::WhatIf(what_if_case) => {
             page.dispatch(Change::CloseMenu);
-            what_if::show_case(page, lost.clone());
+            what_if::show_case(page, what_if_case.clone());
         }
     });
-    let name = (!group.title.is_empty()).then(|| [group.title, " ", &item.words].concat());
+    let aria_label = (!group.title.is_empty()).then(|| [group.title, " ", &item.words].concat());
     let (role, checked) =
         if group.choice { ("menuitemradio", Some(item.in_force.to_string())) } else { ("menuitem", None) };
     html! {
-        <button type="button" {role} tabindex="-1" aria-label={name} aria-checked={checked}
+        <button type="button" {role} tabindex="-1" aria-label={aria_label} aria-checked={checked}
             aria-disabled={is_disabled.then_some("true")} aria-describedby={reason_id} {onclick}>
             { &item.words }
         </button>
@@ -239,10 +239,10 @@ fn item_button(page: &PageHandle, group: &Group, item: &Item, reason_id: Option<
 
 /// Switches to another menu. The menu's container takes the focus first, because the focused item is about to be
 /// removed.
-fn switch_menu(page: &PageHandle, event: &MouseEvent, to: Menu) {
+fn switch_menu(page: &PageHandle, event: &MouseEvent, next_menu: Menu) {
     let item = event.target_dyn_into::<Element>();
     focus(item.and_then(|item| item.closest(".card").ok()?));
-    page.dispatch(Change::OpenMenu(to));
+    page.dispatch(Change::OpenMenu(next_menu));
 }
 
 /// Renders the list of messages in flight. The hovered or focused message is highlighted in the cluster view.
@@ -250,13 +250,13 @@ fn message_list(
     page: &PageHandle,
     messages: &[Coming],
     hidden_count: usize,
-    hovered_message: &UseStateHandle<Option<u32>>,
+    hovered_message_id: &UseStateHandle<Option<u32>>,
 ) -> Html {
-    let row = |message: &Coming| {
+    let render_row = |message: &Coming| {
         let id = message.id;
         let onclick = page.callback(move |page, event: MouseEvent| switch_menu(page, &event, Menu::Message(id)));
-        let hovered_message = hovered_message.setter();
-        let on_hover = Callback::from(move |()| hovered_message.set(Some(id)));
+        let hovered_message_id = hovered_message_id.setter();
+        let on_hover = Callback::from(move |()| hovered_message_id.set(Some(id)));
         let (onfocus, onmouseenter) = (on_hover.reform(|_: FocusEvent| ()), on_hover.reform(|_: MouseEvent| ()));
         html! {
             <button type="button" role="menuitem" tabindex="-1" {onclick} {onfocus} {onmouseenter}>
@@ -266,7 +266,7 @@ fn message_list(
     };
     html! {
         <>
-            { for messages.iter().map(row) }
+            { for messages.iter().map(render_row) }
             if hidden_count > 0 {
                 <span class="reason">{ Phrase::WhyMore.with("n", hidden_count as u64).text(page.lang) }</span>
             }
@@ -279,7 +279,7 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
     event.stop_propagation();
     let key = event.key();
     let should_close = matches!(key.as_str(), "Escape" | "Tab");
-    let next_item = event.target_dyn_into().and_then(|from: Element| item_for_key(&from, &key));
+    let next_item = event.target_dyn_into().and_then(|current_item: Element| item_for_key(&current_item, &key));
     if should_close || next_item.is_some() {
         event.prevent_default();
     }
@@ -291,28 +291,28 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
 }
 
 /// Returns the menu item to focus after an arrow, Home or End key press.
-fn item_for_key(from: &Element, key: &str) -> Option<Element> {
-    let (items, current_index) = sibling_buttons(from)?;
+fn item_for_key(current_item: &Element, key: &str) -> Option<Element> {
+    let (items, current_index) = sibling_buttons(current_item)?;
     let count = items.len();
     // Detect rows from the rendered positions: items in the same row have the same top coordinate.
-    let position = |i: usize| {
+    let top_left_of = |i: usize| {
         let bounds = items[i].get_bounding_client_rect();
         (bounds.top() as i32, bounds.left() as i32)
     };
-    let (top, left) = position(current_index);
+    let (top, left) = top_left_of(current_index);
     // Finds the nearest item in the adjacent row. A `step` of `count - 1` searches backward.
-    let adjacent_row = |step: usize| {
+    let find_in_adjacent_row = |step: usize| {
         let candidates = (1..count).map(|i| (current_index + i * step) % count);
-        let mut candidates = candidates.skip_while(|i| position(*i).0 == top).peekable();
-        let row_top = position(*candidates.peek()?).0;
-        let row_items = candidates.take_while(|i| position(*i).0 == row_top);
-        row_items.min_by_key(|i| (position(*i).1 - left).abs())
+        let mut candidates = candidates.skip_while(|i| top_left_of(*i).0 == top).peekable();
+        let row_top = top_left_of(*candidates.peek()?).0;
+        let row_items = candidates.take_while(|i| top_left_of(*i).0 == row_top);
+        row_items.min_by_key(|i| (top_left_of(*i).1 - left).abs())
     };
     let next_index = match key {
         "ArrowRight" => (current_index + 1) % count,
         "ArrowLeft" => (current_index + count - 1) % count,
-        "ArrowDown" => adjacent_row(1)?,
-        "ArrowUp" => adjacent_row(count - 1)?,
+        "ArrowDown" => find_in_adjacent_row(1)?,
+        "ArrowUp" => find_in_adjacent_row(count - 1)?,
         "Home" => 0,
         "End" => count - 1,
         _ => return None,

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::breakpoints;
 use super::toolbar::{HEAL_KEY, TOOLS, UNDO_KEY};
 use super::transport::{SPEEDS_MILLI, toggle_playback};
-use crate::page::dialogs::help::{PASTE_KEY, PRESENT_KEY};
+use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
 use crate::page::navigation::Mode;
 use crate::page::panels;
 use crate::page::stage::legend::MESSAGE_LIST_KEY;
@@ -40,7 +40,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     if is_typing && key != "Escape" || in_dialog || is_timeline_key(&target, &key) {
         return;
     }
-    let has_steps = page.view == View::Run && page.run.story().pauses_at_notes();
+    let has_story_steps = page.view == View::Run && page.run.story().pauses_at_notes();
     // In views without a cluster, handle only `?` and Escape, so that the browser can scroll with the other keys.
     if page.view == View::Lessons || page.view == View::Troubleshoot && !page.case.has_cluster() {
         match key.as_str() {
@@ -63,9 +63,9 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         "Home" if tag != "INPUT" => page.run.restart(),
         "." => page.run.skip(Stride::Event, Direction::Forward),
         "," => page.run.skip(Stride::Event, Direction::Back),
-        "PageDown" if has_steps => story::next_step(page),
-        "PageUp" if has_steps => story::previous_step(page),
-        "b" | "B" if page.is_presenting => page.dispatch(Change::Blank(!page.is_screen_blank)),
+        "PageDown" if has_story_steps => story::next_step(page),
+        "PageUp" if has_story_steps => story::previous_step(page),
+        "b" | "B" if page.is_presenting => page.dispatch(Change::BlankScreen(!page.is_screen_blank)),
         "[" => breakpoints::set_loop_bound(&page.run, true),
         "]" => breakpoints::set_loop_bound(&page.run, false),
         // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
@@ -74,8 +74,8 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         "?" => page.dispatch(Change::Dialog(Dialog::Help)),
         "+" | "=" => change_speed(page, SPEEDS_MILLI.iter().find(|speed| **speed > page.run.clock().speed_milli())),
         "-" => {
-            let mut descending = SPEEDS_MILLI.iter().rev();
-            change_speed(page, descending.find(|speed| **speed < page.run.clock().speed_milli()));
+            let mut descending_speeds = SPEEDS_MILLI.iter().rev();
+            change_speed(page, descending_speeds.find(|speed| **speed < page.run.clock().speed_milli()));
         }
         key => {
             if !handle_letter_key(page, &target, &key.to_ascii_uppercase(), event.shift_key()) {
@@ -93,22 +93,22 @@ fn is_timeline_key(target: &Element, key: &str) -> bool {
 }
 
 /// Runs the shortcut for an uppercase `letter`. Returns whether the key was handled.
-fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> bool {
+fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, has_shift: bool) -> bool {
     match letter {
-        "N" if shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Forward),
-        "B" if shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Back),
+        "N" if has_shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Forward),
+        "B" if has_shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Back),
         "N" => page.run.skip(Stride::Election, Direction::Forward),
         "B" => page.run.skip(Stride::Election, Direction::Back),
-        "M" => page.run.skip(Stride::Mark, if shift { Direction::Back } else { Direction::Forward }),
+        "M" => page.run.skip(Stride::Mark, if has_shift { Direction::Back } else { Direction::Forward }),
         // The remaining shortcuts act on the simulation, so they apply only in the run view.
         _ if page.view != View::Run => return false,
-        PRESENT_KEY => page.dispatch(Change::Present(!page.is_presenting)),
+        PRESENTER_MODE_KEY => page.dispatch(Change::SetPresenting(!page.is_presenting)),
         HEAL_KEY => page.apply(Action::Heal(None)),
         PASTE_KEY => Mode::Troubleshoot.open(page),
         UNDO_KEY | "U" => page.undo(),
         MESSAGE_LIST_KEY => page.dispatch(Change::OpenMenu(Menu::MessageList)),
         _ => {
-            if let Some(panel) = panels::available(page).find(|panel| panel.key == letter) {
+            if let Some(panel) = panels::available_panels(page).find(|panel| panel.shortcut_key == letter) {
                 page.dispatch(Change::Tab(panel.id));
                 return true;
             }
@@ -117,8 +117,8 @@ fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, shift: b
             };
             // If a monitor has the focus, apply the tool to it immediately.
             let focused_mon = monitor_at(target);
-            let direct_target = focused_mon.filter(|_| !matches!(tool, Tool::Cut | Tool::Partition));
-            if !direct_target.is_some_and(|id| page.apply_to_monitor(*tool, id)) {
+            let target_mon = focused_mon.filter(|_| !matches!(tool, Tool::Cut | Tool::Partition));
+            if !target_mon.is_some_and(|id| page.apply_to_monitor(*tool, id)) {
                 page.dispatch(Change::Tool(*tool));
             }
         }

@@ -13,14 +13,14 @@ use crate::page::widgets::position_beside;
 /// from it.
 fn menu_anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
     let position = match target {
-        Menu::Monitor(id) | Menu::MonitorMore(id) => ring.monitor_circle(id).map(|(x, y, r)| (x, y, r + 8.0)),
+        Menu::Monitor(id) | Menu::MonitorMore(id) => ring.monitor_circle(id).map(|(x, y, radius)| (x, y, radius + 8.0)),
         Menu::Link(_, _, Some((x, y))) | Menu::Selection(x, y) => Some((x, y, 10.0)),
         // Without a click position, open beside the link's rightmost monitor, so that both monitors stay visible.
         Menu::Link(a, b, None) => ring.monitor_circle(a).zip(ring.monitor_circle(b)).map(|(a, b)| {
-            let (x, y, r) = if a.0 > b.0 { a } else { b };
-            (x, y, r + 8.0)
+            let (x, y, radius) = if a.0 > b.0 { a } else { b };
+            (x, y, radius + 8.0)
         }),
-        Menu::Message(id) => ring.message(id).map(|mark| (mark.x, mark.y, 18.0)),
+        Menu::Message(id) => ring.message(id).map(|message_icon| (message_icon.x, message_icon.y, 18.0)),
         Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
     };
     // Default to the top right corner, where the message list opens over the legend.
@@ -45,29 +45,30 @@ fn ring_origin(element: &HtmlElement, ring: &Ring) -> Option<(f32, f32)> {
 }
 
 /// Moves the highlight onto the given message, or hides it if there is no such message.
-pub(super) fn highlight_message(highlight: &HtmlElement, ring: &Ring, message: Option<u32>) {
-    let mark = message.and_then(|id| ring.message(id));
-    highlight.set_hidden(mark.is_none());
-    if let (Some(mark), Some((left, top))) = (mark, ring_origin(highlight, ring)) {
-        set_position(highlight, left + mark.x, top + mark.y);
+pub(super) fn highlight_message(highlight: &HtmlElement, ring: &Ring, message_id: Option<u32>) {
+    let message_icon = message_id.and_then(|id| ring.message(id));
+    highlight.set_hidden(message_icon.is_none());
+    if let (Some(message_icon), Some((left, top))) = (message_icon, ring_origin(highlight, ring)) {
+        set_position(highlight, left + message_icon.x, top + message_icon.y);
     }
 }
 
 /// Positions the menu beside its anchor or link, inside the page and below the top bar.
-pub(super) fn position_menu(card: &HtmlElement, ring: &Ring, target: Menu) {
+pub(super) fn position_menu(menu_element: &HtmlElement, ring: &Ring, target: Menu) {
     let (x, y, gap) = menu_anchor(ring, target);
-    let (Some(page), Some((left, top))) = (card.offset_parent(), ring_origin(card, ring)) else {
+    let (Some(container), Some((left, top))) = (menu_element.offset_parent(), ring_origin(menu_element, ring)) else {
         return;
     };
     let (x, y) = (left + x, top + y);
     if let Menu::Link(a, b, Some(_)) = target
         && let (Some(a), Some(b)) = (ring.monitor_circle(a), ring.monitor_circle(b))
     {
-        let bounds = Rect { left: 0.0, top, right: page.client_width() as f32, bottom: page.client_height() as f32 };
-        let size = (card.offset_width() as f32, card.offset_height() as f32);
-        let ends = ((left + a.0, top + a.1), (left + b.0, top + b.1));
-        let (x, y) = menu::beside_link(bounds, size, (x, y), gap, ends);
-        return set_position(card, x, y);
+        let bounds =
+            Rect { left: 0.0, top, right: container.client_width() as f32, bottom: container.client_height() as f32 };
+        let size = (menu_element.offset_width() as f32, menu_element.offset_height() as f32);
+        let link_endpoints = ((left + a.0, top + a.1), (left + b.0, top + b.1));
+        let (x, y) = menu::beside_link(bounds, size, (x, y), gap, link_endpoints);
+        return set_position(menu_element, x, y);
     }
-    position_beside(card, &page, (x, y, gap), top);
+    position_beside(menu_element, &container, (x, y, gap), top);
 }

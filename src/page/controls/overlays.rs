@@ -8,9 +8,10 @@ use crate::page::browser::icon;
 use crate::page::state::PageHandle;
 
 /// Renders a checkbox for each overlay. Toggling one leaves the menu open, so that overlays can be compared.
-pub fn items(page: &PageHandle) -> Html {
-    let (overlays, edition) = page.run.with_player(|player| (player.scenario().overlays, player.scenario().edition));
-    let item = |overlay: Overlay| {
+pub fn menu_items(page: &PageHandle) -> Html {
+    let (enabled_overlays, edition) =
+        page.run.with_player(|player| (player.scenario().overlays, player.scenario().edition));
+    let render_checkbox = |overlay: Overlay| {
         let is_available = overlay != Overlay::Scores || edition == Edition::Modern;
         let label = match overlay {
             Overlay::Monmap => Phrase::OverlayMonmap,
@@ -28,11 +29,11 @@ pub fn items(page: &PageHandle) -> Html {
         });
         html! {
             <button type="button" role="menuitemcheckbox" tabindex="-1" {onclick}
-                aria-checked={(is_available && overlays.contains(overlay)).to_string()}
+                aria-checked={(is_available && enabled_overlays.contains(overlay)).to_string()}
                 aria-disabled={(!is_available).then_some("true")}>
                 { icon::CHECK.view() }{ page.lang.say(label) }
             </button>
         }
     };
-    Overlay::ALL.into_iter().map(item).collect()
+    Overlay::ALL.into_iter().map(render_checkbox).collect()
 }

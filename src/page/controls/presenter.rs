@@ -16,22 +16,22 @@ const HIDE_DELAY_MS: u32 = 4_000;
 pub fn PresenterHelp() -> Html {
     let page = &use_page();
     let node = use_node_ref();
-    let is_idle = use_state_eq(|| false);
-    let set_idle = is_idle.setter();
+    let is_pointer_idle = use_state_eq(|| false);
+    let set_idle = is_pointer_idle.setter();
     use_element(&node, (), move |node: Element| {
-        let timer = RefCell::new(None);
+        let hide_timer = RefCell::new(None);
         let show_temporarily = move || {
             set_idle.set(false);
             let set_idle = set_idle.clone();
-            timer.replace(Some(Timeout::new(HIDE_DELAY_MS, move || set_idle.set(true))));
+            hide_timer.replace(Some(Timeout::new(HIDE_DELAY_MS, move || set_idle.set(true))));
         };
         show_temporarily();
         Some(listen(&node.parent_element()?, &["pointermove", "pointerdown"], move |_| show_temporarily()))
     });
     html! {
-        <div class={classes!("presenter-help", is_idle.then_some("idle"))} ref={node}>
+        <div class={classes!("presenter-help", is_pointer_idle.then_some("idle"))} ref={node}>
             <p>{ page.lang.say(Phrase::PresentKeys) }</p>
-            <button type="button" class="line" onclick={page.on_click(Change::Present(false))}>
+            <button type="button" class="line" onclick={page.on_click(Change::SetPresenting(false))}>
                 { page.lang.say(Phrase::PresentExit) }</button>
         </div>
     }

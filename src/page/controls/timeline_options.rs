@@ -21,9 +21,9 @@ pub fn view(page: &PageHandle) -> Html {
     };
     html! {
         <>
-            if !is_recorded { { breakpoints::button(page) } }
+            if !is_recorded { { breakpoints::toggle_button(page) } }
             // Hide the scale selector in a comparison, where both runs share a linear scale.
-            if page.second().is_none() {
+            if page.for_second_run().is_none() {
                 <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
                     if !is_recorded { { scale_button(Axis::Phases, Strings::PhasesLabel) } }
                     { scale_button(Axis::Compressed, Phrase::StripSqueezed) }
@@ -36,17 +36,19 @@ pub fn view(page: &PageHandle) -> Html {
 
 /// Renders the buttons in the timeline's corner: one stops looping, and the other returns to the run that the user
 /// abandoned.
-pub fn overlay(page: &PageHandle) -> Html {
+pub fn corner_buttons(page: &PageHandle) -> Html {
     let (lang, recording) = (page.lang, page.run.recording());
     let end_loop_button = page.run.loop_range().map(|(from, to)| {
-        let text = match &recording {
-            Some(logs) => Phrase::RecordedSection.with("from", logs.clock(from)).with("to", logs.clock(to)),
+        let range_label = match &recording {
+            Some(recording) => {
+                Phrase::RecordedSection.with("from", recording.clock(from)).with("to", recording.clock(to))
+            }
             None => Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)),
         };
         html! {
             <button type="button" class="chip" title={lang.say(Phrase::TimeSectionEnd)}
                 onclick={page.callback(|page, _| page.run.set_loop_range(None))}>
-                { text.text(lang) }
+                { range_label.text(lang) }
                 { icon::CROSS.view() }
             </button>
         }

@@ -50,29 +50,29 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
-    let undo = undo_description(page);
+    let undo_text = undo_description(page);
     // Extend the visible Undo label only when undoing an action. Undo can also restore the previous run, but that run's
     // title may not fit in the row.
-    let action_text = undo.as_ref().filter(|_| page.last_action().is_some());
-    let undo_label = |undo: Option<&String>| match undo {
+    let action_text = undo_text.as_ref().filter(|_| page.last_action().is_some());
+    let format_undo_label = |description: Option<&String>| match description {
         Some(description) => Phrase::ToolUndoWhat.with("what", description).text(lang),
         None => lang.owned(Phrase::ToolUndo),
     };
-    let undo_name = undo_label(undo.as_ref());
-    let undo_tip = if undo.is_some() {
-        with_shortcut(lang, &undo_name, UNDO_KEY)
+    let undo_aria_label = format_undo_label(undo_text.as_ref());
+    let undo_tooltip = if undo_text.is_some() {
+        with_shortcut(lang, &undo_aria_label, UNDO_KEY)
     } else {
         tooltip_text(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
     };
     let (common_tools, extra_tools) = TOOLS.split_at(COMMON_TOOL_COUNT);
     // Make only one button reachable with Tab. The arrow keys move between the buttons.
-    let tab_stop = if common_tools.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
+    let tabbable_tool = if common_tools.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
     let on_key = |event: KeyboardEvent| focus(arrow_key_target(&event));
-    let tool = |&(tool, name, key): &(Tool, Phrase, &'static str)| {
+    let tool_button = |&(tool, name, key): &(Tool, Phrase, &'static str)| {
         let is_pressed = page.tool == tool;
         html! {
             <button type="button" class={if is_pressed { "solid" } else { "line" }}
-                tabindex={if tool == tab_stop { "0" } else { "-1" }}
+                tabindex={if tool == tabbable_tool { "0" } else { "-1" }}
                 aria-pressed={is_pressed.to_string()} aria-keyshortcuts={key}
                 title={tooltip_text(lang, name, key, default_hint(tool))} onclick={page.on_click(Change::Tool(tool))}>
                 { lang.say(name) }
@@ -82,9 +82,9 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     html! {
         <div class={classes!("tools", (!page.shows_all_tools).then_some("folded"))} part="tools"
             role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
-            { hint(page) }
+            { render_hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
-                <>{ for common_tools.iter().map(tool) }</>
+                <>{ for common_tools.iter().map(tool_button) }</>
                 <button type="button" class="unfold" tabindex="-1" aria-expanded={page.shows_all_tools.to_string()}
                     aria-label={lang.say(Phrase::ToolMore)}
                     onclick={page.on_click(Change::ShowAllTools(!page.shows_all_tools))}>
@@ -92,7 +92,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 </button>
                 if page.shows_all_tools {
                     <div class="more-tools">
-                        { for extra_tools.iter().filter(|(tool, ..)| *tool != Tool::Select).map(tool) }
+                        { for extra_tools.iter().filter(|(tool, ..)| *tool != Tool::Select).map(tool_button) }
                         <button type="button" class="line" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
                             title={tooltip_text(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
                             onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
@@ -105,9 +105,9 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 }
                 if !props.in_story || page.shows_all_tools || action_text.is_some() {
                     <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
-                        aria-label={undo_name} title={undo_tip} disabled={undo.is_none()}
+                        aria-label={undo_aria_label} title={undo_tooltip} disabled={undo_text.is_none()}
                         onclick={page.callback(|page, _| page.undo())}>
-                        { icon::UNDO.view() }<span>{ undo_label(action_text) }</span>
+                        { icon::UNDO.view() }<span>{ format_undo_label(action_text) }</span>
                     </button>
                 }
             </div>
@@ -132,28 +132,28 @@ fn undo_description(page: &PageHandle) -> Option<String> {
         return page.previous_run_label().filter(|_| !page.is_editing());
     };
     let scene = page.run.scene();
-    let name = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    Some(describe_action(&last_action, &name, Telling::Command, page.lang))
+    let name_of = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
+    Some(describe_action(&last_action, &name_of, Telling::Command, page.lang))
 }
 
 /// Renders the instructions for the active tool.
-fn hint(page: &PageHandle) -> Html {
+fn render_hint(page: &PageHandle) -> Html {
     let (lang, tool) = (page.lang, page.tool);
-    let names: Vec<String> = page.picked.iter().map(|id| page.inspected().full_name(*id)).collect();
-    let with_names = |phrase: Phrase| phrase.with("mons", lang.list(&names)).line(lang);
+    let picked_names: Vec<String> = page.picked.iter().map(|id| page.for_inspected_run().full_name(*id)).collect();
+    let fill_names = |phrase: Phrase| phrase.with("mons", lang.list(&picked_names)).line(lang);
     let text = match tool {
-        Tool::Cut if !names.is_empty() => with_names(Phrase::HintCutSecond),
-        Tool::Partition if !names.is_empty() => with_names(Phrase::HintPartitionSome),
+        Tool::Cut if !picked_names.is_empty() => fill_names(Phrase::HintCutSecond),
+        Tool::Partition if !picked_names.is_empty() => fill_names(Phrase::HintPartitionSome),
         tool => lang.plain(default_hint(tool)),
     };
     let monitor_count = page.run.scene().monitors.len();
-    let can_partition = tool == Tool::Partition && (1..monitor_count).contains(&names.len());
+    let can_partition = tool == Tool::Partition && (1..monitor_count).contains(&picked_names.len());
     html! {
         <div class="hint">
             <span role="status">{ svg::line(&text) }</span>
             if can_partition {
                 <button type="button" class="solid"
-                    onclick={page.callback(|page, _| page.inspected().partition(&page.picked))}>
+                    onclick={page.callback(|page, _| page.for_inspected_run().partition(&page.picked))}>
                     { lang.say(Phrase::HintPartitionDo) }</button>
             }
             if tool != Tool::Select {

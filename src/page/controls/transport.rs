@@ -12,7 +12,7 @@ use super::timeline_options;
 use crate::page::browser::{Icon, icon, prefers_reduced_motion};
 use crate::page::phases::PhaseSentence;
 use crate::page::stage::svg::provenance_mark;
-use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run};
+use crate::page::state::{Change, PageHandle, RunHandle, UpdateRate, use_page, use_run};
 use crate::page::widgets::with_shortcut;
 
 /// The slider's speeds, in thousandths of real time, spaced roughly logarithmically.
@@ -36,9 +36,9 @@ pub fn Transport(props: &TransportProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
     let (lang, is_recorded) = (page.lang, page.run.is_recorded());
-    let (phrase, play_icon) =
+    let (play_label, play_icon) =
         if page.run.is_playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
-    let play_button = button(page, "solid", phrase, "Space", play_icon, toggle_playback);
+    let play_button = playback_button(page, "solid", play_label, "Space", play_icon, toggle_playback);
     let clock = html! {
         <div class="when">
             <output class="clock" aria-live="off"
@@ -74,18 +74,18 @@ pub fn Transport(props: &TransportProps) -> Html {
     }
 }
 
-fn button(
+fn playback_button(
     page: &PageHandle,
     class: &'static str,
-    name: Phrase,
+    label: Phrase,
     key: &'static str,
     icon: Icon,
     action: fn(&RunHandle),
 ) -> Html {
-    let name = page.lang.say(name);
+    let label = page.lang.say(label);
     html! {
-        <button type="button" {class} aria-label={name} aria-keyshortcuts={key}
-            title={with_shortcut(page.lang, name, key)}
+        <button type="button" {class} aria-label={label} aria-keyshortcuts={key}
+            title={with_shortcut(page.lang, label, key)}
             onclick={page.callback(move |page, _| action(&page.run))}>{ icon.view() }</button>
     }
 }
@@ -93,8 +93,8 @@ fn button(
 fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
     let (lang, speed_milli) = (page.lang, page.run.clock().speed_milli());
     let is_real_time = page.run.real_time_speed().is_some();
-    let previous = |run: &RunHandle| run.skip_phase(Direction::Back);
-    let next = |run: &RunHandle| run.skip_phase(Direction::Forward);
+    let skip_back = |run: &RunHandle| run.skip_phase(Direction::Back);
+    let skip_forward = |run: &RunHandle| run.skip_phase(Direction::Forward);
     let toggle_real_time = page.callback(move |page, _| {
         page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME_SPEED_MILLI));
         page.run.set_clock(|clock| clock.slow_down = false);
@@ -102,31 +102,32 @@ fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
     html! {
         <div class="phase-row">
             <div class="moves">
-                { button(page, "icon-only", Strings::PhasesPrevious, "Shift+B", icon::STEP_BACK, previous) }
+                { playback_button(page, "icon-only", Strings::PhasesPrevious, "Shift+B", icon::STEP_BACK, skip_back) }
                 { play_button }
-                { button(page, "icon-only", Strings::PhasesNext, "Shift+N", icon::STEP, next) }
+                { playback_button(page, "icon-only", Strings::PhasesNext, "Shift+N", icon::STEP, skip_forward) }
             </div>
             // Hide the description of the current phase in a comparison, because it applies to only one of the runs.
-            if page.second().is_none() {
+            if page.for_second_run().is_none() {
                 <PhaseSentence run={page.run.clone()} {lang} />
             }
             { clock }
             if speed_milli != REAL_TIME_SPEED_MILLI && !page.shows_time_controls {
-                <span class="speed-note">{ lang.say(Phrase::TimeSpeedLabel) }{ speed_text(speed_milli) }</span>
+                <span class="speed-note">{ lang.say(Phrase::TimeSpeedLabel) }{ format_speed(speed_milli) }</span>
             }
             <button type="button" class={classes!("line", "real-time", is_real_time.then_some("on"))}
                 aria-pressed={is_real_time.to_string()} title={lang.say(Strings::PhasesRealTimeHint)}
                 onclick={toggle_real_time}>{ lang.say(Strings::PhasesRealTime) }</button>
             <button type="button" class="icon-only unfold" aria-expanded={page.shows_time_controls.to_string()}
                 aria-label={lang.say(Phrase::RecordedControls)} title={lang.say(Phrase::RecordedControls)}
-                onclick={page.on_click(Change::TimeControls(!page.shows_time_controls))}>{ icon::MORE.view() }</button>
+                onclick={page.on_click(Change::ShowTimeControls(!page.shows_time_controls))}>
+                { icon::MORE.view() }</button>
         </div>
     }
 }
 
 /// Renders the buttons that restart the run or step through it, with `play_button` in the middle.
 fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
-    let step = |name, key, icon, action| button(page, "icon-only", name, key, icon, action);
+    let step = |name, key, icon, action| playback_button(page, "icon-only", name, key, icon, action);
     html! {
         <div class="moves">
             { step(Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
@@ -154,15 +155,15 @@ fn slow_down_checkbox(page: &PageHandle) -> Html {
     }
 }
 
-fn speed_text(speed_milli: u32) -> String {
+fn format_speed(speed_milli: u32) -> String {
     Number::thousandths(speed_milli.into()).to_string()
 }
 
 /// Renders the legend that distinguishes logged, inferred and unknown states.
 fn provenance_legend(lang: Lang) -> Html {
-    let item =
+    let to_item =
         |provenance: Known| html! { <li>{ provenance_mark(provenance, None) }{ lang.say(provenance.phrase()) }</li> };
-    html! { <ul class="provenance" aria-label={lang.say(Phrase::RecordedMarks)}>{ for Known::ALL.map(item) }</ul> }
+    html! { <ul class="provenance" aria-label={lang.say(Phrase::RecordedMarks)}>{ for Known::ALL.map(to_item) }</ul> }
 }
 
 pub fn toggle_playback(run: &RunHandle) {
@@ -170,22 +171,22 @@ pub fn toggle_playback(run: &RunHandle) {
 }
 
 /// Returns the status to show beside the clock, such as "paused".
-pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
+pub fn playback_status(run: &RunHandle, lang: Lang) -> Option<String> {
     if run.is_recorded() {
         return Some(lang.owned(Phrase::RecordedChip));
     }
-    let breakpoint = run.with_player(|player| Some(breakpoint_label(run, lang, &player.stopped()?.words)));
+    let hit_breakpoint = run.with_player(|player| Some(breakpoint_label(run, lang, &player.stopped()?.words)));
     // Do not name the breakpoint during a lesson task, because the task reports its own result. The breakpoint's
     // condition would also be confusing, because it uses ranks instead of names.
-    let breakpoint = breakpoint.filter(|_| !run.story().is_task_open());
+    let hit_breakpoint = hit_breakpoint.filter(|_| !run.story().is_task_open());
     let (slowdown, speedup) = (run.clock().stretch(), run.clock().haste());
     Some(match () {
         // Do not report the end in a story with questions, where the player may just be waiting for an answer.
         () if !run.story().has_questions() && run.with_player(|player| player.next_at().is_none()) => {
             lang.owned(Phrase::TimeEnd)
         }
-        () if breakpoint.is_some() => {
-            Phrase::TimeStopped.with("what", breakpoint.as_deref().unwrap_or_default()).text(lang)
+        () if hit_breakpoint.is_some() => {
+            Phrase::TimeStopped.with("what", hit_breakpoint.as_deref().unwrap_or_default()).text(lang)
         }
         () if !run.is_playing() => lang.owned(Phrase::TimePaused),
         () if run.is_suspended() => lang.owned(Phrase::TimeHeld),
@@ -205,10 +206,10 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool)
     let (run, clock) = (run.clone(), clock.clone());
     // Rerun when `is_recorded` changes: recordings use a different clock element.
     use_effect_with((is_mounted, run.is_recorded()), move |_| {
-        let handle = run.clone();
+        let observed_run = run.clone();
         let update_clock_text = move || {
             if let Some(element) = clock.cast::<Element>() {
-                let text = handle.with_source(|source| source.clock_text(lang));
+                let text = observed_run.with_source(|source| source.clock_text(lang));
                 // Reuse the existing text node, which is cheaper than replacing it.
                 match element.first_child() {
                     Some(node) => node.set_node_value(Some(&text)),
@@ -217,7 +218,7 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool)
             }
         };
         update_clock_text();
-        let subscription = run.subscribe(Pace::Picture, update_clock_text);
+        let subscription = run.subscribe(UpdateRate::ClusterRedraw, update_clock_text);
         move || drop(subscription)
     });
 }
@@ -225,9 +226,9 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_mounted: bool)
 /// Renders the speed slider, with a tick at each power of ten.
 fn speed_slider(page: &PageHandle) -> Html {
     let (lang, speed) = (page.lang, page.run.clock().speed_milli());
-    let index = SPEEDS_MILLI.iter().position(|preset| *preset >= speed);
-    let index = index.unwrap_or(SPEEDS_MILLI.len() - 1);
-    let speed_label = speed_text(speed);
+    let speed_index = SPEEDS_MILLI.iter().position(|preset| *preset >= speed);
+    let speed_index = speed_index.unwrap_or(SPEEDS_MILLI.len() - 1);
+    let speed_label = format_speed(speed);
     let oninput = page.callback(|page, event: InputEvent| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         let index = input.and_then(|input| input.value().parse::<usize>().ok());
@@ -236,14 +237,14 @@ fn speed_slider(page: &PageHandle) -> Html {
         }
     });
     let is_real_time = page.run.is_recorded() || page.run.real_time_speed().is_some();
-    let text =
+    let value_text =
         if is_real_time { Phrase::TimeSpeedIs } else { Strings::PhasesSpeedIs }.with("n", &speed_label).text(lang);
     html! {
         <label class="speed">
             <span>{ lang.say(Phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>
             <span class="slider">
-                <input type="range" min="0" max="12" step="1" value={index.to_string()}
-                    aria-label={lang.say(Phrase::TimeSpeed)} aria-valuetext={text} {oninput} />
+                <input type="range" min="0" max="12" step="1" value={speed_index.to_string()}
+                    aria-label={lang.say(Phrase::TimeSpeed)} aria-valuetext={value_text} {oninput} />
                 <svg width="144" height="18" viewBox="0 0 144 18" aria-hidden="true">
                     <path d="M8 0V4M40 0V4M72 0V4M104 0V4M136 0V4" />
                     { for ["0.01", "0.1", "1", "10", "100"].iter().zip([8, 40, 72, 104, 136]).map(|(label, x)| html! {

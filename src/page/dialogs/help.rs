@@ -6,12 +6,12 @@ use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use crate::page::browser::icon;
-use crate::page::browser::scripts::site_folder;
+use crate::page::browser::scripts::asset_base_url;
 use crate::page::panels::PANELS;
 use crate::page::state::PageHandle;
 use crate::page::widgets::Modal;
 
-pub const PRESENT_KEY: &str = "V";
+pub const PRESENTER_MODE_KEY: &str = "V";
 pub const PASTE_KEY: &str = "O";
 
 const SHORTCUTS: [(&str, Phrase); 18] = [
@@ -21,7 +21,7 @@ const SHORTCUTS: [(&str, Phrase); 18] = [
     ("B N", Phrase::HelpNext),
     ("M", Phrase::HelpMarks),
     ("PageUp PageDown", Phrase::HelpStory),
-    (PRESENT_KEY, Phrase::HelpPresent),
+    (PRESENTER_MODE_KEY, Phrase::HelpPresent),
     ("[ ]", Phrase::HelpLoop),
     ("Home", Phrase::HelpRestart),
     ("− +", Phrase::HelpSpeed),
@@ -46,12 +46,12 @@ const LEGEND: [Phrase; 6] = [
 
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let panels = PANELS.iter().map(|panel| (panel.key, panel.title));
-    let keys = SHORTCUTS.into_iter().chain(panels);
+    let panel_shortcuts = PANELS.iter().map(|panel| (panel.shortcut_key, panel.title));
+    let shortcuts = SHORTCUTS.into_iter().chain(panel_shortcuts);
     let children = html! {
         <div class="help" tabindex="0">
             // Link to the manual only if it is deployed. Bundlers leave it out.
-            if let Some(folder) = site_folder() {
+            if let Some(folder) = asset_base_url() {
                 <p>
                     <a class="button line" href={folder + "manual/index.html"} target="_blank" rel="noopener">
                         { lang.say(Strings::HelpManual) }{ icon::OPEN.view() }
@@ -59,7 +59,7 @@ pub fn view(page: &PageHandle) -> Html {
                 </p>
             }
             <h3>{ lang.say(Phrase::HelpKeys) }</h3>
-            <dl>{ for keys.map(|(key, phrase)| html! {
+            <dl>{ for shortcuts.map(|(key, phrase)| html! {
                 <><dt>{ for key.split(' ').map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
                 <dd>{ lang.say(phrase) }</dd></>
             }) }</dl>

@@ -14,7 +14,7 @@ use crate::page::widgets::icon_button;
 
 pub fn view(page: &PageHandle) -> Html {
     let notice = page.notice.as_ref();
-    let (is_error, close) = (notice.is_some_and(|notice| notice.is_error), Change::Notice(None));
+    let (is_error, dismissal) = (notice.is_some_and(|notice| notice.is_error), Change::Notice(None));
     html! {
         // Screen readers announce changes only in a live region that already exists, so always render it.
         <div class="notices" role={if is_error { "alert" } else { "status" }}>
@@ -23,7 +23,7 @@ pub fn view(page: &PageHandle) -> Html {
             if let Some(notice) = notice.filter(|_| page.dialog.is_none()) {
                 <div class={classes!("notice", is_error.then_some("bad"))}>
                     <div>{ for notice.lines.iter().map(|text| html! { <p>{ line(text) }</p> }) }</div>
-                    { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.on_click(close)) }
+                    { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), page.on_click(dismissal)) }
                 </div>
             }
         </div>
@@ -32,16 +32,16 @@ pub fn view(page: &PageHandle) -> Html {
 
 /// Renders the progress indicator while a seek is running in the background.
 fn seek_progress(page: &PageHandle) -> Html {
-    let Some((to, percent)) = page.run.seek_progress() else {
+    let Some((target_time, percent)) = page.run.seek_progress() else {
         return Html::default();
     };
-    let to = format_time(to, page.lang);
-    let text = Phrase::WayTo.with("to", &to).with("percent", u64::from(percent)).text(page.lang);
-    let key = to.clone();
+    let target_label = format_time(target_time, page.lang);
+    let text = Phrase::WayTo.with("to", &target_label).with("percent", u64::from(percent)).text(page.lang);
+    let key = target_label.clone();
     let on_cancel = page.callback(move |page, ()| {
         if page.run.cancel_seek() {
-            let at = format_time(page.run.now(), page.lang);
-            page.notify(false, Phrase::WayStopped.with("at", &at).with("to", &to).line(page.lang));
+            let stopped_at = format_time(page.run.now(), page.lang);
+            page.notify(false, Phrase::WayStopped.with("at", &stopped_at).with("to", &target_label).line(page.lang));
         }
     });
     html! { <Progress {key} {text} {percent} cancel_label={page.lang.say(Phrase::WayStop)} {on_cancel} /> }
@@ -58,13 +58,13 @@ fn export_progress(page: &PageHandle) -> Html {
 }
 
 /// Formats a time as `4 h 1 min`, `2 min 5 s` or `12.5 s`.
-fn format_time(at: Time, lang: Lang) -> String {
-    let seconds = at.0 / 1_000_000;
+fn format_time(time: Time, lang: Lang) -> String {
+    let seconds = time.0 / 1_000_000;
     let (hours, minutes) = (seconds / 3_600, seconds / 60 % 60);
     match seconds {
         3_600.. => Phrase::LongHours.with("h", hours).with("min", minutes).text(lang),
         60.. => Phrase::LongMinutes.with("min", minutes).with("s", seconds % 60).text(lang),
-        _ => lang.span_whole(Span(at.0)),
+        _ => lang.span_whole(Span(time.0)),
     }
 }
 
@@ -83,8 +83,8 @@ fn Progress(props: &ProgressProps) -> Html {
     let node = use_node_ref();
     let on_cancel = props.on_cancel.clone();
     use_element(&node, (), move |node: Element| {
-        let page = node.closest(".monscope").ok()??;
-        Some(listen(&page, &["keydown"], move |event| {
+        let app_root = node.closest(".monscope").ok()??;
+        Some(listen(&app_root, &["keydown"], move |event| {
             let is_escape = |event: &KeyboardEvent| event.key() == "Escape";
             if event.dyn_ref().is_some_and(is_escape) {
                 event.prevent_default();

@@ -11,13 +11,13 @@ use crate::page::browser::now_ms;
 use crate::page::state::PageHandle;
 
 /// How long each render may spend checking expectations.
-const SLICE_MS: f64 = 15.0;
+const TIME_SLICE_MS: f64 = 15.0;
 /// The number of simulation steps to run between deadline checks.
-const STEPS_PER_CHECK: usize = 100;
+const STEPS_PER_BATCH: usize = 100;
 
 /// The results so far of checking the draft's `expect` lines.
 #[derive(Default)]
-pub(super) struct Checks {
+pub(super) struct CheckResults {
     /// The zero-based line index and the result of each `expect` line.
     pub results: Vec<(usize, Met)>,
     pub is_running: bool,
@@ -26,20 +26,23 @@ pub(super) struct Checks {
 /// Returns the results of the draft's expectations so far. Each render runs the check for one time slice, and schedules
 /// another render until the check finishes.
 #[hook]
-pub(super) fn use_checks(page: &PageHandle) -> Checks {
-    let check = use_memo((page.run.revision().loads, page.is_editing()), |_| {
+pub(super) fn use_checks(page: &PageHandle) -> CheckResults {
+    let check_state = use_memo((page.run.revision().loads, page.is_editing()), |_| {
         RefCell::new(page.with_draft(|draft| (ExpectationCheck::new(draft), true)))
     });
-    let checks = check.borrow_mut().as_mut().map_or_else(Checks::default, |(check, is_running)| {
-        let deadline = now_ms() + SLICE_MS;
-        while *is_running && now_ms() < deadline {
-            *is_running = !check.advance(STEPS_PER_CHECK);
+    let checks = check_state.borrow_mut().as_mut().map_or_else(CheckResults::default, |(check, is_running)| {
+        let deadline_ms = now_ms() + TIME_SLICE_MS;
+        while *is_running && now_ms() < deadline_ms {
+            *is_running = !check.advance(STEPS_PER_BATCH);
         }
-        Checks { results: page.with_draft(|draft| check.results(draft)).unwrap_or_default(), is_running: *is_running }
+        CheckResults {
+            results: page.with_draft(|draft| check.results(draft)).unwrap_or_default(),
+            is_running: *is_running,
+        }
     });
-    let (update, is_running) = (use_force_update(), checks.is_running);
+    let (rerender_handle, is_running) = (use_force_update(), checks.is_running);
     use_effect(move || {
-        let timer = is_running.then(|| Timeout::new(0, move || update.force_update()));
+        let timer = is_running.then(|| Timeout::new(0, move || rerender_handle.force_update()));
         move || drop(timer)
     });
     checks

@@ -4,7 +4,7 @@ use monscope_core::internal::{Strings, action_usages, condition_usages};
 use monscope_core::text::{Lang, Phrase};
 use yew::prelude::*;
 
-use crate::page::browser::scripts::site_folder;
+use crate::page::browser::scripts::asset_base_url;
 use crate::page::widgets::with_code;
 
 const EXAMPLES: [(&str, Phrase); 10] = [
@@ -27,10 +27,10 @@ pub(super) struct HelpProps {
 
 #[component]
 pub(super) fn SyntaxHelp(&HelpProps { lang }: &HelpProps) -> Html {
-    let example = |(line, meaning): (&str, Phrase)| {
-        html! { <><dt><code>{ line }</code></dt><dd>{ with_code(lang.say(meaning)) }</dd></> }
+    let render_example = |(line, description): (&str, Phrase)| {
+        html! { <><dt><code>{ line }</code></dt><dd>{ with_code(lang.say(description)) }</dd></> }
     };
-    let list = |title: Phrase, usages: Vec<String>| {
+    let render_usages = |title: Phrase, usages: Vec<String>| {
         html! {
             <>
                 <p><b>{ with_code(lang.say(title)) }</b></p>
@@ -41,11 +41,11 @@ pub(super) fn SyntaxHelp(&HelpProps { lang }: &HelpProps) -> Html {
     html! {
         <div class="syntax" role="group" aria-label={lang.say(Strings::EditorSyntax)} tabindex="0">
             <p>{ with_code(lang.say(Strings::EditorHelpIntro)) }</p>
-            <dl>{ for EXAMPLES.map(example) }</dl>
-            { list(Strings::EditorHelpActions, action_usages()) }
+            <dl>{ for EXAMPLES.map(render_example) }</dl>
+            { render_usages(Strings::EditorHelpActions, action_usages()) }
             <p>{ with_code(lang.say(Strings::EditorHelpLegend)) }</p>
-            { list(Strings::EditorHelpConditions, condition_usages()) }
-            if let Some(folder) = site_folder() {
+            { render_usages(Strings::EditorHelpConditions, condition_usages()) }
+            if let Some(folder) = asset_base_url() {
                 <a class="button text-button" href={folder + "manual/scenarios.html"} target="_blank" rel="noopener">
                     { lang.say(Strings::HelpManual) }</a>
             }

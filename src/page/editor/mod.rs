@@ -16,20 +16,20 @@ use monscope_core::view::wording::{Phrase, thousandths};
 use web_sys::{HtmlSelectElement, window};
 use yew::prelude::*;
 
-use crate::page::browser::scripts::site_folder;
-use crate::page::state::{Change, Dialog, Pace, PageHandle, use_page, use_run, use_run_at};
-use field::Field;
+use crate::page::browser::scripts::asset_base_url;
+use crate::page::state::{Change, Dialog, PageHandle, UpdateRate, use_page, use_run, use_run_at};
+use field::EditorField;
 use text_box::TextBox;
 
 /// Keeps the draft in sync with the run, even while its panel is closed. Must be called before the history hook, which
 /// saves the run.
 #[hook]
 pub fn use_editor(page: &PageHandle) {
-    let (sync_page, unload_page) = (page.clone(), page.clone());
-    use_effect(move || sync_page.sync_editor());
+    let (page_for_sync, page_for_unload) = (page.clone(), page.clone());
+    use_effect(move || page_for_sync.sync_editor());
     use_effect_with((), move |()| {
         let listener =
-            window().map(|window| EventListener::new(&window, "pagehide", move |_| unload_page.finish_typing()));
+            window().map(|window| EventListener::new(&window, "pagehide", move |_| page_for_unload.finish_typing()));
         move || drop(listener)
     });
 }
@@ -40,16 +40,16 @@ pub fn EditorPanel() -> Html {
     let page = &PageHandle::new(&inspected_page.run.first(), &inspected_page.ui);
     use_run(&page.run, |run| run.revision().commands);
     let watched_page = page.clone();
-    let current = use_run_at(Pace::Picture, &page.run, move |run| {
+    let current_line = use_run_at(UpdateRate::ClusterRedraw, &page.run, move |run| {
         watched_page.with_draft(|draft| run.with_player(|player| draft.analysis().current_line(player))).flatten()
     });
     let checks = checks::use_checks(page);
-    let field = use_memo((), |()| Field::default());
+    let field = use_memo((), |()| EditorField::default());
     let (caret, shows_help) = (use_state(|| None), use_state(|| false));
     let Some(parsed_text) = page.with_draft(|draft| Rc::<str>::from(draft.text())) else { return Html::default() };
     let text = page.editor.pending_text().unwrap_or(parsed_text);
-    let lines = page.with_draft(|draft| layer::lines(&text, draft, current, &checks, page.lang)).flatten();
-    let time = caret.and_then(|caret| time_at_caret(&text, caret));
+    let lines = page.with_draft(|draft| layer::build_lines(&text, draft, current_line, &checks, page.lang)).flatten();
+    let caret_time = caret.and_then(|caret| time_at_caret(&text, caret));
     let on_caret = Callback::from(move |offset| caret.set(Some(offset)));
     let is_help_open = *shows_help;
     html! {
@@ -58,21 +58,22 @@ pub fn EditorPanel() -> Html {
                 { draft_picker(page, &text) }
                 <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
                     onclick={move |_| shows_help.set(!is_help_open)}>{ page.lang.say(Strings::EditorSyntax) }</button>
-                <>{ time.map(|at| go_to_button(page, at)) }</>
+                <>{ caret_time.map(|at| go_to_button(page, at)) }</>
             </div>
             if is_help_open {
                 <help::SyntaxHelp lang={page.lang} />
             }
-            <TextBox page={page.clone()} field={field.clone()} {text} {lines} {current} {on_caret} />
-            { messages::view(page, &field, &checks, current) }
-            { buttons(page, &field) }
+            <TextBox page={page.clone()} field={field.clone()} {text} {lines} {current_line} {on_caret} />
+            { messages::view(page, &field, &checks, current_line) }
+            { action_buttons(page, &field) }
         </div>
     }
 }
 
 fn go_to_button(page: &PageHandle, at: Time) -> Html {
-    let time = thousandths(at.0);
-    let label = Strings::EditorGoTo.with("time", time.trim_end_matches('0').trim_end_matches('.')).text(page.lang);
+    let seconds_text = thousandths(at.0);
+    let label =
+        Strings::EditorGoTo.with("time", seconds_text.trim_end_matches('0').trim_end_matches('.')).text(page.lang);
     html! {
         <button type="button" class="end" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ label }</button>
     }
@@ -109,29 +110,29 @@ fn draft_picker(page: &PageHandle, open_text: &str) -> Html {
     }
 }
 
-fn buttons(page: &PageHandle, field: &Rc<Field>) -> Html {
+fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
     let has_steps = page.with_draft(|draft| {
         draft.analysis().scenario.as_ref().map(|scenario| scenario.notes.len() > 1 || !scenario.asks.is_empty())
     });
     let (can_run, has_steps) = (has_steps.flatten().is_some(), has_steps.flatten() == Some(true));
     let field = field.clone();
-    let add_note = page.callback(move |page, _| {
+    let on_add_note = page.callback(move |page, _| {
         page.run.set_playing(false);
-        let at = page.prepare_new_line();
-        let edit = page.with_draft(|draft| draft.add_note(at, page.lang.say(Strings::EditorNoteText)));
-        edit.iter().for_each(|edit| field.edit(page, edit));
+        let note_time = page.seek_to_rounded_time();
+        let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.say(Strings::EditorNoteText)));
+        edit.iter().for_each(|edit| field.apply_edit(page, edit));
     });
-    let button = |class: &'static str, label: Phrase, onclick: Callback<MouseEvent>| {
+    let render_button = |class: &'static str, label: Phrase, onclick: Callback<MouseEvent>| {
         html! { <button type="button" {class} disabled={!can_run} {onclick}>{ page.lang.say(label) }</button> }
     };
     html! {
         <div class="editor-bar">
-            { button("line", Strings::EditorAddNote, add_note) }
+            { render_button("line", Strings::EditorAddNote, on_add_note) }
             if has_steps {
-                { button("line", Strings::EditorTry, page.callback(|page, _| page.preview_draft())) }
+                { render_button("line", Strings::EditorTry, page.callback(|page, _| page.preview_draft())) }
             }
-            if site_folder().is_some() {
-                { button("solid end", Strings::EditorCopyEmbed, page.on_click(Change::Dialog(Dialog::Embed))) }
+            if asset_base_url().is_some() {
+                { render_button("solid end", Strings::EditorCopyEmbed, page.on_click(Change::Dialog(Dialog::Embed))) }
             }
         </div>
     }

@@ -6,8 +6,8 @@ use monscope_core::internal::{Completion, Strings, TextEdit};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::field::Field;
-use super::layer::{CodeLine, LineProps, reveal, reveal_line};
+use super::field::EditorField;
+use super::layer::{CodeLine, LineProps, reveal_line, scroll_into_view};
 use crate::page::browser::{has_coarse_pointer, use_element};
 use crate::page::state::PageHandle;
 
@@ -16,12 +16,12 @@ const PLACEHOLDER: &str = "monitors 3\nat 10s kill a\nnote 10s \"…\"";
 #[derive(PartialEq, Properties)]
 pub(super) struct TextBoxProps {
     pub page: PageHandle,
-    pub field: Rc<Field>,
+    pub field: Rc<EditorField>,
     pub text: Rc<str>,
     /// The highlighted lines, or `None` if the text is too long to highlight.
     pub lines: Option<Vec<LineProps>>,
     /// The index of the line that playback reached most recently.
-    pub current: Option<usize>,
+    pub current_line: Option<usize>,
     /// Called with the caret's byte offset when the caret moves.
     pub on_caret: Callback<usize>,
 }
@@ -37,7 +37,7 @@ struct Suggestions {
 impl Suggestions {
     /// Returns the index of the suggestion that Tab accepts. Returns `None` until the user types a prefix or chooses a
     /// suggestion, so that Tab still moves the focus.
-    fn selected(&self) -> Option<usize> {
+    fn selected_index(&self) -> Option<usize> {
         self.chosen_index.or((!self.completion.range.is_empty()).then_some(0))
     }
 }
@@ -46,20 +46,20 @@ impl Suggestions {
 #[derive(Clone)]
 struct Controller {
     page: PageHandle,
-    field: Rc<Field>,
+    field: Rc<EditorField>,
     suggestions: UseStateHandle<Option<Suggestions>>,
     on_caret: Callback<usize>,
     can_suggest: bool,
 }
 
 impl Controller {
-    fn on<E>(&self, handle: impl Fn(&Self, E) + 'static) -> Callback<E> {
+    fn on<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
         let controller = self.clone();
-        Callback::from(move |event| handle(&controller, event))
+        Callback::from(move |event| handler(&controller, event))
     }
 
     fn on_input(&self, event: InputEvent) {
-        if self.field.is_writing.get() {
+        if self.field.is_applying_edit.get() {
             return;
         }
         self.page.on_text_input(&self.field.text());
@@ -85,11 +85,11 @@ impl Controller {
         self.suggestions.set(completion.map(|completion| Suggestions { completion, chosen_index: None }));
     }
 
-    fn accept(&self, index: usize) {
+    fn accept_suggestion(&self, index: usize) {
         let Some(Suggestions { completion, .. }) = (*self.suggestions).clone() else { return };
         self.suggestions.set(None);
         if let Some(word) = completion.words.get(index) {
-            self.field.edit(&self.page, &TextEdit::new(completion.range, word.clone()));
+            self.field.apply_edit(&self.page, &TextEdit::new(completion.range, word.clone()));
         }
     }
 
@@ -104,11 +104,13 @@ impl Controller {
             (key @ ("ArrowDown" | "ArrowUp"), Some(popup)) => {
                 let count = popup.completion.words.len();
                 let step = if key == "ArrowDown" { 1 } else { count - 1 };
-                let chosen_index = Some(popup.selected().map_or(0, |index| (index + step) % count));
+                let chosen_index = Some(popup.selected_index().map_or(0, |index| (index + step) % count));
                 self.suggestions.set(Some(Suggestions { chosen_index, ..popup }));
             }
-            ("Tab", Some(popup)) if popup.selected().is_some() => self.accept(popup.selected().unwrap_or_default()),
-            ("Enter", Some(Suggestions { chosen_index: Some(index), .. })) => self.accept(index),
+            ("Tab", Some(popup)) if popup.selected_index().is_some() => {
+                self.accept_suggestion(popup.selected_index().unwrap_or_default())
+            }
+            ("Enter", Some(Suggestions { chosen_index: Some(index), .. })) => self.accept_suggestion(index),
             ("Escape", Some(_)) => self.update_suggestions(false),
             ("Backspace", _) => return,
             _ => return self.update_suggestions(false),
@@ -116,18 +118,19 @@ impl Controller {
         event.prevent_default();
     }
 
-    fn list(&self, popup: &Suggestions) -> Html {
-        let option = |(index, word): (usize, &String)| {
+    fn render_suggestions(&self, popup: &Suggestions) -> Html {
+        let render_option = |(index, word): (usize, &String)| {
             html! {
-                <li role="option" id={option_id(index)} aria-selected={(popup.selected() == Some(index)).to_string()}
-                    onclick={self.on(move |it, _| it.accept(index))}>{ word }</li>
+                <li role="option" id={option_id(index)}
+                    aria-selected={(popup.selected_index() == Some(index)).to_string()}
+                    onclick={self.on(move |controller, _| controller.accept_suggestion(index))}>{ word }</li>
             }
         };
         html! {
             // Cancel `mousedown`, so that clicking a suggestion leaves the focus in the text box.
             <ul role="listbox" id="suggestions" aria-label={self.page.lang.say(Strings::EditorSuggestions)}
                 onmousedown={|event: MouseEvent| event.prevent_default()}>
-                { for popup.completion.words.iter().enumerate().map(option) }
+                { for popup.completion.words.iter().enumerate().map(render_option) }
             </ul>
         }
     }
@@ -139,7 +142,7 @@ fn option_id(index: usize) -> String {
 
 #[component]
 pub(super) fn TextBox(props: &TextBoxProps) -> Html {
-    let TextBoxProps { page, field, text, lines, current, on_caret } = props;
+    let TextBoxProps { page, field, text, lines, current_line, on_caret } = props;
     let controller = Controller {
         page: page.clone(),
         field: field.clone(),
@@ -148,29 +151,32 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         can_suggest: lines.is_some(),
     };
     let popup = (*controller.suggestions).clone();
-    let (shown_draft, shown_field) = (use_mut_ref(|| None), field.clone());
-    use_effect_with((text.clone(), page.editor.draft_id()), move |(text, id)| {
+    let (shown_draft_id, field_for_sync) = (use_mut_ref(|| None), field.clone());
+    use_effect_with((text.clone(), page.editor.draft_id()), move |(text, draft_id)| {
         // Make the change undoable only within the same draft, so that Undo cannot restore another draft's text.
-        shown_field.sync_text(text, shown_draft.replace(Some(*id)) == Some(*id));
+        field_for_sync.sync_text(text, shown_draft_id.replace(Some(*draft_id)) == Some(*draft_id));
     });
-    let current_line = *current;
-    use_element(&field.node, current_line, move |area: Element| {
-        current_line.filter(|_| area.matches(":focus") == Ok(false)).map(|line| reveal_line(&area, line))
+    let current_line = *current_line;
+    use_element(&field.node, current_line, move |text_area: Element| {
+        current_line.filter(|_| text_area.matches(":focus") == Ok(false)).map(|line| reveal_line(&text_area, line))
     });
-    let (typed_text, typed_field) = (text.clone(), field.clone());
+    let (latest_text, field_for_scroll) = (text.clone(), field.clone());
     // Keep the caret's line in view, because a new error message shrinks the text box.
-    use_element(&field.node, (text.clone(), page.editor.pending_text().is_some()), move |area: Element| {
-        let line = typed_text[..typed_field.caret_offset(&typed_text)].matches('\n').count();
-        (area.matches(":focus") == Ok(true)).then(|| reveal_line(&area, line))
+    use_element(&field.node, (text.clone(), page.editor.pending_text().is_some()), move |text_area: Element| {
+        let caret_line = latest_text[..field_for_scroll.caret_offset(&latest_text)].matches('\n').count();
+        (text_area.matches(":focus") == Ok(true)).then(|| reveal_line(&text_area, caret_line))
     });
-    use_element(&field.node, popup.clone(), |area: Element| {
+    use_element(&field.node, popup.clone(), |text_area: Element| {
         // Scroll to the suggestion list, the edited line and the selected suggestion, in that order. If they do not all
         // fit, the later ones stay visible.
-        ["[role=listbox]", ".completing", "[aria-selected=true]"].map(|selector| reveal(&area, selector))
+        ["[role=listbox]", ".completing", "[aria-selected=true]"].map(|selector| scroll_into_view(&text_area, selector))
     });
-    let line = |(index, line): (usize, &LineProps)| {
-        let list = popup.as_ref().filter(|popup| popup.completion.line == index).map(|popup| controller.list(popup));
-        html! { <CodeLine key={index} {list} ..line.clone() /> }
+    let render_line = |(index, line): (usize, &LineProps)| {
+        let suggestion_list = popup
+            .as_ref()
+            .filter(|popup| popup.completion.line == index)
+            .map(|popup| controller.render_suggestions(popup));
+        html! { <CodeLine key={index} {suggestion_list} ..line.clone() /> }
     };
     let has_errors = page.with_draft(|draft| !draft.analysis().problems.is_empty()) == Some(true);
     let onblur = controller.on(|controller, _| {
@@ -189,10 +195,10 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
                     autocorrect="off"
                     aria-describedby="editor-status editor-current" aria-invalid={has_errors.then_some("true")}
                     aria-autocomplete="list" aria-controls={popup.as_ref().map(|_| "suggestions")}
-                    aria-activedescendant={popup.as_ref().and_then(Suggestions::selected).map(option_id)}
+                    aria-activedescendant={popup.as_ref().and_then(Suggestions::selected_index).map(option_id)}
                     oninput={controller.on(Controller::on_input)} onkeydown={controller.on(Controller::on_key_down)}
-                    onkeyup={controller.on(|it, _| it.report_caret())} {onclick} {onblur} />
-                <div class="code-lines" translate="no">{ for lines.iter().flatten().enumerate().map(line) }</div>
+                    onkeyup={controller.on(|controller, _| controller.report_caret())} {onclick} {onblur} />
+                <div class="code-lines" translate="no">{ for lines.iter().flatten().enumerate().map(render_line) }</div>
             </div>
         </div>
     }

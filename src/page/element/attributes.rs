@@ -46,9 +46,10 @@ impl ElementConfig {
         let standalone = host.has_attribute(STANDALONE_ATTRIBUTE);
         let (options, errors) = if standalone {
             let location = window().map(|window| window.location());
-            let part = |part: Option<Result<String, _>>| part.and_then(Result::ok).unwrap_or_default();
-            let search = part(location.as_ref().map(|location| location.search()));
-            let (mut options, errors) = read_url(&search, &part(location.map(|location| location.hash())));
+            let text_or_empty = |part: Option<Result<String, _>>| part.and_then(Result::ok).unwrap_or_default();
+            let query_string = text_or_empty(location.as_ref().map(|location| location.search()));
+            let (mut options, errors) =
+                read_url(&query_string, &text_or_empty(location.map(|location| location.hash())));
             options.text = options.text.or_else(|| non_blank(document));
             (options, errors)
         } else {
@@ -60,8 +61,9 @@ impl ElementConfig {
     /// Whether playback starts automatically. By default, only the standalone page plays, unless it opens a paused
     /// story.
     pub fn should_autoplay(&self) -> bool {
-        let default = self.standalone && self.story_start() != Some(StoryStart::Paused) && self.view() == View::Run;
-        self.options.autoplay.unwrap_or(default)
+        let plays_by_default =
+            self.standalone && self.story_start() != Some(StoryStart::Paused) && self.view() == View::Run;
+        self.options.autoplay.unwrap_or(plays_by_default)
     }
 
     /// Returns how the story starts, or `None` if the run does not pause at its notes. A URL without parameters opens
@@ -80,7 +82,7 @@ impl ElementConfig {
     }
 
     /// Whether an imported cluster should open in the simulator rather than as a diagnosis report.
-    pub fn wants_run(&self) -> bool {
+    pub fn prefers_run_view(&self) -> bool {
         let PageOptions { at, panel, autoplay, presents, .. } = self.options;
         at.is_some() || panel.is_some() || autoplay == Some(true) || presents
     }
@@ -137,10 +139,10 @@ impl ElementConfig {
 
 /// Returns the language of the nearest `lang` attribute, and loads its translations. Falls back to English if the
 /// language is unsupported or its translations could not be fetched.
-pub fn language(host: &HtmlElement) -> Lang {
-    let nearest = host.closest("[lang]").ok().flatten();
-    let lang = nearest.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?));
-    lang.filter(|lang| install_catalog(*lang, || scripts::catalog(host))).unwrap_or_default()
+pub fn resolve_language(host: &HtmlElement) -> Lang {
+    let lang_element = host.closest("[lang]").ok().flatten();
+    let lang = lang_element.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?));
+    lang.filter(|lang| install_catalog(*lang, || scripts::translation_catalog(host))).unwrap_or_default()
 }
 
 fn parse_attributes(host: &HtmlElement, document: &str) -> (PageOptions, Vec<DocError>) {

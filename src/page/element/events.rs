@@ -11,7 +11,7 @@ use serde::Serialize;
 use web_sys::{CustomEvent, CustomEventInit, HtmlElement};
 
 use crate::page::browser::to_js;
-use crate::page::state::{Pace, RunHandle, Subscription};
+use crate::page::state::{RunHandle, Subscription, UpdateRate};
 
 /// The maximum number of simulation events reported per frame. Keeps the page responsive when a single API call
 /// simulates days of events.
@@ -40,7 +40,7 @@ struct EventQueue {
     run: RunHandle,
     lang: Lang,
     /// The ID of the last simulation event that was queued or skipped.
-    last_event: Cell<u32>,
+    last_event_id: Cell<u32>,
     /// The run's seek count at the last check. Events skipped by a seek are not reported.
     seek_count: Cell<u32>,
     /// How many times the run had been loaded and forked at the last check. A change means that its history was
@@ -48,8 +48,8 @@ struct EventQueue {
     history_version: Cell<(u32, u32)>,
     /// The ranges of events to report in the next frames.
     pending_ranges: RefCell<Vec<Stretch>>,
-    problems: RefCell<Vec<Problem>>,
-    frame: RefCell<Option<AnimationFrame>>,
+    pending_errors: RefCell<Vec<Problem>>,
+    frame_request: RefCell<Option<AnimationFrame>>,
 }
 
 impl ElementEvents {
@@ -58,16 +58,16 @@ impl ElementEvents {
             host,
             run: run.clone(),
             lang,
-            last_event: Cell::new(0),
+            last_event_id: Cell::new(0),
             seek_count: Cell::new(run.revision().seeks),
             history_version: Cell::default(),
             pending_ranges: RefCell::default(),
-            problems: RefCell::default(),
-            frame: RefCell::new(None),
+            pending_errors: RefCell::default(),
+            frame_request: RefCell::new(None),
         });
-        let weak = Rc::downgrade(&queue);
-        let subscription = run.subscribe(Pace::Frame, move || {
-            if let Some(queue) = weak.upgrade() {
+        let weak_queue = Rc::downgrade(&queue);
+        let subscription = run.subscribe(UpdateRate::Frame, move || {
+            if let Some(queue) = weak_queue.upgrade() {
                 queue.enqueue_new_events();
             }
         });
@@ -75,10 +75,10 @@ impl ElementEvents {
         Self { queue, _subscription: subscription }
     }
 
-    pub fn report_errors(&self, problems: &[DocError]) {
-        if !problems.is_empty() {
-            let localized = problems.iter().map(|error| Problem::new(error, self.queue.lang));
-            self.queue.problems.borrow_mut().extend(localized);
+    pub fn report_errors(&self, errors: &[DocError]) {
+        if !errors.is_empty() {
+            let localized_errors = errors.iter().map(|error| Problem::new(error, self.queue.lang));
+            self.queue.pending_errors.borrow_mut().extend(localized_errors);
             self.queue.schedule_flush();
         }
     }
@@ -88,33 +88,33 @@ impl EventQueue {
     /// Queues new events. They are dispatched in the next frame, after the code that caused them has returned.
     fn enqueue_new_events(self: &Rc<Self>) {
         let (run, revision) = (&self.run, self.run.revision());
-        let (latest_event, forks) = run.with_player(|player| (player.world().last_event(), player.forks()));
-        let history_version = (revision.loads, forks);
+        let (latest_id, fork_count) = run.with_player(|player| (player.world().last_event(), player.forks()));
+        let history_version = (revision.loads, fork_count);
         if self.history_version.replace(history_version) != history_version {
             // The history was replaced, so drop queued ranges that extend past its new end.
-            self.pending_ranges.borrow_mut().retain(|(_, end)| *end <= latest_event);
+            self.pending_ranges.borrow_mut().retain(|(_, end)| *end <= latest_id);
         }
-        let from = self.last_event.replace(latest_event);
-        if self.seek_count.replace(revision.seeks) == revision.seeks && latest_event > from {
-            self.pending_ranges.borrow_mut().push((from, latest_event));
+        let previous_id = self.last_event_id.replace(latest_id);
+        if self.seek_count.replace(revision.seeks) == revision.seeks && latest_id > previous_id {
+            self.pending_ranges.borrow_mut().push((previous_id, latest_id));
             self.schedule_flush();
         }
     }
 
     fn schedule_flush(self: &Rc<Self>) {
-        if self.frame.borrow().is_none() {
-            let weak = Rc::downgrade(self);
-            let frame = request_animation_frame(move |_| {
-                if let Some(queue) = Weak::upgrade(&weak) {
+        if self.frame_request.borrow().is_none() {
+            let weak_queue = Rc::downgrade(self);
+            let frame_request = request_animation_frame(move |_| {
+                if let Some(queue) = Weak::upgrade(&weak_queue) {
                     queue.flush();
                 }
             });
-            *self.frame.borrow_mut() = Some(frame);
+            *self.frame_request.borrow_mut() = Some(frame_request);
         }
     }
 
     fn flush(self: &Rc<Self>) {
-        let frame = self.frame.take();
+        let frame_request = self.frame_request.take();
         let events = self.run.with_player(|player| player.news(self.take_batch()));
         for mut event in events {
             if let News::Violation(violation) = &mut event {
@@ -122,11 +122,11 @@ impl EventQueue {
             }
             dispatch(&self.host, event.name(), &event);
         }
-        for problem in self.problems.take() {
+        for problem in self.pending_errors.take() {
             dispatch(&self.host, "monscope-error", &problem);
         }
         // Drop the frame request only now, because it owns the callback that is currently running.
-        drop(frame);
+        drop(frame_request);
         if !self.pending_ranges.borrow().is_empty() {
             self.schedule_flush();
         }
@@ -138,15 +138,15 @@ impl EventQueue {
         let Some((start, mut end)) = pending_ranges.first().copied() else {
             return (0, 0);
         };
-        while pending_ranges.get(1).is_some_and(|(from, _)| *from == end) {
+        while pending_ranges.get(1).is_some_and(|(next_start, _)| *next_start == end) {
             end = pending_ranges.remove(1).1;
         }
-        let limit = start.saturating_add(MAX_EVENTS_PER_FRAME);
-        if end > limit {
-            pending_ranges[0] = (limit, end);
+        let max_end = start.saturating_add(MAX_EVENTS_PER_FRAME);
+        if end > max_end {
+            pending_ranges[0] = (max_end, end);
         } else {
             pending_ranges.remove(0);
         }
-        (start, end.min(limit))
+        (start, end.min(max_end))
     }
 }

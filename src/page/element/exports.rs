@@ -8,7 +8,7 @@ use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};
 
-use super::attributes::language;
+use super::attributes::resolve_language;
 use super::startup::Page;
 use crate::page::browser::{from_js, scripts, to_js};
 use crate::page::state::RunHandle;
@@ -35,7 +35,7 @@ pub fn mount(
     preview_ms: Option<f64>,
 ) -> Result<Mounted, JsValue> {
     scripts::set_kit(kit);
-    let lang = language(&host);
+    let lang = resolve_language(&host);
     let element =
         host.owner_document().ok_or_else(|| Error::new(lang.say(Phrase::PageNoDocument)))?.create_element("div")?;
     let container: HtmlElement = element.unchecked_into();
@@ -121,10 +121,10 @@ impl Run {
 impl Run {
     /// Executes the API method named `call` and returns its result.
     pub fn ask(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
-        let parsed = from_js(argument)
+        let parsed_call = from_js(argument)
             .and_then(|value| self.run.with_player(|player| Call::read(call, &value, player.scenario())));
-        let answer = parsed.and_then(|call| self.run.handle_call(call));
-        let problem = |error: DocError| Problem::new(&error.at(Place::NOWHERE), self.lang);
+        let answer = parsed_call.and_then(|call| self.run.handle_call(call));
+        let to_problem = |error: DocError| Problem::new(&error.at(Place::NOWHERE), self.lang);
         match answer {
             Ok(mut answer) => {
                 if let Answer::Snapshot(snapshot) = &mut answer {
@@ -132,7 +132,7 @@ impl Run {
                 }
                 Ok(to_js(&answer))
             }
-            Err(error) => Err(to_js(&problem(error))),
+            Err(error) => Err(to_js(&to_problem(error))),
         }
     }
 }

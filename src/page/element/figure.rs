@@ -10,11 +10,11 @@ use wasm_bindgen::JsValue;
 use web_sys::{Element, HtmlElement};
 use yew::html;
 
-use super::attributes::language;
+use super::attributes::resolve_language;
 use super::events::ElementEvents;
 use super::exports::Run;
 use super::root::Root;
-use super::startup::render_error;
+use super::startup::cannot_render_error;
 use crate::page::browser::{prefers_reduced_motion, scripts, to_js};
 use crate::page::figure::{Controller, Figure, ProseLinks};
 use crate::page::stage::ring::{Highlights, Ring};
@@ -40,12 +40,12 @@ impl MountedFigure {
         page_url: Option<String>,
     ) -> Result<Self, JsValue> {
         scripts::set_kit(kit);
-        let lang = language(&host);
+        let lang = resolve_language(&host);
         let spec = FigureSpec::parse(text, &|name| host.get_attribute(name));
         let controller = Controller::new(spec.map_err(|error| to_js(&Problem::new(&error, lang)))?, lang);
-        let failure = || to_js(&render_error(lang));
+        let make_error = || to_js(&cannot_render_error(lang));
         let ring = match controller.spec.view {
-            FigureView::Cluster => Some(Ring::for_figure(container, &controller.run, lang).ok_or_else(failure)?),
+            FigureView::Cluster => Some(Ring::for_figure(container, &controller.run, lang).ok_or_else(make_error)?),
             FigureView::Sequence => None,
         };
         let links = ProseLinks::new(controller.clone(), find_links);
@@ -53,7 +53,7 @@ impl MountedFigure {
             <Figure controller={&controller} links={&links} ring={ring.clone()} {page_url}
                 container={Element::from(container.clone())} />
         };
-        let root = Root::acquire(container, content).ok_or_else(failure)?;
+        let root = Root::acquire(container, content).ok_or_else(make_error)?;
         let figure = Self { events: ElementEvents::new(host, &controller.run, lang), controller, links, ring, root };
         if figure.controller.spec.autoplay && !prefers_reduced_motion() {
             // Mark the run as hidden, so that playback waits until the figure is reported to be on screen.
@@ -69,15 +69,15 @@ impl MountedFigure {
     }
 
     /// Applies the actions and playback requested by `link`, a link in the host page's text.
-    pub fn follow(&self, link: &HtmlElement) {
+    pub fn follow_link(&self, link: &HtmlElement) {
         self.report_errors(self.links.follow(link).err().as_slice());
     }
 
     /// Highlights the monitor that `link` refers to. `None` clears the highlight.
     pub fn highlight(&self, link: Option<&HtmlElement>) {
-        let mentioned = link.and_then(|link| self.links.parse(link).ok()?.monitor);
+        let mentioned_mon = link.and_then(|link| self.links.parse(link).ok()?.monitor);
         if let Some(ring) = &self.ring {
-            ring.set_highlights(Highlights { mentioned, ..Highlights::default() }, self.controller.lang);
+            ring.set_highlights(Highlights { mentioned_mon, ..Highlights::default() }, self.controller.lang);
         }
     }
 

@@ -17,19 +17,19 @@ thread_local! {
 /// A reusable yew application root and the DOM element that it renders into.
 pub struct Root {
     element: HtmlElement,
-    tree: AppHandle<Tree>,
+    app: AppHandle<Tree>,
 }
 
 #[derive(Clone, Default, PartialEq, Properties)]
-struct TreeProps {
+struct RootContentProps {
     /// The content and a unique key that makes yew discard earlier component state. `None` while the root is pooled.
-    page: Option<(u32, Html)>,
+    keyed_content: Option<(u32, Html)>,
 }
 
 #[component]
-fn Tree(props: &TreeProps) -> Html {
-    let page = props.page.clone();
-    page.map(|(page_key, content)| html! { <key={page_key}>{ content }</> }).unwrap_or_default()
+fn Tree(props: &RootContentProps) -> Html {
+    let keyed_content = props.keyed_content.clone();
+    keyed_content.map(|(page_key, content)| html! { <key={page_key}>{ content }</> }).unwrap_or_default()
 }
 
 impl Root {
@@ -37,17 +37,17 @@ impl Root {
     pub fn acquire(container: &HtmlElement, content: Html) -> Option<Self> {
         let page_key = NEXT_KEY.get();
         NEXT_KEY.set(page_key.wrapping_add(1));
-        let props = TreeProps { page: Some((page_key, content)) };
+        let props = RootContentProps { keyed_content: Some((page_key, content)) };
         container.set_text_content(None);
-        let pooled = POOL.with_borrow_mut(Vec::pop);
-        let root = if let Some(mut root) = pooled {
-            root.tree.update(props);
+        let pooled_root = POOL.with_borrow_mut(Vec::pop);
+        let root = if let Some(mut root) = pooled_root {
+            root.app.update(props);
             root
         } else {
             let element = container.owner_document()?.create_element("div").ok()?;
             element.set_class_name("root");
             Self {
-                tree: Renderer::<Tree>::with_root_and_props(element.clone(), props).render(),
+                app: Renderer::<Tree>::with_root_and_props(element.clone(), props).render(),
                 element: element.unchecked_into(),
             }
         };
@@ -59,7 +59,7 @@ impl Root {
         self.element.remove();
         // Defer the cleanup, so that any pending yew render runs before the content is removed.
         spawn_local(async move {
-            self.tree.update(TreeProps::default());
+            self.app.update(RootContentProps::default());
             POOL.with_borrow_mut(|pool| pool.push(self));
         });
     }

@@ -28,7 +28,7 @@ use crate::page::troubleshoot::{opens_report, prepare_document};
 
 /// The application running in one `<mon-scope>` element.
 pub struct Page {
-    initial: Rc<InitialState>,
+    initial_state: Rc<InitialState>,
     root: Root,
     host: HtmlElement,
     config: RefCell<ElementConfig>,
@@ -48,10 +48,10 @@ impl Page {
     ) -> Result<Self, Problem> {
         let requested_config = ElementConfig::read(&host, document);
         let mut config = requested_config.clone();
-        let saved = config.standalone.then(SavedRun::load_after_reload).flatten();
-        let (is_restored, view) = (saved.is_some(), saved.as_ref().map_or(config.view(), SavedRun::view));
-        if let Some(saved) = &saved {
-            config.options = saved.page_options(&config.options);
+        let saved_run = config.standalone.then(SavedRun::load_after_reload).flatten();
+        let (is_restored, view) = (saved_run.is_some(), saved_run.as_ref().map_or(config.view(), SavedRun::view));
+        if let Some(saved_run) = &saved_run {
+            config.options = saved_run.page_options(&config.options);
         }
         let mut ui = UiState {
             lang,
@@ -65,9 +65,9 @@ impl Page {
         let mut autoplay = config.should_autoplay();
         ui.auto_advance = story_start == Some(StoryStart::Paused) && autoplay && !is_restored;
         ui.is_presenting = config.options.presents;
-        let parsed = config.scenario(lang);
-        let text = config.options.text.as_deref().filter(|_| parsed.is_ok()).map(Rc::from);
-        let mut scenario = match parsed {
+        let parse_result = config.scenario(lang);
+        let text = config.options.text.as_deref().filter(|_| parse_result.is_ok()).map(Rc::from);
+        let mut scenario = match parse_result {
             Ok(scenario) => scenario,
             // If the scenario in a URL is damaged, load its valid part. Embedded elements report the error instead, so
             // that the page's author notices it.
@@ -78,24 +78,24 @@ impl Page {
             }
             Err(error) => return Err(Problem::new(&error, ui.lang)),
         };
-        let at;
-        (at, ui.notice) = prepare_document(&mut scenario, ui.lang);
+        let default_start;
+        (default_start, ui.notice) = prepare_document(&mut scenario, ui.lang);
         if is_restored {
             // Drop the notice, because it was already shown before the reload.
             ui.notice = None;
         } else {
-            let keeps_run = config.wants_run();
-            ui.case.apply(CaseChange::DocumentLoaded { keeps_run, text });
-            if !keeps_run && ui.parts.has_all() && opens_report(&scenario) {
+            let stays_in_run_view = config.prefers_run_view();
+            ui.case.apply(CaseChange::DocumentLoaded { stays_in_run_view, text });
+            if !stays_in_run_view && ui.parts.has_all() && opens_report(&scenario) {
                 ui.view = View::Troubleshoot;
             }
         }
         if config.standalone && view == View::Troubleshoot {
             example_change_from_url(&ui.case).into_iter().for_each(|change| ui.case.apply(change));
         }
-        let at = if config.is_empty_sandbox() { SANDBOX_START } else { at };
+        let default_start = if config.is_empty_sandbox() { SANDBOX_START } else { default_start };
         let run = RunHandle::new(scenario);
-        saved.iter().flat_map(|saved| saved.case_changes(&run)).for_each(|change| ui.case.apply(change));
+        saved_run.iter().flat_map(|saved_run| saved_run.case_changes(&run)).for_each(|change| ui.case.apply(change));
         if config.standalone {
             run.story().restore_bookmark(&EntryState::current().lesson_bookmark);
         }
@@ -104,14 +104,14 @@ impl Page {
         // Tell `skip_startup` whether playback is allowed, so that a story that cannot play is not left before its
         // first note.
         let may_play = view == View::Run && (story_start.is_none() || !prefers_reduced_motion());
-        if let Some(at) = config.options.at {
+        if let Some(requested_start) = config.options.at {
             if config.standalone && story_start.is_some() {
-                run.story().skip_startup_before(at);
+                run.story().skip_startup_before(requested_start);
             }
-            run.story().skip_questions_before(at);
-            run.go_to_moment(at, config.options.events);
-        } else if at > Time::ZERO {
-            run.go_to(at);
+            run.story().skip_questions_before(requested_start);
+            run.go_to_moment(requested_start, config.options.events);
+        } else if default_start > Time::ZERO {
+            run.go_to(default_start);
         } else if config.skips_startup()
             && let Some(plays_lead_in) = run.story().skip_startup(may_play)
         {
@@ -123,21 +123,21 @@ impl Page {
         share::apply_selection(&config.options, &run, &mut ui);
         if run.seek_progress().is_some() {
             // Select the linked event even though it does not exist yet: the background seek will produce it.
-            ui.event = config.options.event.and_then(NonZeroU32::new).map(EventId);
+            ui.selected_event = config.options.event.and_then(NonZeroU32::new).map(EventId);
         }
-        let ring = Ring::new(container, &run, lang).ok_or_else(|| render_error(lang))?;
-        if let Some(mut errors) = error_notice(&config.errors, ui.lang) {
+        let ring = Ring::new(container, &run, lang).ok_or_else(|| cannot_render_error(lang))?;
+        if let Some(mut combined_notice) = error_notice(&config.errors, ui.lang) {
             let earlier_notice = ui.notice.take().into_iter();
-            errors.lines.extend(earlier_notice.flat_map(|notice| notice.lines));
-            ui.notice = Some(errors);
+            combined_notice.lines.extend(earlier_notice.flat_map(|notice| notice.lines));
+            ui.notice = Some(combined_notice);
         }
         run.set_autoplay_disabled(requested_config.options.autoplay == Some(false));
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
-        if let Some(at) = preview_ms {
+        if let Some(preview_ms) = preview_ms {
             // Catch up with the preview animation by simulating rather than seeking, so that listeners receive every
             // event. Ignore the error for a time that has already passed.
-            let _ = run.handle_call(Call::RunUntil(Time::from_ms(at as u64)));
+            let _ = run.handle_call(Call::RunUntil(Time::from_ms(preview_ms as u64)));
         }
         // Do not autoplay a lesson unless `autoplay` was set explicitly.
         let autoplay = autoplay && (!run.story().has_questions() || config.options.autoplay.is_some());
@@ -146,16 +146,17 @@ impl Page {
         }
         let is_front_page = story_start == Some(StoryStart::Playing);
         let last_run = is_front_page.then(SavedRun::load_last_changed).flatten().map(Rc::new);
-        let (standalone, dispatch) = (config.standalone, OnceCell::new());
-        let initial =
-            Rc::new(InitialState { run, ring, ui, autoplay, standalone, restored: is_restored, last_run, dispatch });
-        let root = Root::acquire(container, html! { <App initial={&initial} /> }).ok_or_else(|| render_error(lang))?;
-        let ring = initial.ring.clone();
+        let (standalone, dispatcher) = (config.standalone, OnceCell::new());
+        let initial_state =
+            Rc::new(InitialState { run, ring, ui, autoplay, standalone, is_restored, last_run, dispatcher });
+        let root = Root::acquire(container, html! { <App initial={&initial_state} /> })
+            .ok_or_else(|| cannot_render_error(lang))?;
+        let ring = initial_state.ring.clone();
         // Measure the cluster view right after yew's first render, because the resize observer does not fire until the
         // next frame.
-        spawn_local(async move { ring.measure() });
+        spawn_local(async move { ring.update_size() });
         Ok(Self {
-            initial,
+            initial_state,
             root,
             host,
             config: RefCell::new(requested_config),
@@ -165,11 +166,11 @@ impl Page {
     }
 
     pub fn run(&self) -> &RunHandle {
-        &self.initial.run
+        &self.initial_state.run
     }
 
     pub fn lang(&self) -> Lang {
-        self.initial.ui.lang
+        self.initial_state.ui.lang
     }
 
     pub fn unmount(self) {
@@ -179,28 +180,31 @@ impl Page {
     /// Applies the options that have changed, and leaves the rest of the state as the user set it.
     pub fn update(&self, document: &str) {
         // Ignore updates that are caused only by the standalone page rewriting its own URL.
-        if self.document.replace(document.to_owned()) == document && self.initial.standalone {
+        if self.document.replace(document.to_owned()) == document && self.initial_state.standalone {
             return;
         }
         let config = ElementConfig::read(&self.host, document);
         let previous_config = self.config.replace(config.clone());
         let mut errors = config.errors.clone();
-        let (run, lang) = (self.run(), self.initial.ui.lang);
+        let (run, lang) = (self.run(), self.initial_state.ui.lang);
         let mut needs_load = config.has_different_run(&previous_config);
-        let mut at = Time::ZERO;
+        let mut start_time = Time::ZERO;
         if needs_load {
             match config.scenario(lang) {
                 Ok(mut scenario) => {
                     let notice;
-                    (at, notice) = prepare_document(&mut scenario, lang);
+                    (start_time, notice) = prepare_document(&mut scenario, lang);
                     run.show_recording(None);
                     run.load(scenario);
-                    self.initial.ui.editor.set_source(config.options.text.clone());
+                    self.initial_state.ui.editor.set_source(config.options.text.clone());
                     run.set_src(self.host.get_attribute("src").map(Into::into));
                     self.dispatch(Change::RunLoaded);
                     self.dispatch(Change::Notice(notice));
                     let text = config.options.text.as_deref().map(Rc::from);
-                    self.dispatch(Change::Case(CaseChange::DocumentLoaded { keeps_run: config.wants_run(), text }));
+                    self.dispatch(Change::Case(CaseChange::DocumentLoaded {
+                        stays_in_run_view: config.prefers_run_view(),
+                        text,
+                    }));
                 }
                 Err(error) => {
                     if !errors.contains(&error) {
@@ -215,10 +219,10 @@ impl Page {
         if new.speed_milli != old.speed_milli {
             run.set_real_time_speed(new.speed_milli);
         }
-        let at = new.at.unwrap_or(at);
-        if needs_load && at > Time::ZERO || new.at != old.at {
-            run.story().skip_questions_before(at);
-            run.go_to(at);
+        let start_time = new.at.unwrap_or(start_time);
+        if needs_load && start_time > Time::ZERO || new.at != old.at {
+            run.story().skip_questions_before(start_time);
+            run.go_to(start_time);
         } else if needs_load && run.story().has_questions() {
             run.story().go_to_step(0);
         }
@@ -229,12 +233,12 @@ impl Page {
             run.story().set_pauses_at_notes(config.story_start().map(|_| Time::ZERO));
         }
         if new.presents != old.presents {
-            self.dispatch(Change::Present(new.presents));
+            self.dispatch(Change::SetPresenting(new.presents));
         }
         if new.theme != old.theme {
             self.dispatch(Change::Theme(new.theme));
         }
-        self.dispatch(Change::Parts(VisibleParts::from_options(new, config.standalone)));
+        self.dispatch(Change::SetVisibleParts(VisibleParts::from_options(new, config.standalone)));
         if let Some(notice) = error_notice(&errors, lang) {
             self.dispatch(Change::Notice(Some(notice)));
         }
@@ -242,14 +246,14 @@ impl Page {
     }
 
     fn dispatch(&self, change: Change) {
-        if let Some(dispatch) = self.initial.dispatch.get() {
-            dispatch.dispatch(change);
+        if let Some(dispatcher) = self.initial_state.dispatcher.get() {
+            dispatcher.dispatch(change);
         }
     }
 }
 
 /// Returns the error for a browser that cannot create the elements or canvases that the page needs.
-pub(super) fn render_error(lang: Lang) -> Problem {
+pub(super) fn cannot_render_error(lang: Lang) -> Problem {
     Problem::new(&DocError::new(Place::NOWHERE, Phrase::CallUndrawable), lang)
 }
 

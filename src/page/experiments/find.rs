@@ -10,20 +10,20 @@ use monscope_core::view::job::{FoundRun, Job, Response, SearchReport};
 use yew::prelude::*;
 
 use super::form::{JobLayout, choice_input, format_count, format_seconds, parse_end_time, parse_integer, text_field};
-use super::job::{JobHandle, Results};
+use super::job::{JobHandle, JobResults};
 use crate::page::widgets::with_code;
 
-type Handle = JobHandle<FindForm, FindResults>;
+type FindHandle = JobHandle<FindForm, FindResults>;
 
 pub struct FindForm {
     /// The preset goal, or `None` to search for `condition`.
     preset: Option<GoalPreset>,
     condition: String,
     /// Whether to search for a run in which `condition` is false instead of true.
-    violate: bool,
+    is_negated: bool,
     fault_kinds: Vec<FaultKind>,
     max_faults: String,
-    runs: String,
+    max_runs: String,
     end_time: String,
     seed: String,
 }
@@ -40,32 +40,33 @@ impl FindForm {
         Self {
             preset,
             condition: String::new(),
-            violate: false,
+            is_negated: false,
             fault_kinds: spec.faults,
             max_faults: spec.max_faults.to_string(),
-            runs: spec.runs.to_string(),
+            max_runs: spec.runs.to_string(),
             end_time: format_seconds(spec.until),
             seed: spec.seed.to_string(),
         }
     }
 
     fn select_preset(&mut self, preset: Option<GoalPreset>) {
-        *self = Self { condition: std::mem::take(&mut self.condition), violate: self.violate, ..Self::new(preset) };
+        *self =
+            Self { condition: std::mem::take(&mut self.condition), is_negated: self.is_negated, ..Self::new(preset) };
     }
 
     fn toggle_fault_kind(&mut self, kind: FaultKind) {
-        match self.fault_kinds.iter().position(|it| *it == kind) {
+        match self.fault_kinds.iter().position(|enabled_kind| *enabled_kind == kind) {
             Some(index) => drop(self.fault_kinds.remove(index)),
             None => self.fault_kinds.push(kind),
         }
     }
 
     fn parse_spec(&self) -> Result<SearchSpec, Said> {
-        let custom_spec = || SearchSpec { violate: self.violate, ..SearchSpec::new(self.condition.trim()) };
+        let custom_spec = || SearchSpec { violate: self.is_negated, ..SearchSpec::new(self.condition.trim()) };
         Ok(SearchSpec {
             faults: self.fault_kinds.clone(),
             max_faults: parse_integer(&self.max_faults, Phrase::FindFaultLimit)?,
-            runs: parse_integer(&self.runs, Phrase::ExperimentRunCount)?,
+            runs: parse_integer(&self.max_runs, Phrase::ExperimentRunCount)?,
             until: parse_end_time(&self.end_time)?,
             seed: parse_integer(&self.seed, Phrase::FindSeed)?,
             ..self.preset.map_or_else(custom_spec, GoalPreset::spec)
@@ -73,7 +74,7 @@ impl FindForm {
     }
 
     fn goal_label(&self) -> Said {
-        let custom_label = if self.violate { Phrase::FindViolated } else { Phrase::FindHolds };
+        let custom_label = if self.is_negated { Phrase::FindViolated } else { Phrase::FindHolds };
         self.preset
             .map_or_else(|| custom_label.with("condition", self.condition.trim()), |preset| preset.label().into())
     }
@@ -88,7 +89,7 @@ pub struct FindResults {
     report: Option<SearchReport>,
 }
 
-impl Results for FindResults {
+impl JobResults for FindResults {
     const CANCELED_MESSAGE: Phrase = Phrase::FindCanceled;
 
     fn receive(&mut self, response: Response) {
@@ -105,14 +106,14 @@ impl Results for FindResults {
 
     fn summary(&self, lang: Lang) -> String {
         match self.report.as_ref().map(|report| &report.found) {
-            Some(Ok(found)) if found.faults.is_empty() => lang.owned(Phrase::FindFoundWithoutFaults),
+            Some(Ok(found_run)) if found_run.faults.is_empty() => lang.owned(Phrase::FindFoundWithoutFaults),
             Some(Ok(_)) => Phrase::FindFound.with("run", format_count(self.finished_runs)).text(lang),
             _ => Phrase::FindNothing.with("runs", format_count(self.finished_runs)).text(lang),
         }
     }
 }
 
-fn start_search(handle: &Handle) -> Result<(), Said> {
+fn start_search(handle: &FindHandle) -> Result<(), Said> {
     let (spec, goal) = (handle.state().form.parse_spec()?, handle.state().form.goal_label());
     let preset = handle.state().form.preset;
     let scenario = handle.page.run.with_player(Player::as_made);
@@ -124,23 +125,23 @@ fn start_search(handle: &Handle) -> Result<(), Said> {
     Ok(())
 }
 
-pub fn view(handle: &Handle) -> Html {
+pub fn view(handle: &FindHandle) -> Html {
     let state = handle.state();
-    let results = state.job.as_ref().and_then(|job| results(handle, &job.results));
+    let results = state.job.as_ref().and_then(|job| render_results(handle, &job.results));
     let fields = html! { <>{ goal_fields(handle, &state.form) }{ limit_fields(handle, &state.form) }</> };
     JobLayout { fields, start_label: Phrase::FindStart, start: start_search, extra_buttons: Html::default(), results }
         .view(handle)
 }
 
-fn goal_fields(handle: &Handle, form: &FindForm) -> Html {
+fn goal_fields(handle: &FindHandle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
     let goal_radio = |preset: Option<GoalPreset>| {
         let label = lang.say(preset.map_or(Phrase::FindOther, GoalPreset::label));
         choice_input(Some("goal"), label, form.preset == preset, handle.edit(move |form, _| form.select_preset(preset)))
     };
-    let violate_radio = |label: Phrase, violate: bool| {
-        let on_select = handle.edit(move |form, _| form.violate = violate);
-        choice_input(Some("sense"), lang.say(label), form.violate == violate, on_select)
+    let negation_radio = |label: Phrase, is_negated: bool| {
+        let on_select = handle.edit(move |form, _| form.is_negated = is_negated);
+        choice_input(Some("sense"), lang.say(label), form.is_negated == is_negated, on_select)
     };
     html! {
         <>
@@ -153,36 +154,36 @@ fn goal_fields(handle: &Handle, form: &FindForm) -> Html {
                     handle.edit(|form, text| form.condition = text)) }
                 <p class="aside">{ with_code(lang.say(Phrase::FindConditionHint)) }</p>
                 <div class="fields" role="radiogroup" aria-label={lang.say(Phrase::FindSense)}>
-                    { violate_radio(Phrase::FindMustHold, false) }{ violate_radio(Phrase::FindMustFail, true) }
+                    { negation_radio(Phrase::FindMustHold, false) }{ negation_radio(Phrase::FindMustFail, true) }
                 </div>
             }
         </>
     }
 }
 
-fn limit_fields(handle: &Handle, form: &FindForm) -> Html {
+fn limit_fields(handle: &FindHandle, form: &FindForm) -> Html {
     let lang = handle.page.lang;
-    let kind = |kind: FaultKind| {
-        let toggle = handle.edit(move |form, _| form.toggle_fault_kind(kind));
-        choice_input(None, lang.say(kind_label(kind)), form.fault_kinds.contains(&kind), toggle)
+    let render_kind = |kind: FaultKind| {
+        let on_toggle = handle.edit(move |form, _| form.toggle_fault_kind(kind));
+        choice_input(None, lang.say(kind_label(kind)), form.fault_kinds.contains(&kind), on_toggle)
     };
-    let field = |label: Phrase, value: &str, set: fn(&mut FindForm, String)| {
-        text_field(lang.say(label), value, None, handle.edit(set))
+    let render_field = |label: Phrase, value: &str, set_value: fn(&mut FindForm, String)| {
+        text_field(lang.say(label), value, None, handle.edit(set_value))
     };
     html! {
         <details>
             <summary>{ lang.say(Phrase::FindOptions) }</summary>
             <fieldset class="fault-kinds">
                 <legend>{ lang.say(Phrase::FindKinds) }</legend>
-                { for FaultKind::ALL.map(kind) }
+                { for FaultKind::ALL.map(render_kind) }
             </fieldset>
             <div class="fields">
-                { field(Phrase::FindFaultLimit, &form.max_faults, |form, text| form.max_faults = text) }
-                { field(Phrase::ExperimentRunCount, &form.runs, |form, text| form.runs = text) }
+                { render_field(Phrase::FindFaultLimit, &form.max_faults, |form, text| form.max_faults = text) }
+                { render_field(Phrase::ExperimentRunCount, &form.max_runs, |form, text| form.max_runs = text) }
             </div>
             <div class="fields">
-                { field(Phrase::ExperimentEnd, &form.end_time, |form, text| form.end_time = text) }
-                { field(Phrase::FindSeed, &form.seed, |form, text| form.seed = text) }
+                { render_field(Phrase::ExperimentEnd, &form.end_time, |form, text| form.end_time = text) }
+                { render_field(Phrase::FindSeed, &form.seed, |form, text| form.seed = text) }
             </div>
         </details>
     }
@@ -201,10 +202,10 @@ const fn kind_label(kind: FaultKind) -> Phrase {
     }
 }
 
-fn results(handle: &Handle, results: &FindResults) -> Option<Html> {
+fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
     let (lang, report) = (handle.page.lang, results.report.as_ref()?);
     let outcome = match &report.found {
-        Ok(found) => render_found_run(handle, found, &results.goal),
+        Ok(found_run) => render_found_run(handle, found_run, &results.goal),
         Err(explanation) => html! { <p>{ with_code(explanation) }</p> },
     };
     Some(html! {
@@ -223,13 +224,13 @@ fn results(handle: &Handle, results: &FindResults) -> Option<Html> {
     })
 }
 
-fn render_found_run(handle: &Handle, found: &FoundRun, goal: &Said) -> Html {
+fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &Said) -> Html {
     let lang = handle.page.lang;
     let render_step = |at: Time, text: &str| {
         let time = Phrase::FindAt.with("time", format_seconds(at)).text(lang);
         html! { <li><span>{ time }</span>{ " " }<span>{ with_code(text) }</span></li> }
     };
-    let (scenario_text, goal_time) = (found.scenario.clone(), found.at);
+    let (scenario_text, goal_time) = (found_run.scenario.clone(), found_run.at);
     let onclick = handle.callback(move |handle, _| match scenario::read(&scenario_text) {
         Ok(scenario) => {
             handle.open_result(scenario, goal_time);
@@ -241,7 +242,7 @@ fn render_found_run(handle: &Handle, found: &FoundRun, goal: &Said) -> Html {
     html! {
         <>
             <ol class="found-steps">
-                { for found.faults.iter().map(|(at, fault)| render_step(*at, fault)) }
+                { for found_run.faults.iter().map(|(at, fault)| render_step(*at, fault)) }
                 { render_step(goal_time, &Phrase::FindReached.with("goal", goal.clone()).text(lang)) }
             </ol>
             <div class="actions">

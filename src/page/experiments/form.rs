@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::job::{JobHandle, Results, StartedJob, Status};
+use super::job::{JobHandle, JobResults, JobStatus, StartedJob};
 use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::widgets::with_code;
 
@@ -75,7 +75,7 @@ pub struct JobLayout<F, R> {
     pub results: Option<Html>,
 }
 
-impl<F: 'static, R: Results> JobLayout<F, R> {
+impl<F: 'static, R: JobResults> JobLayout<F, R> {
     pub fn view(self, handle: &JobHandle<F, R>) -> Html {
         let (lang, state, start) = (handle.page.lang, handle.state(), self.start);
         let onsubmit = handle.callback(move |handle, event: SubmitEvent| {
@@ -86,7 +86,7 @@ impl<F: 'static, R: Results> JobLayout<F, R> {
         });
         // Hide the previous job's summary while an error is shown, because the two would seem contradictory.
         let last_job = state.job.as_ref().filter(|_| state.error.is_none());
-        let running_job = state.job.as_ref().filter(|job| job.status == Status::Running);
+        let running_job = state.job.as_ref().filter(|job| job.status == JobStatus::Running);
         html! {
             <>
                 <form {onsubmit} novalidate=true>
@@ -134,19 +134,20 @@ fn progress_bar((done, total): (u32, u32), lang: Lang) -> Html {
     }
 }
 
-fn status_text<R: Results>(job: &StartedJob<R>, lang: Lang) -> String {
+fn status_text<R: JobResults>(job: &StartedJob<R>, lang: Lang) -> String {
     match (job.status, job.results.progress()) {
-        (Status::Running, _) => String::new(),
-        (Status::Finished, _) => job.results.summary(lang),
-        (Status::Canceled, (0, _)) => lang.owned(Phrase::ExperimentCanceledEarly),
-        (Status::Canceled, (done, total)) => {
+        (JobStatus::Running, _) => String::new(),
+        (JobStatus::Finished, _) => job.results.summary(lang),
+        (JobStatus::Canceled, (0, _)) => lang.owned(Phrase::ExperimentCanceledEarly),
+        (JobStatus::Canceled, (done, total)) => {
             R::CANCELED_MESSAGE.with("done", format_count(done)).with("total", format_count(total)).text(lang)
         }
     }
 }
 
 fn results_heading<R>(job: &StartedJob<R>, lang: Lang) -> String {
-    let heading = if job.status == Status::Finished { Phrase::ExperimentAbout } else { Phrase::ExperimentAboutPartial };
+    let heading =
+        if job.status == JobStatus::Finished { Phrase::ExperimentAbout } else { Phrase::ExperimentAboutPartial };
     heading.with("title", &job.title).text(lang)
 }
 
@@ -158,7 +159,7 @@ struct ErrorProps {
 #[component]
 fn ErrorView(props: &ErrorProps) -> Html {
     let node = use_node_ref();
-    use_element(&node, props.text.clone(), |error: Element| scroll_into_view(&error));
+    use_element(&node, props.text.clone(), |element: Element| scroll_into_view(&element));
     html! { <p class="bad" role="alert" ref={node}>{ with_code(&props.text) }</p> }
 }
 
@@ -172,11 +173,11 @@ struct ResultsProps {
 #[component]
 fn ResultsView(props: &ResultsProps) -> Html {
     let node = use_node_ref();
-    use_element(&node, (), |results: Element| {
-        let panel = results.parent_element()?;
-        let actions: HtmlElement = panel.query_selector(".actions").ok()??.unchecked_into();
+    use_element(&node, (), |results_element: Element| {
+        let panel = results_element.parent_element()?;
+        let button_row: HtmlElement = panel.query_selector(".actions").ok()??.unchecked_into();
         // Set the scroll position directly, because `scrollIntoView` would also scroll the host page.
-        panel.set_scroll_top(actions.offset_top() - 8);
+        panel.set_scroll_top(button_row.offset_top() - 8);
         Some(())
     });
     html! { <div class="results" ref={node}><h2>{ &props.title }</h2>{ props.children.clone() }</div> }

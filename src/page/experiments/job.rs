@@ -20,7 +20,7 @@ use crate::page::widgets::focus;
 const MIN_TWO_COLUMN_WIDTH_PX: i32 = 960;
 
 /// The results that a job has produced so far.
-pub trait Results: 'static {
+pub trait JobResults: 'static {
     /// Describes a job that was canceled after `{done}` of `{total}` runs.
     const CANCELED_MESSAGE: Phrase;
 
@@ -35,7 +35,7 @@ pub trait Results: 'static {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Status {
+pub enum JobStatus {
     Running,
     Finished,
     Canceled,
@@ -43,7 +43,7 @@ pub enum Status {
 
 pub struct StartedJob<R> {
     pub results: R,
-    pub status: Status,
+    pub status: JobStatus,
     /// The title of the job's scenario, which may no longer be loaded.
     pub title: String,
     /// The value of the run's `loads` counter when the user last opened a result. If the counter still has this value,
@@ -59,20 +59,20 @@ impl<R> Drop for StartedJob<R> {
 }
 
 /// The state of the Sweep or Find tab, with form values `F` and job results `R`.
-pub struct State<F, R> {
+pub struct ExperimentState<F, R> {
     pub form: F,
     pub error: Option<String>,
     pub job: Option<StartedJob<R>>,
 }
 
-impl<F, R> State<F, R> {
+impl<F, R> ExperimentState<F, R> {
     pub fn is_running(&self) -> bool {
-        self.job.as_ref().is_some_and(|job| job.status == Status::Running)
+        self.job.as_ref().is_some_and(|job| job.status == JobStatus::Running)
     }
 
-    fn receive(&mut self, response: Option<Response>, status: Status, lang: Lang)
+    fn receive(&mut self, response: Option<Response>, status: JobStatus, lang: Lang)
     where
-        R: Results,
+        R: JobResults,
     {
         match (response, &mut self.job) {
             (None, _) => (self.job, self.error) = (None, Some(lang.owned(Phrase::ExperimentNoWorker))),
@@ -97,7 +97,9 @@ pub struct FormUi {
 impl FormUi {
     fn update(&self, is_running: bool) {
         // Move the focus off the Cancel button, which is about to be removed.
-        if !is_running && self.cancel_button.cast::<Element>().is_some_and(|it| it.matches(":focus") == Ok(true)) {
+        if !is_running
+            && self.cancel_button.cast::<Element>().is_some_and(|button| button.matches(":focus") == Ok(true))
+        {
             focus(self.start_button.cast());
         }
         self.rerender.force_update();
@@ -108,7 +110,7 @@ impl FormUi {
 pub struct JobHandle<F, R> {
     pub page: PageHandle,
     pub ui: FormUi,
-    state: Rc<RefCell<State<F, R>>>,
+    state: Rc<RefCell<ExperimentState<F, R>>>,
 }
 
 #[hook]
@@ -118,12 +120,12 @@ where
     R: 'static,
 {
     let ui = FormUi { start_button: use_node_ref(), cancel_button: use_node_ref(), rerender: use_force_update() };
-    let state = use_mut_ref(|| State { form: F::default(), error: None, job: None });
+    let state = use_mut_ref(|| ExperimentState { form: F::default(), error: None, job: None });
     JobHandle { page: use_page(), ui, state }
 }
 
-impl<F: 'static, R: Results> JobHandle<F, R> {
-    pub fn state(&self) -> Ref<'_, State<F, R>> {
+impl<F: 'static, R: JobResults> JobHandle<F, R> {
+    pub fn state(&self) -> Ref<'_, ExperimentState<F, R>> {
         self.state.borrow()
     }
 
@@ -132,7 +134,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         Callback::from(move |event| handler(&handle, event))
     }
 
-    pub fn update(&self, change: impl FnOnce(&mut State<F, R>)) {
+    pub fn update(&self, change: impl FnOnce(&mut ExperimentState<F, R>)) {
         change(&mut self.state.borrow_mut());
         let is_running = self.state().is_running();
         self.ui.update(is_running);
@@ -150,7 +152,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         let title = title(scenario, lang).to_owned();
         let started_job = StartedJob {
             results,
-            status: Status::Running,
+            status: JobStatus::Running,
             title,
             result_load_count: None,
             abort_controller: abort_controller.clone(),
@@ -158,38 +160,38 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         self.update(|state| (state.job, state.error) = (Some(started_job), None));
         // Hold the state weakly, so that removing the element drops the state and aborts the job.
         let (state, ui) = (Rc::downgrade(&self.state), self.ui.clone());
-        let receive = move |response: Option<Response>, status: Status| {
+        let handle_response = move |response: Option<Response>, status: JobStatus| {
             let Some(state) = state.upgrade().filter(|_| !signal.aborted()) else { return };
             state.borrow_mut().receive(response, status, lang);
             let is_running = state.borrow().is_running();
             ui.update(is_running);
         };
-        let receive_progress = receive.clone();
+        let handle_progress = handle_response.clone();
         spawn_local(async move {
-            let on_progress = move |response| receive_progress(Some(response), Status::Running);
-            receive(run_job(job, Vec::new(), lang, &abort_controller, on_progress).await, Status::Finished);
+            let on_progress = move |response| handle_progress(Some(response), JobStatus::Running);
+            handle_response(run_job(job, Vec::new(), lang, &abort_controller, on_progress).await, JobStatus::Finished);
         });
     }
 
     /// Cancels the job and keeps its partial results. Does not wait for the worker, which may still be downloading.
     pub fn cancel(&self) {
         self.update(|state| {
-            if let Some(job) = state.job.as_mut().filter(|job| job.status == Status::Running) {
+            if let Some(job) = state.job.as_mut().filter(|job| job.status == JobStatus::Running) {
                 job.abort_controller.abort();
-                job.status = Status::Canceled;
+                job.status = JobStatus::Canceled;
             }
         });
     }
 
     /// Plays a scenario from the results. The Experiments sheet stays open unless it covers the cluster view.
     pub fn open_result(&self, scenario: Scenario, at: Time) {
-        let root = self.ui.start_button.cast::<Element>().and_then(|it| it.closest(".monscope").ok()?);
-        let is_beside_stage = root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH_PX);
-        let tab = self.page.experiment.filter(|_| is_beside_stage);
-        self.page.show(scenario, at);
+        let root = self.ui.start_button.cast::<Element>().and_then(|button| button.closest(".monscope").ok()?);
+        let has_two_columns = root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH_PX);
+        let tab_to_keep_open = self.page.experiment.filter(|_| has_two_columns);
+        self.page.open_playing(scenario, at);
         let load_count = self.page.run.revision().loads;
         self.update(|state| state.job.iter_mut().for_each(|job| job.result_load_count = Some(load_count)));
-        self.page.dispatch(Change::Experiment(tab));
+        self.page.dispatch(Change::Experiment(tab_to_keep_open));
     }
 
     pub fn is_result_loaded(&self) -> bool {

@@ -24,32 +24,33 @@ use subject::Subject;
 #[component]
 pub fn Experiments() -> Html {
     let page = use_page();
-    let (sweep, find) = (use_job(), use_job());
+    let (sweep_job, find_job) = (use_job(), use_job());
     let revision = use_run(&page.run, |run| (run.revision().loads, run.revision().history));
     // Rebuild the `Subject` only when the scenario changes, because building it runs a simulation. The revision alone
     // would be a poor cache key, because every seek changes it.
-    let scenario = use_memo(page.experiment.map(|_| revision), |it| it.map(|_| page.run.with_player(Player::as_made)));
+    let scenario =
+        use_memo(page.experiment.map(|_| revision), |revision| revision.map(|_| page.run.with_player(Player::as_made)));
     let subject = use_memo(scenario, |scenario| scenario.is_some().then(|| Rc::new(Subject::from_page(&page))));
-    let Some((open, subject)) = page.experiment.zip((*subject).clone()) else {
+    let Some((tab, subject)) = page.experiment.zip((*subject).clone()) else {
         return Html::default();
     };
-    let content = match open {
+    let content = match tab {
         // Change the key to reset the form when the scenario gains a fault of its own. The form's values may refer to a
         // suggested fault that is no longer added.
         Experiment::Compare => {
             let key = u8::from(subject.scripted_fault().is_some());
             html! { <CompareForm {key} {subject} /> }
         }
-        Experiment::Sweep => sweep::view(&sweep, &subject),
-        Experiment::Find => find::view(&find),
+        Experiment::Sweep => sweep::view(&sweep_job, &subject),
+        Experiment::Find => find::view(&find_job),
     };
-    let is_wide = open == Experiment::Sweep && sweep.state().job.is_some() && !sweep.is_result_loaded();
-    html! { <Sheet {open} {is_wide}>{ content }</Sheet> }
+    let is_wide = tab == Experiment::Sweep && sweep_job.state().job.is_some() && !sweep_job.is_result_loaded();
+    html! { <Sheet {tab} {is_wide}>{ content }</Sheet> }
 }
 
 #[derive(PartialEq, Properties)]
 struct SheetProps {
-    open: Experiment,
+    tab: Experiment,
     /// Whether the sheet is widened to cover the cluster view and the timeline.
     is_wide: bool,
     children: Html,
@@ -57,10 +58,10 @@ struct SheetProps {
 
 /// The sheet's frame and tabs. Holds the focus while open, and keeps key presses from reaching the cluster.
 #[component]
-fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
+fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
     let page = &use_page();
     let (lang, node) = (page.lang, use_node_ref());
-    use_popup_focus(&node, open, "[role=tab].on");
+    use_popup_focus(&node, tab, "[role=tab].on");
     let onkeydown = page.callback(|page, event: KeyboardEvent| {
         event.stop_propagation();
         if event.key() == "Escape" {
@@ -68,7 +69,7 @@ fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
         }
     });
     let render_tab = |experiment: Experiment| {
-        let is_open = experiment == open;
+        let is_open = experiment == tab;
         html! {
             <button type="button" role="tab" id={is_open.then_some("experiment-tab")} class={is_open.then_some("on")}
                 aria-controls={is_open.then_some("experiment")} aria-selected={is_open.to_string()}
@@ -88,8 +89,8 @@ fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
                 </div>
                 { icon_button(icon::CROSS, lang.say(Phrase::PageClose), page.on_click(Change::Experiment(None))) }
             </div>
-            <div key={open as u8} class="experiment" id="experiment" role="tabpanel" aria-labelledby="experiment-tab">
-                <p>{ lang.say(open.purpose()) }</p>
+            <div key={tab as u8} class="experiment" id="experiment" role="tabpanel" aria-labelledby="experiment-tab">
+                <p>{ lang.say(tab.purpose()) }</p>
                 { children.clone() }
             </div>
         </section>

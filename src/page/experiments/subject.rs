@@ -30,7 +30,8 @@ impl Subject {
         Self {
             scripted_fault: first_scripted_fault(&scenario),
             questions: FaultQuestion::offered_for(&scenario),
-            keeps_title: scenario.origin == Origin::Written && page.case.derived_keys.contains(&cluster_key(&scenario)),
+            keeps_title: scenario.origin == Origin::Written
+                && page.case.derived_cluster_keys.contains(&cluster_key(&scenario)),
             lang: page.lang,
             scenario,
         }
@@ -42,16 +43,16 @@ impl Subject {
 
     /// Returns the offered question about `fault_kind`. Falls back to the first question if the cluster is too small
     /// for that kind of fault.
-    pub fn question(&self, topic: Option<FaultQuestionKind>) -> Option<&FaultQuestion> {
-        let topic = topic?;
-        self.questions.iter().find(|it| it.topic == topic).or(self.questions.first())
+    pub fn question(&self, fault_kind: Option<FaultQuestionKind>) -> Option<&FaultQuestion> {
+        let fault_kind = fault_kind?;
+        self.questions.iter().find(|question| question.topic == fault_kind).or(self.questions.first())
     }
 
     /// Returns the scenario with a fault of `fault_kind` added. Uses the fault's question as the title, unless
     /// `keeps_title` is set.
-    pub fn scenario(&self, topic: Option<FaultQuestionKind>) -> Scenario {
+    pub fn scenario_with_fault(&self, fault_kind: Option<FaultQuestionKind>) -> Scenario {
         let mut scenario = self.scenario.clone();
-        if let Some(question) = self.question(topic) {
+        if let Some(question) = self.question(fault_kind) {
             scenario.script.push(question.fault.clone());
             if !self.keeps_title {
                 scenario.title = question.text.text(self.lang);
@@ -68,8 +69,8 @@ impl Subject {
     }
 
     /// Renders a radio button for each question, and a sentence describing the fault that the experiment uses.
-    pub fn view(&self, topic: Option<FaultQuestionKind>, on_select: &Callback<Option<FaultQuestionKind>>) -> Html {
-        let (lang, selected) = (self.lang, self.question(topic));
+    pub fn view(&self, fault_kind: Option<FaultQuestionKind>, on_select: &Callback<Option<FaultQuestionKind>>) -> Html {
+        let (lang, selected_question) = (self.lang, self.question(fault_kind));
         let describe_fault = |phrase: Phrase, fault: &Scripted| {
             let text = phrase.with("action", self.action_text(fault)).with("at", lang.span_left(Span(fault.at.0)));
             html! { <p>{ text.text(lang) }</p> }
@@ -77,20 +78,20 @@ impl Subject {
         if self.questions.is_empty() {
             return self.scripted_fault().map(|fault| describe_fault(Strings::AskOwnFault, fault)).unwrap_or_default();
         }
-        let radio = |topic: Option<FaultQuestionKind>, label: &str| {
+        let radio = |fault_kind: Option<FaultQuestionKind>, label: &str| {
             choice_input(
                 Some("question"),
                 label,
-                selected.map(|it| it.topic) == topic,
-                on_select.reform(move |_| topic),
+                selected_question.map(|question| question.topic) == fault_kind,
+                on_select.reform(move |_| fault_kind),
             )
         };
         html! {
             <fieldset>
                 <legend>{ lang.say(Strings::AskLegend) }</legend>
-                <>{ for self.questions.iter().map(|it| radio(Some(it.topic), &it.text.text(lang))) }</>
+                <>{ for self.questions.iter().map(|choice| radio(Some(choice.topic), &choice.text.text(lang))) }</>
                 { radio(None, lang.say(Strings::AskNoFault)) }
-                if let Some(question) = selected {
+                if let Some(question) = selected_question {
                     { describe_fault(Strings::AskAddedFault, &question.fault) }
                 }
             </fieldset>

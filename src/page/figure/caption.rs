@@ -22,15 +22,15 @@ fn caption_line(controller: &Controller) -> Line {
 
 #[component]
 pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html {
-    let (text, error, hold_ms, should_announce) = use_controller(controller, |controller| {
+    let (text, error, pause_ms, should_announce) = use_controller(controller, |controller| {
         // Announce the caption to screen readers only after the user has acted and playback has stopped, not at every
         // step.
         let should_announce = controller.command_count() > 0 && !controller.run.is_playing();
-        (caption_line(controller), controller.error(), controller.hold_ms(), should_announce)
+        (caption_line(controller), controller.error(), controller.auto_pause_ms(), should_announce)
     });
-    let progress = use_node_ref();
-    use_element(&progress, hold_ms, move |progress: HtmlElement| {
-        let _ = progress.style().set_property("animation-duration", &format!("{}ms", hold_ms.unwrap_or(0)));
+    let progress_bar_ref = use_node_ref();
+    use_element(&progress_bar_ref, pause_ms, move |progress_bar: HtmlElement| {
+        let _ = progress_bar.style().set_property("animation-duration", &format!("{}ms", pause_ms.unwrap_or(0)));
     });
     // Pass the longest note to the style sheet, which reserves room for it so that the layout does not shift when the
     // caption changes.
@@ -45,8 +45,8 @@ pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html 
                 <p key="note" role="note">{ line(&text) }</p>
             }
             <p class="aloud" role="status">{ should_announce.then(|| text.text()) }</p>
-            if hold_ms.is_some() {
-                <i class="rest" ref={progress}></i>
+            if pause_ms.is_some() {
+                <i class="rest" ref={progress_bar_ref}></i>
             }
         </div>
     }

@@ -12,10 +12,10 @@ use monscope_core::scenario::{Action, DocError, Place, Scenario};
 use monscope_core::text::Lang;
 use monscope_core::view::note::reading_ms;
 
-use crate::page::state::{Pace, RunHandle, Subscription};
+use crate::page::state::{RunHandle, Subscription, UpdateRate};
 
 /// How long a looping figure shows its last frame.
-const LOOP_HOLD_MS: u32 = 2_000;
+const LOOP_PAUSE_MS: u32 = 2_000;
 
 /// The point at which playback stops.
 #[derive(Clone, Copy, PartialEq)]
@@ -35,7 +35,7 @@ pub struct Controller {
     stop_target: Cell<Option<StopTarget>>,
     /// The automatic pause in progress, as (duration in ms, timer). It gives the reader time to see a note or the last
     /// frame.
-    hold: RefCell<Option<(u32, Timeout)>>,
+    auto_pause: RefCell<Option<(u32, Timeout)>>,
     /// The phase that a link in the host page requested, if that link was the latest command.
     linked_phase: Cell<Option<ClipSegment>>,
     /// The number of user commands that have interrupted playback. A link compares counts to detect a later command.
@@ -58,20 +58,20 @@ fn script_version(run: &RunHandle) -> (u32, u32, usize) {
 impl Controller {
     pub fn new(spec: FigureSpec, lang: Lang) -> Rc<Self> {
         let run = RunHandle::without_comparison(spec.scenario.clone());
-        let controller = Rc::new_cyclic(|this: &Weak<Self>| Self {
-            weak_self: this.clone(),
+        let controller = Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
+            weak_self: weak_self.clone(),
             cached_clip: RefCell::new((
                 script_version(&run),
                 Rc::new(run.with_player(|player| Clip::new(&spec, player))),
             )),
             stop_target: Cell::new(None),
-            hold: RefCell::new(None),
+            auto_pause: RefCell::new(None),
             linked_phase: Cell::new(None),
             command_count: Cell::new(0),
             error: RefCell::new(None),
-            _subscription: run.subscribe(Pace::Picture, {
-                let this = this.clone();
-                move || this.upgrade().iter().for_each(|this| this.on_run_change())
+            _subscription: run.subscribe(UpdateRate::ClusterRedraw, {
+                let weak_self = weak_self.clone();
+                move || weak_self.upgrade().iter().for_each(|controller| controller.on_run_change())
             }),
             run,
             spec,
@@ -82,11 +82,11 @@ impl Controller {
     }
 
     pub fn clip(&self) -> Rc<Clip> {
-        let (mut cached, version) = (self.cached_clip.borrow_mut(), script_version(&self.run));
-        if cached.0 != version {
-            *cached = (version, Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player))));
+        let (mut cache, version) = (self.cached_clip.borrow_mut(), script_version(&self.run));
+        if cache.0 != version {
+            *cache = (version, Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player))));
         }
-        cached.1.clone()
+        cache.1.clone()
     }
 
     /// Returns the index of the scrubber segment to highlight. When a link has played a phase to its end, that phase
@@ -109,8 +109,8 @@ impl Controller {
         self.stop_target.get().is_some()
     }
 
-    pub fn hold_ms(&self) -> Option<u32> {
-        self.hold.borrow().as_ref().map(|(ms, _)| *ms)
+    pub fn auto_pause_ms(&self) -> Option<u32> {
+        self.auto_pause.borrow().as_ref().map(|(ms, _)| *ms)
     }
 
     pub fn command_count(&self) -> u32 {
@@ -132,7 +132,7 @@ impl Controller {
     pub fn pause(&self) {
         self.command_count.set(self.command_count.get() + 1);
         self.stop_target.take();
-        self.hold.take();
+        self.auto_pause.take();
         self.linked_phase.take();
         self.error.take();
         self.run.set_playing(false);
@@ -167,7 +167,9 @@ impl Controller {
 
     /// Runs a link's actions and playback. `earlier_links` holds the figure's links that precede it in the text.
     pub fn follow_link(&self, link: &ProseLink, earlier_links: &[ProseLink]) -> Result<(), DocError> {
-        if let Some(player) = self.run.with_player(|player| link.assumed_run(earlier_links, &self.spec, player))? {
+        if let Some(player) =
+            self.run.with_player(|player| link.replacement_player(earlier_links, &self.spec, player))?
+        {
             self.pause();
             self.load(player.as_made(), player.now());
         }
@@ -186,10 +188,10 @@ impl Controller {
             Some(PlayTarget::Phase(kind)) => {
                 let no_phase_error =
                     DocError::new(Place::NOWHERE, Strings::FigureNoPhase.with("phase", phase_name(kind)));
-                let segment = clip.find(kind).ok_or_else(|| no_phase_error.with_path("data-play".to_owned()))?;
+                let segment = clip.find_phase(kind).ok_or_else(|| no_phase_error.with_path("data-play".to_owned()))?;
                 self.pause_at(segment.start);
                 self.linked_phase.set(Some(segment));
-                self.stop_target.set(Some(StopTarget::Time(clip.final_frame(segment))));
+                self.stop_target.set(Some(StopTarget::Time(clip.final_frame_time(segment))));
                 self.resume();
             }
         }
@@ -230,7 +232,7 @@ impl Controller {
     }
 
     fn resume(&self) {
-        self.hold.take();
+        self.auto_pause.take();
         self.run.set_playing(true);
     }
 
@@ -239,7 +241,7 @@ impl Controller {
     /// If the run is playing, schedules a stop at the next note or the stop target. If it has stopped at a note,
     /// resumes after a reading delay. If it has reached the end, loops or finishes.
     fn on_run_change(&self) {
-        let Some(stop_target) = self.stop_target.get().filter(|_| self.hold_ms().is_none()) else { return };
+        let Some(stop_target) = self.stop_target.get().filter(|_| self.auto_pause_ms().is_none()) else { return };
         let (now, end) = (self.run.now(), self.stop_time(stop_target));
         let is_unmodified_run = self.run.with_player(Player::by_hand) == 0;
         let mut note_times = self.spec.scenario.notes.iter().map(|note| note.at).filter(|_| is_unmodified_run);
@@ -247,19 +249,19 @@ impl Controller {
         if self.run.is_playing() {
             self.run.stop_at(note_times.find(|at| *at > now).map_or(end, |at| at.min(end)));
         } else if now < end && note_times.any(|at| at == now) {
-            self.hold_for(reading_time_ms(), Self::resume);
-        } else if now >= end && stop_target == StopTarget::End && self.spec.loops && is_unmodified_run {
-            self.hold_for(reading_time_ms().max(LOOP_HOLD_MS), Self::play);
+            self.auto_pause_for(reading_time_ms(), Self::resume);
+        } else if now >= end && stop_target == StopTarget::End && self.spec.should_loop && is_unmodified_run {
+            self.auto_pause_for(reading_time_ms().max(LOOP_PAUSE_MS), Self::play);
         } else {
             self.stop_target.take();
         }
     }
 
-    fn hold_for(&self, duration_ms: u32, on_elapsed: fn(&Self)) {
-        let this = self.weak_self.clone();
-        self.hold.replace(Some((
+    fn auto_pause_for(&self, duration_ms: u32, on_elapsed: fn(&Self)) {
+        let weak_self = self.weak_self.clone();
+        self.auto_pause.replace(Some((
             duration_ms,
-            Timeout::new(duration_ms, move || this.upgrade().iter().for_each(|this| on_elapsed(this))),
+            Timeout::new(duration_ms, move || weak_self.upgrade().iter().for_each(|controller| on_elapsed(controller))),
         )));
     }
 }

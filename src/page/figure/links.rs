@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use js_sys::{Array, Function};
-use monscope_core::internal::{ProseLink, badge_hues};
+use monscope_core::internal::{ProseLink, badge_colors};
 use monscope_core::mon::{Rank, State};
 use monscope_core::scenario::DocError;
 use monscope_core::view::draw::{HUES, Palette};
@@ -14,7 +14,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
 
 use super::Controller;
-use crate::page::state::{Pace, Subscription};
+use crate::page::state::{Subscription, UpdateRate};
 
 /// The links in the host page's text that control a figure or show a monitor's state as a badge.
 pub struct ProseLinks {
@@ -43,10 +43,10 @@ impl Drop for ProseLinks {
 
 impl ProseLinks {
     pub fn new(controller: Rc<Controller>, find_links: Function) -> Rc<Self> {
-        Rc::new_cyclic(|this: &Weak<Self>| Self {
-            _subscription: controller.run.subscribe(Pace::Picture, {
-                let this = this.clone();
-                move || this.upgrade().iter().for_each(|this| this.update())
+        Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
+            _subscription: controller.run.subscribe(UpdateRate::ClusterRedraw, {
+                let weak_self = weak_self.clone();
+                move || weak_self.upgrade().iter().for_each(|links| links.update())
             }),
             controller,
             find_links,
@@ -86,10 +86,10 @@ impl ProseLinks {
     }
 
     fn set_active(&self, link: Option<&HtmlElement>) {
-        if let Some((previous, _)) =
+        if let Some((previous_link, _)) =
             self.active_link.replace(link.map(|link| (link.clone(), self.controller.command_count())))
         {
-            let _ = previous.remove_attribute("data-active");
+            let _ = previous_link.remove_attribute("data-active");
         }
         if let Some(link) = link {
             let _ = link.set_attribute("data-active", "");
@@ -97,8 +97,8 @@ impl ProseLinks {
     }
 
     fn update(&self) {
-        let link_command = self.active_link.borrow().as_ref().map(|(_, link_command)| *link_command);
-        if !self.controller.is_playing() || link_command != Some(self.controller.command_count()) {
+        let count_at_click = self.active_link.borrow().as_ref().map(|(_, count_at_click)| *count_at_click);
+        if !self.controller.is_playing() || count_at_click != Some(self.controller.command_count()) {
             self.set_active(None);
         }
         let states = self.controller.run.scene().monitors.iter().map(|mon| (mon.state, mon.rank)).collect();
@@ -117,7 +117,7 @@ impl ProseLinks {
             for (name, value) in [("data-state", state.name()), ("data-rank", &rank), ("title", title)] {
                 let _ = link.set_attribute(name, value);
             }
-            for (name, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_hues(monitor)) {
+            for (name, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_colors(monitor)) {
                 let color =
                     HUES.iter().position(|candidate| *candidate == hue).and_then(|index| palette_colors.get(index));
                 let _ = link.style().set_property(name, color.map_or("", String::as_str));

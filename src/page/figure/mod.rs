@@ -18,7 +18,7 @@ use super::browser::{VisibilityObserver, icon, use_element};
 use super::sequence::SequenceDiagram;
 use super::stage::canvas::read_palette;
 use super::stage::ring::Ring;
-use super::state::{Pace, use_run_at};
+use super::state::{UpdateRate, use_run_at};
 use super::widgets::{icon_button, page_link};
 use caption::Caption;
 pub use controller::Controller;
@@ -115,8 +115,8 @@ fn use_controller<T>(controller: &Rc<Controller>, select: fn(&Controller) -> T) 
 where
     T: Clone + PartialEq + 'static,
 {
-    let controller_ref = controller.clone();
-    use_run_at(Pace::Picture, &controller.run, move |_| select(&controller_ref))
+    let owned_controller = controller.clone();
+    use_run_at(UpdateRate::ClusterRedraw, &controller.run, move |_| select(&owned_controller))
 }
 
 fn callback<E>(controller: &Rc<Controller>, handler: impl Fn(&Controller, E) + 'static) -> Callback<E> {
@@ -126,16 +126,16 @@ fn callback<E>(controller: &Rc<Controller>, handler: impl Fn(&Controller, E) + '
 
 #[component]
 fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
-    let (time, is_fast_forward) = use_controller(controller, |controller| {
+    let (time_text, is_fast_forward) = use_controller(controller, |controller| {
         let run = &controller.run;
         let is_fast_forward = run.phases(|phases, player| {
-            let index = phases.current(player);
+            let index = phases.current_index(player);
             let phase = phases.all()[index];
             match phase.kind {
                 PhaseKind::Quorum | PhaseKind::Blocked => run.clock().hurries,
                 _ => phase
                     .end
-                    .zip(phases.screen_us(index))
+                    .zip(phases.screen_time_us(index))
                     .is_some_and(|(end, screen_us)| end.since(phase.start).0 > screen_us),
             }
         });
@@ -143,7 +143,7 @@ fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
     });
     html! {
         <div class="figure-clock">
-            <b role="timer" aria-label={controller.lang.say(Phrase::TimeNow)}>{ time }</b>
+            <b role="timer" aria-label={controller.lang.say(Phrase::TimeNow)}>{ time_text }</b>
             if is_fast_forward {
                 <span role="img" aria-label={controller.lang.say(Strings::FigureFastForward)}>
                     { icon::NEXT.view() }
@@ -156,14 +156,15 @@ fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
 #[component]
 fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
     let lang = controller.lang;
-    let (label, symbol, toggle): (_, _, fn(&Controller)) = match use_controller(controller, Controller::is_playing) {
+    let (label, button_icon, toggle): (_, _, fn(&Controller)) = match use_controller(controller, Controller::is_playing)
+    {
         true => (Phrase::TimePause, icon::PAUSE, Controller::pause),
         false => (Phrase::TimePlay, icon::PLAY, Controller::play),
     };
     html! {
         <div class="figure-playback" part="time">
             <button type="button" class="solid" aria-label={lang.say(label)} title={lang.say(label)}
-                onclick={callback(controller, move |controller, _| toggle(controller))}>{ symbol.view() }</button>
+                onclick={callback(controller, move |controller, _| toggle(controller))}>{ button_icon.view() }</button>
             <Scrubber {controller} />
             { icon_button(icon::REPLAY, lang.say(Strings::FigureReplay), callback(controller, |it, _| it.replay())) }
         </div>
@@ -172,7 +173,7 @@ fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
 
 #[component]
 fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
-    let redundancy_flags: Vec<bool> = use_controller(controller, |Controller { run, spec, .. }| {
+    let is_redundant_by_action: Vec<bool> = use_controller(controller, |Controller { run, spec, .. }| {
         run.with_player(|player| spec.actions.iter().map(|action| is_redundant(action, player)).collect())
     });
     let render_button = |(action, is_redundant): (&Action, bool)| {
@@ -188,7 +189,7 @@ fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
     };
     html! {
         <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.say(Strings::FigureActions)}>
-            { for controller.spec.actions.iter().zip(redundancy_flags).map(render_button) }
+            { for controller.spec.actions.iter().zip(is_redundant_by_action).map(render_button) }
         </div>
     }
 }

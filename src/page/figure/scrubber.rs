@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{Controller, ControllerProps, callback, use_controller};
 use crate::page::browser::use_element;
-use crate::page::state::Pace;
+use crate::page::state::UpdateRate;
 
 /// The number of positions on the slider.
 const SLIDER_STEPS: u32 = 1_000;
@@ -20,15 +20,16 @@ const MAX_SPACED_SEGMENTS: usize = 32;
 pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html {
     let lang = controller.lang;
     let (clip, current_index, paused_time_text) = use_controller(controller, |controller| {
-        let time = || controller.lang.span(controller.run.now().since(Default::default()));
+        let format_time = || controller.lang.span(controller.run.now().since(Default::default()));
         // Include the time only while paused, because a screen reader would announce every change.
-        (controller.clip(), controller.current_segment_index(), (!controller.is_playing()).then(time))
+        (controller.clip(), controller.current_segment_index(), (!controller.is_playing()).then(format_time))
     });
     let (root, slider) = (use_node_ref(), use_node_ref());
     use_element(&root, clip.clone(), {
         let (run, clip, slider) = (controller.run.clone(), clip.clone(), slider.clone());
         move |root: HtmlElement| {
-            let columns: String = clip.segments().iter().map(|it| format!("minmax(0, {}fr) ", it.weight())).collect();
+            let columns: String =
+                clip.segments().iter().map(|segment| format!("minmax(0, {}fr) ", segment.weight())).collect();
             let _ = root.style().set_property("--columns", &columns);
             let watched_run = run.clone();
             let move_thumb = move || {
@@ -38,7 +39,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
                 slider.cast::<HtmlInputElement>().iter().for_each(|slider| slider.set_value(&position));
             };
             move_thumb();
-            run.subscribe(Pace::Frame, move_thumb)
+            run.subscribe(UpdateRate::Frame, move_thumb)
         }
     });
     let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(phase_name(kind)));
@@ -47,7 +48,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
         Some(time) => Strings::FigurePosition.with("phase", phase_label).with("time", time).text(lang),
         None => phase_label.to_owned(),
     };
-    let segment = |(index, segment): (usize, &ClipSegment)| {
+    let render_item = |(index, segment): (usize, &ClipSegment)| {
         html! { <li class={(index == current_index).then_some("current")}><span>{ label_of(segment) }</span></li> }
     };
     let segment_count = clip.segments().len();
@@ -58,7 +59,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     );
     html! {
         <div {class} ref={root}>
-            <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(segment) }</ol>
+            <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(render_item) }</ol>
             <input type="range" max={SLIDER_STEPS.to_string()} ref={slider} aria-label={lang.say(Strings::PhasesLabel)}
                 aria-valuetext={value_text} oninput={callback(controller, on_input)}
                 onkeydown={callback(controller, on_key)} />

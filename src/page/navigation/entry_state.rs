@@ -21,9 +21,7 @@ impl EntryState {
     }
 
     pub fn current() -> Self {
-        let text = top_level_history()
-            .and_then(|top_level_history| top_level_history.state().ok()?.as_string())
-            .unwrap_or_default();
+        let text = top_level_history().and_then(|history| history.state().ok()?.as_string()).unwrap_or_default();
         let (index, lesson_bookmark) = text.split_once(' ').unwrap_or_default();
         Self { index: index.parse().ok(), lesson_bookmark: lesson_bookmark.to_owned() }
     }

@@ -16,7 +16,7 @@ use web_sys::{History, window};
 use yew::prelude::*;
 
 use super::entry_state::{EntryState, top_level_history};
-use super::saved::SavedRun;
+use super::saved_run::SavedRun;
 use super::url::{Params, query_and_fragment};
 use super::{Mode, requests_editor, restore_saved_run, sandbox_scenario, shown_example, with_mode, with_step};
 use crate::page::state::{EDITOR_TAB, PageHandle, View};
@@ -122,8 +122,9 @@ impl HistoryEntry {
     /// Puts the current step of a story into the URL.
     fn sync_step_param(&mut self, page: &PageHandle, history: &History) {
         let step_time = page.run.story().step_time();
-        let is_waiting = !page.run.is_playing() || page.run.story().with_lesson(|lesson, _| lesson.is_looping());
-        let is_at_step = page.run.story().is_followed() && is_waiting || page.run.story().is_task_open();
+        let is_paused_or_looping =
+            !page.run.is_playing() || page.run.story().with_lesson(|lesson, _| lesson.is_looping());
+        let is_at_step = page.run.story().is_followed() && is_paused_or_looping || page.run.story().is_task_open();
         if page.view != View::Run || !is_at_step || self.saved_run.is_changed || step_time == self.step_time {
             return;
         }
@@ -193,9 +194,9 @@ fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
         // Treat the hidden run as the one that the URL opens, unless the user has applied actions to it.
         return (with_mode(params, page), unchanged_scenario().filter(|_| page.view != View::Troubleshoot));
     }
-    let built_in =
+    let built_in_entry =
         page.run.with_player(|player| player.built_in().filter(|entry| entry.seed() == player.scenario().seed));
-    let params = match (page.run.src(), built_in) {
+    let params = match (page.run.src(), built_in_entry) {
         _ if mode == Mode::Troubleshoot => return (params.with("mode", mode.name()), None),
         (Some(src), _) => params.with("src", &src),
         (None, Some(entry)) => params.with("scenario", entry.slug),
@@ -210,7 +211,7 @@ fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
 fn set_document_title(page: &PageHandle) {
     let lang = page.lang;
     let run_title = || page.run.with_player(|player| title(player.scenario(), lang).to_owned());
-    let topic = match (page.view, Mode::from_page(page)) {
+    let page_title = match (page.view, Mode::from_page(page)) {
         (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
         (View::Run, _) => run_title(),
         (_, mode) => match shown_example(page) {
@@ -219,7 +220,7 @@ fn set_document_title(page: &PageHandle) {
         },
     };
     if let Some(document) = window().and_then(|window| window.document()) {
-        document.set_title(&format!("{topic} · {}", lang.say(Phrase::PageName)));
+        document.set_title(&format!("{page_title} · {}", lang.say(Phrase::PageName)));
     }
 }
 
@@ -304,7 +305,8 @@ fn on_page_hide(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
 /// Handles Back and Forward. Reloads the page if the entry is unknown, as after the user edits the fragment.
 fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>) {
     let written_state = EntryState::current();
-    let Some((index, saved)) = written_state.index.and_then(|index| Some((index, SavedRun::load_entry(index)?))) else {
+    let Some((index, saved_run)) = written_state.index.and_then(|index| Some((index, SavedRun::load_entry(index)?)))
+    else {
         let _ = window().map(|window| window.location().reload());
         return;
     };
@@ -312,7 +314,7 @@ fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
         entry.update(page);
         entry.save();
     }
-    restore_saved_run(page, &saved, &written_state.lesson_bookmark);
-    let url_scenario = (!saved.is_changed).then(|| page.run.with_player(Player::as_made));
+    restore_saved_run(page, &saved_run, &written_state.lesson_bookmark);
+    let url_scenario = (!saved_run.is_changed).then(|| page.run.with_player(Player::as_made));
     current_entry.replace(Some(HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario) }));
 }

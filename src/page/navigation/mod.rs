@@ -2,7 +2,7 @@
 
 mod entry_state;
 mod history;
-mod saved;
+mod saved_run;
 mod url;
 
 use monscope_core::lesson::Lesson;
@@ -21,7 +21,7 @@ pub use super::state::{SANDBOX_START, sandbox_scenario};
 use super::{story, troubleshoot};
 pub use entry_state::EntryState;
 pub use history::use_history;
-pub use saved::SavedRun;
+pub use saved_run::SavedRun;
 pub use url::Params;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -127,7 +127,7 @@ fn open_sandbox(page: &PageHandle) {
         return;
     }
     let is_sandbox_run = |scenario: &Scenario| {
-        scenario.notes.len() < 2 && scenario.asks.is_empty() && !troubleshoot::is_users_cluster(page, scenario)
+        scenario.notes.len() < 2 && scenario.asks.is_empty() && !troubleshoot::is_real_cluster(page, scenario)
     };
     if page.run.restore_latest(is_sandbox_run) {
         page.dispatch(Change::RunLoaded);
@@ -137,36 +137,36 @@ fn open_sandbox(page: &PageHandle) {
 }
 
 /// Restores a saved run and its position. `lesson_bookmark` is empty if the run is not a lesson.
-pub fn restore_saved_run(page: &PageHandle, saved: &SavedRun, lesson_bookmark: &str) {
+pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str) {
     let run = &page.run;
-    let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved.position;
+    let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved_run.position;
 
-    if saved.view == View::Troubleshoot {
+    if saved_run.view == View::Troubleshoot {
         example_change_from_url(&page.case).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
     } else {
         run.show_recording(None);
     }
-    let is_loaded = run.with_player(Player::as_made) == saved.scenario
+    let is_loaded = run.with_player(Player::as_made) == saved_run.scenario
         && run.story().with_lesson(Lesson::bookmark) == lesson_bookmark
         && run.story().pauses_at_notes() == (waits_at_notes == Some(true));
     if !is_loaded {
         run.story().set_pauses_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
-        run.load(saved.scenario.clone());
+        run.load(saved_run.scenario.clone());
         run.story().restore_bookmark(lesson_bookmark);
         run.story().skip_startup_before(at.unwrap_or_default());
-        run.set_src(saved.src.as_deref().map(Into::into));
+        run.set_src(saved_run.src.as_deref().map(Into::into));
         page.dispatch(Change::RunLoaded);
     }
-    saved.case_changes(run).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
-    page.dispatch(Change::View(saved.view));
-    if saved.view != View::Troubleshoot {
+    saved_run.case_changes(run).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
+    page.dispatch(Change::View(saved_run.view));
+    if saved_run.view != View::Troubleshoot {
         let at = at.unwrap_or_default();
         run.story().skip_questions_before(at);
         run.go_to_moment(at, events);
     }
-    run.set_playing(autoplay == Some(true) && saved.view == View::Run && !prefers_reduced_motion());
-    if saved.view == View::Run && requests_editor(&Params::parse(&saved.url)) {
-        page.edit_run(saved.is_changed);
+    run.set_playing(autoplay == Some(true) && saved_run.view == View::Run && !prefers_reduced_motion());
+    if saved_run.view == View::Run && requests_editor(&Params::parse(&saved_run.url)) {
+        page.edit_run(saved_run.is_changed);
     }
 }
 
@@ -183,16 +183,16 @@ fn with_step(params: Params, page: &PageHandle) -> Params {
 
 /// Reloads the page in another language. `link` is the fragment of a link to the current moment.
 pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
-    let presentation = Params::current().presentation_only();
+    let presentation_params = Params::current().presentation_only();
     let translated_src = match page.run.src() {
         Some(src) => story::translated_src(&src, lang_tag).await,
         None => None,
     };
     let params = match (Mode::from_page(&page), page.view, translated_src) {
-        (Mode::Learn, View::Run, Some(src)) => with_step(presentation.with("src", &src), &page),
+        (Mode::Learn, View::Run, Some(src)) => with_step(presentation_params.with("src", &src), &page),
         (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
         // Write only the mode to the URL, to keep evidence private. The case is restored from session storage.
-        _ => with_mode(presentation, &page),
+        _ => with_mode(presentation_params, &page),
     };
     let Some(window) = window() else { return };
     let url = params.with("lang", lang_tag).url();

@@ -35,7 +35,7 @@ pub(super) fn ceph_output(
     };
     let selected_index = Command::ALL.iter().position(|candidate| *candidate == command);
     let command_names = Command::ALL.map(|command| command.name().to_owned());
-    let line = |line: &Printed| {
+    let render_line = |line: &Printed| {
         let (indent, text) = line.text.split_at(line.text.len() - line.text.trim_start().len());
         if line.strong {
             html! { <>{ indent }<b>{ text }</b>{ "\n" }</> }
@@ -51,7 +51,7 @@ pub(super) fn ceph_output(
                 { select("", lang.say(Phrase::CephCommand), command_names, selected_index.unwrap_or(0), on_select) }
                 <button type="button" onclick={on_copy}>{ lang.say(copy_label) }</button>
             </div>
-            <pre class="printed" tabindex="0">{ for lines.iter().map(line) }</pre>
+            <pre class="printed" tabindex="0">{ for lines.iter().map(render_line) }</pre>
             <p class="dim">{ lang.say(Phrase::CephNote) }</p>
         </>
     }

@@ -24,15 +24,15 @@ fn id_link(branch: Branch, page: &PageHandle) -> Html {
     branch_link(branch, html! { { branch.id() } }, "id", page)
 }
 
-fn decision_view(list: &List, page: &PageHandle) -> Html {
+fn decision_view(decision: &List, page: &PageHandle) -> Html {
     // Rows before the one at which the handler returned are drawn as the path that it took.
-    let return_index = list.rows.iter().position(|row| row.end).unwrap_or(0);
-    let row = |(index, row)| step_row(row, index < return_index, page);
+    let return_index = decision.rows.iter().position(|row| row.end).unwrap_or(0);
+    let render_row = |(index, row)| step_row(row, index < return_index, page);
     html! {
         <>
-            <h3 class="handler">{ list.procedure.name() }<code>{ list.procedure.ceph_function() }</code></h3>
-            <ol class="steps" aria-label={list.procedure.name()}>
-                { for list.rows.iter().enumerate().map(row) }
+            <h3 class="handler">{ decision.procedure.name() }<code>{ decision.procedure.ceph_function() }</code></h3>
+            <ol class="steps" aria-label={decision.procedure.name()}>
+                { for decision.rows.iter().enumerate().map(render_row) }
             </ol>
         </>
     }

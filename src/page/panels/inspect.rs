@@ -17,7 +17,7 @@ use crate::page::state::{Change, PageHandle, use_page, use_run};
 use crate::page::widgets::{select, toggle_group};
 
 pub const PANEL: PanelEntry =
-    PanelEntry { id: "inspect", title: Phrase::InspectTitle, key: "2", view: |_| html! { <InspectView /> } };
+    PanelEntry { id: "inspect", title: Phrase::InspectTitle, shortcut_key: "2", view: |_| html! { <InspectView /> } };
 
 const TIMER_BAR_WIDTH_PX: u32 = 132;
 
@@ -51,17 +51,19 @@ fn InspectView() -> Html {
     let view = page.run.with_player(|player| inspect(player, mon, previous_state.as_ref().as_ref(), lang));
     let on_select_format = {
         let selected_command = selected_command.setter();
-        Callback::from(move |is_ceph: bool| selected_command.set(is_ceph.then_some(Command::MonStatus)))
+        Callback::from(move |shows_ceph_output: bool| {
+            selected_command.set(shows_ceph_output.then_some(Command::MonStatus))
+        })
     };
     let formats = [(false, lang.say(Phrase::InspectFields)), (true, lang.say(Phrase::InspectCeph))];
-    let select_mon = page.callback(|page, index| page.dispatch(Change::Select(Some(MonId(index as u8)))));
+    let on_select_monitor = page.callback(|page, index| page.dispatch(Change::Select(Some(MonId(index as u8)))));
     let (select_label, monitor_names) = (lang.say(Phrase::InspectMonitor), page.full_names());
     html! {
         <div class="panel inspect">
             <div class="who">
                 { monitor_icon(&view) }
                 <div>
-                    { select("name", select_label, monitor_names, mon.index(), select_mon) }
+                    { select("name", select_label, monitor_names, mon.index(), on_select_monitor) }
                     <p>{ svg::line(&view.about) }</p>
                 </div>
             </div>
@@ -108,7 +110,7 @@ fn fields_view(page: &PageHandle, view: &Inspect) -> Html {
             { field_list(&view.disk, Phrase::InspectDisk, Phrase::InspectDiskNote, lang) }
             if is_up {
                 { field_list(&view.memory, Phrase::InspectMemory, Phrase::InspectMemoryNote, lang) }
-                { timers(&view.timers, lang) }
+                { timer_list(&view.timers, lang) }
                 { scores_below }
             }
             { message_list(page, view) }
@@ -172,7 +174,7 @@ fn field_list(fields: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html
     section(lang, title, lang.say(note), rows)
 }
 
-fn timers(timers: &[Countdown], lang: Lang) -> Html {
+fn timer_list(timers: &[Countdown], lang: Lang) -> Html {
     let render_row = |timer: &Countdown| {
         let bar_width =
             timer.left.map_or(0, |remaining_permille| u32::from(remaining_permille) * TIMER_BAR_WIDTH_PX / 1_000);

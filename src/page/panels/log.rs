@@ -15,7 +15,7 @@ use crate::page::state::{PageHandle, RunHandle, use_page, use_run};
 use crate::page::widgets::{select, toggle_group};
 
 pub const PANEL: PanelEntry =
-    PanelEntry { id: "log", title: Phrase::LogTitle, key: "3", view: |_| html! { <LogView /> } };
+    PanelEntry { id: "log", title: Phrase::LogTitle, shortcut_key: "3", view: |_| html! { <LogView /> } };
 
 /// Returns the row height in pixels, which is larger on touchscreens. Must match the style sheet.
 fn row_height() -> usize {
@@ -57,10 +57,10 @@ struct Viewport {
 #[component]
 fn LogView() -> Html {
     let page = &use_page();
-    let (last_logged, _) = use_run(&page.run, |run| (run.revision().last_logged, run.revision().history));
+    let (last_logged, _) = use_run(&page.run, |run| (run.revision().last_logged_event, run.revision().history));
     let lang = page.lang;
     let (follow_state, filter) = (use_state(|| true), use_state(Filter::default));
-    let key_cursor = use_state(|| None::<usize>);
+    let keyboard_cursor = use_state(|| None::<usize>);
     let viewport = use_state(|| Viewport { first_row: 0, row_count: 40 });
     let list = use_node_ref();
     let cache = use_mut_ref(LogCache::default);
@@ -72,8 +72,8 @@ fn LogView() -> Html {
     let height = use_state(|| 0);
     let set_height = height.setter();
     use_element(&list, (), move |list: Element| {
-        let observed = list.clone();
-        SizeObserver::new(&list, move || set_height.set(observed.client_height()))
+        let observed_list = list.clone();
+        SizeObserver::new(&list, move || set_height.set(observed_list.client_height()))
     });
     let (is_following, viewport_handle) = (*follow_state, viewport.clone());
     let deps = (past_row_count, row_count, is_following, *height);
@@ -110,13 +110,13 @@ fn LogView() -> Html {
         })
     };
     let rows = cache.log.rows();
-    let cursor = key_cursor.unwrap_or_else(|| {
-        let selected = page.event.map(|event| LogRow::Event(event.get() - 1));
-        let index = selected.and_then(|event| rows.iter().position(|row| *row == event));
+    let cursor = keyboard_cursor.unwrap_or_else(|| {
+        let selected_row = page.selected_event.map(|event| LogRow::Event(event.get() - 1));
+        let index = selected_row.and_then(|event| rows.iter().position(|row| *row == event));
         index.unwrap_or(past_row_count.saturating_sub(1))
     });
     let cursor_event = match rows.get(cursor) {
-        Some(row @ LogRow::Event(_)) if page.event.is_some() || key_cursor.is_some() => row.event(),
+        Some(row @ LogRow::Event(_)) if page.selected_event.is_some() || keyboard_cursor.is_some() => row.event(),
         _ => None,
     };
     let start_row = viewport.first_row.saturating_sub(OVERSCAN_ROWS);
@@ -124,7 +124,7 @@ fn LogView() -> Html {
     let end_row = (start_row + viewport.row_count + 2 * OVERSCAN_ROWS).min(row_count);
     let visible_rows = page.run.with_player(|player| {
         // Keying rows by index lets yew reuse those that stay visible.
-        let row = |(index, row): (usize, &LogRow)| {
+        let render_row = |(index, row): (usize, &LogRow)| {
             let cursor_class = (index == cursor).then_some("at");
             let event = row.event();
             match row {
@@ -147,12 +147,12 @@ fn LogView() -> Html {
                         return Html::default();
                     };
                     let future_class = (event.id.get() > last_logged).then_some("later");
-                    let is_selected = page.event == Some(event.id);
+                    let is_selected = page.selected_event == Some(event.id);
                     log_row(index, &line(player, event, lang), is_selected, classes!(future_class, cursor_class))
                 }
             }
         };
-        (start_row..end_row).zip(&rows[start_row..end_row]).map(row).collect::<Html>()
+        (start_row..end_row).zip(&rows[start_row..end_row]).map(render_row).collect::<Html>()
     });
     let follow_options = [(true, lang.say(Phrase::LogFollow)), (false, lang.say(Phrase::LogHold))];
     let set_follow = {
@@ -168,7 +168,7 @@ fn LogView() -> Html {
                 { filter_controls(page, &filter) }
             </div>
             <div class="loglist" ref={list.clone()} {onscroll}
-                onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &key_cursor, &list, &on_select)}
+                onclick={on_click(&on_select)} onkeydown={on_key(rows, cursor, &keyboard_cursor, &list, &on_select)}
                 onwheel={on_user_scroll.reform(|event: WheelEvent| event.delta_y() < 0.0)}
                 ontouchmove={on_user_scroll.reform(|_: TouchEvent| true)}
                 tabindex="0" role="listbox" aria-label={lang.say(Phrase::LogTitle)}
@@ -222,17 +222,17 @@ fn on_click(on_select: &Callback<EventId>) -> Callback<MouseEvent> {
 fn on_key(
     rows: &[LogRow],
     cursor: usize,
-    key_cursor: &UseStateHandle<Option<usize>>,
+    keyboard_cursor: &UseStateHandle<Option<usize>>,
     list: &NodeRef,
     on_select: &Callback<EventId>,
 ) -> Callback<KeyboardEvent> {
     let move_by = |from: usize, offset: isize| {
-        let last = rows.len().saturating_sub(1);
-        let mut to = from.saturating_add_signed(offset).min(last);
-        while let Some(LogRow::Quiet(_)) = rows.get(to) {
-            to = to.saturating_add_signed(offset.signum()).min(last);
+        let last_index = rows.len().saturating_sub(1);
+        let mut target_row = from.saturating_add_signed(offset).min(last_index);
+        while let Some(LogRow::Quiet(_)) = rows.get(target_row) {
+            target_row = target_row.saturating_add_signed(offset.signum()).min(last_index);
         }
-        to
+        target_row
     };
     let rows_per_page =
         list.cast::<Element>().map_or(10, |list| list.client_height() as isize / row_height() as isize - 1);
@@ -245,13 +245,13 @@ fn on_key(
         ("End", move_by(rows.len(), 0)),
     ];
     let event = rows.get(cursor).and_then(LogRow::event);
-    let (key_cursor, list, on_select) = (key_cursor.clone(), list.clone(), on_select.clone());
+    let (keyboard_cursor, list, on_select) = (keyboard_cursor.clone(), list.clone(), on_select.clone());
     Callback::from(move |key_event: KeyboardEvent| {
         let key_name = key_event.key();
-        if let Some((_, to)) = target_by_key.iter().find(|(name, _)| *name == key_name) {
-            key_cursor.set(Some(*to));
+        if let Some((_, target_row)) = target_by_key.iter().find(|(name, _)| *name == key_name) {
+            keyboard_cursor.set(Some(*target_row));
             if let Some(list) = list.cast::<Element>() {
-                let (top, height) = ((to * row_height()) as i32, list.client_height());
+                let (top, height) = ((target_row * row_height()) as i32, list.client_height());
                 if top < list.scroll_top() {
                     list.set_scroll_top(top);
                 } else if top + 2 * row_height() as i32 > list.scroll_top() + height {
@@ -285,15 +285,15 @@ fn spacer(class: &'static str, row_count: usize) -> Html {
 /// Renders the filters for event kind, monitor and branch.
 fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
     let lang = page.lang;
-    let change = |change: fn(&mut Filter, usize)| {
+    let filter_callback = |change: fn(&mut Filter, usize)| {
         let filter = filter.clone();
         Callback::from(move |index| {
-            let mut updated = (*filter).clone();
-            change(&mut updated, index);
-            filter.set(updated);
+            let mut new_filter = (*filter).clone();
+            change(&mut new_filter, index);
+            filter.set(new_filter);
         })
     };
-    let on_branch = {
+    let on_branch_input = {
         let filter = filter.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
@@ -304,28 +304,28 @@ fn filter_controls(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
         })
     };
     let chip_classes = |is_active: bool| classes!("chip", is_active.then_some("act"));
-    let dropdown = |name: Phrase, options: Vec<String>, selected: usize, on_select| {
-        select(chip_classes(selected > 0), lang.say(name), options, selected, on_select)
+    let dropdown = |name: Phrase, options: Vec<String>, selected_index: usize, on_select| {
+        select(chip_classes(selected_index > 0), lang.say(name), options, selected_index, on_select)
     };
-    let kinds = Kinds::ALL.map(|kinds| lang.say(kinds.phrase()).to_owned());
+    let kind_labels = Kinds::ALL.map(|kinds| lang.say(kinds.phrase()).to_owned());
     let kind_index = Kinds::ALL.iter().position(|kinds| *kinds == filter.kinds);
-    let on_kind = change(|filter, index| {
+    let on_kind = filter_callback(|filter, index| {
         filter.kinds = Kinds::ALL.get(index).copied().unwrap_or_default();
     });
     let mut monitors = page.full_names();
     monitors.insert(0, lang.owned(Phrase::LogAllMonitors));
-    let monitor_index = filter.mon.map_or(0, |monitor_index| monitor_index.index() + 1);
-    let on_monitor = change(|filter, index| {
+    let monitor_index = filter.mon.map_or(0, |mon| mon.index() + 1);
+    let on_monitor = filter_callback(|filter, index| {
         filter.mon = index.checked_sub(1).map(|mon| MonId(mon as u8));
     });
     let branch_label = lang.say(Phrase::LogBranch);
     html! {
         <div class="filters">
-            { dropdown(Phrase::LogKinds, kinds.to_vec(), kind_index.unwrap_or(0), on_kind) }
+            { dropdown(Phrase::LogKinds, kind_labels.to_vec(), kind_index.unwrap_or(0), on_kind) }
             { dropdown(Phrase::LogMonitors, monitors, monitor_index, on_monitor) }
             <input type="search" class={chip_classes(!filter.branch.is_empty())} placeholder={branch_label}
                 aria-label={branch_label}
-                value={filter.branch.clone()} oninput={on_branch} spellcheck="false" autocomplete="off" />
+                value={filter.branch.clone()} oninput={on_branch_input} spellcheck="false" autocomplete="off" />
         </div>
     }
 }

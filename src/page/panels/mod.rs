@@ -34,7 +34,7 @@ pub struct PanelEntry {
     /// Identifies the panel in the DOM and, where supported, in the `panel` and `show` URL parameters.
     pub id: &'static str,
     pub title: Phrase,
-    pub key: &'static str,
+    pub shortcut_key: &'static str,
     pub view: fn(&PageHandle) -> Html,
 }
 
@@ -48,7 +48,7 @@ pub fn url_panel_for_id(id: &str) -> Option<Panel> {
 }
 
 /// Returns the panels that the page currently offers.
-pub fn available(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
+pub fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
     let panels = PANELS.into_iter().filter(|panel| panel.id != editor::PANEL.id || !page.run.story().is_shown());
     panels.filter(|panel| url_panel_for_id(panel.id).map_or(page.parts.has_all(), |part| page.parts.has(part)))
 }
@@ -77,7 +77,7 @@ pub fn Panels(props: &PanelsProps) -> Html {
     let hides_what_if = page.run.story().has_unanswered_questions()
         || props.in_story && !page.shows_all_tools && page.tab != what_if::PANEL.id;
     let mut panels: Vec<&PanelEntry> =
-        available(page).filter(|panel| panel.id != what_if::PANEL.id || !hides_what_if).collect();
+        available_panels(page).filter(|panel| panel.id != what_if::PANEL.id || !hides_what_if).collect();
     let Some(first_panel) = panels.first().copied() else {
         return Html::default();
     };
@@ -110,8 +110,8 @@ struct TabStyle {
 
 /// Whether the panel beside a story is shown in full, instead of collapsed to a one-sentence summary.
 pub fn is_expanded(page: &PageHandle) -> bool {
-    let is_other_tab = available(page).any(|panel| panel.id == page.tab && panel.id != why::PANEL.id);
-    is_other_tab || page.is_why_expanded || page.event.is_some() || !page.parts.has(Panel::Why)
+    let is_other_tab = available_panels(page).any(|panel| panel.id == page.tab && panel.id != why::PANEL.id);
+    is_other_tab || page.is_why_expanded || page.selected_event.is_some() || !page.parts.has(Panel::Why)
 }
 
 pub fn shows_sequence(page: &PageHandle) -> bool {
@@ -125,9 +125,9 @@ fn use_width_class(node: &NodeRef) -> WidthClass {
     let setter = width_class.setter();
     use_element(node, (), move |aside: Element| {
         let page_root = aside.closest(".monscope").ok()??;
-        let observed = page_root.clone();
+        let observed_root = page_root.clone();
         SizeObserver::new(&page_root, move || {
-            setter.set(match observed.client_width() {
+            setter.set(match observed_root.client_width() {
                 ..=MAX_NARROW_WIDTH_PX => WidthClass::Narrow,
                 MIN_WIDE_WIDTH_PX.. => WidthClass::Wide,
                 _ => WidthClass::Medium,
@@ -141,11 +141,12 @@ fn use_width_class(node: &NodeRef) -> WidthClass {
 fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry, style: TabStyle) -> Html {
     let is_summary = style.in_story && !is_expanded(page);
     let event_buttons = (open_panel.id == why::PANEL.id && !is_summary).then(|| why::navigation_buttons(page));
-    let render_tab = |&&PanelEntry { id, title, key, .. }: &&PanelEntry| {
+    let render_tab = |&&PanelEntry { id, title, shortcut_key, .. }: &&PanelEntry| {
         let is_selected = id == open_panel.id;
         html! {
             <button type="button" role="tab" id={["tab-", id].concat()} aria-controls={["panel-", id].concat()}
-                class={is_selected.then_some("on")} aria-selected={is_selected.to_string()} aria-keyshortcuts={key}
+                class={is_selected.then_some("on")} aria-selected={is_selected.to_string()}
+                aria-keyshortcuts={shortcut_key}
                 tabindex={if is_selected { "0" } else { "-1" }} onclick={page.on_click(Change::Tab(id))}>
                 { page.lang.say(title) }</button>
         }
@@ -161,7 +162,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
                 if style.in_story && !is_summary && page.parts.has(Panel::Why) {
                     <span class="fold">
                         { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse),
-                            page.on_click(Change::Collapse)) }
+                            page.on_click(Change::CollapseWhy)) }
                     </span>
                 }
             </div>
@@ -185,14 +186,14 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
 /// Renders a selector for which of two compared runs the panel describes. Beside a story or a recording, renders only
 /// the run's name.
 fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
-    let Some(second) = page.second() else {
+    let Some(second) = page.for_second_run() else {
         return Html::default();
     };
     if in_story || second.run.is_recorded() {
         let text = Phrase::CompareInspectedIs.with("run", page.run_label().unwrap_or_default()).text(page.lang);
         return html! { <p class="inspected-run">{ text }</p> };
     }
-    let button = |target: PageHandle| {
+    let render_button = |target: PageHandle| {
         let is_selected = target.run == page.run;
         html! {
             <button type="button" class={is_selected.then_some("on")} aria-pressed={is_selected.to_string()}
@@ -202,7 +203,7 @@ fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
     html! {
         <p class="inspected-run">
             <span class="choice" role="group" aria-label={page.lang.say(Phrase::CompareInspected)}>
-                { button(PageHandle::new(&page.run.first(), &page.ui)) }{ button(second) }
+                { render_button(PageHandle::new(&page.run.first(), &page.ui)) }{ render_button(second) }
             </span>
         </p>
     }

@@ -7,7 +7,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::page::stage::svg::provenance_mark;
-use crate::page::state::{Change, Pace, PageHandle, use_page, use_run_at};
+use crate::page::state::{Change, PageHandle, UpdateRate, use_page, use_run_at};
 
 /// The number of events listed around the playhead.
 const MAX_ROWS: usize = 160;
@@ -17,7 +17,9 @@ pub fn RecordedLog() -> Html {
     let page = &use_page();
     let (lang, list) = (page.lang, use_node_ref());
     // Rerender as often as the timeline does, so that the highlighted row keeps up with the playhead.
-    use_run_at(Pace::Countdown, &page.run, |run| (run.revision().sources, run.with_source(|source| source.version())));
+    use_run_at(UpdateRate::Countdown, &page.run, |run| {
+        (run.revision().sources, run.with_source(|source| source.version()))
+    });
     let (rows, past_row_count) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
     let current_index = past_row_count.checked_sub(1);
     {
@@ -36,7 +38,7 @@ pub fn RecordedLog() -> Html {
     };
     let scene = page.run.scene();
     let mut last_key = (u64::MAX, 0);
-    let row = |(index, event): (usize, &Told)| {
+    let render_row = |(index, event): (usize, &Told)| {
         // A stable key keeps the focus and open details on their row while the list moves.
         last_key = (event.at_ms, if last_key.0 == event.at_ms { last_key.1 + 1 } else { 0 });
         event_row(page, event, format!("{}-{}", last_key.0, last_key.1), current_index == Some(index))
@@ -53,7 +55,7 @@ pub fn RecordedLog() -> Html {
                 <p>{ lang.say(Phrase::RecordedNoEvents) }</p>
             }
             <ol ref={list} tabindex="-1" aria-label={lang.say(Phrase::RecordedEvents)}>
-                { for rows.iter().enumerate().map(row) }
+                { for rows.iter().enumerate().map(render_row) }
             </ol>
         </div>
     }
@@ -72,7 +74,7 @@ fn event_row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> 
     let lang = page.lang;
     // Seek to the end of the millisecond, so that the event has already happened.
     let at = Time(event.at_ms * 1_000 + 999);
-    let cause = |cause: &String| {
+    let render_cause = |cause: &String| {
         html! { <p class="cause">{ with_code(&Phrase::RecordedCause.with("what", cause).text(lang)) }</p> }
     };
     let render_log_line = |Proof { file, number, text }: &Proof| {
@@ -87,7 +89,7 @@ fn event_row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> 
             </button>
             <div>
                 <p>{ with_code(&event.text) }</p>
-                { for event.because.iter().map(cause) }
+                { for event.because.iter().map(render_cause) }
                 if !event.lines.is_empty() {
                     <details>
                         <summary>{ count_phrase.with("count", event.lines.len() as u64).text(lang) }</summary>
@@ -101,9 +103,9 @@ fn event_row(page: &PageHandle, event: &Told, key: String, is_current: bool) -> 
 
 /// Shows the parts between backticks as code.
 fn with_code(text: &str) -> Html {
-    let part = |(index, part): (usize, &str)| match index % 2 {
+    let render_part = |(index, part): (usize, &str)| match index % 2 {
         0 => html! { { part.to_owned() } },
         _ => html! { <code>{ part.to_owned() }</code> },
     };
-    text.split('`').enumerate().map(part).collect()
+    text.split('`').enumerate().map(render_part).collect()
 }

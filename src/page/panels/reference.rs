@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::page::browser::scripts::run_job;
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{Modal, blocks, use_loaded, with_code};
+use crate::page::widgets::{Modal, render_blocks, use_loaded, with_code};
 
 #[derive(PartialEq, Properties)]
 pub struct ReferenceProps {
@@ -71,12 +71,12 @@ fn section_view(page: &PageHandle, section: &Section) -> Html {
     let onclick = page.callback(move |page, _: MouseEvent| {
         let Ok(scenario) = read(&scenario_text) else { return };
         page.dispatch(Change::CloseDialog);
-        page.show_paused(scenario);
+        page.open_paused(scenario);
     });
     html! {
         <>
             <h3>{ with_code(&section.title) }</h3>
-            { blocks(&section.blocks) }
+            { render_blocks(&section.blocks) }
             <button type="button" class="line" {onclick}>{ page.lang.say(Phrase::ManualExample) }</button>
         </>
     }

@@ -13,7 +13,7 @@ fn format_score(ten_thousandths: u32) -> String {
 /// Renders the connectivity scores, with a row for each reporting monitor and a column for each peer.
 pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
     let has_labels = scores.ranks.len() <= MAX_LABELED_MONITORS;
-    let cell = |(from, to, cell): (usize, usize, Option<Cell>)| {
+    let render_cell = |(from, to, cell): (usize, usize, Option<Cell>)| {
         let Some(cell) = cell else {
             return html! { <td class="blank"></td> };
         };
@@ -32,11 +32,11 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
         html! { <td {class} title={title.clone()} aria-label={title}>if has_labels { { score } }</td> }
     };
     let render_row = |(from, cells): (usize, &Vec<Option<Cell>>)| {
-        let cells = cells.iter().enumerate().map(|(to, score)| cell((from, to, *score)));
+        let cells = cells.iter().enumerate().map(|(to, score)| render_cell((from, to, *score)));
         html! { <tr><th scope="row">{ scores.ranks[from].0 }</th>{ for cells }</tr> }
     };
-    let total_row = |phrase: Phrase, totals: &[u32]| {
-        let total_cell = |total: &u32| {
+    let render_total_row = |phrase: Phrase, totals: &[u32]| {
+        let render_total = |total: &u32| {
             let label = format_score(*total);
             if has_labels {
                 html! { <td>{ label }</td> }
@@ -44,7 +44,9 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
                 html! { <td title={label.clone()} aria-label={label}></td> }
             }
         };
-        html! { <tr class="total"><th scope="row">{ lang.say(phrase) }</th>{ for totals.iter().map(total_cell) }</tr> }
+        html! {
+            <tr class="total"><th scope="row">{ lang.say(phrase) }</th>{ for totals.iter().map(render_total) }</tr>
+        }
     };
     let column_headings = scores.ranks.iter().map(|rank| html! { <th scope="col">{ rank.0 }</th> });
     let note = lang.say(Phrase::InspectScoresNote);
@@ -57,9 +59,9 @@ pub(super) fn heat_map(scores: &Scores, lang: Lang) -> Html {
                 <thead><tr><td></td>{ for column_headings }</tr></thead>
                 <tbody>
                     { for scores.cells.iter().enumerate().map(render_row) }
-                    { total_row(Phrase::InspectTotal, &scores.live) }
+                    { render_total_row(Phrase::InspectTotal, &scores.live) }
                     if !scores.frozen.is_empty() {
-                        { total_row(Phrase::InspectFrozen, &scores.frozen) }
+                        { render_total_row(Phrase::InspectFrozen, &scores.frozen) }
                     }
                 </tbody>
             </table>

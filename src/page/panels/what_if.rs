@@ -21,14 +21,14 @@ use crate::page::state::{Change, PageHandle, use_page};
 pub const PANEL: PanelEntry = PanelEntry {
     id: "what-if",
     title: Phrase::WhatIfTitle,
-    key: "4",
+    shortcut_key: "4",
     view: |page| html! { <WhatIfView cache_key={CacheKey::from_page(page)} /> },
 };
 
 /// Opens the panel and highlights the case in which `failed_mons` fail.
-pub fn show_case(page: &PageHandle, lost: Vec<MonId>) {
+pub fn show_case(page: &PageHandle, failed_mons: Vec<MonId>) {
     page.dispatch(Change::Tab(PANEL.id));
-    page.dispatch(Change::SelectFailure(lost));
+    page.dispatch(Change::SelectFailure(failed_mons));
 }
 
 /// The computation time per frame.
@@ -56,18 +56,18 @@ struct WhatIfProps {
 /// Identifies the cluster state that was analyzed, so that the analysis is not repeated in every frame.
 #[derive(Clone, Copy, PartialEq)]
 struct CacheKey {
-    loads: u32,
-    history: u32,
-    revision: (usize, u32),
+    load_count: u32,
+    history_revision: u32,
+    cluster_revision: (usize, u32),
 }
 
 impl CacheKey {
     fn from_page(page: &PageHandle) -> Self {
         let run_revision = page.run.revision();
         Self {
-            loads: run_revision.loads,
-            history: run_revision.history,
-            revision: page.run.with_player(WhatIf::revision),
+            load_count: run_revision.loads,
+            history_revision: run_revision.history,
+            cluster_revision: page.run.with_player(WhatIf::revision),
         }
     }
 }
@@ -81,7 +81,7 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
     use_background_analysis(&analysis, props.cache_key);
     let on_open = {
         let analysis = analysis.clone();
-        page.callback(move |page, lost: Vec<MonId>| open_run(page, &analysis, lost))
+        page.callback(move |page, failed_mons: Vec<MonId>| open_run(page, &analysis, failed_mons))
     };
     let panel = use_node_ref();
     let what_if = &*analysis.borrow();
@@ -113,23 +113,23 @@ fn use_background_analysis(analysis: &Rc<AnalysisCell>, cache_key: CacheKey) {
     let progress = use_state(|| 0_usize);
     let (analysis, set_progress) = (analysis.clone(), progress.setter());
     use_effect_with(cache_key, move |_| {
-        let frame = Rc::new(RefCell::new(None));
+        let frame_request = Rc::new(RefCell::new(None));
         let last_progress = Rc::new(Cell::new(usize::MAX));
-        schedule_slice(&frame, &analysis, last_progress, set_progress);
+        schedule_slice(&frame_request, &analysis, last_progress, set_progress);
         // Dropping the handle cancels the next frame.
-        move || drop(frame.take())
+        move || drop(frame_request.take())
     });
 }
 
 fn schedule_slice(
-    frame: &Rc<RefCell<Option<AnimationFrame>>>,
+    frame_request: &Rc<RefCell<Option<AnimationFrame>>>,
     analysis: &Rc<AnalysisCell>,
     last_progress: Rc<Cell<usize>>,
     set_progress: UseStateSetter<usize>,
 ) {
-    let (weak_frame, analysis) = (Rc::downgrade(frame), analysis.clone());
+    let (weak_frame, analysis) = (Rc::downgrade(frame_request), analysis.clone());
     let request = request_animation_frame(move |_| {
-        let Some(frame) = weak_frame.upgrade() else { return };
+        let Some(frame_request) = weak_frame.upgrade() else { return };
         let start_ms = now_ms();
         let mut has_more = true;
         let progress = {
@@ -143,29 +143,29 @@ fn schedule_slice(
             set_progress.set(progress);
         }
         if has_more {
-            schedule_slice(&frame, &analysis, last_progress, set_progress);
+            schedule_slice(&frame_request, &analysis, last_progress, set_progress);
         }
     });
-    *frame.borrow_mut() = Some(request);
+    *frame_request.borrow_mut() = Some(request);
 }
 
 /// Opens the representative run of a case, shortly before the failure.
-fn open_run(page: &PageHandle, analysis: &AnalysisCell, lost: Vec<MonId>) {
+fn open_run(page: &PageHandle, analysis: &AnalysisCell, failed_mons: Vec<MonId>) {
     let what_if = analysis.borrow();
-    let case_run = what_if.cases().iter().find(|case| case.lost == lost).and_then(|case| {
-        let answer_run = case.answer().map(|answer_run| answer_run.run);
+    let case_run = what_if.cases().iter().find(|case| case.lost == failed_mons).and_then(|case| {
+        let answer_run = case.answer().map(|answer| answer.run);
         let run = answer_run.or_else(|| what_if.bare_run())?;
         Some((what_if.document(case, &run), run.at))
     });
     if let Some((mut scenario, at)) = case_run {
         if scenario.origin == Origin::Written {
             // The author's title no longer describes the run.
-            let names: Vec<String> = lost.iter().map(|mon| page.full_name(*mon)).collect();
+            let names: Vec<String> = failed_mons.iter().map(|mon| page.full_name(*mon)).collect();
             let mons = page.lang.list(&names);
             scenario.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
         }
-        page.show(scenario, Time(at.0.saturating_sub(LEAD_IN.0)));
-        show_case(page, lost);
+        page.open_playing(scenario, Time(at.0.saturating_sub(LEAD_IN.0)));
+        show_case(page, failed_mons);
     }
 }
 
@@ -184,9 +184,9 @@ impl ResultsView<'_> {
     }
 
     /// Returns the cases in which `failure_count` monitors fail.
-    fn cases_losing(&self, lost_count: usize) -> impl Iterator<Item = &Case> {
+    fn cases_with_failures(&self, failure_count: usize) -> impl Iterator<Item = &Case> {
         let cases = self.what_if.cases().iter();
-        cases.filter(move |case| case.lost.len() == lost_count)
+        cases.filter(move |case| case.lost.len() == failure_count)
     }
 
     /// Renders a sentence on how many failures the cluster tolerates.
@@ -207,10 +207,10 @@ impl ResultsView<'_> {
             1 => with_values(Phrase::WhatIfSpareOne).line(lang),
             _ => with_values(Phrase::WhatIfSpare).line(lang),
         };
-        let (done, total) = (self.what_if.answered(), self.what_if.cases().len());
-        let progress = Phrase::WhatIfProgress.with("n", done as u64).with("all", total as u64).text(lang);
+        let (finished_count, total) = (self.what_if.answered(), self.what_if.cases().len());
+        let progress = Phrase::WhatIfProgress.with("n", finished_count as u64).with("all", total as u64).text(lang);
         html! {
-            <p class="say">{ svg::line(&line) }if done < total { <small>{ progress }</small> }</p>
+            <p class="say">{ svg::line(&line) }if finished_count < total { <small>{ progress }</small> }</p>
         }
     }
 
@@ -223,7 +223,7 @@ impl ResultsView<'_> {
                     { for headings.iter().map(|heading| html! { <th scope="col">{ lang.say(*heading) }</th> }) }
                     <td></td>
                 </tr></thead>
-                <tbody>{ for self.cases_losing(1).map(|case| self.single_failure_row(case)) }</tbody>
+                <tbody>{ for self.cases_with_failures(1).map(|case| self.single_failure_row(case)) }</tbody>
             </table>
         }
     }
@@ -263,7 +263,7 @@ impl ResultsView<'_> {
             }
             None => (String::new(), String::new()),
         };
-        let px = |span: Span| (span.0.min(AXIS_SPAN.0) * AXIS_WIDTH_PX / AXIS_SPAN.0).to_string();
+        let to_px = |span: Span| (span.0.min(AXIS_SPAN.0) * AXIS_WIDTH_PX / AXIS_SPAN.0).to_string();
         let outage_text = self.lang.span_left(answer.run.outage);
         let title = Phrase::WhatIfRange
             .with("least", tenths(answer.least.0))
@@ -276,8 +276,9 @@ impl ResultsView<'_> {
                 <td class="seconds" title={title}>
                     <svg width={AXIS_WIDTH_PX.to_string()} height="12" aria-hidden="true">
                         <line class="axis" x1="0" x2={AXIS_WIDTH_PX.to_string()} y1="6" y2="6" />
-                        <line class="range" x1={px(answer.least)} x2={px(answer.most)} y1="6" y2="6" />
-                        <line class="middle" x1={px(answer.run.outage)} x2={px(answer.run.outage)} y1="0" y2="12" />
+                        <line class="range" x1={to_px(answer.least)} x2={to_px(answer.most)} y1="6" y2="6" />
+                        <line class="middle" x1={to_px(answer.run.outage)} x2={to_px(answer.run.outage)}
+                            y1="0" y2="12" />
                     </svg>
                     <b>{ outage_text }</b>
                 </td>
@@ -299,8 +300,8 @@ impl ResultsView<'_> {
     }
 
     fn open_button(&self, case: &Case, content: Html, class: &'static str) -> Html {
-        let (on_open, lost) = (self.on_open.clone(), case.lost.clone());
-        let onclick = Callback::from(move |_: MouseEvent| on_open.emit(lost.clone()));
+        let (on_open, failed_mons) = (self.on_open.clone(), case.lost.clone());
+        let onclick = Callback::from(move |_: MouseEvent| on_open.emit(failed_mons.clone()));
         let names = self.format_names(&case.lost);
         let description = match (case.survives(), case.answer()) {
             (Some(true), Some(answer)) => {
@@ -324,30 +325,30 @@ impl ResultsView<'_> {
     /// Renders a triangular table with a cell for each pair of monitors.
     fn pairs_table(&self) -> Html {
         let lang = self.lang;
-        let pairs: Vec<&Case> = self.cases_losing(2).collect();
-        let alive: Vec<MonId> = self.cases_losing(1).filter_map(|case| case.lost.first().copied()).collect();
+        let pairs: Vec<&Case> = self.cases_with_failures(2).collect();
+        let live_mons: Vec<MonId> = self.cases_with_failures(1).filter_map(|case| case.lost.first().copied()).collect();
         if pairs.is_empty() {
             return Html::default();
         }
-        let has_labels = alive.len() <= MAX_LABELED_MONITORS;
-        let cell = |a: MonId, b: MonId| {
+        let has_labels = live_mons.len() <= MAX_LABELED_MONITORS;
+        let cell_for = |a: MonId, b: MonId| {
             let pair = pairs.iter().find(|case| case.lost == [b, a]);
             pair.map(|case| self.pair_button(case, has_labels))
         };
-        let row = |(index, mon): (usize, &MonId)| {
+        let render_row = |(index, mon): (usize, &MonId)| {
             html! {
                 <tr>
                     <th scope="row">{ self.page.name(*mon) }</th>
-                    { for alive[..index].iter().map(|other| html! { <td>{ for cell(*mon, *other) }</td> }) }
+                    { for live_mons[..index].iter().map(|other| html! { <td>{ for cell_for(*mon, *other) }</td> }) }
                 </tr>
             }
         };
-        let columns = alive[..alive.len() - 1].iter();
+        let columns = live_mons[..live_mons.len() - 1].iter();
         html! {
             <section class="sect">
                 <h3>{ lang.say(Phrase::WhatIfPairs) }</h3>
                 <table class={classes!("pairs", (!has_labels).then_some("dense"))}>
-                    <tbody>{ for alive.iter().enumerate().skip(1).map(row) }</tbody>
+                    <tbody>{ for live_mons.iter().enumerate().skip(1).map(render_row) }</tbody>
                     <tfoot><tr><td></td>
                         { for columns.map(|mon| html! { <th scope="col">{ self.page.name(*mon) }</th> }) }
                     </tr></tfoot>
@@ -367,8 +368,8 @@ impl ResultsView<'_> {
             }
             (Some(true), _) => ("", icon::CHECK.view()),
             (Some(false), _) if has_labels => {
-                let remaining = Phrase::WhatIfLeft.with("n", case.left as u64).text(lang);
-                ("none", html! { <>{ icon::CROSS.view() }{ remaining }</> })
+                let remaining_label = Phrase::WhatIfLeft.with("n", case.left as u64).text(lang);
+                ("none", html! { <>{ icon::CROSS.view() }{ remaining_label }</> })
             }
             (Some(false), _) => ("none", icon::CROSS.view()),
         };

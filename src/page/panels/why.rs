@@ -13,10 +13,10 @@ use super::decision::step_details;
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::prose::{self, with_terms};
 use crate::page::stage::svg;
-use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run, use_run_at};
+use crate::page::state::{Change, PageHandle, RunHandle, UpdateRate, use_page, use_run, use_run_at};
 
 pub const PANEL: PanelEntry =
-    PanelEntry { id: "why", title: Phrase::WhyTitle, key: "1", view: |_| html! { <WhyView /> } };
+    PanelEntry { id: "why", title: Phrase::WhyTitle, shortcut_key: "1", view: |_| html! { <WhyView /> } };
 
 /// Maximum number of rows in a collapsed list of causes.
 const MAX_COLLAPSED_CAUSES: usize = 8;
@@ -32,23 +32,23 @@ const MAX_MONITORS_FOR_EVENT_UPDATES: usize = 7;
 struct Jump {
     previous_event: Option<EventId>,
     previous_time: Time,
-    to: EventId,
+    target_event: EventId,
 }
 
 /// Returns the event to explain: the selected one, or else the latest relevant one.
 pub fn explained_event(page: &PageHandle) -> Option<EventId> {
     page.run.with_player(|player| {
-        let selected = page.event.filter(|id| player.known_event(*id).is_some());
-        let latest = || player.latest_of_interest().map(|event| event.id);
-        selected.or_else(|| page.run.revision().explained_event).or_else(latest)
+        let selected_event = page.selected_event.filter(|id| player.known_event(*id).is_some());
+        let latest_event = || player.latest_of_interest().map(|event| event.id);
+        selected_event.or_else(|| page.run.revision().explained_event).or_else(latest_event)
     })
 }
 
 /// Whether playback has moved past the explained event. The panel then lists milestones, because events occur too
 /// quickly to explain each one.
 fn is_outdated(page: &PageHandle) -> bool {
-    let latest = || page.run.with_player(|player| player.latest_of_interest().map(|event| event.id));
-    page.event.is_none() && page.run.is_playing() && page.run.revision().explained_event != latest()
+    let latest_event = || page.run.with_player(|player| player.latest_of_interest().map(|event| event.id));
+    page.selected_event.is_none() && page.run.is_playing() && page.run.revision().explained_event != latest_event()
 }
 
 pub fn select_event(page: &PageHandle, event: EventId) {
@@ -61,11 +61,11 @@ pub fn select_event(page: &PageHandle, event: EventId) {
 #[hook]
 fn use_refresh(run: &RunHandle) {
     use_run(run, |run| run.revision().redraws);
-    use_run_at(Pace::Picture, run, |run| {
+    use_run_at(UpdateRate::ClusterRedraw, run, |run| {
         run.phases(|phases, player| {
             let is_small_cluster = player.world().monitors().len() <= MAX_MONITORS_FOR_EVENT_UPDATES;
             let event = is_small_cluster.then(|| player.latest_of_interest().map(|event| event.id));
-            (phases.current(player), player.world().serving(), event)
+            (phases.current_index(player), player.world().serving(), event)
         })
     });
 }
@@ -111,14 +111,14 @@ fn WhyView() -> Html {
     };
     let on_jump = {
         let jumps = jumps.clone();
-        page.callback(move |page, to: EventId| {
+        page.callback(move |page, target_event: EventId| {
             let mut history = Vec::new();
             if can_go_back(page, &jumps) {
                 history.clone_from(&jumps);
             }
-            history.push(Jump { previous_event: page.event, previous_time: page.run.now(), to });
+            history.push(Jump { previous_event: page.selected_event, previous_time: page.run.now(), target_event });
             jumps.set(history);
-            select_event(page, to);
+            select_event(page, target_event);
         })
     };
     let effects = page.run.with_player(|player| effects(player, why.event, page.lang));
@@ -127,12 +127,12 @@ fn WhyView() -> Html {
         <div class="panel why">
             { summary_view(page, &summary) }
             { back_button(page, &jumps) }
-            <h2 class="what">{ head(&why.head) }</h2>
+            <h2 class="what">{ render_heading(&why.head) }</h2>
             <p class="moment">{ &why.when }</p>
             if !why.story.is_empty() {
                 <p class="say">{ with_terms( &why.story.text(), &preceding_text) }</p>
             }
-            { causes(page, &why.causes, is_expanded, (on_expand, &on_jump)) }
+            { render_causes(page, &why.causes, is_expanded, (on_expand, &on_jump)) }
             <section class="sect">
                 <h3>
                     { page.lang.say(Phrase::WhyEffects) }
@@ -186,7 +186,7 @@ pub fn Summary() -> Html {
                     { prose::view_for_run(page, &summarize(page, forecast.as_ref().as_ref()).sentence) }
                 </p>
             }
-            <button type="button" class="quiet" onclick={page.on_click(Change::Explain)}>
+            <button type="button" class="quiet" onclick={page.on_click(Change::ExpandWhy)}>
                 { page.lang.say(Phrase::WhyExplain) }</button>
         </div>
     }
@@ -214,7 +214,7 @@ fn summarize(page: &PageHandle, forecast: Option<&Ahead>) -> InShort {
 
 /// Whether the target of the last jump is still selected.
 fn can_go_back(page: &PageHandle, jumps: &[Jump]) -> bool {
-    jumps.last().is_some_and(|last_jump| page.event == Some(last_jump.to))
+    jumps.last().is_some_and(|last_jump| page.selected_event == Some(last_jump.target_event))
 }
 
 fn back_button(page: &PageHandle, jumps: &UseStateHandle<Vec<Jump>>) -> Html {
@@ -234,15 +234,15 @@ fn back_button(page: &PageHandle, jumps: &UseStateHandle<Vec<Jump>>) -> Html {
     }
 }
 
-fn head(head: &Head) -> Html {
+fn render_heading(heading: &Head) -> Html {
     html! {
         <>
-            { &head.before }
-            if let Some((glyph, label)) = &head.message {
+            { &heading.before }
+            if let Some((glyph, label)) = &heading.message {
                 { svg::glyph(*glyph, "16") }
                 <span class={["k-", glyph.hue].concat()}>{ label }</span>
             }
-            { &head.after }
+            { &heading.after }
         </>
     }
 }
@@ -277,7 +277,7 @@ pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'sta
     }
 }
 
-fn causes(
+fn render_causes(
     page: &PageHandle,
     causes: &[Cause],
     is_expanded: bool,
@@ -343,10 +343,10 @@ pub fn navigation_buttons(page: &PageHandle) -> Html {
     let lang = page.lang;
     let event = explained_event(page);
     let mon = page.run.with_player(|player| player.known_event(event?)?.mon);
-    let mon = mon.map(|mon| page.full_name(mon)).unwrap_or_default();
+    let mon_name = mon.map(|mon| page.full_name(mon)).unwrap_or_default();
     let step_button = |is_forward: bool, phrase: Phrase, icon: Icon| {
         let target_event = event.and_then(|event| page.run.with_player(|player| beside(player, event, is_forward)));
-        let label = phrase.with("mon", &mon).text(lang);
+        let label = phrase.with("mon", &mon_name).text(lang);
         let onclick = page.callback(move |page, _: MouseEvent| {
             target_event.into_iter().for_each(|target_event| select_event(page, target_event))
         });
@@ -355,7 +355,7 @@ pub fn navigation_buttons(page: &PageHandle) -> Html {
                 disabled={target_event.is_none()} {onclick}>{ icon.view() }</button>
         }
     };
-    let is_following = page.event.is_none();
+    let is_following = page.selected_event.is_none();
     html! {
         <span class="nav">
             <button type="button" class="icon-only" title={lang.say(Phrase::WhyFollow)}

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::browser::{icon, use_element};
 use super::stage::svg;
-use super::state::{Pace, RunHandle, use_run_at};
+use super::state::{RunHandle, UpdateRate, use_run_at};
 
 #[derive(PartialEq, Properties)]
 pub struct PhaseProps {
@@ -20,8 +20,9 @@ pub struct PhaseProps {
 
 #[component]
 pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
-    let claim = use_run_at(Pace::Picture, run, |run| run.phases(|phases, player| Claim::current(player, phases)));
-    let line = run.with_player(|player| claim.sentence(player, *lang));
+    let phase_summary =
+        use_run_at(UpdateRate::ClusterRedraw, run, |run| run.phases(|phases, player| Claim::current(player, phases)));
+    let line = run.with_player(|player| phase_summary.sentence(player, *lang));
     html! {
         <div class="phase-sentence" role="note" aria-label={lang.say(Strings::PhasesSentence)}>
             <span>{ svg::line(&line) }</span>
@@ -31,19 +32,19 @@ pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
 
 #[component]
 pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
-    let (bar, is_locked) = use_run_at(Pace::Picture, run, |run| {
+    let (bar, is_locked) = use_run_at(UpdateRate::ClusterRedraw, run, |run| {
         (run.phases(|phases, player| PhaseBar::new(player, phases)), run.story().is_question_open())
     });
     let root = use_node_ref();
     let columns: String =
-        bar.segments.iter().map(|segment| format!("minmax(0, {}fr) ", (segment.share * 1e4) as u32)).collect();
+        bar.segments.iter().map(|segment| format!("minmax(0, {}fr) ", (segment.width_fraction * 1e4) as u32)).collect();
     // Set the columns through the DOM, because the content security policy forbids a `style` attribute.
     use_element(&root, columns.clone(), move |root: Element| {
         let _ = root.unchecked_into::<HtmlElement>().style().set_property("grid-template-columns", &columns);
     });
     let phase_button = |segment: &PhaseSegment| {
         let (index, run) = (segment.index, run.clone());
-        let (is_past, is_current) = (index < bar.current, index == bar.current);
+        let (is_past, is_current) = (index < bar.current_index, index == bar.current_index);
         let duration_text = bar.duration(segment).map(|span| lang.span_fine(span));
         html! {
             <button key={index} type="button" class={is_past.then_some("past")}

@@ -30,16 +30,16 @@ struct Drawing {
 impl Drawing {
     fn new(sequence: &Sequence, options: &SequenceOptions) -> Self {
         let layout = SequenceLayout::new(sequence, options);
-        let ((width, height), top) = (layout.size, layout.header_height);
+        let ((width, height), header_height) = (layout.size, layout.header_height);
         let view_box = |top, height| [0.0, top, width, height].map(tenths).join(" ");
         let render_svg = |shapes: &[Shape], view_box: &str| {
             let shapes: String = shapes.iter().map(element).collect();
             // Unchecked HTML is safe here, because the core escapes all text.
             Html::from_html_unchecked(format!(r#"<svg viewBox="{view_box}" aria-hidden="true">{shapes}</svg>"#).into())
         };
-        let body_view_box = view_box(top, height - top);
+        let body_view_box = view_box(header_height, height - header_height);
         let (header, body) =
-            (render_svg(&layout.header, &view_box(0.0, top)), render_svg(&layout.body, &body_view_box));
+            (render_svg(&layout.header, &view_box(0.0, header_height)), render_svg(&layout.body, &body_view_box));
         Self { layout, header, body, body_view_box: body_view_box.into() }
     }
 }
@@ -63,22 +63,23 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let sequence = use_memo(cache_key, |_| current_sequence(run));
     let is_touch = *use_memo((), |()| has_coarse_pointer());
     let expanded_events = use_state(BTreeSet::new);
-    let options = SequenceOptions { width, text_scale, lang, is_touch, expanded: Some((*expanded_events).clone()) };
+    let options =
+        SequenceOptions { width, text_scale, lang, is_touch, expanded_rows: Some((*expanded_events).clone()) };
     let drawing =
-        use_memo((ByAddress(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
+        use_memo((SharedSequence(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
 
     let moment = use_run(run, RunHandle::target_moment);
     let current_row = run.phases(|phases, player| sequence.current_row(phases, player));
     // Remember the clicked row, so that it is the one highlighted when several rows share an instant.
     let last_click = use_state(|| None);
-    let areas = &drawing.layout.areas;
+    let row_areas = &drawing.layout.areas;
     let current_area_index = last_click
         .filter(|(_, at)| *at == moment)
-        .and_then(|(area_index, _)| Some(area_index).filter(|area_index| *area_index < areas.len()))
-        .or_else(|| areas.iter().position(|area| Some(area.row) == current_row));
+        .and_then(|(area_index, _)| Some(area_index).filter(|area_index| *area_index < row_areas.len()))
+        .or_else(|| row_areas.iter().position(|area| Some(area.row) == current_row));
     use_element(&node, (current_area_index, drawing.layout.size), |scroller: Element| reveal_current_row(&scroller));
 
-    let row = |(index, area): (usize, &SequenceArea)| {
+    let row_rect = |(index, area): (usize, &SequenceArea)| {
         let (run, expanded_events, last_click) = (run.clone(), expanded_events.clone(), last_click.setter());
         let SequenceArea { target, is_expanded, .. } = *area;
         let activate = Callback::from(move |()| {
@@ -113,18 +114,19 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
                 <div class="sequence-body">
                     { drawing.body.clone() }
                     <svg class="sequence-rows" viewBox={drawing.body_view_box.clone()} role="group"
-                        aria-label={lang.say(Strings::SequenceRows)}>{ for areas.iter().enumerate().map(row) }</svg>
+                        aria-label={lang.say(Strings::SequenceRows)}>
+                        { for row_areas.iter().enumerate().map(row_rect) }</svg>
                 </div>
-                { for drawing.layout.notes.iter().map(|note| html! { <p class="sequence-note">{ note }</p> }) }
+                { for drawing.layout.footnotes.iter().map(|note| html! { <p class="sequence-note">{ note }</p> }) }
             }
         </div>
     }
 }
 
 /// A diagram that is compared by pointer, which is cheaper than comparing its contents.
-struct ByAddress(Rc<Sequence>);
+struct SharedSequence(Rc<Sequence>);
 
-impl PartialEq for ByAddress {
+impl PartialEq for SharedSequence {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
@@ -137,8 +139,8 @@ fn use_measurements(node: &NodeRef) -> (f32, f32) {
     let setter = measurements.setter();
     use_element(node, (), move |element: Element| {
         let scale = read_palette(&element).map_or(1.0, |palette| measure_text_scale(&palette.font));
-        let observed = element.clone();
-        SizeObserver::new(&element, move || setter.set((observed.client_width() as f32, scale)))
+        let observed_element = element.clone();
+        SizeObserver::new(&element, move || setter.set((observed_element.client_width() as f32, scale)))
     });
     *measurements
 }

@@ -32,7 +32,7 @@ struct AnnouncerState {
 impl AnnouncerState {
     fn update(&mut self, run: &RunHandle, ui: &UiHandle) {
         let revision = run.revision();
-        let position = (run.now(), revision.last_logged, revision.history);
+        let position = (run.now(), revision.last_logged_event, revision.history);
         let has_history_changed = position.2 != self.last_position.2;
         let has_moved = position != self.last_position;
         let (was_playing, is_playing) = (self.was_playing, run.is_playing());

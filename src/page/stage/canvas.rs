@@ -51,7 +51,7 @@ impl Drop for Canvas {
 impl Canvas {
     /// Returns `None` if no painter can be created for the canvas.
     pub fn new(canvas: &HtmlCanvasElement) -> Option<Self> {
-        Some(Self { painter: scripts::painter(canvas, false)?, pixel_ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
+        Some(Self { painter: scripts::create_painter(canvas, false)?, pixel_ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
     }
 
     pub fn set_palette(&self, palette: &Palette) {
@@ -74,8 +74,8 @@ impl Canvas {
     }
 
     /// Starts an expanding circle at the next repaint, to draw attention to a change.
-    pub fn pulse(&self, (x, y): Point, radius: f32, hue: &str, duration_ms: u32) {
-        let color_index = HUES.iter().position(|name| *name == hue).unwrap_or_default();
+    pub fn pulse(&self, (x, y): Point, radius: f32, color_name: &str, duration_ms: u32) {
+        let color_index = HUES.iter().position(|name| *name == color_name).unwrap_or_default();
         self.painter.pulse(x, y, radius, color_index as u32, duration_ms);
     }
 }
@@ -88,7 +88,7 @@ fn set_palette(painter: &Painter, palette: &Palette) {
 /// Paints `shapes` on a new, detached canvas. Returns `None` if the browser cannot create one.
 pub fn rasterize(shapes: &[Shape], size: (f32, f32), palette: &Palette, pixel_ratio: f32) -> Option<HtmlCanvasElement> {
     let canvas = new_canvas()?;
-    let painter = scripts::painter(&canvas, true)?;
+    let painter = scripts::create_painter(&canvas, true)?;
     set_palette(&painter, palette);
     let mut commands = Commands::new(size, pixel_ratio, (0.0, size.0));
     commands.add(shapes);
@@ -104,20 +104,20 @@ fn new_canvas() -> Option<HtmlCanvasElement> {
 
 /// Reads the colors and the font that apply inside `element`. Returns `None` on a DOM error.
 pub fn read_palette(element: &Element) -> Option<Palette> {
-    let probe = element.owner_document()?.create_element("i").ok()?;
-    let probe: HtmlElement = probe.dyn_into().ok()?;
-    probe.set_hidden(true);
-    element.append_child(&probe).ok()?;
-    let style = window()?.get_computed_style(&probe).ok()??;
+    let probe_element = element.owner_document()?.create_element("i").ok()?;
+    let probe_element: HtmlElement = probe_element.dyn_into().ok()?;
+    probe_element.set_hidden(true);
+    element.append_child(&probe_element).ok()?;
+    let style = window()?.get_computed_style(&probe_element).ok()??;
     // Reading or setting a standard property cannot fail.
     let read_property = |name| style.get_property_value(name).unwrap_or_default();
-    let colors = HUES.map(|hue| {
-        let value = ["var(--", hue, ")"].concat();
-        let _ = probe.style().set_property("color", &value);
+    let colors = HUES.map(|color_name| {
+        let value = ["var(--", color_name, ")"].concat();
+        let _ = probe_element.style().set_property("color", &value);
         read_property("color")
     });
     let palette = Palette { colours: colors.to_vec(), font: read_property("font-family") };
-    probe.remove();
+    probe_element.remove();
     Some(palette)
 }
 

@@ -1,7 +1,7 @@
 //! The summary and headings that the stage shows for two runs side by side.
 
 use monscope_core::internal::{
-    Strings, blocked_text, compared_real_run, comparison_warnings, real_difference, stopped_at,
+    Strings, blocked_text, compare_with_real_run, compared_real_run, comparison_warnings, stopped_at,
 };
 use monscope_core::mon::Span;
 use monscope_core::view::comparison::{Difference, Row};
@@ -45,14 +45,14 @@ pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool)
     let Difference { sentence, rows } = first.run.with_player(|player| {
         let difference_from_real = first
             .run
-            .comparison(|comparison| Some(real_difference(player, compared_real_run(comparison)?, lang)))
+            .comparison(|comparison| Some(compare_with_real_run(player, compared_real_run(comparison)?, lang)))
             .flatten();
         difference_from_real
             .unwrap_or_else(|| second.run.with_player(|second_player| Difference::of(player, second_player, lang)))
     });
     let headings = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
     let warnings = first.run.comparison(|comparison| comparison_warnings(comparison).to_vec()).unwrap_or_default();
-    let row = |row: Row| {
+    let render_row = |row: Row| {
         let blocked_time = blocked_text(&row, lang);
         html! {
             <tr>
@@ -68,11 +68,11 @@ pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool)
             <h1>{ sentence }</h1>
             <table aria-label={lang.say(Phrase::CompareTable)}>
                 <thead><tr>{ for headings.map(|head| html! { <th scope="col">{ lang.say(head) }</th> }) }</tr></thead>
-                <tbody>{ for rows.map(row) }</tbody>
+                <tbody>{ for rows.map(render_row) }</tbody>
             </table>
             <>{ for warnings.iter().map(|note| html! { <p class="caveat">{ with_code(&note.text(lang)) }</p> }) }</>
             if has_notes {
-                { verdict::note(first) }
+                { verdict::render_note(first) }
             }
         </div>
     }
@@ -81,7 +81,7 @@ pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool)
 /// Renders a run's name and its current state.
 pub fn run_heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
-    let is_inspected = page.inspected().run == page.run;
+    let is_inspected = page.for_inspected_run().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
     let stop_time = page.run.with_player(stopped_at).map(|at| page.lang.span_left(Span(at.0)));
     html! {

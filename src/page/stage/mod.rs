@@ -19,7 +19,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::state::{Change, Menu, Pace, PageHandle, RunHandle, Tool, UiHandle, use_page, use_run};
+use super::state::{Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, use_page, use_run};
 use super::widgets::{Tooltip, position_popup};
 use partition::PartitionButtons;
 use pointer::{PointerHandler, use_pointer_handler};
@@ -32,8 +32,8 @@ const HOVER_RADIUS_PX: f32 = 12.0;
 #[derive(PartialEq, Properties)]
 pub struct StageProps {
     pub ring: Ring,
-    pub on_monitor: Callback<MonId>,
-    pub on_link: Callback<(MonId, MonId, f32, f32)>,
+    pub on_monitor_click: Callback<MonId>,
+    pub on_link_click: Callback<(MonId, MonId, f32, f32)>,
 }
 
 #[component]
@@ -42,11 +42,14 @@ pub fn Stage(props: &StageProps) -> Html {
     use_run(&page.run, |run| run.revision().redraws);
     let PageHandle { run, ui } = page;
     let ring = &props.ring;
-    let hovered_id = use_state(|| None::<u32>);
+    let hovered_message = use_state(|| None::<u32>);
     {
         let (ring, lang) = (ring.clone(), ui.lang);
-        let highlights =
-            Highlights { selected: ui.selected, mentioned: prose::step_monitor(run), picked: ui.picked.clone() };
+        let highlights = Highlights {
+            selected_mon: ui.selected,
+            mentioned_mon: prose::step_monitor(run),
+            picked_mons: ui.picked.clone(),
+        };
         use_effect(move || ring.set_highlights(highlights, lang));
     }
     {
@@ -56,28 +59,29 @@ pub fn Stage(props: &StageProps) -> Html {
     {
         // Keep the tooltip beside the moving message.
         let (run, ring) = (run.clone(), ring.clone());
-        use_effect_with(*hovered_id, move |hovered_id| {
-            let subscription = hovered_id.map(|id| run.subscribe(Pace::Frame, move || move_tooltip(&ring, id)));
+        use_effect_with(*hovered_message, move |hovered_message| {
+            let subscription =
+                hovered_message.map(|id| run.subscribe(UpdateRate::Frame, move || move_tooltip(&ring, id)));
             move || drop(subscription)
         });
     }
     let on_hover = {
-        let (hovered_id, ring) = (hovered_id.clone(), ring.clone());
+        let (hovered_message, ring) = (hovered_message.clone(), ring.clone());
         Callback::from(move |event: MouseEvent| {
             let position = stage_position(&event);
             let hit_id = position.and_then(|(x, y)| Some(ring.message_at(x, y, HOVER_RADIUS_PX)?.id));
-            if *hovered_id != hit_id {
-                hovered_id.set(hit_id);
+            if *hovered_message != hit_id {
+                hovered_message.set(hit_id);
             }
         })
     };
     let on_leave = {
-        let hovered_id = hovered_id.clone();
-        Callback::from(move |_: MouseEvent| hovered_id.set(None))
+        let hovered_message = hovered_message.clone();
+        Callback::from(move |_: MouseEvent| hovered_message.set(None))
     };
     let pointer = use_pointer_handler(run, ring, ui);
     let cursor_class = match ui.tool {
-        Tool::Select => hovered_id.map(|_| "hit"),
+        Tool::Select => hovered_message.map(|_| "hit"),
         Tool::Partition => Some("armed draws"),
         _ => Some("armed"),
     };
@@ -94,11 +98,11 @@ pub fn Stage(props: &StageProps) -> Html {
             onpointerup={pointer.callback(PointerHandler::on_up)}
             onpointercancel={pointer.callback(PointerHandler::on_cancel)}
             onclick={on_click(props, run, ui, &pointer, false)} oncontextmenu={on_click(props, run, ui, &pointer, true)}
-            onkeydown={on_key(&props.on_monitor)} onfocusin={on_focus(run, ui)}>
+            onkeydown={on_key(&props.on_monitor_click)} onfocusin={on_focus(run, ui)}>
             { Html::VRef(ring.element().clone().into()) }
             <PartitionButtons ring={ring.clone()} />
             { pointer.lasso_view() }
-            { message_tooltip(hovered_id.filter(|_| ui.menu.is_none()), run, ring, ui.lang) }
+            { message_tooltip(hovered_message.filter(|_| ui.menu.is_none()), run, ring, ui.lang) }
         </div>
     }
 }
@@ -112,7 +116,7 @@ fn on_click(
     is_context_menu: bool,
 ) -> Callback<MouseEvent> {
     let (run, ui, pointer) = (run.clone(), ui.clone(), pointer.clone());
-    let (on_monitor, on_link) = (props.on_monitor.clone(), props.on_link.clone());
+    let (on_monitor_click, on_link_click) = (props.on_monitor_click.clone(), props.on_link_click.clone());
     Callback::from(move |event: MouseEvent| {
         if pointer.consume_click() {
             return event.prevent_default();
@@ -121,17 +125,17 @@ fn on_click(
             return;
         };
         if run.is_recorded() {
-            monitor_at(&target).filter(|_| !is_context_menu).into_iter().for_each(|mon| on_monitor.emit(mon));
+            monitor_at(&target).filter(|_| !is_context_menu).into_iter().for_each(|mon| on_monitor_click.emit(mon));
         } else if let Some(mon) = monitor_at(&target) {
             if is_context_menu {
                 event.prevent_default();
                 ui.dispatch(Change::OpenMenu(Menu::Monitor(mon)));
             } else {
-                on_monitor.emit(mon);
+                on_monitor_click.emit(mon);
             }
         } else if let (Some((a, b)), Some((x, y))) = (link_at(&target), stage_position(&event)) {
             event.prevent_default();
-            on_link.emit((a, b, x, y));
+            on_link_click.emit((a, b, x, y));
         }
     })
 }
@@ -154,8 +158,8 @@ fn link_at(target: &Element) -> Option<(MonId, MonId)> {
     Some((MonId(a.parse().ok()?), MonId(b.parse().ok()?)))
 }
 
-fn on_key(on_monitor: &Callback<MonId>) -> Callback<KeyboardEvent> {
-    let on_monitor = on_monitor.clone();
+fn on_key(on_monitor_click: &Callback<MonId>) -> Callback<KeyboardEvent> {
+    let on_monitor_click = on_monitor_click.clone();
     Callback::from(move |event: KeyboardEvent| {
         let target = event.target_dyn_into::<Element>();
         let Some(mon) = target.as_ref().and_then(monitor_at) else {
@@ -165,7 +169,7 @@ fn on_key(on_monitor: &Callback<MonId>) -> Callback<KeyboardEvent> {
             "Enter" | " " => {
                 event.prevent_default();
                 event.stop_propagation();
-                on_monitor.emit(mon);
+                on_monitor_click.emit(mon);
             }
             "ArrowRight" | "ArrowDown" => focus_neighbor(&event, true),
             "ArrowLeft" | "ArrowUp" => focus_neighbor(&event, false),
@@ -189,22 +193,22 @@ fn on_focus(run: &RunHandle, ui: &UiHandle) -> Callback<FocusEvent> {
 fn focus_neighbor(event: &KeyboardEvent, clockwise: bool) {
     event.prevent_default();
     event.stop_propagation();
-    let Some(current) = event.target_dyn_into::<Element>() else {
+    let Some(current_monitor) = event.target_dyn_into::<Element>() else {
         return;
     };
-    let Some(current) = current.closest(".mon").ok().flatten() else {
+    let Some(current_monitor) = current_monitor.closest(".mon").ok().flatten() else {
         return;
     };
-    let ring = current.parent_element();
-    let next = if clockwise {
-        current.next_element_sibling().or_else(|| ring?.first_element_child())
+    let ring = current_monitor.parent_element();
+    let next_monitor = if clockwise {
+        current_monitor.next_element_sibling().or_else(|| ring?.first_element_child())
     } else {
-        current.previous_element_sibling().or_else(|| ring?.last_element_child())
+        current_monitor.previous_element_sibling().or_else(|| ring?.last_element_child())
     };
-    let next = next.and_then(|mon| mon.first_element_child());
-    if let Some(next) = next {
+    let next_button = next_monitor.and_then(|mon| mon.first_element_child());
+    if let Some(next_button) = next_button {
         // SVG elements have the same `focus` method as HTML elements.
-        let _ = next.unchecked_into::<HtmlElement>().focus();
+        let _ = next_button.unchecked_into::<HtmlElement>().focus();
     }
 }
 
@@ -217,9 +221,9 @@ fn move_tooltip(ring: &Ring, message_id: u32) {
 }
 
 /// Renders the tooltip that describes the hovered message and its arrival.
-fn message_tooltip(hovered_id: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
-    let description = hovered_id.and_then(|id| run.with_player(|player| flight::told(player, id, lang)));
-    let message = hovered_id.and_then(|id| ring.message(id));
+fn message_tooltip(hovered_message: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
+    let description = hovered_message.and_then(|id| run.with_player(|player| flight::told(player, id, lang)));
+    let message = hovered_message.and_then(|id| ring.message(id));
     let (Some(description), Some(message)) = (description, message) else {
         return Html::default();
     };

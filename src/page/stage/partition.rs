@@ -23,7 +23,7 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     {
         let setter = controls.setter();
         use_effect_with(props.ring.clone(), move |ring| {
-            ring.on_partition(Callback::from(move |controls| setter.set(controls)));
+            ring.on_partition_change(Callback::from(move |controls| setter.set(controls)));
         });
     }
     use_effect_with(((*controls).clone(), container.clone()), |(controls, container)| {
@@ -34,13 +34,14 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     let Some(controls) = &*controls else { return Html::default() };
     let on_heal = page.callback(|page, event: MouseEvent| {
         // The button is about to be removed, and keyboard shortcuts need the focus to stay in the page.
-        let ancestor = event.target_dyn_into::<Element>().and_then(|button| button.closest("[tabindex]").ok()?);
-        if let Some(ancestor) = ancestor {
-            let _ = ancestor.unchecked_into::<HtmlElement>().focus();
+        let focusable_ancestor =
+            event.target_dyn_into::<Element>().and_then(|button| button.closest("[tabindex]").ok()?);
+        if let Some(focusable_ancestor) = focusable_ancestor {
+            let _ = focusable_ancestor.unchecked_into::<HtmlElement>().focus();
         }
         page.apply(Action::Heal(None));
     });
-    let side = |side: &SideControl| {
+    let side_button = |side: &SideControl| {
         let member = side.member;
         html! {
             <button type="button" class="side-caption" aria-label={side.name.clone()} title={side.name.clone()}
@@ -55,7 +56,7 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
             <button type="button" class="heal" onclick={on_heal}>
                 <span>{ page.lang.say(Strings::HealPartition) }</span>
             </button>
-            <>{ for controls.sides.iter().map(side) }</>
+            <>{ for controls.sides.iter().map(side_button) }</>
         </div>
     }
 }
@@ -64,11 +65,14 @@ fn position_buttons(container: &Element, controls: &PartitionControls) {
     let buttons = container.children();
     let button_at = |index: u32| buttons.item(index).map(JsCast::unchecked_into::<HtmlElement>);
     if let Some(heal_button) = button_at(0) {
-        set_position(&heal_button, controls.heal.0, controls.heal.1);
+        set_position(&heal_button, controls.heal_position.0, controls.heal_position.1);
     }
-    for (button, SideControl { caption, .. }) in (1..).map_while(button_at).zip(&controls.sides) {
-        set_position(&button, caption.left, caption.top);
-        for (name, length) in [("width", caption.right - caption.left), ("height", caption.bottom - caption.top)] {
+    for (button, SideControl { caption_bounds, .. }) in (1..).map_while(button_at).zip(&controls.sides) {
+        set_position(&button, caption_bounds.left, caption_bounds.top);
+        for (name, length) in [
+            ("width", caption_bounds.right - caption_bounds.left),
+            ("height", caption_bounds.bottom - caption_bounds.top),
+        ] {
             let _ = button.style().set_property(name, &format!("{}px", length as u32));
         }
     }

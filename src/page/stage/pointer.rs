@@ -131,10 +131,10 @@ impl PointerHandler {
         }
         outline.push(position);
         self.draw_lasso(outline);
-        let enclosed = self.enclosed_monitors(outline);
+        let enclosed_mons = self.enclosed_monitors(outline);
         drop(gesture);
-        if enclosed != self.ui.picked {
-            self.ui.dispatch(Change::PickAll(enclosed));
+        if enclosed_mons != self.ui.picked {
+            self.ui.dispatch(Change::PickAll(enclosed_mons));
         }
     }
 
@@ -147,14 +147,14 @@ impl PointerHandler {
         };
         *self.gesture.borrow_mut() = Gesture::LassoFinished;
         self.draw_lasso(&[]);
-        let enclosed = self.enclosed_monitors(&outline);
-        if enclosed.is_empty() {
+        let enclosed_mons = self.enclosed_monitors(&outline);
+        if enclosed_mons.is_empty() {
             return;
         }
         if self.ui.tool == Tool::Select {
             self.ui.dispatch(Change::OpenMenu(Menu::Selection(x, y)));
         } else {
-            PageHandle::new(&self.run, &self.ui).partition(&enclosed);
+            PageHandle::new(&self.run, &self.ui).partition(&enclosed_mons);
         }
     }
 

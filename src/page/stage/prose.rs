@@ -25,28 +25,29 @@ pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
 /// Returns the scenario's note for the current time, if it applies to the run that is shown.
 pub fn current_note(page: &PageHandle) -> Option<String> {
     let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
-    let has_real_run_ended = page.second().is_none() && page.run.with_player(|player| has_real_run(player.scenario()));
+    let has_real_run_ended =
+        page.for_second_run().is_none() && page.run.with_player(|player| has_real_run(player.scenario()));
     note.filter(|_| !page.run.is_recorded() && !has_real_run_ended)
 }
 
 /// Renders a note or question. In a comparison, its monitor icons take both runs into account.
 pub fn view(page: &PageHandle, text: &str) -> Html {
-    with_icons(page, text, page.run.second().map(|second| second.scene()).as_deref())
+    render_with_icons(page, text, page.run.second().map(|second| second.scene()).as_deref())
 }
 
 /// Like [`view`], but the monitor icons show only the state in this handle's run.
 pub fn view_for_run(page: &PageHandle, text: &str) -> Html {
-    with_icons(page, text, None)
+    render_with_icons(page, text, None)
 }
 
-fn with_icons(page: &PageHandle, text: &str, second_scene: Option<&Scene>) -> Html {
+fn render_with_icons(page: &PageHandle, text: &str, second_scene: Option<&Scene>) -> Html {
     let scene = page.run.scene();
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
     let mut pieces = pieces(text, &names);
     let punctuation: Vec<_> = (0..pieces.len()).map(|index| take_punctuation(&mut pieces, index)).collect();
-    let piece = |(piece, (before, after)): (Piece<'_>, (&str, &str))| match piece {
+    let render_piece = |(piece, (prefix, suffix)): (Piece<'_>, (&str, &str))| match piece {
         Piece::Text(text) => html! { { text.to_owned() } },
-        Piece::Code(text) => html! { <span class="command-name">{ before }<b>{ text }</b>{ after }</span> },
+        Piece::Code(text) => html! { <span class="command-name">{ prefix }<b>{ text }</b>{ suffix }</span> },
         Piece::Mon(mon, text) => {
             let state = icon_state(mon, &scene, second_scene).map(state_class);
             let rank = scene.mon(mon).and_then(|mon| mon.rank).map(|rank| rank.0.to_string());
@@ -57,23 +58,23 @@ fn with_icons(page: &PageHandle, text: &str, second_scene: Option<&Scene>) -> Ht
         }
         Piece::Term(term, word) => glossary_term(term, word),
     };
-    pieces.into_iter().zip(punctuation).map(piece).collect()
+    pieces.into_iter().zip(punctuation).map(render_piece).collect()
 }
 
 /// If the piece at `index` is a command, removes the adjacent punctuation from the neighboring pieces and returns it,
 /// so that a line break cannot separate it from the command.
 fn take_punctuation<'a>(pieces: &mut [Piece<'a>], index: usize) -> (&'a str, &'a str) {
-    let (mut before, mut after) = ("", "");
-    if let (earlier, [Piece::Code(_), later @ ..]) = pieces.split_at_mut(index) {
-        if let Some(Piece::Text(text)) = earlier.last_mut() {
-            (*text, before) = text.split_at(text.trim_end_matches(|c| "(（“".contains(c)).len());
+    let (mut prefix, mut suffix) = ("", "");
+    if let (earlier_pieces, [Piece::Code(_), later_pieces @ ..]) = pieces.split_at_mut(index) {
+        if let Some(Piece::Text(text)) = earlier_pieces.last_mut() {
+            (*text, prefix) = text.split_at(text.trim_end_matches(|c| "(（“".contains(c)).len());
         }
-        if let Some(Piece::Text(text)) = later.first_mut() {
+        if let Some(Piece::Text(text)) = later_pieces.first_mut() {
             let rest = text.trim_start_matches(|c| ").,:;?”），。：；？、".contains(c));
-            (after, *text) = text.split_at(text.len() - rest.len());
+            (suffix, *text) = text.split_at(text.len() - rest.len());
         }
     }
-    (before, after)
+    (prefix, suffix)
 }
 
 /// Renders a glossary term, which shows its definition on hover or focus.
@@ -131,17 +132,17 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
 }
 
 /// Renders `text` with tooltips for the glossary terms that do not already occur in `preceding_text`.
-pub fn with_terms(text: &str, preceding: &str) -> Html {
-    let earlier_pieces = pieces(preceding, &[]);
+pub fn with_terms(text: &str, preceding_text: &str) -> Html {
+    let earlier_pieces = pieces(preceding_text, &[]);
     let is_repeated = |term| {
         let is_same_term = |piece: &Piece<'_>| matches!(piece, Piece::Term(other, _) if *other == term);
         earlier_pieces.iter().any(is_same_term)
     };
-    let piece = |piece: Piece<'_>| match piece {
+    let render_piece = |piece: Piece<'_>| match piece {
         Piece::Term(term, word) if !is_repeated(term) => glossary_term(term, word),
         Piece::Text(text) | Piece::Code(text) | Piece::Mon(_, text) | Piece::Term(_, text) => {
             html! { { text.to_owned() } }
         }
     };
-    pieces(text, &[]).into_iter().map(piece).collect()
+    pieces(text, &[]).into_iter().map(render_piece).collect()
 }

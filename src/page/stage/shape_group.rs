@@ -40,7 +40,7 @@ impl ShapeGroup {
                 continue;
             }
             match children.item(index as u32) {
-                Some(old) => old.set_outer_html(&element(shape)),
+                Some(old_element) => old_element.set_outer_html(&element(shape)),
                 // Cannot fail, because the core generates valid SVG.
                 None => drop(self.group.insert_adjacent_html("beforeend", &element(shape))),
             }

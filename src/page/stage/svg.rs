@@ -7,7 +7,7 @@ use monscope_core::view::wording::{Line, Role, Run};
 use yew::prelude::*;
 
 pub fn line(line: &Line) -> Html {
-    let run = |run: &Run| match run.role {
+    let render_run = |run: &Run| match run.role {
         Role::Plain => html! { { run.text.clone() } },
         Role::Strong => html! { <b>{ run.text.clone() }</b> },
         Role::Dim => html! { <span class="dim">{ run.text.clone() }</span> },
@@ -15,7 +15,7 @@ pub fn line(line: &Line) -> Html {
             html! { <span class={["c-", tone.name()].concat()}>{ run.text.clone() }</span> }
         }
     };
-    line.0.iter().map(run).collect()
+    line.0.iter().map(render_run).collect()
 }
 
 /// Renders a message's icon. It is hidden from screen readers, so it needs a label beside it.

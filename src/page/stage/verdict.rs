@@ -5,7 +5,7 @@ use monscope_core::view::{Verdict, note};
 use yew::prelude::*;
 
 use super::svg::line;
-use crate::page::state::{Pace, PageHandle, use_page, use_run_at};
+use crate::page::state::{PageHandle, UpdateRate, use_page, use_run_at};
 
 /// Renders the headline, followed by the story's current note if `has_notes` is set.
 pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
@@ -13,7 +13,7 @@ pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
         <div class="verdict" part="verdict">
             <Headline />
             if has_notes {
-                { note(page) }
+                { render_note(page) }
             }
         </div>
     }
@@ -23,18 +23,18 @@ pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
 fn Headline() -> Html {
     let page = use_page();
     let lang = page.lang;
-    let verdict = use_run_at(Pace::Picture, &page.run.clone(), move |_| current(&page));
+    let verdict = use_run_at(UpdateRate::ClusterRedraw, &page.run.clone(), move |_| current(&page));
     let headline = verdict.headline.text();
     let is_unstyled = verdict.headline.0.len() == 1;
     // Definitions go in an attribute, so that screen readers do not read them as part of the headline.
-    let word = |word: &str| {
+    let term_span = |word: &str| {
         let meaning = Term::of(word).map(|term| term.means(lang)).filter(|_| is_unstyled);
         html! { <><span data-meaning={meaning}>{ word.to_owned() }</span>{ " " }</> }
     };
     html! {
         <>
             <h1>
-                if is_unstyled { { for headline.split(' ').map(word) } } else { { line(&verdict.headline) } }
+                if is_unstyled { { for headline.split(' ').map(term_span) } } else { { line(&verdict.headline) } }
                 { line(&verdict.count) }
             </h1>
             <p>{ line(&verdict.line) }</p>
@@ -46,7 +46,7 @@ fn Headline() -> Html {
 }
 
 /// Renders the current note, in a box sized for the scenario's longest note.
-pub(super) fn note(page: &PageHandle) -> Html {
+pub(super) fn render_note(page: &PageHandle) -> Html {
     let longest_note = page.run.with_player(|player| {
         let scenario = player.scenario();
         let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, page.lang));

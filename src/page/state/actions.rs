@@ -16,11 +16,11 @@ impl PageHandle {
     pub fn apply(&self, action: Action) {
         self.deselect_future_event();
         if self.is_editing() {
-            self.prepare_new_line();
+            self.seek_to_rounded_time();
         }
         // In a comparison, actions go through the first run, so map the action's monitor ids to that run's ids.
-        let (now, is_second) = (self.run.now(), self.run.is_second());
-        let mapped_action = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second));
+        let (now, is_second_run) = (self.run.now(), self.run.is_second());
+        let mapped_action = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second_run));
         let action = mapped_action.unwrap_or(Ok(action));
         if let Err(reason) = action.and_then(|action| self.run.first().apply(action).map_err(Said::from)) {
             self.notify(true, Phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
@@ -49,8 +49,8 @@ impl PageHandle {
 
     /// Clears the selection if the selected event is in the future, because applying an action discards future events.
     fn deselect_future_event(&self) {
-        let last_event = self.inspected().run.with_player(|player| player.world().last_event());
-        if self.event.is_some_and(|event| event.get() > last_event) {
+        let last_event = self.for_inspected_run().run.with_player(|player| player.world().last_event());
+        if self.selected_event.is_some_and(|event| event.get() > last_event) {
             self.dispatch(Change::SelectEvent(None));
         }
     }
@@ -121,16 +121,16 @@ impl PageHandle {
         } else {
             run.story().go_to_step(0);
         }
-        self.dispatch(Change::Collapse);
+        self.dispatch(Change::CollapseWhy);
     }
 
     /// Loads a scenario and plays it from `at`.
-    pub fn show(&self, scenario: Scenario, at: Time) {
+    pub fn open_playing(&self, scenario: Scenario, at: Time) {
         self.load(scenario, at, true);
     }
 
     /// Opens a scenario paused at its first note.
-    pub fn show_paused(&self, scenario: Scenario) {
+    pub fn open_paused(&self, scenario: Scenario) {
         let at = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
         self.load(scenario, at, false);
     }
@@ -167,6 +167,6 @@ impl PageHandle {
         self.run.set_src(src.map(Into::into));
         self.run.story().go_to_step(0);
         self.dispatch(Change::RunLoaded);
-        self.dispatch(Change::Collapse);
+        self.dispatch(Change::CollapseWhy);
     }
 }

@@ -130,7 +130,7 @@ pub struct CaseState {
     pub document_text: Option<Rc<str>>,
     /// The `cluster_key` of every scenario derived from evidence. Kept when the case closes, so that those scenarios
     /// are still recognized as containing real data.
-    pub derived_keys: Vec<String>,
+    pub derived_cluster_keys: Vec<String>,
     /// Changes when the player gets the case's scenario, so that an open Share dialog renders its link again.
     scenario_load_count: u32,
 }
@@ -140,23 +140,23 @@ pub enum CaseChange {
     /// The player has loaded a document from a URL or from the element. `stays_in_run_view` is set if a specific time
     /// was requested, in which case the report must not open.
     DocumentLoaded {
-        keeps_run: bool,
+        stays_in_run_view: bool,
         text: Option<Rc<str>>,
     },
     DocumentExamined,
     ScenarioLoaded,
-    Downloading,
+    DownloadStarted,
     Submit(Shared<Submission>),
     Progress(Progress),
     /// Stops reading, and diagnoses the evidence read so far.
     StopReading,
     Open(Shared<OpenCase>),
     /// Reading ended without a case, with these errors if any.
-    Finish(Vec<String>),
+    FinishReading(Vec<String>),
     DismissErrors,
-    Method(Method),
+    SetMethod(Method),
     Anonymize(bool),
-    Simulate(String, u32),
+    SimulationStarted(String, u32),
     /// Records that the scenario with this cluster key was derived from evidence.
     MarkDerived(String),
     Close,
@@ -166,14 +166,14 @@ pub enum CaseChange {
 impl CaseState {
     pub fn apply(&mut self, change: CaseChange) {
         match change {
-            CaseChange::DocumentLoaded { keeps_run, text } => {
-                (self.unexamined_document, self.document_text) = (Some(keeps_run), text);
+            CaseChange::DocumentLoaded { stays_in_run_view, text } => {
+                (self.unexamined_document, self.document_text) = (Some(stays_in_run_view), text);
             }
             CaseChange::DocumentExamined => (self.unexamined_document, self.document_text) = (None, None),
             CaseChange::ScenarioLoaded => {
                 (self.scenario_load_count, self.simulation) = (self.scenario_load_count + 1, None)
             }
-            CaseChange::Downloading => self.is_downloading = true,
+            CaseChange::DownloadStarted => self.is_downloading = true,
             CaseChange::Submit(submission) => {
                 if submission.starts_case() {
                     self.save_as_previous(self.pending.clone());
@@ -183,28 +183,29 @@ impl CaseState {
             }
             CaseChange::Progress(progress) => self.progress = Some(progress),
             CaseChange::StopReading => self.is_stopping = true,
-            CaseChange::Open(open) => {
+            CaseChange::Open(open_case) => {
                 self.finish_reading(Vec::new());
-                if open.evidence.starts_case() {
+                if open_case.evidence.starts_case() {
                     self.save_as_previous(self.evidence());
                     self.is_anonymous = false;
                 }
-                self.derived_keys.extend(open.case.named.keys.iter().chain(&open.case.anonymous.keys).cloned());
+                self.derived_cluster_keys
+                    .extend(open_case.case.named.keys.iter().chain(&open_case.case.anonymous.keys).cloned());
                 // A new case invalidates the simulation's label, unless the case was just restored after a reload: the
                 // simulation then belongs to it.
-                self.simulation = self.simulation.take().filter(|_| open.evidence.is_restored);
-                self.open = Some(open);
+                self.simulation = self.simulation.take().filter(|_| open_case.evidence.is_restored);
+                self.open = Some(open_case);
             }
-            CaseChange::Finish(errors) => self.finish_reading(errors),
+            CaseChange::FinishReading(errors) => self.finish_reading(errors),
             CaseChange::DismissErrors => self.errors.clear(),
-            CaseChange::Method(method) => self.chosen_method = Some(method),
+            CaseChange::SetMethod(method) => self.chosen_method = Some(method),
             CaseChange::Anonymize(is_anonymous) => self.is_anonymous = is_anonymous,
-            CaseChange::Simulate(label, load_count) => self.simulation = Some((label, load_count)),
-            CaseChange::MarkDerived(key) => self.derived_keys.push(key),
+            CaseChange::SimulationStarted(label, load_count) => self.simulation = Some((label, load_count)),
+            CaseChange::MarkDerived(key) => self.derived_cluster_keys.push(key),
             CaseChange::Close => {
                 self.save_as_previous(self.evidence());
-                let Self { previous, derived_keys, .. } = std::mem::take(self);
-                *self = Self { previous, derived_keys, ..Self::default() }
+                let Self { previous, derived_cluster_keys, .. } = std::mem::take(self);
+                *self = Self { previous, derived_cluster_keys, ..Self::default() }
             }
             CaseChange::Reopen => {
                 let Some(previous) = self.previous.clone() else { return };
@@ -215,7 +216,7 @@ impl CaseState {
     }
 
     fn evidence(&self) -> Option<Shared<Submission>> {
-        self.open.as_ref().map(|open| open.evidence.clone())
+        self.open.as_ref().map(|open_case| open_case.evidence.clone())
     }
 
     fn save_as_previous(&mut self, evidence: Option<Shared<Submission>>) {
@@ -232,7 +233,10 @@ impl CaseState {
 
     /// The label of the simulation that is still loaded, given the run's load count.
     pub fn simulation_label(&self, load_count: u32) -> Option<&str> {
-        self.simulation.as_ref().filter(|(_, start_count)| *start_count == load_count).map(|(label, _)| label.as_str())
+        self.simulation
+            .as_ref()
+            .filter(|(_, simulation_load_count)| *simulation_load_count == load_count)
+            .map(|(label, _)| label.as_str())
     }
 
     /// Whether there is a cluster to draw beside the report.
@@ -242,7 +246,7 @@ impl CaseState {
 
     /// The example that is open or being read.
     pub fn example(&self) -> Option<Symptom> {
-        match self.pending.as_ref().or(self.open.as_ref().map(|open| &open.evidence))?.cause {
+        match self.pending.as_ref().or(self.open.as_ref().map(|open_case| &open_case.evidence))?.cause {
             SubmissionCause::Example(symptom) => Some(symptom),
             _ => None,
         }

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 pub use editor::{EDITOR_TAB, EditorHandle};
 pub use experiments::Experiment;
-pub use run::{Pace, PauseGuard, RunHandle, Subscription, use_run, use_run_at};
+pub use run::{PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
 pub use sandbox::{SANDBOX_START, sandbox_scenario};
 pub use ui_state::{Axis, Change, Dialog, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts};
 
@@ -48,14 +48,14 @@ impl PageHandle {
     }
 
     /// Returns a handle for the second run, if two runs are shown side by side.
-    pub fn second(&self) -> Option<Self> {
+    pub fn for_second_run(&self) -> Option<Self> {
         let run = self.run.first().second().filter(|_| self.view == View::Run)?;
         Some(Self::new(&run, &self.ui))
     }
 
     /// Returns a handle for the run that the panels and menus describe. A recorded second run is never inspected.
-    pub fn inspected(&self) -> Self {
-        let second = self.second().filter(|second| self.inspects_second && !second.run.is_recorded());
+    pub fn for_inspected_run(&self) -> Self {
+        let second = self.for_second_run().filter(|second| self.inspects_second && !second.run.is_recorded());
         second.unwrap_or_else(|| Self::new(&self.run.first(), &self.ui))
     }
 
@@ -66,7 +66,7 @@ impl PageHandle {
 
     /// The name of this run, while two runs are shown side by side.
     pub fn run_label(&self) -> Option<String> {
-        self.second()?;
+        self.for_second_run()?;
         let [first, second] = self.run.first().with_player(|player| comparison::labels(player.scenario(), self.lang));
         Some(if self.run.is_second() { second } else { first })
     }

@@ -114,7 +114,7 @@ impl VisibleParts {
         requested.is_none_or(|requested| requested.contains(&part))
     }
 
-    pub const fn has_bar(&self) -> bool {
+    pub const fn has_top_bar(&self) -> bool {
         !self.hides_top_bar
     }
 }
@@ -126,7 +126,7 @@ pub struct UiState {
     /// The monitors picked for the active tool: one end of a link, or one side of a partition.
     pub picked: Vec<MonId>,
     pub selected: Option<MonId>,
-    pub event: Option<EventId>,
+    pub selected_event: Option<EventId>,
     /// Whether the panels and menus describe the second run of a comparison.
     pub inspects_second: bool,
     pub axis: Axis,
@@ -183,7 +183,7 @@ pub enum Change {
     InspectSecond(bool),
     Axis(Axis),
     ShowBreakpoints(bool),
-    Settings(bool),
+    ShowSettings(bool),
     Experiment(Option<Experiment>),
     OpenMenu(Menu),
     CloseMenu,
@@ -193,29 +193,29 @@ pub enum Change {
     Theme(Theme),
     /// The system or the host page has changed the colors.
     ColorsChanged,
-    Parts(VisibleParts),
+    SetVisibleParts(VisibleParts),
     Tab(&'static str),
     /// Selects the What if case in which these monitors fail.
     SelectFailure(Vec<MonId>),
 
-    Dragging(bool),
+    SetDragging(bool),
     /// Dismisses one thing, such as the open menu, the active tool or the selection.
     Escape,
     AutoAdvance(bool),
-    Explain,
+    ExpandWhy,
     /// Folds the panel beside a story back to one sentence.
-    Collapse,
-    Present(bool),
-    Blank(bool),
+    CollapseWhy,
+    SetPresenting(bool),
+    BlankScreen(bool),
     ShowAllTools(bool),
     ShowAllSteps(bool),
-    TimeControls(bool),
+    ShowTimeControls(bool),
     View(View),
     Search(String),
     Case(CaseChange),
     RunLoaded,
     /// The editor has replaced the run.
-    Edited {
+    DraftApplied {
         has_same_monitors: bool,
     },
 }
@@ -239,15 +239,15 @@ impl Reducible for UiState {
             },
             Change::PickAll(mons) => ui.picked = mons,
             Change::Select(mon) => ui.selected = mon,
-            Change::SelectEvent(event) => ui.event = event,
+            Change::SelectEvent(event) => ui.selected_event = event,
             Change::InspectSecond(is_second) if is_second == ui.inspects_second => {}
             // Clear the selections, because event, message and monitor ids differ between the runs.
             Change::InspectSecond(is_second) => {
-                (ui.inspects_second, ui.event, ui.menu, ui.picked) = (is_second, None, None, Vec::new());
+                (ui.inspects_second, ui.selected_event, ui.menu, ui.picked) = (is_second, None, None, Vec::new());
             }
             Change::Axis(axis) => ui.axis = axis,
             Change::ShowBreakpoints(is_shown) => ui.shows_breakpoints = is_shown,
-            Change::Settings(is_shown) => (ui.shows_settings, ui.experiment, ui.menu) = (is_shown, None, None),
+            Change::ShowSettings(is_shown) => (ui.shows_settings, ui.experiment, ui.menu) = (is_shown, None, None),
             Change::Experiment(experiment) => (ui.experiment, ui.shows_settings, ui.menu) = (experiment, false, None),
             Change::OpenMenu(menu) => {
                 if let Menu::Monitor(mon) = menu {
@@ -270,29 +270,29 @@ impl Reducible for UiState {
             Change::Notice(notice) => ui.notice = notice,
             Change::Theme(theme) => ui.theme = theme,
             Change::ColorsChanged => ui.color_revision += 1,
-            Change::Parts(parts) => ui.parts = parts,
+            Change::SetVisibleParts(parts) => ui.parts = parts,
             Change::Tab(tab) => {
                 ui.tab = tab;
                 ui.has_presenter_panel = ui.is_presenting;
             }
             Change::SelectFailure(failed_mons) => ui.failed_mons = failed_mons,
 
-            Change::Dragging(is_dragging) => ui.is_dragging = is_dragging,
+            Change::SetDragging(is_dragging) => ui.is_dragging = is_dragging,
             Change::AutoAdvance(auto_advance) => ui.auto_advance = auto_advance,
-            Change::Explain => ui.is_why_expanded = true,
-            Change::Collapse => (ui.tab, ui.is_why_expanded, ui.event) = ("", false, None),
-            Change::Present(is_presenting) => {
+            Change::ExpandWhy => ui.is_why_expanded = true,
+            Change::CollapseWhy => (ui.tab, ui.is_why_expanded, ui.selected_event) = ("", false, None),
+            Change::SetPresenting(is_presenting) => {
                 if is_presenting {
                     (ui.view, ui.experiment) = (View::Run, None);
                 }
                 (ui.is_presenting, ui.has_presenter_panel, ui.is_screen_blank, ui.menu) =
                     (is_presenting, false, false, None);
             }
-            Change::Blank(is_screen_blank) => ui.is_screen_blank = is_screen_blank,
+            Change::BlankScreen(is_screen_blank) => ui.is_screen_blank = is_screen_blank,
             Change::Escape => ui.apply_escape(),
             Change::ShowAllSteps(is_shown) => ui.shows_all_steps = is_shown,
             Change::ShowAllTools(is_shown) => ui.shows_all_tools = is_shown,
-            Change::TimeControls(is_shown) => ui.shows_time_controls = is_shown,
+            Change::ShowTimeControls(is_shown) => ui.shows_time_controls = is_shown,
             Change::View(view) => {
                 ui = Self {
                     view,
@@ -308,8 +308,8 @@ impl Reducible for UiState {
             }
             Change::Search(query) => ui.query = query,
             Change::Case(change) => ui.case.apply(change),
-            Change::Edited { has_same_monitors } => {
-                (ui.event, ui.menu) = (None, None);
+            Change::DraftApplied { has_same_monitors } => {
+                (ui.selected_event, ui.menu) = (None, None);
                 if !has_same_monitors {
                     (ui.selected, ui.picked, ui.failed_mons) = (None, Vec::new(), Vec::new());
                 }
@@ -355,7 +355,7 @@ impl UiState {
     }
 
     /// Returns the name of the open Settings or Experiments sheet, which covers the panels.
-    pub fn sheet(&self) -> Option<&'static str> {
+    pub fn open_sheet_name(&self) -> Option<&'static str> {
         self.shows_settings.then_some("settings").or(self.experiment.map(|_| "experiments"))
     }
 
@@ -381,16 +381,16 @@ impl UiState {
         if self.tool != Tool::Select {
             self.tool = Tool::Select;
             self.picked.clear();
-        } else if self.sheet().is_some() {
+        } else if self.open_sheet_name().is_some() {
             (self.shows_settings, self.experiment) = (false, None);
-        } else if self.view == View::Lessons || self.view != View::Run && !self.parts.has_bar() {
+        } else if self.view == View::Lessons || self.view != View::Run && !self.parts.has_top_bar() {
             self.view = View::Run;
         } else if self.notice.is_some() {
             self.notice = None;
         } else if self.shows_breakpoints && !self.is_presenting {
             self.shows_breakpoints = false;
-        } else if self.event.is_some() {
-            self.event = None;
+        } else if self.selected_event.is_some() {
+            self.selected_event = None;
         } else if self.shows_time_controls && !self.is_presenting {
             self.shows_time_controls = false;
         } else if self.selected.take().is_none() {

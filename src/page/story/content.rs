@@ -7,7 +7,7 @@ use monscope_core::view::why;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::{StoryPosition, on_click};
+use super::{StoryPosition, command_callback};
 use crate::page::stage::prose;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
@@ -17,10 +17,10 @@ const MAX_SHORT_ANSWER_BYTES: usize = 16;
 
 pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
     match &position.phase {
-        Phase::Note => note(page, position),
-        Phase::Question(ask_index) => question(page, *ask_index),
-        Phase::Answered(ask_index) => answered_question(page, position, *ask_index),
-        Phase::Task(ask_index, status) => task(page, *ask_index, status),
+        Phase::Note => render_note(page, position),
+        Phase::Question(ask_index) => render_question(page, *ask_index),
+        Phase::Answered(ask_index) => render_answered_question(page, position, *ask_index),
+        Phase::Task(ask_index, status) => render_task(page, *ask_index, status),
         Phase::Left => html! { <p>{ page.lang.say(Phrase::StoryLeft) }</p> },
     }
 }
@@ -44,7 +44,7 @@ pub(super) fn is_takeaway(page: &PageHandle, position: &StoryPosition) -> bool {
     position.is_at_end() && !tasks(page).is_empty() && page.run.story().with_lesson(Lesson::due_questions).is_empty()
 }
 
-fn note(page: &PageHandle, position: &StoryPosition) -> Html {
+fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
     let text = note_text(page).unwrap_or_else(|| {
         page.run.with_player(|player| {
             // Before the first step, show the introductory note that `skip_startup` moved to that step.
@@ -73,9 +73,10 @@ fn question_heading(page: &PageHandle, ask_index: usize) -> Html {
     html! { <@{heading_tag} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }
 }
 
-fn question(page: &PageHandle, ask_index: usize) -> Html {
+fn render_question(page: &PageHandle, ask_index: usize) -> Html {
     let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask_index, page.lang));
-    let all_short = labels.iter().all(|label| label.range.is_some() || label.text.len() <= MAX_SHORT_ANSWER_BYTES);
+    let are_answers_short =
+        labels.iter().all(|label| label.range.is_some() || label.text.len() <= MAX_SHORT_ANSWER_BYTES);
     let has_hint = !page.is_presenting && labels.iter().any(|label| label.monitor.is_some());
     let (scene, (verdicts, revealed_explanations)) = (page.run.scene(), render_verdicts(page));
     let answer_button = |(index, label): (usize, &AnswerLabel)| {
@@ -83,7 +84,7 @@ fn question(page: &PageHandle, ask_index: usize) -> Html {
         html! {
             // Keyed, so that the focus does not stay on an answer when the next question follows at once.
             <li key={format!("{ask_index}.{index}")}>
-                <button type="button" class="line" onclick={on_click(page, Command::Answer(index))}>
+                <button type="button" class="line" onclick={command_callback(page, Command::Answer(index))}>
                     if let Some(rank) = rank {
                         <small aria-hidden="true">{ rank.0 }</small>
                     }
@@ -103,14 +104,14 @@ fn question(page: &PageHandle, ask_index: usize) -> Html {
             if has_hint {
                 <p class="story-hint">{ page.lang.say(Phrase::QuestionPickMonitor) }</p>
             }
-            <ul class={classes!("answers", all_short.then_some("short"))}>
+            <ul class={classes!("answers", are_answers_short.then_some("short"))}>
                 { for labels.iter().enumerate().map(answer_button) }
             </ul>
         </>
     }
 }
 
-fn answered_question(page: &PageHandle, position: &StoryPosition, ask_index: usize) -> Html {
+fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_index: usize) -> Html {
     let status = page.run.story().with_lesson(|lesson, player| {
         let labels = answer_labels(player.scenario(), ask_index, page.lang);
         let status = match lesson.chosen(ask_index) {
@@ -140,25 +141,26 @@ fn answered_question(page: &PageHandle, position: &StoryPosition, ask_index: usi
 /// learner skipped. The latter are returned separately so that they can go below the note, because they are long.
 fn render_verdicts(page: &PageHandle) -> (Html, Html) {
     let due_verdicts: Vec<(Verdict, bool)> = page.run.story().with_lesson(|lesson, player| {
-        let verdict = |ask_index| {
-            let chosen = lesson.chosen(ask_index);
-            (Verdict::new(player.scenario(), ask_index, chosen, page.lang), chosen.is_some())
+        let verdict_for = |ask_index| {
+            let chosen_answer = lesson.chosen(ask_index);
+            (Verdict::new(player.scenario(), ask_index, chosen_answer, page.lang), chosen_answer.is_some())
         };
-        lesson.due_questions(player).into_iter().map(verdict).collect()
+        lesson.due_questions(player).into_iter().map(verdict_for).collect()
     });
-    let explanations = |verdict: &Verdict| -> Html {
+    let render_explanations = |verdict: &Verdict| -> Html {
         verdict.explanations.iter().map(|text| html! { <p class="because">{ prose::view(page, text) }</p> }).collect()
     };
-    let render_verdict = |(verdict, was_chosen): &(Verdict, bool)| {
+    let render_verdict = |(verdict, was_answered): &(Verdict, bool)| {
         html! {
             <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
                 <p><b>{ with_code(&verdict.summary) }</b></p>
-                { was_chosen.then(|| explanations(verdict)) }
+                { was_answered.then(|| render_explanations(verdict)) }
             </div>
         }
     };
-    let revealed = due_verdicts.iter().filter(|(_, was_chosen)| !was_chosen).map(|(verdict, _)| explanations(verdict));
-    (due_verdicts.iter().map(render_verdict).collect(), revealed.collect())
+    let revealed_explanations =
+        due_verdicts.iter().filter(|(_, was_answered)| !was_answered).map(|(verdict, _)| render_explanations(verdict));
+    (due_verdicts.iter().map(render_verdict).collect(), revealed_explanations.collect())
 }
 
 fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
@@ -178,7 +180,7 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
     let task_button = |(ask_index, text): (usize, String)| {
         html! {
             <li>
-                <button type="button" class="line" onclick={on_click(page, Command::StartTask(ask_index))}>
+                <button type="button" class="line" onclick={command_callback(page, Command::StartTask(ask_index))}>
                     <span>{ text }</span>{ " " }<b>{ page.lang.say(Phrase::TaskStart) }</b>
                 </button>
             </li>
@@ -205,7 +207,7 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
     }
 }
 
-fn task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html {
+fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html {
     let lang = page.lang;
     let hint = page.run.with_player(|player| player.scenario().because_in(ask_index, 0, lang).map(str::to_owned));
     let hint = hint.filter(|_| *status != TaskStatus::Solved);
@@ -214,13 +216,13 @@ fn task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html {
             <>
                 <p>{ lang.say(Phrase::TaskHelp) }</p>
                 if page.run.with_player(|player| player.by_hand() > 0) {
-                    <button type="button" class="line skip" onclick={on_click(page, Command::Next)}>
+                    <button type="button" class="line skip" onclick={command_callback(page, Command::Next)}>
                         { lang.say(Phrase::StorySkip) }
                     </button>
                 }
             </>
         },
-        TaskStatus::Solved => solved_task(page),
+        TaskStatus::Solved => render_solved_task(page),
         TaskStatus::Failed(reason) => html! { <p class="outcome-box">{ prose::view(page, &reason.text(lang)) }</p> },
     };
     html! {
@@ -234,7 +236,7 @@ fn task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html {
     }
 }
 
-fn solved_task(page: &PageHandle) -> Html {
+fn render_solved_task(page: &PageHandle) -> Html {
     let (lang, scene) = (page.lang, page.run.scene());
     let summary = page.run.story().with_lesson(|lesson, _| task_summary(lesson, &scene, lang));
     html! {

@@ -8,33 +8,33 @@ use web_sys::{Url, window};
 use yew::prelude::*;
 
 use crate::page::browser::fetch_text;
-use crate::page::browser::scripts::site_folder;
+use crate::page::browser::scripts::asset_base_url;
 use crate::page::state::PageHandle;
 use crate::page::widgets::use_loaded;
 
 /// The position of the open lesson in its course.
 #[derive(Clone, PartialEq)]
-pub(super) struct CoursePlacement {
+pub(super) struct CoursePosition {
     pub(super) index: usize,
     pub(super) lesson_count: usize,
     pub(super) next_title: Option<String>,
 }
 
 #[hook]
-pub(super) fn use_placement(page: &PageHandle) -> Option<CoursePlacement> {
+pub(super) fn use_placement(page: &PageHandle) -> Option<CoursePosition> {
     use_loaded((current_lesson(page), page.lang), fetch_placement).flatten()
 }
 
-async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<CoursePlacement> {
+async fn fetch_placement((path, lang): (Option<LessonPath>, Lang)) -> Option<CoursePosition> {
     let path = path?;
     let lessons = fetch_index(&path).await.ok()?;
     let index = lessons.iter().position(|lesson| *lesson == path)?;
     let next_title = match lessons.get(index + 1) {
         // Ignore a load error here. The button for the next lesson reports it when clicked.
-        Some(next) => Some(lesson_title(next, fetch_lesson(next, lang).await.ok().as_ref(), lang)),
+        Some(next_lesson) => Some(lesson_title(next_lesson, fetch_lesson(next_lesson, lang).await.ok().as_ref(), lang)),
         None => None,
     };
-    Some(CoursePlacement { index, lesson_count: lessons.len(), next_title })
+    Some(CoursePosition { index, lesson_count: lessons.len(), next_title })
 }
 
 pub(super) fn lesson_title(path: &LessonPath, scenario: Option<&Scenario>, lang: Lang) -> String {
@@ -58,14 +58,14 @@ fn absolute_url(url: &str) -> Option<String> {
 
 /// The built-in course, as a path without a lesson name. It is relative to the document where possible.
 pub(super) fn built_in_path(lang: Lang) -> Option<LessonPath> {
-    let (folder, document_folder) = (site_folder()?, absolute_url("./").unwrap_or_default());
+    let (folder, document_folder) = (asset_base_url()?, absolute_url("./").unwrap_or_default());
     let course = format!("{}course/", folder.strip_prefix(&document_folder).unwrap_or(&folder));
     Some(LessonPath { course, name: String::new(), language: lang.tag().to_owned() })
 }
 
 /// The URL of the standalone page with this lesson.
 pub(super) fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
-    let (folder, src) = (site_folder()?, absolute_url(&lesson.url())?);
+    let (folder, src) = (asset_base_url()?, absolute_url(&lesson.url())?);
     let src = String::from(js_sys::encode_uri_component(src.strip_prefix(&folder).unwrap_or(&src)));
     Some(format!("{folder}index.html#src={}&lang={}", src.replace("%2F", "/"), lang.tag()))
 }
@@ -96,9 +96,9 @@ pub(super) fn open_next(page: &PageHandle) {
     let (page, Some(path)) = (page.clone(), current_lesson(page)) else { return };
     spawn_local(async move {
         let lessons = fetch_index(&path).await.unwrap_or_default();
-        let next = lessons.into_iter().skip_while(|lesson| *lesson != path).nth(1);
-        if let Some(next) = next.filter(|_| current_lesson(&page).as_ref() == Some(&path)) {
-            open_lesson(page, next).await;
+        let next_lesson = lessons.into_iter().skip_while(|lesson| *lesson != path).nth(1);
+        if let Some(next_lesson) = next_lesson.filter(|_| current_lesson(&page).as_ref() == Some(&path)) {
+            open_lesson(page, next_lesson).await;
         }
     });
 }

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::on_click;
+use super::command_callback;
 use crate::page::browser::{listen, use_element};
 use crate::page::state::{View, use_page, use_run};
 
@@ -37,7 +37,7 @@ pub fn TimelineCover() -> Html {
     let render_range = |(index, label): (usize, &AnswerLabel)| {
         let text = label.range_text(page.lang)?;
         // A plain span is enough: the story panel has equivalent buttons for keyboards and screen readers.
-        Some(html! { <span class="range" onclick={on_click(page, Command::Answer(index))}>{ text }</span> })
+        Some(html! { <span class="range" onclick={command_callback(page, Command::Answer(index))}>{ text }</span> })
     };
     html! {
         <div class={classes!("unseen", has_ranges.then_some("ranges"))} aria-hidden="true" ref={cover}>

@@ -37,10 +37,10 @@ pub(super) fn use_playback(page: &PageHandle, position: &StoryPosition) {
     let (run, load_count) = (page.run.clone(), page.run.revision().loads);
     use_effect_with((immediate_command, load_count), {
         let run = run.clone();
-        move |(command, _)| command.iter().for_each(|command| run.story().command(*command))
+        move |(command, _)| command.iter().for_each(|command| run.story().send(*command))
     });
     use_effect_with((delay_ms, position.step_index, load_count), move |(delay_ms, ..)| {
-        let timer = delay_ms.map(|delay_ms| Timeout::new(delay_ms, move || run.story().command(Command::Next)));
+        let timer = delay_ms.map(|delay_ms| Timeout::new(delay_ms, move || run.story().send(Command::Next)));
         move || drop(timer)
     });
 }
@@ -118,12 +118,16 @@ pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &St
 #[hook]
 pub(super) fn use_scrolling(page: &PageHandle, text: &NodeRef, position: &StoryPosition) {
     let step_key = (position.step_index, position.phase.clone(), page.run.revision().loads);
-    use_element(text, step_key, |text: Element| {
-        text.set_scroll_top(0);
-        let observed = text.clone();
-        SizeObserver::new(&observed, move || {
-            let overflows = text.scroll_height() > text.client_height();
-            let _ = if overflows { text.set_attribute("tabindex", "0") } else { text.remove_attribute("tabindex") };
+    use_element(text, step_key, |text_element: Element| {
+        text_element.set_scroll_top(0);
+        let observed_element = text_element.clone();
+        SizeObserver::new(&observed_element, move || {
+            let overflows = text_element.scroll_height() > text_element.client_height();
+            let _ = if overflows {
+                text_element.set_attribute("tabindex", "0")
+            } else {
+                text_element.remove_attribute("tabindex")
+            };
         })
     });
 }

@@ -6,13 +6,13 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::view::wording::{Phrase, Said};
 use yew::prelude::*;
 
-use super::course::{self, CoursePlacement};
-use super::storage::Recorder;
-use super::{StoryPosition, content, on_click};
+use super::course::{self, CoursePosition};
+use super::storage::ProgressRecorder;
+use super::{StoryPosition, command_callback, content};
 use crate::page::browser::icon;
 use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 
-pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePlacement>) -> Html {
+pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePosition>) -> Html {
     let lang = page.lang;
     let back_label = lang.say(Phrase::StoryBack);
     let primary_button = match primary_action(page, position, placement) {
@@ -28,13 +28,13 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Optio
         <div class="story-foot">
             if position.follows_script() {
                 <button type="button" class="line icon-only" aria-label={back_label} title={back_label}
-                    disabled={position.step_index.unwrap_or(0) == 0} onclick={on_click(page, Command::Back)}>
+                    disabled={position.step_index.unwrap_or(0) == 0} onclick={command_callback(page, Command::Back)}>
                     { icon::BACK.view() }
                 </button>
             }
             { primary_button }
             { secondary_control(page, position) }
-            <Recorder position={position.clone()} />
+            <ProgressRecorder position={position.clone()} />
         </div>
     }
 }
@@ -42,7 +42,7 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Optio
 fn primary_action(
     page: &PageHandle,
     position: &StoryPosition,
-    placement: Option<&CoursePlacement>,
+    placement: Option<&CoursePosition>,
 ) -> Option<(Said, Callback<MouseEvent>)> {
     let (phrase, command) = match position.phase {
         Phase::Left => (Phrase::StoryReturn, Command::Return),
@@ -53,11 +53,11 @@ fn primary_action(
         _ if position.is_advancing => (Phrase::StorySkip, Command::Next),
         _ => (Phrase::StoryContinue, Command::Next),
     };
-    Some((phrase.into(), on_click(page, command)))
+    Some((phrase.into(), command_callback(page, command)))
 }
 
 /// Returns the label and handler of the primary button on the last step.
-fn final_step_action(page: &PageHandle, placement: Option<&CoursePlacement>) -> (Said, Callback<MouseEvent>) {
+fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (Said, Callback<MouseEvent>) {
     let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
     if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
         (Phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)))
@@ -70,12 +70,12 @@ fn final_step_action(page: &PageHandle, placement: Option<&CoursePlacement>) -> 
     } else if can_navigate(page) {
         (Strings::LearnAll.into(), on_show_list(page))
     } else {
-        (Phrase::StoryRestart.into(), on_click(page, Command::GoTo(0)))
+        (Phrase::StoryRestart.into(), command_callback(page, Command::GoTo(0)))
     }
 }
 
 fn can_navigate(page: &PageHandle) -> bool {
-    page.parts.has_bar() && !page.is_presenting
+    page.parts.has_top_bar() && !page.is_presenting
 }
 
 fn on_show_list(page: &PageHandle) -> Callback<MouseEvent> {
@@ -86,18 +86,18 @@ fn on_show_list(page: &PageHandle) -> Callback<MouseEvent> {
 }
 
 fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
-    let button = |phrase: Phrase, command: Command| {
-        let onclick = on_click(page, command);
+    let render_button = |phrase: Phrase, command: Command| {
+        let onclick = command_callback(page, command);
         // The key keeps yew from reusing a focused button for a different command.
         html! { <button key={page.lang.say(phrase)} type="button" class="text-button" {onclick}>
             { page.lang.say(phrase) }
         </button> }
     };
     match position.phase {
-        Phase::Task(ask_index, _) => button(Phrase::TaskRetry, Command::StartTask(ask_index)),
-        Phase::Question(_) if !page.is_presenting => button(Phrase::QuestionSkip, Command::Next),
+        Phase::Task(ask_index, _) => render_button(Phrase::TaskRetry, Command::StartTask(ask_index)),
+        Phase::Question(_) if !page.is_presenting => render_button(Phrase::QuestionSkip, Command::Next),
         Phase::Note if !position.is_advancing && !page.run.story().with_lesson(Lesson::due_questions).is_empty() => {
-            button(Phrase::LessonReplay, Command::Replay)
+            render_button(Phrase::LessonReplay, Command::Replay)
         }
         Phase::Note if !page.run.story().has_questions() && !position.is_at_end() => html! {
             <label class="check">

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use crate::page::state::{Change, PageHandle, View, use_page, use_run};
 pub use course::translated_src;
-use course::{CoursePlacement, use_placement};
+use course::{CoursePosition, use_placement};
 pub use cover::TimelineCover;
 pub use list::Course;
 
@@ -58,45 +58,45 @@ impl StoryPosition {
 pub fn Story() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
-    let (section, text) = (use_node_ref(), use_node_ref());
+    let (section_ref, text_ref) = (use_node_ref(), use_node_ref());
     let position = StoryPosition::from_page(page);
     let placement = use_placement(page);
     effects::use_playback(page, &position);
-    effects::use_answer_events(page, &section);
-    effects::use_lesson_attribute(page, &section);
-    effects::use_step_focus(page, &section, &position);
-    effects::use_scrolling(page, &text, &position);
+    effects::use_answer_events(page, &section_ref);
+    effects::use_lesson_attribute(page, &section_ref);
+    effects::use_step_focus(page, &section_ref, &position);
+    effects::use_scrolling(page, &text_ref, &position);
     let class = classes!(
         "story",
         page.run.story().has_questions().then_some("lesson"),
         (position.phase == Phase::Left).then_some("left"),
     );
     html! {
-        <section {class} part="story" aria-label={page.lang.say(Phrase::StoryTitle)} ref={section}>
-            { header(page, &position, placement.as_ref()) }
-            <div class="story-text" aria-live="polite" ref={text}>{ content::view(page, &position) }</div>
+        <section {class} part="story" aria-label={page.lang.say(Phrase::StoryTitle)} ref={section_ref}>
+            { render_header(page, &position, placement.as_ref()) }
+            <div class="story-text" aria-live="polite" ref={text_ref}>{ content::view(page, &position) }</div>
             { footer::view(page, &position, placement.as_ref()) }
         </section>
     }
 }
 
-fn header(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePlacement>) -> Html {
+fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePosition>) -> Html {
     let lang = page.lang;
     let story_title = page.run.with_player(|player| title(player.scenario(), lang).to_owned());
     let format_counter = |phrase: Phrase, index: usize, total: usize| {
         phrase.with("n", index as u64 + 1).with("all", total as u64).text(lang)
     };
-    let (current, last_reachable) =
-        (position.step_index.unwrap_or(0), page.run.story().with_lesson(|it, _| it.last_reachable()));
+    let (current_step, last_reachable_step) =
+        (position.step_index.unwrap_or(0), page.run.story().with_lesson(|lesson, _| lesson.last_reachable()));
     // Use the longer label in presenter mode, which hides the step dots that explain the bare numbers.
     let step_phrase = if page.is_presenting { Phrase::StoryStep } else { Phrase::StoryPlace };
-    let step_dot = |step: usize| {
+    let render_step_dot = |step: usize| {
         let label = format_counter(Phrase::StoryStep, step, position.step_count);
         html! {
-            <li class={classes!((step < current).then_some("been"), (step == current).then_some("current"))}>
+            <li class={classes!((step < current_step).then_some("been"), (step == current_step).then_some("current"))}>
                 <button type="button" aria-label={label.clone()} title={label}
-                    aria-current={(step == current).then_some("step")} disabled={step > last_reachable}
-                    onclick={on_click(page, Command::GoTo(step))}></button>
+                    aria-current={(step == current_step).then_some("step")} disabled={step > last_reachable_step}
+                    onclick={command_callback(page, Command::GoTo(step))}></button>
             </li>
         }
     };
@@ -115,7 +115,7 @@ fn header(page: &PageHandle, position: &StoryPosition, placement: Option<&Course
                 }
             </div>
             <div class="story-links">
-                if is_draft || page.parts.has_all() && page.parts.has_bar() {
+                if is_draft || page.parts.has_all() && page.parts.has_top_bar() {
                     <button type="button" class="text-button" title={lang.say(Strings::EditorOpen)}
                         onclick={page.callback(|page, _| page.edit_story())}>
                         { lang.say(if is_draft { Strings::EditorReturn } else { Strings::EditorEdit }) }</button>
@@ -127,8 +127,8 @@ fn header(page: &PageHandle, position: &StoryPosition, placement: Option<&Course
             </div>
             if position.follows_script() {
                 <div class="steps-bar">
-                    <ol>{ for (0..position.step_count).map(step_dot) }</ol>
-                    <span>{ format_counter(step_phrase, current, position.step_count) }</span>
+                    <ol>{ for (0..position.step_count).map(render_step_dot) }</ol>
+                    <span>{ format_counter(step_phrase, current_step, position.step_count) }</span>
                     if content::is_takeaway(page, position) {
                         <b>{ lang.say(Phrase::LessonTakeaway) }</b>
                     }
@@ -148,14 +148,14 @@ fn send_command(page: &PageHandle, command: Command) {
         });
         storage::save(&progress);
     }
-    page.run.story().command(command);
+    page.run.story().send(command);
     if matches!(command, Command::StartTask(_) | Command::Return) {
         // Reset the selected monitor, event and tool, which belonged to the previous run.
         page.dispatch(Change::RunLoaded);
     }
 }
 
-fn on_click(page: &PageHandle, command: Command) -> Callback<MouseEvent> {
+fn command_callback(page: &PageHandle, command: Command) -> Callback<MouseEvent> {
     page.callback(move |page, _| send_command(page, command))
 }
 

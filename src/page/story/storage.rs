@@ -30,13 +30,13 @@ pub(super) fn clear() {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct RecorderProps {
+pub(super) struct ProgressRecorderProps {
     pub(super) position: StoryPosition,
 }
 
 /// An invisible component that saves progress when a task is solved or the last step is reached.
 #[component]
-pub(super) fn Recorder(RecorderProps { position }: &RecorderProps) -> Html {
+pub(super) fn ProgressRecorder(ProgressRecorderProps { position }: &ProgressRecorderProps) -> Html {
     let page = use_page();
     use_effect_with(position.clone(), move |position| {
         let mut progress = load();
@@ -46,7 +46,7 @@ pub(super) fn Recorder(RecorderProps { position }: &RecorderProps) -> Html {
             save(&progress);
         } else if position.is_at_end()
             // An embedded story with no link to the Learn list stores nothing on the host site.
-            && (page.parts.has_bar() || page.run.story().has_questions())
+            && (page.parts.has_top_bar() || page.run.story().has_questions())
             && let Some(id) = course::entry_id(&page)
         {
             record_finished(&mut progress, &id);

@@ -29,7 +29,7 @@ const MIN_FULL_HEIGHT_PX: f32 = 90.0;
 const MIN_COMPACT_HEIGHT_PX: f32 = 52.0;
 
 /// Minimum height at which the timeline of a compared run has room for an axis.
-const MIN_ALIGNED_HEIGHT_PX: f32 = 40.0;
+const MIN_COMPARISON_HEIGHT_PX: f32 = 40.0;
 
 /// The minimum lane spacing in pixels at which labels do not overlap.
 const MIN_LABELED_LANE_SPACING_PX: f32 = 9.0;
@@ -44,14 +44,14 @@ pub(super) const MAX_QUESTION_PLAYHEAD_FRACTION: f32 = 0.45;
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct DrawMode {
     pub is_presenting: bool,
-    pub in_story: bool,
+    pub is_in_story: bool,
     pub is_question_open: bool,
     /// Whether the playhead is being dragged, in which case the view must not move.
     pub is_dragged: bool,
     /// The end of the time scale that two compared runs share, or `None` outside a comparison.
-    pub aligned_end: Option<Time>,
+    pub comparison_end: Option<Time>,
     /// Whether this is the timeline of the second of two compared runs.
-    pub is_second: bool,
+    pub is_second_run: bool,
     /// Whether the bar of election phases replaces the time axis.
     pub has_phase_axis: bool,
 }
@@ -63,17 +63,17 @@ pub(super) struct Viewport {
     /// The zoom factor, in millionths.
     pub zoom: u64,
     /// The scroll offset from time zero, in 256ths of a pixel.
-    pub left: i64,
+    pub scroll_x: i64,
 }
 
 /// Everything that affects the painted lanes. They are repainted only when it changes.
 #[derive(Clone, PartialEq)]
 struct PaintKey {
-    view: Viewport,
+    viewport: Viewport,
     size: (f32, f32),
     scale_revision: u32,
     last_event: u32,
-    until: Time,
+    run_end: Time,
     is_dense: bool,
     /// Whether the run is playing. Included so that pausing repaints everything: partial repaints can leave labels
     /// stale.
@@ -88,14 +88,14 @@ pub(super) struct TimelineRenderer {
     /// The run's counters `((loads, sources), forks)` when `data` was built. A change means that `data` must be
     /// rebuilt.
     data_version: Option<((u32, u32), u32)>,
-    pub view: Viewport,
+    pub viewport: Viewport,
     /// The bar of election phases, if it replaces the time axis. The viewport's zoom and scroll offset are then
     /// ignored.
     phase_bar: Option<PhaseBar>,
     pub(super) follows_playhead: bool,
-    pub(super) now: Time,
+    pub(super) last_playhead_time: Time,
     /// Whether all of a recording stays in view when the size or the scale changes.
-    pub(super) is_fitted: bool,
+    pub(super) is_zoomed_to_fit: bool,
     pub(super) mode: DrawMode,
     text_scale: f32,
     elements: TimelineElements,
@@ -114,7 +114,7 @@ pub(super) struct TimelineElements {
     /// Dims the area after the playhead.
     pub(super) future_shade: Marker,
     /// Hides the future while a question is open.
-    pub(super) cover: Marker,
+    pub(super) future_cover: Marker,
     /// Tells the style sheet where the lanes begin and end.
     pub(super) margins: Marker,
     pub(super) lane_names: Marker,
@@ -131,11 +131,11 @@ impl TimelineRenderer {
         Self {
             data: Facts::new(Vec::new(), Folding::default()),
             data_version: None,
-            view: Viewport { is_to_scale: false, zoom: ZOOM_ONE, left: 0 },
+            viewport: Viewport { is_to_scale: false, zoom: ZOOM_ONE, scroll_x: 0 },
             phase_bar: None,
             follows_playhead: true,
-            now: Time::ZERO,
-            is_fitted: false,
+            last_playhead_time: Time::ZERO,
+            is_zoomed_to_fit: false,
             mode: DrawMode::default(),
             text_scale: 0.9,
             elements,
@@ -160,8 +160,8 @@ impl TimelineRenderer {
     }
 
     /// Sets the sizes of both canvases, in CSS pixels.
-    pub(super) fn set_sizes(&mut self, lanes: (f32, f32), minimap: (f32, f32)) {
-        (self.elements.lanes.size, self.elements.minimap.size) = (lanes, minimap);
+    pub(super) fn set_sizes(&mut self, lanes_size: (f32, f32), minimap_size: (f32, f32)) {
+        (self.elements.lanes.size, self.elements.minimap.size) = (lanes_size, minimap_size);
         self.invalidate();
     }
 
@@ -171,21 +171,22 @@ impl TimelineRenderer {
     }
 
     pub(super) const fn set_mode(&mut self, mode: DrawMode) {
-        if self.mode.aligned_end.is_some() && mode.aligned_end.is_none() {
-            (self.view.zoom, self.follows_playhead) = (ZOOM_ONE, true);
+        if self.mode.comparison_end.is_some() && mode.comparison_end.is_none() {
+            (self.viewport.zoom, self.follows_playhead) = (ZOOM_ONE, true);
         }
         self.mode = mode;
     }
 
     pub(super) fn is_lanes_only(&self) -> bool {
-        let min_height = if self.mode.aligned_end.is_some() { MIN_ALIGNED_HEIGHT_PX } else { MIN_COMPACT_HEIGHT_PX };
+        let min_height =
+            if self.mode.comparison_end.is_some() { MIN_COMPARISON_HEIGHT_PX } else { MIN_COMPACT_HEIGHT_PX };
         self.elements.lanes.size.1 < min_height
     }
 
     fn style(&self) -> Style {
         match self.elements.lanes.size.1 {
-            _ if self.mode.aligned_end.is_some() => {
-                Style::Aligned { has_axis: self.mode.is_second && !self.is_lanes_only() }
+            _ if self.mode.comparison_end.is_some() => {
+                Style::Aligned { has_axis: self.mode.is_second_run && !self.is_lanes_only() }
             }
             _ if self.data.is_recorded() || self.is_lanes_only() || self.phase_bar.is_some() => Style::Full,
             _ if self.mode.is_presenting => Style::Bar,
@@ -200,22 +201,22 @@ impl TimelineRenderer {
     }
 
     /// Whether the timeline shows messages and marks, which can be selected.
-    pub(super) fn has_events(&self) -> bool {
+    pub(super) fn has_selectable_events(&self) -> bool {
         !self.is_overview() && !self.data.is_recorded()
     }
 
     pub(super) fn layout<'a>(&'a self, source: &'a dyn Source) -> Strip<'a> {
         let (width, height) = self.elements.lanes.size;
         let bounds = Room { width, height, text: self.text_scale, bare: self.is_lanes_only() };
-        let left = if self.phase_bar.is_some() { 0 } else { self.view.left };
+        let left = if self.phase_bar.is_some() { 0 } else { self.viewport.scroll_x };
         let layout = Strip::new(source, &self.data, self.scale(source), left, bounds, self.lang);
         layout.styled(self.style()).hiding_forecast(self.mode.is_question_open)
     }
 
     /// Returns the range and width of an exported image that matches the timeline, if the timeline is zoomable.
     fn export_view(&self) -> Option<(Window, f32)> {
-        let Viewport { is_to_scale, zoom, left } = self.view;
-        let window = Window { real_time: is_to_scale, zoom, left: Some(left) };
+        let Viewport { is_to_scale, zoom, scroll_x } = self.viewport;
+        let window = Window { real_time: is_to_scale, zoom, left: Some(scroll_x) };
         (!self.is_overview() && self.phase_bar.is_none() && self.width() > 0.0)
             .then(|| (window, still::width(self.width())))
     }
@@ -229,11 +230,13 @@ impl TimelineRenderer {
             return bar.scale(self.data.folding(), self.width(), source.end());
         }
         match self.style() {
-            Style::Full => Scale::new(self.data.folding(), !self.view.is_to_scale, self.view.zoom, source.end()),
-            Style::Aligned { .. } => {
-                Scale::new(self.data.folding(), false, self.view.zoom, self.mode.aligned_end.unwrap_or_default())
+            Style::Full => {
+                Scale::new(self.data.folding(), !self.viewport.is_to_scale, self.viewport.zoom, source.end())
             }
-            Style::Compact | Style::Bar => Scale::of_waits(self.data.folding(), self.view.zoom, source.end()),
+            Style::Aligned { .. } => {
+                Scale::new(self.data.folding(), false, self.viewport.zoom, self.mode.comparison_end.unwrap_or_default())
+            }
+            Style::Compact | Style::Bar => Scale::of_waits(self.data.folding(), self.viewport.zoom, source.end()),
         }
     }
 
@@ -249,7 +252,7 @@ impl TimelineRenderer {
         }
         let bar = self.mode.has_phase_axis.then(|| run.phases(|phases, player| PhaseBar::new(player, phases)));
         if bar.is_none() && self.phase_bar.is_some() {
-            (self.view.zoom, self.follows_playhead, self.now) = (ZOOM_ONE, true, Time::ZERO);
+            (self.viewport.zoom, self.follows_playhead, self.last_playhead_time) = (ZOOM_ONE, true, Time::ZERO);
         }
         if bar != self.phase_bar {
             self.phase_bar = bar;
@@ -259,7 +262,7 @@ impl TimelineRenderer {
 
     /// Highlights the causes and effects of `event`, or clears the highlight.
     pub(super) fn set_highlight(&mut self, player: &Player, event: Option<EventId>) {
-        let event = event.filter(|_| self.has_events());
+        let event = event.filter(|_| self.has_selectable_events());
         if self.highlight.as_ref().map(|(id, _)| *id) != event {
             self.highlight = event.map(|id| (id, Family::of(player, id)));
         }
@@ -289,11 +292,11 @@ impl TimelineRenderer {
         if self.data_version != Some(version) {
             self.data = source.new_facts();
             if self.data_version.is_none_or(|previous| previous.0 != version.0) {
-                self.view.left = 0;
-                self.view.zoom = ZOOM_ONE;
+                self.viewport.scroll_x = 0;
+                self.viewport.zoom = ZOOM_ONE;
                 self.follows_playhead = true;
-                self.is_fitted = self.data.is_recorded();
-                self.now = Time::ZERO;
+                self.is_zoomed_to_fit = self.data.is_recorded();
+                self.last_playhead_time = Time::ZERO;
             }
             self.data_version = Some(version);
 
@@ -307,7 +310,7 @@ impl TimelineRenderer {
         let ((width, height), now) = (self.elements.lanes.size, source.now());
         let layout = self.layout(source);
         let heights = layout.heights();
-        let x = layout.x(now).min(width + 20.0).max(-20.0);
+        let playhead_x = layout.x(now).min(width + 20.0).max(-20.0);
         let fades_future = source.end() > now && !run.first().is_recorded();
         let loop_range = run.loop_range().map(|(from, to)| {
             let x = layout.x(from).max(-4.0);
@@ -322,16 +325,18 @@ impl TimelineRenderer {
             set_length(element, "--above-lanes", top);
             set_length(element, "--below-lanes", bottom);
         });
-        self.elements.lane_names.update(Some((heights.pitch, 0.0)), |names, pitch, _| {
+        self.elements.lane_names.update(Some((heights.pitch, 0.0)), |names, lane_spacing, _| {
             let _ = names
                 .style()
-                .set_property("visibility", if pitch < MIN_LABELED_LANE_SPACING_PX { "hidden" } else { "" });
+                .set_property("visibility", if lane_spacing < MIN_LABELED_LANE_SPACING_PX { "hidden" } else { "" });
         });
         if self.mode.is_question_open || !run.is_playing() {
-            self.elements.cover.update(Some(((x + 1.0).max(0.0), 0.0)), |cover, x, _| set_length(cover, "left", x));
+            self.elements
+                .future_cover
+                .update(Some(((playhead_x + 1.0).max(0.0), 0.0)), |cover, x, _| set_length(cover, "left", x));
         }
-        self.elements.playhead.update(Some((x, 0.0)), set_extent);
-        self.elements.future_shade.update(fades_future.then_some((x, 0.0)), set_extent);
+        self.elements.playhead.update(Some((playhead_x, 0.0)), set_extent);
+        self.elements.future_shade.update(fades_future.then_some((playhead_x, 0.0)), set_extent);
         self.elements.loop_range.update(loop_range, set_extent);
         self.elements.event_ring.update(event_ring, set_position);
     }
@@ -343,11 +348,11 @@ impl TimelineRenderer {
         }
         let layout = self.layout(source);
         let key = PaintKey {
-            view: self.view,
+            viewport: self.viewport,
             size: canvas.size,
             scale_revision: self.data.moved(),
             last_event: self.data.upto(),
-            until: source.end(),
+            run_end: source.end(),
             is_dense: layout.ends_dense(),
             is_playing,
             highlight: self.highlight.as_ref().map(|(id, _)| *id),
@@ -356,18 +361,18 @@ impl TimelineRenderer {
         };
         let width = canvas.size.0;
         let repaint_from_x = match &self.last_paint {
-            Some(painted) if *painted == key => width,
-            Some(painted) => {
-                let extended_key = PaintKey { last_event: key.last_event, until: key.until, ..painted.clone() };
-                let (old_end, new_end) = (layout.x(painted.until), layout.x(key.until));
+            Some(last_paint) if *last_paint == key => width,
+            Some(last_paint) => {
+                let extended_key = PaintKey { last_event: key.last_event, run_end: key.run_end, ..last_paint.clone() };
+                let (old_end_x, new_end_x) = (layout.x(last_paint.run_end), layout.x(key.run_end));
                 if extended_key != key || !is_playing {
                     0.0
-                } else if new_end - old_end < GROWTH_STEP_PX && painted.last_event + 40 > key.last_event {
+                } else if new_end_x - old_end_x < GROWTH_STEP_PX && last_paint.last_event + 40 > key.last_event {
                     width
                 } else if self.has_fixed_axis() {
                     0.0
                 } else {
-                    layout.live_from(painted.until) - REPAINT_MARGIN_PX
+                    layout.live_from(last_paint.run_end) - REPAINT_MARGIN_PX
                 }
             }
             None => 0.0,
@@ -377,8 +382,8 @@ impl TimelineRenderer {
         }
         let repaint_from_x = repaint_from_x.max(0.0);
         let mut shapes = layout.draw(repaint_from_x, width, self.highlight.is_some());
-        if let Some((_, related)) = &self.highlight {
-            shapes.extend(layout.family(related, repaint_from_x, width).shapes(false));
+        if let Some((_, related_events)) = &self.highlight {
+            shapes.extend(layout.family(related_events, repaint_from_x, width).shapes(false));
         }
         canvas.paint(&shapes, (repaint_from_x, width));
         self.last_paint = Some(key);
@@ -397,24 +402,24 @@ impl TimelineRenderer {
         let duration = Time(if is_recorded { end_us } else { end_us.next_multiple_of(rounding_us.max(1_000_000)) });
         let (width, height) = canvas.size;
         let scale = minimap_scale(&self.data, width, duration);
-        let x_of = |at| scale.x(at) as f32 / SUB as f32;
-        let key = (duration, canvas.size, x_of(Time(end_us)) as i32);
-        let painted_x = match self.last_minimap_paint {
-            Some(painted) if (painted.0, painted.1) == (key.0, key.1) => painted.2,
+        let time_to_x = |at| scale.x(at) as f32 / SUB as f32;
+        let key = (duration, canvas.size, time_to_x(Time(end_us)) as i32);
+        let painted_until_x = match self.last_minimap_paint {
+            Some(last_paint) if (last_paint.0, last_paint.1) == (key.0, key.1) => last_paint.2,
             _ => i32::MIN,
         };
         // Only the end of the run changes, so paint just the new pixels.
-        if painted_x != key.2 {
+        if painted_until_x != key.2 {
             let bounds = Room { width, height, text: self.text_scale, bare: true };
             let layout = Strip::new(source, &self.data, scale, 0, bounds, self.lang);
-            let repaint_from_x = (painted_x.max(2) - 2) as f32;
+            let repaint_from_x = (painted_until_x.max(2) - 2) as f32;
             let shapes = layout.picture(repaint_from_x, width).shapes(false);
             canvas.paint(&shapes, (repaint_from_x, width));
             self.last_minimap_paint = Some(key);
         }
         let layout = self.layout(source);
         let (from, to) = (layout.time(0.0), layout.time(self.width()));
-        let visible_range = (x_of(from), (x_of(to) - x_of(from)).max(4.0));
+        let visible_range = (time_to_x(from), (time_to_x(to) - time_to_x(from)).max(4.0));
         self.elements.viewport_outline.update(Some(visible_range), set_extent);
     }
 

@@ -32,7 +32,7 @@ const MAX_FULL_NAME_CHARS: usize = 5;
 #[derive(PartialEq, Properties)]
 pub struct TimelineProps {
     /// The headline at the current instant, for screen readers.
-    pub verdict: String,
+    pub headline: String,
     /// Content drawn over the lanes and the axis, from the playhead to the right edge, to hide the future.
     pub cover: Html,
 }
@@ -44,7 +44,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let root = use_node_ref();
     let controller = use_mut_ref(|| None::<(Rc<TimelineController>, Observers)>);
     {
-        let (page, root, verdict) = (page.clone(), root.clone(), props.verdict.clone());
+        let (page, root, headline) = (page.clone(), root.clone(), props.headline.clone());
         use_effect(move || {
             let mut controller = controller.borrow_mut();
             if controller.is_none() {
@@ -52,7 +52,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                     root.cast().and_then(|root| TimelineController::attach(&root, page.run.clone(), page.ui.clone()));
             }
             if let Some((controller, _)) = &*controller {
-                controller.update(page.ui.clone(), &verdict);
+                controller.update(page.ui.clone(), &headline);
             }
         });
     }
@@ -60,7 +60,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let monitor_count = page.run.scene().monitors.iter().filter(|mon| mon.exists()).count();
     let lane_total =
         if page.run.is_recorded() { page.run.scene().monitors.len() } else { page.run.with_player(lane_count) };
-    let names = use_memo((revision.loads, revision.sources, page.selected, monitor_count, lane_total), |_| {
+    let name_labels = use_memo((revision.loads, revision.sources, page.selected, monitor_count, lane_total), |_| {
         lane_labels(&page, lane_total)
     });
     // Disable seeking while a question is open, because it could reveal the answer.
@@ -75,7 +75,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             if let Some(run) = &run_label {
                 <span class="run-name" aria-hidden="true">{ run }</span>
             }
-            <ul class="names" aria-hidden="true">{ (*names).clone() }</ul>
+            <ul class="names" aria-hidden="true">{ (*name_labels).clone() }</ul>
             <div class="track">
                 <div class="lanes" tabindex="0" role="slider" aria-valuemin="0"
                     aria-label={label.text(page.lang)} aria-disabled={is_locked.then_some("true")}>
@@ -108,7 +108,7 @@ pub fn has_phase_axis(page: &PageHandle) -> bool {
 
 fn lane_labels(page: &PageHandle, lane_total: usize) -> Html {
     let scene = page.run.scene();
-    let name = |id: MonId, name: &str| match name.len() {
+    let label_text = |id: MonId, name: &str| match name.len() {
         ..=MAX_FULL_NAME_CHARS => ["mon.", name].concat(),
         _ if page.run.is_recorded() => name.to_owned(),
         _ => page.run.with_player(|player| short_name(player, id)),
@@ -116,7 +116,7 @@ fn lane_labels(page: &PageHandle, lane_total: usize) -> Html {
     let monitors = scene.monitors.iter().take(lane_total).filter(|_| lane_total <= MAX_LABELED_LANES);
     let render_label = |mon: &MonScene| {
         let class = (page.selected == Some(mon.id)).then_some("sel");
-        html! { <li {class}>{ mon.exists().then(|| name(mon.id, &mon.name)) }</li> }
+        html! { <li {class}>{ mon.exists().then(|| label_text(mon.id, &mon.name)) }</li> }
     };
     monitors.map(render_label).collect()
 }

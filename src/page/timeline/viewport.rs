@@ -10,10 +10,10 @@ use super::canvas::{FIT_STEP_PX, MAX_QUESTION_PLAYHEAD_FRACTION, TimelineRendere
 impl TimelineRenderer {
     /// Switches between linear and compressed time. A switch resets the zoom and scrolls to the playhead.
     pub(super) fn set_to_scale(&mut self, source: &dyn Source, is_to_scale: bool) {
-        if self.view.is_to_scale != is_to_scale {
-            self.view.is_to_scale = is_to_scale;
-            self.view.zoom = ZOOM_ONE;
-            self.is_fitted = self.data.is_recorded();
+        if self.viewport.is_to_scale != is_to_scale {
+            self.viewport.is_to_scale = is_to_scale;
+            self.viewport.zoom = ZOOM_ONE;
+            self.is_zoomed_to_fit = self.data.is_recorded();
             self.scroll_to(source, source.now(), 0.6);
         }
     }
@@ -22,27 +22,27 @@ impl TimelineRenderer {
     pub(super) fn zoom(&mut self, source: &dyn Source, x: f32, factor_milli: u64) {
         let at = self.layout(source).time(x);
         let min_zoom = self.fit_zoom(source);
-        self.view.zoom = (self.view.zoom * factor_milli).div_ceil(1_000).min(ZOOM_MAX).max(min_zoom);
-        self.is_fitted = self.data.is_recorded() && self.view.zoom == min_zoom;
-        self.view.left = self.scale(source).x(at) - (x * SUB as f32) as i64;
+        self.viewport.zoom = (self.viewport.zoom * factor_milli).div_ceil(1_000).min(ZOOM_MAX).max(min_zoom);
+        self.is_zoomed_to_fit = self.data.is_recorded() && self.viewport.zoom == min_zoom;
+        self.viewport.scroll_x = self.scale(source).x(at) - (x * SUB as f32) as i64;
         self.clamp_scroll(source);
     }
 
     pub(super) fn zoom_to_fit(&mut self, source: &dyn Source) {
-        self.view.zoom = self.fit_zoom(source);
-        self.view.left = 0;
+        self.viewport.zoom = self.fit_zoom(source);
+        self.viewport.scroll_x = 0;
         self.follows_playhead = true;
-        self.is_fitted = self.data.is_recorded();
+        self.is_zoomed_to_fit = self.data.is_recorded();
     }
 
     fn fit_zoom(&self, source: &dyn Source) -> u64 {
-        let (is_compressed, until) = (!self.view.is_to_scale, source.end());
+        let (is_compressed, run_end) = (!self.viewport.is_to_scale, source.end());
         let compute_zoom = if self.data.is_recorded() { Scale::filling } else { Scale::fitting };
-        compute_zoom(self.data.folding(), is_compressed, self.width() - 8.0, until)
+        compute_zoom(self.data.folding(), is_compressed, self.width() - 8.0, run_end)
     }
 
     pub(super) fn pan(&mut self, source: &dyn Source, offset_px: f32) {
-        self.view.left += (offset_px * SUB as f32) as i64;
+        self.viewport.scroll_x += (offset_px * SUB as f32) as i64;
         self.clamp_scroll(source);
         self.follows_playhead = self.is_playhead_visible(source);
     }
@@ -55,14 +55,14 @@ impl TimelineRenderer {
     fn clamp_scroll(&mut self, source: &dyn Source) {
         let end_x = self.scale(source).x(source.end());
         let viewport_width = (self.width() * SUB as f32) as i64;
-        let min_visible = if self.data.is_recorded() { viewport_width - 8 * SUB } else { viewport_width / 2 };
-        self.view.left = self.view.left.min(end_x - min_visible).max(0);
+        let min_visible_width = if self.data.is_recorded() { viewport_width - 8 * SUB } else { viewport_width / 2 };
+        self.viewport.scroll_x = self.viewport.scroll_x.min(end_x - min_visible_width).max(0);
     }
 
     /// Scrolls so that the time `at` is at `fraction` of the width.
     pub(super) fn scroll_to(&mut self, source: &dyn Source, at: Time, fraction: f32) {
         let x = self.scale(source).x(at);
-        self.view.left = x - (self.width() * fraction * SUB as f32) as i64;
+        self.viewport.scroll_x = x - (self.width() * fraction * SUB as f32) as i64;
         self.clamp_scroll(source);
         self.follows_playhead = self.is_playhead_visible(source);
     }
@@ -78,12 +78,12 @@ impl TimelineRenderer {
             return;
         }
         let now = source.now();
-        if let Some(end) = self.mode.aligned_end {
-            self.view.zoom = Scale::filling(self.data.folding(), false, width - 8.0, end);
-            self.view.left = 0;
+        if let Some(end) = self.mode.comparison_end {
+            self.viewport.zoom = Scale::filling(self.data.folding(), false, width - 8.0, end);
+            self.viewport.scroll_x = 0;
             return;
         }
-        if self.is_fitted || self.is_lanes_only() && self.data.is_recorded() {
+        if self.is_zoomed_to_fit || self.is_lanes_only() && self.data.is_recorded() {
             self.zoom_to_fit(source);
         } else if self.is_overview() {
             if !self.mode.is_dragged {
@@ -93,25 +93,26 @@ impl TimelineRenderer {
         }
         // Record the playhead's time only after the early returns. It then counts as having moved when a comparison or
         // an overview ends, and the view scrolls to it.
-        let has_moved = std::mem::replace(&mut self.now, now) != now;
+        let has_moved = std::mem::replace(&mut self.last_playhead_time, now) != now;
         let x = self.layout(source).x(now);
         if self.follows_playhead && has_moved {
             let max_x = if is_playing && !self.data.is_recorded() { width * 0.92 } else { width };
             if x > max_x || x < 0.0 {
                 let fraction = match x {
                     x if x < 0.0 => 0.5,
-                    _ if is_playing || self.mode.in_story => 0.6,
+                    _ if is_playing || self.mode.is_in_story => 0.6,
                     _ => 0.85,
                 };
                 self.scroll_to(source, now, fraction);
             }
             if !self.mode.is_dragged {
-                self.view.left = self.view.left.max(self.scale(source).x(self.start_time(now)));
+                self.viewport.scroll_x = self.viewport.scroll_x.max(self.scale(source).x(self.start_time(now)));
             }
         }
         let x = self.layout(source).x(now);
         if self.mode.is_question_open && !(0.0..=width * MAX_QUESTION_PLAYHEAD_FRACTION).contains(&x) {
-            self.view.left = (self.scale(source).x(now) - (width * MAX_QUESTION_PLAYHEAD_FRACTION) as i64 * SUB).max(0);
+            self.viewport.scroll_x =
+                (self.scale(source).x(now) - (width * MAX_QUESTION_PLAYHEAD_FRACTION) as i64 * SUB).max(0);
         }
     }
 
@@ -119,7 +120,7 @@ impl TimelineRenderer {
     /// marked event.
     fn start_time(&self, now: Time) -> Time {
         let has_later_mark = |end: &Time| self.data.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
-        self.data.startup_end().filter(|end| self.mode.in_story && has_later_mark(end)).unwrap_or_default()
+        self.data.startup_end().filter(|end| self.mode.is_in_story && has_later_mark(end)).unwrap_or_default()
     }
 
     /// Zooms so that the whole run fits, up to the deadline of the last timeout shown.
@@ -129,10 +130,10 @@ impl TimelineRenderer {
             true => (source.now(), self.width() * MAX_QUESTION_PLAYHEAD_FRACTION),
             false => (source.end().max(wait_end.unwrap_or_default()), self.width() - 8.0),
         };
-        self.view.zoom = ZOOM_ONE;
+        self.viewport.zoom = ZOOM_ONE;
         let scale = self.scale(source);
         let needed_width = ((scale.x(to) - scale.x(from)) / SUB / FIT_STEP_PX + 1) * FIT_STEP_PX;
-        self.view.zoom = (width.max(1.0) as u64 * ZOOM_ONE / needed_width.max(1) as u64).clamp(ZOOM_MIN, ZOOM_ONE);
-        self.view.left = self.scale(source).x(from);
+        self.viewport.zoom = (width.max(1.0) as u64 * ZOOM_ONE / needed_width.max(1) as u64).clamp(ZOOM_MIN, ZOOM_ONE);
+        self.viewport.scroll_x = self.scale(source).x(from);
     }
 }

@@ -15,12 +15,12 @@ use crate::page::widgets::focus;
 
 /// Whether the run on the stage is a simulation of the user's cluster.
 pub fn is_simulating(page: &PageHandle) -> bool {
-    page.view == View::Run && page.run.with_player(|player| is_users_cluster(page, player.scenario()))
+    page.view == View::Run && page.run.with_player(|player| is_real_cluster(page, player.scenario()))
 }
 
 /// Whether a scenario was imported from a real cluster, or made from its logs.
-pub fn is_users_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
-    scenario.origin != Origin::Written || page.case.derived_keys.contains(&cluster_key(scenario))
+pub fn is_real_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
+    scenario.origin != Origin::Written || page.case.derived_cluster_keys.contains(&cluster_key(scenario))
 }
 
 /// Whether the loaded scenario was derived from the open case.
@@ -34,8 +34,8 @@ pub fn run_belongs_to_case(page: &PageHandle) -> bool {
 pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
     let Ok(scenario) = read(&simulation.scenario) else { return };
     page.run.show_recording(None);
-    page.show(scenario, Time::from_ms(simulation.at_ms));
-    page.dispatch(Change::Case(CaseChange::Simulate(simulation.label.clone(), page.run.revision().loads)));
+    page.open_playing(scenario, Time::from_ms(simulation.at_ms));
+    page.dispatch(Change::Case(CaseChange::SimulationStarted(simulation.label.clone(), page.run.revision().loads)));
 }
 
 /// Labels the run as a simulation of the user's cluster, and links back to the report.

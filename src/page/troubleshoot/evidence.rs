@@ -61,7 +61,7 @@ pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
     }
 }
 
-pub(super) fn section(page: &PageHandle, open_case: &OpenCase) -> Html {
+pub(super) fn render_section(page: &PageHandle, open_case: &OpenCase) -> Html {
     let evidence = &open_case.evidence;
     // Hide the files of an anonymized report, because their names can identify a cluster.
     let shows_files = evidence.is_from_user() && !page.case.is_anonymous;
@@ -88,12 +88,12 @@ pub(super) fn section(page: &PageHandle, open_case: &OpenCase) -> Html {
 fn file_row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Html {
     let files = files.to_vec();
     let onclick = page.callback(move |page, _: MouseEvent| {
-        let mut remaining = files.clone();
-        remaining.remove(index);
-        let change = if remaining.is_empty() {
+        let mut remaining_files = files.clone();
+        remaining_files.remove(index);
+        let change = if remaining_files.is_empty() {
             CaseChange::Close
         } else {
-            Submission::new(SubmissionCause::FileRemoved, remaining).into()
+            Submission::new(SubmissionCause::FileRemoved, remaining_files).into()
         };
         page.dispatch(Change::Case(change));
     });
@@ -112,21 +112,21 @@ fn file_row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Htm
 pub(super) fn submission_note(page: &PageHandle, open_case: &OpenCase) -> Html {
     let (evidence, lang) = (&open_case.evidence, page.lang);
     let is_mergeable = evidence.starts_case() && page.case.example().is_none();
-    let previous = page.case.previous.as_ref().filter(|_| is_mergeable).map_or(&[][..], |previous| &previous.files);
+    let previous_files = page.case.previous.as_ref().filter(|_| is_mergeable).map_or(&[][..], |case| &case.files);
     let phrase = match evidence.cause {
         SubmissionCause::Example(_) => Phrase::CaseIsExample,
         SubmissionCause::FilesAdded(_) => Phrase::CaseAdded,
-        _ if !previous.is_empty() => Phrase::CaseStarted,
+        _ if !previous_files.is_empty() => Phrase::CaseStarted,
         _ => return Html::default(),
     };
-    let files = [previous, &evidence.files].concat();
+    let files = [previous_files, &evidence.files].concat();
     let on_merge = page.callback(move |page, _: MouseEvent| {
         page.dispatch(Change::Case(Submission::new(SubmissionCause::FilesAdded(0), files.clone()).into()));
     });
     html! {
         <>
             <b>{ lang.say(phrase) }</b>{ " " }
-            if !previous.is_empty() {
+            if !previous_files.is_empty() {
                 <button type="button" class="link" onclick={on_merge}>{ lang.say(Phrase::CaseMerge) }</button>{ " " }
             }
         </>

@@ -9,21 +9,28 @@ use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::parts::steps;
+use super::parts::render_steps;
 use crate::page::browser::{scripts, scroll_into_view};
 use crate::page::stage::svg::provenance_mark;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
 
-pub(super) fn list(page: &PageHandle, entries: &[Entry]) -> Html {
-    html! { if !entries.is_empty() { <ul class="findings">{ for entries.iter().map(|it| entry(page, it)) }</ul> } }
+pub(super) fn render_list(page: &PageHandle, entries: &[Entry]) -> Html {
+    html! {
+        if !entries.is_empty() {
+            <ul class="findings">{ for entries.iter().map(|entry| render_entry(page, entry)) }</ul>
+        }
+    }
 }
 
 /// Renders a list with one line per finding: its severity and title.
-pub(super) fn summary(entries: &[Entry], lang: Lang) -> Html {
-    let line = |entry: &Entry| html! { <li><b>{ severity_label(entry, lang) }</b>{ with_code(&entry.title) }</li> };
+pub(super) fn render_summary(entries: &[Entry], lang: Lang) -> Html {
+    let render_line =
+        |entry: &Entry| html! { <li><b>{ severity_label(entry, lang) }</b>{ with_code(&entry.title) }</li> };
     html! {
-        <ul class="finding-summary" aria-label={lang.say(Phrase::CaseFindings)}>{ for entries.iter().map(line) }</ul>
+        <ul class="finding-summary" aria-label={lang.say(Phrase::CaseFindings)}>
+            { for entries.iter().map(render_line) }
+        </ul>
     }
 }
 
@@ -33,7 +40,7 @@ fn severity_label(entry: &Entry, lang: Lang) -> Html {
     html! { <><span {class}>{ severity.label(lang) }</span>{ " · " }</> }
 }
 
-fn entry(page: &PageHandle, entry: &Entry) -> Html {
+fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
     let lang = page.lang;
     let provenance = match entry.confidence {
         Confidence::Observed => Known::InLog,
@@ -64,8 +71,8 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
             if let Some(likely) = &entry.likely {
                 <p>{ with_code(&Phrase::CaseLikely.with("likely", likely).text(lang)) }</p>
             }
-            { quotes(entry, lang) }
-            { steps(&entry.next) }
+            { render_quotes(entry, lang) }
+            { render_steps(&entry.next) }
             { entry.learn_more.as_ref().and_then(|links| learn_more_links(links, lang)).unwrap_or_default() }
         </li>
     }
@@ -74,25 +81,25 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
 /// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
 /// if a bundler has renamed the page's files.
 fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
-    let (folder, lang_tag) = (scripts::site_folder()?, lang.tag());
+    let (folder, lang_tag) = (scripts::asset_base_url()?, lang.tag());
     let lesson = LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: lang_tag.to_owned() };
-    let link = |name: &str, value: &str, label: Phrase| {
+    let render_link = |name: &str, value: &str, label: Phrase| {
         let href = format!("{folder}index.html#{name}={value}&lang={lang_tag}");
         html! { <a {href} target="_blank" rel="noopener">{ lang.say(label) }</a> }
     };
     Some(html! {
         <p>
-            { link("scenario", &format!("{}&notes=wait", links.story), Phrase::CaseWatchStory) }
+            { render_link("scenario", &format!("{}&notes=wait", links.story), Phrase::CaseWatchStory) }
             { " · " }
-            { link("src", &lesson.url(), Phrase::CaseTakeLesson) }
+            { render_link("src", &lesson.url(), Phrase::CaseTakeLesson) }
         </p>
     })
 }
 
 /// Renders the quoted evidence, collapsed to a preview of its first line.
-fn quotes(entry: &Entry, lang: Lang) -> Html {
+fn render_quotes(entry: &Entry, lang: Lang) -> Html {
     let Some(first_quote) = entry.evidence.first() else { return Html::default() };
-    let quote = |quote: &Quote| {
+    let render_quote = |quote: &Quote| {
         html! {
             <li><small>{ quote.location() }{ " " }{ quote.repetitions(lang) }</small><code>{ &quote.text }</code></li>
         }
@@ -103,7 +110,7 @@ fn quotes(entry: &Entry, lang: Lang) -> Html {
                 { evidence_label(entry, lang) }
                 <code aria-hidden="true">{ &first_quote.text }</code>
             </summary>
-            <ul>{ for entry.evidence.iter().map(quote) }</ul>
+            <ul>{ for entry.evidence.iter().map(render_quote) }</ul>
         </details>
     }
 }

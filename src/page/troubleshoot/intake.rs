@@ -18,7 +18,9 @@ use crate::page::state::{Change, Notice, PageHandle, View};
 pub fn open_transfer(page: &PageHandle, data: &DataTransfer) {
     match data.files().filter(|files| files.length() > 0) {
         Some(files) => open_files(page, collect_files(&files)),
-        None => data.get_data("text/plain").iter().filter(|it| !it.is_empty()).for_each(|it| open_text(page, it)),
+        None => {
+            data.get_data("text/plain").iter().filter(|text| !text.is_empty()).for_each(|text| open_text(page, text))
+        }
     }
 }
 
@@ -67,20 +69,20 @@ fn try_open_scenario(page: &PageHandle, text: &str) -> bool {
 }
 
 pub(super) fn open_scenario(page: &PageHandle, mut scenario: Scenario, remarks: Vec<String>) {
-    let (at, notice) = prepare_document(&mut scenario, page.lang);
+    let (start_time, notice) = prepare_document(&mut scenario, page.lang);
     let mut lines = notice.map_or_else(Vec::new, |notice| notice.lines);
     lines.extend(remarks.into_iter().map(Line::plain));
     page.run.show_recording(None);
-    page.open(scenario, at);
-    page.dispatch(Change::Case(CaseChange::Finish(Vec::new())));
+    page.open(scenario, start_time);
+    page.dispatch(Change::Case(CaseChange::FinishReading(Vec::new())));
     page.dispatch(Change::Notice((!lines.is_empty()).then_some(Notice { is_error: false, lines })));
 }
 
 /// Returns the evidence files that the user supplied, including those still being read.
 fn user_files(page: &PageHandle) -> &[File] {
-    let open_evidence = page.case.open.as_ref().map(|open_evidence| &open_evidence.evidence);
-    let latest = page.case.pending.as_ref().or(open_evidence).filter(|evidence| evidence.is_from_user());
-    latest.map_or(&[], |evidence| &evidence.files)
+    let open_evidence = page.case.open.as_ref().map(|open_case| &open_case.evidence);
+    let latest_submission = page.case.pending.as_ref().or(open_evidence).filter(|evidence| evidence.is_from_user());
+    latest_submission.map_or(&[], |evidence| &evidence.files)
 }
 
 /// Returns the files that new evidence is added to. If the current case is not in view, returns none, so that a new
@@ -96,8 +98,11 @@ fn submit(page: &PageHandle, new_files: Vec<File>) {
     let submission = if existing_files.is_empty() {
         Submission::new(SubmissionCause::NewCase, new_files)
     } else {
-        let mut files: Vec<File> =
-            existing_files.iter().filter(|file| !new_files.iter().any(|it| is_same_file(it, file))).cloned().collect();
+        let mut files: Vec<File> = existing_files
+            .iter()
+            .filter(|file| !new_files.iter().any(|new_file| is_same_file(new_file, file)))
+            .cloned()
+            .collect();
         let cause = SubmissionCause::FilesAdded(files.len());
         files.extend(new_files);
         Submission::new(cause, files)
@@ -109,7 +114,7 @@ fn submit(page: &PageHandle, new_files: Vec<File>) {
 /// the time when the simulation matches its status output.
 pub fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
     let remarks = scenario.remarks();
-    let printed_state_at = as_printed(scenario).map(|(printed_state_at, _)| printed_state_at);
+    let imported_state_time = as_printed(scenario).map(|(at, _)| at);
     let mut lines: Vec<Line> = remarks.iter().map(|remark| Line::plain(remark.text(lang))).collect();
     let engine_version = scenario.engine.unwrap_or(ENGINE);
     if engine_version != ENGINE {
@@ -118,5 +123,5 @@ pub fn prepare_document(scenario: &mut Scenario, lang: Lang) -> (Time, Option<No
     }
     let notice = (!lines.is_empty()).then_some(Notice { is_error: false, lines });
     let is_fresh_import = matches!(scenario.origin, Origin::Ceph { .. }) && scenario.engine.is_none();
-    (printed_state_at.unwrap_or(if is_fresh_import { NO_LEADER_AT } else { Time::ZERO }), notice)
+    (imported_state_time.unwrap_or(if is_fresh_import { NO_LEADER_AT } else { Time::ZERO }), notice)
 }

@@ -13,7 +13,7 @@ use super::intake::{prepare_document, text_file};
 use super::worker::use_worker;
 use super::{local_files, storage};
 use crate::page::state::case::{CaseChange, OpenCase, Shared, Submission, SubmissionCause};
-use crate::page::state::{Change, Pace, PageHandle, View};
+use crate::page::state::{Change, PageHandle, UpdateRate, View};
 
 /// Keeps the case in sync with the rest of the page. Called once, by `App`.
 #[hook]
@@ -25,7 +25,7 @@ pub fn use_case(page: &PageHandle, standalone: bool) {
     let was_open = use_mut_ref(|| false);
     use_effect_with(
         (state.open.clone(), state.chosen_method, state.is_anonymous),
-        move |(open, method, is_anonymous)| match (was_open.replace(open.is_some()), open) {
+        move |(open_case, method, is_anonymous)| match (was_open.replace(open_case.is_some()), open_case) {
             (_, Some(_)) if standalone => storage::save_options(*method, *is_anonymous),
             (true, None) if standalone => storage::clear(),
             _ => {}
@@ -51,19 +51,22 @@ fn use_automatic_cases(page: &PageHandle, standalone: bool) {
             return local_files::open(&page, token);
         }
         let is_imported = page.run.with_player(|player| player.scenario().origin != Origin::Written);
-        let keeps_run = document.filter(|_| is_imported);
+        let stays_in_run_view = document.filter(|_| is_imported);
         let key = page.run.with_player(|player| cluster_key(player.scenario()));
         let is_idle = page.case.open.is_none() && !page.case.is_busy();
         let saved_case = (standalone && is_idle && (is_first_render || *is_shown)).then(storage::load).flatten();
         // Restore the saved case only if no document was imported: the saved evidence may be outdated, even for the
         // same cluster.
-        let saved_case =
-            saved_case.filter(|saved_case| keeps_run.is_none() && (*is_shown || saved_case.keys.contains(&key)));
+        let saved_case = saved_case
+            .filter(|saved_case| stays_in_run_view.is_none() && (*is_shown || saved_case.keys.contains(&key)));
         if let Some(saved_case) = saved_case {
             saved_case.restore(&page);
-        } else if let Some(keeps_run) = keeps_run {
+        } else if let Some(stays_in_run_view) = stays_in_run_view {
             diagnose_run(&page, text);
-            if !keeps_run && page.parts.has_all() && page.run.with_player(|player| opens_report(player.scenario())) {
+            if !stays_in_run_view
+                && page.parts.has_all()
+                && page.run.with_player(|player| opens_report(player.scenario()))
+            {
                 page.dispatch(Change::View(View::Troubleshoot));
             }
         }
@@ -92,20 +95,20 @@ pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
 fn use_case_recording(page: &PageHandle) {
     // The case that was shown last, and the position in its recording.
     let shown_case = use_mut_ref(|| None::<Shared<OpenCase>>);
-    let position = use_memo(page.case.open.clone(), |_| Cell::new(None::<Time>));
+    let playback_position = use_memo(page.case.open.clone(), |_| Cell::new(None::<Time>));
     let page = page.clone();
-    let open = page.case.open.clone().filter(|_| page.view == View::Troubleshoot);
-    use_effect_with((open, page.case.is_anonymous), move |(open, _)| {
+    let open_case = page.case.open.clone().filter(|_| page.view == View::Troubleshoot);
+    use_effect_with((open_case, page.case.is_anonymous), move |(open_case, _)| {
         let run = page.run.clone();
-        let position_tracker = open.as_ref().map(|open| {
-            let is_new_case = shown_case.replace(Some(open.clone())).as_ref() != Some(open);
-            load_scenario(&page, is_new_case && !open.evidence.is_automatic() || page.case.simulation.is_some());
+        let position_tracker = open_case.as_ref().map(|open_case| {
+            let is_new_case = shown_case.replace(Some(open_case.clone())).as_ref() != Some(open_case);
+            load_scenario(&page, is_new_case && !open_case.evidence.is_automatic() || page.case.simulation.is_some());
             run.show_recording(page.case.recording().cloned());
-            position.get().filter(|_| run.is_recorded()).into_iter().for_each(|at| run.go_to(at));
+            playback_position.get().filter(|_| run.is_recorded()).into_iter().for_each(|at| run.go_to(at));
             // Save the position continuously, because other code may hide the recording before this effect's cleanup
             // runs.
-            page.run.subscribe(Pace::Countdown, move || {
-                position.set(run.is_recorded().then(|| run.now()).or(position.get()))
+            page.run.subscribe(UpdateRate::Countdown, move || {
+                playback_position.set(run.is_recorded().then(|| run.now()).or(playback_position.get()))
             })
         });
         move || {

@@ -21,7 +21,7 @@ pub(super) fn token_from_url() -> Option<String> {
 }
 
 pub(super) fn open(page: &PageHandle, token: String) {
-    page.dispatch(Change::Case(CaseChange::Downloading));
+    page.dispatch(Change::Case(CaseChange::DownloadStarted));
     let page = page.clone();
     spawn_local(async move {
         match download(&token).await {
@@ -29,7 +29,7 @@ pub(super) fn open(page: &PageHandle, token: String) {
             failure => {
                 let message = failure.err().and_then(|error| error.as_string());
                 let message = message.unwrap_or_else(|| page.lang.owned(Phrase::CaseNoServer));
-                page.dispatch(Change::Case(CaseChange::Finish(vec![message])));
+                page.dispatch(Change::Case(CaseChange::FinishReading(vec![message])));
             }
         }
     });

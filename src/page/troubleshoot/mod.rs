@@ -22,7 +22,7 @@ use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{focus, icon_button};
 use crate::page::widgets::with_code;
-pub use banner::{SimulationBanner, is_simulating, is_users_cluster, run_belongs_to_case};
+pub use banner::{SimulationBanner, is_real_cluster, is_simulating, run_belongs_to_case};
 pub use intake::{open_transfer, prepare_document};
 pub use lifecycle::{opens_report, use_case};
 
@@ -31,7 +31,8 @@ pub use lifecycle::{opens_report, use_case};
 pub fn Troubleshoot() -> Html {
     let page = &use_page();
     // Hide the start screen while a case loads automatically, or it would flash briefly.
-    let is_loading = page.case.is_downloading || page.case.pending.as_ref().is_some_and(|it| it.is_automatic());
+    let is_loading =
+        page.case.is_downloading || page.case.pending.as_ref().is_some_and(|submission| submission.is_automatic());
     let (root, has_open_case) = (use_node_ref(), page.case.open.is_some());
     let had_open_case = use_mut_ref(|| has_open_case);
     use_element(&root, has_open_case, move |root: Element| {
@@ -42,7 +43,7 @@ pub fn Troubleshoot() -> Html {
     });
     html! {
         <div class="troubleshoot" ref={root}>
-            if !page.parts.has_bar() {
+            if !page.parts.has_top_bar() {
                 <button type="button" class="line case-close" onclick={page.on_click(Change::View(View::Run))}>
                     { page.lang.say(Phrase::PageClose) }
                 </button>
@@ -54,7 +55,7 @@ pub fn Troubleshoot() -> Html {
             if page.case.open.is_some() {
                 <report::Report />
             } else if !is_loading {
-                <start::Start />
+                <start::StartScreen />
             }
         </div>
     }

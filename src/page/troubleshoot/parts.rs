@@ -10,14 +10,14 @@ use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::{select, with_code};
 
-pub(super) fn steps(steps: &[NextStep]) -> Html {
+pub(super) fn render_steps(steps: &[NextStep]) -> Html {
     let step = |step: &NextStep| html! { <li><p>{ with_code(&step.text) }</p>{ commands(&step.commands) }</li> };
     html! { if !steps.is_empty() { <ol class="next-steps">{ for steps.iter().map(step) }</ol> } }
 }
 
 /// Renders commands with one Copy button each, because they may have to run on different hosts.
 fn commands(commands: &[String]) -> Html {
-    let command = |command: &String| {
+    let render_command = |command: &String| {
         html! {
             <div class="command">
                 <code>{ command }</code>
@@ -25,7 +25,7 @@ fn commands(commands: &[String]) -> Html {
             </div>
         }
     };
-    commands.iter().map(command).collect()
+    commands.iter().map(render_command).collect()
 }
 
 /// Renders the script that collects evidence, for the chosen deployment method.
@@ -61,7 +61,7 @@ pub(super) fn method_selector(page: &PageHandle) -> Html {
     };
     let selected_index = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();
     let on_select =
-        page.callback(|page, index: usize| page.dispatch(Change::Case(CaseChange::Method(Method::ALL[index]))));
+        page.callback(|page, index: usize| page.dispatch(Change::Case(CaseChange::SetMethod(Method::ALL[index]))));
     let label = page.lang.say(Phrase::CaseMethod);
     let names = Method::ALL.map(|method| method_name(method).to_owned());
     html! { <label class="method">{ label }{ select("", label, names, selected_index, on_select) }</label> }

@@ -11,13 +11,13 @@ use web_sys::{Element, window};
 use yew::prelude::*;
 
 use super::banner::simulate;
-use super::parts::{CopyButton, collection_section, method_selector, steps};
+use super::parts::{CopyButton, collection_section, method_selector, render_steps};
 use super::{evidence, finding};
 use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::panels::recorded_log::RecordedLog;
 use crate::page::state::case::{CaseChange, OpenCase};
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{blocks, focus, toggle_group, with_code};
+use crate::page::widgets::{focus, render_blocks, toggle_group, with_code};
 
 #[component]
 pub(super) fn Report() -> Html {
@@ -34,9 +34,9 @@ pub(super) fn Report() -> Html {
         });
     }
     {
-        let (shows_log, open) = (shows_log.setter(), page.case.open.clone());
-        let is_user_submitted = open.as_ref().is_some_and(|open| !open.evidence.is_automatic());
-        use_element(&root, open, move |root: Element| {
+        let (shows_log, open_case) = (shows_log.setter(), page.case.open.clone());
+        let is_user_submitted = open_case.as_ref().is_some_and(|open_case| !open_case.evidence.is_automatic());
+        use_element(&root, open_case, move |root: Element| {
             shows_log.set(false);
             // An embedded element must not take the focus from its host page.
             if is_user_submitted || root.closest(".monscope:focus-within").is_ok_and(|page| page.is_some()) {
@@ -49,7 +49,8 @@ pub(super) fn Report() -> Html {
         });
     }
     use_element(&root, (), |root: Element| open_quotes_for_printing(&root));
-    let (Some(open), Some(variant), Some(report)) = (&page.case.open, page.case.variant(), page.case.report()) else {
+    let (Some(open_case), Some(variant), Some(report)) = (&page.case.open, page.case.variant(), page.case.report())
+    else {
         return Html::default();
     };
     let has_log = page.case.recording().is_some_and(|recording| recording.has_duration());
@@ -64,12 +65,12 @@ pub(super) fn Report() -> Html {
     html! {
         <section class="case" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)} ref={root.clone()}>
             <div class="case-head">
-                <p class="dim">{ evidence::submission_note(page, open) }<span>{ &variant.summary }</span></p>
+                <p class="dim">{ evidence::submission_note(page, open_case) }<span>{ &variant.summary }</span></p>
                 if has_log { { toggle_group(&tabs, is_log_shown, &on_select_tab) } }
             </div>
             <div class={classes!("case-report", is_log_shown.then_some("behind-log"))}>
-                { report_body(page, open, variant, report) }
-                { evidence::section(page, open) }
+                { report_body(page, open_case, variant, report) }
+                { evidence::render_section(page, open_case) }
             </div>
             if is_log_shown {
                 <div class="case-log"><RecordedLog /></div>
@@ -80,10 +81,10 @@ pub(super) fn Report() -> Html {
     }
 }
 
-fn report_body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseReport) -> Html {
+fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
-    let heading = |phrase| html! { <h3>{ lang.say(phrase) }</h3> };
-    let paragraphs = |texts: &[String], class: &'static str| -> Html {
+    let render_heading = |phrase| html! { <h3>{ lang.say(phrase) }</h3> };
+    let render_paragraphs = |texts: &[String], class: &'static str| -> Html {
         texts.iter().map(|text| html! { <p {class}>{ with_code(text) }</p> }).collect()
     };
     let has_findings_first = findings_come_first(report) && !report.findings.is_empty();
@@ -102,52 +103,52 @@ fn report_body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &C
                 { if has_findings_first { lang.say(Phrase::CaseFindings) } else { report.verdict.as_str() } }
             </h2>
             if has_findings_first {
-                { finding::summary(&report.findings, lang) }
+                { finding::render_summary(&report.findings, lang) }
                 <p class="case-detail">{ &report.verdict }{ " " }{ detail }</p>
             } else {
                 <p class="case-detail">{ detail }</p>
-                if has_summary { { finding::summary(&report.findings, lang) } }
+                if has_summary { { finding::render_summary(&report.findings, lang) } }
             }
-            { paragraphs(&variant.warnings, "case-warning") }
+            { render_paragraphs(&variant.warnings, "case-warning") }
             <div class="case-row case-section">
-                { heading(first_heading) }
+                { render_heading(first_heading) }
                 { method_selector(page) }
             </div>
-            { finding::list(page, &report.findings) }
+            { finding::render_list(page, &report.findings) }
             if !report.next.is_empty() {
-                if !report.findings.is_empty() { { heading(Strings::CaseCollectTitle) } }
+                if !report.findings.is_empty() { { render_heading(Strings::CaseCollectTitle) } }
                 { collection_section(page) }
             }
             if let Some(plan) = &report.restart_plan {
-                if !report.findings.is_empty() { { heading(Phrase::ReportRestartPlan) } }
+                if !report.findings.is_empty() { { render_heading(Phrase::ReportRestartPlan) } }
                 <p>{ &plan.text }</p>
-                { steps(&plan.steps) }
+                { render_steps(&plan.steps) }
             } else if report.findings.is_empty() && report.next.is_empty() {
                 <p>{ lang.say(Phrase::CaseNothingToDo) }</p>
             }
             { simulations_section(page, variant, report) }
             if let Some(elections) = &report.elections {
-                { heading(Phrase::CaseEvents) }
+                { render_heading(Phrase::CaseEvents) }
                 <p>{ with_code(elections) }</p>
-                { finding::list(page, &report.events) }
+                { finding::render_list(page, &report.events) }
             }
             if !report.monitors.is_empty() {
-                { heading(Phrase::ReportMonitors) }
-                <dl class="case-monitors">{ for report.monitors.iter().map(monitor) }</dl>
+                { render_heading(Phrase::ReportMonitors) }
+                <dl class="case-monitors">{ for report.monitors.iter().map(monitor_row) }</dl>
             }
             if !report.notes.is_empty() {
-                { heading(Phrase::CaseNotes) }
-                { paragraphs(&report.notes, "") }
+                { render_heading(Phrase::CaseNotes) }
+                { render_paragraphs(&report.notes, "") }
             }
             <div class="case-guides">
-                { heading(Phrase::CaseGuides) }
-                { for open.case.guides.iter().map(guide) }
+                { render_heading(Phrase::CaseGuides) }
+                { for open_case.case.guides.iter().map(render_guide) }
             </div>
         </>
     }
 }
 
-fn monitor(monitor: &MonitorStatus) -> Html {
+fn monitor_row(monitor: &MonitorStatus) -> Html {
     html! {
         <>
             <dt>{ &monitor.label }</dt>
@@ -158,19 +159,21 @@ fn monitor(monitor: &MonitorStatus) -> Html {
 
 fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
-    let has_simulation = |text: &&String| variant.simulations.iter().any(|it| it.result.as_ref() == Some(text));
+    let has_simulation =
+        |text: &&String| variant.simulations.iter().any(|simulation| simulation.result.as_ref() == Some(text));
     let predictions: Vec<&String> = report.predictions.iter().filter(|text| !has_simulation(text)).collect();
     if variant.simulations.is_empty() && predictions.is_empty() {
         return Html::default();
     }
-    let simulation_row = |simulation: &Simulation| {
+    let render_row = |simulation: &Simulation| {
         let (text, label) = button_text(simulation, lang);
-        let chosen = simulation.clone();
+        let clicked_simulation = simulation.clone();
         html! {
             <li class="case-row">
                 <p><b>{ &simulation.label }</b><br />{ simulation.result.clone() }</p>
                 <button type="button" class={if simulation.kind == SimulationKind::Fix { "solid" } else { "line" }}
-                    aria-label={label} onclick={page.callback(move |page, _| simulate(page, &chosen))}>{ text }</button>
+                    aria-label={label}
+                    onclick={page.callback(move |page, _| simulate(page, &clicked_simulation))}>{ text }</button>
             </li>
         }
     };
@@ -178,7 +181,7 @@ fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport
         <>
             <h3>{ lang.say(Phrase::CaseSimulations) }</h3>
             { for predictions.into_iter().map(|text| html! { <p>{ text }</p> }) }
-            <ul class="simulations">{ for variant.simulations.iter().map(simulation_row) }</ul>
+            <ul class="simulations">{ for variant.simulations.iter().map(render_row) }</ul>
             { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ with_code(text) }</p> }) }
         </>
     }
@@ -194,8 +197,8 @@ fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<Str
     (text, Some(Phrase::CaseLabelled.with("label", text).with("text", &simulation.label).text(lang)))
 }
 
-fn guide(guide: &Guide) -> Html {
-    html! { <details><summary>{ &guide.title }</summary>{ blocks(&guide.blocks) }</details> }
+fn render_guide(guide: &Guide) -> Html {
+    html! { <details><summary>{ &guide.title }</summary>{ render_blocks(&guide.blocks) }</details> }
 }
 
 fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
@@ -206,7 +209,7 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
     // Show the real names in a notice, which is neither copied nor printed with the report.
     let report_root = root.clone();
     let show_names = page.callback(move |page, _: MouseEvent| {
-        let names = page.case.open.as_ref().map_or("", |open| real_names(&open.case));
+        let names = page.case.open.as_ref().map_or("", |open_case| real_names(&open_case.case));
         page.notify(false, Strings::RealNames.with("names", names).line(page.lang));
         // On a phone, notices are above the report. Scroll there once the notice has been rendered.
         let page_root = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
@@ -214,11 +217,11 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
             page_root.and_then(|page_root| page_root.query_selector(".notices").ok()?).iter().for_each(scroll_into_view)
         });
     });
-    let has_real_names = page.case.open.as_ref().is_some_and(|open| !real_names(&open.case).is_empty());
+    let has_real_names = page.case.open.as_ref().is_some_and(|open_case| !real_names(&open_case.case).is_empty());
     let on_print = |_| window().iter().for_each(|window| _ = window.print());
     html! {
         <div class="case-actions">
-            if page.case.open.as_ref().is_some_and(|open| open.evidence.is_from_user()) {
+            if page.case.open.as_ref().is_some_and(|open_case| open_case.evidence.is_from_user()) {
                 <button type="button" class="line" onclick={focus_form}>{ lang.say(Phrase::CaseAddEvidence) }</button>
             }
             <CopyButton text={report.markdown.clone()} label={Phrase::CaseCopyMarkdown} class="line" />

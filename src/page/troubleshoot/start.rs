@@ -12,15 +12,15 @@ use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::with_code;
 
 #[component]
-pub(super) fn Start() -> Html {
+pub(super) fn StartScreen() -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let reopen = page.on_click(Change::Case(CaseChange::Reopen));
+    let on_reopen = page.on_click(Change::Case(CaseChange::Reopen));
     html! {
         <section class="case-start" aria-label={lang.say(Phrase::TroubleshootTitle)}>
             <h2 tabindex="-1">{ lang.say(Phrase::CaseStartTitle) }</h2>
             if page.case.previous.is_some() {
-                <p><button type="button" class="link" onclick={reopen}>{ lang.say(Phrase::CaseReopen) }</button></p>
+                <p><button type="button" class="link" onclick={on_reopen}>{ lang.say(Phrase::CaseReopen) }</button></p>
             }
             <div class="case-row">
                 <h3>{ lang.say(Strings::CaseCollectTitle) }</h3>
@@ -30,12 +30,12 @@ pub(super) fn Start() -> Html {
             <h3>{ lang.say(Phrase::CaseStartPaste) }</h3>
             <EvidenceForm rows={7} />
             <h3>{ lang.say(Strings::CaseExamples) }</h3>
-            <ul class="symptoms">{ for Symptom::ALL.map(|it| symptom(page, it)) }</ul>
+            <ul class="symptoms">{ for Symptom::ALL.map(|it| symptom_button(page, it)) }</ul>
         </section>
     }
 }
 
-fn symptom(page: &PageHandle, symptom: Symptom) -> Html {
+fn symptom_button(page: &PageHandle, symptom: Symptom) -> Html {
     let lang = page.lang;
     let title = lang.say(symptom.title());
     let label = Phrase::CaseExampleOf.with("symptom", title.replace('`', "")).text(lang);

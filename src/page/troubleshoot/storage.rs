@@ -37,7 +37,7 @@ impl SavedCase {
         let dispatch = |change| page.dispatch(Change::Case(change));
         if self.files.is_empty() && self.example.is_none() {
             clear();
-            return dispatch(CaseChange::Finish(vec![page.lang.owned(Phrase::CaseLost)]));
+            return dispatch(CaseChange::FinishReading(vec![page.lang.owned(Phrase::CaseLost)]));
         }
         let cause = if self.is_document {
             SubmissionCause::Document
@@ -53,7 +53,7 @@ impl SavedCase {
         let files = self.files.iter().filter_map(to_file).collect();
         dispatch(Submission { is_restored: true, ..Submission::new(cause, files) }.into());
         let (method, is_anonymous): (Option<Method>, bool) = read(OPTIONS_KEY).unwrap_or_default();
-        method.into_iter().for_each(|method| dispatch(CaseChange::Method(method)));
+        method.into_iter().for_each(|method| dispatch(CaseChange::SetMethod(method)));
         dispatch(CaseChange::Anonymize(is_anonymous));
     }
 }
@@ -66,16 +66,16 @@ pub(super) fn load() -> Option<SavedCase> {
 pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<bool>) -> bool {
     let example = if let SubmissionCause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
     let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
-    let mut saved =
+    let mut saved_case =
         SavedCase { keys, example, is_document: evidence.cause == SubmissionCause::Document, files: Vec::new() };
     // Write once without the files, so that the previous case is replaced even if they do not fit.
-    write(EVIDENCE_KEY, &saved);
-    if let Some(masked) = masked_files(case) {
+    write(EVIDENCE_KEY, &saved_case);
+    if let Some(masked_copies) = masked_files(case) {
         let mtime_of = |name: &str| evidence.files.iter().find(|file| file.name() == name).map(File::last_modified);
-        saved
-            .files
-            .extend(masked.iter().map(|(name, text)| (name.clone(), mtime_of(name).unwrap_or(0.0), text.clone())));
-        return !masked.is_empty() && write(EVIDENCE_KEY, &saved);
+        saved_case.files.extend(
+            masked_copies.iter().map(|(name, text)| (name.clone(), mtime_of(name).unwrap_or(0.0), text.clone())),
+        );
+        return !masked_copies.is_empty() && write(EVIDENCE_KEY, &saved_case);
     }
     if evidence.files.iter().map(|file| file.size()).sum::<f64>() > MAX_SAVED_BYTES as f64 {
         return false;
@@ -83,11 +83,11 @@ pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<b
     for file in &evidence.files {
         // Skip unreadable files, which the report already lists.
         if let Ok(buffer) = JsFuture::from(file.array_buffer()).await {
-            saved.files.push((file.name(), file.last_modified(), Uint8Array::new(&buffer).to_vec()));
+            saved_case.files.push((file.name(), file.last_modified(), Uint8Array::new(&buffer).to_vec()));
         }
     }
     // The user may have discarded the case while its files were being read.
-    is_current.get() && write(EVIDENCE_KEY, &saved)
+    is_current.get() && write(EVIDENCE_KEY, &saved_case)
 }
 
 pub(super) fn save_options(method: Option<Method>, is_anonymous: bool) {

@@ -121,16 +121,16 @@ impl DiagnosisTask {
     fn reject(&self, errors: Vec<String>) {
         let Some(page) = self.page_if_current() else { return };
         if page.view == View::Troubleshoot {
-            return page.dispatch(Change::Case(CaseChange::Finish(errors)));
+            return page.dispatch(Change::Case(CaseChange::FinishReading(errors)));
         }
-        let lines = errors.iter().map(|error| code_as_strong(error)).chain([page.lang.plain(Phrase::NoticeBad)]);
+        let lines = errors.iter().map(|error| code_spans_to_bold(error)).chain([page.lang.plain(Phrase::NoticeBad)]);
         page.dispatch(Change::Notice(Some(Notice { is_error: true, lines: lines.collect() })));
-        page.dispatch(Change::Case(CaseChange::Finish(Vec::new())));
+        page.dispatch(Change::Case(CaseChange::FinishReading(Vec::new())));
     }
 }
 
 /// Converts code spans to bold text, because notices have no style for code.
-fn code_as_strong(text: &str) -> Line {
+fn code_spans_to_bold(text: &str) -> Line {
     let to_text_run = |(text, is_code): (&str, bool)| Run {
         text: text.into(),
         role: if is_code { Role::Strong } else { Role::Plain },

@@ -34,7 +34,7 @@ pub fn toggle_group<T: Copy + PartialEq + 'static>(
 /// Renders a dropdown. `on_select` receives the index of the chosen option.
 pub fn select(
     class: impl Into<Classes>,
-    name: &'static str,
+    accessible_name: &'static str,
     options: impl IntoIterator<Item = String>,
     selected_index: usize,
     on_select: Callback<usize>,
@@ -48,7 +48,7 @@ pub fn select(
         html! { <option selected={index == selected_index}>{ label }</option> }
     };
     html! {
-        <select class={class.into()} aria-label={name} title={name} {onchange}>
+        <select class={class.into()} aria-label={accessible_name} title={accessible_name} {onchange}>
             { for options.into_iter().enumerate().map(render_option) }
         </select>
     }
@@ -82,12 +82,13 @@ pub fn link(url: Option<String>, aria_current: Option<&'static str>, on_open: Ca
 }
 
 /// Renders a link that opens the current run in the standalone page at `url`.
-pub fn page_link(url: String, label: Phrase, lang: Lang, options: impl Fn() -> PageOptions + 'static) -> Html {
+pub fn page_link(url: String, label: Phrase, lang: Lang, current_options: impl Fn() -> PageOptions + 'static) -> Html {
     let (href, label) = (url.clone(), lang.say(label));
     // The run changes in every frame, so the URL is completed only when the link is pressed.
     let update_href = Callback::from(move |event: Event| {
         if let Some(link) = event.target_dyn_into::<Element>().and_then(|target| target.closest("a").ok()?) {
-            let _ = link.set_attribute("href", &format!("{url}#lang={}&{}", lang.tag(), options().to_fragment(None)));
+            let _ = link
+                .set_attribute("href", &format!("{url}#lang={}&{}", lang.tag(), current_options().to_fragment(None)));
         }
     });
     html! {

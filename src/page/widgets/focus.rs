@@ -21,11 +21,11 @@ fn active_element(node: &Node) -> Option<Element> {
 }
 
 /// Returns the enabled buttons of the list that contains `button`, and its index among them.
-pub fn sibling_buttons(from: &Element) -> Option<(Vec<Element>, usize)> {
-    let list = from.closest("[role=menu], [role=tablist], .row").ok()??;
+pub fn sibling_buttons(button: &Element) -> Option<(Vec<Element>, usize)> {
+    let list = button.closest("[role=menu], [role=tablist], .row").ok()??;
     let buttons = list.query_selector_all("button:enabled").ok()?;
     let items: Vec<Element> = (0..buttons.length()).filter_map(|i| buttons.item(i)?.dyn_into().ok()).collect();
-    let index = items.iter().position(|item| item == from)?;
+    let index = items.iter().position(|item| item == button)?;
     Some((items, index))
 }
 

@@ -35,8 +35,8 @@ pub fn Modal(props: &ModalProps) -> Html {
     }
     // A text selection that ends on the backdrop must not count as a click on it.
     let onmousedown = {
-        let pressed = was_backdrop_pressed.clone();
-        Callback::from(move |event: MouseEvent| *pressed.borrow_mut() = is_on_backdrop(&event))
+        let was_backdrop_pressed = was_backdrop_pressed.clone();
+        Callback::from(move |event: MouseEvent| *was_backdrop_pressed.borrow_mut() = is_on_backdrop(&event))
     };
     let is_sticky = *is_sticky;
     let onclick = page.callback(move |page, event: MouseEvent| {

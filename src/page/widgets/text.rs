@@ -22,8 +22,8 @@ pub fn with_code(text: &str) -> Html {
         .collect()
 }
 
-pub fn blocks(blocks: &[Block]) -> Html {
-    let block = |block: &Block| match block {
+pub fn render_blocks(blocks: &[Block]) -> Html {
+    let render_block = |block: &Block| match block {
         Block::Paragraph(text) => html! { <p>{ with_code(text) }</p> },
         Block::List { is_numbered, items } => html! {
             <@{if *is_numbered { "ol" } else { "ul" }}>
@@ -31,5 +31,5 @@ pub fn blocks(blocks: &[Block]) -> Html {
             </@>
         },
     };
-    blocks.iter().map(block).collect()
+    blocks.iter().map(render_block).collect()
 }

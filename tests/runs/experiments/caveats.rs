@@ -2,7 +2,7 @@
 
 use monscope_core::experiment::{Comparison, Quantiles, Search, SearchSpec, Sweep, SweepSpec, Tally};
 use monscope_core::internal::{
-    blocked_text, comparison_warnings, lower_bounds, marked_quantiles, omits_second_run, result_warnings,
+    blocked_text, comparison_warnings, format_quantiles, lower_bound_flags, omits_compared_changes, result_warnings,
     sweep_warnings,
 };
 use monscope_core::scenario::{Strategy, gallery};
@@ -68,12 +68,12 @@ fn a_statistic_is_marked_unless_a_later_end_cannot_change_it() {
     let mut seen = Vec::new();
     for until in [21, 30, 35, 36, 37, 38, 40, 60] {
         let swept = sweep(CRASH, &[], 40, Some(until));
-        let (cut, bounds) = (swept.outage(0), lower_bounds(&swept.tallies[0].unwritable_ms));
+        let (cut, bounds) = (swept.outage(0), lower_bound_flags(&swept.tallies[0].unwritable_ms));
         let values = |it: Quantiles| [it.min, it.median, it.p95, it.max];
         for ((cut, complete), is_bound) in values(cut).into_iter().zip(values(complete)).zip(bounds) {
             assert!(if is_bound { cut <= complete } else { cut == complete }, "{until} s: {cut} and {complete}");
         }
-        let marked = marked_quantiles(&swept.tallies[0].unwritable_ms, |ms| ms.to_string()).expect("there are runs");
+        let marked = format_quantiles(&swept.tallies[0].unwritable_ms, |ms| ms.to_string()).expect("there are runs");
         assert_eq!(marked.map(|text| text.starts_with('≥')), bounds);
         assert_eq!(swept.warnings().concat().contains("lower bounds"), bounds.contains(&true));
         seen.push(bounds);
@@ -161,7 +161,7 @@ fn the_built_in_comparisons_have_no_warnings() {
 #[test]
 fn a_sweep_says_when_it_leaves_out_the_second_run() {
     let text = format!("{CRASH}compare option mon_lease 2s");
-    let omits = |text, vary| omits_second_run(&sweep(text, &[vary], 1, None).sweep);
+    let omits = |text, vary| omits_compared_changes(&sweep(text, &[vary], 1, None).sweep);
     assert!(omits(&text, "monitors=5") && omits(&text, "mon_lease=5s,9s"));
     assert!(!omits(&text, "mon_lease=5s,2s") && !omits(CRASH, "monitors=5"));
 }

@@ -5,40 +5,40 @@ use std::io;
 
 use serde_json::Value;
 
-use crate::{STATUS_PATH, capture, monscope, run, stdout};
+use crate::{STATUS_PATH, capture, monscope, run, stdout_of};
 
 /// Parses one line of `text` as JSON. `index` counts from the end, so 0 is the last line.
-fn json_from_end(text: &str, index: usize) -> Value {
+fn json_line_from_end(text: &str, index: usize) -> Value {
     serde_json::from_str(text.lines().nth_back(index).expect("enough lines")).expect("JSON")
 }
 
 #[test]
 fn equivalent_spellings_give_the_same_output() {
-    let expected = stdout("run lone-monitor --until 120s");
+    let expected = stdout_of("run lone-monitor --until 120s");
     for args in ["--until=2m --", "--until-ms 120000", "--until 1s --until 2m", "--until 1s --until-ms 120000"] {
-        assert_eq!(stdout(&format!("run {args} lone-monitor")), expected, "{args}");
+        assert_eq!(stdout_of(&format!("run {args} lone-monitor")), expected, "{args}");
     }
-    assert_eq!(stdout("run --log logs/mon.b.log --log logs/mon.c.log"), stdout("run logs --log"));
+    assert_eq!(stdout_of("run --log logs/mon.b.log --log logs/mon.c.log"), stdout_of("run logs --log"));
     for args in ["help", "-h", "help me"] {
-        assert_eq!(stdout(args), stdout("--help"), "{args}");
+        assert_eq!(stdout_of(args), stdout_of("--help"), "{args}");
     }
 }
 
 #[test]
 fn a_run_ends_30_seconds_after_the_last_scripted_time() {
-    assert_eq!(json_from_end(&run("run late-expectation.txt").stdout, 0)["at_ms"], 100_000.0);
-    assert_eq!(json_from_end(&stdout("run flapping.txt"), 0)["at_ms"], 220_000.0);
+    assert_eq!(json_line_from_end(&run("run late-expectation.txt").stdout, 0)["at_ms"], 100_000.0);
+    assert_eq!(json_line_from_end(&stdout_of("run flapping.txt"), 0)["at_ms"], 220_000.0);
 }
 
 #[test]
-fn expectations_are_not_checked_after_a_limit() {
+fn expectations_are_not_checked_after_the_message_limit_stops_a_run() {
     let output = run("run too-many-messages.txt --until 1000s").stdout;
-    assert_eq!(json_from_end(&output, 0)["at_ms"], 70_000.0);
-    assert_eq!(json_from_end(&output, 1).get("met"), Some(&Value::Null));
+    assert_eq!(json_line_from_end(&output, 0)["at_ms"], 70_000.0);
+    assert_eq!(json_line_from_end(&output, 1).get("met"), Some(&Value::Null));
 }
 
 #[test]
-fn the_examples_match_their_commands() {
+fn example_programs_match_the_equivalent_subcommands() {
     let run_example = |name, args| capture(monscope(args).env("MONSCOPE_FIXTURE", name));
     assert_eq!(run_example("headless", "cold-start --until-ms 900"), run("run cold-start --until 900ms"));
     assert_eq!(run_example("headless", "--log logs"), run("run --log logs"));
@@ -57,14 +57,14 @@ fn missing_page_error_suggests_a_fix() {
 #[test]
 fn a_missing_log_is_an_error_but_the_others_are_analyzed() {
     let output = run("run --log missing.log logs");
-    assert_eq!((output.status, output.stdout), (2, stdout("run --log logs")));
+    assert_eq!((output.status, output.stdout), (2, stdout_of("run --log logs")));
     assert!(output.stderr.starts_with("error: cannot read `missing.log`"));
 }
 
 #[test]
 fn why_reads_several_files_as_one_input() {
-    let monmap = STATUS_PATH.replace("mon_status", "mon_dump");
-    assert_eq!(run(&format!("why {monmap} {STATUS_PATH}")).stdout, stdout(&format!("why {STATUS_PATH}")));
+    let monmap_path = STATUS_PATH.replace("mon_status", "mon_dump");
+    assert_eq!(run(&format!("why {monmap_path} {STATUS_PATH}")).stdout, stdout_of(&format!("why {STATUS_PATH}")));
     assert_eq!(run(&format!("why {STATUS_PATH} missing.json")).status, 2);
 }
 
@@ -83,16 +83,19 @@ fn why_warns_about_an_unrecognized_file_beside_usable_input() {
 #[test]
 fn why_prints_json_and_anonymizes_every_format() {
     let report: Value =
-        serde_json::from_str(&stdout(&format!("why --format json {FAULTS_DIR}/changed-address"))).expect("JSON");
+        serde_json::from_str(&stdout_of(&format!("why --format json {FAULTS_DIR}/changed-address"))).expect("JSON");
     assert_eq!(
         (&report["quorum"]["leader"], &report["findings"][0]["cause"]),
         (&"a".into(), &"address_missing".into())
     );
     for format in ["text", "json", "markdown"] {
         let args = format!("why --format {format} {FAULTS_DIR}/changed-address");
-        let (plain, anonymized) = (stdout(&args), stdout(&format!("{args} --anonymize --install cephadm")));
-        assert!(plain.contains("10.0.0.13") && anonymized.contains("192.0.2."), "{anonymized}");
-        assert!(["10.0.0.", "408c2882", "ceph-mon.c.log"].iter().all(|it| !anonymized.contains(it)), "{anonymized}");
+        let (original, anonymized) = (stdout_of(&args), stdout_of(&format!("{args} --anonymize --install cephadm")));
+        assert!(original.contains("10.0.0.13") && anonymized.contains("192.0.2."), "{anonymized}");
+        assert!(
+            ["10.0.0.", "408c2882", "ceph-mon.c.log"].iter().all(|secret| !anonymized.contains(secret)),
+            "{anonymized}"
+        );
     }
 }
 
@@ -141,22 +144,22 @@ fn lang_selects_chinese() {
     for args in
         [&format!("why {STATUS_PATH}"), "list", "run --log logs", "picture cold-start", "picture cold-start --moving"]
     {
-        assert!(has_chinese(stdout(&format!("{args} --lang zh"))), "{args}");
-        assert!(!has_chinese(stdout(args)), "{args}");
+        assert!(has_chinese(stdout_of(&format!("{args} --lang zh"))), "{args}");
+        assert!(!has_chinese(stdout_of(args)), "{args}");
     }
 }
 
 #[test]
 fn no_color_disables_color() {
     for args in ["list", "--help", "wy", "--unknown"] {
-        let colored = capture(monscope(args).env("CLICOLOR_FORCE", "1"));
-        assert!((colored.stdout + &colored.stderr).contains('\x1b'), "{args}");
+        let colored_output = capture(monscope(args).env("CLICOLOR_FORCE", "1"));
+        assert!((colored_output.stdout + &colored_output.stderr).contains('\x1b'), "{args}");
         assert_eq!(capture(monscope(args).env("CLICOLOR_FORCE", "1").env("NO_COLOR", "1")), run(args));
     }
 }
 
 #[test]
-fn arguments_cannot_control_the_terminal() {
+fn control_characters_in_arguments_are_escaped() {
     for prefix in [
         "",
         "--",
@@ -197,7 +200,7 @@ fn a_closed_pipe_is_not_an_error() -> io::Result<()> {
 #[test]
 fn completions_cover_the_options() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
-        let script = stdout(&format!("completions {shell}"));
+        let script = stdout_of(&format!("completions {shell}"));
         for option in ["until-ms", "no-browser", "lang", "version", "vary", "max-faults"] {
             assert!(script.contains(option), "{shell}: {option}");
         }
@@ -206,16 +209,19 @@ fn completions_cover_the_options() {
 }
 
 #[test]
-fn every_command_warns_once_about_skipped_prose_and_refuses_a_stray_action() -> io::Result<()> {
+fn every_command_warns_once_about_prose_and_rejects_an_action_without_a_time() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     std::fs::write(folder.path().join("mail.txt"), "Hi,\n```\nmonitors 3\nat 2s kill 0\n```\nThanks a lot.\n")?;
     std::fs::write(folder.path().join("stray.txt"), "monitors 3\nkill 0\n")?;
     let warning = "warning: mail.txt: Lines 1, 6 were skipped";
     for command in ["run FILE", "sweep FILE --runs 2", "find FILE --goal serving", "picture FILE"] {
-        let run = |file| capture(monscope(&command.replace("FILE", file)).current_dir(&folder));
-        let (mail, stray) = (run("mail.txt"), run("stray.txt"));
-        assert!(mail.status != 2 && mail.stderr.matches(warning).count() == 1, "{command}: {mail:?}");
-        assert!(stray.status == 2 && stray.stderr.contains("`at 10s kill 0`"), "{command}: {stray:?}");
+        let run_on_file = |file| capture(monscope(&command.replace("FILE", file)).current_dir(&folder));
+        let (with_prose, without_time) = (run_on_file("mail.txt"), run_on_file("stray.txt"));
+        assert!(with_prose.status != 2 && with_prose.stderr.matches(warning).count() == 1, "{command}: {with_prose:?}");
+        assert!(
+            without_time.status == 2 && without_time.stderr.contains("`at 10s kill 0`"),
+            "{command}: {without_time:?}"
+        );
     }
     Ok(())
 }

@@ -11,12 +11,12 @@ use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 const IMAGE_SIZE: &str = "600x400";
 
 /// Returns the text of each section of `docs/election.md`, and the path of its scenario without `.txt`.
-fn read_sections(suffix: &str) -> Vec<(String, String)> {
-    let page = read_doc(&format!("election{suffix}.md"));
+fn read_sections(lang_suffix: &str) -> Vec<(String, String)> {
+    let page = read_doc(&format!("election{lang_suffix}.md"));
     let parse_section = |text: &str| {
         let (_, link) = text.split_once(".svg)](").expect("each section has a figure");
         let name = link.trim_end().strip_suffix(".txt)").expect("the figure ends the section");
-        assert!(text.contains(&format!("]({name}{suffix}.svg)")), "{name}: the image is of another scenario");
+        assert!(text.contains(&format!("]({name}{lang_suffix}.svg)")), "{name}: the image is of another scenario");
         (text.to_owned(), name.to_owned())
     };
     page.split("\n## ").skip(1).map(parse_section).collect()
@@ -32,23 +32,23 @@ fn parse_note(scenario: &str) -> (&str, &str) {
 
 #[test]
 fn both_languages_show_every_scenario_in_the_same_order() -> io::Result<()> {
-    let [english, chinese] =
-        LANGUAGES.map(|(_, suffix)| read_sections(suffix).into_iter().map(|(_, name)| name).collect::<Vec<_>>());
+    let [english, chinese] = LANGUAGES
+        .map(|(_, lang_suffix)| read_sections(lang_suffix).into_iter().map(|(_, name)| name).collect::<Vec<_>>());
     assert_eq!(english, chinese);
     // Count the files to detect unused ones: a scenario per section, plus an image per language for each section and
     // for the overview.
-    let expected = english.len() * (1 + LANGUAGES.len()) + LANGUAGES.len();
-    assert_eq!(fs::read_dir(Path::new(DOCS_DIR).join("election"))?.count(), expected);
+    let expected_file_count = english.len() * (1 + LANGUAGES.len()) + LANGUAGES.len();
+    assert_eq!(fs::read_dir(Path::new(DOCS_DIR).join("election"))?.count(), expected_file_count);
     Ok(())
 }
 
 #[test]
-fn each_scenario_stops_just_after_a_branch_of_its_section() {
-    for (text, name) in LANGUAGES.into_iter().flat_map(|(_, suffix)| read_sections(suffix)) {
+fn each_scenario_demonstrates_a_branch_that_its_section_mentions() {
+    for (section_text, name) in LANGUAGES.into_iter().flat_map(|(_, lang_suffix)| read_sections(lang_suffix)) {
         let scenario = read_doc(&format!("{name}.txt"));
-        let (time, branch) = parse_note(&scenario);
-        assert!(text.contains(&format!("`{branch}`")), "{name}: the section does not mention {branch}");
-        for expectation in [format!("expect by {time} branch {branch} "), format!(" never branch {branch} ")] {
+        let (time, branch_id) = parse_note(&scenario);
+        assert!(section_text.contains(&format!("`{branch_id}`")), "{name}: the section does not mention {branch_id}");
+        for expectation in [format!("expect by {time} branch {branch_id} "), format!(" never branch {branch_id} ")] {
             assert!(scenario.contains(&expectation), "{name}: missing `{expectation}`");
         }
         run_in(DOCS_DIR, &format!("run {name}.txt --format text"));
@@ -58,29 +58,29 @@ fn each_scenario_stops_just_after_a_branch_of_its_section() {
 /// The web UI finds a topic's section by index, so sections must follow the order of `Topic`.
 #[test]
 fn the_sections_are_in_the_order_of_their_topics() {
-    for (lang, suffix) in LANGUAGES {
-        let sections = read_sections(suffix);
+    for (lang, lang_suffix) in LANGUAGES {
+        let sections = read_sections(lang_suffix);
         assert_eq!(sections.len(), Topic::Strategies as usize + 1, "{lang}: one section for each topic");
-        for (position, (_, name)) in sections.iter().enumerate() {
+        for (section_index, (_, name)) in sections.iter().enumerate() {
             let scenario = read_doc(&format!("{name}.txt"));
             let (time, id) = parse_note(&scenario);
             assert!(scenario.contains(&format!("expect by {time} branch {id} ")), "{name}: {id} is not expected");
             let topic = Topic::of(Branch::from_id(id).expect("a branch id").procedure());
-            assert_eq!(topic as usize, position, "{lang}: {name} shows {id}, which links to {topic:?}");
+            assert_eq!(topic as usize, section_index, "{lang}: {name} shows {id}, which links to {topic:?}");
         }
     }
 }
 
 #[test]
 fn the_figures_are_up_to_date() -> io::Result<()> {
-    for (lang, suffix) in LANGUAGES {
-        for (_, name) in read_sections(suffix) {
+    for (lang, lang_suffix) in LANGUAGES {
+        for (_, name) in read_sections(lang_suffix) {
             let scenario = read_doc(&format!("{name}.txt"));
             let (time, _) = parse_note(&scenario);
             let svg =
                 run_in(DOCS_DIR, &format!("picture {name}.txt --at {time} --size {IMAGE_SIZE} --notes --lang {lang}"));
-            let image = format!("{name}{suffix}.svg");
-            check_image(&image, &svg)?;
+            let image_path = format!("{name}{lang_suffix}.svg");
+            check_image(&image_path, &svg)?;
         }
     }
     Ok(())
@@ -88,11 +88,14 @@ fn the_figures_are_up_to_date() -> io::Result<()> {
 
 #[test]
 fn the_figures_of_the_overview_are_up_to_date() -> io::Result<()> {
-    for (lang, suffix) in LANGUAGES {
+    for (lang, lang_suffix) in LANGUAGES {
         let svg = run_in(DOCS_DIR, &format!("picture leader-dies --sequence --lang {lang}"));
-        let image = format!("election/sequence{suffix}.svg");
-        assert!(read_doc(&format!("election{suffix}.md")).contains(&format!("]({image})")), "{image} is not used");
-        check_image(&image, &svg)?;
+        let image_path = format!("election/sequence{lang_suffix}.svg");
+        assert!(
+            read_doc(&format!("election{lang_suffix}.md")).contains(&format!("]({image_path})")),
+            "{image_path} is not used"
+        );
+        check_image(&image_path, &svg)?;
     }
     Ok(())
 }

@@ -27,13 +27,13 @@ fn a_figures_folder_is_a_small_package_without_the_application() {
     assert!(output.stderr.contains("<mon-figure ") && !output.stderr.contains("stills/"), "{}", output.stderr);
 
     let folder = project.path().join(output.stdout.trim());
-    let read = |name: &str| fs::read_to_string(folder.join(name)).expect("the file was written");
+    let read_file = |name: &str| fs::read_to_string(folder.join(name)).expect("the file was written");
     assert!(fs::read_dir(&folder).expect("the folder was written").count() < 20);
     assert!(!folder.join("index.html").exists() && !folder.join("stills").exists());
-    assert_eq!(read("site.js"), "export const hasPage = false;\n");
-    assert_eq!(read("monscope-blocks.js"), "// figures");
+    assert_eq!(read_file("site.js"), "export const hasPage = false;\n");
+    assert_eq!(read_file("monscope-blocks.js"), "// figures");
 
-    let manifest: serde_json::Value = serde_json::from_str(&read("package.json")).expect("valid JSON");
+    let manifest: serde_json::Value = serde_json::from_str(&read_file("package.json")).expect("valid JSON");
     assert!(manifest["exports"]["."].is_null());
     for target in manifest["exports"]["./figure"].as_object().expect("export conditions").values() {
         assert!(folder.join(target.as_str().expect("a path")).is_file(), "{target}");
@@ -43,16 +43,16 @@ fn a_figures_folder_is_a_small_package_without_the_application() {
 #[test]
 fn figures_update_their_own_folder_but_do_not_overwrite_the_application() {
     let project = tempfile::tempdir().expect("a temporary folder");
-    let embed = || capture(monscope("embed --figures --sphinx .").current_dir(&project));
-    let dist = project.path().join("sphinx_monscope/dist");
-    assert_eq!((embed().status, embed().status), (0, 0));
-    assert!(dist.join("monscope-figure.js").is_file() && !dist.join("package.json").exists());
+    let run_embed = || capture(monscope("embed --figures --sphinx .").current_dir(&project));
+    let dist_dir = project.path().join("sphinx_monscope/dist");
+    assert_eq!((run_embed().status, run_embed().status), (0, 0));
+    assert!(dist_dir.join("monscope-figure.js").is_file() && !dist_dir.join("package.json").exists());
 
     for name in ["monscope-element.js", "site.js"] {
-        fs::write(dist.join(name), "// application").expect("it is writable");
+        fs::write(dist_dir.join(name), "// application").expect("it is writable");
     }
-    let output = embed();
+    let output = run_embed();
     assert_eq!(output.status, 2);
     assert!(output.stderr.contains("omit `--figures`"), "{}", output.stderr);
-    assert_eq!(fs::read_to_string(dist.join("site.js")).expect("the file is kept"), "// application");
+    assert_eq!(fs::read_to_string(dist_dir.join("site.js")).expect("the file is kept"), "// application");
 }

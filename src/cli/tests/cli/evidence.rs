@@ -17,7 +17,7 @@ fn run_why(args: &str, folder: &Path) -> Output {
     capture(monscope(&format!("why {args}")).current_dir(folder))
 }
 
-fn write(folder: &Path, name: &str, text: &str) {
+fn write_file(folder: &Path, name: &str, text: &str) {
     let path = folder.join(name);
     fs::create_dir_all(path.parent().expect("a folder")).and_then(|()| fs::write(path, text)).expect("a new file");
 }
@@ -34,10 +34,10 @@ fn without_input_the_collection_script_goes_to_standard_error() {
 }
 
 #[test]
-fn a_conflict_exits_with_1() {
+fn conflicting_inputs_exit_with_status_1() {
     let folder = tempdir().expect("a folder");
-    write(folder.path(), "monday/ceph-s.txt", HEALTHY_STATUS);
-    write(folder.path(), "tuesday/mon_status.c.txt", "");
+    write_file(folder.path(), "monday/ceph-s.txt", HEALTHY_STATUS);
+    write_file(folder.path(), "tuesday/mon_status.c.txt", "");
     let Output { status, stdout, .. } = run_why(".", folder.path());
     // Check the second line: when the quorum is unknown, the report starts with the conflict between the inputs.
     let verdict = stdout.lines().nth(1).unwrap_or_default();
@@ -48,7 +48,11 @@ fn a_conflict_exits_with_1() {
 fn multiple_cluster_folders_are_listed_in_the_error() {
     let folder = tempdir().expect("a folder");
     for digit in ["7", "8"] {
-        write(folder.path(), &"11111111-2222-3333-4444-555555555555/ceph-s.txt".replace('1', digit), HEALTHY_STATUS);
+        write_file(
+            folder.path(),
+            &"11111111-2222-3333-4444-555555555555/ceph-s.txt".replace('1', digit),
+            HEALTHY_STATUS,
+        );
     }
     let Output { status, stderr, .. } = run_why(".", folder.path());
     assert!(status == 2 && stderr.contains("77777777") && stderr.contains("88888888"), "{stderr}");
@@ -63,7 +67,7 @@ fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
     const NOBODY_ID: u32 = 65_534;
 
     let folder = tempdir()?;
-    write(folder.path(), "logs/ceph-s.txt", HEALTHY_STATUS);
+    write_file(folder.path(), "logs/ceph-s.txt", HEALTHY_STATUS);
     let unreadable_dir = folder.path().join("logs/lost+found");
     fs::create_dir(&unreadable_dir)?;
     // Copy the binary, because the unprivileged user may lack access to the build folder. Use `cp` rather than
@@ -95,22 +99,26 @@ fn binary_input_is_rejected_without_reading_it_all() {
 #[test]
 fn a_period_without_log_lines_is_noted() {
     let folder = tempdir().expect("a folder");
-    write(folder.path(), "ceph-s.txt", HEALTHY_STATUS);
-    write(folder.path(), "ceph-mon.a.log", "2026-03-01T10:00:00.000+0000 7f1c2a7fc640  1 mon.a@0(leader) e3 tick\n");
-    let notes_unused_logs =
+    write_file(folder.path(), "ceph-s.txt", HEALTHY_STATUS);
+    write_file(
+        folder.path(),
+        "ceph-mon.a.log",
+        "2026-03-01T10:00:00.000+0000 7f1c2a7fc640  1 mon.a@0(leader) e3 tick\n",
+    );
+    let reports_unused_logs =
         |since| run_why(&format!(". --since {since}"), folder.path()).stdout.contains("the logs were not used");
-    assert_eq!([notes_unused_logs("2026-03-01"), notes_unused_logs("2026-03-02")], [false, true]);
+    assert_eq!([reports_unused_logs("2026-03-01"), reports_unused_logs("2026-03-02")], [false, true]);
 }
 
 #[test]
 fn an_anonymized_report_keeps_its_notes_and_redirected_output_has_no_real_names() {
     let folder = tempdir().expect("a folder");
-    write(folder.path(), "ceph-s.txt", "mon: 3 daemons, quorum oak,elm,fir (age 5m)\n");
-    let election = "mon.oak calling monitor election";
-    write(
+    write_file(folder.path(), "ceph-s.txt", "mon: 3 daemons, quorum oak,elm,fir (age 5m)\n");
+    let election_message = "mon.oak calling monitor election";
+    write_file(
         folder.path(),
         "a.log",
-        &format!("2026-03-01 10:00:00.000 7f1c2a7fc640  0 log_channel(cluster) log [INF] : {election}\n"),
+        &format!("2026-03-01 10:00:00.000 7f1c2a7fc640  0 log_channel(cluster) log [INF] : {election_message}\n"),
     );
     let Output { stdout, stderr, .. } = run_why(". --anonymize", folder.path());
     assert!(stdout.contains("is anonymized") && stdout.contains("UTC is assumed"), "{stdout}");

@@ -5,13 +5,13 @@ use std::io;
 
 use serde_json::Value;
 
-use crate::{Output, STATUS_PATH, capture, monscope, run, stdout};
+use crate::{Output, STATUS_PATH, capture, monscope, run, stdout_of};
 
-fn json_lines(text: &str) -> Vec<Value> {
+fn parse_json_lines(text: &str) -> Vec<Value> {
     text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
 }
 
-fn run_on_stdin(args: &str, input: &str) -> Output {
+fn run_with_stdin(args: &str, input: &str) -> Output {
     let file = tempfile::NamedTempFile::new().expect("a temporary file");
     fs::write(&file, input).expect("the file is writable");
     capture(monscope(args).stdin(File::open(&file).expect("the file is readable")))
@@ -24,7 +24,7 @@ fn a_sweep_reports_and_plots_each_variant() -> io::Result<()> {
     let args = "sweep leader-dies --runs 1000 --vary mon_lease=2s,5s,10s --format json --plot";
     let output = capture(monscope(args).arg(&path));
     assert_eq!((output.status, output.stderr.as_str()), (0, ""));
-    let (rows, svg) = (json_lines(&output.stdout), fs::read_to_string(path)?);
+    let (rows, svg) = (parse_json_lines(&output.stdout), fs::read_to_string(path)?);
     assert_eq!(rows.len(), 3);
     assert!(rows.is_sorted_by_key(|row| row["unwritable_ms"]["median"].as_u64().expect("a number")));
     for (row, lease) in rows.iter().zip(["2s", "5s", "10s"]) {
@@ -40,15 +40,15 @@ fn a_sweep_reports_and_plots_each_variant() -> io::Result<()> {
 fn a_plot_marks_lower_bounds_and_an_omitted_run() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     let path = folder.path().join("plot.svg");
-    let plot = |args: &str| {
+    let render_plot = |args: &str| {
         assert_eq!(capture(monscope(&format!("sweep {args} --runs 5 --plot")).arg(&path)).status, 0);
         fs::read_to_string(&path)
     };
-    let (complete, cut_off) = (plot("crash.txt")?, plot("crash.txt --until 25s")?);
-    assert!(!complete.contains('≥') && cut_off.contains(">median ≥") && cut_off.contains(">≥ marks a lower bound"));
+    let (full_svg, short_svg) = (render_plot("crash.txt")?, render_plot("crash.txt --until 25s")?);
+    assert!(!full_svg.contains('≥') && short_svg.contains(">median ≥") && short_svg.contains(">≥ marks a lower bound"));
     let count_hollow_bars = |svg: &str| svg.matches("<rect class=\"panel\"").count() - 1;
-    assert!(count_hollow_bars(&complete) == 0 && count_hollow_bars(&cut_off) > 0);
-    assert!(plot("exit-vs-kill")?.contains(">Only the first run"));
+    assert!(count_hollow_bars(&full_svg) == 0 && count_hollow_bars(&short_svg) > 0);
+    assert!(render_plot("exit-vs-kill")?.contains(">Only the first run"));
     Ok(())
 }
 
@@ -60,7 +60,7 @@ fn a_comparison_ends_where_either_run_stops() {
     for (script, warning) in
         [(second_run_script, "warning: second run"), (first_run_script, "warning: the simulation stopped")]
     {
-        let output = run_on_stdin("run - --until 4000s --format text", &format!("monitors 15\n{script}"));
+        let output = run_with_stdin("run - --until 4000s --format text", &format!("monitors 15\n{script}"));
         assert!(output.status == 0 && output.stderr.starts_with(warning), "{output:?}");
         assert!(output.stderr.contains("stopped at 17") && output.stdout.contains("blocked: ≥17"), "{output:?}");
     }
@@ -69,25 +69,26 @@ fn a_comparison_ends_where_either_run_stops() {
 #[test]
 fn run_warns_about_a_compared_setting_without_effect() {
     for format in ["text", "json"] {
-        let output = run_on_stdin(&format!("run - --format {format}"), "monitors 3\ncompare option paxos_min_wait 1s");
+        let output =
+            run_with_stdin(&format!("run - --format {format}"), "monitors 3\ncompare option paxos_min_wait 1s");
         assert_eq!(output.stderr, "warning: paxos_min_wait has no effect on the simulation.\n");
     }
 }
 
 #[test]
 fn a_comparison_that_ends_before_the_run_is_still_reported() {
-    let output = run_on_stdin("run - --format text", "monitors 3\ncompare at 10s kill 0\ncompare until 15s");
+    let output = run_with_stdin("run - --format text", "monitors 3\ncompare at 10s kill 0\ncompare until 15s");
     assert!(output.stdout.contains("The comparison ends at 15") && output.stdout.contains("≥5.0 s"), "{output:?}");
 }
 
 #[test]
 fn plot_title_is_escaped() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
-    let (input, plot) = (folder.path().join("input.json"), folder.path().join("plot.svg"));
-    fs::write(&input, r#"{"monscope": 1, "monitors": 1, "title": "<script>&\uffff"}"#)?;
-    let output = capture(monscope("sweep --runs 1 --plot").arg(&plot).arg(&input));
+    let (input_path, plot_path) = (folder.path().join("input.json"), folder.path().join("plot.svg"));
+    fs::write(&input_path, r#"{"monscope": 1, "monitors": 1, "title": "<script>&\uffff"}"#)?;
+    let output = capture(monscope("sweep --runs 1 --plot").arg(&plot_path).arg(&input_path));
     assert_eq!(output.status, 0, "{output:?}");
-    let svg = fs::read_to_string(plot)?;
+    let svg = fs::read_to_string(plot_path)?;
     assert!(svg.contains("<title>&lt;script&gt;&amp; </title>") && !svg.contains("<script"));
     Ok(())
 }
@@ -112,9 +113,12 @@ fn a_failed_sweep_leaves_the_plot_file_alone() -> io::Result<()> {
 
 #[test]
 fn status_output_and_standard_input_are_accepted() {
-    assert_eq!(json_lines(&stdout(&format!("sweep {STATUS_PATH} --runs 3 --format json")))[0]["leaders"]["b"], 3);
-    assert!(stdout(&format!("find {STATUS_PATH} --goal left_out")).contains("expect at"));
-    assert_eq!(run_on_stdin("find - --goal left_out", "monitors 5"), run("find cluster.txt --goal left_out"));
+    assert_eq!(
+        parse_json_lines(&stdout_of(&format!("sweep {STATUS_PATH} --runs 3 --format json")))[0]["leaders"]["b"],
+        3
+    );
+    assert!(stdout_of(&format!("find {STATUS_PATH} --goal left_out")).contains("expect at"));
+    assert_eq!(run_with_stdin("find - --goal left_out", "monitors 5"), run("find cluster.txt --goal left_out"));
 }
 
 #[test]
@@ -125,42 +129,42 @@ fn the_number_of_jobs_does_not_change_the_output() {
         "find cluster.txt --goal two_leaders --seed 7 --faults kill,restart,pause,cut --runs 200",
         "find cluster.txt --goal two_leaders --faults kill --runs 101",
     ] {
-        let serial = run(&format!("{args} --jobs 1"));
-        assert!(serial.status < 2, "{serial:?}");
-        assert_eq!(run(&format!("{args} --jobs 3")), serial, "{args}");
+        let single_job_output = run(&format!("{args} --jobs 1"));
+        assert!(single_job_output.status < 2, "{single_job_output:?}");
+        assert_eq!(run(&format!("{args} --jobs 3")), single_job_output, "{args}");
     }
 }
 
 #[test]
-fn run_confirms_a_found_scenario_and_every_fault_is_needed() {
+fn find_prints_a_reproducible_scenario_with_no_redundant_faults() {
     for (args, condition) in [
         ("--faults kill,restart,cut --max-faults 3 --goal", "two_leaders"),
         ("--goal", "all_up elections >= 7 from 60s to 120s"),
         ("--faults cut --goal", "left_out"),
         ("--faults kill,pause --violate", "unwritable <= 60s"),
     ] {
-        let found = capture(monscope(&format!("find cluster.txt {args}")).arg(condition));
-        assert_eq!(found.status, 0, "{condition}: {found:?}");
-        assert_eq!(run_on_stdin("run - --format text", &found.stdout).status, 0, "{}", found.stdout);
-        let lines: Vec<_> = found.stdout.lines().collect();
+        let find_output = capture(monscope(&format!("find cluster.txt {args}")).arg(condition));
+        assert_eq!(find_output.status, 0, "{condition}: {find_output:?}");
+        assert_eq!(run_with_stdin("run - --format text", &find_output.stdout).status, 0, "{}", find_output.stdout);
+        let lines: Vec<_> = find_output.stdout.lines().collect();
         let is_fault = |index: &usize| lines[*index].starts_with("at ") && lines[*index] != "at 0s boot";
         let fault_indices: Vec<_> = (0..lines.len()).filter(is_fault).collect();
-        assert!((1..=3).contains(&fault_indices.len()), "{}", found.stdout);
+        assert!((1..=3).contains(&fault_indices.len()), "{}", find_output.stdout);
         for index in fault_indices {
             let without_fault = [&lines[..index], &lines[index + 1..]].concat().join("\n");
-            assert_eq!(run_on_stdin("run - --format text", &without_fault).status, 1, "{without_fault}");
+            assert_eq!(run_with_stdin("run - --format text", &without_fault).status, 1, "{without_fault}");
         }
     }
 }
 
 #[test]
 fn quorum_exit_has_three_spellings() {
-    let find = |faults| capture(monscope("find cluster.txt --goal left_out --faults").arg(faults));
-    let expected = find("quorum-exit");
+    let run_find = |faults| capture(monscope("find cluster.txt --goal left_out --faults").arg(faults));
+    let expected = run_find("quorum-exit");
     assert!(expected.stdout.contains("quorum exit"), "{expected:?}");
-    assert_eq!(find("quorum_exit"), expected);
-    assert_eq!(find("quorum exit"), expected);
-    assert_eq!(find("kill, quorum exit"), find("quorum-exit,kill"));
+    assert_eq!(run_find("quorum_exit"), expected);
+    assert_eq!(run_find("quorum exit"), expected);
+    assert_eq!(run_find("kill, quorum exit"), run_find("quorum-exit,kill"));
 }
 
 #[test]
@@ -180,10 +184,10 @@ mod interruption {
     use super::*;
 
     /// The CPU time of a process in user mode, in hundredths of a second.
-    fn cpu_ticks(pid: u32) -> u64 {
+    fn user_cpu_ticks(pid: u32) -> u64 {
         let stat = fs::read_to_string(format!("/proc/{pid}/stat")).expect("the process exists");
-        let after_name = stat.rsplit_once(") ").expect("a process name").1;
-        after_name.split(' ').nth(11).and_then(|field| field.parse().ok()).expect("a user time")
+        let fields_after_name = stat.rsplit_once(") ").expect("a process name").1;
+        fields_after_name.split(' ').nth(11).and_then(|field| field.parse().ok()).expect("a user time")
     }
 
     /// Runs a command, and sends it SIGINT once it has used enough CPU time to finish hundreds of runs.
@@ -191,16 +195,16 @@ mod interruption {
     /// The command must print a `note:` message, which shows that its signal handler is installed.
     fn run_and_interrupt(command: &mut Command) -> Output {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the CLI starts");
-        let mut label = [0; 5];
-        child.stderr.as_mut().expect("a pipe").read_exact(&mut label).expect("a message");
-        assert_eq!(&label, b"note:");
-        let start_ticks = cpu_ticks(child.id());
-        while cpu_ticks(child.id()) < start_ticks + 50 {
+        let mut stderr_prefix = [0; 5];
+        child.stderr.as_mut().expect("a pipe").read_exact(&mut stderr_prefix).expect("a message");
+        assert_eq!(&stderr_prefix, b"note:");
+        let start_ticks = user_cpu_ticks(child.id());
+        while user_cpu_ticks(child.id()) < start_ticks + 50 {
             assert_eq!(child.try_wait().expect("the status is available"), None);
             thread::sleep(Duration::from_millis(10));
         }
-        let kill = Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status();
-        assert!(kill.expect("the shell starts").success());
+        let kill_status = Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status();
+        assert!(kill_status.expect("the shell starts").success());
         Output::from(child.wait_with_output().expect("the CLI ends"))
     }
 
@@ -212,15 +216,15 @@ mod interruption {
         let output = run_and_interrupt(monscope(&format!("{args} --jobs 2 --runs 5000000 --plot")).arg(&path));
         assert!(output.status == 130 && output.stderr.contains("the results are partial"), "{output:?}");
         assert!(fs::read_to_string(path)?.contains("Partial results"));
-        let runs = &json_lines(&output.stdout)[0]["runs"];
-        let complete = stdout(&format!("{args} --runs {runs}"));
-        assert_eq!(output.stdout, complete.replace("\"partial\":false", "\"partial\":true"));
-        assert_ne!(output.stdout, complete);
+        let finished_runs = &parse_json_lines(&output.stdout)[0]["runs"];
+        let uninterrupted_stdout = stdout_of(&format!("{args} --runs {finished_runs}"));
+        assert_eq!(output.stdout, uninterrupted_stdout.replace("\"partial\":false", "\"partial\":true"));
+        assert_ne!(output.stdout, uninterrupted_stdout);
         Ok(())
     }
 
     #[test]
-    fn a_search_reports_its_progress() {
+    fn an_interrupted_search_reports_its_run_count() {
         let output =
             run_and_interrupt(&mut monscope("find leader-dies --goal two_leaders --faults kill --runs 5000000"));
         assert_eq!((output.status, output.stdout.as_str()), (130, ""));

@@ -21,10 +21,10 @@ pub fn run_in(folder: impl AsRef<Path>, args: &str) -> String {
 }
 
 /// Asserts that an image in `docs` equals `svg`. If `UPDATE` is set, as by `make figures`, overwrites the image first.
-pub fn check_image(image: &str, svg: &str) -> io::Result<()> {
+pub fn check_image(image_path: &str, svg: &str) -> io::Result<()> {
     if env::var_os("UPDATE").is_some() {
-        fs::write(Path::new(DOCS_DIR).join(image), svg)?;
+        fs::write(Path::new(DOCS_DIR).join(image_path), svg)?;
     }
-    assert!(read_doc(image) == svg, "docs/{image} is out of date: run `make figures`");
+    assert!(read_doc(image_path) == svg, "docs/{image_path} is out of date: run `make figures`");
     Ok(())
 }

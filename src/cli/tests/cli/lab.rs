@@ -30,16 +30,16 @@ impl LabFixture {
     /// Returns the `ps` state letter of each process whose working directory is in the lab's folder.
     fn process_states(&self) -> Vec<char> {
         let processes = fs::read_dir("/proc").expect("Linux").flatten().map(|entry| entry.path());
-        let lab_processes =
-            processes.filter(|it| fs::read_link(it.join("cwd")).is_ok_and(|cwd| cwd.starts_with(self.0.path())));
+        let lab_processes = processes
+            .filter(|proc_dir| fs::read_link(proc_dir.join("cwd")).is_ok_and(|cwd| cwd.starts_with(self.0.path())));
         lab_processes
-            .filter_map(|it| fs::read_to_string(it.join("stat")).ok()?.rsplit_once(") ")?.1.chars().next())
+            .filter_map(|proc_dir| fs::read_to_string(proc_dir.join("stat")).ok()?.rsplit_once(") ")?.1.chars().next())
             .collect()
     }
 
     fn wait_until_clean(&self) {
-        let files = || fs::read_dir(self.0.path()).expect("the folder").flatten();
-        wait_until(|| self.process_states().is_empty() && files().all(|file| file.file_name() == "record"));
+        let list_files = || fs::read_dir(self.0.path()).expect("the folder").flatten();
+        wait_until(|| self.process_states().is_empty() && list_files().all(|file| file.file_name() == "record"));
     }
 }
 
@@ -50,21 +50,21 @@ fn wait_until(is_done: impl Fn() -> bool) {
 
 #[test]
 fn no_process_or_folder_outlives_a_signal() {
-    for (signal, status) in [(Signal::INT, Some(130)), (Signal::TERM, None), (Signal::KILL, None)] {
+    for (signal, exit_code) in [(Signal::INT, Some(130)), (Signal::TERM, None), (Signal::KILL, None)] {
         let lab = LabFixture::new();
         let mut child = lab.command("lab/paused.txt --until 5m").stderr(Stdio::null()).spawn().expect("it starts");
         wait_until(|| lab.process_states().contains(&'T'));
         kill_process(Pid::from_child(&child), signal).expect("it is running");
-        assert_eq!(child.wait().expect("it ends").code(), status);
+        assert_eq!(child.wait().expect("it ends").code(), exit_code);
         lab.wait_until_clean();
     }
 }
 
 #[test]
 fn a_run_ignores_the_environment_and_never_overwrites_logs() {
-    let (lab, out) = (LabFixture::new(), LabFixture::new());
+    let (lab, out_dir) = (LabFixture::new(), LabFixture::new());
     let mut command = lab.command("lab/idle.txt --until 1s --out");
-    command.arg(out.0.path()).env("CEPH_CONF", "production.conf").env("CEPH_ARGS", "--cluster production");
+    command.arg(out_dir.0.path()).env("CEPH_CONF", "production.conf").env("CEPH_ARGS", "--cluster production");
     let output = capture(&mut command);
     assert!(output.stdout.contains("epoch 3: leader mon.a, quorum a"), "{output:?}");
     assert!(output.stdout.contains("which shifted later times by "), "{output:?}");
@@ -73,7 +73,7 @@ fn a_run_ignores_the_environment_and_never_overwrites_logs() {
             && !lab.recorded_invocations().contains("CEPH_")
     );
     lab.wait_until_clean();
-    let replay = capture(monscope("run --format text").arg(out.0.path().join("replay.txt")));
+    let replay = capture(monscope("run --format text").arg(out_dir.0.path().join("replay.txt")));
     assert!(replay.stdout.contains("Real Ceph 1.2.3: active leader: mon.a"), "{replay:?}");
 
     let rerun = capture(&mut command);
@@ -84,8 +84,8 @@ fn a_run_ignores_the_environment_and_never_overwrites_logs() {
 fn a_monitor_that_exits_fails_the_run() {
     let lab = LabFixture::new();
     let output = capture(lab.command("lab/idle.txt").env("LIFETIME", "0"));
-    let failure = "did not finish: mon.a exited unexpectedly (exit status: 134); FAILED ceph_assert(stub)";
-    assert!(output.status == 1 && output.stdout.contains(failure), "{output:?}");
+    let expected_error = "did not finish: mon.a exited unexpectedly (exit status: 134); FAILED ceph_assert(stub)";
+    assert!(output.status == 1 && output.stdout.contains(expected_error), "{output:?}");
     lab.wait_until_clean();
 }
 

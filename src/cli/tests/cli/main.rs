@@ -55,7 +55,7 @@ fn run(args: &str) -> Output {
 }
 
 /// Runs the CLI, asserts that it succeeds, and returns its standard output.
-fn stdout(args: &str) -> String {
+fn stdout_of(args: &str) -> String {
     let output = run(args);
     assert_eq!(output.status, 0, "{args}: {}", output.stderr);
     output.stdout

@@ -11,10 +11,11 @@ use serde_json::{Value, json};
 use super::{capture, monscope};
 
 #[test]
-fn run_log_report_matches_why() {
-    let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
-    let recordings = ["faults", "faults-20.2.4"].map(|folder| fs::read_dir(fixtures.join(folder)).expect("a folder"));
-    for folder in recordings.into_iter().flatten().flatten().map(|it| it.path()).filter(|it| it.is_dir()) {
+fn run_log_report_matches_the_why_command() {
+    let fixtures_dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
+    let recordings =
+        ["faults", "faults-20.2.4"].map(|folder| fs::read_dir(fixtures_dir.join(folder)).expect("a folder"));
+    for folder in recordings.into_iter().flatten().flatten().map(|entry| entry.path()).filter(|path| path.is_dir()) {
         let [why_output, run_output] =
             ["why", "run --log --format text"].map(|args| capture(monscope(args).arg(&folder)).stdout);
         assert!(!why_output.is_empty() && why_output == run_output, "{why_output}\n{run_output}");
@@ -22,11 +23,11 @@ fn run_log_report_matches_why() {
 }
 
 #[test]
-fn page_report_matches_why() {
+fn page_report_matches_the_why_command() {
     let faults_dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis/faults");
     for fault in ["healthy", "majority-killed", "wrong-key", "link-cut"] {
         let folder = faults_dir.join(fault);
-        let mut paths: Vec<_> = fs::read_dir(&folder).expect("a folder").flatten().map(|it| it.path()).collect();
+        let mut paths: Vec<_> = fs::read_dir(&folder).expect("a folder").flatten().map(|entry| entry.path()).collect();
         paths.sort();
         let mut session = Session::new(2026, Lang::En);
         for path in &paths {
@@ -50,9 +51,10 @@ fn page_report_matches_why() {
                 assert_eq!(page_json[field], cli_json[field], "{fault} {options}: {field}");
             }
             let extract_findings = |report: &Value| -> Vec<Value> {
-                let compared_fields =
-                    |it: &Value| json!(["severity", "confidence", "likely", "evidence", "next"].map(|k| &it[k]));
-                report["findings"].as_array().into_iter().flatten().map(compared_fields).collect()
+                let select_fields = |finding: &Value| {
+                    json!(["severity", "confidence", "likely", "evidence", "next"].map(|key| &finding[key]))
+                };
+                report["findings"].as_array().into_iter().flatten().map(select_fields).collect()
             };
             assert_eq!(extract_findings(&page_json), extract_findings(&cli_json), "{fault} {options}");
         }

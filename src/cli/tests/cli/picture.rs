@@ -2,29 +2,34 @@
 
 use std::{fs, io};
 
-use crate::{capture, monscope, run, stdout};
+use crate::{capture, monscope, run, stdout_of};
 
 #[test]
 fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
     let options = "--at 9s,--size 500x400,--width 500,--theme dark,--dark,--notes,--whole,--strip,--from 2s,--to 2s,\
         --monitors 9";
-    for kind in ["", " --whole", " --strip", " --moving", " --for-page", " --steps slides"] {
+    for mode_args in ["", " --whole", " --strip", " --moving", " --for-page", " --steps slides"] {
         let draw = |option: &str| -> io::Result<_> {
             let folder = tempfile::tempdir()?;
             let scenario = "monitors 3\nnote 1s \"One\"\nat 3s kill 0\nnote 3s \"Two\"";
             fs::write(folder.path().join("in.txt"), scenario)?;
-            let output = capture(monscope(&format!("picture in.txt{kind} {option}")).current_dir(&folder));
-            assert_eq!(output.status, 0, "{kind} {option}: {}", output.stderr);
+            let output = capture(monscope(&format!("picture in.txt{mode_args} {option}")).current_dir(&folder));
+            assert_eq!(output.status, 0, "{mode_args} {option}: {}", output.stderr);
             Ok(((output.stdout, fs::read(folder.path().join("slides/01.svg")).ok()), output.stderr))
         };
         let (baseline, warnings) = draw("")?;
         assert_eq!(warnings, "");
         // Skip options that the mode already enables. For example, slides always show notes.
-        let is_implied = |option: &str| kind.trim() == option || (kind, option) == (" --steps slides", "--notes");
+        let is_implied =
+            |option: &str| mode_args.trim() == option || (mode_args, option) == (" --steps slides", "--notes");
         for option in options.split(',').filter(|option| !is_implied(option)) {
             let (result, warnings) = draw(option)?;
             let name = option.split(' ').next().unwrap_or_default();
-            assert_eq!(result == baseline, warnings.contains(&format!("`{name}` has no effect")), "{kind} {option}");
+            assert_eq!(
+                result == baseline,
+                warnings.contains(&format!("`{name}` has no effect")),
+                "{mode_args} {option}"
+            );
         }
     }
     Ok(())
@@ -32,7 +37,7 @@ fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
 
 #[test]
 fn a_sequence_diagram_has_the_requested_period_and_width() {
-    let svg = stdout("picture leader-dies --sequence --from 19.39s --to 20s --width 360");
+    let svg = stdout_of("picture leader-dies --sequence --from 19.39s --to 20s --width 360");
     assert!(svg.contains(r#"width="360""#) && svg.contains(">ack 5</text>"));
     assert!(!svg.contains("propose 5") && !svg.contains("victory"));
     let warnings = run("picture leader-dies --sequence --at 1s --size 500x400 --notes").stderr;
@@ -43,9 +48,9 @@ fn a_sequence_diagram_has_the_requested_period_and_width() {
 
 #[test]
 fn images_and_animations_have_the_requested_size() {
-    for kind in ["", "--notes", "--moving", "--moving --notes"] {
-        let svg = stdout(&format!("picture cold-start --size 600x500 {kind}"));
-        assert!(svg.contains(r#"viewBox="0 0 600 500""#), "{kind}");
+    for mode_args in ["", "--notes", "--moving", "--moving --notes"] {
+        let svg = stdout_of(&format!("picture cold-start --size 600x500 {mode_args}"));
+        assert!(svg.contains(r#"viewBox="0 0 600 500""#), "{mode_args}");
     }
 }
 
@@ -59,7 +64,7 @@ fn the_last_theme_wins() {
 fn output_goes_to_the_named_file() -> io::Result<()> {
     let file = tempfile::NamedTempFile::new()?;
     assert_eq!(capture(monscope("picture cold-start -o").arg(file.path())).stdout, "");
-    assert_eq!(fs::read_to_string(file)?, stdout("picture cold-start -o -"));
+    assert_eq!(fs::read_to_string(file)?, stdout_of("picture cold-start -o -"));
     Ok(())
 }
 
@@ -68,26 +73,26 @@ fn previews_are_written_without_the_page() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     assert_eq!(capture(monscope("write-previews").arg(folder.path()).env("MONSCOPE_FIXTURE", "no-page")).status, 0);
     let count_files = |name| fs::read_dir(folder.path().join(name)).map(Iterator::count);
-    let scenario_count = stdout("list").lines().count();
+    let scenario_count = stdout_of("list").lines().count();
     assert_eq!((count_files("films")?, count_files("stills")?), (scenario_count, 2 * scenario_count));
     let preview = fs::read_to_string(folder.path().join("films/cold-start.svg"))?;
-    assert_eq!(preview + "\n", stdout("picture cold-start --for-page"));
+    assert_eq!(preview + "\n", stdout_of("picture cold-start --for-page"));
     Ok(())
 }
 
 #[test]
 fn characters_that_xml_forbids_are_never_written() -> io::Result<()> {
     let is_forbidden = |c: char| matches!(c, '\u{fffe}' | '\u{ffff}') || c < ' ' && !"\t\n\r".contains(c);
-    let text: String = ('\0'..='\u{ffff}').filter(|c| is_forbidden(*c)).flat_map(|c| ['x', c]).collect();
+    let forbidden_text: String = ('\0'..='\u{ffff}').filter(|c| is_forbidden(*c)).flat_map(|c| ['x', c]).collect();
     let scenario = serde_json::json!({
-        "monscope": 1, "title": text, "monitors": 3, "notes": [{ "at_ms": 1000, "text": text }],
+        "monscope": 1, "title": forbidden_text, "monitors": 3, "notes": [{ "at_ms": 1000, "text": forbidden_text }],
     });
     let folder = tempfile::tempdir()?;
     fs::write(folder.path().join("in.json"), scenario.to_string())?;
-    for kind in ["--notes", "--whole", "--strip", "--moving --notes", "--for-page", "--steps slides"] {
-        let output = capture(monscope(&format!("picture in.json {kind}")).current_dir(&folder));
+    for mode_args in ["--notes", "--whole", "--strip", "--moving --notes", "--for-page", "--steps slides"] {
+        let output = capture(monscope(&format!("picture in.json {mode_args}")).current_dir(&folder));
         let svg = fs::read_to_string(folder.path().join("slides/01.svg")).unwrap_or(output.stdout);
-        assert!(svg.starts_with("<svg") && !svg.contains(is_forbidden), "{kind}: {}", output.stderr);
+        assert!(svg.starts_with("<svg") && !svg.contains(is_forbidden), "{mode_args}: {}", output.stderr);
     }
     Ok(())
 }

@@ -25,7 +25,7 @@ const CLICK_INTERVALS_S: [f64; 9] = [0.0, 0.06, 0.1, 0.14, 3.0, 7.0, 9.34, 11.0,
 
 /// A section of the primer, with the files of its figure.
 struct Section {
-    text: String,
+    markdown: String,
     id: String,
     scenario: String,
     /// The contents of the `.claims` file: scenario lines that test what the section's text says.
@@ -36,23 +36,23 @@ impl Section {
     fn new(text: &str) -> Self {
         let [id] = attribute_values(text, "id")[..] else { panic!("a section needs exactly one figure: {text}") };
         let [scenario, claims] = ["txt", "claims"].map(|extension| read_doc(&format!("primer/{id}.{extension}")));
-        Self { text: text.to_owned(), id: id.to_owned(), scenario, claims }
+        Self { markdown: text.to_owned(), id: id.to_owned(), scenario, claims }
     }
 
     fn start_s(&self) -> f64 {
-        parse_seconds(attribute_values(&self.text, "from")[0]).expect("`from` is in seconds")
+        parse_seconds(attribute_values(&self.markdown, "from")[0]).expect("`from` is in seconds")
     }
 
     /// Returns the scenario with `lines` appended. Removes its own `expect` lines, which added actions could
     /// invalidate.
-    fn continue_with(&self, lines: &str) -> String {
-        let setup = self.scenario.lines().filter(|line| !line.starts_with("expect "));
-        setup.chain([lines]).collect::<Vec<_>>().join("\n")
+    fn scenario_with(&self, lines: &str) -> String {
+        let base_lines = self.scenario.lines().filter(|line| !line.starts_with("expect "));
+        base_lines.chain([lines]).collect::<Vec<_>>().join("\n")
     }
 }
 
-fn read_sections(suffix: &str) -> Vec<Section> {
-    read_doc(&format!("primer{suffix}.md")).split("\n## ").skip(1).map(Section::new).collect()
+fn read_sections(lang_suffix: &str) -> Vec<Section> {
+    read_doc(&format!("primer{lang_suffix}.md")).split("\n## ").skip(1).map(Section::new).collect()
 }
 
 /// Returns the values of all HTML attributes called `name`, in order.
@@ -69,10 +69,10 @@ fn to_time(seconds: f64) -> Time {
 }
 
 /// Adds `delay_s` to every time, such as `12s`, in the given scenario lines.
-fn delay_times(lines: &str, delay_s: f64) -> String {
-    let delay_if_time =
+fn shift_times(lines: &str, delay_s: f64) -> String {
+    let shift_if_time =
         |word: &str| parse_seconds(word).map_or_else(|| word.to_owned(), |time| format!("{:.3}s", time + delay_s));
-    lines.split(' ').map(delay_if_time).collect::<Vec<_>>().join(" ")
+    lines.split(' ').map(shift_if_time).collect::<Vec<_>>().join(" ")
 }
 
 fn load_player(text: &str) -> Player {
@@ -81,22 +81,23 @@ fn load_player(text: &str) -> Player {
 
 fn check_expectations(text: &str) {
     let mut player = load_player(text);
-    let last_due = player.scenario().expects.iter().map(|expect| expect.when.time()).max().expect("an expectation");
-    player.advance_to(Time(last_due.0 + 1));
-    for (expect, met) in player.score().rows() {
-        assert_eq!(*met, Met::Yes, "{}\n\n{text}", player.scenario().expect_line(expect));
+    let last_deadline =
+        player.scenario().expects.iter().map(|expect| expect.when.time()).max().expect("an expectation");
+    player.advance_to(Time(last_deadline.0 + 1));
+    for (expect, outcome) in player.score().rows() {
+        assert_eq!(*outcome, Met::Yes, "{}\n\n{text}", player.scenario().expect_line(expect));
     }
 }
 
 #[test]
 fn both_languages_have_the_same_figures_and_links() -> io::Result<()> {
-    let [english, chinese] = LANGUAGES.map(|(_, suffix)| read_sections(suffix));
+    let [english, chinese] = LANGUAGES.map(|(_, lang_suffix)| read_sections(lang_suffix));
     assert_eq!(english.len(), chinese.len());
     for (english, chinese) in english.iter().zip(&chinese) {
         for name in ["id", "from", "to", "view", "actions", "href", "data-do", "data-play", "data-mon"] {
             assert_eq!(
-                attribute_values(&english.text, name),
-                attribute_values(&chinese.text, name),
+                attribute_values(&english.markdown, name),
+                attribute_values(&chinese.markdown, name),
                 "{}: {name}",
                 english.id
             );
@@ -110,24 +111,27 @@ fn both_languages_have_the_same_figures_and_links() -> io::Result<()> {
 #[test]
 fn the_links_and_buttons_fit_the_figure_of_their_section() {
     for section in read_sections("") {
-        let Section { text, id, claims, .. } = &section;
-        assert!(attribute_values(text, "href").iter().all(|href| *href == format!("#{id}")), "{id}: links elsewhere");
+        let Section { markdown, id, claims, .. } = &section;
+        assert!(
+            attribute_values(markdown, "href").iter().all(|href| *href == format!("#{id}")),
+            "{id}: links elsewhere"
+        );
         let actions = claims.lines().filter_map(|line| Some(line.strip_prefix("at ")?.split_once(' ')?.1));
         assert_eq!(
             actions.collect::<Vec<_>>(),
-            attribute_values(text, "data-do"),
+            attribute_values(markdown, "data-do"),
             "{id}: the claims test other actions"
         );
-        for action in attribute_values(text, "actions").iter().flat_map(|actions| actions.split(';')) {
-            load_player(&section.continue_with(&format!("at 60s {action}")));
+        for action in attribute_values(markdown, "actions").iter().flat_map(|actions| actions.split(';')) {
+            load_player(&section.scenario_with(&format!("at 60s {action}")));
         }
-        let phases = Phases::new(&load_player(&section.continue_with(claims)));
+        let phases = Phases::new(&load_player(&section.scenario_with(claims)));
         let visible_phases = phases.all().iter().filter(|phase| phase.start >= to_time(section.start_s()));
         let phase_names: Vec<_> = visible_phases.map(|phase| format!("{:?}", phase.kind).to_lowercase()).collect();
-        for target in attribute_values(text, "data-play") {
-            let is_checked_time = section.scenario.contains(&format!("expect at {target} "));
+        for target in attribute_values(markdown, "data-play") {
+            let has_expectation = section.scenario.contains(&format!("expect at {target} "));
             assert!(
-                is_checked_time || phase_names.iter().any(|name| name == target),
+                has_expectation || phase_names.iter().any(|name| name == target),
                 "{id}: no phase or claim at {target}"
             );
         }
@@ -135,33 +139,33 @@ fn the_links_and_buttons_fit_the_figure_of_their_section() {
 }
 
 #[test]
-fn the_claims_hold_if_the_reader_only_watches() {
+fn expectations_hold_without_any_clicks() {
     for section in read_sections("") {
         check_expectations(&section.scenario);
     }
 }
 
 #[test]
-fn the_claims_hold_in_both_editions_whenever_the_reader_starts() {
+fn expectations_hold_in_both_editions_for_every_click_delay() {
     for section in read_sections("") {
         for edition in EDITIONS {
             for delay_s in CLICK_DELAYS_S {
-                let claims = delay_times(&section.claims, delay_s);
-                check_expectations(&section.continue_with(&format!("edition {edition}\n{claims}")));
+                let claims = shift_times(&section.claims, delay_s);
+                check_expectations(&section.scenario_with(&format!("edition {edition}\n{claims}")));
             }
         }
     }
 }
 
 #[test]
-fn the_final_state_is_the_same_if_the_reader_does_not_wait() {
+fn the_final_state_does_not_depend_on_the_click_interval() {
     for section in read_sections("") {
-        let final_state = section.claims.lines().last().expect("a claim");
+        let final_expectation = section.claims.lines().last().expect("a claim");
         for interval_s in CLICK_INTERVALS_S {
-            let times = (1..).map(|click_number: u32| section.start_s() + f64::from(click_number) * interval_s);
-            let clicks = times.zip(attribute_values(&section.text, "data-do"));
+            let click_times_s = (1..).map(|click_number: u32| section.start_s() + f64::from(click_number) * interval_s);
+            let clicks = click_times_s.zip(attribute_values(&section.markdown, "data-do"));
             let lines: Vec<_> = clicks.map(|(time, action)| format!("at {time:.3}s {action}")).collect();
-            check_expectations(&section.continue_with(&format!("{}\n{final_state}", lines.join("\n"))));
+            check_expectations(&section.scenario_with(&format!("{}\n{final_expectation}", lines.join("\n"))));
         }
     }
 }
@@ -169,20 +173,20 @@ fn the_final_state_is_the_same_if_the_reader_does_not_wait() {
 #[test]
 fn the_figures_are_up_to_date() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
-    for (lang, suffix) in LANGUAGES {
-        for section in read_sections(suffix) {
-            let Section { text, id, claims, .. } = &section;
-            let view = if attribute_values(text, "view") == ["sequence"] {
+    for (lang, lang_suffix) in LANGUAGES {
+        for section in read_sections(lang_suffix) {
+            let Section { markdown, id, claims, .. } = &section;
+            let view_args = if attribute_values(markdown, "view") == ["sequence"] {
                 "--sequence".to_owned()
             } else {
                 let time = claims.lines().find_map(|line| line.strip_prefix("# Image: ")).expect("an image time");
                 format!("--at {time} --size 700x420")
             };
-            fs::write(folder.path().join(format!("{id}.txt")), section.continue_with(claims))?;
-            let svg = run_in(folder.path(), &format!("picture {id}.txt {view} --lang {lang}"));
-            let image = format!("primer/{id}{suffix}.svg");
-            check_image(&image, &svg)?;
-            assert_eq!(attribute_values(text, "src"), [format!("primer/{id}.txt"), image]);
+            fs::write(folder.path().join(format!("{id}.txt")), section.scenario_with(claims))?;
+            let svg = run_in(folder.path(), &format!("picture {id}.txt {view_args} --lang {lang}"));
+            let image_path = format!("primer/{id}{lang_suffix}.svg");
+            check_image(&image_path, &svg)?;
+            assert_eq!(attribute_values(markdown, "src"), [format!("primer/{id}.txt"), image_path]);
         }
     }
     Ok(())

@@ -6,14 +6,14 @@ use std::process::{Child, Stdio};
 
 use crate::{monscope, run};
 
-struct Server {
+struct ServerProcess {
     child: Child,
     port: u16,
     /// The part of the printed URL after `http://HOST:PORT/`.
     url_suffix: String,
 }
 
-impl Server {
+impl ServerProcess {
     fn start(args: &[&str]) -> Self {
         let mut child = monscope("--no-browser --port 0").args(args).stdout(Stdio::piped()).spawn().expect("it starts");
         let mut line = String::new();
@@ -28,8 +28,8 @@ impl Server {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it is listening");
         write!(stream, "{method} {path} HTTP/1.0\r\nHost: {host}\r\n\r\n").expect("it reads");
         let response = io::read_to_string(stream).expect("it responds");
-        let (head, body) = response.split_once("\r\n\r\n").expect("headers");
-        (head[9..12].parse().expect("a status"), head.to_owned(), body.to_owned())
+        let (headers, body) = response.split_once("\r\n\r\n").expect("headers");
+        (headers[9..12].parse().expect("a status"), headers.to_owned(), body.to_owned())
     }
 
     fn get(&self, path: &str) -> Result<String, u16> {
@@ -37,12 +37,12 @@ impl Server {
         if status == 200 { Ok(body) } else { Err(status) }
     }
 
-    fn files_path(&self) -> String {
+    fn file_list_path(&self) -> String {
         format!("/open/{}/", self.url_suffix.strip_prefix("#open=").expect("a token"))
     }
 }
 
-impl Drop for Server {
+impl Drop for ServerProcess {
     fn drop(&mut self) {
         let _ = self.child.kill().and_then(|()| self.child.wait());
     }
@@ -50,27 +50,27 @@ impl Drop for Server {
 
 #[test]
 fn the_site_is_at_the_root() {
-    let server = Server::start(&["cold-start", "--lang", "zh"]);
+    let server = ServerProcess::start(&["cold-start", "--lang", "zh"]);
     assert_eq!(server.url_suffix, "?scenario=cold-start&lang=zh");
     assert_eq!(server.get("/?scenario=cold-start").as_deref(), Ok("<mon-scope>"));
     assert!(server.get("/films/cold-start.svg").is_ok_and(|body| body.starts_with("<svg")));
     assert_eq!(server.get("/films/cold%2Dstart%2esvg"), server.get("/films/cold-start.svg"));
     assert_eq!(server.get("/films/unknown.svg"), Err(404));
-    let (_, head, body) = server.request("HEAD", "/page.wasm", "localhost");
-    assert!(head.contains("content-type: application/wasm") && body.is_empty(), "{head}");
+    let (_, headers, body) = server.request("HEAD", "/page.wasm", "localhost");
+    assert!(headers.contains("content-type: application/wasm") && body.is_empty(), "{headers}");
     assert_eq!(server.request("POST", "/", "localhost").0, 405);
 }
 
 #[test]
 fn only_the_named_files_are_served_and_only_with_the_token() {
-    let server = Server::start(&["logs/mon.b.log"]);
-    let files_path = server.files_path();
+    let server = ServerProcess::start(&["logs/mon.b.log"]);
+    let files_path = server.file_list_path();
     assert_eq!(server.get(&files_path).as_deref(), Ok(r#"["mon.b.log"]"#));
     assert_eq!(server.get(&format!("{files_path}0")).as_deref(), Ok(include_str!("../data/logs/mon.b.log")));
     for name in ["1", "-1", "mon.c.log", "../../invalid.txt", "%2e%2e%2f%2e%2e%2finvalid.txt", "%2530"] {
         assert_eq!(server.get(&format!("{files_path}{name}")), Err(404), "{name}");
     }
-    let other_token_path = Server::start(&["logs/mon.b.log"]).files_path();
+    let other_token_path = ServerProcess::start(&["logs/mon.b.log"]).file_list_path();
     for path in ["/logs/mon.b.log", "/open/", "/open//0", &other_token_path, &format!("{other_token_path}0")] {
         assert_eq!(server.get(path), Err(404), "{path}");
     }
@@ -78,8 +78,8 @@ fn only_the_named_files_are_served_and_only_with_the_token() {
 
 #[test]
 fn the_host_header_must_be_local() {
-    let server = Server::start(&["logs"]);
-    for path in ["/", &server.files_path()] {
+    let server = ServerProcess::start(&["logs"]);
+    for path in ["/", &server.file_list_path()] {
         for (host, status) in [("127.0.0.1:9000", 200), ("LOCALHOST", 200), ("localhost.invalid", 403), ("", 403)] {
             assert_eq!(server.request("GET", path, host).0, status, "{host}");
         }
@@ -87,18 +87,18 @@ fn the_host_header_must_be_local() {
 }
 
 #[test]
-fn a_large_log_arrives_complete() -> io::Result<()> {
+fn a_large_log_is_served_in_full() -> io::Result<()> {
     let log = include_str!("../data/logs/mon.b.log").repeat(20_000);
     let file = tempfile::NamedTempFile::new()?;
     std::fs::write(&file, &log)?;
-    let server = Server::start(&[&file.path().to_string_lossy()]);
-    assert!(server.get(&format!("{}0", server.files_path())) == Ok(log));
+    let server = ServerProcess::start(&[&file.path().to_string_lossy()]);
+    assert!(server.get(&format!("{}0", server.file_list_path())) == Ok(log));
     Ok(())
 }
 
 #[test]
 fn busy_port_error_names_the_port() {
-    let server = Server::start(&[]);
+    let server = ServerProcess::start(&[]);
     assert_eq!(server.url_suffix, "");
     let output = run(&format!("--no-browser --port {}", server.port));
     assert!(output.status == 2 && output.stderr.contains(&format!("port {}", server.port)), "{output:?}");
@@ -109,9 +109,9 @@ fn files_with_special_characters_in_their_names_are_served() -> io::Result<()> {
     let (folder, log) = (tempfile::tempdir()?, include_str!("../data/logs/mon.b.log"));
     let name = "集群 100%20+#1.log";
     std::fs::write(folder.path().join(name), log)?;
-    let server = Server::start(&[&folder.path().join(name).to_string_lossy()]);
-    assert_eq!(server.get(&server.files_path()), Ok(format!("[\"{name}\"]")));
-    assert_eq!(server.get(&format!("{}%30", server.files_path())).as_deref(), Ok(log));
+    let server = ServerProcess::start(&[&folder.path().join(name).to_string_lossy()]);
+    assert_eq!(server.get(&server.file_list_path()), Ok(format!("[\"{name}\"]")));
+    assert_eq!(server.get(&format!("{}%30", server.file_list_path())).as_deref(), Ok(log));
     Ok(())
 }
 
@@ -120,7 +120,7 @@ fn skipped_prose_is_reported_before_the_page_opens() -> io::Result<()> {
     let file = tempfile::NamedTempFile::new()?;
     std::fs::write(&file, "Hi,\nmonitors 3\nThanks a lot.\n")?;
     // Occupy a port, so that the command below exits after reading the file instead of serving forever.
-    let server = Server::start(&[]);
+    let server = ServerProcess::start(&[]);
     let output = crate::capture(monscope(&format!("--no-browser --port {}", server.port)).arg(file.path()));
     assert_eq!(output.stderr.matches("Lines 1, 3 were skipped").count(), 1, "{output:?}");
     Ok(())

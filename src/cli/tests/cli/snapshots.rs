@@ -7,12 +7,13 @@ use snapbox::{Data, assert_data_eq};
 fn check_transcript(name: &str) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots").join(name);
     let expected = std::fs::read_to_string(&path).expect("the transcript exists");
-    let transcribe = |args| {
+    let run_and_format = |args| {
         let output = crate::run(args);
         let stderr: String = output.stderr.lines().map(|line| format!("! {line}").trim().to_owned() + "\n").collect();
         format!("$ monscope {args}\n{}{stderr}? {}\n", output.stdout, output.status)
     };
-    let actual: Vec<_> = expected.lines().filter_map(|line| line.strip_prefix("$ monscope ")).map(transcribe).collect();
+    let actual: Vec<_> =
+        expected.lines().filter_map(|line| line.strip_prefix("$ monscope ")).map(run_and_format).collect();
     assert_data_eq!(actual.join("\n"), Data::read_from(&path, None).raw());
 }
 

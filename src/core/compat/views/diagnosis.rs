@@ -17,9 +17,9 @@ pub fn diagnose(scenario: &Scenario, lang: Lang) -> Option<Diagnosis> {
 
 /// Like [`diagnose`], but uses all the evidence in the original input.
 pub fn diagnose_input(scenario: &Scenario, evidence: &Evidence, lang: Lang) -> Option<Diagnosis> {
-    let methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
-    let [report, per_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), methods);
-    diagnosis_line(scenario, &report, per_method.each_ref(), lang)
+    let install_methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
+    let [report, reports_by_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), install_methods);
+    diagnosis_line(scenario, &report, reports_by_method.each_ref(), lang)
 }
 
 /// The translated labels of the diagnosis panel.

@@ -1,6 +1,6 @@
 //! The diagnostic commands for each symptom. Kept for compatibility with the public API: the page does not use them.
 
-use crate::shell::{Command, Install, Method, Target};
+use crate::shell::{Command, CommandTarget, Install, Method};
 use crate::text::Phrase;
 use crate::view::case::Symptom;
 
@@ -22,7 +22,7 @@ impl Symptom {
             Self::RepeatedElections => &[Command::ReadLog],
         };
         let install = Install { method, namespace: None };
-        let target = Target::new(&install, "", None, None);
+        let target = CommandTarget::new(&install, "", None, None);
         commands.iter().flat_map(|command| command.lines(&target)).collect()
     }
 }

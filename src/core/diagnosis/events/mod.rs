@@ -29,7 +29,7 @@ pub(crate) struct Event {
 
 /// The part of a report that lists events.
 pub(crate) struct EventList<'a> {
-    pub elections: &'a str,
+    pub election_summary: &'a str,
     /// The events that no finding explains, in order of time.
     pub events: Vec<&'a Event>,
     /// A note that gives the number of unlisted events.
@@ -52,72 +52,73 @@ impl Event {
         if kind == Kind::Stop && occurrences == 1 { when.to } else { when.from }
     }
 
-    pub fn monitors<'a>(&self, run: &'a Run) -> Vec<&'a str> {
-        self.episode.monitors.iter().map(|monitor| run.name(*monitor)).collect()
+    pub fn monitors<'a>(&self, log_run: &'a Run) -> Vec<&'a str> {
+        self.episode.monitors.iter().map(|monitor| log_run.name(*monitor)).collect()
     }
 
-    pub fn steps(&self, run: &Run, options: &Options) -> Vec<NextStep> {
-        let address_of = |name: &str| run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
-        let render = |step| render_step(&step, &self.monitors(run), &[], None, &address_of, options);
+    pub fn steps(&self, log_run: &Run, options: &Options) -> Vec<NextStep> {
+        let address_of = |name: &str| log_run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
+        let render = |step| render_step(&step, &self.monitors(log_run), &[], None, &address_of, options);
         step_for_incident(self.episode.kind).map(render).into_iter().collect()
     }
 }
 
 impl Report {
-    pub(crate) fn add_events(&mut self, run: &Run, lang: Lang) {
+    pub(crate) fn add_events(&mut self, log_run: &Run, lang: Lang) {
         let to_event = |episode: Episode| {
             let text = match episode.kind {
                 // Don't say whether the elections were normal. Leave that to the findings, which use more evidence.
-                Kind::Elections if self.has_faults() || episode.count == 0 => summarize_elections(run),
-                _ => describe(run, &episode),
+                Kind::Elections if self.has_faults() || episode.count == 0 => summarize_elections(log_run),
+                _ => describe(log_run, &episode),
             };
-            let explained_by = explaining_findings(&episode, &self.findings, run);
+            let explained_by = explaining_findings(&episode, &self.findings, log_run);
             Event { text: text.text(lang).trim_end().to_owned(), explained_by, episode }
         };
-        self.events = run.grouped_episodes().into_iter().map(to_event).collect();
-        self.has_logs = !run.is_empty();
+        self.events = log_run.grouped_episodes().into_iter().map(to_event).collect();
+        self.has_logs = !log_run.is_empty();
         // Date each finding that has no timestamp by when the logs show its monitors leaving the quorum.
-        for (index, finding) in self.findings.iter_mut().enumerate().filter(|(_, it)| it.when.is_none()) {
+        for (index, finding) in self.findings.iter_mut().enumerate().filter(|(_, finding)| finding.when.is_none()) {
             let explained_episodes =
-                self.events.iter().filter(|it| it.explained_by.contains(&index)).map(|it| &it.episode);
-            let departure_times =
-                explained_episodes.filter(|it| DEPARTURE_KINDS.contains(&it.kind)).map(|it| it.latest);
+                self.events.iter().filter(|event| event.explained_by.contains(&index)).map(|event| &event.episode);
+            let departure_times = explained_episodes
+                .filter(|episode| DEPARTURE_KINDS.contains(&episode.kind))
+                .map(|episode| episode.last_occurrence);
             let span = departure_times.reduce(|a, b| When { from: a.from.min(b.from), to: a.to.max(b.to) });
             finding.when = span.map(|span| Occurrence {
                 first: span.from.to_string(),
                 last: span.to.to_string(),
                 count: 1,
                 period_ms: None,
-                text: sentences::time_range(span, run.zone).text(lang),
+                text: sentences::format_time_range(span, log_run.zone).text(lang),
                 span,
             });
         }
     }
 
     /// Adds only the election summary to an anonymized report. The other events would reveal real monitor names.
-    pub(super) fn add_anonymous_events(&mut self, run: &Run, lang: Lang) {
-        let mut episodes = run.grouped_episodes().into_iter();
-        let text = summarize_elections(run).text(lang).trim_end().to_owned();
+    pub(super) fn add_anonymous_events(&mut self, log_run: &Run, lang: Lang) {
+        let mut episodes = log_run.grouped_episodes().into_iter();
+        let text = summarize_elections(log_run).text(lang).trim_end().to_owned();
         self.events.extend(episodes.next().map(|episode| Event { episode, text, explained_by: Vec::new() }));
         self.notes.extend(episodes.next().map(|_| lang.owned(Strings::EventsWithheld)));
-        self.has_logs = !run.is_empty();
+        self.has_logs = !log_run.is_empty();
     }
 
     /// Returns the events to list, or `None` if the input has no logs.
     pub(crate) fn event_list(&self, lang: Lang) -> Option<EventList<'_>> {
-        let (elections, incidents) = self.events.split_first().filter(|_| self.has_logs)?;
-        let mut unexplained = incidents.iter().filter(|event| event.explained_by.is_empty());
-        let mut events: Vec<&Event> = unexplained.by_ref().take(MAX_LISTED_EVENTS).collect();
+        let (election_summary, incidents) = self.events.split_first().filter(|_| self.has_logs)?;
+        let mut unexplained_events = incidents.iter().filter(|event| event.explained_by.is_empty());
+        let mut events: Vec<&Event> = unexplained_events.by_ref().take(MAX_LISTED_EVENTS).collect();
         events.sort_by_key(|event| (event.start(), event.episode.lines.first()));
-        let omitted_count = unexplained.count() as u64;
+        let omitted_count = unexplained_events.count() as u64;
         let omitted_note = (omitted_count > 0).then(|| Strings::EventsOmitted.with("count", omitted_count).text(lang));
-        Some(EventList { elections: &elections.text, events, omitted_note })
+        Some(EventList { election_summary: &election_summary.text, events, omitted_note })
     }
 }
 
-fn summarize_elections(run: &Run) -> Said {
-    let is_quiet = run.elections.is_empty() && run.quorum_lost_at().is_none();
-    if is_quiet { Phrase::LogsNoElection.into() } else { sentences::describe_elections(run) }
+fn summarize_elections(log_run: &Run) -> Said {
+    let is_uneventful = log_run.elections.is_empty() && log_run.quorum_lost_at().is_none();
+    if is_uneventful { Phrase::LogsNoElection.into() } else { sentences::describe_elections(log_run) }
 }
 
 /// Returns the untranslated text and the commands of the next step to take on `monitor`. `first_monitor` is the first
@@ -133,29 +134,35 @@ pub(crate) fn first_step(
 }
 
 /// Returns a finding's monitor names in the timeline's format, in which an unnamed monitor is `2` rather than `rank 2`.
-pub(super) fn timeline_names(finding: &Finding) -> impl Iterator<Item = &str> {
+pub(super) fn timeline_monitor_names(finding: &Finding) -> impl Iterator<Item = &str> {
     finding.monitors.iter().map(|name| name.trim_start_matches("rank "))
 }
 
 /// Returns the indices of the findings that explain an episode. Empty unless they account for all its monitors.
-fn explaining_findings(episode: &Episode, findings: &[Finding], run: &Run) -> Vec<usize> {
-    let covers_all = |finding: &Finding| finding.monitors.is_empty() || MISMATCH_KINDS.contains(&episode.kind);
-    let covers = |finding: &Finding, monitor: &usize| {
+fn explaining_findings(episode: &Episode, findings: &[Finding], log_run: &Run) -> Vec<usize> {
+    let covers_all_monitors = |finding: &Finding| finding.monitors.is_empty() || MISMATCH_KINDS.contains(&episode.kind);
+    let covers_monitor = |finding: &Finding, monitor_index: &usize| {
         // Skip a finding about why the monitor is out of quorum now if the monitor rejoined after this episode.
         let has_absence_ended =
-            || DEPARTURE_KINDS.contains(&episode.kind) && has_rejoined(run, *monitor, episode.when.to);
-        timeline_names(finding).any(|name| name == run.name(*monitor))
+            || DEPARTURE_KINDS.contains(&episode.kind) && has_rejoined(log_run, *monitor_index, episode.when.to);
+        timeline_monitor_names(finding).any(|name| name == log_run.name(*monitor_index))
             && !(finding.is_explanation && has_absence_ended())
     };
-    let related = findings.iter().enumerate().filter(|(_, finding)| {
+    let related_findings = findings.iter().enumerate().filter(|(_, finding)| {
         finding.explains.contains(&episode.kind)
-            && (covers_all(finding) || episode.monitors.iter().any(|mon| covers(finding, mon)))
+            && (covers_all_monitors(finding) || episode.monitors.iter().any(|mon| covers_monitor(finding, mon)))
     });
-    let is_covered = |monitor| related.clone().any(|(_, it)| covers_all(it) || covers(it, monitor));
-    if episode.monitors.iter().all(is_covered) { related.map(|(index, _)| index).collect() } else { Vec::new() }
+    let is_covered = |monitor| {
+        related_findings.clone().any(|(_, finding)| covers_all_monitors(finding) || covers_monitor(finding, monitor))
+    };
+    if episode.monitors.iter().all(is_covered) {
+        related_findings.map(|(index, _)| index).collect()
+    } else {
+        Vec::new()
+    }
 }
 
-fn has_rejoined(run: &Run, monitor_index: usize, after: Instant) -> bool {
-    let later_elections = run.elections.iter().rev().take_while(|election| election.at > after);
+fn has_rejoined(log_run: &Run, monitor_index: usize, after: Instant) -> bool {
+    let later_elections = log_run.elections.iter().rev().take_while(|election| election.at > after);
     later_elections.filter_map(|election| election.quorum.as_ref()).any(|quorum| quorum.contains(&monitor_index))
 }

@@ -1,49 +1,54 @@
 //! Builds the sentences that describe past elections and incidents in the logs.
 
-use crate::input::logs::{Assessment, Election, Episode, EpisodeDetail, Instant, Kind, Reason, Run, State, Sure, When};
+use crate::input::logs::{
+    Election, ElectionAssessment, Episode, EpisodeDetail, Instant, Kind, Reason, Run, State, Sure, When,
+};
 use crate::text::{Phrase, Said, Strings};
 
 const SECOND_US: i64 = 1_000_000;
 
-pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
-    let time = time_range(episode.latest, run.zone);
-    let with_episode_values = |phrase: Phrase| {
-        let text = phrase.with("mons", run.names(&episode.monitors)).with("when", time.clone());
+pub(crate) fn describe(log_run: &Run, episode: &Episode) -> Said {
+    let time_text = format_time_range(episode.last_occurrence, log_run.zone);
+    let fill_phrase = |phrase: Phrase| {
+        let text = phrase.with("mons", log_run.names(&episode.monitors)).with("when", time_text.clone());
         text.with("count", u64::from(episode.count))
     };
     let latest_text = match episode.detail {
-        None if episode.kind == Kind::Elections => describe_elections(run).with("verdict", describe_assessment(run)),
-        None if episode.kind == Kind::Stop && may_be_hung(run, episode) => with_episode_values(Strings::LogsStopOrHang),
-        None => with_episode_values(episode_phrase(episode)),
-        Some(EpisodeDetail::Added) => with_episode_values(Phrase::LogsJoined),
-        Some(EpisodeDetail::Removed) => with_episode_values(Phrase::LogsRemoved),
-        Some(EpisodeDetail::StartedAfterRemoval) => with_episode_values(Phrase::LogsNotInMap),
-        Some(EpisodeDetail::Command(command)) => with_episode_values(episode_phrase(episode)).with("command", command),
-        Some(EpisodeDetail::Skew { ahead_us, has_direction, reference, is_measured }) => {
+        None if episode.kind == Kind::Elections => {
+            describe_elections(log_run).with("verdict", describe_assessment(log_run))
+        }
+        None if episode.kind == Kind::Stop && may_be_hung(log_run, episode) => fill_phrase(Strings::LogsStopOrHang),
+        None => fill_phrase(episode_phrase(episode)),
+        Some(EpisodeDetail::Added) => fill_phrase(Phrase::LogsJoined),
+        Some(EpisodeDetail::Removed) => fill_phrase(Phrase::LogsRemoved),
+        Some(EpisodeDetail::StartedAfterRemoval) => fill_phrase(Phrase::LogsNotInMap),
+        Some(EpisodeDetail::Command(command)) => fill_phrase(episode_phrase(episode)).with("command", command),
+        Some(EpisodeDetail::Skew { ahead_us, has_direction, reference, is_reported_by_ceph }) => {
             let phrase = match ahead_us {
                 _ if !has_direction => Phrase::LogsClockDiffers,
                 1.. => Phrase::LogsClockAhead,
                 _ => Phrase::LogsClockBehind,
             };
-            let reference_name = reference.map_or(Phrase::LogsOtherMonitors.into(), |monitor| run.names(&[monitor]));
-            let skew =
-                with_episode_values(phrase).with("span", format_span(ahead_us.abs())).with("other", reference_name);
-            if is_measured { with_episode_values(Phrase::LogsMeasured).with("skew", skew) } else { skew }
+            let reference_name =
+                reference.map_or(Phrase::LogsOtherMonitors.into(), |monitor| log_run.names(&[monitor]));
+            let skew_text =
+                fill_phrase(phrase).with("span", format_duration_us(ahead_us.abs())).with("other", reference_name);
+            if is_reported_by_ceph { fill_phrase(Phrase::LogsMeasured).with("skew", skew_text) } else { skew_text }
         }
     };
     let repetition_text = match episode.interval_us {
         _ if episode.occurrences == 1 => return latest_text,
-        Some(interval) => Phrase::LogsRepeatedEvery.with("period", format_span(interval)),
+        Some(interval_us) => Phrase::LogsRepeatedEvery.with("period", format_duration_us(interval_us)),
         None => Phrase::LogsRepeated.into(),
     };
-    let first_time = episode.when.from.in_zone(run.zone);
+    let first_time = episode.when.from.in_zone(log_run.zone);
     repetition_text.with("latest", latest_text).with("count", u64::from(episode.occurrences)).with("first", first_time)
 }
 
 /// Returns whether a monitor that stopped logging may be hung rather than dead, because it has not restarted since.
-fn may_be_hung(run: &Run, episode: &Episode) -> bool {
-    let mut last_states = episode.monitors.iter().filter_map(|monitor| run.states.get(*monitor)?.last());
-    last_states.any(|last| last.state == State::Down && last.from <= episode.latest.to)
+fn may_be_hung(log_run: &Run, episode: &Episode) -> bool {
+    let mut last_states = episode.monitors.iter().filter_map(|monitor| log_run.states.get(*monitor)?.last());
+    last_states.any(|last| last.state == State::Down && last.from <= episode.last_occurrence.to)
 }
 
 fn episode_phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
@@ -80,67 +85,75 @@ fn episode_phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
 }
 
 /// Describes the number of elections and the length of the outages. The caller may fill in the `{verdict}` placeholder.
-pub(super) fn describe_elections(run: &Run) -> Said {
-    let open_outage = run.quorum_lost_at().map(|at| Strings::LogsOpenOutage.with("at", at.in_zone(run.zone)));
-    let count = match run.elections.len() {
-        0 => return open_outage.map_or(Phrase::LogsNone.into(), |it| Phrase::LogsNoneLost.with("outage", it)),
+pub(super) fn describe_elections(log_run: &Run) -> Said {
+    let ongoing_outage_text =
+        log_run.quorum_lost_at().map(|at| Strings::LogsOpenOutage.with("at", at.in_zone(log_run.zone)));
+    let count_text = match log_run.elections.len() {
+        0 => {
+            return ongoing_outage_text
+                .map_or(Phrase::LogsNone.into(), |text| Phrase::LogsNoneLost.with("outage", text));
+        }
         1 => Phrase::LogsOneElection.into(),
         count => Phrase::LogsSomeElections.with("count", count as u64),
     };
-    let outage = open_outage.unwrap_or_else(|| match run.outage_ms() {
-        0 if run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
-        0 if !run.outages.is_empty() => Phrase::LogsOutage.with("span", Strings::LogsUnderOneSecond),
+    let outage_text = ongoing_outage_text.unwrap_or_else(|| match log_run.outage_ms() {
+        0 if log_run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
+        0 if !log_run.outages.is_empty() => Phrase::LogsOutage.with("span", Strings::LogsUnderOneSecond),
         0 => Phrase::LogsNoOutage.into(),
-        ms if may_omit_outage(run) => Strings::LogsOutageAtLeast.with("span", format_span(ms as i64 * 1_000)),
-        ms => outage_sentence(run, ms as i64 * 1_000),
+        ms if may_underestimate_outage(log_run) => {
+            Strings::LogsOutageAtLeast.with("span", format_duration_us(ms as i64 * 1_000))
+        }
+        ms => describe_outage(log_run, ms as i64 * 1_000),
     });
-    let text = election_interval(run).map_or(Phrase::LogsElections.into(), |it| Phrase::LogsRhythm.with("pause", it));
-    let When { from, to } = run.period();
-    text.with("count", count).with("span", format_span(to.since(from))).with("outage", outage)
+    let text = describe_election_interval(log_run)
+        .map_or(Phrase::LogsElections.into(), |interval| Phrase::LogsRhythm.with("pause", interval));
+    let When { from, to } = log_run.period();
+    text.with("count", count_text).with("span", format_duration_us(to.since(from))).with("outage", outage_text)
 }
 
 /// Returns whether the total outage time may be underestimated. The cluster log does not record timeouts, so without a
 /// monitor's own log it is unknown how long before an election the quorum was lost.
-fn may_omit_outage(run: &Run) -> bool {
+fn may_underestimate_outage(log_run: &Run) -> bool {
     let is_unexplained = |election: &Election| {
-        election.reason == Reason::Unknown && run.outages.binary_search_by_key(&election.at, |it| it.from).is_ok()
+        election.reason == Reason::Unknown
+            && log_run.outages.binary_search_by_key(&election.at, |outage| outage.from).is_ok()
     };
-    run.monitors.iter().all(|monitor| monitor.log.is_none())
-        && run.outages.first().is_some_and(|outage| Some(outage.from) >= run.from)
-        && run.elections.iter().any(is_unexplained)
+    log_run.monitors.iter().all(|monitor| monitor.log.is_none())
+        && log_run.outages.first().is_some_and(|outage| Some(outage.from) >= log_run.from)
+        && log_run.elections.iter().any(is_unexplained)
 }
 
-fn describe_assessment(run: &Run) -> Said {
-    match run.assess_elections() {
-        Assessment::Abnormal => Phrase::LogsNotNormal.into(),
-        Assessment::OtherFault => Phrase::LogsFaults.into(),
-        Assessment::Unexplained => Phrase::LogsMaybeNormal.into(),
-        Assessment::Maintenance { absent } if absent.is_empty() => Phrase::LogsNormal.into(),
-        Assessment::Maintenance { absent } => Phrase::LogsStillOut.with("mons", run.names(&absent)),
+fn describe_assessment(log_run: &Run) -> Said {
+    match log_run.assess_elections() {
+        ElectionAssessment::Abnormal => Phrase::LogsNotNormal.into(),
+        ElectionAssessment::OtherFault => Phrase::LogsFaults.into(),
+        ElectionAssessment::Unexplained => Phrase::LogsMaybeNormal.into(),
+        ElectionAssessment::Maintenance { absent } if absent.is_empty() => Phrase::LogsNormal.into(),
+        ElectionAssessment::Maintenance { absent } => Phrase::LogsStillOut.with("mons", log_run.names(&absent)),
     }
 }
 
 /// Describes the total outage time. If the logs begin with a timeout, the outage started before their first line. The
 /// time before that line is inferred, so the sentence gives it separately.
-fn outage_sentence(run: &Run, total_us: i64) -> Said {
-    let before_logs_us = run.from.zip(run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
+fn describe_outage(log_run: &Run, total_us: i64) -> Said {
+    let before_logs_us = log_run.from.zip(log_run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
     if before_logs_us <= 0 || before_logs_us >= total_us {
-        return Phrase::LogsOutage.with("span", format_span(total_us));
+        return Phrase::LogsOutage.with("span", format_duration_us(total_us));
     }
     Phrase::LogsOutageAndBefore
-        .with("span", format_span(total_us - before_logs_us))
-        .with("before", format_span(before_logs_us))
+        .with("span", format_duration_us(total_us - before_logs_us))
+        .with("before", format_duration_us(before_logs_us))
 }
 
 /// Describes the interval between elections. Returns `None` if they are not regularly spaced.
-fn election_interval(run: &Run) -> Option<Said> {
-    let starts: Vec<Instant> = run.elections.iter().map(|election| election.at).collect();
-    let intervals: Vec<i64> = starts.windows(2).map(|pair| pair[1].since(pair[0])).collect();
-    let (shortest, longest) = (*intervals.iter().min()?, *intervals.iter().max()?);
-    if intervals.len() < 3 || shortest < SECOND_US || longest > shortest * 3 / 2 {
+fn describe_election_interval(log_run: &Run) -> Option<Said> {
+    let start_times: Vec<Instant> = log_run.elections.iter().map(|election| election.at).collect();
+    let intervals_us: Vec<i64> = start_times.windows(2).map(|pair| pair[1].since(pair[0])).collect();
+    let (shortest_us, longest_us) = (*intervals_us.iter().min()?, *intervals_us.iter().max()?);
+    if intervals_us.len() < 3 || shortest_us < SECOND_US || longest_us > shortest_us * 3 / 2 {
         return None;
     }
-    let (shortest, longest) = (format_span(shortest), format_span(longest));
+    let (shortest, longest) = (format_duration_us(shortest_us), format_duration_us(longest_us));
     Some(
         if shortest == longest { Phrase::verbatim("{to}").into() } else { Phrase::LogsTo.with("from", shortest) }
             .with("to", longest),
@@ -148,7 +161,7 @@ fn election_interval(run: &Run) -> Option<Said> {
 }
 
 /// Formats a duration: `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h` or `2 days`.
-fn format_span(micros: i64) -> Said {
+fn format_duration_us(micros: i64) -> Said {
     // Rounded, so that a skew of 7.999 s is not printed as 7.9 s.
     let micros = if (100_000..10 * SECOND_US).contains(&micros) { micros + 50_000 } else { micros };
     let seconds = if micros < 10 * SECOND_US { micros / SECOND_US } else { (micros + SECOND_US / 2) / SECOND_US };
@@ -164,7 +177,7 @@ fn format_span(micros: i64) -> Said {
 }
 
 /// Formats a time or an interval: `between 2026-11-23 03:24:42 and 03:24:47 UTC`.
-pub(super) fn time_range(when: When, zone: i64) -> Said {
+pub(super) fn format_time_range(when: When, zone: i64) -> Said {
     let (from, to) = (when.from.in_zone(zone), when.to.in_zone(zone));
     if from == to {
         return Phrase::LogsAt.with("at", from);

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::diagnosis::events::{Event, timeline_names};
+use crate::diagnosis::events::{Event, timeline_monitor_names};
 use crate::diagnosis::{Cause, Confidence, Finding, NextStep, Options, Report};
 use crate::input::logs::{Election, Instant, Kind, Outage, Run};
 use crate::text::Phrase;
@@ -30,7 +30,7 @@ pub struct LogFinding {
 
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
-enum Line<'a> {
+enum JsonLine<'a> {
     Election {
         at: String,
         /// The monitors that called the election, or `null` if the logs do not say.
@@ -54,34 +54,36 @@ enum Line<'a> {
 }
 
 /// Returns newline-terminated JSON lines for the elections, outages and findings, followed by the summary.
-pub fn log_lines(report: &Report, run: &Run, options: &Options) -> impl Iterator<Item = String> {
-    with_findings(run, log_findings(report, run, options).into_iter().map(|line| finding(&line)))
+pub fn log_lines(report: &Report, log_run: &Run, options: &Options) -> impl Iterator<Item = String> {
+    with_findings(log_run, log_findings(report, log_run, options).into_iter().map(|line| finding(&line)))
 }
 
 /// Returns the election summary, then the causes, then the incidents. A finding is merged into the line of the event
 /// that it explains, because scripts select lines by event kind.
-pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec<LogFinding> {
+pub(crate) fn log_findings(report: &Report, log_run: &Run, options: &Options) -> Vec<LogFinding> {
     let join_sentences = |first: &str, second: &str| {
         Phrase::ReportSentences.with("first", first).with("second", second).text(options.lang)
     };
-    let is_replaced = |event: &Event| event.explained_by.iter().any(|it| fixed_kind(&report.findings[*it]).is_some());
-    let events: Vec<&Event> = report.events.iter().filter(|event| !is_replaced(event)).collect();
-    let mut lines: Vec<LogFinding> = events.iter().map(|event| event_line(event, run, options)).collect();
+    let is_replaced_by_finding =
+        |event: &Event| event.explained_by.iter().any(|index| kind_override(&report.findings[*index]).is_some());
+    let events: Vec<&Event> = report.events.iter().filter(|event| !is_replaced_by_finding(event)).collect();
+    let mut event_lines: Vec<LogFinding> = events.iter().map(|event| event_line(event, log_run, options)).collect();
     let mut cause_lines = Vec::new();
     for (index, finding) in report.findings.iter().enumerate() {
-        let matching_lines = lines.iter_mut().zip(&events).filter(|(line, event)| {
+        let matching_lines = event_lines.iter_mut().zip(&events).filter(|(line, event)| {
             event.explained_by.contains(&index)
                 && can_represent(event.episode.kind, finding)
                 && line.cause.is_none_or(|cause| cause == finding.cause)
         });
         let mut matching_lines: Vec<&mut LogFinding> = matching_lines.map(|(line, _)| line).collect();
-        let names_all_monitors =
-            |line: &LogFinding| timeline_names(finding).all(|name| line.monitors.iter().any(|it| it == name));
-        let is_covered =
+        let names_all_monitors = |line: &LogFinding| {
+            timeline_monitor_names(finding).all(|name| line.monitors.iter().any(|monitor| monitor == name))
+        };
+        let should_merge =
             !UNMERGED_CAUSES.contains(&finding.kind) && matching_lines.iter().any(|line| names_all_monitors(line));
         let has_earlier_finding = matching_lines.last().is_some_and(|line| line.cause.is_some());
         matching_lines.iter_mut().for_each(|line| line.cause = Some(finding.cause));
-        match matching_lines.last_mut().filter(|_| is_covered) {
+        match matching_lines.last_mut().filter(|_| should_merge) {
             Some(line) => {
                 line.text = join_sentences(&line.text, &finding.sentences(options.lang));
                 if !has_earlier_finding {
@@ -89,12 +91,13 @@ pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec
                 }
                 line.next.extend_from_slice(&finding.next);
             }
-            None => cause_lines.push(cause_line(finding, run, options)),
+            None => cause_lines.push(cause_line(finding, log_run, options)),
         }
     }
-    let mut lines = lines.into_iter();
-    let summary = lines.next().map(|line| LogFinding { text: join_sentences(&line.text, &report.quorum.text), ..line });
-    summary.into_iter().chain(cause_lines).chain(lines).collect()
+    let mut event_lines = event_lines.into_iter();
+    let summary =
+        event_lines.next().map(|line| LogFinding { text: join_sentences(&line.text, &report.quorum.text), ..line });
+    summary.into_iter().chain(cause_lines).chain(event_lines).collect()
 }
 
 /// Returns whether `finding` may be merged into the line of an event of `kind`. Events that are only symptoms of a
@@ -108,7 +111,7 @@ fn can_represent(kind: Kind, finding: &Finding) -> bool {
 }
 
 /// Returns the kind under which a cause is always reported, even if the timeline has no such event.
-const fn fixed_kind(finding: &Finding) -> Option<Kind> {
+const fn kind_override(finding: &Finding) -> Option<Kind> {
     match finding.kind {
         Cause::ClockSkew | Cause::LeaderClockSkew => Some(Kind::ClockSkew),
         Cause::ExpiredLeases => Some(Kind::LateLease),
@@ -117,42 +120,42 @@ const fn fixed_kind(finding: &Finding) -> Option<Kind> {
     }
 }
 
-fn event_line(event: &Event, run: &Run, options: &Options) -> LogFinding {
+fn event_line(event: &Event, log_run: &Run, options: &Options) -> LogFinding {
     LogFinding {
         kind: event.episode.kind.name(),
-        monitors: event.monitors(run).into_iter().map(str::to_owned).collect(),
+        monitors: event.monitors(log_run).into_iter().map(str::to_owned).collect(),
         text: event.text.clone(),
-        from: timestamp(run, event.episode.when.from),
-        to: timestamp(run, event.episode.when.to),
+        from: format_timestamp(log_run, event.episode.when.from),
+        to: format_timestamp(log_run, event.episode.when.to),
         confidence: event.confidence(),
-        next: event.steps(run, options),
+        next: event.steps(log_run, options),
         cause: None,
     }
 }
 
-fn cause_line(finding: &Finding, run: &Run, options: &Options) -> LogFinding {
-    let when = finding.when.as_ref().map_or(run.period(), |when| when.span);
+fn cause_line(finding: &Finding, log_run: &Run, options: &Options) -> LogFinding {
+    let when = finding.when.as_ref().map_or(log_run.period(), |when| when.span);
     LogFinding {
-        kind: fixed_kind(finding).map_or(finding.cause, Kind::name),
-        monitors: timeline_names(finding).map(str::to_owned).collect(),
+        kind: kind_override(finding).map_or(finding.cause, Kind::name),
+        monitors: timeline_monitor_names(finding).map(str::to_owned).collect(),
         text: finding.sentences(options.lang),
-        from: timestamp(run, when.from),
-        to: timestamp(run, when.to),
+        from: format_timestamp(log_run, when.from),
+        to: format_timestamp(log_run, when.to),
         confidence: finding.confidence,
         next: finding.next.clone(),
         cause: Some(finding.cause),
     }
 }
 
-fn timestamp(run: &Run, at: Instant) -> Option<String> {
-    run.from.map(|_| at.to_string())
+fn format_timestamp(log_run: &Run, at: Instant) -> Option<String> {
+    log_run.from.map(|_| at.to_string())
 }
 
 /// Returns JSON lines for the elections and outages, then `findings` (serialized by [`finding`]), then the summary.
-pub fn with_findings(run: &Run, findings: impl Iterator<Item = String>) -> impl Iterator<Item = String> {
-    let elections = run.elections.iter().map(|election| to_json_line(&election_line(run, election)));
-    let outages = run.outages.iter().map(|outage| to_json_line(&outage_line(outage)));
-    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| to_json_line(&summary_line(run))))
+pub fn with_findings(log_run: &Run, findings: impl Iterator<Item = String>) -> impl Iterator<Item = String> {
+    let elections = log_run.elections.iter().map(|election| to_json_line(&election_line(log_run, election)));
+    let outages = log_run.outages.iter().map(|outage| to_json_line(&outage_line(outage)));
+    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| to_json_line(&summary_line(log_run))))
 }
 
 pub fn finding(finding: &impl Serialize) -> String {
@@ -163,32 +166,32 @@ fn to_json_line(line: &impl Serialize) -> String {
     serde_json::to_string(line).unwrap_or_default() + "\n"
 }
 
-fn names<'a>(run: &'a Run, monitors: &[usize]) -> Vec<&'a str> {
-    monitors.iter().map(|monitor| run.name(*monitor)).collect()
+fn monitor_names<'a>(log_run: &'a Run, indices: &[usize]) -> Vec<&'a str> {
+    indices.iter().map(|index| log_run.name(*index)).collect()
 }
 
-fn election_line<'a>(run: &'a Run, election: &Election) -> Line<'a> {
-    Line::Election {
+fn election_line<'a>(log_run: &'a Run, election: &Election) -> JsonLine<'a> {
+    JsonLine::Election {
         at: election.at.to_string(),
-        called_by: Some(names(run, &election.called_by)).filter(|callers| !callers.is_empty()),
+        called_by: Some(monitor_names(log_run, &election.called_by)).filter(|callers| !callers.is_empty()),
         reason: election.reason.name(),
-        won_by: election.won_by.map(|winner| run.name(winner)),
-        quorum: election.quorum.as_deref().map(|quorum| names(run, quorum)),
+        won_by: election.won_by.map(|winner| log_run.name(winner)),
+        quorum: election.quorum.as_deref().map(|quorum| monitor_names(log_run, quorum)),
         epoch: election.epoch,
         took_ms: election.took_ms(),
     }
 }
 
-fn outage_line(outage: &Outage) -> Line<'_> {
-    Line::Outage { from: outage.from.to_string(), to: outage.to.map(|to| to.to_string()) }
+fn outage_line(outage: &Outage) -> JsonLine<'_> {
+    JsonLine::Outage { from: outage.from.to_string(), to: outage.to.map(|to| to.to_string()) }
 }
 
-fn summary_line(run: &Run) -> Line<'_> {
-    let last_quorum = run.last_quorum();
-    Line::Summary {
-        elections: run.elections.len(),
-        outage_ms: run.outage_ms(),
-        leader: last_quorum.map(|(leader, _)| run.name(leader)),
-        quorum: last_quorum.map(|(_, quorum)| names(run, quorum)),
+fn summary_line(log_run: &Run) -> JsonLine<'_> {
+    let last_quorum = log_run.last_quorum();
+    JsonLine::Summary {
+        elections: log_run.elections.len(),
+        outage_ms: log_run.outage_ms(),
+        leader: last_quorum.map(|(leader, _)| log_run.name(leader)),
+        quorum: last_quorum.map(|(_, quorum)| monitor_names(log_run, quorum)),
     }
 }

@@ -1,6 +1,6 @@
 //! Renders a report as Markdown. Text from the input is escaped or fenced, so that it cannot add markup.
 
-use super::{labeled_facts, quote_line};
+use super::{format_quote, labeled_facts};
 use crate::diagnosis::{Finding, NextStep, Report};
 use crate::text::{Lang, Phrase};
 
@@ -11,34 +11,34 @@ impl Report {
 }
 
 fn render(report: &Report, lang: Lang) -> String {
-    let heading = |text: &str| format!("### {}", escape_prose(text));
-    let title = |finding: &Finding| format!("{}: {}", finding.severity.label(lang), finding.title);
+    let format_heading = |text: &str| format!("### {}", escape_prose(text));
+    let format_title = |finding: &Finding| format!("{}: {}", finding.severity.label(lang), finding.title);
     let mut blocks = vec![format!("**{}**", escape_prose(&report.quorum.text))];
     blocks.extend(report.checks.as_deref().map(escape_prose));
     let title_index = if report.findings_come_first() { 0 } else { blocks.len() };
     match &report.findings[..] {
         [] => {}
-        [finding] => blocks.insert(title_index, heading(&title(finding))),
-        findings => blocks.insert(title_index, bullet_list(findings.iter().map(title))),
+        [finding] => blocks.insert(title_index, format_heading(&format_title(finding))),
+        findings => blocks.insert(title_index, bullet_list(findings.iter().map(format_title))),
     }
     for finding in &report.findings {
-        blocks.extend((report.findings.len() > 1).then(|| heading(&title(finding))));
+        blocks.extend((report.findings.len() > 1).then(|| format_heading(&format_title(finding))));
         blocks.push(bullet_list(labeled_facts(finding, lang).map(|(label, text)| format!("{label}: {text}"))));
-        blocks.push(code_block("text", finding.evidence.iter().map(|quote| quote_line(quote, lang))));
+        blocks.push(code_block("text", finding.evidence.iter().map(|quote| format_quote(quote, lang))));
         blocks.extend(step_blocks(&finding.next));
     }
     blocks.extend(step_blocks(&report.next));
     if let monitors @ [_, ..] = report.shown_monitors() {
         let items = monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text));
-        blocks.extend([heading(lang.say(Phrase::ReportMonitors)), bullet_list(items)]);
+        blocks.extend([format_heading(lang.say(Phrase::ReportMonitors)), bullet_list(items)]);
     }
     if let Some(event_list) = report.shown_events(lang) {
         let events = event_list.events.iter().map(|event| event.text.clone());
-        let items = [event_list.elections.to_owned()].into_iter().chain(events).chain(event_list.omitted_note);
-        blocks.extend([heading(lang.say(Phrase::CaseEvents)), bullet_list(items)]);
+        let items = [event_list.election_summary.to_owned()].into_iter().chain(events).chain(event_list.omitted_note);
+        blocks.extend([format_heading(lang.say(Phrase::CaseEvents)), bullet_list(items)]);
     }
     if let Some(plan) = report.shown_restart_plan() {
-        blocks.extend([heading(lang.say(Phrase::ReportRestartPlan)), escape_prose(&plan.text)]);
+        blocks.extend([format_heading(lang.say(Phrase::ReportRestartPlan)), escape_prose(&plan.text)]);
         blocks.extend(step_blocks(&plan.steps));
         blocks.extend(report.predictions.iter().map(|prediction| escape_prose(&prediction.text)));
     }
@@ -58,7 +58,7 @@ fn bullet_list(items: impl Iterator<Item = String>) -> String {
 }
 
 fn code_block(language: &str, lines: impl Iterator<Item = String>) -> String {
-    let text = lines.map(|line| escape_controls(&line)).collect::<Vec<_>>().join("\n");
+    let text = lines.map(|line| escape_control_chars(&line)).collect::<Vec<_>>().join("\n");
     let max_backticks = text.split(|c| c != '`').map(str::len).max().unwrap_or_default();
     let fence = "`".repeat(max_backticks.max(2) + 1);
     format!("{fence}{language}\n{text}\n{fence}")
@@ -66,12 +66,12 @@ fn code_block(language: &str, lines: impl Iterator<Item = String>) -> String {
 
 /// Escapes all Markdown markup except code spans, which occur only in monscope's own sentences.
 fn escape_prose(text: &str) -> String {
-    let text = escape_controls(text);
-    let is_balanced = text.matches('`').count().is_multiple_of(2);
+    let text = escape_control_chars(text);
+    let has_paired_backticks = text.matches('`').count().is_multiple_of(2);
     let mut in_code_span = false;
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
-        if c == '`' && is_balanced {
+        if c == '`' && has_paired_backticks {
             in_code_span = !in_code_span;
         } else if !in_code_span && "\\`*_[]<>&|~".contains(c) {
             out.push('\\');
@@ -81,6 +81,6 @@ fn escape_prose(text: &str) -> String {
     out
 }
 
-fn escape_controls(text: &str) -> String {
+fn escape_control_chars(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { format!("\\u{:04x}", u32::from(c)) } else { c.into() }).collect()
 }

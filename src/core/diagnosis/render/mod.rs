@@ -46,7 +46,7 @@ fn labeled_facts(finding: &Finding, lang: Lang) -> impl Iterator<Item = (&'stati
     facts.into_iter().filter_map(move |(label, text)| Some((lang.say(label), text?)))
 }
 
-fn quote_line(quote: &Quote, lang: Lang) -> String {
+fn format_quote(quote: &Quote, lang: Lang) -> String {
     let parts = [quote.location(), quote.text.clone(), quote.repetitions(lang).unwrap_or_default()];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("  ")
 }

@@ -1,6 +1,6 @@
 //! A report as lines of text. The CLI adds colors, and wraps the lines to the terminal.
 
-use super::{labeled_facts, quote_line};
+use super::{format_quote, labeled_facts};
 use crate::diagnosis::{Finding, NextStep, Quote, Report, Severity};
 use crate::text::{Lang, Phrase};
 
@@ -31,23 +31,26 @@ pub enum LineRole {
 }
 
 pub fn report_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
-    let mut verdict = vec![line(0, LineRole::Heading, &report.quorum.text)];
-    verdict.extend(report.checks.iter().map(|checks| line(0, LineRole::Prose, checks)));
+    let mut verdict_lines = vec![report_line(0, LineRole::Heading, &report.quorum.text)];
+    verdict_lines.extend(report.checks.iter().map(|checks| report_line(0, LineRole::Prose, checks)));
     let titles: Vec<_> = report.findings.iter().map(|finding| title_line(finding, lang)).collect();
-    let section = |finding| [vec![title_line(finding, lang)], detail_lines(finding, lang)].concat();
+    let render_section = |finding| [vec![title_line(finding, lang)], detail_lines(finding, lang)].concat();
     let mut sections = match (&report.findings[..], report.findings_come_first()) {
-        ([finding], false) => vec![verdict, section(finding)],
-        ([finding], true) => vec![[titles, verdict].concat(), detail_lines(finding, lang)],
-        (findings, false) => [verdict, titles].into_iter().chain(findings.iter().map(section)).collect(),
-        (findings, true) => [[titles, verdict].concat()].into_iter().chain(findings.iter().map(section)).collect(),
+        ([finding], false) => vec![verdict_lines, render_section(finding)],
+        ([finding], true) => vec![[titles, verdict_lines].concat(), detail_lines(finding, lang)],
+        (findings, false) => [verdict_lines, titles].into_iter().chain(findings.iter().map(render_section)).collect(),
+        (findings, true) => {
+            [[titles, verdict_lines].concat()].into_iter().chain(findings.iter().map(render_section)).collect()
+        }
     };
-    let note = |text| ReportLine { label: severity_label(Severity::Note, lang), ..line(0, LineRole::Note, text) };
+    let render_note =
+        |text| ReportLine { label: severity_label(Severity::Note, lang), ..report_line(0, LineRole::Note, text) };
     sections.extend([
-        with_label(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &report.next)),
+        with_label(lang.say(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &report.next)),
         with_heading(lang.say(Phrase::ReportMonitors), monitor_lines(report)),
         with_heading(lang.say(Phrase::CaseEvents), event_lines(report, lang)),
         with_heading(lang.say(Phrase::ReportRestartPlan), restart_plan_lines(report)),
-        report.shown_notes().map(note).collect(),
+        report.shown_notes().map(render_note).collect(),
     ]);
     sections.retain(|section| !section.is_empty());
     sections.join(&ReportLine::default())
@@ -55,7 +58,7 @@ pub fn report_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
 
 fn title_line(finding: &Finding, lang: Lang) -> ReportLine {
     let label = severity_label(finding.severity, lang);
-    ReportLine { label, ..line(0, LineRole::Title(finding.severity), &finding.title) }
+    ReportLine { label, ..report_line(0, LineRole::Title(finding.severity), &finding.title) }
 }
 
 fn severity_label(severity: Severity, lang: Lang) -> String {
@@ -63,13 +66,17 @@ fn severity_label(severity: Severity, lang: Lang) -> String {
 }
 
 fn detail_lines(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
-    let row = |label, text: &str| with_label(label, [line(DETAIL_MARGIN, LineRole::Prose, text)]);
-    let quotes = finding.evidence.iter().map(|quote| line(DETAIL_MARGIN, LineRole::Quote, quote_line(quote, lang)));
+    let render_row = |label, text: &str| with_label(label, [report_line(DETAIL_MARGIN, LineRole::Prose, text)]);
+    let quotes =
+        finding.evidence.iter().map(|quote| report_line(DETAIL_MARGIN, LineRole::Quote, format_quote(quote, lang)));
     let mut lines = with_label(lang.say(Phrase::ReportEvidence), quotes);
-    lines.extend(labeled_facts(finding, lang).flat_map(|(label, text)| row(label, text)));
-    lines.extend(with_label(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &finding.next)));
+    lines.extend(labeled_facts(finding, lang).flat_map(|(label, text)| render_row(label, text)));
+    lines.extend(with_label(lang.say(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &finding.next)));
     lines.extend(
-        finding.learn_more.iter().flat_map(|learn_more| row(lang.say(Phrase::ReportSeeAlso), &learn_more.text(lang))),
+        finding
+            .learn_more
+            .iter()
+            .flat_map(|learn_more| render_row(lang.say(Phrase::ReportSeeAlso), &learn_more.text(lang))),
     );
     lines
 }
@@ -79,36 +86,39 @@ fn monitor_lines(report: &Report) -> Vec<ReportLine> {
     let margin = monitors.iter().map(|monitor| monitor.label.chars().count()).max().unwrap_or_default() + 2 * INDENT;
     let rows = monitors.iter().flat_map(|monitor| {
         let source = monitor.source.as_ref().map(Quote::location).filter(|source| !source.is_empty());
-        let source = source.map(|source| format!("  ({source})")).unwrap_or_default();
-        with_label(&monitor.label, [line(margin, LineRole::Prose, format!("{}{source}", monitor.text))])
+        let source_suffix = source.map(|source| format!("  ({source})")).unwrap_or_default();
+        with_label(&monitor.label, [report_line(margin, LineRole::Prose, format!("{}{source_suffix}", monitor.text))])
     });
     rows.collect()
 }
 
 fn event_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
-    let Some(list) = report.shown_events(lang) else { return Vec::new() };
-    let mut lines = vec![line(INDENT, LineRole::Prose, list.elections)];
-    lines.extend(list.events.iter().flat_map(|event| with_label("-", [line(INDENT, LineRole::Prose, &event.text)])));
-    lines.extend(list.omitted_note.map(|omitted| line(INDENT, LineRole::Prose, omitted)));
+    let Some(event_list) = report.shown_events(lang) else { return Vec::new() };
+    let mut lines = vec![report_line(INDENT, LineRole::Prose, event_list.election_summary)];
+    lines.extend(
+        event_list.events.iter().flat_map(|event| with_label("-", [report_line(INDENT, LineRole::Prose, &event.text)])),
+    );
+    lines.extend(event_list.omitted_note.map(|note| report_line(INDENT, LineRole::Prose, note)));
     lines
 }
 
 fn restart_plan_lines(report: &Report) -> Vec<ReportLine> {
     let Some(plan) = report.shown_restart_plan() else { return Vec::new() };
-    let mut lines = vec![line(INDENT, LineRole::Prose, &plan.text)];
-    lines.extend(steps(INDENT, &plan.steps));
-    lines.extend(report.predictions.iter().map(|prediction| line(INDENT, LineRole::Prose, &prediction.text)));
+    let mut lines = vec![report_line(INDENT, LineRole::Prose, &plan.text)];
+    lines.extend(step_lines(INDENT, &plan.steps));
+    lines.extend(report.predictions.iter().map(|prediction| report_line(INDENT, LineRole::Prose, &prediction.text)));
     lines
 }
 
-fn steps(margin: usize, steps: &[NextStep]) -> impl Iterator<Item = ReportLine> {
+fn step_lines(margin: usize, steps: &[NextStep]) -> impl Iterator<Item = ReportLine> {
     steps.iter().flat_map(move |step| {
-        let commands = step.commands.iter().map(move |command| line(margin + INDENT, LineRole::Command, command));
-        [line(margin, LineRole::Prose, &step.text)].into_iter().chain(commands)
+        let commands =
+            step.commands.iter().map(move |command| report_line(margin + INDENT, LineRole::Command, command));
+        [report_line(margin, LineRole::Prose, &step.text)].into_iter().chain(commands)
     })
 }
 
-fn line(margin: usize, role: LineRole, text: impl Into<String>) -> ReportLine {
+fn report_line(margin: usize, role: LineRole, text: impl Into<String>) -> ReportLine {
     ReportLine { label: String::new(), margin, text: text.into(), role }
 }
 
@@ -123,7 +133,7 @@ fn with_label(label: &str, lines: impl IntoIterator<Item = ReportLine>) -> Vec<R
 
 fn with_heading(heading: &str, mut lines: Vec<ReportLine>) -> Vec<ReportLine> {
     if !lines.is_empty() {
-        lines.insert(0, line(0, LineRole::Heading, heading));
+        lines.insert(0, report_line(0, LineRole::Heading, heading));
     }
     lines
 }

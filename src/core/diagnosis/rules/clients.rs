@@ -1,22 +1,27 @@
 //! Rules for errors from clients such as the `ceph` command. These errors are never evidence about a daemon.
 
 use super::Confidence::Observed;
-use super::crashes::DUPLICATE_ADDRESS;
+use super::crashes::DUPLICATE_ADDRESS_ASSERTION;
 use super::steps::{Step, step};
-use super::{Context, Detection, Detector, Role, Rule, Severity};
+use super::{Context, Detection, Detector, FindingRole, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::input::detail::Detail;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{ClusterStatus, MonStatus};
 use crate::text::{Phrase, Strings};
 
-const QUERY_EACH_MONITOR: Step = step(Phrase::StepAskEach, &[MonStatus]).unless_known();
+const QUERY_EACH_MONITOR: Step = step(Phrase::StepAskEach, &[MonStatus]).unless_output_known();
 const CHECK_CLIENT_MON_HOST: Step = step(Strings::StepClientMonHost, &[]);
-const RETRY: Step = step(Strings::StepClientFiles, &[ClusterStatus]);
+const RETRY_CLIENT_COMMAND: Step = step(Strings::StepClientFiles, &[ClusterStatus]);
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::warning(Cause::ClientSetup, Strings::ClientNoKeyring, Detector::Cluster(detect_setup), &[RETRY])
-        .likely(Strings::ClientSetupLikely),
+    Rule::warning(
+        Cause::ClientSetup,
+        Strings::ClientNoKeyring,
+        Detector::Cluster(detect_setup_errors),
+        &[RETRY_CLIENT_COMMAND],
+    )
+    .likely(Strings::ClientSetupLikely),
     Rule::warning(
         Cause::ClientTimeout,
         Phrase::ClientTimeout,
@@ -24,59 +29,75 @@ pub(super) const RULES: &[Rule] = &[
         &[QUERY_EACH_MONITOR],
     )
     .likely(Phrase::ClientTimeoutLikely),
-    Rule::warning(Cause::ClientDenied, Phrase::ClientDenied, Detector::Cluster(detect_denied), &[RETRY])
-        .likely(Phrase::ClientDeniedLikely),
+    Rule::warning(
+        Cause::ClientDenied,
+        Phrase::ClientDenied,
+        Detector::Cluster(detect_access_denied),
+        &[RETRY_CLIENT_COMMAND],
+    )
+    .likely(Phrase::ClientDeniedLikely),
     Rule::warning(
         Cause::ClientError,
         Strings::ClientError,
         Detector::Cluster(detect_other_errors),
-        &[RETRY, QUERY_EACH_MONITOR],
+        &[RETRY_CLIENT_COMMAND, QUERY_EACH_MONITOR],
     ),
 ];
 
 /// Detects the matching errors, unless a later command in the same file succeeded.
-fn detect_unresolved<'a>(context: &Context<'a, '_>, is_wanted: impl Fn(&Observation) -> bool) -> Option<Detection<'a>> {
+fn detect_unresolved_errors<'a>(
+    context: &Context<'a, '_>,
+    predicate: impl Fn(&Observation) -> bool,
+) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let is_resolved = |error: &Observation| cluster.quorum().is_some_and(|quorum| quorum.observation.is_after(error));
-    let evidence: Vec<_> = cluster.observations.iter().filter(|it| is_wanted(it) && !is_resolved(it)).collect();
+    let evidence: Vec<_> =
+        cluster.observations.iter().filter(|error| predicate(error) && !is_resolved(error)).collect();
     let peers = cluster.monitors.iter().map(|monitor| monitor.name).collect();
     (!evidence.is_empty()).then(|| Detection { peers, ..Detection::new(Vec::new(), Observed, evidence) })
 }
 
-fn detect_setup<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let missing_config = detect_unresolved(context, |it| it.is(Message::ClientNoConfig))
-        .map(|it| it.with_title(Strings::ClientNoConfig));
-    missing_config.into_iter().chain(detect_unresolved(context, |it| it.is(Message::ClientNoKeyring))).collect()
+fn detect_setup_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let missing_config = detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoConfig))
+        .map(|detection| detection.with_title(Strings::ClientNoConfig));
+    missing_config
+        .into_iter()
+        .chain(detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoKeyring)))
+        .collect()
 }
 
 fn detect_timeout<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let is_timeout =
-        |obs: &Observation| obs.is(Message::ClientTimeout) || obs.fact == Fact::NoAnswer && obs.monitors.is_empty();
-    let Some(detection) = detect_unresolved(context, is_timeout) else { return Vec::new() };
+    let is_timeout = |observation: &Observation| {
+        observation.is_message(Message::ClientTimeout)
+            || observation.fact == Fact::NoAnswer && observation.monitors.is_empty()
+    };
+    let Some(detection) = detect_unresolved_errors(context, is_timeout) else { return Vec::new() };
     // Downgrade the timeout to a note if there is no quorum and another finding explains why.
     let is_symptom =
-        !context.cluster.has_quorum() && context.matches.iter().any(|(rule, _)| rule.role == Role::Explanation);
+        !context.cluster.has_quorum() && context.matches.iter().any(|(rule, _)| rule.role == FindingRole::Explanation);
     vec![if is_symptom { Detection { severity: Some(Severity::Note), ..detection }.with_steps(&[]) } else { detection }]
 }
 
-fn detect_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    detect_unresolved(context, |it| it.is(Message::ClientDenied)).into_iter().collect()
+fn detect_access_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    detect_unresolved_errors(context, |error| error.is_message(Message::ClientDenied)).into_iter().collect()
 }
 
 /// Detects other client errors, unless they may follow from a setup, timeout or authentication error.
 fn detect_other_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_explained = context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]);
-    let Some(detection) = detect_unresolved(context, |it| it.is(Message::ClientError) && !is_explained) else {
+    let Some(detection) =
+        detect_unresolved_errors(context, |error| error.is_message(Message::ClientError) && !is_explained)
+    else {
         return Vec::new();
     };
     // A client builds its monmap with the same code as a monitor, so it can fail the same duplicate-address assertion.
     let is_duplicate_address = |line: &&Observation| match line.detail.as_deref() {
-        Some(Detail::Crash(crash)) => crash.text().contains(DUPLICATE_ADDRESS),
+        Some(Detail::Crash(crash)) => crash.text().contains(DUPLICATE_ADDRESS_ASSERTION),
         _ => false,
     };
-    let has_duplicate = detection.evidence.iter().any(is_duplicate_address);
-    vec![if has_duplicate {
-        detection.with_likely(Strings::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])
+    let has_duplicate_address = detection.evidence.iter().any(is_duplicate_address);
+    vec![if has_duplicate_address {
+        detection.with_likely_cause(Strings::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])
     } else {
         detection
     }]

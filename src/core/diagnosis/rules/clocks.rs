@@ -1,16 +1,16 @@
 //! Detects clock skew from Ceph's own measurements. The timing of elections is never used.
 
 use super::Confidence::{Inferred, Observed, Possible};
-use super::Role::HealthCheck;
+use super::FindingRole::HealthCheck;
 use super::Severity::Warning;
-use super::health::is_failing;
+use super::health::is_check_failing;
 use super::steps::{CHECK_CLOCK, CHECK_LOAD};
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::wording::{format_duration, name};
 use crate::input::logs::Kind;
-use crate::input::observation::{Message, Observation, parse_placeholder};
+use crate::input::observation::{Message, Observation, parse_rank_placeholder};
 use crate::text::Phrase;
 
 /// The maximum relative difference between two skews that are attributed to the same cause.
@@ -19,8 +19,8 @@ const SKEW_TOLERANCE_RATIO: f64 = 0.25;
 /// minutes while the skew lasts.
 const MAX_WARNING_AGE_US: i64 = 10 * 60 * 1_000_000;
 
-const STORY: &str = "clock-skew";
-const LESSON: &str = "14-clock-skew";
+const STORY_ID: &str = "clock-skew";
+const LESSON_FOLDER: &str = "14-clock-skew";
 
 pub(super) const CAUSES: &[Cause] = &[Cause::LeaderClockSkew, Cause::ClockSkew, Cause::ExpiredLeases];
 
@@ -28,13 +28,13 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(Cause::LeaderClockSkew, Phrase::LeaderSkew, Detector::Cluster(detect_leader_skew), &[CHECK_CLOCK])
         .explains(&[Kind::ClockSkew, Kind::LateLease])
         .likely(Phrase::LeaderSkewLikely)
-        .learn_more(STORY, LESSON)
+        .learn_more(STORY_ID, LESSON_FOLDER)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new(Cause::ClockSkew, Phrase::Skew, Detector::Cluster(detect_peon_skew), &[CHECK_CLOCK])
         .explains(&[Kind::ClockSkew, Kind::LateLease])
         .likely(Phrase::SkewLikely)
-        .learn_more(STORY, LESSON)
+        .learn_more(STORY_ID, LESSON_FOLDER)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new(
@@ -45,9 +45,9 @@ pub(super) const RULES: &[Rule] = &[
     )
     .explains(&[Kind::LateLease])
     .likely(Phrase::ExpiredLeasesLikely)
-    .learn_more(STORY, LESSON)
+    .learn_more(STORY_ID, LESSON_FOLDER)
     .severity(Warning)
-    .role(super::Role::Remark),
+    .role(super::FindingRole::Remark),
 ];
 
 /// A monitor whose clock differs from the leader's.
@@ -61,51 +61,51 @@ fn parse_skew_secs(observation: &Observation) -> Option<f64> {
     observation.value()?.parse().ok().map(f64::abs)
 }
 
-fn skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
-    let mut skewed: Vec<SkewedMonitor<'a>> = Vec::new();
+fn find_skewed_monitors<'a>(cluster: &Cluster<'a>) -> Vec<SkewedMonitor<'a>> {
+    let mut skewed_monitors: Vec<SkewedMonitor<'a>> = Vec::new();
     for monitor in &cluster.monitors {
         let mut evidence = monitor.messages(&[Message::ClockSkew]);
-        evidence.retain(|check| is_failing(cluster, check, "MON_CLOCK_SKEW"));
+        evidence.retain(|check| is_check_failing(cluster, check, "MON_CLOCK_SKEW"));
         if !evidence.is_empty() {
-            skewed.push(SkewedMonitor { name: monitor.name, skew_secs: None, evidence });
+            skewed_monitors.push(SkewedMonitor { name: monitor.name, skew_secs: None, evidence });
         }
     }
     // Ceph identifies a monitor by rank in skew measurements, but by name in health summaries. Without a monmap, merge
     // the two only if there is exactly one rank and one name.
-    let (known_by_rank, mut named): (Vec<_>, Vec<_>) =
-        skewed.into_iter().partition(|it| parse_placeholder(it.name).is_some());
-    match (&mut named[..], &known_by_rank[..]) {
-        ([], _) => named = known_by_rank,
+    let (unnamed_monitors, mut named_monitors): (Vec<_>, Vec<_>) =
+        skewed_monitors.into_iter().partition(|monitor| parse_rank_placeholder(monitor.name).is_some());
+    match (&mut named_monitors[..], &unnamed_monitors[..]) {
+        ([], _) => named_monitors = unnamed_monitors,
         ([by_name], [by_rank]) => by_name.evidence.extend(&by_rank.evidence),
         _ => {}
     }
-    for monitor in &mut named {
+    for monitor in &mut named_monitors {
         monitor.evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
         monitor.skew_secs = monitor.evidence.iter().find_map(|check| parse_skew_secs(check));
     }
-    named
+    named_monitors
 }
 
 fn current_warnings<'a>(cluster: &Cluster<'a>, kind: Message) -> impl Iterator<Item = &'a Observation> {
     let is_cleared = |warning: &Observation| {
-        cluster
-            .observations
-            .iter()
-            .any(|it| it.is(Message::Cleared) && it.value() == Some("MON_CLOCK_SKEW") && it.is_after(warning))
+        cluster.observations.iter().any(|observation| {
+            observation.is_message(Message::Cleared)
+                && observation.value() == Some("MON_CLOCK_SKEW")
+                && observation.is_after(warning)
+        })
     };
-    cluster
-        .observations
-        .iter()
-        .filter(move |it| it.is(kind) && cluster.is_recent(it, MAX_WARNING_AGE_US) && !is_cleared(it))
+    cluster.observations.iter().filter(move |warning| {
+        warning.is_message(kind) && cluster.is_recent(warning, MAX_WARNING_AGE_US) && !is_cleared(warning)
+    })
 }
 
 /// Returns `Some(true)` if the monitor's clock is ahead of a peer's, `Some(false)` if it is behind, and `None` if the
 /// logs show both or neither.
-fn is_ahead(cluster: &Cluster<'_>, monitor: &str) -> Option<bool> {
+fn is_clock_ahead(cluster: &Cluster<'_>, monitor_name: &str) -> Option<bool> {
     let future_timestamps = || current_warnings(cluster, Message::FutureStamp);
     let (ahead, behind) = (
-        future_timestamps().any(|it| it.monitors[1] == monitor),
-        future_timestamps().any(|it| it.monitors[0] == monitor),
+        future_timestamps().any(|warning| warning.monitors[1] == monitor_name),
+        future_timestamps().any(|warning| warning.monitors[0] == monitor_name),
     );
     (ahead != behind).then_some(ahead)
 }
@@ -124,28 +124,32 @@ fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text:
 /// so a similar skew on every peon points to the leader.
 fn detect_leader_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let skewed = skewed_monitors(cluster);
-    let skews_secs: Vec<f64> = skewed.iter().filter_map(|it| it.skew_secs).collect();
+    let skewed_monitors = find_skewed_monitors(cluster);
+    let skews_secs: Vec<f64> = skewed_monitors.iter().filter_map(|monitor| monitor.skew_secs).collect();
     let max_skew_secs = skews_secs.iter().copied().reduce(f64::max);
-    let are_similar =
-        skews_secs.iter().all(|amount| max_skew_secs.is_some_and(|it| it - amount <= it * SKEW_TOLERANCE_RATIO));
-    if skewed.len() < 2 || !are_similar {
+    let are_skews_similar = skews_secs
+        .iter()
+        .all(|skew| max_skew_secs.is_some_and(|max_skew| max_skew - skew <= max_skew * SKEW_TOLERANCE_RATIO));
+    if skewed_monitors.len() < 2 || !are_skews_similar {
         return Vec::new();
     }
-    let is_measured = skews_secs.len() == skewed.len();
-    let evidence: Vec<&Observation> = skewed.iter().map(|it| it.evidence[0]).collect();
-    let is_skewed = |name: &str| skewed.iter().any(|it| it.name == name || parse_placeholder(it.name).is_some());
+    let are_all_skews_measured = skews_secs.len() == skewed_monitors.len();
+    let evidence: Vec<&Observation> = skewed_monitors.iter().map(|monitor| monitor.evidence[0]).collect();
+    let is_skewed = |name: &str| {
+        skewed_monitors.iter().any(|monitor| monitor.name == name || parse_rank_placeholder(monitor.name).is_some())
+    };
     let (leader, confidence) = match cluster.quorum() {
-        Some(quorum) if quorum.members.len() != skewed.len() + 1 => return Vec::new(),
+        Some(quorum) if quorum.members.len() != skewed_monitors.len() + 1 => return Vec::new(),
         Some(quorum) => {
-            let leader = quorum.leader.or_else(|| quorum.members.iter().map(String::as_str).find(|it| !is_skewed(it)));
-            (leader, if is_measured { Inferred } else { Possible })
+            let leader =
+                quorum.leader.or_else(|| quorum.members.iter().map(String::as_str).find(|name| !is_skewed(name)));
+            (leader, if are_all_skews_measured { Inferred } else { Possible })
         }
-        None if is_measured => (evidence[0].reporter.as_deref(), Possible),
+        None if are_all_skews_measured => (evidence[0].reporter.as_deref(), Possible),
         None => return Vec::new(),
     };
     let detection = Detection::new(leader.into_iter().collect(), confidence, evidence)
-        .with("offset", describe_offset(max_skew_secs, leader.and_then(|leader| is_ahead(cluster, leader))));
+        .with("offset", describe_offset(max_skew_secs, leader.and_then(|leader| is_clock_ahead(cluster, leader))));
     vec![if leader.is_some() { detection } else { detection.with_title(Phrase::LeaderSkewUnnamed) }]
 }
 
@@ -154,29 +158,29 @@ fn detect_peon_skew<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     if context.has_found(CAUSES) {
         return Vec::new();
     }
-    let detect = |monitor: SkewedMonitor<'a>| {
+    let to_detection = |monitor: SkewedMonitor<'a>| {
         Detection::new(vec![monitor.name], Observed, monitor.evidence)
-            .with("offset", describe_offset(monitor.skew_secs, is_ahead(cluster, monitor.name)))
+            .with("offset", describe_offset(monitor.skew_secs, is_clock_ahead(cluster, monitor.name)))
     };
-    let measured_skews: Vec<_> = skewed_monitors(cluster).into_iter().map(detect).collect();
-    if !measured_skews.is_empty() {
-        return measured_skews;
+    let health_detections: Vec<_> = find_skewed_monitors(cluster).into_iter().map(to_detection).collect();
+    if !health_detections.is_empty() {
+        return health_detections;
     }
     // Fall back to future-timestamp warnings, because the health check can take five minutes to appear.
-    let from_timestamps = current_warnings(cluster, Message::FutureStamp).map(|warning| {
+    let timestamp_detections = current_warnings(cluster, Message::FutureStamp).map(|warning| {
         Detection::new(vec![&warning.monitors[1]], Observed, vec![warning])
             .with_title(Phrase::SkewBetween)
-            .with_likely(Phrase::SkewBetweenLikely)
+            .with_likely_cause(Phrase::SkewBetweenLikely)
             .with("peer", name(&warning.monitors[0]))
             .with("span", format_duration(parse_skew_secs(warning).unwrap_or_default()))
     });
-    from_timestamps.collect()
+    timestamp_detections.collect()
 }
 
 fn detect_expired_leases<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let warnings = current_warnings(context.cluster, Message::LeaseExpired).filter(|_| !context.has_found(CAUSES));
-    let detect = |warning: &'a Observation| {
+    let to_detection = |warning: &'a Observation| {
         Detection::new(vec![&warning.monitors[0]], Possible, vec![warning]).with("peer", name(&warning.monitors[1]))
     };
-    warnings.map(detect).collect()
+    warnings.map(to_detection).collect()
 }

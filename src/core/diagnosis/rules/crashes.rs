@@ -3,7 +3,7 @@
 use super::Confidence::{Inferred, Observed};
 use super::steps::{
     CHECK_DISK_ERRORS, CHECK_DISK_SPACE, CHECK_MEMORY, CHECK_MON_HOST, CHECK_STORE, CHECK_VERSIONS, READ_JOURNAL,
-    READ_LOG, SEARCH_TRACKER, START, Step, TEST_PORTS, step,
+    READ_LOG, SEARCH_TRACKER, START_MONITOR, Step, TEST_PORTS, step,
 };
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
@@ -15,22 +15,22 @@ use crate::shell::Command::CpuInfo;
 use crate::text::{Phrase, Said, Strings};
 
 /// The minimum number of crashes or unrequested starts that make a crash loop.
-const MIN_LOOP_COUNT: u32 = 3;
+const MIN_CRASHES_IN_LOOP: u32 = 3;
 /// The maximum mean time between the crashes of a crash loop.
-const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
+const MAX_CRASH_INTERVAL_US: i64 = 10 * 60 * 1_000_000;
 /// The maximum distance, in lines, between the assertion, signal and backtraces of one crash.
-const MAX_REPORT_LINES: u64 = 150;
+const MAX_CRASH_REPORT_LINES: u64 = 150;
 
 /// Text from the assertion in `MonMap::add` that fails on a duplicate address.
-pub(super) const DUPLICATE_ADDRESS: &str = "addr_mons.count";
+pub(super) const DUPLICATE_ADDRESS_ASSERTION: &str = "addr_mons.count";
 pub(super) const CHECK_LIMITS: Step = step(Strings::StepLimits, &[]);
 
-pub(super) const CURRENT_RULES: &[Rule] = &[
+pub(super) const CURRENT_FAULT_RULES: &[Rule] = &[
     Rule::new(
         Cause::OutOfMemory,
         Phrase::OutOfMemory,
         Detector::Messages(&[Message::OutOfMemory]),
-        &[CHECK_MEMORY, START],
+        &[CHECK_MEMORY, START_MONITOR],
     )
     .explains(&[Kind::OutOfMemory])
     .independent(),
@@ -38,16 +38,21 @@ pub(super) const CURRENT_RULES: &[Rule] = &[
         Cause::CrashLoop,
         Phrase::CrashLoop,
         Detector::Monitor(detect_crash_loop),
-        &[READ_JOURNAL, READ_LOG, START],
+        &[READ_JOURNAL, READ_LOG, START_MONITOR],
     )
     .explains(&[Kind::CrashLoop, Kind::Crash])
     .plural_title(Phrase::CrashLoopPlural),
-    Rule::new(Cause::Crashed, Phrase::Crashed, Detector::Monitor(detect_crash), &[READ_JOURNAL, READ_LOG, START])
-        .explains(&[Kind::Crash])
-        .plural_title(Phrase::Crashed),
+    Rule::new(
+        Cause::Crashed,
+        Phrase::Crashed,
+        Detector::Monitor(detect_crash),
+        &[READ_JOURNAL, READ_LOG, START_MONITOR],
+    )
+    .explains(&[Kind::Crash])
+    .plural_title(Phrase::Crashed),
 ];
 
-pub(super) const EARLIER_RULES: &[Rule] = &[
+pub(super) const PAST_FAULT_RULES: &[Rule] = &[
     Rule::warning(
         Cause::EarlierOutOfMemory,
         Phrase::OutOfMemory,
@@ -73,7 +78,7 @@ const CRASH_PATTERNS: &[(&[&str], Phrase, &[Step])] = &[
     (&["bad_alloc"], Strings::CrashMemory, &[CHECK_MEMORY]),
     (&["Thread::create", "Too many open files"], Strings::CrashLimits, &[CHECK_LIMITS]),
     (&["_command"], Strings::CrashCommand, &[step(Strings::StepLastCommand, &[]), SEARCH_TRACKER]),
-    (&[DUPLICATE_ADDRESS], Strings::CrashDuplicateAddress, &[CHECK_MON_HOST]),
+    (&[DUPLICATE_ADDRESS_ASSERTION], Strings::CrashDuplicateAddress, &[CHECK_MON_HOST]),
     (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Strings::CrashMonmap, &[CHECK_MON_HOST]),
     (
         &["rocksdb::", "leveldb::", "DBStore::", "write to db", "SIGBUS"],
@@ -101,8 +106,10 @@ impl<'a> CrashReport<'a> {
             .collect();
         // Keep the last crash of each file. Files without timestamps cannot be ordered relative to each other.
         let is_in_last_crash = |line: &Observation| {
-            let same_file_lines = lines.iter().map(|it| it.0).filter(|it| it.source.file == line.source.file);
-            latest(same_file_lines).is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_REPORT_LINES)
+            let same_file_lines =
+                lines.iter().map(|entry| entry.0).filter(|other| other.source.file == line.source.file);
+            latest(same_file_lines)
+                .is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_CRASH_REPORT_LINES)
         };
         lines = lines.iter().copied().filter(|(line, _)| is_in_last_crash(line)).collect();
         // If the crash was a signal other than SIGABRT, drop the lines before it. They belong to an earlier crash,
@@ -111,7 +118,7 @@ impl<'a> CrashReport<'a> {
         let fatal_signal = signals().find(|(line, crash)| {
             crash.text() != "SIGABRT"
                 && !lines.iter().any(|(other, other_crash)| {
-                    other.is(Message::Crashed) && other_crash != crash && other.is_after(line)
+                    other.is_message(Message::Crashed) && other_crash != crash && other.is_after(line)
                 })
         });
         if let Some((signal, _)) = fatal_signal.copied() {
@@ -127,21 +134,21 @@ impl<'a> CrashReport<'a> {
             };
             (priority, std::cmp::Reverse(line.at()), std::cmp::Reverse(line.source.line))
         });
-        let file = lines.first().map(|(line, _)| line.source.file);
-        lines.retain(|(line, _)| Some(line.source.file) == file);
+        let file_index = lines.first().map(|(line, _)| line.source.file);
+        lines.retain(|(line, _)| Some(line.source.file) == file_index);
         Self(lines)
     }
 
-    fn find(&self, is_wanted: fn(&Crash) -> bool) -> Option<(&'a Observation, &'a str)> {
-        self.0.iter().find(|(_, crash)| is_wanted(crash)).map(|(line, crash)| (*line, crash.text()))
+    fn find(&self, predicate: fn(&Crash) -> bool) -> Option<(&'a Observation, &'a str)> {
+        self.0.iter().find(|(_, crash)| predicate(crash)).map(|(line, crash)| (*line, crash.text()))
     }
 
     /// Sets a detection's title and its `{reason}` placeholder, and cites the log lines that show the reason.
     fn describe(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
-        let Some((line, primary)) = self.0.first() else { return detection };
-        let frame = self.find(|it| matches!(it, Crash::Frame { .. }));
-        let message = self.find(|it| matches!(it, Crash::ExceptionMessage(_)));
-        let reason = match (primary, message) {
+        let Some((line, primary_detail)) = self.0.first() else { return detection };
+        let frame = self.find(|crash| matches!(crash, Crash::Frame { .. }));
+        let message = self.find(|crash| matches!(crash, Crash::ExceptionMessage(_)));
+        let reason = match (primary_detail, message) {
             (Crash::Assertion(_), _) => Strings::CrashAssertion.into(),
             (Crash::Abort(_), _) => Strings::CrashAbort.into(),
             (Crash::Exception(_), Some((_, message))) => Strings::CrashExceptionWithMessage.with("message", message),
@@ -149,24 +156,24 @@ impl<'a> CrashReport<'a> {
             (Crash::Signal(_), _) => Strings::CrashSignal.into(),
             (Crash::Frame { .. }, _) => Strings::CrashUnknown.into(),
         };
-        let reason = reason.with("value", primary.text());
-        let reason =
-            frame.map_or(reason.clone(), |(_, it)| Strings::CrashIn.with("reason", reason).with("function", it));
+        let reason = reason.with("value", primary_detail.text());
+        let reason = frame
+            .map_or(reason.clone(), |(_, function)| Strings::CrashIn.with("reason", reason).with("function", function));
         let lines = frame.into_iter().chain(message).map(|(line, _)| line);
         detection.with_title(title).with("reason", reason).with_evidence([*line]).with_evidence(lines)
     }
 
     /// Like `describe`, but also sets the likely cause and the next steps.
     fn explain(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
-        let mentions = |word: &&str| self.0.iter().any(|(_, crash)| crash.text().contains(word));
+        let has_keyword = |keyword: &&str| self.0.iter().any(|(_, crash)| crash.text().contains(keyword));
         let detection = self.describe(detection, title);
-        match CRASH_PATTERNS.iter().find(|(keywords, ..)| keywords.iter().any(mentions)) {
-            Some((_, likely, steps)) => detection.with_likely(*likely).with_steps(steps),
+        match CRASH_PATTERNS.iter().find(|(keywords, ..)| keywords.iter().any(has_keyword)) {
+            Some((_, likely, steps)) => detection.with_likely_cause(*likely).with_steps(steps),
             // systemd reports only the signal, so keep the default steps.
             None if self.0.iter().all(|(_, crash)| matches!(crash, Crash::Signal(_))) => detection,
             // Don't suggest starting a monitor that crashed during startup, because it would crash again.
-            None if mentions(&"Monitor::init") => detection.with_steps(&[SEARCH_TRACKER]),
-            None => detection.with_steps(&[SEARCH_TRACKER, START]),
+            None if has_keyword(&"Monitor::init") => detection.with_steps(&[SEARCH_TRACKER]),
+            None => detection.with_steps(&[SEARCH_TRACKER, START_MONITOR]),
         }
     }
 }
@@ -177,29 +184,36 @@ fn detect_crash<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detect
 }
 
 fn is_crash_loop(observation: &Observation, count: u32) -> bool {
-    count >= MIN_LOOP_COUNT
-        && observation.period.is_none_or(|it| it.duration_us() / i64::from(count - 1) <= MAX_LOOP_PERIOD_US)
+    count >= MIN_CRASHES_IN_LOOP
+        && observation.period.is_none_or(|period| period.duration_us() / i64::from(count - 1) <= MAX_CRASH_INTERVAL_US)
 }
 
 /// Returns the log lines that show repeated crashes, or repeated starts without a clean shutdown.
-fn loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
+fn crash_loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
     let mut evidence = monitor.messages(&[Message::Crashed, Message::Exited]);
-    let orderly_stop_count =
-        monitor.messages(&[Message::Terminated]).iter().map(|it| it.count).max().unwrap_or_default();
+    let shutdown_count =
+        monitor.messages(&[Message::Terminated]).iter().map(|message| message.count).max().unwrap_or_default();
     // Require timestamps. Without them, lines repeated within one crash report look like several crashes.
-    evidence.retain(|it| it.period.is_some() && is_crash_loop(it, it.count.saturating_sub(orderly_stop_count)));
+    evidence.retain(|message| {
+        message.period.is_some() && is_crash_loop(message, message.count.saturating_sub(shutdown_count))
+    });
     let starts = monitor.messages(&[Message::Started]).into_iter();
-    evidence.extend(starts.filter(|it| is_crash_loop(it, it.count.saturating_sub(orderly_stop_count + 1))).take(1));
+    evidence.extend(
+        starts.filter(|message| is_crash_loop(message, message.count.saturating_sub(shutdown_count + 1))).take(1),
+    );
     evidence
 }
 
 fn detect_crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let mut evidence = loop_evidence(monitor);
-    evidence.retain(|it| monitor.in_quorum != Some(true) && context.cluster.is_recent(it, MAX_LOOP_PERIOD_US));
+    let mut evidence = crash_loop_evidence(monitor);
+    evidence
+        .retain(|message| monitor.in_quorum != Some(true) && context.cluster.is_recent(message, MAX_CRASH_INTERVAL_US));
     evidence.extend(monitor.current_messages(&[Message::RestartLoop]));
     let detection = Detection::for_monitor(monitor, Observed, evidence)?.with_evidence(monitor.last_errors());
-    let is_crashing =
-        monitor.messages(&[Message::Crashed]).iter().any(|it| context.cluster.is_recent(it, MAX_LOOP_PERIOD_US));
+    let is_crashing = monitor
+        .messages(&[Message::Crashed])
+        .iter()
+        .any(|message| context.cluster.is_recent(message, MAX_CRASH_INTERVAL_US));
     Some(if is_crashing {
         CrashReport::from_monitor(monitor).explain(detection, Strings::CrashLoopBecause)
     } else {
@@ -226,7 +240,8 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     match Detection::for_monitor(monitor, Observed, evidence) {
         Some(detection) => Some(report.describe(detection, Strings::CrashedBecause)),
         None => Some(
-            Detection::for_monitor(monitor, Inferred, loop_evidence(monitor))?.with_title(Phrase::RestartedRepeatedly),
+            Detection::for_monitor(monitor, Inferred, crash_loop_evidence(monitor))?
+                .with_title(Phrase::RestartedRepeatedly),
         ),
     }
 }
@@ -242,16 +257,16 @@ pub(super) fn describe_error(error: &SystemError) -> Said {
 fn detect_system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     const PERMISSION_STEPS: &[Step] = &[step(Strings::StepPathOwner, &[])];
     const MISSING_PATH_STEPS: &[Step] = &[step(Strings::StepPathExists, &[])];
-    let detect = |monitor: &Monitor<'a>, line: &'a Observation| {
+    let to_detection = |monitor: &Monitor<'a>, line: &'a Observation| {
         let Detail::System(error) = line.detail.as_deref()? else { return None };
         let has_path = error.path.is_some();
         let steps: &[Step] = match error.class {
             ErrorClass::Permission if has_path => PERMISSION_STEPS,
-            ErrorClass::Missing if has_path => MISSING_PATH_STEPS,
-            ErrorClass::Space => &[CHECK_DISK_SPACE],
+            ErrorClass::BadPath if has_path => MISSING_PATH_STEPS,
+            ErrorClass::NoSpace => &[CHECK_DISK_SPACE],
             ErrorClass::Device => &[CHECK_DISK_ERRORS],
             ErrorClass::Memory => &[CHECK_MEMORY],
-            ErrorClass::Limit => &[CHECK_LIMITS],
+            ErrorClass::OpenFileLimit => &[CHECK_LIMITS],
             ErrorClass::Network => &[TEST_PORTS],
             _ => &[SEARCH_TRACKER],
         };
@@ -265,9 +280,9 @@ fn detect_system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     for monitor in &context.cluster.monitors {
         let mut lines = monitor.messages(&[Message::SystemError]);
         lines.retain(|line| !context.cites_line(line));
-        lines.sort_by_key(|line| (line.detail.as_ref().map(|it| it.dedup_key()), std::cmp::Reverse(line.at())));
-        lines.dedup_by_key(|line| line.detail.as_ref().map(|it| it.dedup_key()));
-        detections.extend(lines.into_iter().filter_map(|line| detect(monitor, line)));
+        lines.sort_by_key(|line| (line.detail.as_ref().map(|detail| detail.dedup_key()), std::cmp::Reverse(line.at())));
+        lines.dedup_by_key(|line| line.detail.as_ref().map(|detail| detail.dedup_key()));
+        detections.extend(lines.into_iter().filter_map(|line| to_detection(monitor, line)));
     }
     detections
 }

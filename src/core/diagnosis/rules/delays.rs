@@ -1,18 +1,18 @@
 //! Rules for slow operations and stalls.
 
 use super::Confidence::{Inferred, Observed};
-use super::health::is_failing;
+use super::health::is_check_failing;
 use super::history::incidents;
 use super::steps::{CHECK_LOAD, OK_TO_STOP, Step, step};
 use super::{Context, Detection, Detector, Rule, clocks};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
-use crate::diagnosis::monitor::{Monitor, is_cleared};
+use crate::diagnosis::monitor::{Monitor, is_check_cleared};
 use crate::diagnosis::quorum::QuorumState;
 use crate::diagnosis::wording::format_duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
-use crate::shell::Command::{Operations, Restart};
+use crate::shell::Command::{InFlightOps, Restart};
 use crate::text::{Phrase, Said, Strings};
 
 /// How long after its last warning a problem is considered ongoing. Warnings about slow operations and rejected peers
@@ -22,11 +22,11 @@ pub(super) const MAX_ONGOING_AGE_US: i64 = 5 * 60 * 1_000_000;
 const MIN_STALL_SECS: f64 = 30.0;
 /// The minimum age of an operation that is reported as stuck. A slow disk or an election cannot explain so long a
 /// delay.
-const MIN_STUCK_SECS: u64 = 3_600;
+const MIN_STUCK_OP_AGE_SECS: u64 = 3_600;
 /// Up to this many slow operations may be reported as stuck. A higher number indicates a backlog instead.
 const MAX_STUCK_OPERATIONS: u64 = 100;
 
-const LIST_OPERATIONS: Step = step(Strings::StepOperations, &[Operations]);
+const LIST_OPERATIONS: Step = step(Strings::StepOperations, &[InFlightOps]);
 const RESTART: Step = step(Strings::StepRestartStuck, &[Restart]);
 const RESTART_LATER: Step = step(Strings::StepRestartLater, &[]);
 
@@ -48,11 +48,15 @@ fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     if has_other_cause {
         return None;
     }
-    let stall_secs =
-        |obs: &Observation| obs.value()?.parse::<f64>().ok().filter(|stall_secs| *stall_secs >= MIN_STALL_SECS);
-    let stall = monitor.messages(&[Message::Stalled]).into_iter().find_map(|it| Some((it, stall_secs(it)?)));
+    let parse_stall_secs = |observation: &Observation| {
+        observation.value()?.parse::<f64>().ok().filter(|stall_secs| *stall_secs >= MIN_STALL_SECS)
+    };
+    let stall = monitor
+        .messages(&[Message::Stalled])
+        .into_iter()
+        .find_map(|message| Some((message, parse_stall_secs(message)?)));
     let mut slow_ops = monitor.messages(&[Message::SlowOps]);
-    slow_ops.retain(|line| is_ongoing(cluster, monitor, line) && is_failing(cluster, line, "SLOW_OPS"));
+    slow_ops.retain(|line| is_ongoing(cluster, monitor, line) && is_check_failing(cluster, line, "SLOW_OPS"));
     let slow_commits = incidents(monitor, &[Kind::SlowStore]);
     match stall {
         Some((stall, seconds)) => {
@@ -73,8 +77,8 @@ fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
 
 pub(super) fn is_ongoing(cluster: &Cluster<'_>, monitor: &Monitor<'_>, slow_ops: &Observation) -> bool {
     cluster.is_recent(slow_ops, MAX_ONGOING_AGE_US)
-        && !is_cleared(cluster.observations, slow_ops, "SLOW_OPS")
-        && monitor.last_joined.is_none_or(|election| !election.is_after(slow_ops))
+        && !is_check_cleared(cluster.observations, slow_ops, "SLOW_OPS")
+        && monitor.last_joined_election.is_none_or(|election| !election.is_after(slow_ops))
 }
 
 /// How long the oldest slow operation has been waiting, in seconds.
@@ -93,35 +97,39 @@ pub(super) fn describe_age(seconds: u64) -> Said {
 fn describe_slow_ops<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Detection<'a>) -> Detection<'a> {
     let ops_with_ages =
         || detection.evidence.iter().filter_map(|line| Some((line.slow_ops()?, oldest_op_age_secs(line))));
-    let Some((ops, age)) = ops_with_ages().max_by_key(|(ops, age)| (!ops.includes_other_daemons, *age)) else {
+    let Some((ops, age_secs)) = ops_with_ages().max_by_key(|(ops, age_secs)| (!ops.includes_other_daemons, *age_secs))
+    else {
         return detection;
     };
-    let operation = ops_with_ages().find_map(|(ops, _)| ops.operation.as_deref());
+    let operation = ops_with_ages().find_map(|(ops, _)| ops.oldest_op_type.as_deref());
     detection.remarks.extend(operation.map(|name| Strings::SlowOpsType.with("type", name)));
-    let span = describe_age(age.unwrap_or_default());
+    let age_text = describe_age(age_secs.unwrap_or_default());
     if ops.includes_other_daemons {
-        detection.remarks.push(Strings::SlowOpsShared.with("count", ops.count).with("span", span));
+        detection.remarks.push(Strings::SlowOpsShared.with("count", ops.count).with("span", age_text));
         return detection;
     }
-    let is_stuck = age >= Some(MIN_STUCK_SECS)
+    let is_stuck = age_secs >= Some(MIN_STUCK_OP_AGE_SECS)
         && ops.count <= MAX_STUCK_OPERATIONS
         && cluster.has_quorum()
         && monitor.in_quorum != Some(false);
     let count_text: Said =
         if ops.count == 1 { Strings::SlowOpsOne.into() } else { Strings::SlowOpsMany.with("count", ops.count) };
-    let title = match age {
+    let title = match age_secs {
         None => Strings::SlowOpsCount,
         Some(_) if ops.count == 1 => Strings::SlowOpsOneAge,
         Some(_) => Strings::SlowOpsAge,
     };
-    let detection = detection.with_title(title).with("operations", count_text).with("span", span);
-    let is_quorum_full = cluster.quorum().is_some_and(|it| it.members.len() > 2 && it.size == Some(it.members.len()));
+    let detection = detection.with_title(title).with("operations", count_text).with("span", age_text);
+    let is_quorum_full =
+        cluster.quorum().is_some_and(|quorum| quorum.members.len() > 2 && quorum.size == Some(quorum.members.len()));
     match operation {
         _ if is_stuck && is_quorum_full => {
-            detection.with_likely(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, OK_TO_STOP, RESTART])
+            detection.with_likely_cause(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, OK_TO_STOP, RESTART])
         }
-        _ if is_stuck => detection.with_likely(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, RESTART_LATER]),
-        Some("osd_failure") => detection.with_likely(Strings::SlowFailureReports).with_steps(&[LIST_OPERATIONS]),
+        _ if is_stuck => {
+            detection.with_likely_cause(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, RESTART_LATER])
+        }
+        Some("osd_failure") => detection.with_likely_cause(Strings::SlowFailureReports).with_steps(&[LIST_OPERATIONS]),
         _ => detection,
     }
 }

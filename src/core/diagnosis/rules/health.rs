@@ -2,13 +2,13 @@
 //! verdict covers.
 
 use super::Confidence::Observed;
-use super::Role::HealthCheck;
+use super::FindingRole::HealthCheck;
 use super::Severity::Warning;
 use super::steps::{CHECK_DISK_SPACE, HEALTH_DETAIL, Step, TEST_LINK, step};
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
-use crate::diagnosis::monitor::{Monitor, is_cleared};
+use crate::diagnosis::monitor::{Monitor, is_check_cleared};
 use crate::input::detail::Detail;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation, StepResult};
@@ -19,7 +19,7 @@ use crate::text::{Phrase, Strings};
 /// once an hour.
 const MAX_CHECK_AGE_US: i64 = 70 * 60 * 1_000_000;
 /// The default of `mon_data_avail_warn`.
-const DEFAULT_WARNING_PERCENT: u32 = 30;
+const DEFAULT_DISK_WARNING_PERCENT: u32 = 30;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(Cause::DiskCritical, Phrase::DiskCritical, Detector::Monitor(detect_disk_critical), &[CHECK_DISK_SPACE])
@@ -35,7 +35,10 @@ pub(super) const RULES: &[Rule] = &[
         Cause::StoreLarge,
         Phrase::StoreLarge,
         Detector::Monitor(detect_store_large),
-        &[step(Strings::StepPlacementGroups, &[PlacementGroups]).unless_known(), step(Phrase::StepCompact, &[Compact])],
+        &[
+            step(Strings::StepPlacementGroups, &[PlacementGroups]).unless_output_known(),
+            step(Phrase::StepCompact, &[Compact]),
+        ],
     )
     .plural_title(Phrase::StoreLargePlural)
     .likely(Phrase::StoreLargeLikely)
@@ -55,20 +58,20 @@ pub(super) const RULES: &[Rule] = &[
 ];
 
 /// Whether the health check `code` was still failing when the input ends.
-pub(super) fn is_failing(cluster: &Cluster<'_>, check: &Observation, code: &str) -> bool {
+pub(super) fn is_check_failing(cluster: &Cluster<'_>, check: &Observation, code: &str) -> bool {
     if check.period.is_none() {
         // JSON output also uses `HEALTH_OK` for individual monitors, so match only the end of a line.
         let is_healthy = |line: &Observation| line.source.text.ends_with("HEALTH_OK");
         return !cluster.health_lines().any(|line| is_healthy(line) && line.is_after(check));
     }
     // Health output lists every failing check, so ignore a logged check that it omits.
-    let mut outputs = cluster.observations.iter().filter(|it| it.period.is_none());
+    let mut status_outputs = cluster.observations.iter().filter(|observation| observation.period.is_none());
     let has_health_output = cluster.health_lines().next().is_some();
-    let is_confirmed =
-        outputs.any(|it| matches!((&it.fact, &check.fact), (Fact::Message(a, _), Fact::Message(b, _)) if a == b));
-    (is_confirmed || !has_health_output)
+    let is_in_status_output = status_outputs
+        .any(|output| matches!((&output.fact, &check.fact), (Fact::Message(a, _), Fact::Message(b, _)) if a == b));
+    (is_in_status_output || !has_health_output)
         && cluster.is_recent(check, MAX_CHECK_AGE_US)
-        && !is_cleared(cluster.observations, check, code)
+        && !is_check_cleared(cluster.observations, check, code)
 }
 
 fn detect_check<'a>(
@@ -78,7 +81,7 @@ fn detect_check<'a>(
     code: &str,
 ) -> Option<Detection<'a>> {
     let mut evidence = monitor.messages(&[kind]);
-    evidence.retain(|check| is_failing(context.cluster, check, code));
+    evidence.retain(|check| is_check_failing(context.cluster, check, code));
     // Sort lines that give a size or percentage first, and then status output before logs.
     evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
     Detection::for_monitor(monitor, Observed, evidence)
@@ -86,9 +89,12 @@ fn detect_check<'a>(
 
 fn detect_store_large<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = detect_check(context, monitor, Message::StoreLarge, "MON_DISK_BIG")?;
-    let are_pgs_clean =
-        context.cluster.observations.iter().any(|it| it.fact == Fact::StepResult(StepResult::CleanPlacementGroups));
-    Some(if are_pgs_clean { detection.with_likely(Strings::StoreLargeClean) } else { detection })
+    let are_pgs_clean = context
+        .cluster
+        .observations
+        .iter()
+        .any(|observation| observation.fact == Fact::StepResult(StepResult::CleanPlacementGroups));
+    Some(if are_pgs_clean { detection.with_likely_cause(Strings::StoreLargeClean) } else { detection })
 }
 
 fn detect_disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -100,24 +106,29 @@ fn detect_disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
         || !monitor.current_messages(&[Message::DiskFull]).is_empty();
     let detection =
         detect_check(context, monitor, Message::DiskLow, "MON_DISK_LOW").filter(|_| !is_critical_or_full)?;
-    let free_percent = detection.evidence[0].value().and_then(|free_percent| free_percent.parse::<u32>().ok());
-    Some(if free_percent > Some(DEFAULT_WARNING_PERCENT) {
-        detection.with_likely(Phrase::DiskLowThreshold)
+    let free_percent = detection.evidence[0].value().and_then(|text| text.parse::<u32>().ok());
+    Some(if free_percent > Some(DEFAULT_DISK_WARNING_PERCENT) {
+        detection.with_likely_cause(Phrase::DiskLowThreshold)
     } else {
         detection
     })
 }
 
 fn failing_checks<'a>(cluster: &Cluster<'a>, kind: Message, code_of: fn(&Observation) -> &str) -> Vec<&'a Observation> {
-    let mut checks: Vec<_> =
-        cluster.observations.iter().filter(|it| it.is(kind) && is_failing(cluster, it, code_of(it))).collect();
-    checks.sort_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.dedup_key())));
-    checks.dedup_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.dedup_key())));
+    let mut checks: Vec<_> = cluster
+        .observations
+        .iter()
+        .filter(|check| check.is_message(kind) && is_check_failing(cluster, check, code_of(check)))
+        .collect();
+    checks
+        .sort_by_key(|check| (&check.monitors, check.value(), check.detail.as_ref().map(|detail| detail.dedup_key())));
+    checks
+        .dedup_by_key(|check| (&check.monitors, check.value(), check.detail.as_ref().map(|detail| detail.dedup_key())));
     checks
 }
 
 fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let detect = |check: &'a Observation| {
+    let to_detection = |check: &'a Observation| {
         // Require both ends of the link, because a truncated line names only one.
         let link_ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
         let detection = Detection::new(link_ends.collect(), Observed, vec![check]);
@@ -125,7 +136,7 @@ fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         // If whole sites are disconnected, Ceph names the sites instead of monitors.
         match check.detail.as_deref() {
             _ if !detection.monitors.is_empty() => detection,
-            Some(Detail::Sites([first, second])) => detection
+            Some(Detail::PartitionedSites([first, second])) => detection
                 .with_title(Strings::SiteSplit)
                 .with("first", first)
                 .with("second", second)
@@ -133,14 +144,14 @@ fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
             _ => detection.with_title(Phrase::OtherCheck).with("code", "MON_NETSPLIT").with_steps(&[HEALTH_DETAIL]),
         }
     };
-    failing_checks(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(detect).collect()
+    failing_checks(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(to_detection).collect()
 }
 
 fn detect_other_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let checks = failing_checks(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
     let is_unreported =
         |check: &&Observation| check.value() != Some("MON_NETSPLIT") || !context.has_found(&[Cause::Netsplit]);
-    let detect =
+    let to_detection =
         |check| Detection::new(Vec::new(), Observed, vec![check]).with("code", check.value().unwrap_or_default());
-    checks.into_iter().filter(is_unreported).map(detect).collect()
+    checks.into_iter().filter(is_unreported).map(to_detection).collect()
 }

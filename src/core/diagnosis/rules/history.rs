@@ -8,7 +8,7 @@ use crate::diagnosis::monitor::Monitor;
 use crate::diagnosis::wording::format_duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
-use crate::input::timeline::Change;
+use crate::input::timeline::ClusterChange;
 use crate::text::{Phrase, Strings};
 
 /// The maximum time that the other monitors need to detect a failed monitor by timeout.
@@ -42,27 +42,28 @@ pub(super) const RULES: &[Rule] = &[
 ];
 
 pub(super) fn incidents<'a>(monitor: &Monitor<'a>, kinds: &[Kind]) -> Vec<&'a Observation> {
-    let is_wanted = |obs: &&Observation| matches!(obs.fact, Fact::Incident(kind) if kinds.contains(&kind));
-    monitor.observations.iter().copied().filter(is_wanted).collect()
+    let has_matching_kind =
+        |observation: &&Observation| matches!(observation.fact, Fact::Incident(kind) if kinds.contains(&kind));
+    monitor.observations.iter().copied().filter(has_matching_kind).collect()
 }
 
 fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let detect = |outage: &'a Observation| {
+    let to_detection = |outage: &'a Observation| {
         let (title, likely) = match outage.fact {
-            Fact::Change(Change::PastOutage) if outage.monitors.is_empty() => {
+            Fact::Change(ClusterChange::PastOutage) if outage.monitors.is_empty() => {
                 (Strings::EarlierOutage, Strings::EarlierOutageLikely)
             }
-            Fact::Change(Change::PastOutage) => (Strings::EarlierOutageRestarted, Strings::EarlierOutageDown),
-            Fact::Change(Change::PastIsolation) => (Strings::EarlierIsolation, Strings::EarlierIsolationLikely),
+            Fact::Change(ClusterChange::PastOutage) => (Strings::EarlierOutageRestarted, Strings::EarlierOutageDown),
+            Fact::Change(ClusterChange::PastIsolation) => (Strings::EarlierIsolation, Strings::EarlierIsolationLikely),
             _ => return None,
         };
-        let length_text = if outage.count > 1 { Strings::OutageLengthRepeated } else { Strings::OutageLength };
+        let duration_text = if outage.count > 1 { Strings::OutageLengthRepeated } else { Strings::OutageLength };
         let span = format_duration(outage.period?.duration_us() as f64 / 1e6);
-        let length_text = length_text.with("span", span).with("count", u64::from(outage.count));
+        let duration_text = duration_text.with("span", span).with("count", u64::from(outage.count));
         let detection = Detection::new(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);
-        Some(detection.with_title(title).with_likely(likely).with("length", length_text))
+        Some(detection.with_title(title).with_likely_cause(likely).with("length", duration_text))
     };
-    context.cluster.observations.iter().filter_map(detect).collect()
+    context.cluster.observations.iter().filter_map(to_detection).collect()
 }
 
 /// How often the monitor left the quorum unintentionally, and the evidence.
@@ -78,19 +79,25 @@ fn find_departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32
     let mut evidence = incidents(monitor, &[Kind::Lost, Kind::Stop, Kind::CutOff, Kind::Freeze]);
     if evidence.is_empty() {
         // Fall back to the Rook operator's out-of-quorum messages, which it logs once per departure.
-        evidence = monitor.messages(&[Message::OutOfQuorum]).into_iter().filter(|it| it.value().is_some()).collect();
+        evidence = monitor
+            .messages(&[Message::OutOfQuorum])
+            .into_iter()
+            .filter(|departure| departure.value().is_some())
+            .collect();
     }
-    (evidence.iter().map(|it| it.count).sum(), evidence)
+    (evidence.iter().map(|departure| departure.count).sum(), evidence)
 }
 
 /// Returns whether a monitor is back in quorum. Its own logged state is trusted only if it is newer than `departures`,
 /// because a killed monitor's log also ends with it in quorum.
 fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[&Observation]) -> bool {
-    let is_stale = monitor.state().is_some_and(|(state_obs, _)| {
-        state_obs.period.is_some()
-            && departures.iter().any(|it| matches!(it.fact, Fact::Incident(_)) && !state_obs.is_after(it))
+    let is_state_stale = monitor.state().is_some_and(|(state_evidence, _)| {
+        state_evidence.period.is_some()
+            && departures
+                .iter()
+                .any(|departure| matches!(departure.fact, Fact::Incident(_)) && !state_evidence.is_after(departure))
     });
-    monitor.in_quorum == Some(true) && (context.cluster.quorum().is_some() || !is_stale)
+    monitor.in_quorum == Some(true) && (context.cluster.quorum().is_some() || !is_state_stale)
 }
 
 fn detect_flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -107,16 +114,17 @@ fn detect_flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
 fn detect_interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (departure_count, evidence) = find_departures(context, monitor);
     let departure = evidence.first()?;
-    let is_same_event = |obs: &&Observation| {
-        let period =
-            obs.period.filter(|_| matches!(obs.fact, Fact::Change(Change::PastOutage | Change::PastIsolation)));
+    let is_concurrent_outage = |observation: &&Observation| {
+        let period = observation.period.filter(|_| {
+            matches!(observation.fact, Fact::Change(ClusterChange::PastOutage | ClusterChange::PastIsolation))
+        });
         period
             .zip(departure.at())
             .is_some_and(|(outage, at)| outage.first.since(at) <= MAX_DETECTION_DELAY_US && at <= outage.last)
     };
     if departure_count != 1
         || !has_rejoined(context, monitor, &evidence)
-        || monitor.observations.iter().any(is_same_event)
+        || monitor.observations.iter().any(is_concurrent_outage)
     {
         return None;
     }
@@ -126,16 +134,17 @@ fn detect_interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
         Fact::Incident(Kind::CutOff) => Phrase::InterruptionCutOff,
         _ => Phrase::FlappingLikely,
     };
-    Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_likely(likely))
+    Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_likely_cause(likely))
 }
 
 fn detect_earlier_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let incidents = context.cluster.observations.iter().filter(|it| it.fact == Fact::Incident(Kind::BrokenLink));
+    let incidents =
+        context.cluster.observations.iter().filter(|observation| observation.fact == Fact::Incident(Kind::BrokenLink));
     let is_link_repaired = |incident: &&Observation| {
         !incident.monitors.iter().any(|name| context.has_found_for(name, &[Cause::BrokenLink, Cause::Netsplit]))
     };
-    let detect = |incident: &'a Observation| {
+    let to_detection = |incident: &'a Observation| {
         Detection::new(incident.monitors.iter().map(String::as_str).collect(), Inferred, vec![incident])
     };
-    incidents.filter(is_link_repaired).map(detect).collect()
+    incidents.filter(is_link_repaired).map(to_detection).collect()
 }

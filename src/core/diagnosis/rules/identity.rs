@@ -5,7 +5,8 @@ use std::net::SocketAddr;
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{
-    CHECK_LOAD, CONFIRM_QUORUM, KEEP_STORE, QUERY_PEERS, QUERY_STATUS, READ_LOG, REBUILD, Scope, StepCondition, step,
+    CHECK_LOAD, CONFIRM_QUORUM, KEEP_STORE, QUERY_PEERS, QUERY_STATUS, READ_LOG, REBUILD, StepCondition, StepScope,
+    step,
 };
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
@@ -17,7 +18,7 @@ use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation};
 use crate::mon::State;
 use crate::shell::Command::{
-    Addresses, JoinWithLocation, KeyChecksum, MonDump, MonStatus, QuorumEnter, QuorumKeyChecksum, RestoreKey,
+    HostAddresses, JoinWithLocation, KeyChecksum, MonDump, MonStatus, QuorumEnter, QuorumKeyChecksum, RestoreKey,
     SetTiebreaker, TestMtu, TestPorts, Version,
 };
 use crate::text::{Phrase, Strings};
@@ -25,7 +26,7 @@ use crate::text::{Phrase, Strings};
 /// The maximum interval between the retries of a rejected monitor. An older rejection is no longer current.
 const MAX_RETRY_INTERVAL_US: i64 = 5 * 60 * 1_000_000;
 /// The duration after which a sync is considered endless. Even a large store is copied in less time.
-const MAX_SYNC_US: i64 = 10 * 60 * 1_000_000;
+const MAX_SYNC_DURATION_US: i64 = 10 * 60 * 1_000_000;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
@@ -70,13 +71,13 @@ pub(super) const RULES: &[Rule] = &[
         Cause::Loopback,
         Phrase::Loopback,
         Detector::Monitor(detect_loopback),
-        &[step(Phrase::StepPublicAddress, &[Addresses])],
+        &[step(Phrase::StepPublicAddress, &[HostAddresses])],
     ),
     Rule::new(
         Cause::AddressChanged,
         Phrase::AddressChanged,
         Detector::Monitor(detect_address_change),
-        &[step(Phrase::StepCompareAddress, &[Addresses, MonDump])],
+        &[step(Phrase::StepCompareAddress, &[HostAddresses, MonDump])],
     ),
     Rule::new(
         Cause::NotInMonmap,
@@ -104,7 +105,7 @@ pub(super) const RULES: &[Rule] = &[
         Cause::Joining,
         Phrase::Joining,
         Detector::Monitor(detect_joining),
-        &[QUERY_PEERS, step(Phrase::StepPeerPorts, &[TestPorts]).with_scope(Scope::Peers)],
+        &[QUERY_PEERS, step(Phrase::StepPeerPorts, &[TestPorts]).with_scope(StepScope::Peers)],
     )
     .likely(Phrase::JoiningLikely)
     .severity(Warning),
@@ -120,17 +121,17 @@ pub(super) const RULES: &[Rule] = &[
 /// Returns the `mon_status` output and the local monmap of a monitor that is not known to be in quorum.
 fn own_monmap<'a>(monitor: &Monitor<'a>) -> Option<(&'a Observation, &'a Monmap)> {
     monitor
-        .answer()
+        .status_answer()
         .filter(|_| monitor.in_quorum != Some(true))
         .map(|(observation, answer)| (observation, &answer.monmap))
 }
 
 fn status_observation<'a>(monitor: &Monitor<'a>) -> Option<&'a Observation> {
-    monitor.answer().map(|(observation, _)| observation)
+    monitor.status_answer().map(|(observation, _)| observation)
 }
 
 /// Describes how to detect and report monitors that disagree on the key or the fsid.
-struct Mismatch {
+struct MismatchDetector {
     message: Message,
     /// The title if one monitor is suspected of having the wrong value.
     suspected_title: Phrase,
@@ -141,7 +142,7 @@ struct Mismatch {
     likely: Phrase,
 }
 
-const KEY_MISMATCH: Mismatch = Mismatch {
+const KEY_MISMATCH: MismatchDetector = MismatchDetector {
     message: Message::AuthFailed,
     suspected_title: Phrase::WrongKeySuspected,
     pair_title: Strings::KeysDiffer,
@@ -149,7 +150,7 @@ const KEY_MISMATCH: Mismatch = Mismatch {
     likely: Strings::KeysDifferLikely,
 };
 
-const FSID_MISMATCH: Mismatch = Mismatch {
+const FSID_MISMATCH: MismatchDetector = MismatchDetector {
     message: Message::ForeignFsid,
     suspected_title: Phrase::WrongFsidSuspected,
     pair_title: Strings::FsidsDiffer,
@@ -157,34 +158,34 @@ const FSID_MISMATCH: Mismatch = Mismatch {
     likely: Strings::FsidsDifferLikely,
 };
 
-impl Mismatch {
+impl MismatchDetector {
     /// Detects this mismatch among `candidates`. Both sides log a rejection, so one monitor is blamed only if the rest
     /// had a quorum without it.
     fn detect<'a>(&self, cluster: &Cluster<'a>, candidates: &[&Monitor<'a>]) -> Vec<Detection<'a>> {
         let own_log_detections = candidates.iter().filter_map(|monitor| self.detect_in_own_log(cluster, monitor));
-        let (mut detections, undecided): (Vec<_>, Vec<_>) =
-            own_log_detections.partition(|it| had_quorum_without(cluster, it));
+        let (mut detections, ambiguous_detections): (Vec<_>, Vec<_>) =
+            own_log_detections.partition(|detection| had_quorum_without(cluster, detection));
         if detections.is_empty() {
-            detections.extend(self.merge_undecided(cluster, undecided));
+            detections.extend(self.merge_ambiguous(cluster, ambiguous_detections));
         }
-        let remaining = candidates.iter().filter(|monitor| self.detect_in_own_log(cluster, monitor).is_none());
-        detections.extend(remaining.filter_map(|monitor| self.detect_in_quorum_logs(cluster, monitor)));
+        let other_candidates = candidates.iter().filter(|monitor| self.detect_in_own_log(cluster, monitor).is_none());
+        detections.extend(other_candidates.filter_map(|monitor| self.detect_in_quorum_logs(cluster, monitor)));
         detections
     }
 
     fn detect_in_own_log<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
         let mut evidence = monitor.current_messages(&[self.message]);
-        evidence.retain(|it| cluster.is_recent(it, MAX_RETRY_INTERVAL_US));
-        evidence.sort_by_key(|it| std::cmp::Reverse(it.count));
+        evidence.retain(|rejection| cluster.is_recent(rejection, MAX_RETRY_INTERVAL_US));
+        evidence.sort_by_key(|rejection| std::cmp::Reverse(rejection.count));
         Some(Detection::for_monitor(monitor, Inferred, evidence)?.with_evidence(status_observation(monitor)))
     }
 
     /// Detects rejections in the quorum members' logs. The messages do not name the rejected peer, so `monitor` is
     /// reported as a possible cause if it is out of quorum and its log is missing.
     fn detect_in_quorum_logs<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-        let members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
-        let evidence = members.flat_map(|it| it.messages(&[self.message]));
-        let evidence = evidence.filter(|it| cluster.is_recent(it, MAX_RETRY_INTERVAL_US)).collect();
+        let members = cluster.monitors.iter().filter(|member| member.in_quorum == Some(true));
+        let evidence = members.flat_map(|member| member.messages(&[self.message]));
+        let evidence = evidence.filter(|rejection| cluster.is_recent(rejection, MAX_RETRY_INTERVAL_US)).collect();
         let is_suspect = monitor.in_quorum == Some(false)
             && monitor.log_end().is_none()
             && cluster.is_member(monitor.name) != Some(false);
@@ -196,40 +197,44 @@ impl Mismatch {
     }
 
     /// Combines the detections for which it is unclear which monitor is wrong.
-    fn merge_undecided<'a>(&self, cluster: &Cluster<'a>, mut sides: Vec<Detection<'a>>) -> Option<Detection<'a>> {
+    fn merge_ambiguous<'a>(&self, cluster: &Cluster<'a>, mut detections: Vec<Detection<'a>>) -> Option<Detection<'a>> {
         // Drop the unnamed monitor's detection: standard error repeats a monitor's log lines without its name.
-        if sides.len() > 1 {
-            sides.retain(|side| side.monitors != [""]);
+        if detections.len() > 1 {
+            detections.retain(|detection| detection.monitors != [""]);
         }
         // With at most three monitors, two that log rejections must disagree with each other, or they would form a
         // quorum. In a larger cluster, both may be rejecting a third.
-        let (confidence, title) = match sides.len() {
+        let (confidence, title) = match detections.len() {
             0 => return None,
             2 if cluster.monmap_size().is_some_and(|size| size <= 3) => (Inferred, self.pair_title),
             _ => (Possible, self.unknown_peer_title),
         };
-        let (names, primary_evidence) = sides.iter().map(|side| (side.monitors[0], side.evidence[0])).unzip();
-        let other_evidence = sides.into_iter().flat_map(|side| side.evidence.into_iter().skip(1));
+        let (names, primary_evidence) =
+            detections.iter().map(|detection| (detection.monitors[0], detection.evidence[0])).unzip();
+        let other_evidence = detections.into_iter().flat_map(|detection| detection.evidence.into_iter().skip(1));
         Some(
             Detection::new(names, confidence, primary_evidence)
                 .with_evidence(other_evidence)
                 .with_title(title)
-                .with_likely(self.likely),
+                .with_likely_cause(self.likely),
         )
     }
 }
 
 /// Whether the other monitors had a quorum while this one was being rejected.
-fn had_quorum_without(cluster: &Cluster<'_>, rejected: &Detection<'_>) -> bool {
-    let rejected_since = rejected.evidence.iter().filter_map(|it| Some(it.period?.first)).min();
-    let last_quorum =
-        cluster.verdict.last_quorum.as_ref().filter(|it| !it.members.is_empty() && !it.contains(rejected.monitors[0]));
+fn had_quorum_without(cluster: &Cluster<'_>, rejection: &Detection<'_>) -> bool {
+    let rejected_since = rejection.evidence.iter().filter_map(|observation| Some(observation.period?.first)).min();
+    let last_quorum = cluster
+        .verdict
+        .last_quorum
+        .as_ref()
+        .filter(|quorum| !quorum.members.is_empty() && !quorum.contains(rejection.monitors[0]));
     cluster.has_quorum()
         || last_quorum.is_some_and(|quorum| cluster.verdict.is_current || quorum.observation.at() >= rejected_since)
 }
 
 fn unexplained_monitors<'a, 'b>(context: &Context<'a, 'b>) -> Vec<&'b Monitor<'a>> {
-    context.cluster.monitors.iter().filter(|it| !context.is_explained(it.name)).collect()
+    context.cluster.monitors.iter().filter(|monitor| !context.is_explained(monitor.name)).collect()
 }
 
 /// Detects a join that was refused for lack of a location. The leader logs each attempt, so the monitor's network, fsid
@@ -237,7 +242,9 @@ fn unexplained_monitors<'a, 'b>(context: &Context<'a, 'b>) -> Vec<&'b Monitor<'a
 fn detect_no_location<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let mut evidence = monitor.current_messages(&[Message::NoLocation]);
-    evidence.retain(|it| cluster.is_recent(it, MAX_RETRY_INTERVAL_US) && cluster.is_member(monitor.name) != Some(true));
+    evidence.retain(|message| {
+        cluster.is_recent(message, MAX_RETRY_INTERVAL_US) && cluster.is_member(monitor.name) != Some(true)
+    });
     Detection::for_monitor(monitor, Observed, evidence)
 }
 
@@ -245,45 +252,57 @@ fn detect_wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let has_same_fsid =
         |monitor: &Monitor<'a>| Some(own_monmap(monitor)?.1.fsid.as_ref()? == cluster.monmap?.fsid.as_ref()?);
-    let (foreign, mut remaining): (Vec<_>, Vec<_>) =
-        unexplained_monitors(context).into_iter().partition(|it| has_same_fsid(it) == Some(false));
-    let agreeing: Vec<_> = remaining.iter().copied().filter(|it| has_same_fsid(it) == Some(true)).collect();
+    let (foreign_monitors, mut other_monitors): (Vec<_>, Vec<_>) =
+        unexplained_monitors(context).into_iter().partition(|monitor| has_same_fsid(monitor) == Some(false));
+    let same_fsid_monitors: Vec<_> =
+        other_monitors.iter().copied().filter(|monitor| has_same_fsid(monitor) == Some(true)).collect();
     // Don't count monitors with monmap epoch 0. They have never joined a quorum, so their fsid may not be the
     // cluster's.
-    let count_established = |side: &[&Monitor<'a>]| {
-        side.iter().filter_map(|it| own_monmap(it)).filter(|(_, local_monmap)| local_monmap.epoch != Some(0)).count()
+    let count_ever_joined = |monitors: &[&Monitor<'a>]| {
+        monitors
+            .iter()
+            .filter_map(|monitor| own_monmap(monitor))
+            .filter(|(_, local_monmap)| local_monmap.epoch != Some(0))
+            .count()
     };
-    let has_two_sides = !foreign.is_empty() && !agreeing.is_empty();
-    if has_two_sides && cluster.quorum().is_none() && count_established(&agreeing) <= count_established(&foreign) {
-        let (names, evidence) =
-            agreeing.iter().chain(&foreign).filter_map(|it| Some((it.name, status_observation(it)?))).unzip();
+    let has_fsid_split = !foreign_monitors.is_empty() && !same_fsid_monitors.is_empty();
+    if has_fsid_split
+        && cluster.quorum().is_none()
+        && count_ever_joined(&same_fsid_monitors) <= count_ever_joined(&foreign_monitors)
+    {
+        let (names, evidence) = same_fsid_monitors
+            .iter()
+            .chain(&foreign_monitors)
+            .filter_map(|monitor| Some((monitor.name, status_observation(monitor)?)))
+            .unzip();
         return vec![
             Detection::new(names, Observed, evidence)
                 .with_title(FSID_MISMATCH.pair_title)
-                .with_likely(FSID_MISMATCH.likely),
+                .with_likely_cause(FSID_MISMATCH.likely),
         ];
     }
-    if has_two_sides || cluster.quorum().is_some() {
-        remaining.retain(|it| has_same_fsid(it).is_none());
+    if has_fsid_split || cluster.quorum().is_some() {
+        other_monitors.retain(|monitor| has_same_fsid(monitor).is_none());
     }
     let to_detection = |monitor: &Monitor<'a>| {
         Detection::new(vec![monitor.name], Observed, monitor.current_messages(&[FSID_MISMATCH.message]))
             .with_evidence(status_observation(monitor))
     };
-    foreign.into_iter().map(to_detection).chain(FSID_MISMATCH.detect(cluster, &remaining)).collect()
+    foreign_monitors.into_iter().map(to_detection).chain(FSID_MISMATCH.detect(cluster, &other_monitors)).collect()
 }
 
 fn detect_own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    let is_listed = cluster.quorum().is_some_and(|quorum| quorum.contains(monitor.name));
+    let is_in_quorum = cluster.quorum().is_some_and(|quorum| quorum.contains(monitor.name));
     let detection = Detection::for_monitor(monitor, Inferred, own_cluster_evidence(monitor.name, cluster.observations))
-        .filter(|_| !is_listed)?;
+        .filter(|_| !is_in_quorum)?;
     let quorum = cluster.quorum().map(|quorum| quorum.observation);
     // Lower the confidence if the one-member status was pasted before the quorum's status, because it may date from
     // before the cluster grew.
-    let may_be_older = quorum.is_some_and(|it| it.period.is_none() && it.is_after(detection.evidence[0]));
+    let may_be_outdated =
+        quorum.is_some_and(|status| status.period.is_none() && status.is_after(detection.evidence[0]));
     let detection = detection.with_evidence(quorum);
-    Some(if may_be_older {
+    Some(if may_be_outdated {
         Detection { confidence: Possible, ..detection }.with_title(Phrase::OwnClusterSuspected)
     } else {
         detection
@@ -293,10 +312,11 @@ fn detect_own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
 fn detect_wrong_key<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     // A client with an old ticket also causes `verify_authorizer` errors, so those alone do not prove a wrong monitor
     // key.
-    let may_be_client =
-        |obs: &&Observation| !obs.is(KEY_MISMATCH.message) || obs.source.summary.starts_with("verify_authorizer");
+    let may_be_from_client = |observation: &&Observation| {
+        !observation.is_message(KEY_MISMATCH.message) || observation.source.summary.starts_with("verify_authorizer")
+    };
     let mut detections = KEY_MISMATCH.detect(context.cluster, &unexplained_monitors(context));
-    for detection in detections.iter_mut().filter(|it| it.evidence.iter().all(may_be_client)) {
+    for detection in detections.iter_mut().filter(|detection| detection.evidence.iter().all(may_be_from_client)) {
         detection.confidence = Possible;
         detection.title =
             Some(if detection.monitors.len() == 1 { KEY_MISMATCH.suspected_title } else { Strings::KeysMayDiffer });
@@ -323,11 +343,11 @@ fn detect_loopback<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     {
         return None;
     }
-    let is_listed = |(_, local_monmap): &(&Observation, &Monmap)| {
+    let has_unexpected_loopback = |(_, local_monmap): &(&Observation, &Monmap)| {
         member_ip(local_monmap, monitor.name).is_some_and(|ip| ip.is_loopback())
-            && cluster.monmap.is_some_and(|it| has_address(it, false))
+            && cluster.monmap.is_some_and(|monmap| has_address(monmap, false))
     };
-    let loopback_status = own_monmap(monitor).filter(is_listed).map(|(observation, _)| observation);
+    let loopback_status = own_monmap(monitor).filter(has_unexpected_loopback).map(|(observation, _)| observation);
     Detection::for_monitor(
         monitor,
         Observed,
@@ -336,12 +356,12 @@ fn detect_loopback<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
 }
 
 fn detect_address_change<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let local = own_monmap(monitor).and_then(|(_, local)| member_ip(local, monitor.name));
-    match local.zip(context.cluster.monmap.and_then(|monmap| member_ip(monmap, monitor.name))) {
-        Some((local, expected)) if local != expected => {
+    let local_ip = own_monmap(monitor).and_then(|(_, monmap)| member_ip(monmap, monitor.name));
+    match local_ip.zip(context.cluster.monmap.and_then(|monmap| member_ip(monmap, monitor.name))) {
+        Some((local_ip, expected_ip)) if local_ip != expected_ip => {
             let detection =
                 Detection::for_monitor(monitor, Observed, status_observation(monitor).into_iter().collect())?;
-            Some(detection.with("own", local.to_string()).with("expected", expected.to_string()))
+            Some(detection.with("own", local_ip.to_string()).with("expected", expected_ip.to_string()))
         }
         _ => Some(
             Detection::for_monitor(monitor, Observed, monitor.current_messages(&[Message::AddressMismatch]))?
@@ -363,20 +383,21 @@ fn detect_not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     } else {
         Detection { confidence: Possible, ..detection }
             .with_title(Strings::RemovedOrAdded)
-            .with_likely(Strings::RemovedOrAddedLikely)
+            .with_likely_cause(Strings::RemovedOrAddedLikely)
     })
 }
 
 fn detect_joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    let is_new = |(_, local_monmap): &(&Observation, &Monmap)| {
+    let is_new_monitor = |(_, local_monmap): &(&Observation, &Monmap)| {
         local_monmap.member(monitor.name).is_none() || cluster.is_member(monitor.name) == Some(false)
     };
-    let answer = own_monmap(monitor).filter(is_new).map(|(observation, _)| observation);
-    let logged = monitor.current_messages(&[Message::Joining]).into_iter().filter(|_| monitor.answer().is_none());
-    let mut detection = Detection::for_monitor(monitor, Observed, answer.into_iter().chain(logged).collect())?;
-    let members = cluster.monitors.iter().map(|it| it.name).filter(|name| *name != monitor.name);
-    detection.peers = members.filter(|name| cluster.is_member(name) == Some(true)).collect();
+    let answer = own_monmap(monitor).filter(is_new_monitor).map(|(observation, _)| observation);
+    let log_evidence =
+        monitor.current_messages(&[Message::Joining]).into_iter().filter(|_| monitor.status_answer().is_none());
+    let mut detection = Detection::for_monitor(monitor, Observed, answer.into_iter().chain(log_evidence).collect())?;
+    let peer_names = cluster.monitors.iter().map(|peer| peer.name).filter(|name| *name != monitor.name);
+    detection.peers = peer_names.filter(|name| cluster.is_member(name) == Some(true)).collect();
     // Only the quorum can confirm that the monitor is not yet a member, because the monitor's own monmap may be
     // outdated.
     let is_confirmed = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
@@ -389,19 +410,21 @@ fn detect_synchronizing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
 }
 
 fn detect_endless_sync<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let sync_obs = monitor.find_latest(|fact| *fact == Fact::State(State::Synchronizing))?;
-    let period = sync_obs.period.filter(|_| context.cluster.is_recent(sync_obs, MAX_RETRY_INTERVAL_US))?;
+    let sync_evidence = monitor.find_latest(|fact| *fact == Fact::State(State::Synchronizing))?;
+    let period = sync_evidence.period.filter(|_| context.cluster.is_recent(sync_evidence, MAX_RETRY_INTERVAL_US))?;
     let has_finished_sync =
         monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing));
     // Use the oldest slow operation to date a sync that began before the log excerpt. Accept only ISO 8601 timestamps
     // (with a `T`), because they include a time zone.
     let slow_ops = monitor.current_messages(&[Message::SlowOps]);
-    let oldest_op_at =
-        slow_ops.iter().filter_map(|it| Instant::parse(it.value().filter(|time| time.contains('T'))?, 0)).min();
+    let oldest_op_at = slow_ops
+        .iter()
+        .filter_map(|warning| Instant::parse(warning.value().filter(|time| time.contains('T'))?, 0))
+        .min();
     let sync_duration_us =
         period.last.since(oldest_op_at.map_or(period.first, |oldest_op_at| oldest_op_at.min(period.first)));
-    let is_endless = sync_duration_us >= MAX_SYNC_US && !has_finished_sync && monitor.in_quorum != Some(true);
-    let detection = Detection::for_monitor(monitor, Inferred, vec![sync_obs]).filter(|_| is_endless)?;
+    let is_endless = sync_duration_us >= MAX_SYNC_DURATION_US && !has_finished_sync && monitor.in_quorum != Some(true);
+    let detection = Detection::for_monitor(monitor, Inferred, vec![sync_evidence]).filter(|_| is_endless)?;
     Some(detection.with_evidence(slow_ops).with("span", format_duration(sync_duration_us as f64 / 1e6)))
 }
 

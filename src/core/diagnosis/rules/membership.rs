@@ -8,7 +8,7 @@ use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
-use crate::input::timeline::{Change, Setting};
+use crate::input::timeline::{ClusterChange, SettingChange};
 use crate::shell::Command::MonDump;
 use crate::text::{Phrase, Strings};
 
@@ -19,12 +19,12 @@ pub(super) const RULES: &[Rule] = &[
         .explains(&[Kind::Shutdown])
         .plural_title(Phrase::MaintenancePlural)
         .severity(Note),
-    monmap_note(Cause::MonitorAdded, Strings::MonitorAdded, Detector::Monitor(detect_addition)),
-    monmap_note(Cause::MonitorRemoved, Strings::MonitorRemoved, Detector::Monitor(detect_removal)),
-    monmap_note(Cause::ElectionSettings, Strings::SettingStrategy, Detector::Cluster(detect_setting_changes)),
+    monmap_change_rule(Cause::MonitorAdded, Strings::MonitorAdded, Detector::Monitor(detect_addition)),
+    monmap_change_rule(Cause::MonitorRemoved, Strings::MonitorRemoved, Detector::Monitor(detect_removal)),
+    monmap_change_rule(Cause::ElectionSettings, Strings::SettingStrategy, Detector::Cluster(detect_setting_changes)),
 ];
 
-const fn monmap_note(cause: Cause, title: Phrase, detector: Detector) -> Rule {
+const fn monmap_change_rule(cause: Cause, title: Phrase, detector: Detector) -> Rule {
     Rule::warning(cause, title, detector, &[SHOW_MONMAP])
         .explains(&[Kind::Monmap])
         .likely(Strings::MonmapChangeLikely)
@@ -37,28 +37,28 @@ fn detect_maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<
 }
 
 fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let addition = monitor.find_latest(|fact| *fact == Fact::Change(Change::Added))?;
+    let addition = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::Added))?;
     let title = if monitor.in_quorum == Some(true) { Strings::MonitorAddedJoined } else { Strings::MonitorAdded };
     Some(Detection::for_monitor(monitor, Observed, vec![addition])?.with_title(title))
 }
 
 fn detect_removal<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let removal = monitor.find_latest(|fact| *fact == Fact::Change(Change::Removed))?;
+    let removal = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::Removed))?;
     Detection::for_monitor(monitor, Observed, vec![removal])
         .filter(|_| !context.has_found_for(monitor.name, &[Cause::Removed]))
 }
 
 fn detect_setting_changes<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |change: &'a Observation| {
-        let Fact::Change(Change::Setting(setting)) = change.fact else { return None };
+        let Fact::Change(ClusterChange::Setting(setting)) = change.fact else { return None };
         let title = match setting {
-            Setting::Strategy => Strings::SettingStrategy,
-            Setting::LeaderDisallowed => Strings::SettingLeaderDisallowed,
-            Setting::LeaderAllowed => Strings::SettingLeaderAllowed,
-            Setting::StretchEnabled => Strings::SettingStretchEnabled,
-            Setting::StretchDisabled => Strings::SettingStretchDisabled,
-            Setting::Tiebreaker => Strings::SettingTiebreaker,
-            Setting::Location => Strings::SettingLocation,
+            SettingChange::Strategy => Strings::SettingStrategy,
+            SettingChange::LeaderDisallowed => Strings::SettingLeaderDisallowed,
+            SettingChange::LeaderAllowed => Strings::SettingLeaderAllowed,
+            SettingChange::StretchEnabled => Strings::SettingStretchEnabled,
+            SettingChange::StretchDisabled => Strings::SettingStretchDisabled,
+            SettingChange::Tiebreaker => Strings::SettingTiebreaker,
+            SettingChange::Location => Strings::SettingLocation,
         };
         Some(
             Detection::new(change.monitors.iter().map(String::as_str).collect(), Observed, vec![change])

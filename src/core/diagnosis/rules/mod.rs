@@ -26,14 +26,14 @@ use crate::diagnosis::Cause;
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Message, Observation};
 use crate::text::{Arg, Lang, Phrase, Said};
-pub(super) use steps::{COLLECTION_STEPS, RESTART_PLAN, Scope, Step, StepCondition, step_for_incident};
+pub(super) use steps::{COLLECTION_STEPS, RESTART_PLAN, Step, StepCondition, StepScope, step_for_incident};
 
 /// All rule tables, in the order in which they run. An out-of-quorum monitor gets only the first matching explanation.
 const RULE_TABLES: &[&[Rule]] = &[
     health::RULES,
     clocks::RULES,
     startup::RULES,
-    crashes::CURRENT_RULES,
+    crashes::CURRENT_FAULT_RULES,
     process::DOWN_RULES,
     identity::RULES,
     network::RULES,
@@ -42,7 +42,7 @@ const RULE_TABLES: &[&[Rule]] = &[
     clients::RULES,
     leaders::RULES,
     delays::RULES,
-    crashes::EARLIER_RULES,
+    crashes::PAST_FAULT_RULES,
     history::RULES,
     membership::RULES,
     remaining::RULES,
@@ -97,7 +97,7 @@ impl Severity {
 pub(super) struct Rule {
     pub cause: Cause,
     pub severity: Severity,
-    pub role: Role,
+    pub role: FindingRole,
     /// Whether to run this rule even if an earlier rule has explained why the monitor is out of quorum. Set for faults
     /// that need their own fix.
     is_independent: bool,
@@ -106,17 +106,17 @@ pub(super) struct Rule {
     /// The title for several monitors. If it is set, identical detections are merged into one finding.
     pub plural_title: Option<Phrase>,
     /// The sentence that describes the likely cause.
-    pub likely: Option<Phrase>,
+    pub likely_cause: Option<Phrase>,
     pub steps: &'static [Step],
     /// The kinds of logged incident that this rule's cause can produce.
-    pub explains: &'static [Kind],
+    pub explained_incidents: &'static [Kind],
     /// The ids of the story and the lesson that explain the cause.
     pub learn_more: Option<(&'static str, &'static str)>,
 }
 
 /// The purpose that a rule's findings serve in the report.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum FindingRole {
     /// A failing Ceph health check. Listed before other findings of the same severity.
     HealthCheck,
     /// The reason why a monitor is out of quorum.
@@ -140,33 +140,33 @@ impl Rule {
         Self {
             cause,
             severity: Severity::Error,
-            role: Role::Explanation,
+            role: FindingRole::Explanation,
             is_independent: false,
             detector,
             title,
             plural_title: None,
-            likely: None,
+            likely_cause: None,
             steps,
-            explains: &[],
+            explained_incidents: &[],
             learn_more: None,
         }
     }
 
     /// Creates a warning rule, which runs even if an earlier rule has explained why the monitor is out of quorum.
     const fn warning(cause: Cause, title: Phrase, detector: Detector, steps: &'static [Step]) -> Self {
-        Self::new(cause, title, detector, steps).severity(Severity::Warning).role(Role::Remark)
+        Self::new(cause, title, detector, steps).severity(Severity::Warning).role(FindingRole::Remark)
     }
 
-    const fn likely(self, likely: Phrase) -> Self {
-        Self { likely: Some(likely), ..self }
+    const fn likely(self, likely_cause: Phrase) -> Self {
+        Self { likely_cause: Some(likely_cause), ..self }
     }
 
     const fn learn_more(self, story: &'static str, lesson: &'static str) -> Self {
         Self { learn_more: Some((story, lesson)), ..self }
     }
 
-    const fn explains(self, explains: &'static [Kind]) -> Self {
-        Self { explains, ..self }
+    const fn explains(self, explained_incidents: &'static [Kind]) -> Self {
+        Self { explained_incidents, ..self }
     }
 
     const fn independent(self) -> Self {
@@ -181,7 +181,7 @@ impl Rule {
         Self { severity, ..self }
     }
 
-    const fn role(self, role: Role) -> Self {
+    const fn role(self, role: FindingRole) -> Self {
         Self { role, ..self }
     }
 }
@@ -206,7 +206,7 @@ pub(super) struct Detection<'a> {
     /// Overrides the rule's title.
     pub title: Option<Phrase>,
     /// Overrides the rule's likely cause.
-    pub likely: Option<Phrase>,
+    pub likely_cause: Option<Phrase>,
 }
 
 impl<'a> Detection<'a> {
@@ -222,7 +222,7 @@ impl<'a> Detection<'a> {
             severity: None,
             steps: None,
             title: None,
-            likely: None,
+            likely_cause: None,
         }
     }
 
@@ -254,32 +254,34 @@ impl<'a> Detection<'a> {
         self.severity.unwrap_or(rule.severity)
     }
 
-    fn with_likely(self, likely: Phrase) -> Self {
-        Self { likely: Some(likely), ..self }
+    fn with_likely_cause(self, likely_cause: Phrase) -> Self {
+        Self { likely_cause: Some(likely_cause), ..self }
     }
 }
 
-pub(super) type Match<'a> = (&'static Rule, Detection<'a>);
+pub(super) type RuleMatch<'a> = (&'static Rule, Detection<'a>);
 
 /// The input to a detector: the cluster, and the matches of the rules that have already run.
 struct Context<'a, 'b> {
     cluster: &'b Cluster<'a>,
-    matches: &'b [Match<'a>],
+    matches: &'b [RuleMatch<'a>],
 }
 
 impl Context<'_, '_> {
     /// Whether an earlier rule has found why the named monitor is out of quorum.
     fn is_explained(&self, name: &str) -> bool {
-        self.matches.iter().any(|(rule, it)| rule.role == Role::Explanation && it.monitors.contains(&name))
+        self.matches
+            .iter()
+            .any(|(rule, detection)| rule.role == FindingRole::Explanation && detection.monitors.contains(&name))
     }
 
     /// Whether an earlier finding has a message of this kind in its evidence.
     fn cites_message(&self, kind: Message) -> bool {
-        self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.is(kind)))
+        self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|line| line.is_message(kind)))
     }
 
     fn cites_line(&self, line: &Observation) -> bool {
-        self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.source == line.source))
+        self.matches.iter().any(|(_, detection)| detection.evidence.iter().any(|cited| cited.source == line.source))
     }
 
     fn has_found(&self, causes: &[Cause]) -> bool {
@@ -287,7 +289,7 @@ impl Context<'_, '_> {
     }
 
     fn has_found_for(&self, name: &str, causes: &[Cause]) -> bool {
-        self.matches.iter().any(|(rule, it)| causes.contains(&rule.cause) && it.monitors.contains(&name))
+        self.matches.iter().any(|(rule, detection)| causes.contains(&rule.cause) && detection.monitors.contains(&name))
     }
 }
 
@@ -296,14 +298,14 @@ pub(super) fn all() -> impl Iterator<Item = &'static Rule> {
 }
 
 /// Applies every rule. The most severe findings come first.
-pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
-    let mut matches: Vec<Match<'a>> = Vec::new();
+pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<RuleMatch<'a>> {
+    let mut matches: Vec<RuleMatch<'a>> = Vec::new();
     for rule in all() {
         let context = Context { cluster, matches: &matches };
-        let is_eligible = |monitor: &&Monitor<'_>| {
-            rule.role != Role::Explanation || rule.is_independent || !context.is_explained(monitor.name)
+        let rule_applies_to = |monitor: &&Monitor<'_>| {
+            rule.role != FindingRole::Explanation || rule.is_independent || !context.is_explained(monitor.name)
         };
-        let monitors = cluster.monitors.iter().filter(is_eligible);
+        let monitors = cluster.monitors.iter().filter(rule_applies_to);
         let mut detections: Vec<Detection<'a>> = match rule.detector {
             Detector::Messages(kinds) => monitors
                 .filter_map(|monitor| {
@@ -318,16 +320,16 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
         if detections.len() > 1 {
             detections.retain(|detection| detection.monitors != [""]);
         }
-        let mut merged: Vec<Detection<'a>> = Vec::new();
+        let mut merged_detections: Vec<Detection<'a>> = Vec::new();
         for detection in detections {
             let can_merge = |existing: &&mut Detection<'_>| {
                 existing.title.or(detection.title).is_none()
                     && existing.remarks == detection.remarks
-                    && (existing.confidence, existing.likely, existing.last_seen)
-                        == (detection.confidence, detection.likely, detection.last_seen)
+                    && (existing.confidence, existing.likely_cause, existing.last_seen)
+                        == (detection.confidence, detection.likely_cause, detection.last_seen)
                     && existing.template_args == detection.template_args
             };
-            match merged.iter_mut().find(can_merge).filter(|_| rule.plural_title.is_some()) {
+            match merged_detections.iter_mut().find(can_merge).filter(|_| rule.plural_title.is_some()) {
                 Some(existing) => {
                     // Keep each monitor's strongest evidence at the front.
                     let mut evidence = detection.evidence.into_iter();
@@ -336,12 +338,12 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
                     existing.evidence.extend(evidence);
                     existing.monitors.extend(detection.monitors);
                 }
-                None => merged.push(detection),
+                None => merged_detections.push(detection),
             }
         }
-        matches.extend(merged.into_iter().map(|detection| (rule, detection)));
+        matches.extend(merged_detections.into_iter().map(|detection| (rule, detection)));
     }
     remaining::cite_symptoms(cluster, &mut matches);
-    matches.sort_by_key(|(rule, detection)| (detection.severity(rule), rule.role != Role::HealthCheck));
+    matches.sort_by_key(|(rule, detection)| (detection.severity(rule), rule.role != FindingRole::HealthCheck));
     matches
 }

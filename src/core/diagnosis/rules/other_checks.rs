@@ -2,13 +2,13 @@
 //! monitor.
 
 use super::Confidence::{Inferred, Observed, Possible};
-use super::health::is_failing;
+use super::health::is_check_failing;
 use super::process::{count_unnamed_absences, detect_absent};
 use super::steps::{HEALTH_DETAIL, Step, TRIAGE, step};
 use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
-use crate::input::detail::{Check, Detail, Topic};
+use crate::input::detail::{Detail, FailedCheck, HealthTopic};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::OsdsDown;
@@ -34,16 +34,17 @@ pub(super) const NON_MONITOR_RULES: &[Rule] =
     &[Rule::warning(Cause::OutsideMonitors, Strings::OtherChecks, Detector::Cluster(detect_non_monitor_checks), &[])
         .severity(Severity::Note)];
 
-fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)> {
+fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a FailedCheck)> {
     let has_health_output = cluster.health_lines().next().is_some();
-    let mut checks: Vec<(&Observation, &Check)> = Vec::new();
+    let mut checks: Vec<(&Observation, &FailedCheck)> = Vec::new();
     // Skip log lines (which have a `period`) if there is health output, because that already lists every failing check.
     for line in cluster.observations.iter().filter(|line| line.period.is_none() || !has_health_output) {
         let Some(Detail::Check(check)) = line.detail.as_deref() else { continue };
-        let is_known = checks.iter().any(|(known_line, known)| {
-            known_line.source.text == line.source.text && (known.topic, &known.host) == (check.topic, &check.host)
+        let is_duplicate = checks.iter().any(|(known_line, known_check)| {
+            known_line.source.text == line.source.text
+                && (known_check.topic, &known_check.host) == (check.topic, &check.host)
         });
-        if !is_known && is_failing(cluster, line, check.code.as_deref().unwrap_or_default()) {
+        if !is_duplicate && is_check_failing(cluster, line, check.code.as_deref().unwrap_or_default()) {
             checks.push((line, check));
         }
     }
@@ -52,43 +53,53 @@ fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)
 
 /// Returns the monitors that are out of quorum for no known reason, and whose own status is not in the input.
 fn missing_monitors<'a>(context: &Context<'a, '_>) -> Vec<&'a str> {
-    let monitors = context.cluster.monitors.iter().filter(|it| !context.is_explained(it.name) && it.answer().is_none());
+    let monitors = context
+        .cluster
+        .monitors
+        .iter()
+        .filter(|monitor| !context.is_explained(monitor.name) && monitor.status_answer().is_none());
     monitors.filter(|monitor| detect_absent(context, monitor).is_some()).map(|monitor| monitor.name).collect()
 }
 
 fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut checks = failing_checks(context.cluster);
-    checks.retain(|(_, check)| check.topic <= Topic::HostDown);
-    let site = checks.iter().find_map(|(_, it)| if let Topic::SiteDown(site) = it.topic { Some(site) } else { None });
-    let is_stretched = checks.iter().any(|(_, check)| check.topic == Topic::DegradedStretch);
+    checks.retain(|(_, check)| check.topic <= HealthTopic::HostDown);
+    let site = checks
+        .iter()
+        .find_map(|(_, check)| if let HealthTopic::SiteDown(site) = check.topic { Some(site) } else { None });
+    let is_stretch_degraded = checks.iter().any(|(_, check)| check.topic == HealthTopic::DegradedStretch);
     // Do not treat one failed host as a site failure: Ceph also reports a rack or zone as down if its only host is.
-    let is_one_host =
-        checks.iter().filter(|(_, it)| it.topic == Topic::HostDown).filter_map(|(_, it)| it.count).max() == Some(1);
+    let is_single_host_down = checks
+        .iter()
+        .filter(|(_, check)| check.topic == HealthTopic::HostDown)
+        .filter_map(|(_, check)| check.count)
+        .max()
+        == Some(1);
     let monitors = missing_monitors(context);
-    if !is_stretched && (site.is_none() || is_one_host)
+    if !is_stretch_degraded && (site.is_none() || is_single_host_down)
         || monitors.is_empty() && count_unnamed_absences(context.cluster) == 0
     {
         return Vec::new();
     }
-    let site: Said = match site {
+    let site_label: Said = match site {
         Some("datacenter") => Strings::SiteDataCenter.into(),
-        Some(bucket) => Phrase::verbatim(bucket).into(),
+        Some(bucket_type) => Phrase::verbatim(bucket_type).into(),
         None => Strings::SiteUnknown.into(),
     };
-    let (failure, confidence) =
-        if is_stretched { (Strings::SiteFailureStretched, Inferred) } else { (Strings::SiteFailure, Possible) };
+    let (failure_phrase, confidence) =
+        if is_stretch_degraded { (Strings::SiteFailureStretched, Inferred) } else { (Strings::SiteFailure, Possible) };
     let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { Strings::SiteDown };
     let detection = Detection::new(monitors, confidence, checks.into_iter().map(|(line, _)| line).collect());
     let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
-    vec![detection.with_title(title).with("failure", failure.with("site", site)).with_evidence(quorum)]
+    vec![detection.with_title(title).with("failure", failure_phrase.with("site", site_label)).with_evidence(quorum)]
 }
 
 fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut checks = failing_checks(context.cluster);
-    checks.retain(|(_, check)| check.topic == Topic::HostDown);
+    checks.retain(|(_, check)| check.topic == HealthTopic::HostDown);
     let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
     let host_count_lines = checks.iter().filter(|(_, check)| check.host.is_none()).map(|(line, _)| *line);
-    let (mut detections, mut unmatched) = (Vec::new(), Vec::new());
+    let (mut detections, mut unmatched_monitors) = (Vec::new(), Vec::new());
     for name in missing_monitors(context) {
         // Match hosts to monitors by name, because most deployment tools name a monitor after its host.
         match checks.iter().find(|(_, check)| check.host.as_deref() == Some(name)) {
@@ -97,23 +108,27 @@ fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
                     .with_evidence(host_count_lines.clone())
                     .with_evidence(quorum),
             ),
-            None => unmatched.push(name),
+            None => unmatched_monitors.push(name),
         }
     }
     let named_host_count = checks.iter().filter(|(_, check)| check.host.is_some()).count();
     let down_host_count = checks.iter().filter_map(|(_, check)| check.count).max().unwrap_or(named_host_count as u64);
-    let unnamed_count = if context.has_found(&[Cause::SiteDown]) { 0 } else { count_unnamed_absences(context.cluster) };
-    if detections.is_empty() && (1..=down_host_count).contains(&((unmatched.len() + unnamed_count) as u64)) {
-        let title = match unmatched.len() {
+    let unnamed_monitor_count =
+        if context.has_found(&[Cause::SiteDown]) { 0 } else { count_unnamed_absences(context.cluster) };
+    if detections.is_empty()
+        && (1..=down_host_count).contains(&((unmatched_monitors.len() + unnamed_monitor_count) as u64))
+    {
+        let title = match unmatched_monitors.len() {
             0 => Strings::HostDownUnnamed,
             1 => Strings::HostDownSuspected,
             _ => Strings::HostDownSuspectedPlural,
         };
-        let detection = Detection::new(unmatched, Possible, checks.into_iter().map(|(line, _)| line).collect());
+        let detection =
+            Detection::new(unmatched_monitors, Possible, checks.into_iter().map(|(line, _)| line).collect());
         detections.push(
             detection
                 .with_title(title)
-                .with_likely(Strings::HostDownLikely)
+                .with_likely_cause(Strings::HostDownLikely)
                 .with_evidence(quorum)
                 .with_steps(FIND_HOST_STEPS),
         );
@@ -124,34 +139,34 @@ fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let mut checks = failing_checks(cluster);
-    let is_monitor_crash = |check: &Check| {
+    let is_monitor_crash = |check: &FailedCheck| {
         check.code.as_deref() == Some("RECENT_CRASH")
             && check.count == Some(1)
             && context.cites_message(Message::RecentCrash)
     };
     checks.retain(|(line, check)| !context.cites_line(line) && !is_monitor_crash(check));
-    let mut topics: Vec<Topic> = checks.iter().map(|(_, check)| check.topic.max(Topic::HostDown)).collect();
+    let mut topics: Vec<HealthTopic> = checks.iter().map(|(_, check)| check.topic.max(HealthTopic::HostDown)).collect();
     topics.sort();
     topics.dedup();
     let Some(topic_list) = format_topics(&topics) else { return Vec::new() };
-    let has_unknown_topic = topics.contains(&Topic::Unknown);
+    let has_unknown_topic = topics.contains(&HealthTopic::Unknown);
     let lacks_details =
         has_unknown_topic && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
-    let has_faults = context.matches.iter().any(|(rule, it)| it.severity(rule) < Severity::Note);
+    let has_faults = context.matches.iter().any(|(rule, detection)| detection.severity(rule) < Severity::Note);
     let are_monitors_healthy =
         cluster.has_quorum() && cluster.health_lines().next().is_some() && !has_faults && !has_unknown_topic;
     let title = match cluster.quorum() {
         Some(quorum) if are_monitors_healthy && quorum.size == Some(quorum.members.len()) => {
             Strings::OtherChecksHealthy
         }
-        None if are_monitors_healthy && !topics.contains(&Topic::Authentication) => Strings::OtherChecksOnly,
+        None if are_monitors_healthy && !topics.contains(&HealthTopic::Authentication) => Strings::OtherChecksOnly,
         _ => Strings::OtherChecks,
     };
     let osds = checks.iter().map(|(_, check)| &check.slow_osds).rfind(|osds| !osds.is_empty());
     let mut detection = Detection::new(Vec::new(), Observed, checks.iter().map(|(line, _)| *line).collect());
     if let Some(osds) = osds {
         let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
-        detection = detection.with_likely(Strings::SlowOsds).with("osds", osds.join(", "));
+        detection = detection.with_likely_cause(Strings::SlowOsds).with("osds", osds.join(", "));
     }
     vec![detection.with_title(title).with("topics", topic_list).with_steps(if lacks_details {
         &[HEALTH_DETAIL]
@@ -160,19 +175,19 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     })]
 }
 
-fn format_topics(topics: &[Topic]) -> Option<Said> {
-    let topic_label = |topic: &Topic| match topic {
-        Topic::SiteDown(_) | Topic::DegradedStretch | Topic::HostDown => Strings::TopicHosts,
-        Topic::Osds => Strings::TopicOsds,
-        Topic::Pools => Strings::TopicPools,
-        Topic::FileSystems => Phrase::verbatim("CephFS"),
-        Topic::Managers => Strings::TopicManagers,
-        Topic::Authentication => Strings::TopicAuthentication,
-        Topic::Unknown => Strings::TopicUnknown,
+fn format_topics(topics: &[HealthTopic]) -> Option<Said> {
+    let topic_label = |topic: &HealthTopic| match topic {
+        HealthTopic::SiteDown(_) | HealthTopic::DegradedStretch | HealthTopic::HostDown => Strings::TopicHosts,
+        HealthTopic::Osds => Strings::TopicOsds,
+        HealthTopic::Pools => Strings::TopicPools,
+        HealthTopic::FileSystems => Phrase::verbatim("CephFS"),
+        HealthTopic::Managers => Strings::TopicManagers,
+        HealthTopic::Authentication => Strings::TopicAuthentication,
+        HealthTopic::Unknown => Strings::TopicUnknown,
     };
     let (first, rest) = topics.split_first()?;
     let separator = if rest.len() == 1 { Phrase::ListAnd } else { Phrase::ListComma };
-    let join =
+    let prepend_first =
         |rest| Phrase::verbatim("{a}{by}{b}").with("a", topic_label(first)).with("by", separator).with("b", rest);
-    Some(format_topics(rest).map_or(topic_label(first).into(), join))
+    Some(format_topics(rest).map_or(topic_label(first).into(), prepend_first))
 }

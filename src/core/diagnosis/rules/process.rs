@@ -3,8 +3,8 @@
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{
-    CHECK_LOAD, CHECK_SERVICE, OK_TO_STOP, QUERY_PEERS, QUERY_STATUS, READ_JOURNAL, READ_LOG, START, Scope, TEST_PORTS,
-    TRIAGE, step,
+    CHECK_LOAD, CHECK_SERVICE, OK_TO_STOP, QUERY_PEERS, QUERY_STATUS, READ_JOURNAL, READ_LOG, START_MONITOR, StepScope,
+    TEST_PORTS, TRIAGE, step,
 };
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::cluster::Cluster;
@@ -21,9 +21,14 @@ use crate::text::{Phrase, Strings};
 const START_IF_DOWN: super::Step = step(Phrase::StepStartIfDown, &[Start]);
 
 pub(super) const DOWN_RULES: &[Rule] = &[
-    Rule::new(Cause::Stopped, Phrase::Stopped, Detector::Monitor(detect_stopped), &[CHECK_SERVICE, READ_LOG, START])
-        .explains(&[Kind::Shutdown, Kind::Stop, Kind::Lost])
-        .plural_title(Phrase::StoppedPlural),
+    Rule::new(
+        Cause::Stopped,
+        Phrase::Stopped,
+        Detector::Monitor(detect_stopped),
+        &[CHECK_SERVICE, READ_LOG, START_MONITOR],
+    )
+    .explains(&[Kind::Shutdown, Kind::Stop, Kind::Lost])
+    .plural_title(Phrase::StoppedPlural),
     Rule::new(
         Cause::Hung,
         Phrase::Hung,
@@ -31,7 +36,7 @@ pub(super) const DOWN_RULES: &[Rule] = &[
         &[
             step(Phrase::StepHung, &[ProcessState]),
             CHECK_LOAD,
-            OK_TO_STOP.with_scope(Scope::Monitors),
+            OK_TO_STOP.with_scope(StepScope::Monitors),
             step(Phrase::StepRestartHung, &[Restart]),
         ],
     )
@@ -47,8 +52,8 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
         Detector::Cluster(detect_isolated),
         &[
             QUERY_PEERS,
-            step(Phrase::StepPeerPorts, &[TestPorts]).with_scope(Scope::Peers),
-            START_IF_DOWN.with_scope(Scope::Peers),
+            step(Phrase::StepPeerPorts, &[TestPorts]).with_scope(StepScope::Peers),
+            START_IF_DOWN.with_scope(StepScope::Peers),
         ],
     )
     .explains(&[Kind::NoMajority, Kind::Outside])
@@ -81,41 +86,43 @@ fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     let evidence = monitor.stop_evidence();
     // Avoid reporting an error twice: stderr repeats a monitor's fatal error without the monitor's name.
     let is_already_cited =
-        |obs: &&Observation| matches!(obs.fact, Fact::Message(kind, _) if context.cites_message(kind));
+        |line: &&Observation| matches!(line.fact, Fact::Message(kind, _) if context.cites_message(kind));
     if monitor.in_quorum == Some(true) || monitor.name.is_empty() && evidence.iter().any(is_already_cited) {
         return None;
     }
     let socket_errors = monitor.messages(&[Message::SocketMissing]);
-    let has_message = |kind: Message| evidence.iter().any(|it| it.is(kind));
+    let has_message = |kind: Message| evidence.iter().any(|line| line.is_message(kind));
     if evidence.is_empty() {
         // A missing admin socket is weak evidence: the command may have run on the wrong host or with the wrong name.
-        let is_alive = monitor.answer().is_some() || monitor.stuck_state().is_some();
+        let is_alive = monitor.status_answer().is_some() || monitor.stuck_state().is_some();
         let detection = Detection::for_monitor(monitor, Possible, socket_errors).filter(|_| !is_alive)?;
         let title = if context.cluster.is_member(monitor.name) == Some(false) && context.cluster.is_monmap_current() {
             Phrase::NoSocketNoMember
         } else {
             Phrase::NoSocket
         };
-        let start = latest(monitor.messages(&[Message::Started]).into_iter());
-        let failed_start =
-            start.filter(|start| monitor.logged_state().is_none_or(|(state_obs, _)| start.is_after(state_obs)));
-        let likely = if failed_start.is_some() { Phrase::NoSocketAfterStart } else { Phrase::NoSocketLikely };
-        return Some(detection.with_title(title).with_likely(likely).with_evidence(failed_start));
+        let start_line = latest(monitor.messages(&[Message::Started]).into_iter());
+        let failed_start = start_line.filter(|start_line| {
+            monitor.logged_state().is_none_or(|(state_evidence, _)| start_line.is_after(state_evidence))
+        });
+        let likely_cause = if failed_start.is_some() { Phrase::NoSocketAfterStart } else { Phrase::NoSocketLikely };
+        return Some(detection.with_title(title).with_likely_cause(likely_cause).with_evidence(failed_start));
     }
-    let likely = match () {
+    let likely_cause = match () {
         () if has_message(Message::Terminated) => Some(Phrase::StoppedOrderly),
         () if has_message(Message::SocketRefused) => Some(Phrase::StoppedAbruptly),
         () => None,
     };
     // With only log lines as evidence, the finding is inferred: the process may have restarted after the log ended.
-    let confidence = if evidence.iter().any(|it| it.period.is_none()) { Observed } else { Inferred };
-    let is_orderly = has_message(Message::Terminated);
-    let has_failed = !is_orderly && evidence.iter().any(|it| matches!(it.detail.as_deref(), Some(Detail::Exit(_))));
-    let detection = Detection { likely, ..Detection::for_monitor(monitor, confidence, evidence)? };
+    let confidence = if evidence.iter().any(|line| line.period.is_none()) { Observed } else { Inferred };
+    let is_clean_shutdown = has_message(Message::Terminated);
+    let has_failed =
+        !is_clean_shutdown && evidence.iter().any(|line| matches!(line.detail.as_deref(), Some(Detail::Exit(_))));
+    let detection = Detection { likely_cause, ..Detection::for_monitor(monitor, confidence, evidence)? };
     let detection = detection.with_evidence(socket_errors).with_evidence(monitor.last_errors());
     Some(if has_failed {
-        detection.with_title(Strings::ExitedWithError).with_steps(&[READ_JOURNAL, READ_LOG, START])
-    } else if is_orderly {
+        detection.with_title(Strings::ExitedWithError).with_steps(&[READ_JOURNAL, READ_LOG, START_MONITOR])
+    } else if is_clean_shutdown {
         detection.with_steps(&[CHECK_SERVICE, START_IF_DOWN])
     } else {
         detection
@@ -123,8 +130,9 @@ fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
 }
 
 fn detect_hung<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let no_answer = monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| monitor.answer().is_none());
-    Detection::for_monitor(monitor, Possible, no_answer.into_iter().collect())
+    let no_answer_evidence =
+        monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| monitor.status_answer().is_none());
+    Detection::for_monitor(monitor, Possible, no_answer_evidence.into_iter().collect())
 }
 
 /// Detects monitors that are running without a quorum while the state of their peers is unknown.
@@ -138,43 +146,52 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     }
     // Also report a monitor that is probing when its log ends, however short the log is.
     let isolated_state = |monitor: &Monitor<'a>| {
-        let probing =
+        let probing_state =
             monitor.logged_state().filter(|(_, state)| *state == State::Probing && monitor.in_quorum.is_none());
         // Ignore the probing state if an unrecognized error follows it, because the monitor may have exited.
-        let has_failed = |state_obs: &Observation| {
-            monitor.messages(&[Message::Unrecognized]).iter().any(|error| !state_obs.is_after(error))
+        let has_later_error = |state_evidence: &Observation| {
+            monitor.messages(&[Message::Unrecognized]).iter().any(|error| !state_evidence.is_after(error))
         };
-        let state = monitor.out_of_quorum_state().or(probing.filter(|(state_obs, _)| !has_failed(state_obs)));
-        state.filter(|_| monitor.answer().is_some() || !cluster.has_outdated_log(monitor))
+        let state = monitor
+            .out_of_quorum_state()
+            .or(probing_state.filter(|(state_evidence, _)| !has_later_error(state_evidence)));
+        state.filter(|_| monitor.status_answer().is_some() || !cluster.has_outdated_log(monitor))
     };
-    let unexplained = || cluster.monitors.iter().filter(|it| !context.is_explained(it.name));
-    let running: Vec<&Monitor<'a>> = unexplained().filter(|it| isolated_state(it).is_some()).collect();
-    let is_reached =
-        |name: &str| running.iter().any(|it| it.answer().is_some_and(|(_, it)| it.reached.iter().any(|it| it == name)));
+    let unexplained_monitors = || cluster.monitors.iter().filter(|monitor| !context.is_explained(monitor.name));
+    let isolated_monitors: Vec<&Monitor<'a>> =
+        unexplained_monitors().filter(|monitor| isolated_state(monitor).is_some()).collect();
+    let is_reached = |name: &str| {
+        isolated_monitors.iter().any(|monitor| {
+            monitor.status_answer().is_some_and(|(_, status)| status.reached_mons.iter().any(|peer| peer == name))
+        })
+    };
     let is_silent = |monitor: &&Monitor<'a>| {
-        isolated_state(monitor).is_none() && monitor.answer().is_none() && !is_reached(monitor.name)
+        isolated_state(monitor).is_none() && monitor.status_answer().is_none() && !is_reached(monitor.name)
     };
-    let silent_peers: Vec<&str> = unexplained()
+    let silent_peers: Vec<&str> = unexplained_monitors()
         .filter(is_silent)
-        .map(|it| it.name)
-        .filter(|it| cluster.is_member(it) != Some(false) && !it.is_empty())
+        .map(|monitor| monitor.name)
+        .filter(|name| cluster.is_member(name) != Some(false) && !name.is_empty())
         .collect();
     let is_all_explained =
-        silent_peers.is_empty() && context.matches.iter().any(|(rule, _)| rule.role == super::Role::Explanation);
-    if running.is_empty() || is_all_explained {
+        silent_peers.is_empty() && context.matches.iter().any(|(rule, _)| rule.role == super::FindingRole::Explanation);
+    if isolated_monitors.is_empty() || is_all_explained {
         return Vec::new();
     }
-    let evidence = running.iter().filter_map(|it| Some(isolated_state(it)?.0)).collect();
-    let is_probing = running.iter().all(|it| isolated_state(it).is_some_and(|(_, state)| state == State::Probing));
-    let mut detection = Detection::new(running.iter().map(|it| it.name).collect(), Possible, evidence);
+    let evidence = isolated_monitors.iter().filter_map(|monitor| Some(isolated_state(monitor)?.0)).collect();
+    let are_all_probing = isolated_monitors
+        .iter()
+        .all(|monitor| isolated_state(monitor).is_some_and(|(_, state)| state == State::Probing));
+    let mut detection =
+        Detection::new(isolated_monitors.iter().map(|monitor| monitor.name).collect(), Possible, evidence);
     // Choose a more cautious title without `mon_status` output, because only that shows which peers answered the
     // probes.
-    let has_answer = running.iter().any(|it| it.answer().is_some());
-    if is_probing && running.len() > 1 && silent_peers.is_empty() && !has_answer {
+    let has_mon_status = isolated_monitors.iter().any(|monitor| monitor.status_answer().is_some());
+    if are_all_probing && isolated_monitors.len() > 1 && silent_peers.is_empty() && !has_mon_status {
         return vec![
             detection
                 .with_title(Strings::NotFoundEachOther)
-                .with_likely(Strings::NotFoundLikely)
+                .with_likely_cause(Strings::NotFoundLikely)
                 .with_steps(&[TEST_PORTS, QUERY_STATUS]),
         ];
     }
@@ -183,8 +200,8 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         _ => detection.with("peers", names(&silent_peers)),
     };
     detection.peers = silent_peers;
-    vec![match is_probing {
-        true if has_answer => detection,
+    vec![match are_all_probing {
+        true if has_mon_status => detection,
         true => detection.with_title(Strings::NoMajority),
         false => detection.with_title(Phrase::IsolatedElecting),
     }]
@@ -204,23 +221,29 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
     // Skip a monitor that was added to the monmap after this quorum was reported, since it could not have been a
     // member.
     let monmap = quorum.and_then(Observation::monmap).filter(|monmap| monmap.epoch.is_some());
-    if cluster.is_member(monitor.name) == Some(true) && monmap.is_some_and(|it| it.member(monitor.name).is_none()) {
+    if cluster.is_member(monitor.name) == Some(true)
+        && monmap.is_some_and(|monmap| monmap.member(monitor.name).is_none())
+    {
         return None;
     }
-    let notices = monitor.messages(&[Message::OutOfQuorum]);
+    let out_of_quorum_lines = monitor.messages(&[Message::OutOfQuorum]);
     // Report nothing if the quorum is known to be complete: a monitor that older log lines name may have been removed
     // since.
     let may_lack_members =
         cluster.quorum().is_none_or(|quorum| quorum.size.is_none_or(|size| size > quorum.members.len()));
-    let detection =
-        Detection::for_monitor(monitor, Possible, quorum.into_iter().chain(notices).chain(departure).collect())
-            .filter(|_| may_lack_members)?;
-    let last_seen = monitor.logged_state().filter(|(state_obs, _)| state_obs.period.is_some() && departure.is_none());
+    let detection = Detection::for_monitor(
+        monitor,
+        Possible,
+        quorum.into_iter().chain(out_of_quorum_lines).chain(departure).collect(),
+    )
+    .filter(|_| may_lack_members)?;
+    let last_seen =
+        monitor.logged_state().filter(|(state_evidence, _)| state_evidence.period.is_some() && departure.is_none());
     Some(match last_seen {
-        Some((state_obs, state)) => Detection { last_seen: state_obs.at(), ..detection }
-            .with_likely(Phrase::AbsentLastSeen)
+        Some((state_evidence, state)) => Detection { last_seen: state_evidence.at(), ..detection }
+            .with_likely_cause(Phrase::AbsentLastSeen)
             .with("state", state.name())
-            .with_evidence([state_obs]),
+            .with_evidence([state_evidence]),
         None => detection,
     })
 }
@@ -229,15 +252,15 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
 /// as evidence when there is no quorum that shows who is missing.
 fn unreported_departure<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<&'a Observation> {
     let departure = monitor.find_latest(|fact| matches!(fact, Fact::Incident(Kind::Stop | Kind::Lost)))?;
-    let is_reported = context.matches.iter().any(|(_, it)| it.peers.contains(&monitor.name));
+    let is_reported = context.matches.iter().any(|(_, detection)| detection.peers.contains(&monitor.name));
     let has_returned = monitor
         .state()
-        .map(|(state_obs, _)| state_obs)
+        .map(|(state_evidence, _)| state_evidence)
         .into_iter()
-        .chain(monitor.last_joined)
-        .any(|it| !departure.is_after(it));
-    let is_unknown = monitor.in_quorum.is_none() && context.cluster.verdict.state == QuorumState::Lost;
-    (is_unknown && !is_reported && !has_returned).then_some(departure)
+        .chain(monitor.last_joined_election)
+        .any(|activity| !departure.is_after(activity));
+    let is_membership_unknown = monitor.in_quorum.is_none() && context.cluster.verdict.state == QuorumState::Lost;
+    (is_membership_unknown && !is_reported && !has_returned).then_some(departure)
 }
 
 fn detect_unresponsive<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -248,7 +271,8 @@ fn detect_unresponsive<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option
 
 /// Returns the number of missing monitors that the input counts but does not name, as in `1/3 mons down`.
 pub(super) fn count_unnamed_absences(cluster: &Cluster<'_>) -> usize {
-    let named_count = cluster.monitors.iter().filter(|it| it.in_quorum == Some(false) || it.name.is_empty()).count();
+    let named_count =
+        cluster.monitors.iter().filter(|monitor| monitor.in_quorum == Some(false) || monitor.name.is_empty()).count();
     cluster.quorum().and_then(|quorum| quorum.size?.checked_sub(quorum.members.len() + named_count)).unwrap_or_default()
 }
 
@@ -256,18 +280,18 @@ fn detect_absent_unnamed<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let missing_count = count_unnamed_absences(context.cluster);
     let quorum = context.cluster.quorum().filter(|_| missing_count > 0 && !context.has_found(&[Cause::HostDown]));
     let detection = quorum.map(|quorum| Detection::new(Vec::new(), Possible, vec![quorum.observation]));
-    detection.map(|it| it.with("count", missing_count as u64)).into_iter().collect()
+    detection.map(|detection| detection.with("count", missing_count as u64)).into_iter().collect()
 }
 
 /// Detects a stopped monitor that the quorum still lists. This can happen because Ceph takes ten seconds to notice a
 /// dead member.
 fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|it| it.is_member_failure());
-    if let Some(conflict) = conflicts.find(|it| it.disputed_monitor == Some(monitor.name)) {
+    let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|conflict| conflict.is_member_failure());
+    if let Some(conflict) = conflicts.find(|conflict| conflict.disputed_monitor == Some(monitor.name)) {
         return Detection::for_monitor(monitor, Possible, conflict.sides.into_iter().rev().collect());
     }
     let quorum = context.cluster.quorum().filter(|quorum| quorum.contains(monitor.name))?;
     let mut evidence = monitor.stop_evidence();
-    evidence.retain(|stop| stop.period.is_none() && !quorum.observation.is_after(stop));
+    evidence.retain(|stop_line| stop_line.period.is_none() && !quorum.observation.is_after(stop_line));
     Some(Detection::for_monitor(monitor, Possible, evidence)?.with_evidence([quorum.observation]))
 }

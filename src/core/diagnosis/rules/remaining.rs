@@ -1,10 +1,10 @@
 //! Fallback rules for errors that no earlier rule has covered.
 
 use super::Confidence::Observed;
-use super::Role::{Explanation, Remark};
+use super::FindingRole::{Explanation, Remark};
 use super::delays::{MAX_ONGOING_AGE_US, describe_age, is_ongoing, oldest_op_age_secs};
 use super::steps::{CHECK_DISK_ERRORS, CHECK_VERSIONS, READ_HOST_LOGS, READ_LOG, SEARCH_TRACKER, step};
-use super::{Context, Detection, Detector, Match, Rule, Severity, clocks};
+use super::{Context, Detection, Detector, Rule, RuleMatch, Severity, clocks};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{FATAL_MESSAGES, Monitor};
@@ -35,10 +35,10 @@ const SYMPTOM_MESSAGES: &[Message] = &[
     Message::LeaseTimeout,
 ];
 /// Messages that `detect_other_errors` skips, because their own rules report even past occurrences.
-const ALWAYS_REPORTED: &[Message] = &[Message::Terminated, Message::OutOfMemory, Message::Removed];
+const MESSAGES_REPORTED_ELSEWHERE: &[Message] = &[Message::Terminated, Message::OutOfMemory, Message::Removed];
 const MAX_UNRECOGNIZED_LINES: usize = 6;
 /// The exit statuses with which systemd reports that it could not set up the process; see `systemd.exec(5)`.
-const SYSTEMD_STATUSES: std::ops::RangeInclusive<u8> = 200..=245;
+const SYSTEMD_EXIT_STATUSES: std::ops::RangeInclusive<u8> = 200..=245;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
@@ -85,9 +85,10 @@ pub(super) const RULES: &[Rule] = &[
 fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let has_mismatch = |monitor: &&Monitor<'a>| !monitor.messages(&[Message::ScrubMismatch]).is_empty();
-    let monitors: Vec<&str> = cluster.monitors.iter().filter(has_mismatch).map(|it| it.name).collect();
-    let mut evidence: Vec<_> = cluster.observations.iter().filter(|it| it.is(Message::ScrubMismatch)).collect();
-    evidence.sort_by_key(|it| (it.source.file, !it.monitors.is_empty(), it.source.line));
+    let monitors: Vec<&str> = cluster.monitors.iter().filter(has_mismatch).map(|monitor| monitor.name).collect();
+    let mut evidence: Vec<_> =
+        cluster.observations.iter().filter(|line| line.is_message(Message::ScrubMismatch)).collect();
+    evidence.sort_by_key(|line| (line.source.file, !line.monitors.is_empty(), line.source.line));
     let title = match monitors.len() {
         _ if evidence.is_empty() => return Vec::new(),
         0 => Strings::StoreMismatchUnnamed,
@@ -99,13 +100,14 @@ fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
 fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let is_reported = |kind: &Message| {
-        SYMPTOM_MESSAGES.contains(kind) || ALWAYS_REPORTED.contains(kind) || context.cites_message(*kind)
+        SYMPTOM_MESSAGES.contains(kind) || MESSAGES_REPORTED_ELSEWHERE.contains(kind) || context.cites_message(*kind)
     };
     let kinds: Vec<Message> =
         FATAL_MESSAGES.iter().chain(FAULT_MESSAGES).copied().filter(|kind| !is_reported(kind)).collect();
     let mut evidence = monitor.messages(&kinds);
-    evidence.retain(|it| !(it.is(Message::ForeignFsid) && context.has_found(&[Cause::WrongFsid])));
-    let is_ongoing = |kind| evidence.iter().any(|it| it.is(kind) && context.cluster.is_recent(it, MAX_ONGOING_AGE_US));
+    evidence.retain(|line| !(line.is_message(Message::ForeignFsid) && context.has_found(&[Cause::WrongFsid])));
+    let is_ongoing =
+        |kind| evidence.iter().any(|line| line.is_message(kind) && context.cluster.is_recent(line, MAX_ONGOING_AGE_US));
     let title = [(Message::ForeignFsid, Phrase::OtherFsid), (Message::AuthFailed, Phrase::OtherKey)]
         .into_iter()
         .find_map(|(kind, title)| is_ongoing(kind).then_some(title));
@@ -124,17 +126,22 @@ fn detect_unrecognized<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     Some(Detection { remarks, ..Detection::for_monitor(monitor, Observed, evidence)? })
 }
 
-fn detect_recent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kinds: &[Message]) -> Option<Detection<'a>> {
+fn detect_recent_messages<'a>(
+    context: &Context<'a, '_>,
+    monitor: &Monitor<'a>,
+    kinds: &[Message],
+) -> Option<Detection<'a>> {
     let mut evidence = monitor.messages(kinds);
     evidence.retain(|line| context.cluster.is_recent(line, MAX_ONGOING_AGE_US));
     Detection::for_monitor(monitor, Observed, evidence)
 }
 
 fn detect_ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let too_old = detect_recent(context, monitor, &[Message::PeerTooOld]);
-    let too_old = too_old
-        .map(|it| it.with_title(Strings::PeerTooOld).with_likely(Phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS]));
-    let detection = too_old.or_else(|| detect_recent(context, monitor, &[Message::PeerUnknown]))?;
+    let old_peer_detection = detect_recent_messages(context, monitor, &[Message::PeerTooOld]);
+    let old_peer_detection = old_peer_detection.map(|detection| {
+        detection.with_title(Strings::PeerTooOld).with_likely_cause(Phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS])
+    });
+    let detection = old_peer_detection.or_else(|| detect_recent_messages(context, monitor, &[Message::PeerUnknown]))?;
     let address = detection.evidence[0].value().unwrap_or("ADDRESS");
     Some(detection.with("address", address))
 }
@@ -142,12 +149,12 @@ fn detect_ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
 /// Detects a monitor that is catching up, unless it has since joined the quorum.
 fn detect_catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let has_joined = monitor.in_quorum == Some(true) && context.cluster.has_quorum();
-    detect_recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_joined)
+    detect_recent_messages(context, monitor, &[Message::CatchingUp]).filter(|_| !has_joined)
 }
 
 /// Adds each monitor's `SYMPTOM_MESSAGES` to the evidence of the finding that explains them, unless they are already
 /// cited. Also adds remarks on details such as wait times and exit statuses.
-pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [Match<'a>]) {
+pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [RuleMatch<'a>]) {
     for monitor in &cluster.monitors {
         let mut symptoms = monitor.current_messages(SYMPTOM_MESSAGES);
         let remarks = describe_symptoms(monitor, &symptoms);
@@ -157,42 +164,43 @@ pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, matches: &mut [Match<'a>]
         let is_cited = |line: &Observation| {
             matches
                 .iter()
-                .flat_map(|(_, it)| &it.evidence)
-                .any(|it| (&it.fact, &it.monitors) == (&line.fact, &line.monitors))
+                .flat_map(|(_, detection)| &detection.evidence)
+                .any(|cited| (&cited.fact, &cited.monitors) == (&line.fact, &line.monitors))
         };
         symptoms.retain(|line| !is_cited(line));
-        let explanation_index =
-            matches.iter().position(|(rule, it)| rule.role == Explanation && it.monitors.contains(&monitor.name));
+        let explanation_index = matches
+            .iter()
+            .position(|(rule, detection)| rule.role == Explanation && detection.monitors.contains(&monitor.name));
         let delays_all_monitors = |cause| clocks::CAUSES.contains(&cause) || cause == Cause::BrokenLink;
-        let Some(index) =
+        let Some(match_index) =
             explanation_index.or_else(|| matches.iter().position(|(rule, _)| delays_all_monitors(rule.cause)))
         else {
             continue;
         };
-        matches[index].1.evidence.extend(symptoms);
-        matches[index].1.remarks.extend(remarks);
+        matches[match_index].1.evidence.extend(symptoms);
+        matches[match_index].1.remarks.extend(remarks);
     }
 }
 
 fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Said> {
-    let own_ops = || {
+    let own_slow_op_lines = || {
         symptoms
             .iter()
             .filter(|line| line.slow_ops().is_some_and(|ops| !ops.includes_other_daemons) && !monitor.is_stopped())
     };
-    let wait_remark = own_ops()
+    let wait_remark = own_slow_op_lines()
         .filter_map(|line| oldest_op_age_secs(line))
         .max()
-        .map(|it| Strings::HasWaited.with("span", describe_age(it)));
-    let has_initial_monmap = own_ops().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap);
+        .map(|age_secs| Strings::HasWaited.with("span", describe_age(age_secs)));
+    let has_initial_monmap = own_slow_op_lines().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap);
     let status = symptoms.iter().find_map(|line| match line.detail.as_deref()? {
-        Detail::Exit(status) => status.filter(|status| SYSTEMD_STATUSES.contains(status)),
+        Detail::Exit(status) => status.filter(|status| SYSTEMD_EXIT_STATUSES.contains(status)),
         _ => None,
     });
     let remarks = [
         wait_remark,
         has_initial_monmap.then(|| Strings::HasInitialMonmap.into()),
-        status.map(|it| Strings::SystemdFailed.with("status", u64::from(it))),
+        status.map(|status| Strings::SystemdFailed.with("status", u64::from(status))),
     ];
     remarks.into_iter().flatten().map(|remark| remark.with("mon", name(monitor.name))).collect()
 }

@@ -3,7 +3,8 @@
 use super::Confidence::Observed;
 use super::crashes::{CHECK_LIMITS, describe_error};
 use super::steps::{
-    CHECK_DISK_SPACE, CHECK_MEMORY, CHECK_STORE, CHECK_VERSIONS, CONFIRM_QUORUM, KEEP_STORE, REBUILD, START, Step, step,
+    CHECK_DISK_SPACE, CHECK_MEMORY, CHECK_STORE, CHECK_VERSIONS, CONFIRM_QUORUM, KEEP_STORE, REBUILD, START_MONITOR,
+    Step, step,
 };
 use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
@@ -13,12 +14,12 @@ use crate::input::logs::Kind;
 use crate::input::observation::Message::*;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{
-    Addresses, DescribeContainer, DiskSpace, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start,
+    DescribeContainer, DiskSpace, HostAddresses, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start,
 };
 use crate::text::{Phrase, Strings};
 
-const CHECK_ADDRESSES: Step = step(Phrase::StepAddresses, &[Addresses]);
-const RECREATE_STEPS: &[Step] = &[CHECK_STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
+const CHECK_ADDRESSES: Step = step(Phrase::StepAddresses, &[HostAddresses]);
+const REBUILD_STORE_STEPS: &[Step] = &[CHECK_STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
 const UPGRADE_STEPS: &[Step] = &[CHECK_VERSIONS];
 
 pub(super) const RULES: &[Rule] = &[
@@ -44,7 +45,7 @@ pub(super) const RULES: &[Rule] = &[
     )
     .likely(Phrase::NotAMemberLikely)
     .severity(Severity::Warning),
-    Rule::new(Cause::DiskFull, Phrase::DiskFull, Detector::Messages(&[DiskFull]), &[CHECK_DISK_SPACE, START])
+    Rule::new(Cause::DiskFull, Phrase::DiskFull, Detector::Messages(&[DiskFull]), &[CHECK_DISK_SPACE, START_MONITOR])
         .explains(&[Kind::DiskFull])
         .likely(Phrase::DiskFullLikely)
         .independent(),
@@ -57,12 +58,12 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StorePermissions,
         Phrase::StoreForbidden,
-        Detector::Monitor(|_, it| detect_store_error(it, StoreForbidden)),
+        Detector::Monitor(|_, monitor| detect_store_error(monitor, StoreForbidden)),
         &[step(Phrase::StepOwner, &[ListStore, DiskSpace]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
     )
     .likely(Phrase::StoreForbiddenLikely)
     .independent(),
-    Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detector::Messages(&[StoreCorrupt]), RECREATE_STEPS)
+    Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detector::Messages(&[StoreCorrupt]), REBUILD_STORE_STEPS)
         .likely(Phrase::StoreCorruptLikely)
         .independent(),
     Rule::new(
@@ -82,21 +83,21 @@ pub(super) const RULES: &[Rule] = &[
         Cause::NoKeyring,
         Strings::NoKeyring,
         Detector::Messages(&[NoKeyring]),
-        &[step(Strings::StepKeyringFile, &[ListStore]), START],
+        &[step(Strings::StepKeyringFile, &[ListStore]), START_MONITOR],
     ),
     Rule::new(
         Cause::BadOption,
         Strings::BadOption,
         Detector::Messages(&[BadOption]),
-        &[step(Strings::StepBadOption, &[]), START],
+        &[step(Strings::StepBadOption, &[]), START_MONITOR],
     ),
-    Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detector::Messages(&[StoreMissing]), RECREATE_STEPS)
+    Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detector::Messages(&[StoreMissing]), REBUILD_STORE_STEPS)
         .likely(Phrase::StoreMissingLikely),
     Rule::new(
         Cause::StoreUnreadable,
         Phrase::StoreUnreadable,
-        Detector::Monitor(|_, it| detect_store_error(it, StoreUnreadable)),
-        RECREATE_STEPS,
+        Detector::Monitor(|_, monitor| detect_store_error(monitor, StoreUnreadable)),
+        REBUILD_STORE_STEPS,
     )
     .likely(Phrase::StoreUnreadableLikely),
     Rule::new(
@@ -111,26 +112,26 @@ pub(super) const RULES: &[Rule] = &[
         Cause::AddressInUse,
         Phrase::AddressInUse,
         Detector::Messages(&[AddressInUse]),
-        &[step(Phrase::StepListener, &[ListeningPorts]), START],
+        &[step(Phrase::StepListener, &[ListeningPorts]), START_MONITOR],
     ),
     Rule::new(
         Cause::BindFailed,
         Phrase::BindFailed,
         Detector::Messages(&[BindFailed]),
-        &[CHECK_ADDRESSES, step(Phrase::StepListener, &[ListeningPorts]), START],
+        &[CHECK_ADDRESSES, step(Phrase::StepListener, &[ListeningPorts]), START_MONITOR],
     )
     .likely(Phrase::BindFailedLikely),
     Rule::new(
         Cause::NoAddress,
         Phrase::NoAddress,
         Detector::Messages(&[NoAddress]),
-        &[step(Phrase::StepPublicAddress, &[Addresses]), START],
+        &[step(Phrase::StepPublicAddress, &[HostAddresses]), START_MONITOR],
     ),
     Rule::new(
         Cause::BadMonHost,
         Phrase::BadMonHost,
         Detector::Messages(&[BadMonHost]),
-        &[step(Phrase::StepMonHost, &[]), START],
+        &[step(Phrase::StepMonHost, &[]), START_MONITOR],
     ),
     Rule::new(Cause::UpgradeTooFar, Phrase::UpgradeTooFar, Detector::Messages(&[UpgradeTooFar]), UPGRADE_STEPS)
         .likely(Phrase::UpgradeTooFarLikely),
@@ -149,7 +150,9 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
     let detection = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[kind]))?;
     let lines = monitor.current_messages(&[kind, SystemError]).into_iter();
     let errors = lines.filter_map(|line| match line.detail.as_deref()? {
-        Detail::System(error) if line.is(kind) || error.path.as_ref()?.contains("store.db") => Some((line, error)),
+        Detail::System(error) if line.is_message(kind) || error.path.as_ref()?.contains("store.db") => {
+            Some((line, error))
+        }
         _ => None,
     });
     // Prefer a specific errno: Ceph logs RocksDB's real error first, and then usually reports it as `Invalid argument`.
@@ -159,10 +162,14 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
     let detection =
         detection.with_title(Strings::StoreError).with("error", describe_error(error)).with_evidence([line]);
     Some(match error.class {
-        ErrorClass::Limit => detection.with_likely(Strings::CrashLimits).with_steps(&[CHECK_LIMITS, START]),
-        ErrorClass::Memory => detection.with_likely(Strings::CrashMemory).with_steps(&[CHECK_MEMORY, START]),
+        ErrorClass::OpenFileLimit => {
+            detection.with_likely_cause(Strings::CrashLimits).with_steps(&[CHECK_LIMITS, START_MONITOR])
+        }
+        ErrorClass::Memory => {
+            detection.with_likely_cause(Strings::CrashMemory).with_steps(&[CHECK_MEMORY, START_MONITOR])
+        }
         // Do not suggest a rebuild, because a new store on the same device would fail too.
-        ErrorClass::Device => detection.with_likely(Strings::DeviceLikely).with_steps(&[CHECK_STORE]),
+        ErrorClass::Device => detection.with_likely_cause(Strings::DeviceLikely).with_steps(&[CHECK_STORE]),
         _ => detection,
     })
 }
@@ -171,12 +178,12 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
 fn detect_non_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let evidence = monitor.stop_evidence();
-    let is_ordinary_exit = |obs: &&Observation| {
-        matches!(obs.fact, Fact::Process { .. } | Fact::Message(StoreMissing | Exited | RestartLoop | Terminated, _))
+    let is_ordinary_exit = |line: &&Observation| {
+        matches!(line.fact, Fact::Process { .. } | Fact::Message(StoreMissing | Exited | RestartLoop | Terminated, _))
     };
     let is_non_member = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
     let detection = Detection::for_monitor(monitor, Observed, evidence)
-        .filter(|it| is_non_member && it.evidence.iter().all(is_ordinary_exit));
+        .filter(|detection| is_non_member && detection.evidence.iter().all(is_ordinary_exit));
     Some(detection?.with_evidence(cluster.quorum().map(|quorum| quorum.observation)))
 }
 

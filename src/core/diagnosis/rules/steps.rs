@@ -10,13 +10,13 @@ use crate::text::{Phrase, Said, Strings};
 pub(in crate::diagnosis) struct Step {
     pub text: Phrase,
     pub commands: &'static [Command],
-    pub scope: Scope,
+    pub scope: StepScope,
     pub condition: StepCondition,
 }
 
 /// The monitors whose names and addresses are substituted into a step's commands.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::diagnosis) enum Scope {
+pub(in crate::diagnosis) enum StepScope {
     /// The monitors that the finding is about.
     Monitors,
     /// Only the last of the finding's monitors.
@@ -34,17 +34,17 @@ pub(in crate::diagnosis) enum StepCondition {
     WithQuorum,
     WithoutQuorum,
     /// Skipped for a monitor if the input already has the output of the step's commands.
-    UnlessKnown,
+    UnlessOutputKnown,
     /// Replaced by this phrase, without commands, if the input already has the commands' output for every monitor.
-    ShortenedIfKnown(Phrase),
+    ShortenedIfOutputKnown(Phrase),
 }
 
 pub(super) const fn step(text: Phrase, commands: &'static [Command]) -> Step {
-    Step { text, commands, scope: Scope::Monitors, condition: StepCondition::Always }
+    Step { text, commands, scope: StepScope::Monitors, condition: StepCondition::Always }
 }
 
 impl Step {
-    pub(super) const fn with_scope(self, scope: Scope) -> Self {
+    pub(super) const fn with_scope(self, scope: StepScope) -> Self {
         Self { scope, ..self }
     }
 
@@ -52,8 +52,8 @@ impl Step {
         Self { condition, ..self }
     }
 
-    pub(super) const fn unless_known(self) -> Self {
-        self.only_if(StepCondition::UnlessKnown)
+    pub(super) const fn unless_output_known(self) -> Self {
+        self.only_if(StepCondition::UnlessOutputKnown)
     }
 
     /// Returns the step's instruction, preceded by any prerequisites of the installation method. `mon` names the target
@@ -73,11 +73,12 @@ impl Step {
         };
         let text = text.with("host", host).with("mon", mon).with("first", first_monitor);
         let prerequisites = self.prerequisites(method).into_iter().rev();
-        prerequisites.fold(text, |text, remark| Phrase::ReportSentences.with("first", remark).with("second", text))
+        prerequisites
+            .fold(text, |text, prerequisite| Phrase::ReportSentences.with("first", prerequisite).with("second", text))
     }
 
     fn prerequisites(&self, method: Method) -> Vec<Phrase> {
-        let has_any_command = |wanted: &[Command]| self.commands.iter().any(|command| wanted.contains(command));
+        let has_any_command = |candidates: &[Command]| self.commands.iter().any(|command| candidates.contains(command));
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let needs_admin_key = self.commands.iter().any(|command| command.needs_admin_key(method));
         let prerequisites: &[(bool, Phrase)] = match method {
@@ -102,35 +103,36 @@ impl Step {
             }
             Method::MicroCeph => &[(has_any_command(&[Rebuild, RestoreKey]), Phrase::StepNoCommand)],
         };
-        prerequisites.iter().filter(|(applies, _)| *applies).map(|(_, remark)| *remark).collect()
+        prerequisites.iter().filter(|(applies, _)| *applies).map(|(_, prerequisite)| *prerequisite).collect()
     }
 }
 
-pub(super) const CHECK_SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_known();
-pub(super) const READ_JOURNAL: Step = step(Strings::StepJournal, &[Journal]).unless_known();
+pub(super) const CHECK_SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_output_known();
+pub(super) const READ_JOURNAL: Step = step(Strings::StepJournal, &[Journal]).unless_output_known();
 pub(super) const READ_HOST_LOGS: Step = step(Strings::StepHostLogs, &[Journal, KernelLog]);
-pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_known();
-pub(super) const HEALTH_DETAIL: Step = step(Phrase::StepHealth, &[HealthDetail]).unless_known();
-pub(super) const CHECK_MON_HOST: Step = step(Strings::StepCheckMonHost, &[MonHost]);
+pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_output_known();
+pub(super) const HEALTH_DETAIL: Step = step(Phrase::StepHealth, &[HealthDetail]).unless_output_known();
+pub(super) const CHECK_MON_HOST: Step = step(Strings::StepCheckMonHost, &[MonHostConfig]);
 pub(super) const CHECK_VERSIONS: Step = step(Phrase::StepVersions, &[Version, Versions]);
 pub(super) const CHECK_DISK_ERRORS: Step = step(Strings::StepDiskErrors, &[KernelLog]);
 pub(super) const SEARCH_TRACKER: Step = step(Strings::StepSearchTracker, &[]);
-pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]).unless_known();
-pub(super) const QUERY_STATUS: Step = step(Phrase::StepAsk, &[MonStatus]).unless_known();
-pub(super) const QUERY_PEERS: Step = step(Phrase::StepAskPeers, &[MonStatus]).with_scope(Scope::Peers).unless_known();
-pub(super) const START: Step = step(Phrase::StepStart, &[Start]);
+pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]).unless_output_known();
+pub(super) const QUERY_STATUS: Step = step(Phrase::StepAsk, &[MonStatus]).unless_output_known();
+pub(super) const QUERY_PEERS: Step =
+    step(Phrase::StepAskPeers, &[MonStatus]).with_scope(StepScope::Peers).unless_output_known();
+pub(super) const START_MONITOR: Step = step(Phrase::StepStart, &[Start]);
 pub(super) const CHECK_DISK_SPACE: Step =
-    step(Phrase::StepDiskSpace, &[DiskSpace]).only_if(StepCondition::ShortenedIfKnown(Strings::StepFreeSpace));
-pub(super) const CHECK_LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, Memory]);
-pub(super) const CHECK_MEMORY: Step = step(Phrase::StepMemory, &[Memory, KernelLog]);
+    step(Phrase::StepDiskSpace, &[DiskSpace]).only_if(StepCondition::ShortenedIfOutputKnown(Strings::StepFreeSpace));
+pub(super) const CHECK_LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, MemoryUsage]);
+pub(super) const CHECK_MEMORY: Step = step(Phrase::StepMemory, &[MemoryUsage, KernelLog]);
 pub(super) const CHECK_STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);
 pub(super) const CHECK_CLOCK: Step = step(Phrase::StepClock, &[TimeSyncStatus, TimeSource]);
 pub(super) const TEST_PORTS: Step = step(Phrase::StepPorts, &[TestPorts]);
 pub(super) const TEST_MTU: Step = step(Phrase::StepMtu, &[TestMtu]);
 pub(super) const DUMP_SCORES: Step =
-    step(Phrase::StepScores, &[ConnectionScores]).with_scope(Scope::LastMonitor).unless_known();
-pub(super) const TEST_LINK: Step = step(Phrase::StepLink, &[TestPorts]).with_scope(Scope::LastMonitor);
-pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).with_scope(Scope::LastMonitor);
+    step(Phrase::StepScores, &[ConnectionScores]).with_scope(StepScope::LastMonitor).unless_output_known();
+pub(super) const TEST_LINK: Step = step(Phrase::StepLink, &[TestPorts]).with_scope(StepScope::LastMonitor);
+pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).with_scope(StepScope::LastMonitor);
 pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only_if(StepCondition::WithQuorum);
 pub(super) const CONFIRM_QUORUM: Step =
     step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only_if(StepCondition::WithQuorum);
@@ -138,8 +140,8 @@ pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]
 
 /// The steps of a rolling restart of a healthy cluster.
 pub(in crate::diagnosis) const RESTART_PLAN: &[Step] = &[
-    step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).with_scope(Scope::LastMonitor),
-    step(Phrase::StepPlanRestart, &[Restart]).with_scope(Scope::LastMonitor),
+    step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).with_scope(StepScope::LastMonitor),
+    step(Phrase::StepPlanRestart, &[Restart]).with_scope(StepScope::LastMonitor),
 ];
 
 /// The steps that collect the input for a diagnosis.

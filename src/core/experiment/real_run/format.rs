@@ -9,10 +9,10 @@ use crate::mon::{MonId, State, Time};
 use crate::text::{Said, Strings};
 
 const FORMAT_VERSION: &str = "v1";
-const MAX_VERSION_BYTES: usize = 64;
+const MAX_CEPH_VERSION_BYTES: usize = 64;
 
 /// The keyword of each event that takes no arguments.
-const SIMPLE_EVENTS: [(&str, RealEvent); 6] = [
+const EVENTS_WITHOUT_ARGS: [(&str, RealEvent); 6] = [
     ("start", RealEvent::Start),
     ("stop", RealEvent::Stop),
     ("pause", RealEvent::Pause),
@@ -30,7 +30,7 @@ impl fmt::Display for RealRun {
                 RealEvent::Victory { epoch, quorum } => ("victory", Some(*epoch), quorum.as_slice()),
                 RealEvent::Cut(peer) => ("cut", None, std::slice::from_ref(peer)),
                 RealEvent::Heal(peer) => ("heal", None, std::slice::from_ref(peer)),
-                _ => (SIMPLE_EVENTS.iter().find(|(_, other)| other == event).ok_or(fmt::Error)?.0, None, &[][..]),
+                _ => (EVENTS_WITHOUT_ARGS.iter().find(|(_, other)| other == event).ok_or(fmt::Error)?.0, None, &[][..]),
             };
             write!(f, "; {} {} {keyword}", at.0 / 1_000, mon.0)?;
             epoch.into_iter().chain(monitors.iter().map(|mon| mon.0.into())).try_for_each(|n| write!(f, " {n}"))?;
@@ -49,10 +49,10 @@ impl RealRun {
     pub fn parse(text: &str, monitor_count: usize) -> Result<Self, Said> {
         let mut entries = split_entries(text);
         let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Strings::RealUnknownFormat)?;
-        for (number, words) in (1_u64..).zip(entries) {
+        for (event_number, words) in (1_u64..).zip(entries) {
             let valid_times = run.events.last().map_or(Time::ZERO, |(at, ..)| *at)..=run.end;
             let event = parse_event(&words, monitor_count).filter(|(at, ..)| valid_times.contains(at));
-            run.events.push(event.ok_or_else(|| Strings::RealInvalidEvent.with("n", number))?);
+            run.events.push(event.ok_or_else(|| Strings::RealInvalidEvent.with("n", event_number))?);
         }
         Ok(run)
     }
@@ -69,7 +69,7 @@ fn parse_time(millis: &str) -> Option<Time> {
 fn parse_header(words: &[&str]) -> Option<RealRun> {
     let [FORMAT_VERSION, version, hash_hex, end] = *words else { return None };
     Some(RealRun {
-        version: (version.len() <= MAX_VERSION_BYTES).then(|| version.to_owned())?,
+        version: (version.len() <= MAX_CEPH_VERSION_BYTES).then(|| version.to_owned())?,
         scenario_hash: u32::from_str_radix(hash_hex, 16).ok()?,
         end: parse_time(end).filter(|end| *end > Time::ZERO)?,
         events: Vec::new(),
@@ -77,11 +77,11 @@ fn parse_header(words: &[&str]) -> Option<RealRun> {
 }
 
 fn parse_event(words: &[&str], monitor_count: usize) -> Option<(Time, MonId, RealEvent)> {
-    let [at, subject, keyword, values @ ..] = words else { return None };
+    let [at, mon_id, keyword, args @ ..] = words else { return None };
     let parse_mon = |id: &&str| id.parse().ok().map(MonId).filter(|mon| mon.index() < monitor_count);
     let parse_mons = |ids: &[&str]| ids.iter().map(parse_mon).collect::<Option<Vec<MonId>>>();
-    let event = match (*keyword, values) {
-        (_, []) => SIMPLE_EVENTS.into_iter().find(|(name, _)| name == keyword)?.1,
+    let event = match (*keyword, args) {
+        (_, []) => EVENTS_WITHOUT_ARGS.into_iter().find(|(name, _)| name == keyword)?.1,
         ("cut", [peer]) => RealEvent::Cut(parse_mon(peer)?),
         ("heal", [peer]) => RealEvent::Heal(parse_mon(peer)?),
         ("victory", [epoch, quorum @ ..]) => {
@@ -90,9 +90,9 @@ fn parse_event(words: &[&str], monitor_count: usize) -> Option<(Time, MonId, Rea
         (_, [epoch] | [epoch, _]) => RealEvent::Role {
             state: State::ALL.into_iter().find(|state| state.name() == *keyword)?,
             epoch: epoch.parse().ok()?,
-            leader: parse_mons(&values[1..])?.pop(),
+            leader: parse_mons(&args[1..])?.pop(),
         },
         _ => return None,
     };
-    Some((parse_time(at)?, parse_mon(subject)?, event))
+    Some((parse_time(at)?, parse_mon(mon_id)?, event))
 }

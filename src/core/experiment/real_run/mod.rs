@@ -81,25 +81,26 @@ impl RealRun {
     /// Computes the same metrics as [`Outcome::of`], also excluding startup. Startup ends with the last quorum before a
     /// fault is applied or a member is lost.
     pub fn outcome(&self, now: Time) -> Outcome {
-        let (mut startup, mut is_startup_over) = (None::<(Time, u32, Vec<MonId>)>, false);
-        let state = self.replay(now, |at, event, state| {
+        let (mut last_startup_quorum, mut is_startup_over) = (None::<(Time, u32, Vec<MonId>)>, false);
+        let final_state = self.replay(now, |at, event, state| {
             is_startup_over |=
-                startup.is_some() && !matches!(event, RealEvent::Role { .. } | RealEvent::Victory { .. });
+                last_startup_quorum.is_some() && !matches!(event, RealEvent::Role { .. } | RealEvent::Victory { .. });
             let Some(quorum) = state.serving_leader().map(|leader| state.quorum_of(leader)) else { return };
-            is_startup_over |= startup.iter().flat_map(|(.., members)| members).any(|mon| !quorum.contains(mon));
+            is_startup_over |=
+                last_startup_quorum.iter().flat_map(|(.., members)| members).any(|mon| !quorum.contains(mon));
             if !is_startup_over {
-                startup = Some((at, state.victory_count, quorum.to_vec()));
+                last_startup_quorum = Some((at, state.victory_count, quorum.to_vec()));
             }
         });
-        let (startup_end, startup_victories) =
-            startup.map_or((Time::ZERO, state.victory_count), |(at, count, _)| (at, count));
+        let (startup_end, startup_victory_count) =
+            last_startup_quorum.map_or((Time::ZERO, final_state.victory_count), |(at, count, _)| (at, count));
         let outages = self.periods(|_, state| state.serving_leader().is_none());
         let outages = outages.iter().filter(|(from, _)| (startup_end..=now).contains(from));
         let outage_durations = outages.map(|(from, to)| to.unwrap_or(now).min(now).since(*from));
         Outcome {
-            leader: state.serving_leader(),
-            elections: state.victory_count - startup_victories,
-            blocked: outage_durations.clone().fold(Span::ZERO, |sum, length| sum + length),
+            leader: final_state.serving_leader(),
+            elections: final_state.victory_count - startup_victory_count,
+            blocked: outage_durations.clone().fold(Span::ZERO, |sum, duration| sum + duration),
             longest_blocked: outage_durations.max().unwrap_or_default(),
         }
     }

@@ -25,9 +25,9 @@ pub struct RealState {
     /// The quorum of each monitor's last victory.
     quorum_by_leader: BTreeMap<MonId, Vec<MonId>>,
     /// The votes for each candidate and epoch. A candidate keeps a vote even if the voter then defers to another.
-    votes: BTreeMap<(MonId, u32), Vec<MonId>>,
+    voters_by_candidate_epoch: BTreeMap<(MonId, u32), Vec<MonId>>,
     /// Both directions of each link that is cut.
-    pub cuts: BTreeSet<(MonId, MonId)>,
+    pub cut_links: BTreeSet<(MonId, MonId)>,
     /// The monitors that have been in a quorum at any time so far.
     pub ever_in_quorum: BTreeSet<MonId>,
     pub victory_count: u32,
@@ -36,7 +36,7 @@ pub struct RealState {
 impl RealState {
     pub(super) fn apply(&mut self, mon: MonId, event: &RealEvent) {
         if let RealEvent::Role { state: State::Electing, epoch, leader: Some(candidate) } = *event {
-            let voters = self.votes.entry((candidate, epoch)).or_default();
+            let voters = self.voters_by_candidate_epoch.entry((candidate, epoch)).or_default();
             voters.extend((!voters.contains(&mon)).then_some(mon));
         }
         let monitor = self.monitors.entry(mon).or_insert(STOPPED_MONITOR);
@@ -51,8 +51,8 @@ impl RealState {
             RealEvent::Pause | RealEvent::Resume => monitor.is_paused = *event == RealEvent::Pause,
             RealEvent::QuorumExit => monitor.has_exited_quorum = true,
             RealEvent::QuorumEnter => monitor.has_exited_quorum = false,
-            RealEvent::Cut(peer) => self.cuts.extend([(mon, peer), (peer, mon)]),
-            RealEvent::Heal(peer) => self.cuts.retain(|link| ![(mon, peer), (peer, mon)].contains(link)),
+            RealEvent::Cut(peer) => self.cut_links.extend([(mon, peer), (peer, mon)]),
+            RealEvent::Heal(peer) => self.cut_links.retain(|link| ![(mon, peer), (peer, mon)].contains(link)),
         }
     }
 
@@ -65,7 +65,7 @@ impl RealState {
     }
 
     pub fn voters_for(&self, candidate: MonId) -> &[MonId] {
-        self.votes.get(&(candidate, self.monitor(candidate).epoch)).map_or(&[], Vec::as_slice)
+        self.voters_by_candidate_epoch.get(&(candidate, self.monitor(candidate).epoch)).map_or(&[], Vec::as_slice)
     }
 
     pub fn quorum_of(&self, leader: MonId) -> &[MonId] {
@@ -91,7 +91,9 @@ impl RealState {
     /// Returns the leader if its whole quorum is running and reachable, so that maps can be updated.
     pub fn serving_leader(&self) -> Option<MonId> {
         self.leader().filter(|leader| {
-            self.quorum_of(*leader).iter().all(|mon| self.is_running(*mon) && !self.cuts.contains(&(*leader, *mon)))
+            self.quorum_of(*leader)
+                .iter()
+                .all(|mon| self.is_running(*mon) && !self.cut_links.contains(&(*leader, *mon)))
         })
     }
 }

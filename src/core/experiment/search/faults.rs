@@ -41,7 +41,7 @@ pub(super) struct FaultGenerator {
     start: Time,
     until: Time,
     /// Upper bounds for the random delay between two faults. One bound is picked for each fault.
-    max_gaps: [Span; 5],
+    max_fault_intervals: [Span; 5],
 }
 
 impl FaultGenerator {
@@ -61,7 +61,7 @@ impl FaultGenerator {
         }
         let options = &scenario.options;
         let lease_timeout = options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor);
-        let max_gaps = [
+        let max_fault_intervals = [
             // In order, these bounds let the next fault occur during an election's message exchange, before its
             // timeout, during a failover, just after a failover, or at any time.
             scenario.network.latency.1.times_milli(10_000),
@@ -77,7 +77,7 @@ impl FaultGenerator {
             max_faults: spec.max_faults,
             start: world.now(),
             until: spec.until,
-            max_gaps,
+            max_fault_intervals,
         })
     }
 
@@ -89,12 +89,12 @@ impl FaultGenerator {
     pub fn generate(&self, rng: &mut Chance) -> Vec<Scripted> {
         // Take the larger of two random counts to favor long sequences. Unneeded faults are removed once the goal is
         // reached.
-        let count = 1 + rng.below(self.max_faults.into()).max(rng.below(self.max_faults.into()));
+        let fault_count = 1 + rng.below(self.max_faults.into()).max(rng.below(self.max_faults.into()));
         let mut at = Time::from_ms(self.start.0 / 1_000 + 1);
         let mut faults: Vec<Scripted> = Vec::new();
-        for _ in 0..count {
-            let max_gap = pick(rng, &self.max_gaps).min(self.until.since(at));
-            at += Span::from_ms(rng.below(max_gap.0 / 1_000 + 1));
+        for _ in 0..fault_count {
+            let max_interval = pick_random(rng, &self.max_fault_intervals).min(self.until.since(at));
+            at += Span::from_ms(rng.below(max_interval.0 / 1_000 + 1));
             let action = self.random_action(rng, &faults);
             faults.push(Scripted { at, action, by: By::Author });
         }
@@ -107,35 +107,38 @@ impl FaultGenerator {
         let kinds: Vec<FaultKind> =
             self.kinds.iter().copied().filter(|kind| *kind != FaultKind::Heal || can_heal).collect();
         // Half of the faults target a monitor that an earlier fault has affected, for example to restart it.
-        let affected: Vec<MonId> = earlier_faults.iter().filter_map(|fault| fault.action.about().0).collect();
-        let is_follow_up = !affected.is_empty() && rng.below(2) == 0;
-        let mon = pick(rng, if is_follow_up { &affected } else { &self.monitors });
-        let toggle = |start_fault: Action, end_fault: Action| {
-            let last = earlier_faults.iter().rfind(|fault| fault.action == start_fault || fault.action == end_fault);
-            if last.is_some_and(|fault| fault.action == start_fault) { end_fault } else { start_fault }
+        let affected_mons: Vec<MonId> = earlier_faults.iter().filter_map(|fault| fault.action.about().0).collect();
+        let is_follow_up = !affected_mons.is_empty() && rng.below(2) == 0;
+        let mon = pick_random(rng, if is_follow_up { &affected_mons } else { &self.monitors });
+        let start_or_end_fault = |start_fault: Action, end_fault: Action| {
+            let last_toggle =
+                earlier_faults.iter().rfind(|fault| fault.action == start_fault || fault.action == end_fault);
+            if last_toggle.is_some_and(|fault| fault.action == start_fault) { end_fault } else { start_fault }
         };
         let peers: Vec<MonId> = self.monitors.iter().copied().filter(|other| *other != mon).collect();
-        match pick(rng, &kinds) {
+        match pick_random(rng, &kinds) {
             FaultKind::Kill => Action::Kill(vec![mon]),
             FaultKind::Restart => Action::Restart(vec![mon]),
-            FaultKind::Pause => toggle(Action::Pause(vec![mon]), Action::Resume(vec![mon])),
-            FaultKind::QuorumExit => toggle(Action::QuorumExit(mon), Action::QuorumEnter(mon)),
-            FaultKind::Cut => Action::Cut { from: mon, to: pick(rng, &peers), both: rng.below(2) == 0, how: How::Drop },
+            FaultKind::Pause => start_or_end_fault(Action::Pause(vec![mon]), Action::Resume(vec![mon])),
+            FaultKind::QuorumExit => start_or_end_fault(Action::QuorumExit(mon), Action::QuorumEnter(mon)),
+            FaultKind::Cut => {
+                Action::Cut { from: mon, to: pick_random(rng, &peers), both: rng.below(2) == 0, how: How::Drop }
+            }
             FaultKind::Partition => {
-                let separated_mon = pick(rng, &peers);
+                let separated_mon = pick_random(rng, &peers);
                 let is_on_same_side = |other: &MonId| *other == mon || *other != separated_mon && rng.below(2) == 0;
                 let (same_side, other_side) = self.monitors.iter().copied().partition(is_on_same_side);
                 Action::Partition { groups: vec![same_side, other_side], how: How::Drop }
             }
             FaultKind::Heal => Action::Heal(None),
             FaultKind::Clock => {
-                let offset = pick(rng, &CLOCK_OFFSETS_MS) * pick(rng, &[1, -1]);
-                Action::Clock { mon, offset: ClockOffset::from_ms(offset) }
+                let offset_ms = pick_random(rng, &CLOCK_OFFSETS_MS) * pick_random(rng, &[1, -1]);
+                Action::Clock { mon, offset: ClockOffset::from_ms(offset_ms) }
             }
         }
     }
 }
 
-fn pick<T: Copy>(rng: &mut Chance, items: &[T]) -> T {
+fn pick_random<T: Copy>(rng: &mut Chance, items: &[T]) -> T {
     items[rng.below(items.len() as u64) as usize]
 }

@@ -3,7 +3,7 @@
 use super::SearchSpec;
 use crate::experiment::simulation::Simulation;
 use crate::mon::Time;
-use crate::player::breakpoints::as_upper_bound;
+use crate::player::breakpoints::rewrite_as_upper_bound;
 use crate::player::expectations::{event_filter, holds, needs_full_period};
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
@@ -23,10 +23,10 @@ pub(super) struct Goal {
 impl Goal {
     pub fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, Said> {
         let (has_never, conditions) =
-            read_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
+            parse_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
         let is_negated = has_never != spec.violate;
         let event_filters = conditions.iter().filter_map(event_filter);
-        let period_end = event_filters.map(|period| period.to).max().unwrap_or_default();
+        let period_end = event_filters.map(|filter| filter.to).max().unwrap_or_default();
         if period_end > spec.until {
             return Err(Phrase::FindPeriodTooLate.into());
         }
@@ -40,7 +40,7 @@ impl Goal {
 
     /// Enables the event counters and invariant checks that the goal's conditions need.
     pub fn prepare(&self, world: &mut World) {
-        self.conditions.iter().filter_map(event_filter).for_each(|period| world.count(period));
+        self.conditions.iter().filter_map(event_filter).for_each(|filter| world.count(filter));
         if self.conditions.iter().any(|condition| matches!(condition, Condition::Violation(_))) {
             world.set_checked(world.supports_invariant_checks());
         }
@@ -52,26 +52,27 @@ impl Goal {
 
     /// Runs until the goal holds, and returns that time. Like an expectation, the goal is checked only after all
     /// simultaneous events have run.
-    pub fn run_until_reached(&self, run: &mut Simulation) -> Option<Time> {
+    pub fn run_until_reached(&self, simulation: &mut Simulation) -> Option<Time> {
         let trace = Trace::off();
-        run.advance_to(self.check_from);
-        while !run.has_reached_limit() {
-            let (now, next) = (run.now(), run.next_at().filter(|next| *next <= self.until));
-            if self.holds(now, &run.world, &trace) {
+        simulation.advance_to(self.check_from);
+        while !simulation.has_reached_limit() {
+            let (now, next_event_at) =
+                (simulation.now(), simulation.next_at().filter(|next_event_at| *next_event_at <= self.until));
+            if self.holds(now, &simulation.world, &trace) {
                 return Some(now);
             }
-            let before_next = next.map_or(self.until, |next| Time(next.0 - 1));
-            if self.depends_on_time && self.holds(before_next, &run.world, &trace) {
-                return Some(before_next);
+            let just_before_next_event = next_event_at.map_or(self.until, |next_event_at| Time(next_event_at.0 - 1));
+            if self.depends_on_time && self.holds(just_before_next_event, &simulation.world, &trace) {
+                return Some(just_before_next_event);
             }
-            run.advance_to(next?);
+            simulation.advance_to(next_event_at?);
         }
         None
     }
 
-    pub fn holds_at(&self, run: &mut Simulation, at: Time) -> bool {
-        run.advance_to(at);
-        at <= self.until && !run.has_reached_limit() && self.holds(at, &run.world, &Trace::off())
+    pub fn holds_at(&self, simulation: &mut Simulation, at: Time) -> bool {
+        simulation.advance_to(at);
+        at <= self.until && !simulation.has_reached_limit() && self.holds(at, &simulation.world, &Trace::off())
     }
 
     fn holds(&self, at: Time, world: &World, trace: &Trace) -> bool {
@@ -83,14 +84,15 @@ impl Goal {
 ///
 /// A lower bound such as `unwritable >= 60s` is rewritten as `never unwritable <= 60s`. It must be the only condition,
 /// because `never` negates the whole line.
-fn read_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
+fn parse_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
     let parse_conditions = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
-    let mut bounds = text.char_indices().filter_map(|(offset, _)| Some((offset, as_upper_bound(&text[offset..])?)));
-    let Some((start, bound)) = bounds.next() else { return parse_conditions(text) };
+    let mut bounds =
+        text.char_indices().filter_map(|(offset, _)| Some((offset, rewrite_as_upper_bound(&text[offset..])?)));
+    let Some((bound_offset, upper_bound)) = bounds.next() else { return parse_conditions(text) };
     if bounds.next().is_some() {
         return Err(Strings::FindLowerBoundAlone.into());
     }
-    match parse_conditions(&format!("{}{bound}", &text[..start]))? {
+    match parse_conditions(&format!("{}{upper_bound}", &text[..bound_offset]))? {
         (has_never, conditions) if conditions.len() == 1 => Ok((!has_never, conditions)),
         _ => Err(Strings::FindLowerBoundAlone.into()),
     }

@@ -94,7 +94,7 @@ pub struct Search {
     goal: Goal,
     /// The scenario with only the actions up to the first full quorum.
     base_scenario: Scenario,
-    ignored_actions: usize,
+    ignored_action_count: usize,
     /// The simulation at its first full quorum. Each run starts from a copy.
     initial_state: Simulation,
     generator: FaultGenerator,
@@ -113,18 +113,18 @@ impl Search {
         let goal = Goal::parse(spec, scenario)?;
         let mut base_scenario = scenario.plain();
         let script = base_scenario.timeline();
-        let formed_at = first_full_quorum_time(&base_scenario, spec.until).ok_or(Phrase::FindNoQuorum)?;
-        let setup_len = script.partition_point(|scripted| scripted.at <= formed_at);
-        (base_scenario.script, base_scenario.every) = (script[..setup_len].to_vec(), Vec::new());
+        let quorum_formed_at = first_full_quorum_time(&base_scenario, spec.until).ok_or(Phrase::FindNoQuorum)?;
+        let startup_action_count = script.partition_point(|entry| entry.at <= quorum_formed_at);
+        (base_scenario.script, base_scenario.every) = (script[..startup_action_count].to_vec(), Vec::new());
         let mut initial_state = Simulation::from_scenario(&base_scenario);
         goal.prepare(&mut initial_state.world);
-        initial_state.advance_to(formed_at);
+        initial_state.advance_to(quorum_formed_at);
         let generator = FaultGenerator::new(&initial_state.world, &base_scenario, spec)?;
         Ok(Self {
             spec: spec.clone(),
             goal,
             base_scenario,
-            ignored_actions: script.len() - setup_len,
+            ignored_action_count: script.len() - startup_action_count,
             initial_state,
             generator,
         })
@@ -136,7 +136,7 @@ impl Search {
 
     /// The number of actions in the scenario that come after the first full quorum, and are not played.
     pub const fn ignored_actions(&self) -> usize {
-        self.ignored_actions
+        self.ignored_action_count
     }
 
     /// Tries these runs in order, and stops at the first one in which the goal holds.
@@ -155,12 +155,12 @@ impl Search {
 
     /// Simplifies a run that [`Self::scan`] has found. Returns `None` for any other run.
     pub fn shrink(&self, run: u32, lang: Lang) -> Option<Found> {
-        let with_faults = |faults: &[Scripted]| self.initial_state.clone().with_script(faults.to_vec());
-        let reaches_goal = |faults: &[Scripted]| self.goal.run_until_reached(&mut with_faults(faults)).is_some();
+        let simulation_with = |faults: &[Scripted]| self.initial_state.clone().with_script(faults.to_vec());
+        let reaches_goal = |faults: &[Scripted]| self.goal.run_until_reached(&mut simulation_with(faults)).is_some();
         let faults = Some(self.generate_faults(run)).filter(|faults| reaches_goal(faults))?;
         let faults = shrink::shrink(faults, self.initial_state.now(), &reaches_goal);
-        let reached_at = self.goal.run_until_reached(&mut with_faults(&faults))?;
-        let at = shrink::round_up(reached_at, &|at| self.goal.holds_at(&mut with_faults(&faults), at));
+        let reached_at = self.goal.run_until_reached(&mut simulation_with(&faults))?;
+        let at = shrink::round_up(reached_at, &|at| self.goal.holds_at(&mut simulation_with(&faults), at));
         let mut scenario = self.base_scenario.clone();
         scenario.script.extend(faults.iter().cloned());
         scenario.expects.push(self.goal.expectation(at));
@@ -179,8 +179,8 @@ impl Search {
             .with("faults", u64::from(self.spec.max_faults))
             .with("kinds", kinds.join(", "))
             .with("seed", self.spec.seed);
-        let incomplete = Phrase::FindIncomplete.with("runs", u64::from(scan.incomplete));
-        let text = if scan.incomplete > 0 { incomplete.with("searched", summary) } else { summary };
+        let incomplete_notice = Phrase::FindIncomplete.with("runs", u64::from(scan.incomplete));
+        let text = if scan.incomplete > 0 { incomplete_notice.with("searched", summary) } else { summary };
         text.text(lang)
     }
 
@@ -198,17 +198,17 @@ impl Search {
 fn first_full_quorum_time(scenario: &Scenario, until: Time) -> Option<Time> {
     /// How long a quorum must last to count as formed, since a late message from the initial election can still end it.
     const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
-    let (script, mut run) = (scenario.timeline(), Simulation::from_scenario(scenario));
-    let (mut formed_at, mut deadline) = (None, until);
-    while run.step_if_due(deadline) {
-        let (now, world) = (run.now(), &run.world);
+    let (script, mut simulation) = (scenario.timeline(), Simulation::from_scenario(scenario));
+    let (mut quorum_formed_at, mut deadline) = (None, until);
+    while simulation.step_if_due(deadline) {
+        let (now, world) = (simulation.now(), &simulation.world);
         if world.startup().and(world.serving()).is_none() {
-            (formed_at, deadline) = (None, until);
-        } else if formed_at.is_none() && !holds(&Condition::LeftOut, now, world, &Trace::off()) {
+            (quorum_formed_at, deadline) = (None, until);
+        } else if quorum_formed_at.is_none() && !holds(&Condition::LeftOut, now, world, &Trace::off()) {
             let before_next_action =
-                script.iter().find(|scripted| scripted.at > now).map_or(until, |entry| Time(entry.at.0 - 1));
-            (formed_at, deadline) = (Some(now), (now + ELECTION_RACE_WINDOW).min(before_next_action).min(until));
+                script.iter().find(|entry| entry.at > now).map_or(until, |entry| Time(entry.at.0 - 1));
+            (quorum_formed_at, deadline) = (Some(now), (now + ELECTION_RACE_WINDOW).min(before_next_action).min(until));
         }
     }
-    formed_at.or_else(|| run.world.startup().map(|startup| startup.end))
+    quorum_formed_at.or_else(|| simulation.world.startup().map(|startup| startup.ended_at))
 }

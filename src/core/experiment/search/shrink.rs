@@ -38,26 +38,35 @@ fn remove_faults(faults: &mut Vec<Scripted>, reaches_goal: &dyn Fn(&[Scripted]) 
 /// Rounds a fault's time as coarsely as possible while still reaching the goal. Later faults may shift with it.
 fn round_fault_time(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_goal: &dyn Fn(&[Scripted]) -> bool) {
     let fault_us = faults[index].at.0;
-    let previous = index.checked_sub(1).map_or(start, |previous| faults[previous].at).0;
+    let previous_us = index.checked_sub(1).map_or(start, |i| faults[i].at).0;
     // For each unit, try the earliest time first, so that the resulting scenario is short.
-    let candidate_times_us = ROUNDING_UNITS_US.iter().flat_map(|unit| {
-        [(previous + 1).next_multiple_of(*unit), fault_us - fault_us % unit, fault_us.next_multiple_of(*unit)]
+    let candidate_times_us = ROUNDING_UNITS_US.iter().flat_map(|unit_us| {
+        [
+            (previous_us + 1).next_multiple_of(*unit_us),
+            fault_us - fault_us % unit_us,
+            fault_us.next_multiple_of(*unit_us),
+        ]
     });
-    let shift_faults = |to: u64, end: usize| {
-        let mut shifted = faults.clone();
-        shifted[index..end].iter_mut().for_each(|fault| fault.at = Time(fault.at.0 - fault_us + to));
-        shifted
+    let shift_faults = |new_time_us: u64, end_index: usize| {
+        let mut shifted_faults = faults.clone();
+        shifted_faults[index..end_index]
+            .iter_mut()
+            .for_each(|fault| fault.at = Time(fault.at.0 - fault_us + new_time_us));
+        shifted_faults
     };
-    let mut candidates =
-        candidate_times_us.flat_map(|to| [shift_faults(to, faults.len()), shift_faults(to, index + 1)]);
+    let mut candidates = candidate_times_us
+        .flat_map(|new_time_us| [shift_faults(new_time_us, faults.len()), shift_faults(new_time_us, index + 1)]);
     let is_valid = |faults: &[Scripted]| faults[0].at > start && faults.is_sorted_by_key(|fault| fault.at);
-    if let Some(rounded) = candidates.find(|faults| is_valid(faults) && reaches_goal(faults)) {
-        *faults = rounded;
+    if let Some(rounded_faults) = candidates.find(|faults| is_valid(faults) && reaches_goal(faults)) {
+        *faults = rounded_faults;
     }
 }
 
 /// Rounds `reached_at` up, by at most one second, to the coarsest unit at which the goal still holds.
-pub(super) fn round_up(reached_at: Time, holds_at: &dyn Fn(Time) -> bool) -> Time {
-    let units = ROUNDING_UNITS_US.iter().filter(|unit| **unit <= 1_000_000);
-    units.map(|unit| Time(reached_at.0.next_multiple_of(*unit))).find(|at| holds_at(*at)).unwrap_or(reached_at)
+pub(super) fn round_up(reached_at: Time, goal_holds_at: &dyn Fn(Time) -> bool) -> Time {
+    let units_us = ROUNDING_UNITS_US.iter().filter(|unit_us| **unit_us <= 1_000_000);
+    units_us
+        .map(|unit_us| Time(reached_at.0.next_multiple_of(*unit_us)))
+        .find(|at| goal_holds_at(*at))
+        .unwrap_or(reached_at)
 }

@@ -11,7 +11,7 @@ use crate::text::{Phrase, Said};
 const SCENARIO_SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
 
 /// Value separators, including the commas that Chinese input methods produce.
-const SEPARATORS: [char; 3] = [',', '，', '、'];
+const VALUE_SEPARATORS: [char; 3] = [',', '，', '、'];
 
 /// A setting that a sweep varies, and the values to try.
 pub(super) struct Axis {
@@ -32,17 +32,19 @@ impl Axis {
         if values.trim().is_empty() {
             return Err(Phrase::SweepNoValues.with("name", name));
         }
-        let count = values.split(SEPARATORS).count();
-        if count > MAX_VARIANTS {
-            return Err(Phrase::SweepTooManyVariants.with("count", count as u64).with("most", MAX_VARIANTS as u64));
+        let value_count = values.split(VALUE_SEPARATORS).count();
+        if value_count > MAX_VARIANTS {
+            return Err(Phrase::SweepTooManyVariants
+                .with("count", value_count as u64)
+                .with("most", MAX_VARIANTS as u64));
         }
         let mut axis = Self { name: name.to_owned(), values: Vec::new() };
-        for value in values.split(SEPARATORS).map(str::trim) {
+        for value in values.split(VALUE_SEPARATORS).map(str::trim) {
             let value_error = |reason: Said| {
                 Phrase::SweepBadValue.with("name", name).with("value", shorten(value)).with("reason", reason)
             };
             let change = parse_value(name, value, scenario).map_err(value_error)?;
-            if axis.values.iter().any(|(_, earlier)| *earlier == change) {
+            if axis.values.iter().any(|(_, earlier_change)| *earlier_change == change) {
                 return Err(value_error(Phrase::SweepValueTwice.into()));
             }
             axis.values.push((value.to_owned(), change));
@@ -56,8 +58,8 @@ impl Axis {
             return Err(Phrase::SweepSettingTwice.with("name", &self.name));
         }
         let changes = || self.values.iter().chain(&other.values).map(|(_, change)| change);
-        let has_strategy = changes().any(|change| matches!(change, Change::Strategy(_)));
-        if has_strategy && changes().any(|change| *change == Change::Edition(Edition::Luminous)) {
+        let varies_strategy = changes().any(|change| matches!(change, Change::Strategy(_)));
+        if varies_strategy && changes().any(|change| *change == Change::Edition(Edition::Luminous)) {
             return Err(Phrase::SweepStrategyAndEdition.into());
         }
         Ok(())
@@ -82,12 +84,12 @@ type Combination = (Vec<(String, String)>, Vec<Change>);
 /// Returns every combination of the axes' values, each as `(setting, value)` text pairs and as parsed changes.
 pub(super) fn combinations(axes: &[Axis]) -> Vec<Combination> {
     axes.iter().fold(vec![Combination::default()], |combinations, axis| {
-        let extend = |base: &Combination, (text, change): &(String, Change)| {
+        let append_value = |base: &Combination, (text, change): &(String, Change)| {
             let (mut values, mut changes) = base.clone();
             values.push((axis.name.clone(), text.clone()));
             changes.push(change.clone());
             (values, changes)
         };
-        combinations.iter().flat_map(|base| axis.values.iter().map(move |value| extend(base, value))).collect()
+        combinations.iter().flat_map(|base| axis.values.iter().map(move |value| append_value(base, value))).collect()
     })
 }

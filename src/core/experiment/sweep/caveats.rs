@@ -1,6 +1,6 @@
 //! Warnings that affect the interpretation of a sweep, shared by the page and the CLI.
 
-use super::{Sweep, Tally, Variant, lower_bounds};
+use super::{Sweep, Tally, Variant, lower_bound_flags};
 use crate::text::{Arg, Said, Strings};
 
 /// Returns the warnings about the sweep's settings, which are available before the sweep runs.
@@ -9,24 +9,25 @@ pub fn sweep_warnings(sweep: &Sweep) -> &[Said] {
 }
 
 /// Whether the scenario's `compare` lines make a change that the sweep does not include.
-pub const fn omits_second_run(sweep: &Sweep) -> bool {
-    sweep.omits_second_run
+pub const fn omits_compared_changes(sweep: &Sweep) -> bool {
+    sweep.omits_compared_changes
 }
 
 /// Warnings about the results so far. `tallies` has one entry for each variant.
 pub fn result_warnings(sweep: &Sweep, tallies: &[Tally]) -> Vec<Said> {
-    let total = |count: fn(&Tally) -> u32| tallies.iter().map(count).map(u64::from).sum::<u64>();
-    let (runs, early_faults) = (total(|tally| tally.runs), total(|tally| tally.early_faults));
+    let sum_over_tallies = |get_count: fn(&Tally) -> u32| tallies.iter().map(get_count).map(u64::from).sum::<u64>();
+    let (run_count, early_fault_count) =
+        (sum_over_tallies(|tally| tally.runs), sum_over_tallies(|tally| tally.early_faults));
     let mut warnings = Vec::new();
-    if tallies.iter().any(|tally| lower_bounds(&tally.unwritable_ms).contains(&true)) {
-        let cut_off_count = total(|tally| tally.unwritable_ms.cut_off_count());
-        warnings.push(Strings::SweepCutOff.with("n", cut_off_count).with("runs", runs));
+    if tallies.iter().any(|tally| lower_bound_flags(&tally.unwritable_ms).contains(&true)) {
+        let cut_off_count = sum_over_tallies(|tally| tally.unwritable_ms.cut_off_count());
+        warnings.push(Strings::SweepCutOff.with("n", cut_off_count).with("runs", run_count));
     }
-    if early_faults > 0 {
-        warnings.push(Strings::SweepEarlyFault.with("n", early_faults).with("runs", runs));
+    if early_fault_count > 0 {
+        warnings.push(Strings::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
     }
-    let names = sweep.variants.iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name);
-    for (axis_index, name) in names.enumerate() {
+    let setting_names = sweep.variants.iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name);
+    for (axis_index, name) in setting_names.enumerate() {
         let has_warning = sweep.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
         if !has_warning && axis_has_no_effect(axis_index, &sweep.variants, tallies) {
             warnings.push(Strings::SweepNoDifference.with("option", name));
@@ -41,8 +42,8 @@ fn axis_has_no_effect(axis_index: usize, variants: &[Variant], tallies: &[Tally]
     let differs_only_on_axis = |left: &Variant, right: &Variant| {
         left.values.iter().zip(&right.values).enumerate().all(|(index, (a, b))| (a != b) == (index == axis_index))
     };
-    let rows = || variants.iter().zip(tallies);
-    let pairs = rows().flat_map(|left| rows().map(move |right| (left, right)));
+    let variant_tallies = || variants.iter().zip(tallies);
+    let pairs = variant_tallies().flat_map(|left| variant_tallies().map(move |right| (left, right)));
     let mut pairs = pairs.filter(|(left, right)| differs_only_on_axis(left.0, right.0)).peekable();
     pairs.peek().is_some() && pairs.all(|(left, right)| left.1.runs > 0 && left.1 == right.1)
 }

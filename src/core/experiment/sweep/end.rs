@@ -5,15 +5,16 @@ use crate::mon::{Span, Time};
 use crate::scenario::{Action, Scenario};
 
 /// The recovery time that [`Scenario::default_end`] allows, which is enough for Ceph's default timers.
-const DEFAULT_RECOVERY: Span = Span::from_secs(30);
+const DEFAULT_RECOVERY_TIME: Span = Span::from_secs(30);
 
 /// Extends the scenario's default end until the slowest variant has time for a failover. All variants get the same end,
 /// so that their numbers of elections can be compared.
 pub(super) fn default_end<'a>(scenario: &Scenario, variants: impl Iterator<Item = &'a Scenario>) -> Time {
-    let longest_failover = variants.map(failover_time).max().unwrap_or_default();
-    let extension = Span(longest_failover.0.next_multiple_of(DEFAULT_RECOVERY.0).saturating_sub(DEFAULT_RECOVERY.0));
+    let longest_failover = variants.map(estimate_failover_time).max().unwrap_or_default();
+    let extra_time =
+        Span(longest_failover.0.next_multiple_of(DEFAULT_RECOVERY_TIME.0).saturating_sub(DEFAULT_RECOVERY_TIME.0));
     let end = scenario.default_end();
-    (end + extension).min(MAX_UNTIL).max(end)
+    (end + extra_time).min(MAX_UNTIL).max(end)
 }
 
 /// Returns the interval at which the leader renews its lease. A sweep delays each run's actions by up to this long.
@@ -22,13 +23,13 @@ pub(super) fn lease_renew_interval(scenario: &Scenario) -> Span {
 }
 
 /// Estimates the worst-case time from a scripted fault to the next quorum, allowing for two elections.
-fn failover_time(scenario: &Scenario) -> Span {
+fn estimate_failover_time(scenario: &Scenario) -> Span {
     /// The number of message delays in two elections, including probing and Paxos recovery.
     const MESSAGE_HOPS: u64 = 16;
     let options = &scenario.options;
     let actions = || scenario.script.iter().map(|scripted| &scripted.action);
-    let lease_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
-    let detection_time = options.mon_lease.times_milli(lease_factor).max(options.mon_elector_ping_timeout);
+    let timeout_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
+    let detection_time = options.mon_lease.times_milli(timeout_factor).max(options.mon_elector_ping_timeout);
     // Add one second, because a monitor that has voted waits that much longer than the candidate before timing out.
     let election_time = options.mon_election_timeout + Span::from_secs(1);
     let latencies =

@@ -9,8 +9,8 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-pub use caveats::{omits_second_run, result_warnings, sweep_warnings};
-pub use tally::{Bin, Distribution, Quantiles, Tally, cut_off_runs, lower_bounds, marked_quantiles};
+pub use caveats::{omits_compared_changes, result_warnings, sweep_warnings};
+pub use tally::{Bin, Distribution, Quantiles, Tally, count_cut_off_runs, format_quantiles, lower_bound_flags};
 
 use super::limits::{self, MAX_VARIANTS};
 use super::simulation::Simulation;
@@ -56,10 +56,10 @@ impl Variant {
 
     /// Returns a function that delays an action by a random fraction of the lease renewal interval, fixed for each run.
     /// Setup actions at time zero are not delayed.
-    fn action_delayer(&self, run_index: u32) -> impl Fn(&mut Time) + use<> {
-        let renewal = end::lease_renew_interval(&self.scenario);
-        let millionths = Chance::for_run(self.scenario.seed, run_index).below(1_000_000);
-        let offset = Span::from_ms(renewal.0 / 1_000 * millionths / 1_000_000);
+    fn make_delay_fn(&self, run_index: u32) -> impl Fn(&mut Time) + use<> {
+        let renew_interval = end::lease_renew_interval(&self.scenario);
+        let fraction_ppm = Chance::for_run(self.scenario.seed, run_index).below(1_000_000);
+        let offset = Span::from_ms(renew_interval.0 / 1_000 * fraction_ppm / 1_000_000);
         move |at| {
             if *at > Time::ZERO {
                 *at += offset;
@@ -68,18 +68,20 @@ impl Variant {
     }
 
     /// Whether this run's random delay moves an action past `until`.
-    fn postpones_action(&self, run_index: u32, until: Time) -> bool {
-        let last_due = self.scenario.script.iter().rfind(|scripted| scripted.at <= until);
-        last_due.map(|scripted| scripted.at).is_some_and(|mut at| {
-            self.action_delayer(run_index)(&mut at);
+    fn delays_action_past(&self, run_index: u32, until: Time) -> bool {
+        let last_due_action = self.scenario.script.iter().rfind(|scripted| scripted.at <= until);
+        last_due_action.map(|scripted| scripted.at).is_some_and(|mut at| {
+            self.make_delay_fn(run_index)(&mut at);
             at > until
         })
     }
 
-    fn ends_early(&self, runs: u32, until: Time) -> bool {
-        self.scenario.script.last().is_some_and(|last| {
-            let may_be_postponed = last.at > Time::ZERO && last.at + end::lease_renew_interval(&self.scenario) > until;
-            last.at > until || may_be_postponed && (0..runs).any(|run| self.postpones_action(run, until))
+    fn ends_before_last_action(&self, run_count: u32, until: Time) -> bool {
+        self.scenario.script.last().is_some_and(|last_action| {
+            let may_be_postponed =
+                last_action.at > Time::ZERO && last_action.at + end::lease_renew_interval(&self.scenario) > until;
+            last_action.at > until
+                || may_be_postponed && (0..run_count).any(|run_index| self.delays_action_past(run_index, until))
         })
     }
 }
@@ -88,10 +90,10 @@ impl Variant {
 #[derive(Clone, Debug)]
 pub struct Sweep {
     variants: Vec<Variant>,
-    runs: u32,
+    runs_per_variant: u32,
     until: Time,
     warnings: Vec<Said>,
-    omits_second_run: bool,
+    omits_compared_changes: bool,
 }
 
 impl Sweep {
@@ -115,11 +117,11 @@ impl Sweep {
         }
 
         let all_changes: Vec<Change> = axes.iter().flat_map(|axis| &axis.values).map(|entry| entry.1.clone()).collect();
-        let mut base = scenario.plain().prepared_for(&all_changes)?;
+        let mut base_scenario = scenario.plain().prepared_for(&all_changes)?;
         // Expand repeating actions into individual ones, so that a run's random delay applies to each occurrence.
-        (base.script, base.every) = (base.timeline(), Vec::new());
+        (base_scenario.script, base_scenario.every) = (base_scenario.timeline(), Vec::new());
         let build_variant = |(values, changes): (Vec<(String, String)>, Vec<Change>)| {
-            let scenario = base.variant(&changes)?;
+            let scenario = base_scenario.variant(&changes)?;
             Ok(Variant { values, cluster: scenario.cluster(), scenario })
         };
         let variants = axis::combinations(&axes).into_iter().map(build_variant).collect::<Result<Vec<_>, Said>>()?;
@@ -127,10 +129,10 @@ impl Sweep {
         let until = spec.until.unwrap_or_else(|| end::default_end(scenario, scenarios.iter().copied()));
         limits::check(u64::from(spec.runs) * variant_count as u64, until)?;
 
-        let warnings = warnings::check_changes(&base, &all_changes, &scenarios);
-        let is_covered = |change: &Change| matches!(change, Change::Until(_)) || all_changes.contains(change);
-        let omits_second_run = !scenario.compare.iter().all(is_covered);
-        Ok(Self { variants, runs: spec.runs, until, warnings, omits_second_run })
+        let warnings = warnings::check_changes(&base_scenario, &all_changes, &scenarios);
+        let is_in_sweep = |change: &Change| matches!(change, Change::Until(_)) || all_changes.contains(change);
+        let omits_compared_changes = !scenario.compare.iter().all(is_in_sweep);
+        Ok(Self { variants, runs_per_variant: spec.runs, until, warnings, omits_compared_changes })
     }
 
     /// Returns the variants in the order of their values, with the last setting varying fastest.
@@ -140,7 +142,7 @@ impl Sweep {
 
     /// The number of runs of each variant.
     pub const fn runs(&self) -> u32 {
-        self.runs
+        self.runs_per_variant
     }
 
     pub const fn until(&self) -> Time {
@@ -150,7 +152,7 @@ impl Sweep {
     /// Whether any run ends before the scenario's last action, taking into account the run's random delay of its
     /// actions.
     pub fn ends_early(&self) -> bool {
-        self.variants.iter().any(|variant| variant.ends_early(self.runs, self.until))
+        self.variants.iter().any(|variant| variant.ends_before_last_action(self.runs_per_variant, self.until))
     }
 
     /// Simulates the runs whose indexes are in `runs`, for the variant at index `variant`.
@@ -160,10 +162,10 @@ impl Sweep {
     pub fn measure(&self, variant: usize, runs: Range<u32>) -> Result<Tally, Said> {
         let variant = &self.variants[variant];
         let (mut cluster, mut tally) = (variant.cluster.clone(), Tally::default());
-        for run in runs {
-            let (mut script, delay) = (variant.scenario.script.clone(), variant.action_delayer(run));
-            script.iter_mut().for_each(|scripted| delay(&mut scripted.at));
-            cluster.seed = variant.seed(run);
+        for run_index in runs {
+            let (mut script, apply_delay) = (variant.scenario.script.clone(), variant.make_delay_fn(run_index));
+            script.iter_mut().for_each(|scripted| apply_delay(&mut scripted.at));
+            cluster.seed = variant.seed(run_index);
             let faults =
                 script.iter().filter(|entry| entry.at > Time::ZERO && !matches!(entry.action, Action::Boot(_)));
             let first_fault_at = faults.map(|entry| entry.at).next().filter(|at| *at <= self.until);
@@ -177,7 +179,11 @@ impl Sweep {
                 return Err(Phrase::SweepRunTooLarge.into());
             }
             let outcome = Outcome::of(&simulation.world);
-            tally.add(run, outcome, outcome.leader.is_none() || variant.postpones_action(run, self.until));
+            tally.add(
+                run_index,
+                outcome,
+                outcome.leader.is_none() || variant.delays_action_past(run_index, self.until),
+            );
         }
         Ok(tally)
     }
@@ -185,9 +191,9 @@ impl Sweep {
     /// The scenario that replays one run of a variant.
     pub fn scenario(&self, variant: usize, run: u32) -> Scenario {
         let variant = &self.variants[variant];
-        let (mut scenario, delay) = (variant.scenario.clone(), variant.action_delayer(run));
+        let (mut scenario, apply_delay) = (variant.scenario.clone(), variant.make_delay_fn(run));
         scenario.seed = variant.seed(run);
-        scenario.script.iter_mut().for_each(|scripted| delay(&mut scripted.at));
+        scenario.script.iter_mut().for_each(|scripted| apply_delay(&mut scripted.at));
         scenario
     }
 }

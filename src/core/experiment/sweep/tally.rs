@@ -24,11 +24,11 @@ pub struct Tally {
 impl Tally {
     /// Adds one run's outcome. `is_cut_off` means that the run ended too soon to measure its longest outage.
     pub(super) fn add(&mut self, run_index: u32, outcome: Outcome, is_cut_off: bool) {
-        let entry = Occurrences { count: 1, cut_off: 0, first_run: run_index };
+        let single_run = Occurrences { count: 1, cut_off: 0, first_run: run_index };
         self.runs += 1;
         self.unwritable_ms
-            .add((outcome.longest_blocked.0 + 500) / 1_000, Occurrences { cut_off: is_cut_off.into(), ..entry });
-        self.elections.add(outcome.elections.into(), entry);
+            .add((outcome.longest_blocked.0 + 500) / 1_000, Occurrences { cut_off: is_cut_off.into(), ..single_run });
+        self.elections.add(outcome.elections.into(), single_run);
         if let Some(leader) = outcome.leader {
             *self.leaders.entry(leader.0).or_default() += 1;
         }
@@ -37,8 +37,8 @@ impl Tally {
     pub fn merge(&mut self, other: &Self) {
         self.runs += other.runs;
         self.early_faults += other.early_faults;
-        other.unwritable_ms.0.iter().for_each(|(value, entry)| self.unwritable_ms.add(*value, *entry));
-        other.elections.0.iter().for_each(|(value, entry)| self.elections.add(*value, *entry));
+        other.unwritable_ms.0.iter().for_each(|(value, occurrences)| self.unwritable_ms.add(*value, *occurrences));
+        other.elections.0.iter().for_each(|(value, occurrences)| self.elections.add(*value, *occurrences));
         other.leaders.iter().for_each(|(leader, count)| *self.leaders.entry(*leader).or_default() += count);
     }
 
@@ -87,27 +87,27 @@ pub struct Bin {
 }
 
 impl Distribution {
-    fn add(&mut self, value: u64, added: Occurrences) {
-        let entry = self.0.entry(value).or_insert(Occurrences { count: 0, cut_off: 0, ..added });
-        entry.count += added.count;
-        entry.cut_off += added.cut_off;
-        entry.first_run = entry.first_run.min(added.first_run);
+    fn add(&mut self, value: u64, new_occurrences: Occurrences) {
+        let occurrences = self.0.entry(value).or_insert(Occurrences { count: 0, cut_off: 0, ..new_occurrences });
+        occurrences.count += new_occurrences.count;
+        occurrences.cut_off += new_occurrences.cut_off;
+        occurrences.first_run = occurrences.first_run.min(new_occurrences.first_run);
     }
 
     pub(super) fn cut_off_count(&self) -> u32 {
-        self.0.values().map(|entry| entry.cut_off).sum()
+        self.0.values().map(|occurrences| occurrences.cut_off).sum()
     }
 
     /// Returns the minimum, median, 95th percentile and maximum as `(value, is_lower_bound)`. A value is only a lower
     /// bound if it depends on runs that ended before the measurement was complete.
     fn percentiles(&self) -> Option<[(u64, bool); 4]> {
-        let runs: u64 = self.0.values().map(|entry| u64::from(entry.count)).sum();
+        let run_count: u64 = self.0.values().map(|occurrences| u64::from(occurrences.count)).sum();
         let percentile = |percent: u64| {
-            let (rank, mut cumulative, mut exact_count) = ((runs * percent).div_ceil(100).max(1), 0, 0);
-            self.0.iter().find_map(|(value, entry)| {
-                cumulative += u64::from(entry.count);
-                exact_count += u64::from(entry.count - entry.cut_off);
-                (cumulative >= rank).then_some((*value, exact_count < rank))
+            let (rank, mut cumulative_count, mut exact_count) = ((run_count * percent).div_ceil(100).max(1), 0, 0);
+            self.0.iter().find_map(|(value, occurrences)| {
+                cumulative_count += u64::from(occurrences.count);
+                exact_count += u64::from(occurrences.count - occurrences.cut_off);
+                (cumulative_count >= rank).then_some((*value, exact_count < rank))
             })
         };
         Some([percentile(0)?, percentile(50)?, percentile(95)?, percentile(100)?])
@@ -122,11 +122,11 @@ impl Distribution {
     /// The bins that are not empty, in ascending order. Each starts at a multiple of `width`.
     pub fn histogram(&self, width: u64) -> Vec<Bin> {
         let mut bins: Vec<Bin> = Vec::new();
-        for (value, entry) in &self.0 {
+        for (value, occurrences) in &self.0 {
             let from = value - value % width.max(1);
             match bins.last_mut().filter(|bin| bin.from == from) {
-                Some(bin) => (bin.count, bin.run) = (bin.count + entry.count, bin.run.min(entry.first_run)),
-                None => bins.push(Bin { from, count: entry.count, run: entry.first_run }),
+                Some(bin) => (bin.count, bin.run) = (bin.count + occurrences.count, bin.run.min(occurrences.first_run)),
+                None => bins.push(Bin { from, count: occurrences.count, run: occurrences.first_run }),
             }
         }
         bins
@@ -134,18 +134,18 @@ impl Distribution {
 }
 
 /// Whether the minimum, median, 95th percentile and maximum are only lower bounds.
-pub fn lower_bounds(distribution: &Distribution) -> [bool; 4] {
+pub fn lower_bound_flags(distribution: &Distribution) -> [bool; 4] {
     distribution.percentiles().unwrap_or_default().map(|(_, is_lower_bound)| is_lower_bound)
 }
 
 /// The minimum, median, 95th percentile and maximum as text, with `≥` before a lower bound. `None` without runs.
-pub fn marked_quantiles(distribution: &Distribution, format: impl Fn(u64) -> String) -> Option<[String; 4]> {
+pub fn format_quantiles(distribution: &Distribution, format: impl Fn(u64) -> String) -> Option<[String; 4]> {
     let format_with_mark =
         |(value, is_lower_bound)| format!("{}{}", if is_lower_bound { "≥" } else { "" }, format(value));
     Some(distribution.percentiles()?.map(format_with_mark))
 }
 
 /// Counts the runs with a value in `values` that ended before the measurement was complete.
-pub fn cut_off_runs(distribution: &Distribution, values: Range<u64>) -> u32 {
-    distribution.0.range(values).map(|(_, entry)| entry.cut_off).sum()
+pub fn count_cut_off_runs(distribution: &Distribution, values: Range<u64>) -> u32 {
+    distribution.0.range(values).map(|(_, occurrences)| occurrences.cut_off).sum()
 }

@@ -5,18 +5,22 @@ use crate::input::observation::{Fact, Member, Monmap, Observation};
 /// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
 pub(crate) fn is_stray_solo_monmap(monmap: &Monmap, observations: &[Observation]) -> bool {
     let [member] = &monmap.members[..] else { return false };
-    observations.iter().any(|other| {
-        let Some(larger_monmap) = other.monmap().filter(|it| it.members.len() > 1 && it.member(&member.name).is_some())
+    observations.iter().any(|observation| {
+        let Some(larger_monmap) = observation
+            .monmap()
+            .filter(|candidate| candidate.members.len() > 1 && candidate.member(&member.name).is_some())
         else {
             return false;
         };
         // If the one-member monmap is the newer one, the cluster was really reduced to that monitor, so the larger
         // monmap is obsolete.
-        let is_replaced = larger_monmap.epoch.is_some()
+        let is_larger_obsolete = larger_monmap.epoch.is_some()
             && larger_monmap.epoch < monmap.epoch
-            && observations.iter().any(|solo| solo.monmap() == Some(monmap) && !other.is_after(solo));
-        let is_quorum_status = matches!(other.fact, Fact::Quorum(_)) && other.period.is_none();
-        larger_monmap.epoch >= monmap.epoch || is_quorum_status && !is_replaced
+            && observations.iter().any(|solo_observation| {
+                solo_observation.monmap() == Some(monmap) && !observation.is_after(solo_observation)
+            });
+        let is_quorum_status = matches!(observation.fact, Fact::Quorum(_)) && observation.period.is_none();
+        larger_monmap.epoch >= monmap.epoch || is_quorum_status && !is_larger_obsolete
     })
 }
 
@@ -26,53 +30,65 @@ pub(crate) fn is_stray_solo_monmap(monmap: &Monmap, observations: &[Observation]
 pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Monmap>) -> bool {
     let (Fact::Answer(answer), Some(cluster_monmap)) = (&observation.fact, cluster_monmap) else { return false };
     let reported_monmap = &answer.monmap;
-    let is_shared = |member: &Member| {
+    let is_cluster_member = |member: &Member| {
         cluster_monmap
             .members
             .iter()
-            .any(|it| it.name == member.name || it.address.is_some() && it.address == member.address)
+            .any(|peer| peer.name == member.name || peer.address.is_some() && peer.address == member.address)
     };
     reported_monmap.fsid.as_ref().zip(cluster_monmap.fsid.as_ref()).is_some_and(|(a, b)| a != b)
         && reported_monmap.members.len() > 1
-        && !reported_monmap.members.iter().any(|member| is_shared(member) || member.name.starts_with("noname-"))
+        && !reported_monmap.members.iter().any(|member| is_cluster_member(member) || member.name.starts_with("noname-"))
 }
 
 /// Picks the cluster (by fsid) that the observations support best, and returns its newest monmap. Ties go to the most
 /// detailed monmap.
 pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
-    let monmaps =
-        || observations.iter().filter_map(|it| Some((it, it.monmap().filter(|monmap| !monmap.members.is_empty())?)));
-    let evidence_weight = |monmap: &Monmap| {
-        let same_cluster =
-            monmaps().filter(|(_, other)| other.fsid.is_none() || monmap.fsid.is_none() || other.fsid == monmap.fsid);
-        let weight = |(observation, other): (&Observation, &Monmap)| match observation.fact {
-            Fact::Quorum(_) => 2 * observation.monitors.len(),
-            _ => usize::from(other.epoch != Some(0)),
-        };
-        same_cluster.map(weight).sum::<usize>()
-    };
-    let with_fsid =
-        monmaps().filter(|(_, monmap)| monmap.fsid.is_some() && !is_stray_solo_monmap(monmap, observations));
-    let fsid =
-        with_fsid.rev().max_by_key(|(_, monmap)| evidence_weight(monmap)).and_then(|(_, monmap)| monmap.fsid.as_ref());
-    let candidates = || {
-        monmaps().filter(|(_, it)| {
-            (it.fsid.is_none() || it.fsid.as_ref() == fsid) && !is_stray_solo_monmap(it, observations)
+    let monmaps = || {
+        observations.iter().filter_map(|observation| {
+            Some((observation, observation.monmap().filter(|monmap| !monmap.members.is_empty())?))
         })
     };
-    let newest = candidates().max_by_key(|(observation, monmap)| {
-        (monmap.epoch, observation.period.is_none(), matches!(observation.fact, Fact::Quorum(_)), monmap.is_ranked)
+    let evidence_weight = |monmap: &Monmap| {
+        let same_cluster_monmaps = monmaps().filter(|(_, other_monmap)| {
+            other_monmap.fsid.is_none() || monmap.fsid.is_none() || other_monmap.fsid == monmap.fsid
+        });
+        let weight = |(observation, other_monmap): (&Observation, &Monmap)| match observation.fact {
+            Fact::Quorum(_) => 2 * observation.monitors.len(),
+            _ => usize::from(other_monmap.epoch != Some(0)),
+        };
+        same_cluster_monmaps.map(weight).sum::<usize>()
+    };
+    let monmaps_with_fsid =
+        monmaps().filter(|(_, monmap)| monmap.fsid.is_some() && !is_stray_solo_monmap(monmap, observations));
+    let fsid = monmaps_with_fsid
+        .rev()
+        .max_by_key(|(_, monmap)| evidence_weight(monmap))
+        .and_then(|(_, monmap)| monmap.fsid.as_ref());
+    let candidates = || {
+        monmaps().filter(|(_, monmap)| {
+            (monmap.fsid.is_none() || monmap.fsid.as_ref() == fsid) && !is_stray_solo_monmap(monmap, observations)
+        })
+    };
+    let newest_candidate = candidates().max_by_key(|(observation, monmap)| {
+        (
+            monmap.epoch,
+            observation.period.is_none(),
+            matches!(observation.fact, Fact::Quorum(_)),
+            monmap.is_in_rank_order,
+        )
     })?;
     // Prefer the members in `ceph status` to a monmap from a log or an out-of-quorum monitor. That command prints no
     // monmap epoch, but its output is more recent.
-    let has_other_members = |monmap: &Monmap| {
-        monmap.members.len() != newest.1.members.len()
-            || monmap.members.iter().any(|it| newest.1.member(&it.name).is_none())
+    let differs_from_newest = |monmap: &Monmap| {
+        monmap.members.len() != newest_candidate.1.members.len()
+            || monmap.members.iter().any(|member| newest_candidate.1.member(&member.name).is_none())
     };
     let is_quorum_status =
         |observation: &Observation| matches!(observation.fact, Fact::Quorum(_)) && observation.period.is_none();
-    let mut without_epoch =
+    let mut statuses_without_epoch =
         candidates().filter(|(observation, monmap)| is_quorum_status(observation) && monmap.epoch.is_none());
-    let newer_status = without_epoch.rfind(|(_, monmap)| !is_quorum_status(newest.0) && has_other_members(monmap));
-    Some(newer_status.unwrap_or(newest).1)
+    let newer_status = statuses_without_epoch
+        .rfind(|(_, monmap)| !is_quorum_status(newest_candidate.0) && differs_from_newest(monmap));
+    Some(newer_status.unwrap_or(newest_candidate).1)
 }

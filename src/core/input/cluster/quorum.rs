@@ -37,7 +37,7 @@ impl<'a> QuorumClaim<'a> {
     pub fn is_ended_by(&self, status: &Observation) -> bool {
         let Fact::Answer(answer) = &status.fact else { return false };
         let is_newer = answer.epoch.zip(self.epoch).map(|(status_epoch, quorum_epoch)| status_epoch >= quorum_epoch);
-        !answer.state.in_quorum() && is_newer.unwrap_or(self.is_logged() || !self.observation.is_after(status))
+        !answer.state.in_quorum() && is_newer.unwrap_or(self.is_from_log() || !self.observation.is_after(status))
     }
 
     /// Whether the quorum comes from a health message.
@@ -45,7 +45,7 @@ impl<'a> QuorumClaim<'a> {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }
 
-    pub fn is_logged(&self) -> bool {
+    pub fn is_from_log(&self) -> bool {
         self.observation.period.is_some()
     }
 }
@@ -60,13 +60,15 @@ pub(crate) struct StatusClaims<'a> {
 impl<'a> StatusClaims<'a> {
     pub fn iter(self) -> impl Iterator<Item = QuorumClaim<'a>> {
         let fsid = self.monmap.and_then(|monmap| monmap.fsid.as_ref());
-        let is_foreign = move |monmap: &Monmap| {
+        let is_other_cluster = move |monmap: &Monmap| {
             monmap.fsid.as_ref().zip(fsid).is_some_and(|(a, b)| a != b)
                 || is_stray_solo_monmap(monmap, self.observations)
         };
         self.observations
             .iter()
-            .filter(move |it| it.period.is_none() && !it.monmap().is_some_and(is_foreign))
+            .filter(move |observation| {
+                observation.period.is_none() && !observation.monmap().is_some_and(is_other_cluster)
+            })
             .filter_map(QuorumClaim::from_observation)
     }
 
@@ -79,11 +81,12 @@ impl<'a> StatusClaims<'a> {
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
     pub fn fill_in_details(self, mut claim: QuorumClaim<'a>) -> QuorumClaim<'a> {
-        for other in self.iter() {
-            if other.has_same_members(&claim) && (other.epoch.is_none() || other.epoch == claim.epoch) {
-                claim.leader = claim.leader.or(other.leader);
-                claim.size = claim.size.or(other.size);
-                claim.age_secs = claim.age_secs.or(other.age_secs);
+        for other_claim in self.iter() {
+            if other_claim.has_same_members(&claim) && (other_claim.epoch.is_none() || other_claim.epoch == claim.epoch)
+            {
+                claim.leader = claim.leader.or(other_claim.leader);
+                claim.size = claim.size.or(other_claim.size);
+                claim.age_secs = claim.age_secs.or(other_claim.age_secs);
             }
         }
         if claim.observation.monmap().is_some_and(|monmap| monmap.is_classic) {

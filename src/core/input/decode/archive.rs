@@ -10,11 +10,11 @@ const BLOCK_BYTES: usize = 512;
 const MAX_EXTENSION_BYTES: u64 = 64 << 10;
 
 /// A streaming tar reader that passes each file in the archive to its own decoder.
-pub(super) struct Archive {
+pub(super) struct TarDecoder {
     name: String,
-    depth: u8,
+    nesting_depth: u8,
     /// The part of the next header that has arrived.
-    header: Vec<u8>,
+    partial_header: Vec<u8>,
     body: EntryBody,
     /// The number of unread bytes in the current entry.
     remaining_bytes: u64,
@@ -37,17 +37,19 @@ enum EntryBody {
 /// Whether the bytes start with a header that matches its checksum.
 pub(super) fn is_tar(bytes: &[u8]) -> bool {
     let Some(header) = bytes.get(..BLOCK_BYTES).map(Header::from_byte_slice) else { return false };
-    let mut expected = header.clone();
-    expected.set_cksum();
-    header.cksum().is_ok_and(|sum| expected.cksum().is_ok_and(|expected| expected == sum))
+    let mut recomputed_header = header.clone();
+    recomputed_header.set_cksum();
+    header
+        .cksum()
+        .is_ok_and(|stored_sum| recomputed_header.cksum().is_ok_and(|computed_sum| computed_sum == stored_sum))
 }
 
-impl Archive {
-    pub(super) const fn new(name: String, depth: u8) -> Self {
+impl TarDecoder {
+    pub(super) const fn new(name: String, nesting_depth: u8) -> Self {
         Self {
             name,
-            depth,
-            header: Vec::new(),
+            nesting_depth,
+            partial_header: Vec::new(),
             body: EntryBody::Skipped,
             remaining_bytes: 0,
             padding_bytes: 0,
@@ -70,10 +72,10 @@ impl Archive {
             } else if self.padding_bytes > 0 {
                 self.padding_bytes -= take_prefix(&mut chunk, self.padding_bytes).len() as u64;
             } else {
-                self.header.extend(take_prefix(&mut chunk, (BLOCK_BYTES - self.header.len()) as u64));
-                if self.header.len() == BLOCK_BYTES {
+                self.partial_header.extend(take_prefix(&mut chunk, (BLOCK_BYTES - self.partial_header.len()) as u64));
+                if self.partial_header.len() == BLOCK_BYTES {
                     self.is_damaged = self.begin_entry().is_none();
-                    self.header.clear();
+                    self.partial_header.clear();
                 }
             }
             if self.remaining_bytes == 0 {
@@ -84,7 +86,7 @@ impl Archive {
 
     /// Closes the current entry. Returns `container_problem` if set, or else any damage or truncation of this archive.
     pub(super) fn finish(mut self, container_problem: Option<Problem>, sink: &mut impl Sink) -> Option<Problem> {
-        let is_truncated = self.remaining_bytes > 0 || self.header.iter().any(|byte| *byte != 0);
+        let is_truncated = self.remaining_bytes > 0 || self.partial_header.iter().any(|byte| *byte != 0);
         let archive_problem =
             self.is_damaged.then_some(Problem::Damaged).or(is_truncated.then_some(Problem::Truncated));
         let problem = container_problem.or(archive_problem);
@@ -96,10 +98,10 @@ impl Archive {
     fn begin_entry(&mut self) -> Option<()> {
         // Skip all-zero blocks instead of stopping. They mark the end of an archive, but another may be concatenated to
         // it.
-        if self.header.iter().all(|byte| *byte == 0) {
+        if self.partial_header.iter().all(|byte| *byte == 0) {
             return Some(());
         }
-        let header = is_tar(&self.header).then(|| Header::from_byte_slice(&self.header))?;
+        let header = is_tar(&self.partial_header).then(|| Header::from_byte_slice(&self.partial_header))?;
         let mut size = header.entry_size().ok()?;
         self.body = match header.entry_type() {
             EntryType::GNULongName if size <= MAX_EXTENSION_BYTES => EntryBody::LongName(Vec::new()),
@@ -110,7 +112,7 @@ impl Archive {
                 let path = self.next_path.take().unwrap_or_else(|| header.path_bytes().into_owned());
                 let is_file = matches!(kind, EntryType::Regular | EntryType::Continuous | EntryType::GNUSparse);
                 if is_file {
-                    EntryBody::File(Decoder::nested(self.entry_name(&path), self.depth))
+                    EntryBody::File(Decoder::nested(self.entry_name(&path), self.nesting_depth))
                 } else {
                     EntryBody::Skipped
                 }
@@ -148,7 +150,7 @@ impl Archive {
 
 /// Removes up to `limit` bytes from the start of `chunk`.
 fn take_prefix<'a>(chunk: &mut &'a [u8], limit: u64) -> &'a [u8] {
-    let (taken, rest) = chunk.split_at(chunk.len().min(usize::try_from(limit).unwrap_or(usize::MAX)));
+    let (prefix, rest) = chunk.split_at(chunk.len().min(usize::try_from(limit).unwrap_or(usize::MAX)));
     *chunk = rest;
-    taken
+    prefix
 }

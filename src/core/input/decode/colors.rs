@@ -7,10 +7,10 @@ pub(super) const ESCAPE: u8 = 0x1b;
 /// Removes escape sequences, and color codes whose escape character was lost in a paste: `[01;31m`.
 pub(in crate::input) fn strip_colors(text: &str) -> String {
     // The conversion cannot fail, because removing ASCII bytes leaves valid UTF-8.
-    String::from_utf8(strip(text.as_bytes())).unwrap_or_default()
+    String::from_utf8(strip_escapes(text.as_bytes())).unwrap_or_default()
 }
 
-pub(super) fn strip(mut bytes: &[u8]) -> Vec<u8> {
+pub(super) fn strip_escapes(mut bytes: &[u8]) -> Vec<u8> {
     let mut text = Vec::with_capacity(bytes.len());
     while let Some(start) = memchr2(ESCAPE, b'[', bytes) {
         let length = sequence_length(&bytes[start..]);
@@ -42,12 +42,12 @@ mod tests {
 
     #[test]
     fn escape_sequences_are_removed() {
-        for (colored, text) in [
+        for (colored_text, expected) in [
             ("a \x1b[01;31m\x1b[Kcalling\x1b[m\x1b[K b \x1b= c\x1b[0\nd\x1b", "a calling b = c\nd"),
             ("[1;32mHEALTH_OK[0m", "HEALTH_OK"),
             ("[mon] [0,1] [v2:10.0.0.1] \x1b[主", "[mon] [0,1] [v2:10.0.0.1] 主"),
         ] {
-            assert_eq!(strip_colors(colored), text);
+            assert_eq!(strip_colors(colored_text), expected);
         }
     }
 }

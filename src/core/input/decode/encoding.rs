@@ -2,7 +2,7 @@
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 
-use super::format::refusal;
+use super::format::unsupported_message;
 use super::{Decoder, Problem, Sink};
 use crate::scenario::{DocError, Place};
 use crate::text::Phrase;
@@ -12,22 +12,22 @@ pub const FILE_MAX: usize = 64 << 20;
 
 /// Returns the text with `\n` line breaks. The text files of an archive are concatenated.
 pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
-    let mut text = TextSink::default();
-    let mut decoder = Decoder::new("", &mut text);
+    let mut sink = TextSink::default();
+    let mut decoder = Decoder::new("", &mut sink);
     for chunk in bytes.chunks(64 << 10) {
         // The limit applies before and after decompression.
-        if bytes.len().max(text.bytes.len()) > FILE_MAX {
-            return Err(DocError::new(Place::NOWHERE, refusal(Phrase::GivenLong)));
+        if bytes.len().max(sink.bytes.len()) > FILE_MAX {
+            return Err(DocError::new(Place::NOWHERE, unsupported_message(Phrase::GivenLong)));
         }
-        decoder.feed(chunk, &mut text);
+        decoder.feed(chunk, &mut sink);
     }
-    decoder.finish(&mut text);
-    let message = match text.problem {
-        _ if text.bytes.len() > FILE_MAX => refusal(Phrase::GivenLong),
-        Some(Problem::Truncated) => refusal(Phrase::DecodeTruncated),
-        Some(Problem::Damaged) => refusal(Phrase::DecodeDamaged),
-        Some(Problem::Unsupported(message)) if text.bytes.is_empty() => message,
-        _ => return Ok(String::from_utf8(text.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()))),
+    decoder.finish(&mut sink);
+    let message = match sink.problem {
+        _ if sink.bytes.len() > FILE_MAX => unsupported_message(Phrase::GivenLong),
+        Some(Problem::Truncated) => unsupported_message(Phrase::DecodeTruncated),
+        Some(Problem::Damaged) => unsupported_message(Phrase::DecodeDamaged),
+        Some(Problem::Unsupported(message)) if sink.bytes.is_empty() => message,
+        _ => return Ok(String::from_utf8(sink.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()))),
     };
     Err(DocError::new(Place::NOWHERE, message))
 }
@@ -68,12 +68,12 @@ pub(in crate::input) fn to_utf8(bytes: &[u8]) -> String {
     if let Ok(text) = str::from_utf8(bytes) {
         return text.to_owned();
     }
-    let (mut multibyte_chars, mut invalid_bytes) = (0, 0);
+    let (mut multibyte_char_count, mut invalid_byte_count) = (0, 0);
     for chunk in bytes.utf8_chunks() {
-        multibyte_chars += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
-        invalid_bytes += chunk.invalid().len();
+        multibyte_char_count += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
+        invalid_byte_count += chunk.invalid().len();
     }
-    if multibyte_chars > invalid_bytes {
+    if multibyte_char_count > invalid_byte_count {
         return String::from_utf8_lossy(bytes).into_owned();
     }
     // Sample from near the first non-ASCII byte, because ASCII is the same in all candidate encodings.
@@ -95,14 +95,14 @@ mod tests {
 
     #[test]
     fn common_encodings_are_decoded() {
-        let utf16 = |to_bytes: fn(u16) -> [u8; 2]| TEXT.encode_utf16().flat_map(to_bytes).collect::<Vec<u8>>();
+        let encode_utf16 = |to_bytes: fn(u16) -> [u8; 2]| TEXT.encode_utf16().flat_map(to_bytes).collect::<Vec<u8>>();
         for (label, bytes) in [
             ("UTF-8", TEXT.into()),
             ("UTF-8 with a mark", ["\u{feff}", TEXT].concat().into()),
-            ("UTF-16, as PowerShell", [vec![0xff, 0xfe], utf16(u16::to_le_bytes)].concat()),
-            ("UTF-16, the other way", [vec![0xfe, 0xff], utf16(u16::to_be_bytes)].concat()),
-            ("UTF-16 without a mark", utf16(u16::to_le_bytes)),
-            ("and that", utf16(u16::to_be_bytes)),
+            ("UTF-16, as PowerShell", [vec![0xff, 0xfe], encode_utf16(u16::to_le_bytes)].concat()),
+            ("UTF-16, the other way", [vec![0xfe, 0xff], encode_utf16(u16::to_be_bytes)].concat()),
+            ("UTF-16 without a mark", encode_utf16(u16::to_le_bytes)),
+            ("and that", encode_utf16(u16::to_be_bytes)),
             ("Windows-1252", WINDOWS_1252.encode(TEXT).0.into_owned()),
         ] {
             assert_eq!(decode(&bytes).as_deref(), Ok(TEXT), "{label}");
@@ -110,8 +110,8 @@ mod tests {
         let title = "title 主节点宕机\nmonitors 3\n";
         assert_eq!(decode(&GBK.encode(title).0).as_deref(), Ok(title));
         // A log with a few corrupt bytes is still read as UTF-8.
-        let damaged = [TEXT.as_bytes(), b"\xff\0\0\0"].concat();
-        assert_eq!(decode(&damaged), Ok([TEXT, "\u{fffd}"].concat()));
+        let damaged_bytes = [TEXT.as_bytes(), b"\xff\0\0\0"].concat();
+        assert_eq!(decode(&damaged_bytes), Ok([TEXT, "\u{fffd}"].concat()));
     }
 
     #[test]
@@ -125,7 +125,7 @@ mod tests {
             (&monmap, Phrase::GivenMonmap),
             (&[0; 100], Phrase::GivenBinary),
         ] {
-            assert_eq!(decode(bytes), Err(DocError::new(Place::NOWHERE, refusal(phrase))), "{phrase:?}");
+            assert_eq!(decode(bytes), Err(DocError::new(Place::NOWHERE, unsupported_message(phrase))), "{phrase:?}");
         }
         assert!(decode(b"BM stands for big map\n").is_ok());
     }

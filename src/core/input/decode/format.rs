@@ -39,25 +39,27 @@ pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
         return Format::Text(Some(encoding).filter(|encoding| *encoding != UTF_8));
     }
     if is_complete && is_monmap(head) {
-        return Format::Unsupported(refusal(Phrase::GivenMonmap));
+        return Format::Unsupported(unsupported_message(Phrase::GivenMonmap));
     }
     if let Some(message) = describe_binary_format(head) {
         return Format::Unsupported(message);
     }
-    if let Some(encoding) = utf16_without_bom(head) {
+    if let Some(encoding) = detect_utf16_without_bom(head) {
         return Format::Text(Some(encoding));
     }
     // Count consecutive zeros as one byte: a power cut or logrotate's `copytruncate` can leave many in a text log.
-    let bytes = || head.chunk_by(|byte, next| *byte == 0 && *next == 0).map(|run| run[0]);
-    let is_zero_filled_start = !is_complete && head.first() == Some(&0) && bytes().count() < 8;
-    if !is_zero_filled_start && bytes().filter(|byte| is_binary_control(*byte)).count() > bytes().count() / 8 {
-        return Format::Unsupported(refusal(Phrase::GivenBinary));
+    let collapsed_bytes = || head.chunk_by(|byte, next| *byte == 0 && *next == 0).map(|run| run[0]);
+    let is_zero_filled_start = !is_complete && head.first() == Some(&0) && collapsed_bytes().count() < 8;
+    if !is_zero_filled_start
+        && collapsed_bytes().filter(|byte| is_binary_control(*byte)).count() > collapsed_bytes().count() / 8
+    {
+        return Format::Unsupported(unsupported_message(Phrase::GivenBinary));
     }
     Format::Text(None)
 }
 
 /// Builds the error for an unsupported file: what the file is, and what to provide instead.
-pub(super) fn refusal(description: Phrase) -> Said {
+pub(super) fn unsupported_message(description: Phrase) -> Said {
     Phrase::GivenThen.with("what", description).with("instead", Phrase::GivenInstead)
 }
 
@@ -69,22 +71,26 @@ const fn is_binary_control(byte: u8) -> bool {
 
 fn describe_binary_format(head: &[u8]) -> Option<Said> {
     let file_type = infer::get(head)?;
-    let contains = |word: &[u8]| memmem::find(head, word).is_some();
+    let head_contains = |needle: &[u8]| memmem::find(head, needle).is_some();
     let message = match (file_type.matcher_type(), file_type.mime_type()) {
-        (_, "application/pdf") => return Some(refusal(Phrase::GivenPdf)),
-        (_, "application/rtf") => return Some(refusal(Phrase::GivenDocument)),
+        (_, "application/pdf") => return Some(unsupported_message(Phrase::GivenPdf)),
+        (_, "application/rtf") => return Some(unsupported_message(Phrase::GivenDocument)),
         (MatcherType::Text, _) => return None,
-        (MatcherType::Image, _) => refusal(Phrase::GivenPicture),
-        (MatcherType::Doc | MatcherType::Book, _) => refusal(Phrase::GivenDocument),
+        (MatcherType::Image, _) => unsupported_message(Phrase::GivenPicture),
+        (MatcherType::Doc | MatcherType::Book, _) => unsupported_message(Phrase::GivenDocument),
         // Look for Word and Excel folder names, because Office documents are also detected as ZIP files.
-        (_, "application/zip") if contains(b"word/") || contains(b"xl/") => refusal(Phrase::GivenDocument),
-        (MatcherType::Archive, mime) => match UNSUPPORTED_ARCHIVES.iter().find(|(known, ..)| *known == mime) {
-            Some((_, format, command)) => Phrase::GivenThen
-                .with("what", Phrase::DecodeArchive.with("format", *format))
-                .with("instead", Phrase::DecodeUnpack.with("command", *command)),
-            None => refusal(Phrase::GivenPacked),
-        },
-        _ => refusal(Phrase::GivenBinary),
+        (_, "application/zip") if head_contains(b"word/") || head_contains(b"xl/") => {
+            unsupported_message(Phrase::GivenDocument)
+        }
+        (MatcherType::Archive, mime) => {
+            match UNSUPPORTED_ARCHIVES.iter().find(|(known_mime, ..)| *known_mime == mime) {
+                Some((_, format, command)) => Phrase::GivenThen
+                    .with("what", Phrase::DecodeArchive.with("format", *format))
+                    .with("instead", Phrase::DecodeUnpack.with("command", *command)),
+                None => unsupported_message(Phrase::GivenPacked),
+            }
+        }
+        _ => unsupported_message(Phrase::GivenBinary),
     };
     // Also require a control character, because some signatures are just two letters that could start a text.
     head.iter().any(|byte| is_binary_control(*byte)).then_some(message)
@@ -93,13 +99,16 @@ fn describe_binary_format(head: &[u8]) -> Option<Said> {
 /// Whether `bytes` is a binary monmap from `ceph mon getmap`. Its header has the encoding version, the oldest
 /// compatible version, and the length of the rest.
 fn is_monmap(bytes: &[u8]) -> bool {
-    let [version @ 3..=30, compat, length @ ..] = bytes else { return false };
+    let [version @ 3..=30, compat_version, length @ ..] = bytes else { return false };
     let Some((length, rest)) = length.split_first_chunk() else { return false };
-    compat <= version && *compat > 0 && u32::from_le_bytes(*length) as usize == rest.len() && rest.len() > 16
+    compat_version <= version
+        && *compat_version > 0
+        && u32::from_le_bytes(*length) as usize == rest.len()
+        && rest.len() > 16
 }
 
 /// Detects UTF-16 without a byte order mark: every other byte of ASCII text is then zero.
-fn utf16_without_bom(head: &[u8]) -> Option<&'static Encoding> {
+fn detect_utf16_without_bom(head: &[u8]) -> Option<&'static Encoding> {
     let (pairs, _) = head.as_chunks::<2>();
     let is_mostly_ascii = |high_byte_index: usize| {
         let is_ascii = |pair: &&[u8; 2]| pair[high_byte_index] == 0 && !is_binary_control(pair[1 - high_byte_index]);

@@ -9,7 +9,7 @@ use super::Sink;
 
 /// A record of `ceph log last -f json`.
 #[derive(Deserialize)]
-struct ClusterRecord {
+struct ClusterLogRecord {
     stamp: String,
     name: String,
     rank: String,
@@ -21,7 +21,7 @@ struct ClusterRecord {
 
 /// If `line` holds JSON log records, passes them to `sink` as plain-text lines. Returns whether it did.
 #[inline]
-pub(super) fn convert(line: &[u8], sink: &mut impl Sink) -> bool {
+pub(super) fn try_emit_as_text(line: &[u8], sink: &mut impl Sink) -> bool {
     matches!(line, [b'{' | b'[', ..]) && convert_records(line, sink)
 }
 
@@ -45,8 +45,8 @@ fn convert_journal_record(line: &[u8]) -> Option<String> {
     memmem::find(line, b"\"__REALTIME_TIMESTAMP\"")?;
     let record: Value = serde_json::from_slice(line).ok()?;
     let first_field = |names: &[&str]| names.iter().find_map(|name| field_text(record.get(name)?));
-    let micros = first_field(&["_SOURCE_REALTIME_TIMESTAMP", "__REALTIME_TIMESTAMP"])?.parse().ok()?;
-    let time = format!("{:.6}", Timestamp::from_microsecond(micros).ok()?).replace('Z', "+00:00");
+    let timestamp_us = first_field(&["_SOURCE_REALTIME_TIMESTAMP", "__REALTIME_TIMESTAMP"])?.parse().ok()?;
+    let time = format!("{:.6}", Timestamp::from_microsecond(timestamp_us).ok()?).replace('Z', "+00:00");
     let host = first_field(&["_HOSTNAME"]).unwrap_or_else(|| "localhost".to_owned());
     let program = first_field(&["SYSLOG_IDENTIFIER", "_COMM"]).unwrap_or_else(|| "unknown".to_owned());
     let pid = first_field(&["_PID", "SYSLOG_PID"]).map(|pid| format!("[{pid}]")).unwrap_or_default();
@@ -68,9 +68,9 @@ fn field_text(value: &Value) -> Option<String> {
 }
 
 fn convert_cluster_records(line: &[u8]) -> Option<String> {
-    let records: Vec<ClusterRecord> = serde_json::from_slice(line).ok()?;
-    let format = |ClusterRecord { stamp, name, rank, seq, channel, priority, message }| {
+    let records: Vec<ClusterLogRecord> = serde_json::from_slice(line).ok()?;
+    let format_record = |ClusterLogRecord { stamp, name, rank, seq, channel, priority, message }| {
         format!("{stamp} {name} ({rank}) {seq} : {channel} {priority} {message}")
     };
-    Some(records.into_iter().map(format).collect::<Vec<_>>().join("\n"))
+    Some(records.into_iter().map(format_record).collect::<Vec<_>>().join("\n"))
 }

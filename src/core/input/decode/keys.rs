@@ -8,9 +8,9 @@ use std::ops::Range;
 
 use memchr::memchr3_iter;
 
-const MASK: &[u8] = b"KEY_REDACTED";
+const REDACTION_TEXT: &[u8] = b"KEY_REDACTED";
 /// Text that always introduces a secret key, even a malformed one, as `(label, separator, bytes that end the key)`.
-const LABELS: [(&str, &str, &[u8]); 5] = [
+const KEY_LABELS: [(&str, &str, &[u8]); 5] = [
     ("type=key", " val=", b":"),
     ("decode key", " '", b"'"),
     ("-key", "=", b" "),
@@ -27,20 +27,22 @@ pub(in crate::input) fn contains_key(text: &[u8]) -> bool {
 }
 
 pub(in crate::input) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
-    let (mut masked, mut end) = (Vec::new(), 0);
-    while let Some(key) = find_key(text, end) {
-        masked.extend(&text[end..key.start.max(end)]);
-        masked.extend(MASK);
-        end = key.end;
+    let (mut masked_text, mut last_key_end) = (Vec::new(), 0);
+    while let Some(key_range) = find_key(text, last_key_end) {
+        masked_text.extend(&text[last_key_end..key_range.start.max(last_key_end)]);
+        masked_text.extend(REDACTION_TEXT);
+        last_key_end = key_range.end;
     }
-    if end == 0 { text.into() } else { [&masked, &text[end..]].concat().into() }
+    if last_key_end == 0 { text.into() } else { [&masked_text, &text[last_key_end..]].concat().into() }
 }
 
-fn find_key(text: &[u8], from: usize) -> Option<Range<usize>> {
-    memchr3_iter(b'A', b'y', b'=', &text[from..]).map(|offset| from + offset).find_map(|offset| match text[offset] {
-        b'A' => match_prefix(text, offset).or_else(|| match_length_field(text, offset)),
-        b'y' => match_label(text, offset + 1),
-        _ => match_padding(text, offset),
+fn find_key(text: &[u8], start_offset: usize) -> Option<Range<usize>> {
+    memchr3_iter(b'A', b'y', b'=', &text[start_offset..]).map(|offset| start_offset + offset).find_map(|offset| {
+        match text[offset] {
+            b'A' => match_prefix(text, offset).or_else(|| match_length_field(text, offset)),
+            b'y' => match_label(text, offset + 1),
+            _ => match_padding(text, offset),
+        }
     })
 }
 
@@ -51,15 +53,16 @@ fn match_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     if !has_exact_prefix && !rest.starts_with(b"AQ") || before.last().is_some_and(u8::is_ascii_alphanumeric) {
         return None;
     }
-    let length = rest.iter().take(MAX_KEY_CHARS).take_while(|byte| is_base64(**byte)).count();
-    let alphanumeric_len = rest[..length].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
-    let mut words = before[start.saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
-    let is_labeled = words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
+    let base64_len = rest.iter().take(MAX_KEY_CHARS).take_while(|byte| is_base64(**byte)).count();
+    let alphanumeric_len = rest[..base64_len].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
+    let mut preceding_words = before[start.saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
+    let is_labeled =
+        preceding_words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
     // Host names and paths can begin like a key, so mask a short match only after "key" or "secret". A match that short
     // cannot include the secret.
     let is_long =
-        if has_exact_prefix { length } else { alphanumeric_len } >= HEADER_CHARS || length >= 2 * HEADER_CHARS;
-    (is_long || is_labeled && length > 3).then(|| start..end_of_key(text, start))
+        if has_exact_prefix { base64_len } else { alphanumeric_len } >= HEADER_CHARS || base64_len >= 2 * HEADER_CHARS;
+    (is_long || is_labeled && base64_len > 3).then(|| start..end_of_key(text, start))
 }
 
 /// Finds a key by the last field of its header, the secret's length (16 or 32). This works even if the key's start is
@@ -75,18 +78,18 @@ fn match_length_field(text: &[u8], offset: usize) -> Option<Range<usize>> {
 }
 
 /// Returns the end of the key, including padding, URL-safe base64, and characters escaped for JSON or a URL.
-fn end_of_key(text: &[u8], from: usize) -> usize {
+fn end_of_key(text: &[u8], start_offset: usize) -> usize {
     let is_key_char_at = |offset: &usize| {
         is_base64(text[*offset]) || matches!(text[*offset..], [b'%' | b'-' | b'_', ..] | [b'\\', b'/' | b'u', ..])
     };
-    let end = from + (from..text.len()).take(MAX_KEY_CHARS).take_while(is_key_char_at).count();
+    let end = start_offset + (start_offset..text.len()).take(MAX_KEY_CHARS).take_while(is_key_char_at).count();
     end + text[end..].iter().take_while(|byte| **byte == b'=').count()
 }
 
 /// Returns the range of a key that follows a label, such as `--key`, which ends at `offset`.
 fn match_label(text: &[u8], offset: usize) -> Option<Range<usize>> {
     let (before, after) = text.split_at(offset);
-    let (_, separator, terminators) = LABELS
+    let (_, separator, terminators) = KEY_LABELS
         .iter()
         .find(|(label, separator, _)| before.ends_with(label.as_bytes()) && after.starts_with(separator.as_bytes()))?;
     let start = offset + separator.len();
@@ -97,21 +100,21 @@ fn match_label(text: &[u8], offset: usize) -> Option<Range<usize>> {
 /// Finds the tail of a key by its `=` padding at `offset`. This catches keys that were line-wrapped or lost their
 /// start.
 fn match_padding(text: &[u8], offset: usize) -> Option<Range<usize>> {
-    const MIN_CHARS: usize = 8;
+    const MIN_FRAGMENT_CHARS: usize = 8;
     let end = if text[offset..].starts_with(b"==") { offset + 2 } else { offset + 1 };
     if text.get(end).is_some_and(|next| !next.is_ascii_whitespace() && !b":;,.'\")]<\\".contains(next)) {
         return None;
     }
-    let length = text[..offset].iter().rev().take(MAX_KEY_CHARS).take_while(|byte| is_base64(**byte)).count();
+    let base64_len = text[..offset].iter().rev().take(MAX_KEY_CHARS).take_while(|byte| is_base64(**byte)).count();
     let byte_before_indent =
-        text[..offset - length].iter().rev().take(MAX_KEY_CHARS).find(|byte| !b"> \t".contains(byte));
+        text[..offset - base64_len].iter().rev().take(MAX_KEY_CHARS).find(|byte| !b"> \t".contains(byte));
     let starts_line = byte_before_indent.is_none_or(|byte| b"\r\n".contains(byte));
-    let has_capital = text[offset - length..offset].iter().any(u8::is_ascii_uppercase);
+    let has_capital = text[offset - base64_len..offset].iter().any(u8::is_ascii_uppercase);
     let is_key = match end - offset {
-        2 => length >= MIN_CHARS || starts_line && length > 0,
-        _ => length >= MIN_CHARS && starts_line && has_capital,
+        2 => base64_len >= MIN_FRAGMENT_CHARS || starts_line && base64_len > 0,
+        _ => base64_len >= MIN_FRAGMENT_CHARS && starts_line && has_capital,
     };
-    is_key.then_some(offset - length..end)
+    is_key.then_some(offset - base64_len..end)
 }
 
 const fn is_base64(byte: u8) -> bool {

@@ -15,9 +15,9 @@ pub(super) struct LineSplitter {
     partial_line: Vec<u8>,
     /// The number of consecutive `\r` bytes just read. If `\n` follows, they form a single line break. Otherwise each
     /// is a line break.
-    carriage_returns: usize,
+    carriage_return_count: usize,
     /// The number of bytes read if all were zero, or `None` after the first nonzero byte.
-    leading_zeros: Option<usize>,
+    all_zero_len: Option<usize>,
 }
 
 impl LineSplitter {
@@ -25,32 +25,32 @@ impl LineSplitter {
         Self {
             utf16_decoder: utf16_encoding.map(Encoding::new_decoder),
             partial_line: Vec::new(),
-            carriage_returns: 0,
-            leading_zeros: Some(0),
+            carriage_return_count: 0,
+            all_zero_len: Some(0),
         }
     }
 
-    pub(super) const fn leading_zeros(&self) -> Option<usize> {
-        self.leading_zeros
+    pub(super) const fn all_zero_len(&self) -> Option<usize> {
+        self.all_zero_len
     }
 
     pub(super) fn feed(&mut self, chunk: &[u8], sink: &mut impl Sink) {
         // Process 32 KiB at a time, so that the data stays in the CPU cache while it is scanned several times.
         for piece in chunk.chunks(32 << 10) {
-            if let Some(zeros) = self.leading_zeros {
-                self.leading_zeros = piece.iter().all(|byte| *byte == 0).then(|| zeros.saturating_add(piece.len()));
+            if let Some(zero_count) = self.all_zero_len {
+                self.all_zero_len = piece.iter().all(|byte| *byte == 0).then(|| zero_count.saturating_add(piece.len()));
             }
             let text = self.transcode(piece, false);
-            self.split(&text, sink);
+            self.split_lines(&text, sink);
         }
     }
 
     pub(super) fn finish(mut self, sink: &mut impl Sink) {
         let text = self.transcode(&[], true);
-        self.split(&text, sink);
-        let line = clean(&self.partial_line);
+        self.split_lines(&text, sink);
+        let line = normalize_line(&self.partial_line);
         let line = mask_keys(&line, sink);
-        if !line.is_empty() && !json_records::convert(&line, sink) {
+        if !line.is_empty() && !json_records::try_emit_as_text(&line, sink) {
             sink.unterminated_line(&line);
         }
     }
@@ -63,15 +63,15 @@ impl LineSplitter {
         text.into_bytes().into()
     }
 
-    fn split(&mut self, mut text: &[u8], sink: &mut impl Sink) {
-        let is_plain = is_clean_ascii(text);
-        while let Some(first) = text.first() {
-            if self.carriage_returns > 0 {
-                match first {
-                    b'\r' => self.carriage_returns = self.carriage_returns.saturating_add(1),
-                    b'\n' => self.carriage_returns = 0,
+    fn split_lines(&mut self, mut text: &[u8], sink: &mut impl Sink) {
+        let can_skip_cleanup = is_clean_ascii(text);
+        while let Some(first_byte) = text.first() {
+            if self.carriage_return_count > 0 {
+                match first_byte {
+                    b'\r' => self.carriage_return_count = self.carriage_return_count.saturating_add(1),
+                    b'\n' => self.carriage_return_count = 0,
                     _ => {
-                        (1..std::mem::take(&mut self.carriage_returns)).for_each(|_| sink.line(b""));
+                        (1..std::mem::take(&mut self.carriage_return_count)).for_each(|_| sink.line(b""));
                         continue;
                     }
                 }
@@ -85,14 +85,14 @@ impl LineSplitter {
                 text = &rest[rest.iter().take_while(|byte| **byte == 0).count()..];
                 continue;
             }
-            if is_plain && self.partial_line.is_empty() {
-                emit(line, sink);
+            if can_skip_cleanup && self.partial_line.is_empty() {
+                emit_line(line, sink);
             } else {
                 self.append(line);
-                emit(&mask_keys(&clean(&self.partial_line), sink), sink);
+                emit_line(&mask_keys(&normalize_line(&self.partial_line), sink), sink);
                 self.partial_line.clear();
             }
-            self.carriage_returns = usize::from(rest[0] == b'\r');
+            self.carriage_return_count = usize::from(rest[0] == b'\r');
             text = &rest[1..];
         }
     }
@@ -103,8 +103,8 @@ impl LineSplitter {
     }
 }
 
-fn emit(line: &[u8], sink: &mut impl Sink) {
-    if !json_records::convert(line, sink) {
+fn emit_line(line: &[u8], sink: &mut impl Sink) {
+    if !json_records::try_emit_as_text(line, sink) {
         sink.line(line);
     }
 }
@@ -122,9 +122,9 @@ pub(super) fn mask_keys<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8
 }
 
 /// Removes colors and a byte order mark, and replaces non-breaking spaces.
-fn clean(line: &[u8]) -> Cow<'_, [u8]> {
+fn normalize_line(line: &[u8]) -> Cow<'_, [u8]> {
     let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
-    let line = if memchr(ESCAPE, line).is_some() { colors::strip(line).into() } else { Cow::Borrowed(line) };
+    let line = if memchr(ESCAPE, line).is_some() { colors::strip_escapes(line).into() } else { Cow::Borrowed(line) };
     match str::from_utf8(&line) {
         // Replace only in valid UTF-8: in a legacy encoding, the bytes of a non-breaking space can be a letter.
         Ok(text) if text.contains('\u{a0}') => text.replace('\u{a0}', " ").into_bytes().into(),

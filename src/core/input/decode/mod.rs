@@ -14,10 +14,10 @@ mod lines;
 pub(super) mod quoted_printable;
 pub(super) mod whitespace;
 
-use archive::Archive;
+use archive::TarDecoder;
 pub(super) use colors::strip_colors;
 use format::Format;
-use gzip::Gzip;
+use gzip::GzipDecoder;
 use lines::LineSplitter;
 
 use crate::text::{Phrase, Said, Strings};
@@ -54,7 +54,7 @@ pub(super) enum Problem {
 /// Decodes one input, in chunks of any size.
 pub(super) struct Decoder {
     name: String,
-    depth: u8,
+    nesting_depth: u8,
     state: DecoderState,
 }
 
@@ -62,8 +62,8 @@ enum DecoderState {
     /// Collecting enough bytes to detect the format.
     Detecting(Vec<u8>),
     Text(LineSplitter),
-    Gzip(Box<Gzip>, Box<Decoder>),
-    Archive(Box<Archive>),
+    Gzip(Box<GzipDecoder>, Box<Decoder>),
+    Archive(Box<TarDecoder>),
     Unsupported(Said),
 }
 
@@ -74,24 +74,24 @@ impl Decoder {
         Self::nested(name.to_owned(), 0)
     }
 
-    fn nested(name: String, depth: u8) -> Self {
-        Self { name, depth, state: DecoderState::Detecting(Vec::new()) }
+    fn nested(name: String, nesting_depth: u8) -> Self {
+        Self { name, nesting_depth, state: DecoderState::Detecting(Vec::new()) }
     }
 
     pub(super) fn feed(&mut self, chunk: &[u8], sink: &mut impl Sink) {
-        if self.is_refused() {
+        if self.is_unsupported() {
             return;
         }
         match &mut self.state {
             DecoderState::Detecting(head) => {
-                let (start, rest) = chunk.split_at(chunk.len().min(format::HEAD_BYTES - head.len()));
-                head.extend(start);
+                let (prefix, rest) = chunk.split_at(chunk.len().min(format::HEAD_BYTES - head.len()));
+                head.extend(prefix);
                 if !rest.is_empty() {
-                    self.detect(false, sink);
+                    self.detect_format(false, sink);
                     self.feed(rest, sink);
                 }
             }
-            DecoderState::Text(lines) => lines.feed(chunk, sink),
+            DecoderState::Text(splitter) => splitter.feed(chunk, sink),
             DecoderState::Gzip(gzip, inner) => gzip.feed(chunk, &mut |data| inner.feed(data, sink)),
             DecoderState::Archive(archive) => archive.feed(chunk, sink),
             DecoderState::Unsupported(_) => {}
@@ -99,10 +99,10 @@ impl Decoder {
     }
 
     /// Whether the input has been identified as unsupported, so that any further chunks will be ignored.
-    pub(super) fn is_refused(&self) -> bool {
+    pub(super) fn is_unsupported(&self) -> bool {
         match &self.state {
-            DecoderState::Text(lines) => lines.leading_zeros() > Some(encoding::FILE_MAX),
-            DecoderState::Gzip(_, inner) => inner.is_refused(),
+            DecoderState::Text(splitter) => splitter.all_zero_len() > Some(encoding::FILE_MAX),
+            DecoderState::Gzip(_, inner) => inner.is_unsupported(),
             DecoderState::Unsupported(_) => true,
             DecoderState::Detecting(_) | DecoderState::Archive(_) => false,
         }
@@ -112,17 +112,17 @@ impl Decoder {
         self.close(None, sink);
     }
 
-    fn detect(&mut self, is_complete: bool, sink: &mut impl Sink) {
+    fn detect_format(&mut self, is_complete: bool, sink: &mut impl Sink) {
         let DecoderState::Detecting(head) = &mut self.state else { return };
         let head = std::mem::take(head);
         self.state = match format::detect(&head, is_complete) {
-            Format::Gzip | Format::Tar if self.depth >= MAX_NESTING => {
-                DecoderState::Unsupported(format::refusal(Phrase::GivenPacked))
+            Format::Gzip | Format::Tar if self.nesting_depth >= MAX_NESTING => {
+                DecoderState::Unsupported(format::unsupported_message(Phrase::GivenPacked))
             }
             Format::Gzip => {
-                DecoderState::Gzip(Box::default(), Box::new(Self::nested(self.name.clone(), self.depth + 1)))
+                DecoderState::Gzip(Box::default(), Box::new(Self::nested(self.name.clone(), self.nesting_depth + 1)))
             }
-            Format::Tar => DecoderState::Archive(Box::new(Archive::new(self.name.clone(), self.depth + 1))),
+            Format::Tar => DecoderState::Archive(Box::new(TarDecoder::new(self.name.clone(), self.nesting_depth + 1))),
             Format::Text(utf16_encoding) => {
                 sink.begin(&self.name);
                 DecoderState::Text(LineSplitter::new(utf16_encoding))
@@ -135,21 +135,22 @@ impl Decoder {
     /// Flushes the remaining input and ends the file. `container_problem` is any error in the enclosing archive or gzip
     /// stream.
     fn close(mut self, container_problem: Option<Problem>, sink: &mut impl Sink) {
-        self.detect(true, sink);
+        self.detect_format(true, sink);
         let problem = match self.state {
             DecoderState::Detecting(_) => None,
-            DecoderState::Text(lines) if lines.leading_zeros() > Some(0) => {
-                return sink
-                    .end(container_problem.or(Some(Problem::Unsupported(format::refusal(Strings::DecodeZeros)))));
+            DecoderState::Text(splitter) if splitter.all_zero_len() > Some(0) => {
+                return sink.end(
+                    container_problem.or(Some(Problem::Unsupported(format::unsupported_message(Strings::DecodeZeros)))),
+                );
             }
-            DecoderState::Text(lines) => {
-                lines.finish(sink);
+            DecoderState::Text(splitter) => {
+                splitter.finish(sink);
                 return sink.end(container_problem);
             }
             DecoderState::Gzip(gzip, mut inner) => {
                 let problem = gzip.finish(&mut |data| inner.feed(data, sink));
                 // Reading stops early for an unsupported file, so do not report it as truncated.
-                let problem = problem.filter(|problem| *problem != Problem::Truncated || !inner.is_refused());
+                let problem = problem.filter(|problem| *problem != Problem::Truncated || !inner.is_unsupported());
                 return inner.close(container_problem.or(problem), sink);
             }
             DecoderState::Archive(archive) => archive.finish(container_problem, sink),

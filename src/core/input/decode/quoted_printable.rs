@@ -5,17 +5,17 @@ pub(in crate::input) fn is_encoded(text: &str) -> bool {
     // Do not mistake the `=20` in an IP address such as `a=203.0.113.1` for an encoded space.
     let is_address =
         |rest: &str| rest.split('.').take(3).filter(|octet| octet.replace('\n', "").parse::<u8>().is_ok()).count() == 3;
-    let has_code = |code: &str| {
-        text.match_indices(code)
+    let contains_marker = |marker: &str| {
+        text.match_indices(marker)
             .any(|(offset, _)| !is_address(&text[offset + 1..].chars().take(24).collect::<String>()))
     };
-    text.contains("=\n") && ["=22", "=20", "quoted-printable"].into_iter().any(has_code) || text.contains("=3D")
+    text.contains("=\n") && ["=22", "=20", "quoted-printable"].into_iter().any(contains_marker) || text.contains("=3D")
 }
 
 /// Removes soft breaks, and decodes ASCII characters. Any other `=` is kept.
 pub(in crate::input) fn decode(text: &str) -> String {
-    let joined = text.replace("=\r\n", "").replace("=\n", "");
-    let mut parts = joined.split('=');
+    let unwrapped_text = text.replace("=\r\n", "").replace("=\n", "");
+    let mut parts = unwrapped_text.split('=');
     let mut out = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let code = part.get(..2).and_then(|code| u8::from_str_radix(code, 16).ok()).filter(u8::is_ascii);

@@ -12,9 +12,9 @@ use crate::text::Lang;
 
 /// A sink that records each file it receives as `<name>line|line|problem;`.
 #[derive(Default)]
-struct Transcript(String);
+struct RecordingSink(String);
 
-impl Sink for Transcript {
+impl Sink for RecordingSink {
     fn begin(&mut self, name: &str) {
         self.0 += &format!("<{name}>");
     }
@@ -33,7 +33,7 @@ impl Sink for Transcript {
 }
 
 fn decode_in_chunks(bytes: &[u8], chunk_size: usize) -> String {
-    let mut sink = Transcript::default();
+    let mut sink = RecordingSink::default();
     let mut decoder = Decoder::new("f", &mut sink);
     bytes.chunks(chunk_size).for_each(|chunk| decoder.feed(chunk, &mut sink));
     decoder.finish(&mut sink);
@@ -41,12 +41,12 @@ fn decode_in_chunks(bytes: &[u8], chunk_size: usize) -> String {
 }
 
 /// Decodes `bytes`, and checks that the chunk size makes no difference.
-fn transcript(bytes: &[u8]) -> String {
-    let unchunked = decode_in_chunks(bytes, usize::MAX);
+fn decode_checked(bytes: &[u8]) -> String {
+    let unchunked_output = decode_in_chunks(bytes, usize::MAX);
     for chunk_size in [1, 7, 512, 9_973] {
-        assert!(decode_in_chunks(bytes, chunk_size) == unchunked, "chunks of {chunk_size}");
+        assert!(decode_in_chunks(bytes, chunk_size) == unchunked_output, "chunks of {chunk_size}");
     }
-    unchunked
+    unchunked_output
 }
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
@@ -74,10 +74,10 @@ fn long_text() -> String {
 #[test]
 fn line_breaks_spaces_and_colors_are_normalized() {
     let text = "\u{feff}one\r\n\ntwo\u{a0}2\rthree\r\rfour\r\r\n\x1b[1mfi\0\0ve\x1b[m";
-    assert_eq!(transcript(text.as_bytes()), "<f>one||two 2|three||four|five|;");
-    let long = long_text();
-    let expected = format!("<f>{}one||two 2|three||four|five|;", long.replace('\n', "|"));
-    assert!(transcript((long + text).as_bytes()) == expected);
+    assert_eq!(decode_checked(text.as_bytes()), "<f>one||two 2|three||four|five|;");
+    let long_prefix = long_text();
+    let expected = format!("<f>{}one||two 2|three||four|five|;", long_prefix.replace('\n', "|"));
+    assert!(decode_checked((long_prefix + text).as_bytes()) == expected);
 }
 
 #[test]
@@ -85,21 +85,21 @@ fn utf16_is_transcoded() {
     let text = long_text() + "主 😀\r\n";
     for (bom, to_bytes) in [("", u16::to_le_bytes as fn(_) -> _), ("\u{feff}", u16::to_be_bytes)] {
         let bytes: Vec<u8> = [bom, &text].concat().encode_utf16().flat_map(to_bytes).collect();
-        assert!(transcript(&bytes) == transcript(text.as_bytes()));
-        assert!(transcript(&gzip(&bytes)) == transcript(text.as_bytes()));
+        assert!(decode_checked(&bytes) == decode_checked(text.as_bytes()));
+        assert!(decode_checked(&gzip(&bytes)) == decode_checked(text.as_bytes()));
     }
 }
 
 #[test]
 fn empty_files_have_no_lines_and_no_problem() {
-    assert_eq!(transcript(b""), "<f>;");
-    assert_eq!(transcript(&gzip(b"")), "<f>;");
+    assert_eq!(decode_checked(b""), "<f>;");
+    assert_eq!(decode_checked(&gzip(b"")), "<f>;");
 }
 
 #[test]
 fn leading_zero_bytes_are_skipped() {
     for zero_count in [600, 20_000] {
-        assert_eq!(transcript(&[&vec![0; zero_count][..], b"the first line\n"].concat()), "<f>the first line|;");
+        assert_eq!(decode_checked(&[&vec![0; zero_count][..], b"the first line\n"].concat()), "<f>the first line|;");
     }
 }
 
@@ -113,7 +113,7 @@ fn long_lines_are_kept_up_to_the_limit() {
 #[test]
 fn gzip_members_and_padding_are_read() {
     let bytes = [gzip(b"one\ntw"), vec![0; 3], gzip(b"o\n"), vec![0; 10_000]].concat();
-    assert_eq!(transcript(&bytes), "<f>one|two|;");
+    assert_eq!(decode_checked(&bytes), "<f>one|two|;");
     assert_eq!(decode(&bytes).as_deref(), Ok("one\ntwo\n"));
 }
 
@@ -121,15 +121,15 @@ fn gzip_members_and_padding_are_read() {
 fn gzip_damage_is_reported() {
     let (text, short_gzip) = (long_text(), gzip(b"one\ntwo\n"));
     for length in 2..short_gzip.len() {
-        assert!(transcript(&short_gzip[..length]).ends_with("Truncated;"), "{length}");
+        assert!(decode_checked(&short_gzip[..length]).ends_with("Truncated;"), "{length}");
     }
     let mut bytes = gzip(text.as_bytes());
-    let half = transcript(&bytes[..bytes.len() / 2]);
-    assert!(half.ends_with("Truncated;") && half.len() > text.len() / 3);
+    let truncated_output = decode_checked(&bytes[..bytes.len() / 2]);
+    assert!(truncated_output.ends_with("Truncated;") && truncated_output.len() > text.len() / 3);
     let checksum_offset = bytes.len() - 8;
     bytes[checksum_offset] ^= 1;
-    assert!(transcript(&bytes).ends_with("|Damaged;") && decode(&bytes).is_err());
-    assert!(transcript(&[bytes, short_gzip].concat()).ends_with("|Damaged;"));
+    assert!(decode_checked(&bytes).ends_with("|Damaged;") && decode(&bytes).is_err());
+    assert!(decode_checked(&[bytes, short_gzip].concat()).ends_with("|Damaged;"));
 }
 
 #[test]
@@ -137,12 +137,12 @@ fn archives_yield_their_files() {
     let long_path = format!("{}/b.log.gz", "d".repeat(150));
     let bytes = tar(&[("log/", b""), ("log/a.log", b"one\ntwo"), ("empty", b""), (&long_path, &gzip(b"three\n"))]);
     let expected = format!("<f/log/a.log>one|two|;<f/empty>;<f/{long_path}>three|;");
-    assert_eq!(transcript(&bytes), expected);
-    assert_eq!(transcript(&gzip(&bytes)), expected);
-    assert_eq!(transcript(&bytes[..1_024 + 5]), "<f/log/a.log>one|t|Truncated;<f>Truncated;");
-    let mut damaged = bytes;
-    damaged[1_536] ^= 1;
-    assert_eq!(transcript(&damaged), "<f/log/a.log>one|two|;<f>Damaged;");
+    assert_eq!(decode_checked(&bytes), expected);
+    assert_eq!(decode_checked(&gzip(&bytes)), expected);
+    assert_eq!(decode_checked(&bytes[..1_024 + 5]), "<f/log/a.log>one|t|Truncated;<f>Truncated;");
+    let mut damaged_bytes = bytes;
+    damaged_bytes[1_536] ^= 1;
+    assert_eq!(decode_checked(&damaged_bytes), "<f/log/a.log>one|two|;<f>Damaged;");
 }
 
 #[test]
@@ -150,18 +150,18 @@ fn pax_attributes_name_the_next_file() {
     let mut builder = Builder::new(Vec::new());
     builder.append_pax_extensions([("path", &b"./long/\x1bname"[..])]).expect("memory");
     let bytes = [builder.get_ref().clone(), tar(&[("short", b"one\n"), ("next", b"")])].concat();
-    assert_eq!(transcript(&bytes), "<f/long/?name>one|;<f/next>;");
+    assert_eq!(decode_checked(&bytes), "<f/long/?name>one|;<f/next>;");
 }
 
 #[test]
-fn nesting_is_bounded() {
-    let nested = |depth| (0..depth).fold(b"one\n".to_vec(), |bytes, _| gzip(&bytes));
-    assert_eq!(transcript(&nested(6)), "<f>one|;");
-    assert!(transcript(&nested(7)).contains("you must extract"));
+fn deeply_nested_gzip_is_rejected() {
+    let gzip_repeatedly = |depth| (0..depth).fold(b"one\n".to_vec(), |bytes, _| gzip(&bytes));
+    assert_eq!(decode_checked(&gzip_repeatedly(6)), "<f>one|;");
+    assert!(decode_checked(&gzip_repeatedly(7)).contains("you must extract"));
 }
 
 #[test]
-fn other_archives_name_the_command_that_unpacks_them() {
+fn unsupported_archive_errors_suggest_an_unpack_command() {
     for (signature, command) in [
         (&b"\x28\xb5\x2f\xfd"[..], "`zstd -d FILE`"),
         (b"\xfd7zXZ\0", "`xz -dk FILE`"),
@@ -169,7 +169,7 @@ fn other_archives_name_the_command_that_unpacks_them() {
         (b"PK\x03\x04", "`unzip FILE`"),
         (b"7z\xbc\xaf\x27\x1c", "`7z x FILE`"),
     ] {
-        let message = transcript(&[signature, &[1; 60]].concat());
+        let message = decode_checked(&[signature, &[1; 60]].concat());
         assert!(message.contains(command), "{message}");
     }
 }
@@ -194,6 +194,6 @@ fn json_log_records_become_lines() {
         ),
         (r#"[{"name":"a"}]"#.to_owned(), r#"[{"name":"a"}]"#),
     ] {
-        assert_eq!(transcript(json.as_bytes()), format!("<f>{line}|;"));
+        assert_eq!(decode_checked(json.as_bytes()), format!("<f>{line}|;"));
     }
 }

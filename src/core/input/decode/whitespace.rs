@@ -4,20 +4,20 @@
 pub(in crate::input) fn normalize(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(offset) = rest.find(|c: char| replacement(c).is_some()) {
+    while let Some(offset) = rest.find(|c: char| replacement_for(c).is_some()) {
         let (before, tail) = rest.split_at(offset);
         out.push_str(before);
         let c = tail.chars().next().unwrap_or_default();
         rest = &tail[c.len_utf8()..];
         // Treat CRLF as one line break.
         let is_crlf = c == '\r' && rest.starts_with('\n');
-        out.push_str(replacement(c).filter(|_| !is_crlf).unwrap_or_default());
+        out.push_str(replacement_for(c).filter(|_| !is_crlf).unwrap_or_default());
     }
     out.push_str(rest);
     out
 }
 
-const fn replacement(c: char) -> Option<&'static str> {
+const fn replacement_for(c: char) -> Option<&'static str> {
     match c {
         '\n' | ' '..='~' => None,
         '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => Some("\n"),

@@ -47,12 +47,12 @@ impl Crash {
         let logged_signal = text_after(line, "Caught signal (");
         let systemd_signal = text_after(line, "signal=").or_else(|| text_after(text_after(line, "status=")?, "/"));
         // `(core dumped)` follows the signal's description when a shell or a Go program reports a child's crash.
-        let core_dump_prefix =
+        let before_core_dumped =
             line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
         let is_signal_mentioned = |(description, signal_name): &&(&str, &str)| {
-            logged_signal.is_some_and(|it| it.starts_with(description))
-                || systemd_signal.is_some_and(|it| it.starts_with(&signal_name[3..]))
-                || core_dump_prefix.as_ref().is_some_and(|it| it.ends_with(&description.to_ascii_lowercase()))
+            logged_signal.is_some_and(|text| text.starts_with(description))
+                || systemd_signal.is_some_and(|text| text.starts_with(&signal_name[3..]))
+                || before_core_dumped.as_ref().is_some_and(|text| text.ends_with(&description.to_ascii_lowercase()))
         };
         SIGNALS
             .iter()
@@ -75,11 +75,11 @@ impl Crash {
             }
         };
         let function = signature.split_once('(')?.0.split('[').next()?.rsplit(' ').next()?;
-        let is_meaningful = (depth == 0 || function.contains("::"))
+        let may_identify_cause = (depth == 0 || function.contains("::"))
             && function.chars().all(|c| c.is_ascii_alphanumeric() || "_:~".contains(c))
             && function.starts_with(|c: char| c.is_ascii_alphabetic())
             && !RUNTIME_PREFIXES.iter().any(|prefix| function.starts_with(prefix));
-        is_meaningful.then(|| Self::Frame { depth, function: sanitize(function) })
+        may_identify_cause.then(|| Self::Frame { depth, function: sanitize(function) })
     }
 
     pub fn text(&self) -> &str {

@@ -4,7 +4,7 @@ use super::{leading_number, text_after};
 
 /// The part of the cluster or the kind of failure that a health check reports on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Topic {
+pub(crate) enum HealthTopic {
     /// All OSDs in a CRUSH bucket of this type are down.
     SiteDown(&'static str),
     /// The cluster is in degraded stretch mode, because one of its sites is down.
@@ -20,8 +20,8 @@ pub(crate) enum Topic {
     Unknown,
 }
 
-const SITE_TYPES: [&str; 7] = ["datacenter", "zone", "region", "room", "row", "rack", "chassis"];
-const MONITOR_CHECKS: [&str; 10] = [
+const SITE_BUCKET_TYPES: [&str; 7] = ["datacenter", "zone", "region", "room", "row", "rack", "chassis"];
+const MONITOR_CHECK_PHRASES: [&str; 10] = [
     "mons down",
     "out of quorum",
     "skew",
@@ -35,21 +35,21 @@ const MONITOR_CHECKS: [&str; 10] = [
 ];
 /// Keywords for each topic. The first matching row applies. `None` marks monitor checks, which are parsed as known log
 /// messages instead.
-const KEYWORDS: [(Option<Topic>, &[&str]); 7] = [
-    (Some(Topic::Authentication), &["insecure", "auth"]),
+const TOPIC_KEYWORDS: [(Option<HealthTopic>, &[&str]); 7] = [
+    (Some(HealthTopic::Authentication), &["insecure", "auth"]),
     (None, &["mon", "monitor", "skew", "partition"]),
-    (Some(Topic::FileSystems), &["mds", "filesystem", "fs", "client"]),
-    (Some(Topic::Osds), &["osd", "bluestore", "bluefs", "flag", "crush", "device", "request"]),
-    (Some(Topic::Pools), &["pg", "pool", "object", "scrub", "subtree"]),
-    (Some(Topic::Managers), &["mgr", "module", "telemetry"]),
-    (Some(Topic::Unknown), &["daemon", "stray", "cephadm", "upgrade", "stretch", "service"]),
+    (Some(HealthTopic::FileSystems), &["mds", "filesystem", "fs", "client"]),
+    (Some(HealthTopic::Osds), &["osd", "bluestore", "bluefs", "flag", "crush", "device", "request"]),
+    (Some(HealthTopic::Pools), &["pg", "pool", "object", "scrub", "subtree"]),
+    (Some(HealthTopic::Managers), &["mgr", "module", "telemetry"]),
+    (Some(HealthTopic::Unknown), &["daemon", "stray", "cephadm", "upgrade", "stretch", "service"]),
 ];
 
 /// A failed Ceph health check, other than the checks on monitors.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Check {
+pub(crate) struct FailedCheck {
     pub code: Option<String>,
-    pub topic: Topic,
+    pub topic: HealthTopic,
     /// The number that the summary starts with.
     pub count: Option<u64>,
     /// The OSDs that have slow operations.
@@ -58,32 +58,37 @@ pub(crate) struct Check {
     pub host: Option<String>,
 }
 
-impl Check {
+impl FailedCheck {
     /// Classifies a health check. Returns `None` if it is about monitors, or has neither a code nor a known keyword.
     pub fn new(code: Option<&str>, summary: &str) -> Option<Self> {
         let text = format!("{summary} {}", code.unwrap_or_default()).to_ascii_lowercase();
         let words: Vec<&str> = text.split(|c: char| !c.is_ascii_alphanumeric()).collect();
-        let has_word = |word: &&str| words.iter().any(|it| it == word || it.strip_suffix('s') == Some(word));
+        let has_keyword =
+            |keyword: &&str| words.iter().any(|word| word == keyword || word.strip_suffix('s') == Some(keyword));
         // In a summary such as `1 host (3 osds) down`, the second word is the CRUSH bucket type.
         let bucket_type = words.get(1).filter(|_| text.contains(" osds) down"));
-        let site = SITE_TYPES.into_iter().find(|site| bucket_type.is_some_and(|bucket| bucket.starts_with(site)));
+        let site_type = SITE_BUCKET_TYPES
+            .into_iter()
+            .find(|site_type| bucket_type.is_some_and(|bucket| bucket.starts_with(site_type)));
         let osd_mentions =
             text_after(&text, " slow ops, ").into_iter().flat_map(|daemons| daemons.split("osd.").skip(1));
         let slow_osds: Vec<u32> = osd_mentions.filter_map(leading_number).collect();
-        let topic = match site {
-            Some(site) => Topic::SiteDown(site),
-            _ if bucket_type.is_some_and(|it| it.starts_with("host")) || text.contains("fail cephadm check") => {
-                Topic::HostDown
+        let topic = match site_type {
+            Some(site_type) => HealthTopic::SiteDown(site_type),
+            _ if bucket_type.is_some_and(|bucket| bucket.starts_with("host"))
+                || text.contains("fail cephadm check") =>
+            {
+                HealthTopic::HostDown
             }
-            _ if text.contains("missing stretch mode buckets") => Topic::DegradedStretch,
+            _ if text.contains("missing stretch mode buckets") => HealthTopic::DegradedStretch,
             // A failed cephadm service or a truncated list of daemons (Ceph prints at most ten) may involve a monitor
             // without naming it, so leave the topic unknown.
-            _ if text.contains("failed to apply") || text.contains("]...") => Topic::Unknown,
-            _ if !slow_osds.is_empty() => Topic::Osds,
-            _ => KEYWORDS
+            _ if text.contains("failed to apply") || text.contains("]...") => HealthTopic::Unknown,
+            _ if !slow_osds.is_empty() => HealthTopic::Osds,
+            _ => TOPIC_KEYWORDS
                 .iter()
-                .find(|(_, keywords)| keywords.iter().any(has_word))
-                .map_or(code.map(|_| Topic::Unknown), |row| row.0)?,
+                .find(|(_, keywords)| keywords.iter().any(has_keyword))
+                .map_or(code.map(|_| HealthTopic::Unknown), |row| row.0)?,
         };
         Some(Self { code: code.map(str::to_owned), topic, count: leading_number(summary), slow_osds, host: None })
     }
@@ -91,8 +96,10 @@ impl Check {
     /// Parses a summary that is known to be a health check. Returns `None` only for the monitor checks that are parsed
     /// as known log messages.
     pub fn from_summary(summary: &str) -> Option<Self> {
-        let unknown = Self { code: None, topic: Topic::Unknown, count: None, slow_osds: Vec::new(), host: None };
-        Self::new(None, summary).or((!MONITOR_CHECKS.iter().any(|words| summary.contains(words))).then_some(unknown))
+        let unclassified_check =
+            Self { code: None, topic: HealthTopic::Unknown, count: None, slow_osds: Vec::new(), host: None };
+        Self::new(None, summary)
+            .or((!MONITOR_CHECK_PHRASES.iter().any(|phrase| summary.contains(phrase))).then_some(unclassified_check))
     }
 
     /// Parses a log line such as `Health check failed: 1 osds down (OSD_DOWN)`.
@@ -111,7 +118,7 @@ impl Check {
             || rest.contains("osds) is down")
             || text_after(rest, "failed check").is_some_and(is_unreachable);
         let host = Some(host.split('.').next()?.to_owned());
-        is_down.then(|| Self { code: None, topic: Topic::HostDown, count: None, slow_osds: Vec::new(), host })
+        is_down.then(|| Self { code: None, topic: HealthTopic::HostDown, count: None, slow_osds: Vec::new(), host })
     }
 
     pub fn is_code(word: &str) -> bool {

@@ -1,6 +1,6 @@
 //! Finds the health checks in the output of `ceph status` and `ceph health`, as text or JSON.
 
-use super::{Check, Detail};
+use super::{Detail, FailedCheck};
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Message, Observation, Source};
 
@@ -12,7 +12,7 @@ const MAX_CHECKS: usize = 500;
 /// The kind of health check list that the parser is currently in, if any.
 #[derive(Clone, Copy, PartialEq)]
 enum Section {
-    Outside,
+    OutsideList,
     /// `ceph status` prints one summary per line.
     Summaries,
     /// `ceph health detail` prints each code with its summary, and then indented details.
@@ -21,45 +21,49 @@ enum Section {
 
 /// Returns an observation for each health check in the most recent health output in `text`.
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
-    let mut all_checks: Vec<(Source, Check)> = Vec::new();
-    let mut section = Section::Outside;
+    let mut all_checks: Vec<(Source, FailedCheck)> = Vec::new();
+    let mut section = Section::OutsideList;
     let mut previous_line = "";
     let mut lines = text.lines().zip(1..);
     while let Some((line, line_number)) = lines.next() {
         let is_indented = line.trim_start_matches('>').starts_with("        ");
         let line = line.trim_start_matches(|c: char| c == '>' || c.is_whitespace()).trim_end();
-        let mut checks: Vec<(&str, Check)> = Vec::new();
-        let status = line.trim_start_matches("health").trim_start_matches([':', ' ']).strip_prefix("HEALTH_");
-        if status.is_some() || line.contains("\"checks\"") {
+        let mut line_checks: Vec<(&str, FailedCheck)> = Vec::new();
+        let after_health_prefix =
+            line.trim_start_matches("health").trim_start_matches([':', ' ']).strip_prefix("HEALTH_");
+        if after_health_prefix.is_some() || line.contains("\"checks\"") {
             // Discard the earlier checks, because new health output starts here. Unless it is `HEALTH_OK`, keep those
             // that name a failed host: the new output may only say how many hosts are down.
             all_checks.retain(|(_, check)| check.host.is_some() && !line.contains("HEALTH_OK"));
         }
-        if let Some(rest) = status {
+        if let Some(rest) = after_health_prefix {
             section = if line.starts_with("health") { Section::Summaries } else { Section::Details };
-            checks.extend(
+            line_checks.extend(
                 rest.split_once(' ').into_iter().flat_map(|(_, list)| list.split("; ")).filter_map(parse_summary),
             );
-        } else if let Some((code, text)) = split_code(line, section) {
+        } else if let Some((code, text)) = split_code_and_summary(line, section) {
             section = Section::Details;
-            checks.extend(Check::new(Some(code), text).map(|check| (text, check)));
+            line_checks.extend(FailedCheck::new(Some(code), text).map(|check| (text, check)));
         } else if line.contains("\"message\"") {
-            checks.extend(parse_json_checks(line, previous_line));
+            line_checks.extend(parse_json_checks(line, previous_line));
         } else if ends_list(line) {
-            section = Section::Outside;
+            section = Section::OutsideList;
         } else if section == Section::Summaries && !line.starts_with("(muted") {
             // Treat the line as a complete summary only if another check or section follows. Otherwise it may be
             // truncated or wrapped.
-            let next = lines.clone().map(|(next, _)| next.trim_start_matches('>')).find(|next| !next.trim().is_empty());
-            let is_complete = is_indented && next.is_some_and(|next| next.starts_with("  "));
-            checks.extend(if is_complete { parse_known_summary(line) } else { parse_summary(line) });
+            let next_line = lines
+                .clone()
+                .map(|(next_line, _)| next_line.trim_start_matches('>'))
+                .find(|next_line| !next_line.trim().is_empty());
+            let is_complete = is_indented && next_line.is_some_and(|next_line| next_line.starts_with("  "));
+            line_checks.extend(if is_complete { parse_complete_summary(line) } else { parse_summary(line) });
         } else {
-            checks.extend(parse_failed_host(line));
+            line_checks.extend(parse_failed_host(line));
         }
         previous_line = line;
-        for (text, check) in checks {
+        for (text, check) in line_checks {
             let source = Source { file, line: line_number, text: excerpt(text), summary: "health check" };
-            all_checks.retain(|(known, _)| known.text != source.text);
+            all_checks.retain(|(earlier_source, _)| earlier_source.text != source.text);
             all_checks.push((source, check));
             all_checks.truncate(MAX_CHECKS);
         }
@@ -72,16 +76,16 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
 }
 
 /// Parses text that may be a health check's summary. Returns `None` if no keyword identifies its topic.
-fn parse_summary(text: &str) -> Option<(&str, Check)> {
-    Some((text, Check::new(None, text)?))
+fn parse_summary(text: &str) -> Option<(&str, FailedCheck)> {
+    Some((text, FailedCheck::new(None, text)?))
 }
 
-fn parse_known_summary(text: &str) -> Option<(&str, Check)> {
-    Some((text, Check::from_summary(text)?))
+fn parse_complete_summary(text: &str) -> Option<(&str, FailedCheck)> {
+    Some((text, FailedCheck::from_summary(text)?))
 }
 
-fn parse_failed_host(text: &str) -> Option<(&str, Check)> {
-    Some((text, Check::from_host_detail(text)?))
+fn parse_failed_host(text: &str) -> Option<(&str, FailedCheck)> {
+    Some((text, FailedCheck::from_host_detail(text)?))
 }
 
 /// Whether the line ends the list of checks: a blank line, a section heading, or a prompt or JSON after truncated
@@ -89,16 +93,16 @@ fn parse_failed_host(text: &str) -> Option<(&str, Check)> {
 fn ends_list(line: &str) -> bool {
     line.is_empty()
         || line.contains(['$', '#', '{', '"'])
-        || SECTION_HEADINGS.iter().any(|start| line.starts_with(start))
+        || SECTION_HEADINGS.iter().any(|heading| line.starts_with(heading))
 }
 
 /// Parses the checks in a line of JSON, where each summary and each detail is an object with a `message` field.
-fn parse_json_checks<'a>(line: &'a str, previous_line: &'a str) -> impl Iterator<Item = (&'a str, Check)> {
+fn parse_json_checks<'a>(line: &'a str, previous_line: &'a str) -> impl Iterator<Item = (&'a str, FailedCheck)> {
     line.match_indices("\"message\"").filter_map(move |(start, key)| {
         let message = line[start + key.len()..].split_once('"')?.1.split_once('"')?.0;
         let before = if start == 0 { previous_line } else { &line[..start] };
         if before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"") {
-            parse_known_summary(message)
+            parse_complete_summary(message)
         } else {
             parse_failed_host(message)
         }
@@ -106,10 +110,10 @@ fn parse_json_checks<'a>(line: &'a str, previous_line: &'a str) -> impl Iterator
 }
 
 /// Splits `[WRN] OSD_DOWN: 1 osds down` (before Octopus, `OSD_DOWN 1 osds down`) into code and summary.
-fn split_code(line: &str, section: Section) -> Option<(&str, &str)> {
+fn split_code_and_summary(line: &str, section: Section) -> Option<(&str, &str)> {
     let parts = match line.strip_prefix("[WRN] ").or_else(|| line.strip_prefix("[ERR] ")) {
         Some(rest) => rest.split_once(": "),
         None => line.split_once(' ').filter(|_| section == Section::Details),
     };
-    parts.filter(|(code, _)| Check::is_code(code))
+    parts.filter(|(code, _)| FailedCheck::is_code(code))
 }

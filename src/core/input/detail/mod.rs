@@ -9,11 +9,11 @@ mod system_error;
 
 use super::observation::{Fact, Message, Observation};
 pub(crate) use crash::Crash;
-pub(crate) use health::{Check, Topic};
+pub(crate) use health::{FailedCheck, HealthTopic};
 pub(crate) use slow_ops::SlowOps;
 pub(crate) use system_error::{ErrorClass, SystemError};
 
-const MAX_VALUE_CHARS: usize = 120;
+const MAX_DETAIL_CHARS: usize = 120;
 
 /// Values extracted from a log line or health check, for the report to quote.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,11 +21,11 @@ pub(crate) enum Detail {
     Crash(Crash),
     System(SystemError),
     SlowOps(SlowOps),
-    Check(Check),
+    Check(FailedCheck),
     /// The process exited with an error. Holds the exit status, if the line gives it.
     Exit(Option<u8>),
     /// The names of two sites that cannot reach each other.
-    Sites([String; 2]),
+    PartitionedSites([String; 2]),
 }
 
 impl Detail {
@@ -38,13 +38,13 @@ impl Detail {
                 Self::System(SystemError::parse(line)?)
             }
             Fact::Message(Message::SlowOps, _) => Self::SlowOps(SlowOps::parse(line)?),
-            Fact::Message(ClusterCheck, _) => Self::Check(Check::from_log(line)?),
+            Fact::Message(ClusterCheck, _) => Self::Check(FailedCheck::from_log(line)?),
             Fact::Message(Exited, _) if line.contains("result 'exit-code'") => Self::Exit(None),
-            Fact::Message(Exited, _) => Self::Exit(Some(failure_status(line)?)),
+            Fact::Message(Exited, _) => Self::Exit(Some(parse_failure_status(line)?)),
             Fact::Process { is_running: false } if line.contains("Result: exit-code") => Self::Exit(None),
             Fact::Message(Netsplit, _) if !line.contains(" mon.") => {
-                let (first, rest) = text_after(line, " between ")?.split_once(" and ")?;
-                Self::Sites([first, rest.split([' ', '"']).next()?].map(sanitize))
+                let (first_site, rest) = text_after(line, " between ")?.split_once(" and ")?;
+                Self::PartitionedSites([first_site, rest.split([' ', '"']).next()?].map(sanitize))
             }
             _ => return None,
         };
@@ -57,21 +57,21 @@ impl Detail {
             Self::Crash(crash @ (Crash::Frame { .. } | Crash::Signal(_))) => crash.text().to_owned(),
             Self::System(error) => error.reason.to_owned(),
             Self::Check(check) => check.code.clone().unwrap_or_default(),
-            Self::Sites(sites) => sites.join(" "),
+            Self::PartitionedSites(sites) => sites.join(" "),
             _ => String::new(),
         }
     }
 
     /// Removes free text, but keeps numbers and identifiers from Ceph's source code. `placeholder_for` maps a monitor's
     /// name to its replacement. It is also applied to host names, which often match monitor names.
-    pub fn anonymize(&mut self, placeholder: impl Fn(&str) -> Option<String>) {
+    pub fn anonymize(&mut self, placeholder_for: impl Fn(&str) -> Option<String>) {
         match self {
-            Self::Check(Check { host: Some(host), .. }) => {
-                *host = placeholder(host).unwrap_or_else(|| "HOST".to_owned())
+            Self::Check(FailedCheck { host: Some(host), .. }) => {
+                *host = placeholder_for(host).unwrap_or_else(|| "HOST".to_owned())
             }
             Self::Crash(Crash::Abort(text) | Crash::ExceptionMessage(text)) => *text = "...".to_owned(),
             Self::System(error) => (error.operation, error.path) = (None, None),
-            Self::Sites(sites) => *sites = ["SITE_1", "SITE_2"].map(str::to_owned),
+            Self::PartitionedSites(sites) => *sites = ["SITE_1", "SITE_2"].map(str::to_owned),
             _ => {}
         }
     }
@@ -90,19 +90,19 @@ pub(super) struct GenericError {
 }
 
 /// Classifies a line that matches no known message. `is_error` is true at log level -1.
-pub(super) fn classify(line: &str, is_error: bool) -> Option<GenericError> {
+pub(super) fn classify_error_line(line: &str, is_error: bool) -> Option<GenericError> {
     let classified_as = |message, is_from_monitor| Some(GenericError { message, is_from_monitor });
     // Also detect errors by their format, because Ceph logs some at an ordinary level:
     // `unable to write to 'PATH': (13) Permission denied`.
     let is_error = is_error || line.contains("': (");
     // Reject routine lines early, because they make up most of a log.
-    if !is_error && ["mon.", "log_channel(", "paxos.", "rocksdb: ["].iter().any(|start| line.starts_with(start)) {
+    if !is_error && ["mon.", "log_channel(", "paxos.", "rocksdb: ["].iter().any(|prefix| line.starts_with(prefix)) {
         return None;
     }
     if line.starts_with("Main PID: ") {
         return match Crash::parse(line) {
             Some(_) => classified_as(Message::Crashed, false),
-            None => failure_status(line).and(classified_as(Message::Exited, false)),
+            None => parse_failure_status(line).and(classified_as(Message::Exited, false)),
         };
     }
     if line.contains("(core dumped)") && line.contains("ceph-mon") && Crash::parse(line).is_some() {
@@ -120,7 +120,7 @@ pub(super) fn classify(line: &str, is_error: bool) -> Option<GenericError> {
 
 /// Parses the status in `code=exited, status=1/FAILURE`. Returns `None` for 0 and for 143, a container's normal exit on
 /// SIGTERM.
-fn failure_status(line: &str) -> Option<u8> {
+fn parse_failure_status(line: &str) -> Option<u8> {
     leading_number(text_after(line, "code=exited, status=")?).filter(|status| ![0, 143].contains(status))
 }
 
@@ -136,7 +136,7 @@ fn leading_number<T: std::str::FromStr>(text: &str) -> Option<T> {
 /// Collapses whitespace, replaces backticks and truncates the text, so that it fits a code span in a one-line title.
 fn sanitize(text: &str) -> String {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ").replace('`', "'");
-    match text.char_indices().nth(MAX_VALUE_CHARS) {
+    match text.char_indices().nth(MAX_DETAIL_CHARS) {
         Some((end, _)) => format!("{}...", &text[..end]),
         None => text,
     }

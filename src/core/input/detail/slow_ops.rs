@@ -11,7 +11,7 @@ pub(crate) struct SlowOps {
     /// When the oldest operation was created, according to the monitor's log.
     pub oldest_created_at: Option<Instant>,
     /// The message type of the oldest operation, such as `osd_failure`.
-    pub operation: Option<String>,
+    pub oldest_op_type: Option<String>,
     /// Whether the count and the age cover other daemons too.
     pub includes_other_daemons: bool,
     /// Whether the monitor logged monmap epoch 0, which a new store has until it reaches the cluster.
@@ -20,25 +20,26 @@ pub(crate) struct SlowOps {
 
 impl SlowOps {
     /// Whether the line has the start of the health check, but not the end of its list of daemons.
-    pub fn is_cut_off(line: &str) -> bool {
+    pub fn is_truncated(line: &str) -> bool {
         text_after(line, " slow ops, oldest one").is_some_and(|rest| !rest.contains(" has") && !rest.contains(" have"))
     }
 
     pub(super) fn parse(line: &str) -> Option<Self> {
         let (before, rest) = line.split_once(" slow ops")?;
-        let oldest = text_after(rest, "oldest is ").and_then(|oldest| oldest.split_once('('));
+        let oldest_op = text_after(rest, "oldest is ").and_then(|oldest_op| oldest_op.split_once('('));
         let is_identifier = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
         // A `log` operation includes its creation time. Only the ISO format (with a `T`) is accepted below, because the
         // older format has no time zone.
-        let created =
-            oldest.filter(|(name, _)| *name == "log").and_then(|(_, it)| text_after(it, " at ")?.split_once(')'));
+        let timestamp_and_rest = oldest_op
+            .filter(|(name, _)| *name == "log")
+            .and_then(|(_, arguments)| text_after(arguments, " at ")?.split_once(')'));
         Some(Self {
             count: before.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?,
             age_secs: text_after(rest, "blocked for ").and_then(leading_number),
-            oldest_created_at: created
+            oldest_created_at: timestamp_and_rest
                 .filter(|(time, _)| time.contains('T'))
                 .and_then(|(time, _)| Instant::parse(time, 0)),
-            operation: oldest.map(|(name, _)| name).filter(is_identifier).map(super::sanitize),
+            oldest_op_type: oldest_op.map(|(name, _)| name).filter(is_identifier).map(super::sanitize),
             includes_other_daemons: rest.split(';').next()?.contains("daemons ["),
             has_initial_monmap: before.contains(") e0 "),
         })

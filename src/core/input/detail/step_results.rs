@@ -12,22 +12,24 @@ use crate::input::observation::{Fact, Message, Observation, Source, StepResult};
 const MIN_CRITICAL_PERCENT: u32 = 95;
 
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
-    let step_observation = |kind, monitors, line| {
-        Observation::new(Fact::StepResult(kind), monitors, Source { file, line, ..Source::default() })
+    let make_observation = |kind, monitors, line_number| {
+        Observation::new(Fact::StepResult(kind), monitors, Source { file, line: line_number, ..Source::default() })
     };
-    let (mut observations, mut clean_pgs_line) = (Vec::new(), None);
-    for ((line, number), next_line) in text.lines().zip(1..).zip(text.lines().skip(1).chain([""])) {
+    let (mut observations, mut clean_pgs_line_number) = (Vec::new(), None);
+    for ((line, line_number), next_line) in text.lines().zip(1..).zip(text.lines().skip(1).chain([""])) {
         observations.extend(
-            journal_monitor(line).map(|name| step_observation(StepResult::Journal, vec![name.to_owned()], number)),
+            journal_monitor(line).map(|name| make_observation(StepResult::Journal, vec![name.to_owned()], line_number)),
         );
         if let Some(states) = text_after(line, " pgs: ") {
-            clean_pgs_line = are_all_clean(states, next_line).then_some(number);
+            clean_pgs_line_number = are_all_clean(states, next_line).then_some(line_number);
         }
     }
-    observations
-        .extend(clean_pgs_line.map(|line| step_observation(StepResult::CleanPlacementGroups, Vec::new(), line)));
-    for (name, (used_percent, source)) in disk_usage(text, file) {
-        observations.push(step_observation(StepResult::DiskSpace, vec![name.clone()], source.line));
+    observations.extend(
+        clean_pgs_line_number
+            .map(|line_number| make_observation(StepResult::CleanPlacementGroups, Vec::new(), line_number)),
+    );
+    for (name, (used_percent, source)) in parse_disk_usage(text, file) {
+        observations.push(make_observation(StepResult::DiskSpace, vec![name.clone()], source.line));
         // Infer the critical disk warning here, because Ceph cannot report it without a quorum.
         if used_percent >= MIN_CRITICAL_PERCENT {
             observations.push(Observation::new(Fact::Message(Message::DiskCritical, None), vec![name], source));
@@ -53,8 +55,8 @@ fn are_all_clean(states: &str, next_line: &str) -> bool {
 }
 
 /// Returns the percentage of disk space used, by monitor name, from the last `df` of each monitor's data directory.
-fn disk_usage(text: &str, file: usize) -> BTreeMap<String, (u32, Source)> {
-    let rows = text.lines().zip(text.lines().skip(1)).zip(text.lines().zip(1..).skip(2));
+fn parse_disk_usage(text: &str, file: usize) -> BTreeMap<String, (u32, Source)> {
+    let line_triples = text.lines().zip(text.lines().skip(1)).zip(text.lines().zip(1..).skip(2));
     let parse_df = |((command, header), (row, line)): ((&str, &str), (&str, u64))| {
         let path = text_after(command, "df ").filter(|_| header.contains(" Avail"))?.split_whitespace().next_back()?;
         let name = ["/mon/ceph-", "/mon.", "/rook/mon-"]
@@ -63,9 +65,9 @@ fn disk_usage(text: &str, file: usize) -> BTreeMap<String, (u32, Source)> {
             .split('/')
             .next()?;
         let used_percent: u32 = row.split_whitespace().find_map(|word| word.strip_suffix('%')?.parse().ok())?;
-        let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+        let is_valid_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
         let source = Source { file, line, text: excerpt(row), summary: "df" };
-        is_name.then(|| (name.to_owned(), (used_percent, source)))
+        is_valid_name.then(|| (name.to_owned(), (used_percent, source)))
     };
-    rows.filter_map(parse_df).collect()
+    line_triples.filter_map(parse_df).collect()
 }

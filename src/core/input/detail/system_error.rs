@@ -7,30 +7,30 @@ use crate::input::observation::Message;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ErrorClass {
     Permission,
-    Missing,
-    Space,
+    BadPath,
+    NoSpace,
     Device,
     Memory,
-    Limit,
+    OpenFileLimit,
     Network,
     Other,
 }
 
 /// The category of each `strerror` text. Errors are matched by text because RocksDB and the C++ library omit the errno.
-const ERRORS: [(&str, ErrorClass); 22] = [
+const ERROR_CLASSES: [(&str, ErrorClass); 22] = [
     ("Permission denied", ErrorClass::Permission),
     ("Operation not permitted", ErrorClass::Permission),
-    ("No such file or directory", ErrorClass::Missing),
-    ("Not a directory", ErrorClass::Missing),
-    ("Is a directory", ErrorClass::Missing),
-    ("No space left on device", ErrorClass::Space),
-    ("Disk quota exceeded", ErrorClass::Space),
+    ("No such file or directory", ErrorClass::BadPath),
+    ("Not a directory", ErrorClass::BadPath),
+    ("Is a directory", ErrorClass::BadPath),
+    ("No space left on device", ErrorClass::NoSpace),
+    ("Disk quota exceeded", ErrorClass::NoSpace),
     ("Input/output error", ErrorClass::Device),
     ("Read-only file system", ErrorClass::Device),
     ("Structure needs cleaning", ErrorClass::Device),
     ("Stale file handle", ErrorClass::Device),
     ("Cannot allocate memory", ErrorClass::Memory),
-    ("Too many open files", ErrorClass::Limit),
+    ("Too many open files", ErrorClass::OpenFileLimit),
     ("Network is unreachable", ErrorClass::Network),
     ("No route to host", ErrorClass::Network),
     ("Connection refused", ErrorClass::Network),
@@ -42,7 +42,7 @@ const ERRORS: [(&str, ErrorClass); 22] = [
     ("File exists", ErrorClass::Other),
 ];
 /// Phrases that introduce the failed operation in an error message, as in `cannot set permissions`.
-const FAILURE_WORDS: [&str; 8] =
+const OPERATION_PREFIXES: [&str; 8] =
     ["cannot ", "can't ", "unable to ", "failed to ", "could not ", "couldn't ", "while ", "error "];
 const PATH_DELIMITERS: [char; 10] = [' ', '\'', '"', '[', ']', '(', ')', ',', '‘', '’'];
 
@@ -58,15 +58,15 @@ pub(crate) struct SystemError {
 
 impl SystemError {
     pub fn parse(line: &str) -> Option<Self> {
-        let (reason, class) = ERRORS.into_iter().find(|(reason, _)| line.contains(reason))?;
-        let before = &line[..line.find(reason)?];
-        let lowercase = before.to_ascii_lowercase();
-        let operation_start = FAILURE_WORDS.iter().filter_map(|words| lowercase.rfind(words)).max();
-        let operation = operation_start.and_then(|start| before[start..].split([':', '/', '(']).next());
+        let (reason, class) = ERROR_CLASSES.into_iter().find(|(reason, _)| line.contains(reason))?;
+        let before_reason = &line[..line.find(reason)?];
+        let lowercase = before_reason.to_ascii_lowercase();
+        let operation_start = OPERATION_PREFIXES.iter().filter_map(|prefix| lowercase.rfind(prefix)).max();
+        let operation = operation_start.and_then(|start| before_reason[start..].split([':', '/', '(']).next());
         let mut words = line[operation_start.unwrap_or_default()..].split(PATH_DELIMITERS);
         let path = words.find(|word| word.starts_with('/')).map(|path| sanitize(path.trim_end_matches(':')));
         Some(Self {
-            operation: operation.map(|it| sanitize(it.trim_end_matches(PATH_DELIMITERS))),
+            operation: operation.map(|operation| sanitize(operation.trim_end_matches(PATH_DELIMITERS))),
             path,
             reason,
             class,
@@ -77,12 +77,13 @@ impl SystemError {
     pub(super) fn store_fault(&self) -> Option<Message> {
         let path = self.path.as_ref()?;
         // Ignore errors from `ls` and `du`, which may only mean that the user is not root.
-        let is_listing_error =
-            |it: &&String| ["cannot access", "cannot open directory", "cannot read directory"].contains(&it.as_str());
-        self.operation.as_ref().filter(|it| !is_listing_error(it))?;
+        let is_listing_error = |operation: &&String| {
+            ["cannot access", "cannot open directory", "cannot read directory"].contains(&operation.as_str())
+        };
+        self.operation.as_ref().filter(|operation| !is_listing_error(operation))?;
         let message = match self.class {
             ErrorClass::Permission => Message::StoreForbidden,
-            ErrorClass::Space => Message::DiskFull,
+            ErrorClass::NoSpace => Message::DiskFull,
             ErrorClass::Device => Message::StoreUnreadable,
             _ => return None,
         };

@@ -24,48 +24,48 @@ const MIN_ENTRIES_WITHOUT_EVENTS: u64 = 20;
 /// Keywords alone cannot decide this: both logs and `ceph mon stat` contain `mons at {`, and status output may be
 /// surrounded by a few log lines.
 pub fn is_log(bytes: &[u8]) -> bool {
-    let mut sample = Sample::default();
+    let mut sample = SampleStats::default();
     let mut decoder = Decoder::new("", &mut sample);
     decoder.feed(&bytes[..bytes.len().min(SAMPLE_BYTES)], &mut sample);
     decoder.finish(&mut sample);
-    let Sample { logs, line_count, entry_count, has_dump, has_status } = sample;
+    let SampleStats { log_reader, line_count, entry_count, has_dump_marker, has_status_marker } = sample;
     // Allow many lines without timestamps, because email clients wrap each entry into two or three lines.
-    let min_entries = if has_status { line_count / 2 } else { line_count / 4 };
+    let min_entries = if has_status_marker { line_count / 2 } else { line_count / 4 };
     let min_entries =
-        if logs.event_count() == 0 { (line_count * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS) } else { min_entries };
-    !has_dump && entry_count >= min_entries
+        if log_reader.event_count() == 0 { (line_count * 9 / 10).max(MIN_ENTRIES_WITHOUT_EVENTS) } else { min_entries };
+    !has_dump_marker && entry_count >= min_entries
 }
 
 /// Statistics about the first lines of a file.
 #[derive(Default)]
-struct Sample {
-    logs: LogReader,
+struct SampleStats {
+    log_reader: LogReader,
     /// The number of nonblank lines.
     line_count: u64,
     /// The number of lines with a timestamp.
     entry_count: u64,
-    has_dump: bool,
-    has_status: bool,
+    has_dump_marker: bool,
+    has_status_marker: bool,
 }
 
-impl Sink for Sample {
+impl Sink for SampleStats {
     fn begin(&mut self, _name: &str) {
-        self.logs.begin_file("");
+        self.log_reader.begin_file("");
     }
 
     fn line(&mut self, line: &[u8]) {
-        let unquoted = header::strip_quoting(line);
+        let unquoted = header::strip_email_quoting(line);
         self.line_count += u64::from(!unquoted.is_empty());
-        if self.logs.line(line).is_some() {
+        if self.log_reader.parse_line(line).is_some() {
             self.entry_count += 1;
         } else {
-            self.has_dump |= DUMP_MARKERS.iter().any(|marker| memmem::find(unquoted, marker).is_some());
-            self.has_status |= memmem::find(unquoted, STATUS_MARKER).is_some();
+            self.has_dump_marker |= DUMP_MARKERS.iter().any(|marker| memmem::find(unquoted, marker).is_some());
+            self.has_status_marker |= memmem::find(unquoted, STATUS_MARKER).is_some();
         }
     }
 
     /// Ignores decoding errors, because the sample usually ends in the middle of a compressed file.
     fn end(&mut self, _problem: Option<Problem>) {
-        self.logs.end_file(None);
+        self.log_reader.end_file(None);
     }
 }

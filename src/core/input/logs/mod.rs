@@ -17,7 +17,7 @@ mod replay;
 mod run;
 
 pub use analysis::clocks::Clock;
-pub(crate) use analysis::episodes::{Assessment, Episode, EpisodeDetail};
+pub(crate) use analysis::episodes::{ElectionAssessment, Episode, EpisodeDetail};
 pub use analysis::merge::Mon;
 pub use analysis::votes::Vote;
 pub use is_log::is_log;

@@ -123,8 +123,8 @@ impl Election {
 
     /// Milliseconds from the first call to the victory.
     pub fn took_ms(&self) -> Option<u64> {
-        let duration = self.won_at.filter(|_| !self.called_by.is_empty())?.since(self.at);
-        u64::try_from(duration / 1_000).ok()
+        let duration_us = self.won_at.filter(|_| !self.called_by.is_empty())?.since(self.at);
+        u64::try_from(duration_us / 1_000).ok()
     }
 }
 

@@ -47,7 +47,7 @@ impl Window {
 pub(in crate::input) struct LogLine<'a> {
     pub at: Instant,
     /// Whether the line is in the format of a Ceph log, and not that of another tool.
-    pub is_ceph: bool,
+    pub is_ceph_format: bool,
     /// The text after the timestamps, the thread and the level.
     pub message: &'a [u8],
 }
@@ -78,16 +78,16 @@ impl LogReader {
     }
 
     /// Parses one line, or returns `None` if it has no timestamp. The time is provisional: see `Run::corrected_time`.
-    pub fn line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
-        self.parser.as_mut()?.line(line, &mut self.store)
+    pub fn parse_line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
+        self.parser.as_mut()?.parse_line(line, &mut self.store)
     }
 
     pub fn end_file(&mut self, problem: Option<&Problem>) -> ParsedFile {
         let Some(parser) = self.parser.take() else { return ParsedFile::default() };
         let index = self.files.len() - 1;
         let file = &mut self.files[index];
-        let parsed = parser.finish(file, &mut self.store);
-        self.reversed_files.extend(parsed.is_reversed.then_some(index));
+        let parsed_file = parser.finish(file, &mut self.store);
+        self.reversed_files.extend(parsed_file.is_reversed.then_some(index));
         if let Some(Problem::Unsupported(message)) = problem {
             self.unsupported_files.push((index, message.clone()));
         }
@@ -96,7 +96,7 @@ impl LogReader {
             Some(Problem::Damaged) => Some(Trouble::Damaged),
             _ => (file.entries == 0).then_some(Trouble::NoLog),
         };
-        parsed
+        parsed_file
     }
 
     pub fn event_count(&self) -> u64 {
@@ -107,9 +107,9 @@ impl LogReader {
         self.end_file(None);
         let EventStore { events, timebase, .. } = &mut self.store;
         timebase.finish(self.assumed);
-        let file_of = |segment: u32| timebase.segments[segment as usize].file;
-        for events in events.chunk_by_mut(|event, next| file_of(event.segment) == file_of(next.segment)) {
-            if self.reversed_files.contains(&file_of(events[0].segment)) {
+        let file_index_of = |segment: u32| timebase.segments[segment as usize].file;
+        for events in events.chunk_by_mut(|event, next| file_index_of(event.segment) == file_index_of(next.segment)) {
+            if self.reversed_files.contains(&file_index_of(events[0].segment)) {
                 events.reverse();
             }
         }
@@ -133,16 +133,23 @@ mod tests {
     fn read_timestamps(window: Window, files: &[&[&str]]) -> (Run, Vec<Instant>) {
         let mut reader = LogReader::new(Assumed { year: 2026, zone: 0 }, window);
         let mut provisional_times = Vec::new();
-        for (file, timestamps) in files.iter().enumerate() {
+        for (file_index, timestamps) in files.iter().enumerate() {
             reader.begin_file("");
-            for (line, timestamp) in (1..).zip(*timestamps) {
+            for (line_number, timestamp) in (1..).zip(*timestamps) {
                 let text = format!("{timestamp} mon.a [INF] mon.a is new leader, mons a in quorum (ranks 0)");
-                provisional_times.push((file, line, reader.line(text.as_bytes()).expect("a log line").at));
+                provisional_times.push((
+                    file_index,
+                    line_number,
+                    reader.parse_line(text.as_bytes()).expect("a log line").at,
+                ));
             }
         }
-        let run = reader.finish();
-        let times = provisional_times.into_iter().map(|(file, line, at)| run.corrected_time(file, line, at)).collect();
-        (run, times)
+        let log_run = reader.finish();
+        let times = provisional_times
+            .into_iter()
+            .map(|(file_index, line_number, at)| log_run.corrected_time(file_index, line_number, at))
+            .collect();
+        (log_run, times)
     }
 
     #[test]
@@ -166,12 +173,13 @@ mod tests {
     fn the_window_applies_to_corrected_times() {
         let window =
             Window { since: Some(parse_time("2025-12-31 23:00")), until: Some(parse_time("2026-01-01 00:01")) };
-        let syslog = ["Dec 31 22:00:00", "Dec 31 23:59:00", "Jan 01 00:01:00", "Jan 01 00:02:00"];
-        let zoned = ["2025-12-31T22:00:00Z", "2025-12-31T23:59:00Z", "2026-01-01T00:01:00Z", "2026-01-01T00:02:00Z"];
-        for timestamps in [syslog, zoned] {
-            let (run, times) = read_timestamps(window, &[&timestamps]);
-            assert_eq!(run.elections.iter().map(|election| election.at).collect::<Vec<_>>(), times[1..3]);
-            assert_eq!((run.from, run.to, run.window()), (window.since, window.until, window));
+        let syslog_timestamps = ["Dec 31 22:00:00", "Dec 31 23:59:00", "Jan 01 00:01:00", "Jan 01 00:02:00"];
+        let utc_timestamps =
+            ["2025-12-31T22:00:00Z", "2025-12-31T23:59:00Z", "2026-01-01T00:01:00Z", "2026-01-01T00:02:00Z"];
+        for timestamps in [syslog_timestamps, utc_timestamps] {
+            let (log_run, times) = read_timestamps(window, &[&timestamps]);
+            assert_eq!(log_run.elections.iter().map(|election| election.at).collect::<Vec<_>>(), times[1..3]);
+            assert_eq!((log_run.from, log_run.to, log_run.window()), (window.since, window.until, window));
         }
     }
 }

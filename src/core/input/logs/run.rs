@@ -13,7 +13,7 @@ use super::parse::event::{EventKind, MonitorRef};
 use super::parse::event_store::EventStore;
 use super::parse::instant::Instant;
 use super::parse::line_store::{Line, LineStore};
-use super::parse::timebase::extent;
+use super::parse::timebase::enclosing_range;
 use super::reader::Window;
 use super::remarks::{RemarkContext, build_remarks};
 use crate::input::timeline::ChangeRecord;
@@ -45,19 +45,24 @@ pub struct Run {
     pub(in crate::input) changes: Vec<ChangeRecord>,
     /// Like `incidents`, but the repeated incidents of a crash loop or a flapping monitor are merged into one entry.
     pub(super) episodes: Vec<Incident>,
-    pub(super) times: TimeCorrections,
+    pub(super) time_corrections: TimeCorrections,
     /// Minutes east of UTC, for displaying times.
     pub(crate) zone: i64,
     window: Window,
 }
 
 impl Run {
-    pub(super) fn new(mut store: EventStore, mut files: Vec<File>, unsupported: Vec<(usize, Said)>, zone: i64) -> Self {
-        let (times, log_periods) = TimeCorrections::apply(&mut store);
+    pub(super) fn new(
+        mut store: EventStore,
+        mut files: Vec<File>,
+        unsupported_files: Vec<(usize, Said)>,
+        zone: i64,
+    ) -> Self {
+        let (time_corrections, log_periods) = TimeCorrections::apply(&mut store);
         for (index, file) in files.iter_mut().enumerate() {
-            (file.from, file.to) = times.file_period(index).unzip();
+            (file.from, file.to) = time_corrections.file_period(index).unzip();
         }
-        let EventStore { mut events, names, lines, release, mut window, dropped_until, .. } = store;
+        let EventStore { mut events, names, lines, latest_version, mut window, dropped_until, .. } = store;
         events.retain(|event| event.kind == EventKind::RankAssigned || window.contains(event.at));
         if dropped_until.is_some() {
             let first_event_at =
@@ -66,37 +71,39 @@ impl Run {
         }
         let log_periods: Vec<_> =
             log_periods.into_iter().filter_map(|(mon, from, to)| Some((mon, window.clip(from, to)?))).collect();
-        let mut merged = merge::merge(events, &names, &log_periods);
-        let clocks = clocks::align(&mut merged);
-        let mut victories = victories::find(&merged);
-        if clocks::order_by_epochs(&mut merged, &victories) {
-            victories = victories::find(&merged);
+        let mut merged_log = merge::merge(events, &names, &log_periods);
+        let clocks = clocks::align(&mut merged_log);
+        let mut victories = victories::find(&merged_log);
+        if clocks::order_by_epochs(&mut merged_log, &victories) {
+            victories = victories::find(&merged_log);
         }
-        let initial_quorum = victories::initial_quorum(&merged, &victories);
-        let mut elections = elections::find(&merged, initial_quorum.as_ref(), &victories);
+        let initial_quorum = victories::initial_quorum(&merged_log, &victories);
+        let mut elections = elections::find(&merged_log, initial_quorum.as_ref(), &victories);
         drop(victories);
 
-        let clocks_disagree = !times.zone_offsets.is_empty() || clocks.iter().any(Clock::has_large_offset);
-        let periods = files.iter().filter_map(|file| window.clip(file.from?, file.to?));
-        let (from, to) = match (merged.events.first(), merged.events.last()) {
+        let clocks_disagree = !time_corrections.zone_offsets.is_empty() || clocks.iter().any(Clock::has_large_offset);
+        let file_periods = files.iter().filter_map(|file| window.clip(file.from?, file.to?));
+        let (from, to) = match (merged_log.events.first(), merged_log.events.last()) {
             // Take the period from the clock-corrected events, because the hosts' clocks disagree.
             (Some(first), Some(last)) if clocks_disagree => (Some(first.at), Some(last.at)),
-            _ => extent(periods).unzip(),
+            _ => enclosing_range(file_periods).unzip(),
         };
         let (begin, end) = (from.unwrap_or_default(), to.unwrap_or_default());
-        let stalls = stalls::find(&merged, &elections);
+        let stalls = stalls::find(&merged_log, &elections);
         let ongoing_stall = stalls.last().filter(|stall| stall.until.is_none());
-        let mut incidents = incidents::find(&merged, &elections, skew::find(&merged), ongoing_stall, end);
+        let mut incidents = incidents::find(&merged_log, &elections, skew::find(&merged_log), ongoing_stall, end);
         incidents.sort_by_key(|incident| incident.when.from);
         let outages = outages::find(&elections, &incidents, &stalls);
-        let changes = changes::find(&merged, &elections, &incidents, &stalls, &outages);
-        let (votes, episodes) = (votes::find(&merged), incidents::summarize(&merged, &incidents));
-        let monitors = merged.mons.clone();
-        let states = states::find(merged, &elections, &incidents, &stalls, When { from: begin, to: end });
+        let changes = changes::find(&merged_log, &elections, &incidents, &stalls, &outages);
+        let (votes, episodes) = (votes::find(&merged_log), incidents::summarize(&merged_log, &incidents));
+        let monitors = merged_log.mons.clone();
+        let states = states::find(merged_log, &elections, &incidents, &stalls, When { from: begin, to: end });
         elections.drain(..usize::from(initial_quorum.is_some()));
-        let name =
-            |mon: &MonitorRef| if let MonitorRef::Name(name) = mon { Some(names.text(*name).to_owned()) } else { None };
-        let zone_offsets = times.zone_offsets.iter().filter_map(|(mon, offset)| Some((name(mon)?, *offset))).collect();
+        let name_of = |mon: &MonitorRef| {
+            if let MonitorRef::Name(name) = mon { Some(names.name_at(*name).to_owned()) } else { None }
+        };
+        let zone_offsets =
+            time_corrections.zone_offsets.iter().filter_map(|(mon, offset)| Some((name_of(mon)?, *offset))).collect();
         let mut run = Self {
             from,
             to,
@@ -106,19 +113,21 @@ impl Run {
             votes,
             episodes,
             incidents,
-            release: release.map(|(_, release)| release),
+            release: latest_version.map(|(_, release)| release),
             monitors,
             files,
             elections,
             clocks,
             lines,
-            times,
+            time_corrections,
             zone,
             window,
             ..Self::default()
         };
-        run.remarks =
-            build_remarks(&run, RemarkContext { unsupported, zone_offsets, hit_event_limit: dropped_until.is_some() });
+        run.remarks = build_remarks(
+            &run,
+            RemarkContext { unsupported_files, zone_offsets, hit_event_limit: dropped_until.is_some() },
+        );
         run
     }
 
@@ -150,9 +159,9 @@ impl Run {
         match monitors {
             [] => Phrase::verbatim("").into(),
             [mon] => Phrase::verbatim("{name}").with("name", label_of(mon)),
-            [leading @ .., last] => {
-                let leading: Vec<String> = leading.iter().map(label_of).collect();
-                Phrase::LogsAnd.with("names", leading.join(", ")).with("last", label_of(last))
+            [all_but_last @ .., last] => {
+                let all_but_last: Vec<String> = all_but_last.iter().map(label_of).collect();
+                Phrase::LogsAnd.with("names", all_but_last.join(", ")).with("last", label_of(last))
             }
         }
     }
@@ -169,8 +178,8 @@ impl Run {
 
     /// Corrects the year and zone of `at`, a provisional time from `LogReader::line`. `file` is an index into `files`,
     /// and `line_number` counts from 1.
-    pub(in crate::input) fn corrected_time(&self, file: usize, line: u64, at: Instant) -> Instant {
-        self.times.line_time(file, line, at)
+    pub(in crate::input) fn corrected_time(&self, file: usize, line_number: u64, at: Instant) -> Instant {
+        self.time_corrections.line_time(file, line_number, at)
     }
 
     /// Returns the log line that an election or finding refers to.
@@ -190,8 +199,8 @@ impl Run {
 
     /// Returns the leader and quorum at the end of the logs, or `None` if there is no quorum or it is unknown.
     pub fn last_quorum(&self) -> Option<(usize, &[usize])> {
-        let last = self.elections.last().filter(|_| self.quorum_lost_at().is_none())?;
-        Some((last.won_by?, last.quorum.as_deref()?))
+        let last_election = self.elections.last().filter(|_| self.quorum_lost_at().is_none())?;
+        Some((last_election.won_by?, last_election.quorum.as_deref()?))
     }
 
     pub fn name(&self, monitor: usize) -> &str {

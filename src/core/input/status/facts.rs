@@ -23,28 +23,30 @@ impl Listing {
         // Summaries omit the strategy, so it is unknown. The exception is `ceph status`, which lists the monmap only in
         // old releases that always use `classic`.
         let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;
-        let barred = [&self.disallowed, &self.tiebreaker, &self.marked_down];
-        let barred = barred.into_iter().flat_map(|names| names.split([',', ' '])).filter(|name| !name.is_empty());
+        let barred_lists = [&self.disallowed_leaders, &self.tiebreaker, &self.marked_down_mons];
+        let barred_names =
+            barred_lists.into_iter().flat_map(|names| names.split([',', ' '])).filter(|name| !name.is_empty());
         // Trust a summary's disallowed leaders if it lists any, as `ceph mon stat` can.
-        let shows_barred_leaders = is_classic || !self.is_summary || !self.disallowed.is_empty();
+        let shows_barred_leaders = is_classic || !self.is_summary || !self.disallowed_leaders.is_empty();
         Monmap {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
             members: self.mons.iter().map(|mon| new_member(&mon.name, &mon.addr)).collect(),
-            is_ranked: !self.is_summary,
+            is_in_rank_order: !self.is_summary,
             is_classic,
-            barred_leaders: shows_barred_leaders.then(|| barred.filter(|_| !is_classic).map(str::to_owned).collect()),
+            barred_leaders: shows_barred_leaders
+                .then(|| barred_names.filter(|_| !is_classic).map(str::to_owned).collect()),
             min_release: u8::try_from(self.min_release).ok().filter(|release| *release > 0),
         }
     }
 
-    pub(super) fn facts(&self) -> Vec<Observation> {
+    pub(super) fn observations(&self) -> Vec<Observation> {
         let stretch_mode = self.is_stretch_mode.then(|| new_observation(Fact::StretchMode, Vec::new()));
         [self.membership_observation()].into_iter().chain(stretch_mode).collect()
     }
 
     fn membership_observation(&self) -> Observation {
-        let Some(ranks) = self.quorum.filter(|ranks| !ranks.is_empty() && !self.no_quorum) else {
+        let Some(ranks) = self.quorum.filter(|ranks| !ranks.is_empty() && !self.has_no_quorum) else {
             return new_observation(Fact::Monmap(self.monmap()), Vec::new());
         };
         let members = self.mons.iter().enumerate().filter(|(rank, _)| ranks.contains(Rank(*rank as u8)));

@@ -1,6 +1,6 @@
 //! Finds command output in a text, including output nested in quoted strings, and passes it to the matching parser.
 
-use super::commands::{FORMATS, Format, Lines, text_field};
+use super::commands::{FORMATS, LineCursor, OutputFormat, text_field};
 use super::objects::{Fragment, find_fragments};
 use super::outputs::Outputs;
 use super::{xml, yaml};
@@ -10,17 +10,17 @@ use crate::scenario::syntax::{Data, DocError, Node, Place, Value};
 use crate::text::Phrase;
 
 /// The maximum nesting of quoted texts, such as output inside a JSON response inside a log.
-const MAX_DEPTH: usize = 4;
+const MAX_QUOTE_DEPTH: usize = 4;
 
 /// The keys that hold the message in logs with one JSON object per line.
 const LOG_MESSAGE_KEYS: [&str; 3] = ["\"log\"", "\"MESSAGE\"", "\"message\""];
 
 /// Parses all command output in `text` into `outputs`. `depth` is the number of enclosing quoted strings.
-pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
+pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
     let mut non_json_text = String::with_capacity(text.len());
     let mut offset = 0;
     let mut log_messages: Vec<String> = Vec::new();
-    let mut list_items: Vec<Value> = Vec::new();
+    let mut daemon_entries: Vec<Value> = Vec::new();
     for fragment in find_fragments(text) {
         let end = fragment.start + fragment.text.len();
         non_json_text.push_str(&text[offset..fragment.start]);
@@ -48,9 +48,9 @@ pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
             }
             // Collect consecutive monitor objects, as printed by `jq '.[]'`, into one list.
             Ok(value) if is_daemon_entry(&value) => {
-                list_items.push(value);
+                daemon_entries.push(value);
             }
-            Ok(value) => gather_value(&Node::root(&value), depth, outputs),
+            Ok(value) => scan_value(&Node::root(&value), depth, outputs),
             Err(error) if !fragment.text.contains("mons") => drop(error),
             Err(error) => {
                 let position = Place { line: error.line, column: error.column };
@@ -61,13 +61,13 @@ pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
     non_json_text.push_str(&text[offset..]);
     if hint::is_truncated(&non_json_text) {
         // Drop the members of a truncated monmap, which would otherwise look like a smaller cluster.
-        list_items.retain(|value| Node::root(value).get("rank").is_none());
+        daemon_entries.retain(|value| Node::root(value).get("rank").is_none());
     }
-    if let Some(value) = if list_items.len() > 1 { Some(list_items.into()) } else { list_items.pop() } {
-        gather_value(&Node::root(&value), depth, outputs);
+    if let Some(value) = if daemon_entries.len() > 1 { Some(daemon_entries.into()) } else { daemon_entries.pop() } {
+        scan_value(&Node::root(&value), depth, outputs);
     }
-    if log_messages.len() > 1 && depth < MAX_DEPTH {
-        gather_quoted(&log_messages.join("\n"), 0, depth, outputs);
+    if log_messages.len() > 1 && depth < MAX_QUOTE_DEPTH {
+        scan_quoted_text(&log_messages.join("\n"), 0, depth, outputs);
     }
     if depth == 0 && hint::is_truncated(&non_json_text) {
         outputs.record_error(DocError::new(
@@ -75,11 +75,11 @@ pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
             Phrase::PrintedCutOff,
         ));
     }
-    for text in unescape_embedded_json(&non_json_text).filter(|_| depth < MAX_DEPTH) {
-        gather_quoted(&text, 0, depth, outputs);
+    for text in unescape_embedded_json(&non_json_text).filter(|_| depth < MAX_QUOTE_DEPTH) {
+        scan_quoted_text(&text, 0, depth, outputs);
     }
     for value in yaml::find_values(&non_json_text).iter().chain(&xml::find_values(&non_json_text)) {
-        gather_value(&Node::root(value), depth, outputs);
+        scan_value(&Node::root(value), depth, outputs);
     }
     let lines: Vec<&str> = non_json_text.lines().collect();
     for index in 0..lines.len() {
@@ -87,9 +87,9 @@ pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
             continue;
         }
         let result = FORMATS.iter().find_map(|(command, format)| {
-            let Format::Line(markers, parse_output) = format else { return None };
+            let OutputFormat::Line(markers, parse_output) = format else { return None };
             let is_match = markers.iter().all(|word| lines[index].contains(word));
-            Some((*command, is_match.then(|| parse_output(&Lines { lines: &lines, index })).flatten()?))
+            Some((*command, is_match.then(|| parse_output(&LineCursor { lines: &lines, index })).flatten()?))
         });
         if let Some((command, result)) = result {
             outputs.add(command, index as u32 + 1, lines[index], result);
@@ -98,15 +98,15 @@ pub(super) fn gather_text(text: &str, depth: usize, outputs: &mut Outputs) {
 }
 
 /// Scans the contents of a quoted string. `line_number` is the string's line in the enclosing text, or 0 if unknown.
-fn gather_quoted(text: &str, line: u32, depth: usize, outputs: &mut Outputs) {
-    let outer_line = outputs.outer_line;
-    outputs.outer_line = outer_line.or(Some(line));
-    gather_text(text, depth + 1, outputs);
-    outputs.outer_line = outer_line;
+fn scan_quoted_text(text: &str, line_number: u32, depth: usize, outputs: &mut Outputs) {
+    let saved_outer_line = outputs.outer_line;
+    outputs.outer_line = saved_outer_line.or(Some(line_number));
+    scan_text(text, depth + 1, outputs);
+    outputs.outer_line = saved_outer_line;
 }
 
 /// Returns the line number and text of the field that a report should quote from this output.
-fn evidence_field(node: &Node<'_>) -> (u32, String) {
+fn field_to_quote(node: &Node<'_>) -> (u32, String) {
     let field = ["state", "quorum_names", "quorum"].into_iter().find_map(|name| Some((name, node.get(name)?.value)));
     match field {
         Some((name, value)) => (value.at.line, format!("\"{name}\": {}", print(value))),
@@ -120,10 +120,10 @@ fn unescape_embedded_json(text: &str) -> impl Iterator<Item = String> {
     std::iter::from_fn(move || {
         let start = rest.find("{\\\"")?;
         let quoted = &rest[start..];
-        let mut previous = ' ';
+        let mut previous_char = ' ';
         let end = quoted.find(|c| {
-            let is_end = c == '\n' || c == '"' && previous != '\\';
-            previous = c;
+            let is_end = c == '\n' || c == '"' && previous_char != '\\';
+            previous_char = c;
             is_end
         });
         let (quoted, after) = quoted.split_at(end.unwrap_or(quoted.len()));
@@ -145,30 +145,30 @@ fn mentions_monitors(text: &str) -> bool {
 }
 
 /// Parses a value as command output. If no format matches, searches its children and strings recursively.
-pub(super) fn gather_value(node: &Node<'_>, depth: usize, outputs: &mut Outputs) {
+pub(super) fn scan_value(node: &Node<'_>, depth: usize, outputs: &mut Outputs) {
     let first_item = node.value.items().first().map(Node::root);
     let has_field = |name: &&str| first_item.as_ref().unwrap_or(node).get(name).is_some();
     let result = FORMATS.iter().find_map(|(command, format)| {
-        let Format::Object(fields, parse_output) = format else { return None };
+        let OutputFormat::Object(fields, parse_output) = format else { return None };
         Some((*command, fields.iter().all(has_field).then(|| parse_output(node)).flatten()?))
     });
     if let Some((command, result)) = result {
-        let (line, text) = evidence_field(node);
-        return outputs.add(command, line, &text, result);
+        let (line_number, text) = field_to_quote(node);
+        return outputs.add(command, line_number, &text, result);
     }
     match &node.value.data {
-        Data::Text(text) if depth < MAX_DEPTH && mentions_monitors(text) => {
-            gather_quoted(text, node.value.at.line, depth, outputs)
+        Data::Text(text) if depth < MAX_QUOTE_DEPTH && mentions_monitors(text) => {
+            scan_quoted_text(text, node.value.at.line, depth, outputs)
         }
-        Data::Object(fields) => fields.iter().for_each(|field| gather_value(&Node::root(&field.value), depth, outputs)),
+        Data::Object(fields) => fields.iter().for_each(|field| scan_value(&Node::root(&field.value), depth, outputs)),
         Data::List(items) => {
             // Rejoin a list of strings, because Ansible prints command output as a list of lines.
             let lines: Option<Vec<&str>> = items.iter().map(|item| Node::root(item).as_text()).collect();
             match lines {
-                Some(lines) if lines.len() > 1 && depth < MAX_DEPTH => {
-                    gather_quoted(&lines.join("\n"), node.value.at.line, depth, outputs)
+                Some(lines) if lines.len() > 1 && depth < MAX_QUOTE_DEPTH => {
+                    scan_quoted_text(&lines.join("\n"), node.value.at.line, depth, outputs)
                 }
-                _ => items.iter().for_each(|item| gather_value(&Node::root(item), depth, outputs)),
+                _ => items.iter().for_each(|item| scan_value(&Node::root(item), depth, outputs)),
             }
         }
         _ => {}

@@ -44,28 +44,29 @@ pub(super) fn normalize(line: &str, keywords: &[&str]) -> String {
     // Remember unclosed quote characters to avoid rescanning: a later occurrence cannot be closed either.
     let mut unclosed_quotes = String::new();
     while !rest.is_empty() {
-        let is_opening = |offset: usize| offset == 0 || rest[..offset].ends_with([' ', '\t', ':', '：']);
+        let can_open_quote = |offset: usize| offset == 0 || rest[..offset].ends_with([' ', '\t', ':', '：']);
         let next_quotation = rest.char_indices().find_map(|(offset, c)| {
-            let (_, closing_quotes) = QUOTES.iter().find(|(open, _)| *open == c && is_opening(offset))?;
+            let (_, closing_quotes) = QUOTES.iter().find(|(open, _)| *open == c && can_open_quote(offset))?;
             let content = &rest[offset + c.len_utf8()..];
-            let end = if unclosed_quotes.contains(c) { None } else { find_closing_quote(content, c, closing_quotes) };
-            if end.is_none() && !unclosed_quotes.contains(c) {
+            let closing_offset =
+                if unclosed_quotes.contains(c) { None } else { find_closing_quote(content, c, closing_quotes) };
+            if closing_offset.is_none() && !unclosed_quotes.contains(c) {
                 unclosed_quotes.push(c);
             }
-            Some((offset, content, end?))
+            Some((offset, content, closing_offset?))
         });
-        let (before, content) = match next_quotation {
+        let (unquoted, quoted_text) = match next_quotation {
             Some((offset, content, end)) => (&rest[..offset], Some(&content[..end])),
             None => (rest, None),
         };
         if is_title && out.is_empty() {
-            let keyword_end = before.find([' ', '\t', ':', '：']).unwrap_or(before.len());
+            let keyword_end = unquoted.find([' ', '\t', ':', '：']).unwrap_or(unquoted.len());
             out.push_str("title ");
-            out.push_str(before[keyword_end..].trim_start_matches([' ', '\t', ':', '：']));
+            out.push_str(unquoted[keyword_end..].trim_start_matches([' ', '\t', ':', '：']));
         } else {
-            out.push_str(&normalize_words(before, keywords, out.is_empty()));
+            out.push_str(&normalize_words(unquoted, keywords, out.is_empty()));
         }
-        let Some(text) = content else { break };
+        let Some(text) = quoted_text else { break };
         let is_ascii_quoted =
             next_quotation.is_some_and(|(_, content, _)| rest[..rest.len() - content.len()].ends_with('"'));
         let text =
@@ -74,19 +75,20 @@ pub(super) fn normalize(line: &str, keywords: &[&str]) -> String {
             out.push(' ');
         }
         out.extend(["\"", &text, "\" "]);
-        let after = next_quotation.map_or("", |(_, content, end)| &content[end..]);
-        rest = after.strip_prefix(|_: char| true).unwrap_or_default().trim_start_matches(['.', ';', ',']);
+        let from_closing_quote = next_quotation.map_or("", |(_, content, end)| &content[end..]);
+        rest = from_closing_quote.strip_prefix(|_: char| true).unwrap_or_default().trim_start_matches(['.', ';', ',']);
     }
     out.trim_end().to_owned()
 }
 
 /// Returns the offset of the closing quote. Except in a `"` string, a quote before a letter or digit is an apostrophe.
-fn find_closing_quote(content: &str, open: char, closing_quotes: &str) -> Option<usize> {
+fn find_closing_quote(content: &str, opening_quote: char, closing_quotes: &str) -> Option<usize> {
     let mut is_escaped = false;
     for (offset, c) in content.char_indices() {
         let next = content[offset + c.len_utf8()..].chars().next();
-        let is_end = closing_quotes.contains(c) && (open == '"' || next.is_none_or(|next| !next.is_alphanumeric()));
-        if is_end && !is_escaped {
+        let is_closing_quote =
+            closing_quotes.contains(c) && (opening_quote == '"' || next.is_none_or(|next| !next.is_alphanumeric()));
+        if is_closing_quote && !is_escaped {
             return Some(offset);
         }
         is_escaped = c == '\\' && !is_escaped;
@@ -133,21 +135,21 @@ fn normalize_words(text: &str, keywords: &[&str], starts_line: bool) -> String {
             words.extend(part.split(',').filter(|word| !word.is_empty()).map(str::to_owned));
         }
     }
-    let mut merged: Vec<String> = Vec::with_capacity(words.len());
+    let mut merged_words: Vec<String> = Vec::with_capacity(words.len());
     for word in words {
         // Join a time range, as in `20ms - 60ms`.
-        if let [.., from, dash] = merged.as_slice()
+        if let [.., from, dash] = merged_words.as_slice()
             && dash == "-"
-            && [from, &word].iter().all(|end| normalize_time(end).is_some())
+            && [from, &word].iter().all(|bound| normalize_time(bound).is_some())
         {
             let range = [from, "..", &word].concat();
-            merged.truncate(merged.len() - 2);
-            merged.push(range);
+            merged_words.truncate(merged_words.len() - 2);
+            merged_words.push(range);
         } else {
-            merged.push(word);
+            merged_words.push(word);
         }
     }
-    merged.join(" ") + if merged.is_empty() { "" } else { " " }
+    merged_words.join(" ") + if merged_words.is_empty() { "" } else { " " }
 }
 
 /// Returns the length of a time unit in microseconds.
@@ -175,25 +177,27 @@ fn normalize_range(text: &str) -> Option<String> {
 
 /// Rewrites a duration as a whole number of `s`, `ms` or `us`. For example, `1m30s` becomes `90s`.
 fn normalize_time(text: &str) -> Option<String> {
-    let mut micros = 0_u64;
+    let mut total_us = 0_u64;
     let mut rest = text;
     while !rest.is_empty() {
         let unit_start = rest.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
-        let end = rest[unit_start..].find(|c: char| c.is_ascii_digit()).map_or(rest.len(), |end| unit_start + end);
+        let end =
+            rest[unit_start..].find(|c: char| c.is_ascii_digit()).map_or(rest.len(), |offset| unit_start + offset);
         let number = Number::parse(&rest[..unit_start].replace(',', "."))?;
         let part_us = number.scaled(unit_micros(&rest[unit_start..end])?)?;
-        micros = micros.checked_add(part_us)?;
+        total_us = total_us.checked_add(part_us)?;
         rest = &rest[end..];
     }
-    let (scale, unit) =
-        [(1_000_000, "s"), (1_000, "ms"), (1, "us")].into_iter().find(|(scale, _)| micros.is_multiple_of(*scale))?;
-    (!text.is_empty()).then(|| format!("{}{unit}", micros / scale))
+    let (unit_us, unit) = [(1_000_000, "s"), (1_000, "ms"), (1, "us")]
+        .into_iter()
+        .find(|(unit_us, _)| total_us.is_multiple_of(*unit_us))?;
+    (!text.is_empty()).then(|| format!("{}{unit}", total_us / unit_us))
 }
 
 #[cfg(test)]
 mod tests {
     use super::normalize;
-    use crate::scenario::format::keywords::words;
+    use crate::scenario::format::keywords::all_keywords;
 
     #[test]
     fn normalizes_loosely_written_statements() {
@@ -220,7 +224,7 @@ mod tests {
             ("at 1s cut 0 - 1", "at 1s cut 0 - 1"),
             ("at 1s cut 0 → 1", "at 1s cut 0 -> 1"),
         ] {
-            assert_eq!(normalize(input, &words()), expected, "{input}");
+            assert_eq!(normalize(input, &all_keywords()), expected, "{input}");
         }
     }
 }

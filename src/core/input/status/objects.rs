@@ -27,12 +27,12 @@ pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
     let mut open_brackets: Vec<OpenBracket> = Vec::new();
     let mut open_list_count = 0;
     // `position` is the line and column at `position_offset`. Advance both together to avoid recounting long lines.
-    let (mut last_offset, mut position) = (0, Place { line: 1, column: 1 });
+    let (mut position_offset, mut position) = (0, Place { line: 1, column: 1 });
     let (mut in_string, mut offset) = (false, 0);
     while offset < bytes.len() {
         match bytes[offset] {
             b'\n' => {
-                (position, last_offset) = (Place { line: position.line + 1, column: 1 }, offset + 1);
+                (position, position_offset) = (Place { line: position.line + 1, column: 1 }, offset + 1);
                 in_string = in_string && text[offset + 1..].lines().next().is_some_and(has_unmatched_quote);
             }
             b'\\' if bytes.get(offset + 1).is_some_and(|next| *next != b'\n') => offset += 1,
@@ -41,8 +41,8 @@ pub(super) fn find_fragments(text: &str) -> Vec<Fragment<'_>> {
             byte @ (b'{' | b'[') => {
                 let is_list = byte == b'[';
                 open_list_count += usize::from(is_list);
-                position.column += text[last_offset..offset].chars().count() as u32;
-                last_offset = offset;
+                position.column += text[position_offset..offset].chars().count() as u32;
+                position_offset = offset;
                 open_brackets.push(OpenBracket { is_list, start: offset, position });
             }
             byte @ (b'}' | b']') => {
@@ -88,7 +88,7 @@ const MAX_UNRELATED_BYTES: usize = 1 << 18;
 /// Replaces large objects and lists that do not mention monitors with `null`. Preserves line numbers.
 fn prune_large_values(text: &str) -> String {
     let mut out = String::new();
-    let (mut open_brackets, mut in_string, mut is_escaped, mut copied_until) = (Vec::new(), false, false, 0);
+    let (mut open_bracket_offsets, mut in_string, mut is_escaped, mut copied_until) = (Vec::new(), false, false, 0);
     for (offset, byte) in text.bytes().enumerate() {
         match byte {
             _ if std::mem::take(&mut is_escaped) => {}
@@ -98,15 +98,15 @@ fn prune_large_values(text: &str) -> String {
             b'{' | b'[' => {
                 out.push_str(&text[copied_until..offset]);
                 copied_until = offset;
-                open_brackets.push(out.len());
+                open_bracket_offsets.push(out.len());
             }
             b'}' | b']' => {
                 out.push_str(&text[copied_until..=offset]);
                 copied_until = offset + 1;
-                let Some(start) = open_brackets.pop() else { continue };
-                let inner = &out[start..];
-                if inner.len() > MAX_UNRELATED_BYTES && !inner.contains("\"mon") {
-                    let newline_count = inner.matches('\n').count();
+                let Some(start) = open_bracket_offsets.pop() else { continue };
+                let value_text = &out[start..];
+                if value_text.len() > MAX_UNRELATED_BYTES && !value_text.contains("\"mon") {
+                    let newline_count = value_text.matches('\n').count();
                     out.truncate(start);
                     out.push_str("null");
                     out.extend(std::iter::repeat_n('\n', newline_count));
@@ -122,9 +122,9 @@ fn prune_large_values(text: &str) -> String {
 impl Fragment<'_> {
     pub(super) fn parse(&self) -> Result<Value, DocError> {
         let parse_text = |text: &str| parse_value(&mut Cursor { rest: text, position: self.position });
-        let pruned =
+        let pruned_value =
             if self.text.len() > MAX_UNRELATED_BYTES { parse_text(&prune_large_values(self.text)).ok() } else { None };
-        pruned
+        pruned_value
             .map_or_else(|| parse_text(self.text), Ok)
             .or_else(|error| self.parse_escaped().or_else(|| self.parse_lenient()).ok_or(error))
     }
@@ -135,8 +135,8 @@ impl Fragment<'_> {
             return None;
         }
         let line = self.text.replace('\n', " ");
-        let Data::Text(inner) = parse(&["\"", &line, "\""].concat()).ok()?.data else { return None };
-        parse(&inner).ok()
+        let Data::Text(unescaped) = parse(&["\"", &line, "\""].concat()).ok()?.data else { return None };
+        parse(&unescaped).ok()
     }
 
     /// Parses JSON that has Python syntax (`{'rank': 0, 'quorum': None}`), comments, or strings wrapped by an email

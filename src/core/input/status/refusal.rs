@@ -7,7 +7,7 @@ use crate::scenario::{DocError, Place};
 use crate::text::{Lang, Phrase, Said, Strings};
 
 /// Recognizable kinds of unusable output, as (identifying substrings, description, advice). The first match wins.
-const OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
+const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
     (
         &[
             "monclient(hunting)",
@@ -61,11 +61,11 @@ const ERROR_WORDS: [&str; 10] =
 /// Returns the first line with an error message. Skips comments, JSON fields and health checks, which use the same
 /// words for other purposes.
 fn find_error_line(text: &str) -> Option<u32> {
-    let is_error = |word: &str| ERROR_WORDS.iter().any(|error| word.eq_ignore_ascii_case(error));
+    let is_error_word = |word: &str| ERROR_WORDS.iter().any(|error| word.eq_ignore_ascii_case(error));
     let mut lines = (1..).zip(text.lines()).take_while(|(_, line)| !line.contains("HEALTH_"));
     let (line_number, _) = lines.find(|(_, line)| {
         !line.trim_start().starts_with(['#', ';', '"', '{'])
-            && line.split(|c: char| !c.is_alphanumeric() && c != '_').any(is_error)
+            && line.split(|c: char| !c.is_alphanumeric() && c != '_').any(is_error_word)
     })?;
     Some(line_number)
 }
@@ -82,7 +82,11 @@ pub(in crate::input) fn reject<T>(description: Phrase) -> Result<T, DocError> {
 /// Returns the error for a text that is neither a scenario nor usable status output.
 ///
 /// `output_error` is the error from parsing any command output in the text, and `json` is the text's first JSON value.
-pub(in crate::input) fn explain(text: &str, output_error: Option<DocError>, json: Option<&Value>) -> DocError {
+pub(in crate::input) fn explain_unusable_input(
+    text: &str,
+    output_error: Option<DocError>,
+    json: Option<&Value>,
+) -> DocError {
     if hint::is_truncated(text) {
         // Point to the ellipsis, or else to the end of the text.
         let ellipsis_line = text.lines().position(|line| matches!(line.trim(), "..." | "…" | "[...]"));
@@ -95,11 +99,12 @@ pub(in crate::input) fn explain(text: &str, output_error: Option<DocError>, json
         return DocError::new(Place { line: error.line, column: error.column }, message).with_path(error.path.clone());
     }
     let error_line = find_error_line(text);
-    let mut kinds = OUTPUT_KINDS.iter().filter(|(markers, ..)| markers.iter().any(|word| text.contains(word)));
-    let is_known_kind = kinds.clone().next().is_some();
+    let mut matching_kinds =
+        UNUSABLE_OUTPUT_KINDS.iter().filter(|(markers, ..)| markers.iter().any(|marker| text.contains(marker)));
+    let is_known_kind = matching_kinds.clone().next().is_some();
     // If the text has an error message, skip the routine kinds of output, whose description would hide the error.
     if let Some((_, description, advice)) =
-        kinds.find(|(_, description, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(description))
+        matching_kinds.find(|(_, description, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(description))
     {
         return DocError::new(Place::NOWHERE, Phrase::GivenThen.with("what", *description).with("instead", *advice));
     }

@@ -26,8 +26,8 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
     let ids_by_rank: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec_of(id).seat).collect();
     // Ignore the epochs of a saved run that has a leader. They were adjusted so that the run's first election ends at
     // the epoch that Ceph printed.
-    let has_printed_epochs = scenario.engine.is_none() || *led == Led::Nobody;
-    let election_epoch = |mon: &MonSpec| mon.epoch.filter(|_| has_printed_epochs).map(u64::from);
+    let has_original_epochs = scenario.engine.is_none() || *led == Led::Nobody;
+    let election_epoch_of = |mon: &MonSpec| mon.epoch.filter(|_| has_original_epochs).map(u64::from);
     // Trust the ranks, the strategy and an epoch of 1 only if the command prints the monmap. Otherwise they may be
     // defaults that the import filled in.
     let prints_monmap = MONMAP_COMMANDS.contains(command);
@@ -35,24 +35,24 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
         epoch: Some(scenario.monmap_epoch.into()).filter(|epoch| prints_monmap || *epoch != 1),
         fsid: scenario.fsid.clone(),
         members: ids_by_rank.iter().map(|id| to_member(&spec_of(id).name, &spec_of(id).addr)).collect(),
-        is_ranked: prints_monmap,
+        is_in_rank_order: prints_monmap,
         is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
         min_release: scenario.min_release.map(|release| release.0),
         barred_leaders: barred_leaders(scenario, command),
     };
-    let running: Vec<MonId> = ids_by_rank.iter().copied().filter(|id| !down.contains(id)).collect();
+    let running_mons: Vec<MonId> = ids_by_rank.iter().copied().filter(|id| !down.contains(id)).collect();
     let mut observations = vec![new_observation(Fact::Monmap(monmap.clone()), Vec::new())];
     if matches!(led, Led::Mon(_) | Led::Unnamed) {
-        let members: Vec<MonId> =
-            running.iter().copied().filter(|id| spec_of(id).state.is_none_or(|state| state.in_quorum())).collect();
+        let quorum_members: Vec<MonId> =
+            running_mons.iter().copied().filter(|id| spec_of(id).state.is_none_or(|state| state.in_quorum())).collect();
         let quorum = Quorum {
             leader: if let Led::Mon(id) = led { Some(spec_of(id).name.clone()) } else { None },
             size: Some(ids_by_rank.len()),
-            epoch: members.first().and_then(|id| election_epoch(spec_of(id))),
+            epoch: quorum_members.first().and_then(|id| election_epoch_of(spec_of(id))),
             monmap: Some(monmap.clone()),
             ..Quorum::default()
         };
-        observations.push(new_observation(Fact::Quorum(quorum), names_of(&members)));
+        observations.push(new_observation(Fact::Quorum(quorum), names_of(&quorum_members)));
     }
     observations.extend(scenario.tiebreaker.map(|_| new_observation(Fact::StretchMode, Vec::new())));
     for mon in &scenario.monitors {
@@ -72,12 +72,12 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
         }
         // Report only peers with no status output as reached. The scenario does not record whether two monitors that
         // both have status output can reach each other.
-        let peers_without_status = running
+        let peers_without_status = running_mons
             .iter()
             .map(spec_of)
             .filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
-        let reached = peers_without_status.chain([mon]).map(|mon| mon.name.clone()).collect();
-        let answer = Answer { state, epoch: election_epoch(mon), reached, monmap: own_monmap };
+        let reached_mons = peers_without_status.chain([mon]).map(|mon| mon.name.clone()).collect();
+        let answer = Answer { state, epoch: election_epoch_of(mon), reached_mons, monmap: own_monmap };
         observations.push(new_observation(Fact::Answer(answer), vec![mon.name.clone()]));
     }
     let source = Source { text: (*command).to_owned(), summary: command, ..Source::default() };

@@ -15,7 +15,7 @@ use crate::text::{Phrase, Said};
 pub(super) struct Summary {
     /// The command that printed the output, such as `ceph status`.
     pub(super) command: &'static str,
-    pub(super) mons: Vec<Mon>,
+    pub(super) mons: Vec<ListedMon>,
     pub(super) leader: String,
     pub(super) fsid: Option<String>,
     pub(super) monmap_epoch: Option<u64>,
@@ -29,7 +29,7 @@ pub(super) struct Summary {
 
 /// A monitor as a `Summary` lists it. Details that the output omits are `None`.
 #[derive(Clone, Default)]
-pub(super) struct Mon {
+pub(super) struct ListedMon {
     pub(super) name: String,
     pub(super) addr: Option<String>,
     pub(super) rank: Option<usize>,
@@ -41,7 +41,7 @@ pub(super) struct Mon {
     pub(super) row: Source,
 }
 
-impl Mon {
+impl ListedMon {
     pub(super) fn new(name: &str, is_up: Option<bool>) -> Self {
         Self { name: name.to_owned(), is_up, ..Self::default() }
     }
@@ -69,8 +69,8 @@ impl Summary {
         }
         let has_states = self.mons.iter().any(|mon| mon.is_up.is_some());
         let has_addresses = self.mons.iter().all(|mon| mon.addr.is_some());
-        let to_member = |mon: &Mon| Member::new(&mon.name, mon.addr.as_deref().unwrap_or_default());
-        let facts = self.facts();
+        let to_member = |mon: &ListedMon| Member::new(&mon.name, mon.addr.as_deref().unwrap_or_default());
+        let observations = self.facts();
         self.sort_naturally();
         let mut remarks: Vec<Said> = Vec::new();
         if has_addresses && self.mons.iter().any(|mon| mon.rank.is_none()) {
@@ -78,44 +78,47 @@ impl Summary {
             remarks.push(if has_states { Phrase::GivenRanks } else { Phrase::PrintedRanksGuessed }.into());
         }
         self.sort_by_rank();
-        let running = (0..limits::MONS_MAX as u8).zip(&self.mons).filter(|(_, mon)| mon.is_up != Some(false));
+        let up_mons = (0..limits::MONS_MAX as u8).zip(&self.mons).filter(|(_, mon)| mon.is_up != Some(false));
         let listing = Listing {
             command: IMPORT_COMMANDS.iter().find(|command| **command == self.command).unwrap_or(&UNKNOWN_COMMAND_LABEL),
             monmap_epoch: self.monmap_epoch,
             fsid: self.fsid,
             edition: if self.is_modern { Edition::Modern } else { Edition::Luminous },
             election_epoch: self.election_epoch,
-            quorum: has_states.then(|| running.map(|(rank, _)| Rank(rank)).collect::<RankSet>()),
+            quorum: has_states.then(|| up_mons.map(|(rank, _)| Rank(rank)).collect::<RankSet>()),
             is_summary: true,
-            addressless_command: (!has_addresses).then_some(self.command),
+            command_without_addrs: (!has_addresses).then_some(self.command),
             mons: self.mons.iter().map(to_member).collect(),
             remarks,
             ..Listing::default()
         };
-        Some(ParsedOutput::from_listing(listing, |error| error).map(|parsed| ParsedOutput { facts, ..parsed }))
+        Some(ParsedOutput::from_listing(listing, |error| error).map(|parsed| ParsedOutput { observations, ..parsed }))
     }
 
     fn facts(&self) -> Vec<Observation> {
-        let mut mons: Vec<&Mon> = self.mons.iter().collect();
+        let mut mons: Vec<&ListedMon> = self.mons.iter().collect();
         let is_ranked = mons.iter().all(|mon| mon.rank.is_some());
         if is_ranked {
             mons.sort_by_key(|mon| mon.rank);
         }
         // Report each monitor separately, because a list of processes, hosts or endpoints may differ from the monmap.
         if self.is_quorum_assumed || self.command == "microceph status" {
-            let to_fact = |mon: &&Mon| mon.is_running.map_or(Fact::Listed, |is_running| Fact::Process { is_running });
+            let to_fact =
+                |mon: &&ListedMon| mon.is_running.map_or(Fact::Listed, |is_running| Fact::Process { is_running });
             let named_mons = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
             return named_mons
                 .map(|mon| Observation::new(to_fact(mon), vec![mon.name.clone()], mon.row.clone()))
                 .collect();
         }
-        let to_member = |mon: &&Mon| facts::new_member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
+        let to_member =
+            |mon: &&ListedMon| facts::new_member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
         let monmap = Monmap {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
             members: mons.iter().map(to_member).collect(),
             // `ceph status` lists the quorum in rank order, so a full quorum reveals every rank.
-            is_ranked: is_ranked || self.command == "ceph status" && mons.iter().all(|mon| mon.is_up == Some(true)),
+            is_in_rank_order: is_ranked
+                || self.command == "ceph status" && mons.iter().all(|mon| mon.is_up == Some(true)),
             ..Monmap::default()
         };
         if mons.iter().any(|mon| mon.is_up.is_none()) || mons.iter().all(|mon| mon.is_up == Some(false)) {
@@ -145,7 +148,7 @@ impl Summary {
     /// Guesses the rank order by sorting by name (`node2` before `node10`). Does nothing if a rank or address is known,
     /// or if the quorum members are listed in a different order.
     fn sort_naturally(&mut self) {
-        let is_up = |mon: &&Mon| mon.is_up == Some(true);
+        let is_up = |mon: &&ListedMon| mon.is_up == Some(true);
         let has_only_names = self.mons.iter().all(|mon| mon.rank.is_none() && mon.addr.is_none());
         if has_only_names && self.mons.iter().filter(is_up).is_sorted_by_key(|mon| natural_sort_key(&mon.name)) {
             self.mons.sort_by_cached_key(|mon| natural_sort_key(&mon.name));
@@ -154,16 +157,16 @@ impl Summary {
 
     /// Sorts the monitors by rank. Monitors without a known rank fill the gaps.
     fn sort_by_rank(&mut self) {
-        let mut slots: Vec<Option<Mon>> = vec![None; self.mons.len()];
-        let mut unranked = Vec::new();
+        let mut mons_by_rank: Vec<Option<ListedMon>> = vec![None; self.mons.len()];
+        let mut unranked_mons = Vec::new();
         for mon in self.mons.drain(..) {
-            match mon.rank.and_then(|rank| slots.get_mut(rank)).filter(|slot| slot.is_none()) {
+            match mon.rank.and_then(|rank| mons_by_rank.get_mut(rank)).filter(|slot| slot.is_none()) {
                 Some(slot) => *slot = Some(mon),
-                None => unranked.push(mon),
+                None => unranked_mons.push(mon),
             }
         }
-        let mut unranked = unranked.into_iter();
-        self.mons = slots.into_iter().filter_map(|slot| slot.or_else(|| unranked.next())).collect();
+        let mut unranked_mons = unranked_mons.into_iter();
+        self.mons = mons_by_rank.into_iter().filter_map(|slot| slot.or_else(|| unranked_mons.next())).collect();
     }
 }
 

@@ -7,20 +7,20 @@ use crate::input::decode::{quoted_printable, strip_colors};
 /// Returns the text with all recognized formatting removed.
 pub(in crate::input) fn strip_formatting(text: &str) -> String {
     let mut text = strip_colors(text);
-    if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|part| text.contains(part)) {
+    if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|marker| text.contains(marker)) {
         text = strip_html(&text);
     }
     if quoted_printable::is_encoded(&text) {
         text = quoted_printable::decode(&text);
     }
-    if ["\\_", "\\["].iter().any(|mark| text.contains(mark)) {
+    if ["\\_", "\\["].iter().any(|escape| text.contains(escape)) {
         text = unescape_markdown(&text);
     }
     text = text.replace(['“', '”', '„', '«', '»'], "\"");
-    if ["| mon.", "│"].iter().any(|part| text.contains(part)) {
+    if ["| mon.", "│"].iter().any(|marker| text.contains(marker)) {
         text = strip_table_borders(&text);
     }
-    unwrap_lines(&strip_log_prefix(&group_by_host(&strip_quote_markers(&strip_line_numbers(&text)))))
+    rejoin_wrapped_lines(&strip_log_prefix(&group_by_host(&strip_quote_markers(&strip_line_numbers(&text)))))
 }
 
 /// Removes Markdown escapes, as in `last\_changed` or `\[v2:10.0.0.1:3300/0\]`. JSON's own escapes use other
@@ -36,19 +36,19 @@ fn strip_html(text: &str) -> String {
     let mut rest = text;
     while let Some(offset) = rest.find('<') {
         out.push_str(&rest[..offset]);
-        let after = &rest[offset + 1..];
-        let is_tag = after.starts_with(|c: char| c.is_ascii_alphabetic() || c == '/');
-        match after.bytes().take(MAX_TAG_BYTES).position(|byte| byte == b'>').filter(|_| is_tag) {
-            Some(end) => {
+        let after_bracket = &rest[offset + 1..];
+        let is_tag = after_bracket.starts_with(|c: char| c.is_ascii_alphabetic() || c == '/');
+        match after_bracket.bytes().take(MAX_TAG_BYTES).position(|byte| byte == b'>').filter(|_| is_tag) {
+            Some(tag_end) => {
                 // Separate table cells with a space.
-                if after.starts_with("td") || after.starts_with("th") {
+                if after_bracket.starts_with("td") || after_bracket.starts_with("th") {
                     out.push(' ');
                 }
-                rest = &after[end + 1..];
+                rest = &after_bracket[tag_end + 1..];
             }
             None => {
                 out.push('<');
-                rest = after;
+                rest = after_bracket;
             }
         }
     }
@@ -66,7 +66,7 @@ fn strip_html(text: &str) -> String {
 }
 
 /// Rejoins JSON lines that a terminal wrapped at a fixed width, possibly inside a word.
-fn unwrap_lines(text: &str) -> String {
+fn rejoin_wrapped_lines(text: &str) -> String {
     const MIN_TERMINAL_WIDTH: usize = 32;
     let lines: Vec<&str> = text.lines().collect();
     let splits_string = |line: &&str| has_unmatched_quote(line);
@@ -79,8 +79,8 @@ fn unwrap_lines(text: &str) -> String {
         // Allow slightly different lengths, because trailing spaces are often lost.
         let is_full_width =
             |line: &&&str| line.len().abs_diff(first_line.len()) <= 2 && first_line.len() >= MIN_TERMINAL_WIDTH;
-        let full_count = lines[start..].iter().take_while(is_full_width).count().max(1);
-        let end = lines.len().min(start + full_count + 1);
+        let full_width_count = lines[start..].iter().take_while(is_full_width).count().max(1);
+        let end = lines.len().min(start + full_width_count + 1);
         let wrapped_lines = &lines[start..end];
         if first_line.len() >= MIN_TERMINAL_WIDTH
             && wrapped_lines.iter().any(splits_string)
@@ -89,7 +89,7 @@ fn unwrap_lines(text: &str) -> String {
             out.push(wrapped_lines.concat());
             out.resize(end, String::new());
         } else {
-            out.extend(lines[start..start + full_count].iter().map(|line| (*line).to_owned()));
+            out.extend(lines[start..start + full_width_count].iter().map(|line| (*line).to_owned()));
         }
     }
     out.join("\n")
@@ -108,7 +108,7 @@ fn strip_table_borders(text: &str) -> String {
 fn strip_line_numbers(text: &str) -> String {
     let mut next_number = 1;
     let mut line_count = 0;
-    let match_line_number = |line: &str, next_number: &mut usize| {
+    let consume_line_number = |line: &str, next_number: &mut usize| {
         let is_match = line.trim().parse() == Ok(*next_number);
         *next_number += usize::from(is_match);
         is_match
@@ -116,7 +116,7 @@ fn strip_line_numbers(text: &str) -> String {
     let lines: Vec<&str> = text
         .lines()
         .inspect(|_| line_count += 1)
-        .map(|line| if match_line_number(line, &mut next_number) { "" } else { line })
+        .map(|line| if consume_line_number(line, &mut next_number) { "" } else { line })
         .collect();
     if next_number > 5 && 3 * next_number >= line_count { lines.join("\n") } else { text.to_owned() }
 }
@@ -138,14 +138,14 @@ fn strip_quote_markers(text: &str) -> String {
 fn group_by_host(text: &str) -> String {
     let split_host = |line: &'_ str| {
         let (host, rest) = line.split_once(':')?;
-        let is_name = !host.is_empty() && host.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
-        is_name.then(|| (host.to_owned(), rest.strip_prefix(' ').unwrap_or(rest).to_owned()))
+        let is_hostname = !host.is_empty() && host.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
+        is_hostname.then(|| (host.to_owned(), rest.strip_prefix(' ').unwrap_or(rest).to_owned()))
     };
     let mut host_outputs: Vec<(String, Vec<String>)> = Vec::new();
     let mut other_lines = Vec::new();
     let mut prefixed_count = 0;
     for line in text.lines() {
-        let starts_output = |rest: &str| OUTPUT_STARTS.iter().any(|marker| rest.starts_with(marker));
+        let starts_output = |rest: &str| OUTPUT_START_MARKERS.iter().any(|marker| rest.starts_with(marker));
         match split_host(line).ok_or(line) {
             Ok((host, rest))
                 if host_outputs.iter().any(|(known_host, _)| *known_host == host) || starts_output(&rest) =>
@@ -167,15 +167,15 @@ fn group_by_host(text: &str) -> String {
 }
 
 /// The strings that Ceph's JSON and monmap output begin with.
-const OUTPUT_STARTS: [&str; 3] = ["{", "epoch ", "dumped monmap epoch "];
+const OUTPUT_START_MARKERS: [&str; 3] = ["{", "epoch ", "dumped monmap epoch "];
 
 /// Removes a prefix that a logging tool added to each line, such as `[2018-08-18 22:04:51,980][rack1-b][DEBUG ] `.
 ///
 /// The prefix is taken from the line where JSON or a monmap begins. Its numbers may differ on other lines.
 fn strip_log_prefix(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
-    let candidate_prefix = |line: &str| {
-        let line_prefix = OUTPUT_STARTS.iter().find_map(|marker| {
+    let find_prefix = |line: &str| {
+        let line_prefix = OUTPUT_START_MARKERS.iter().find_map(|marker| {
             line.trim_end().strip_suffix(marker.trim_end()).or_else(|| {
                 let (before, after) = line.split_once(marker)?;
                 (*marker != "{" && after.trim().bytes().all(|byte| byte.is_ascii_digit())).then_some(before)
@@ -185,11 +185,11 @@ fn strip_log_prefix(text: &str) -> String {
     };
     // Limit the number of prefixes to try, because later matches are usually lines inside the output.
     const MAX_CANDIDATES: usize = 20;
-    for prefix in lines.iter().filter_map(|line| candidate_prefix(line)).take(MAX_CANDIDATES) {
+    for prefix in lines.iter().filter_map(|line| find_prefix(line)).take(MAX_CANDIDATES) {
         let match_count = lines.iter().filter(|line| strip_similar_prefix(line, &prefix).is_some()).count();
         if match_count >= 4 && 2 * match_count >= lines.len() {
-            let stripped = lines.iter().map(|line| strip_similar_prefix(line, &prefix).unwrap_or(line));
-            return stripped.collect::<Vec<_>>().join("\n");
+            let stripped_lines = lines.iter().map(|line| strip_similar_prefix(line, &prefix).unwrap_or(line));
+            return stripped_lines.collect::<Vec<_>>().join("\n");
         }
     }
     text.to_owned()

@@ -31,7 +31,7 @@ pub(super) fn latest_views<'a>(outputs: impl Iterator<Item = &'a ParsedOutput>) 
             listing.assign_placeholders();
             view.members = listing.mons.into_iter().map(|mon| (mon.name, mon.addr)).collect();
         }
-        match views.iter().position(|known| known.mon == view.mon) {
+        match views.iter().position(|existing| existing.mon == view.mon) {
             Some(index) if view.state.is_empty() => views[index].release = view.release,
             Some(index) => views[index] = View { release: views[index].release.take(), ..view },
             None if views.len() < MAX_VIEWS => views.push(view),

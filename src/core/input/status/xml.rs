@@ -9,20 +9,20 @@ const ROOT_TAGS: [&str; 5] = ["<mon_status>", "<quorum_status>", "<monmap>", "<r
 const LIST_ELEMENTS: [&str; 6] = ["mons", "quorum", "quorum_names", "outside_quorum", "addrvec", "extra_probe_peers"];
 const MAX_DEPTH: usize = 32;
 /// Maximum number of root elements to try: one output per monitor, plus some malformed ones.
-const MAX_ATTEMPTS: usize = 64;
+const MAX_PARSE_ATTEMPTS: usize = 64;
 
 /// Finds and parses the XML output of each supported command in `text`.
 pub(super) fn find_values(text: &str) -> Vec<Value> {
     let mut values = Vec::new();
     let mut rest = text;
-    for _ in 0..MAX_ATTEMPTS {
+    for _ in 0..MAX_PARSE_ATTEMPTS {
         let Some(start) = ROOT_TAGS.iter().filter_map(|root| rest.find(root)).min() else { break };
         rest = &rest[start..];
-        let mut after = rest;
-        match parse_element(&mut after, 0) {
+        let mut after_element = rest;
+        match parse_element(&mut after_element, 0) {
             Some((_, value)) => {
                 values.push(value);
-                rest = after;
+                rest = after_element;
             }
             None => rest = &rest[1..],
         }
@@ -44,8 +44,10 @@ fn parse_element<'a>(rest: &mut &'a str, depth: usize) -> Option<(&'a str, Value
     loop {
         let (text, _) = content.split_once('<')?;
         let next_tag = &content[text.len()..];
-        if let Some(after) = next_tag.strip_prefix("</").and_then(|end| end.strip_prefix(name)?.strip_prefix('>')) {
-            *rest = after;
+        if let Some(after_element) =
+            next_tag.strip_prefix("</").and_then(|closing_tag| closing_tag.strip_prefix(name)?.strip_prefix('>'))
+        {
+            *rest = after_element;
             let data = match text.trim() {
                 _ if LIST_ELEMENTS.contains(&name) => {
                     Data::List(children.into_iter().map(|(_, value)| value).collect())

@@ -22,7 +22,7 @@ struct Token<'a> {
 /// becomes a list.
 pub(super) fn find_values(text: &str) -> Vec<Value> {
     let mut values = Vec::new();
-    if !MARKER_KEYS.iter().any(|name| text.contains(name)) {
+    if !MARKER_KEYS.iter().any(|key| text.contains(key)) {
         return values;
     }
     let (mut tokens, mut documents, mut has_marker) = (Vec::new(), Vec::new(), false);
@@ -38,8 +38,8 @@ pub(super) fn find_values(text: &str) -> Vec<Value> {
             tokens.clear();
             continue;
         }
-        if is_yaml(trimmed) {
-            has_marker |= MARKER_KEYS.iter().any(|name| trimmed.trim_start_matches("- ").starts_with(name));
+        if looks_like_yaml(trimmed) {
+            has_marker |= MARKER_KEYS.iter().any(|key| trimmed.trim_start_matches("- ").starts_with(key));
             tokenize_line(&mut tokens, line, index as u32 + 1);
             continue;
         }
@@ -62,10 +62,10 @@ fn parse_blocks(mut rest: &[Token<'_>], values: &mut Vec<Value>) {
     }
 }
 
-fn is_yaml(line: &str) -> bool {
+fn looks_like_yaml(line: &str) -> bool {
     let line = line.split(" #").next().unwrap_or_default().trim_start_matches("- ");
-    let name = line.split_once(": ").map_or_else(|| line.strip_suffix(':'), |(name, _)| Some(name));
-    name.map_or(!line.contains(' '), |name| !name.contains([' ', '{', '[', '$']))
+    let key = line.split_once(": ").map_or_else(|| line.strip_suffix(':'), |(key, _)| Some(key));
+    key.map_or(!line.contains(' '), |key| !key.contains([' ', '{', '[', '$']))
 }
 
 fn tokenize_line<'a>(tokens: &mut Vec<Token<'a>>, line: &'a str, line_number: u32) {
@@ -84,20 +84,21 @@ fn parse_block(rest: &mut &[Token<'_>], indent: usize, depth: usize) -> Value {
     let Some(first_token) = rest.first().copied() else { return Data::Null.into() };
     let position = Place { line: first_token.line, column: first_token.indent as u32 + 1 };
     let (mut items, mut fields) = (Vec::new(), Vec::new());
-    while let Some((token, after)) = rest.split_first() {
+    while let Some((token, later_tokens)) = rest.split_first() {
         if token.indent < indent || token.indent == indent && token.text.is_empty() != first_token.text.is_empty() {
             break;
         }
-        *rest = after;
+        *rest = later_tokens;
         // Skip a token that is indented too deeply to have a parent.
         if token.indent > indent {
             continue;
         }
         // List items may have the same indentation as their key.
-        let next = after.first().filter(|next| {
-            next.indent > indent || next.indent == indent && next.text.is_empty() && !token.text.is_empty()
+        let child_token = later_tokens.first().filter(|child_token| {
+            child_token.indent > indent
+                || child_token.indent == indent && child_token.text.is_empty() && !token.text.is_empty()
         });
-        let child_indent = next.map(|next| next.indent).filter(|_| depth < MAX_DEPTH);
+        let child_indent = child_token.map(|child| child.indent).filter(|_| depth < MAX_DEPTH);
         let (name, value_text) =
             token.text.split_once(": ").or_else(|| Some((token.text.strip_suffix(':')?, ""))).unzip();
         let value = match child_indent {

@@ -15,11 +15,11 @@ pub enum AnyElector {
 /// A call from the monitor into its elector.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::mon) enum ElectorCall<'a> {
-    Start,
-    Expire,
-    Dispatch(&'a Arrival<'a>),
+    StartElection,
+    HandleTimeout,
+    HandleMessage(&'a Arrival<'a>),
     /// Becomes the leader without an election, because the monmap has only one monitor.
-    Standalone,
+    WinStandalone,
     Shutdown,
 }
 
@@ -27,23 +27,23 @@ impl AnyElector {
     /// Forwards `call` to the matching method of the luminous or modern elector.
     pub(in crate::mon) fn call(&mut self, view: &Surroundings<'_>, call: &ElectorCall<'_>, out: &mut Out<'_>) {
         match (self, call) {
-            (Self::Luminous(elector), ElectorCall::Start) => elector.start(view, out),
-            (Self::Luminous(elector), ElectorCall::Expire) => elector.expire(view, out),
-            (Self::Luminous(elector), ElectorCall::Dispatch(message)) => elector.dispatch(view, message, out),
-            (Self::Luminous(elector), ElectorCall::Standalone) => elector.win_standalone(view, out),
+            (Self::Luminous(elector), ElectorCall::StartElection) => elector.start(view, out),
+            (Self::Luminous(elector), ElectorCall::HandleTimeout) => elector.expire(view, out),
+            (Self::Luminous(elector), ElectorCall::HandleMessage(message)) => elector.dispatch(view, message, out),
+            (Self::Luminous(elector), ElectorCall::WinStandalone) => elector.win_standalone(view, out),
             (Self::Luminous(elector), ElectorCall::Shutdown) => elector.shutdown(out),
-            (Self::Modern(owner), ElectorCall::Start) => owner.start(view, out),
-            (Self::Modern(owner), ElectorCall::Expire) => owner.expire(view, out),
-            (Self::Modern(owner), ElectorCall::Dispatch(message)) => owner.dispatch(view, message, out),
-            (Self::Modern(owner), ElectorCall::Standalone) => owner.win_standalone(view, out),
-            (Self::Modern(owner), ElectorCall::Shutdown) => owner.shutdown(out),
+            (Self::Modern(elector), ElectorCall::StartElection) => elector.start(view, out),
+            (Self::Modern(elector), ElectorCall::HandleTimeout) => elector.expire(view, out),
+            (Self::Modern(elector), ElectorCall::HandleMessage(message)) => elector.dispatch(view, message, out),
+            (Self::Modern(elector), ElectorCall::WinStandalone) => elector.win_standalone(view, out),
+            (Self::Modern(elector), ElectorCall::Shutdown) => elector.shutdown(out),
         }
     }
 
     pub const fn set_participating(&mut self, participating: bool) {
         match self {
             Self::Luminous(elector) => elector.participating = participating,
-            Self::Modern(owner) => owner.logic.participating = participating,
+            Self::Modern(elector) => elector.logic.participating = participating,
         }
     }
 
@@ -51,14 +51,14 @@ impl AnyElector {
     pub const fn modern(&self) -> Option<&Owner> {
         match self {
             Self::Luminous(_) => None,
-            Self::Modern(owner) => Some(owner),
+            Self::Modern(elector) => Some(elector),
         }
     }
 
     pub(in crate::mon) const fn modern_mut(&mut self) -> Option<&mut Owner> {
         match self {
             Self::Luminous(_) => None,
-            Self::Modern(owner) => Some(owner),
+            Self::Modern(elector) => Some(elector),
         }
     }
 
@@ -68,7 +68,7 @@ impl AnyElector {
     pub const fn epoch(&self) -> u32 {
         match self {
             Self::Luminous(elector) => elector.epoch,
-            Self::Modern(owner) => owner.logic.epoch,
+            Self::Modern(elector) => elector.logic.epoch,
         }
     }
 
@@ -76,7 +76,7 @@ impl AnyElector {
     pub const fn electing_me(&self) -> bool {
         match self {
             Self::Luminous(elector) => elector.electing_me,
-            Self::Modern(owner) => owner.logic.electing_me,
+            Self::Modern(elector) => elector.logic.electing_me,
         }
     }
 
@@ -84,7 +84,7 @@ impl AnyElector {
     pub const fn leader_acked(&self) -> Option<Rank> {
         match self {
             Self::Luminous(elector) => elector.leader_acked,
-            Self::Modern(owner) => owner.logic.leader_acked,
+            Self::Modern(elector) => elector.logic.leader_acked,
         }
     }
 
@@ -92,7 +92,7 @@ impl AnyElector {
     pub fn voters(&self) -> RankSet {
         match self {
             Self::Luminous(elector) => elector.voters(),
-            Self::Modern(owner) => owner.logic.acked_me,
+            Self::Modern(elector) => elector.logic.acked_me,
         }
     }
 
@@ -100,8 +100,8 @@ impl AnyElector {
     pub fn acked_me(&self) -> Vec<Rank> {
         match self {
             Self::Luminous(elector) => elector.acked_me.iter().map(|(rank, _)| *rank).collect(),
-            Self::Modern(owner) => {
-                owner.peer_info.iter().map(|peer| peer.rank).filter(|rank| self.voters().contains(*rank)).collect()
+            Self::Modern(elector) => {
+                elector.peer_info.iter().map(|peer| peer.rank).filter(|rank| self.voters().contains(*rank)).collect()
             }
         }
     }
@@ -110,7 +110,7 @@ impl AnyElector {
     pub const fn participating(&self) -> bool {
         match self {
             Self::Luminous(elector) => elector.participating,
-            Self::Modern(owner) => owner.logic.participating,
+            Self::Modern(elector) => elector.logic.participating,
         }
     }
 

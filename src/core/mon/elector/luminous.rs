@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use super::{
     Arrival, DEFER_EXTRA_TIMEOUT, ElectorEffect, ElectorResult, Out, Surroundings, admit_message, arm_timer,
-    assert_that, cancel_timer, is_stale, lacks_features, nak_old_peer,
+    assert_that, cancel_timer, is_stale_message, lacks_features, reject_incompatible_peer,
 };
 use crate::mon::message::{Election, ElectionOp};
 use crate::mon::{Branch, Features, Rank, RankSet};
@@ -53,7 +53,7 @@ impl Elector {
     pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         // Ignore the result: the only reachable assertion (BUMP-1) fails if the epoch decreases, and starting an
         // election never decreases it.
-        let _aborted = self.try_start(view, out);
+        let _result = self.try_start(view, out);
     }
 
     /// EXPIRE: handles the election timeout. Wins with a majority, and otherwise starts over. (`Elector::expire`)
@@ -64,19 +64,19 @@ impl Elector {
         if self.electing_me && voters.len() >= majority {
             out.path.take2(Branch::Expire1, voters, majority);
             // Ignore the error, because a failed assertion has already been recorded as an `Abort` effect.
-            let _aborted = self.victory(view, out);
+            let _result = self.declare_victory(view, out);
         } else if view.has_ever_joined {
             out.path.take2(Branch::Expire2a, voters, majority);
             self.start(view, out);
         } else {
             out.path.take2(Branch::Expire2b, voters, majority);
-            out.effect(ElectorEffect::Bootstrap);
+            out.push_effect(ElectorEffect::Bootstrap);
         }
     }
 
     /// DISPATCH: handles an election message. (`Elector::dispatch`)
-    pub fn dispatch(&mut self, view: &Surroundings<'_>, arrival: &Arrival<'_>, out: &mut Out<'_>) {
-        let _aborted = self.try_dispatch(view, arrival, out);
+    pub fn dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
+        let _result = self.try_dispatch(view, message, out);
     }
 
     /// EXIT-2: stops taking part in elections. (`Elector::stop_participating`)
@@ -92,9 +92,9 @@ impl Elector {
     /// WIN-STANDALONE: makes the only monitor in the monmap the leader. Unlike a normal victory, this may leave the
     /// epoch odd.
     pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
-        self.init(out);
+        self.load_epoch(out);
         if self.bump_epoch(self.epoch + 1, out).is_ok() {
-            out.effect(ElectorEffect::Win {
+            out.push_effect(ElectorEffect::Win {
                 epoch: self.epoch,
                 quorum: RankSet::one(view.me),
                 features: view.supported,
@@ -109,7 +109,7 @@ impl Elector {
     // -- Election steps
 
     /// INIT: loads the stored epoch. An odd epoch means that an election was interrupted, so it is incremented.
-    fn init(&mut self, out: &mut Out<'_>) {
+    fn load_epoch(&mut self, out: &mut Out<'_>) {
         self.epoch = self.stored_epoch;
         out.path.take1(Branch::Init1, self.stored_epoch);
         if self.epoch == 0 {
@@ -127,7 +127,7 @@ impl Elector {
 
     fn persist_epoch(&mut self, out: &mut Out<'_>) {
         self.stored_epoch = self.epoch;
-        out.effect(ElectorEffect::PersistEpoch(self.epoch));
+        out.push_effect(ElectorEffect::PersistEpoch(self.epoch));
     }
 
     /// BUMP: moves to `epoch`, which ends this monitor's quorum membership and candidacy.
@@ -138,7 +138,7 @@ impl Elector {
         out.path.take1(Branch::Bump2, epoch);
         self.persist_epoch(out);
         out.path.take1(Branch::Bump3, epoch);
-        out.effect(ElectorEffect::JoinElection);
+        out.push_effect(ElectorEffect::JoinElection);
         out.path.take(Branch::Bump4);
         self.electing_me = false;
         out.path.take(Branch::Bump5);
@@ -155,13 +155,13 @@ impl Elector {
         self.acked_me.clear();
         out.path.take(Branch::Start2);
         out.path.take(Branch::Start3);
-        self.init(out);
+        self.load_epoch(out);
         if self.epoch.is_multiple_of(2) {
             out.path.take1(Branch::Start4a, self.epoch + 1);
             self.bump_epoch(self.epoch + 1, out)?;
         } else {
             out.path.take1(Branch::Start4b, self.epoch);
-            out.effect(ElectorEffect::ValidateStore);
+            out.push_effect(ElectorEffect::ValidateStore);
         }
         self.electing_me = true;
         self.acked_me.push((view.me, view.supported));
@@ -170,8 +170,8 @@ impl Elector {
         out.path.take(Branch::Start6);
         let peers = view.monmap.others(Some(view.me));
         out.path.take1(Branch::Start7, peers);
-        for to in peers.iter() {
-            self.send(to, ElectionOp::Propose, view.supported.mon, view, out);
+        for peer in peers.iter() {
+            self.send(peer, ElectionOp::Propose, view.supported.mon, view, out);
         }
         out.path.take(Branch::Start8);
         arm_timer(&mut self.timer_armed, view.election_timeout, out);
@@ -179,7 +179,7 @@ impl Elector {
     }
 
     /// DEFER: acks `candidate`, and gives up this monitor's own candidacy.
-    fn defer(&mut self, candidate: Rank, view: &Surroundings<'_>, out: &mut Out<'_>) {
+    fn defer_to(&mut self, candidate: Rank, view: &Surroundings<'_>, out: &mut Out<'_>) {
         if self.electing_me {
             out.path.take1(Branch::Defer1, self.voters());
             self.acked_me.clear();
@@ -194,13 +194,14 @@ impl Elector {
     }
 
     /// VICTORY: becomes the leader of the monitors that acked, in the next (even) epoch.
-    fn victory(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> ElectorResult {
+    fn declare_victory(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> ElectorResult {
         self.leader_acked = None;
         self.electing_me = false;
         out.path.take(Branch::Victory1);
         let quorum = self.voters();
-        let supported = Features { con: u64::MAX, mon: view.supported.mon };
-        let features = self.acked_me.iter().fold(supported, |common, (_, peer)| common.and(*peer));
+        let initial_features = Features { con: u64::MAX, mon: view.supported.mon };
+        let common_features =
+            self.acked_me.iter().fold(initial_features, |common, (_, peer_features)| common.and(*peer_features));
         out.path.take1(Branch::Victory2, quorum);
         out.path.take(Branch::Victory3);
         cancel_timer(&mut self.timer_armed, out);
@@ -211,18 +212,18 @@ impl Elector {
         let mut peons = quorum;
         peons.remove(view.me);
         out.path.take1(Branch::Victory6, peons);
-        for to in peons.iter() {
-            let op = ElectionOp::Victory { quorum, quorum_features: features.con, commands: true };
-            self.send(to, op, features.mon, view, out);
+        for peon in peons.iter() {
+            let op = ElectionOp::Victory { quorum, quorum_features: common_features.con, commands: true };
+            self.send(peon, op, common_features.mon, view, out);
         }
         out.path.take2(Branch::Victory7, self.epoch, quorum);
-        out.effect(ElectorEffect::Win { epoch: self.epoch, quorum, features });
+        out.push_effect(ElectorEffect::Win { epoch: self.epoch, quorum, features: common_features });
         Ok(())
     }
 
     fn send(&self, to: Rank, op: ElectionOp, mon_features: u64, view: &Surroundings<'_>, out: &mut Out<'_>) {
         let election = Election { op, epoch: self.epoch, mon_features, monmap: Arc::clone(view.monmap), scoring: None };
-        out.effect(ElectorEffect::Send { to, election });
+        out.push_effect(ElectorEffect::Send { to, election });
     }
 
     // -- Message handlers
@@ -231,7 +232,7 @@ impl Elector {
         if !admit_message(self.participating, &mut self.timer_armed, view, message, out) {
             return Ok(());
         }
-        if is_stale(message, self.epoch, out) {
+        if is_stale_message(message, self.epoch, out) {
             return Ok(());
         }
         match message.election.op {
@@ -243,36 +244,36 @@ impl Elector {
                 out.path.take1(Branch::HandleNak3, message.from);
                 // Clear the flag without calling `cancel_timer`, because Ceph exits without canceling the timer.
                 self.timer_armed = false;
-                out.effect(ElectorEffect::Exit);
+                out.push_effect(ElectorEffect::Exit);
                 Ok(())
             }
         }
     }
 
     fn handle_propose(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
-        let epoch = message.election.epoch;
-        out.path.take1(Branch::Propose1, epoch);
-        assert_that(epoch % 2 == 1, Branch::Propose1, out)?;
+        let proposal_epoch = message.election.epoch;
+        out.path.take1(Branch::Propose1, proposal_epoch);
+        assert_that(proposal_epoch % 2 == 1, Branch::Propose1, out)?;
         if lacks_features(message.con_features, view.required.con) {
             out.path.take2(Branch::Propose2, message.con_features, view.required.con);
-            nak_old_peer(view, message, None, out);
+            reject_incompatible_peer(view, message, None, out);
             return Ok(());
         }
         if lacks_features(message.election.mon_features, view.required.mon) {
             out.path.take2(Branch::Propose3, message.election.mon_features, view.required.mon);
-            nak_old_peer(view, message, None, out);
+            reject_incompatible_peer(view, message, None, out);
             // Ceph lacks a `return` here, so it skips the epoch checks but still compares ranks.
-        } else if epoch > self.epoch {
-            out.path.take2(Branch::Propose4, epoch, self.epoch);
-            self.bump_epoch(epoch, out)?;
-        } else if epoch < self.epoch {
+        } else if proposal_epoch > self.epoch {
+            out.path.take2(Branch::Propose4, proposal_epoch, self.epoch);
+            self.bump_epoch(proposal_epoch, out)?;
+        } else if proposal_epoch < self.epoch {
             if self.epoch.is_multiple_of(2) && !view.quorum.contains(message.from) {
-                out.path.take3(Branch::Propose5a, epoch, self.epoch, view.quorum);
-                out.effect(ElectorEffect::StartElection);
+                out.path.take3(Branch::Propose5a, proposal_epoch, self.epoch, view.quorum);
+                out.push_effect(ElectorEffect::StartElection);
                 self.try_start(view, out)?;
                 // Fall through to `compare_ranks`, as luminous does, so the proposer may be acked in the new election.
             } else {
-                out.path.take3(Branch::Propose5b, epoch, self.epoch, view.quorum);
+                out.path.take3(Branch::Propose5b, proposal_epoch, self.epoch, view.quorum);
                 return Ok(());
             }
         }
@@ -280,52 +281,52 @@ impl Elector {
     }
 
     /// PROPOSE-6 and PROPOSE-7: decides whether to ack `proposer`. The lower rank wins.
-    fn compare_ranks(&mut self, view: &Surroundings<'_>, from: Rank, out: &mut Out<'_>) -> ElectorResult {
-        let me = view.me;
-        if me < from {
+    fn compare_ranks(&mut self, view: &Surroundings<'_>, proposer: Rank, out: &mut Out<'_>) -> ElectorResult {
+        let own_rank = view.me;
+        if own_rank < proposer {
             match self.leader_acked {
-                Some(leader) => {
-                    out.path.take3(Branch::Propose6a, me, from, leader);
-                    assert_that(leader < from, Branch::Propose6a, out)
+                Some(acked_rank) => {
+                    out.path.take3(Branch::Propose6a, own_rank, proposer, acked_rank);
+                    assert_that(acked_rank < proposer, Branch::Propose6a, out)
                 }
                 None if !self.electing_me => {
-                    out.path.take2(Branch::Propose6b, me, from);
-                    out.effect(ElectorEffect::StartElection);
+                    out.path.take2(Branch::Propose6b, own_rank, proposer);
+                    out.push_effect(ElectorEffect::StartElection);
                     self.try_start(view, out)
                 }
                 None => {
-                    out.path.take2(Branch::Propose6c, me, from);
+                    out.path.take2(Branch::Propose6c, own_rank, proposer);
                     Ok(())
                 }
             }
-        } else if self.leader_acked.is_none_or(|leader| leader >= from) {
-            out.path.take3(Branch::Propose7a, me, from, self.leader_acked);
-            self.defer(from, view, out);
+        } else if self.leader_acked.is_none_or(|acked_rank| acked_rank >= proposer) {
+            out.path.take3(Branch::Propose7a, own_rank, proposer, self.leader_acked);
+            self.defer_to(proposer, view, out);
             Ok(())
         } else {
-            out.path.take3(Branch::Propose7b, me, from, self.leader_acked);
+            out.path.take3(Branch::Propose7b, own_rank, proposer, self.leader_acked);
             Ok(())
         }
     }
 
     fn handle_ack(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) -> ElectorResult {
-        let epoch = message.election.epoch;
-        out.path.take1(Branch::Hack1, epoch);
-        assert_that(epoch % 2 == 1, Branch::Hack1, out)?;
-        if epoch > self.epoch {
-            out.path.take2(Branch::Hack2, epoch, self.epoch);
-            self.bump_epoch(epoch, out)?;
+        let ack_epoch = message.election.epoch;
+        out.path.take1(Branch::Hack1, ack_epoch);
+        assert_that(ack_epoch % 2 == 1, Branch::Hack1, out)?;
+        if ack_epoch > self.epoch {
+            out.path.take2(Branch::Hack2, ack_epoch, self.epoch);
+            self.bump_epoch(ack_epoch, out)?;
             return self.try_start(view, out);
         }
-        out.path.take2(Branch::Hack3, epoch, self.epoch);
-        assert_that(epoch == self.epoch, Branch::Hack3, out)?;
+        out.path.take2(Branch::Hack3, ack_epoch, self.epoch);
+        assert_that(ack_epoch == self.epoch, Branch::Hack3, out)?;
         if lacks_features(message.con_features, view.required.con) {
             out.path.take2(Branch::Hack4, message.con_features, view.required.con);
             return Ok(());
         }
-        let features = Features { con: message.con_features, mon: message.election.mon_features };
-        if lacks_features(features.mon, view.required.mon) {
-            out.path.take2(Branch::Hack5, features.mon, view.required.mon);
+        let peer_features = Features { con: message.con_features, mon: message.election.mon_features };
+        if lacks_features(peer_features.mon, view.required.mon) {
+            out.path.take2(Branch::Hack5, peer_features.mon, view.required.mon);
             return Ok(());
         }
         if !self.electing_me {
@@ -333,12 +334,12 @@ impl Elector {
             return assert_that(self.leader_acked.is_some(), Branch::Hack7, out);
         }
         match self.acked_me.iter_mut().find(|(rank, _)| *rank == message.from) {
-            Some(entry) => entry.1 = features,
-            None => self.acked_me.push((message.from, features)),
+            Some(existing_ack) => existing_ack.1 = peer_features,
+            None => self.acked_me.push((message.from, peer_features)),
         }
         out.path.take2(Branch::Hack6, self.voters(), view.monmap.len());
         if self.acked_me.len() == view.monmap.len() {
-            return self.victory(view, out);
+            return self.declare_victory(view, out);
         }
         Ok(())
     }
@@ -363,12 +364,12 @@ impl Elector {
         out.path.take2(Branch::Hvic5, epoch, self.epoch);
         self.bump_epoch(epoch, out)?;
         out.path.take2(Branch::Hvic6, message.from, quorum);
-        out.effect(ElectorEffect::Lose { epoch, leader: message.from, quorum, features });
+        out.push_effect(ElectorEffect::Lose { epoch, leader: message.from, quorum, features });
         out.path.take(Branch::Hvic7);
         cancel_timer(&mut self.timer_armed, out);
         out.path.take(Branch::Hvic8);
         assert_that(has_commands, Branch::Hvic8, out)?;
-        out.effect(ElectorEffect::SetLeaderCommands);
+        out.push_effect(ElectorEffect::SetLeaderCommands);
         Ok(())
     }
 }

@@ -120,7 +120,7 @@ pub struct Out<'a> {
 }
 
 impl Out<'_> {
-    fn effect(&mut self, effect: ElectorEffect) {
+    fn push_effect(&mut self, effect: ElectorEffect) {
         self.effects.push(effect);
     }
 }
@@ -136,7 +136,7 @@ fn assert_that(condition: bool, branch: Branch, out: &mut Out<'_>) -> ElectorRes
     if condition {
         return Ok(());
     }
-    out.effect(ElectorEffect::Abort(branch));
+    out.push_effect(ElectorEffect::Abort(branch));
     Err(Aborted)
 }
 
@@ -160,9 +160,9 @@ fn admit_message(
         out.path.take1(Branch::Dispatch5, message.from);
     } else if peer_monmap.epoch > own_monmap.epoch {
         out.path.take2(Branch::Dispatch6, peer_monmap.epoch, own_monmap.epoch);
-        out.effect(ElectorEffect::TakeMonmap(Arc::clone(peer_monmap)));
+        out.push_effect(ElectorEffect::TakeMonmap(Arc::clone(peer_monmap)));
         cancel_timer(timer_armed, out);
-        out.effect(ElectorEffect::Bootstrap);
+        out.push_effect(ElectorEffect::Bootstrap);
     } else {
         if peer_monmap.epoch < own_monmap.epoch {
             out.path.take2(Branch::Dispatch7, peer_monmap.epoch, own_monmap.epoch);
@@ -174,32 +174,37 @@ fn admit_message(
 
 /// Returns whether to drop the message because its epoch is old (DISPATCH-8 to 10). Proposals are never dropped here,
 /// because an old proposal can still trigger an election.
-fn is_stale(message: &Arrival<'_>, own_epoch: u32, out: &mut Out<'_>) -> bool {
+fn is_stale_message(message: &Arrival<'_>, own_epoch: u32, out: &mut Out<'_>) -> bool {
     let is_proposal = message.election.op == ElectionOp::Propose;
-    let stale = !is_proposal && message.election.epoch < own_epoch;
-    if stale {
+    let is_stale = !is_proposal && message.election.epoch < own_epoch;
+    if is_stale {
         out.path.take2(Branch::Dispatch9, message.election.epoch, own_epoch);
     } else {
         out.path.take(if is_proposal { Branch::Dispatch8 } else { Branch::Dispatch10 });
     }
-    stale
+    is_stale
 }
 
 fn arm_timer(timer_armed: &mut bool, timeout: Span, out: &mut Out<'_>) {
     *timer_armed = true;
     out.path.take1(Branch::TimerSet, timeout.0);
-    out.effect(ElectorEffect::ArmTimer(timeout));
+    out.push_effect(ElectorEffect::ArmTimer(timeout));
 }
 
 fn cancel_timer(timer_armed: &mut bool, out: &mut Out<'_>) {
     if std::mem::take(timer_armed) {
         out.path.take(Branch::TimerCancel);
-        out.effect(ElectorEffect::CancelTimer);
+        out.push_effect(ElectorEffect::CancelTimer);
     }
 }
 
 /// NAK-OLD-PEER: rejects a proposal, and tells its sender which features are required.
-fn nak_old_peer(view: &Surroundings<'_>, message: &Arrival<'_>, scoring: Option<Scoring>, out: &mut Out<'_>) {
+fn reject_incompatible_peer(
+    view: &Surroundings<'_>,
+    message: &Arrival<'_>,
+    scoring: Option<Scoring>,
+    out: &mut Out<'_>,
+) {
     out.path.take2(Branch::NakOldPeer, message.from, message.election.epoch);
     let election = Election {
         op: ElectionOp::Nak { required_con: view.required.con },
@@ -208,9 +213,9 @@ fn nak_old_peer(view: &Surroundings<'_>, message: &Arrival<'_>, scoring: Option<
         monmap: Arc::clone(view.monmap),
         scoring,
     };
-    out.effect(ElectorEffect::Send { to: message.from, election });
+    out.push_effect(ElectorEffect::Send { to: message.from, election });
 }
 
-const fn lacks_features(offered: u64, required: u64) -> bool {
-    required & !offered != 0
+const fn lacks_features(supported_bits: u64, required_bits: u64) -> bool {
+    required_bits & !supported_bits != 0
 }

@@ -73,7 +73,7 @@ impl Monitor {
         self.cancel_timer(Timer::Probe, out);
         let (release, min_release) = (self.settings.release, self.monmap.rules.min_release);
         if self.monmap.epoch == 0 {
-            self.sort_seed_monmap();
+            self.sort_initial_monmap();
         }
         if !self.edition.can_use_map_of(release, min_release) {
             out.path.take2(Branch::Boot4, release.0, min_release.0);
@@ -125,7 +125,7 @@ impl Monitor {
     }
 
     /// Ranks the members of the initial (epoch 0) monmap by address, regardless of their original order.
-    fn sort_seed_monmap(&mut self) {
+    fn sort_initial_monmap(&mut self) {
         let mut monmap = (*self.monmap).clone();
         monmap.sort(self.edition);
         if monmap != *self.monmap {

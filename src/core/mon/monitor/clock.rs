@@ -12,16 +12,16 @@ impl Monitor {
     /// Returns the virtual time at which the lease expires according to this monitor's clock. Returns `None` out of
     /// quorum, before the first lease, during a write, and in a quorum of one, which needs no lease.
     pub fn lease_end(&self) -> Option<Time> {
-        self.lease_stamp().filter(|_| self.quorum.len() > 1).map(|timestamp| self.clock.time_of(timestamp))
+        self.lease_stamp().filter(|_| self.quorum.len() > 1).map(|expiry_us| self.clock.time_of(expiry_us))
     }
 
     /// Returns whether the lease is valid at `time` according to this monitor's clock, or `None` if there is no lease.
     /// (`is_lease_valid`)
-    pub fn lease_state(&self, at: Time) -> Option<LeaseState> {
+    pub fn lease_state(&self, time: Time) -> Option<LeaseState> {
         if self.quorum.len() == 1 {
             return Some(LeaseState::Valid);
         }
-        self.lease_end().map(|end| if at < end { LeaseState::Valid } else { LeaseState::Expired })
+        self.lease_end().map(|expiry| if time < expiry { LeaseState::Valid } else { LeaseState::Expired })
     }
 
     /// Returns whether a peon must delay client commands, because its clock is ahead of the leader's and its lease is
@@ -41,15 +41,15 @@ impl Monitor {
     /// Reschedules the pending timers after the clock has jumped from `old_offset` to its current offset. Returns their
     /// new deadlines, earliest first. Pings keep their schedule, because the elector does not use the offset.
     pub(crate) fn reschedule_timers(&mut self, now: Time, old_offset: ClockOffset) -> Vec<(Timer, Time)> {
-        let pending_timers = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);
+        let timer_kinds = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);
         let mut pending_timers: Vec<(Timer, Armed)> =
-            pending_timers.filter_map(|timer| Some((timer, self.armed(timer)?))).collect();
-        pending_timers.sort_by_cached_key(|(_, armed)| armed.at.0);
+            timer_kinds.filter_map(|timer| Some((timer, self.armed(timer)?))).collect();
+        pending_timers.sort_by_cached_key(|(_, schedule)| schedule.at.0);
         let mut new_deadlines = Vec::with_capacity(pending_timers.len());
-        for (timer, armed) in pending_timers {
-            let deadline = self.clock.time_of(old_offset.reading(armed.at)).max(now);
-            let start = Time(armed.at.0.saturating_sub(armed.length.0));
-            self.timers[timer as usize] = Some(Armed { at: deadline, length: deadline.since(start).max(Span(1)) });
+        for (timer, schedule) in pending_timers {
+            let deadline = self.clock.time_of(old_offset.reading(schedule.at)).max(now);
+            let started_at = Time(schedule.at.0.saturating_sub(schedule.length.0));
+            self.timers[timer as usize] = Some(Armed { at: deadline, length: deadline.since(started_at).max(Span(1)) });
             new_deadlines.push((timer, deadline));
         }
         new_deadlines

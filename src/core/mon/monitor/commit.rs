@@ -19,11 +19,11 @@ impl Monitor {
         // Cancel the lease timers too, because leases are not renewed during a write.
         self.cancel_paxos_timers(out);
         self.paxos.phase = Phase::Updating;
-        self.begin(now, value, out)
+        self.begin_proposal(now, value, out)
     }
 
     /// BEGIN: stores `value`, and asks the peons to accept it.
-    pub(super) fn begin(&mut self, now: Time, value: Value, out: &mut Outcome) -> MonitorResult {
+    pub(super) fn begin_proposal(&mut self, now: Time, value: Value, out: &mut Outcome) -> MonitorResult {
         out.path.take(Branch::Begin1);
         let can_begin = self.state == State::Leader
             && self.paxos.phase.is_updating()
@@ -34,9 +34,9 @@ impl Monitor {
         self.paxos.accepted = self.rank.map_or(RankSet::EMPTY, RankSet::one);
         self.paxos.new_value = Some(value.clone());
         let version = self.store.paxos.last_committed + 1;
-        let pn = self.paxos.accepted_pn;
-        out.path.take2(Branch::Begin3, version, pn);
-        self.store.paxos.accepted = Some(Accepted { version, pn, value: value.clone() });
+        let proposal_number = self.paxos.accepted_pn;
+        out.path.take2(Branch::Begin3, version, proposal_number);
+        self.store.paxos.accepted = Some(Accepted { version, pn: proposal_number, value: value.clone() });
         Self::persist(Write::Accepted(version), out);
         if self.quorum.len() == 1 {
             out.path.take(Branch::Begin4);
@@ -45,11 +45,11 @@ impl Monitor {
         }
         let peons = self.members();
         out.path.take1(Branch::Begin5, peons);
-        for to in peons.iter() {
-            self.send_paxos(to, PaxosOp::Begin { value: value.clone() }, pn, out);
+        for peon in peons.iter() {
+            self.send_paxos(peon, PaxosOp::Begin { value: value.clone() }, proposal_number, out);
         }
         out.path.take(Branch::Begin6);
-        self.arm_timer(now, Timer::Accept, self.accept_timeout_span(), out);
+        self.arm_timer(now, Timer::Accept, self.accept_timeout_duration(), out);
         Ok(())
     }
 
@@ -97,8 +97,8 @@ impl Monitor {
             return Ok(());
         }
         out.path.take1(Branch::HandleAccept3, self.paxos.accepted);
-        let is_expected = self.paxos.phase.is_updating() && !self.paxos.accepted.contains(from);
-        Self::assert_that(is_expected, Branch::HandleAccept3, out)?;
+        let is_accept_expected = self.paxos.phase.is_updating() && !self.paxos.accepted.contains(from);
+        Self::assert_that(is_accept_expected, Branch::HandleAccept3, out)?;
         self.paxos.accepted.insert(from);
         out.path.take2(Branch::HandleAccept4, self.paxos.accepted, self.quorum);
         if self.paxos.accepted == self.quorum {
@@ -133,15 +133,15 @@ impl Monitor {
         out.path.take1(Branch::CommitFinish1, version);
         Self::persist(Write::LastCommitted(version), out);
         out.effects.push(Effect::Committed { version, value: value.clone(), by: self.monmap.addrs_of(self.quorum) });
-        let share: Option<Share> = self.store.paxos.share_beyond(previous_version);
+        let new_versions: Option<Share> = self.store.paxos.share_beyond(previous_version);
         let peons = self.members();
         out.path.take1(Branch::CommitFinish2, peons);
-        for to in peons.iter() {
-            self.send_paxos_with_versions(to, PaxosOp::Commit, self.paxos.accepted_pn, share.clone(), out);
+        for peon in peons.iter() {
+            self.send_paxos_with_versions(peon, PaxosOp::Commit, self.paxos.accepted_pn, new_versions.clone(), out);
         }
         self.paxos.phase = Phase::Refresh;
         out.path.take(Branch::CommitFinish3);
-        if self.refresh(now, out)? {
+        if self.bootstrap_if_monmap_changed(now, out)? {
             return Ok(());
         }
         self.reply_on_commit(&value, out);
@@ -157,10 +157,10 @@ impl Monitor {
         out.path.take(Branch::HandleCommit1);
         Self::assert_that(self.state == State::Peon, Branch::HandleCommit1, out)?;
         out.path.take2(Branch::HandleCommit2, message.last_committed, self.store.paxos.last_committed);
-        if let Some(share) = &message.share {
-            self.store_state(share, out);
+        if let Some(new_versions) = &message.share {
+            self.store_committed_versions(new_versions, out);
         }
-        self.refresh(now, out)?;
+        self.bootstrap_if_monmap_changed(now, out)?;
         Ok(())
     }
 
@@ -171,13 +171,14 @@ impl Monitor {
         self.become_active(out);
         let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
         let (options, version_count) = (&self.options, last_committed.saturating_sub(first_committed));
-        let trim_to = last_committed
+        let trim_to_version = last_committed
             .saturating_sub(options.paxos_min)
             .min(first_committed.saturating_add(options.paxos_trim_max));
-        if version_count > options.paxos_min.saturating_add(options.paxos_trim_min) && trim_to > first_committed {
+        if version_count > options.paxos_min.saturating_add(options.paxos_trim_min) && trim_to_version > first_committed
+        {
             // Put the trim at the front of the queue, because Ceph includes it in the very next proposal.
-            out.path.take2(Branch::FinishRoundTrim, first_committed, trim_to);
-            self.paxos.proposals.push_front(Value::Trim(trim_to));
+            out.path.take2(Branch::FinishRoundTrim, first_committed, trim_to_version);
+            self.paxos.proposals.push_front(Value::Trim(trim_to_version));
         }
         self.propose_next(now, out)
     }

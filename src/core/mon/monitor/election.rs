@@ -23,8 +23,8 @@ impl Monitor {
         } else if let Body::Election(election) = &message.body {
             // Give an unranked sender a rank that no monmap has, so that the elector drops the message.
             let from = message.source.unwrap_or(Rank(u8::MAX));
-            let arrival = Arrival { from, addr: message.addr, con_features: message.con_features, election };
-            return self.call_elector(now, &ElectorCall::Dispatch(&arrival), out);
+            let election_message = Arrival { from, addr: message.addr, con_features: message.con_features, election };
+            return self.call_elector(now, &ElectorCall::HandleMessage(&election_message), out);
         }
         Ok(())
     }
@@ -32,7 +32,7 @@ impl Monitor {
     /// START-ELECTION: leaves the quorum, and proposes this monitor as the leader.
     pub(super) fn start_election(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         self.enter_election(now, Branch::StartElection, out)?;
-        self.call_elector(now, &ElectorCall::Start, out)
+        self.call_elector(now, &ElectorCall::StartElection, out)
     }
 
     /// Handles `quorum exit`: calls one last election, then stops participating.
@@ -61,7 +61,7 @@ impl Monitor {
     /// WIN-STANDALONE: makes the only monitor in the monmap the leader.
     pub(super) fn win_standalone(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take1(Branch::WinStandalone, self.elector.epoch());
-        self.call_elector(now, &ElectorCall::Standalone, out)
+        self.call_elector(now, &ElectorCall::WinStandalone, out)
     }
 
     /// Leaves the quorum and enters the electing state, both when joining and when starting an election.
@@ -94,11 +94,11 @@ impl Monitor {
     /// Passes `call` to the elector's ping handlers. Does nothing in the luminous edition.
     pub(super) fn dispatch_ping(&mut self, now: Time, call: &PingCall<'_>, out: &mut Outcome) -> MonitorResult {
         let context = self.ping_context(now);
-        let Some(owner) = self.elector.modern_mut() else {
+        let Some(modern_elector) = self.elector.modern_mut() else {
             return Ok(());
         };
         let mut effects = std::mem::take(&mut self.effect_buffer);
-        owner.ping(&context, call, &mut elector::Out { effects: &mut effects, path: &mut out.path });
+        modern_elector.ping(&context, call, &mut elector::Out { effects: &mut effects, path: &mut out.path });
         self.apply_effects(now, effects, out)
     }
 
@@ -128,24 +128,24 @@ impl Monitor {
     pub(super) fn adopt_monmap(
         &mut self,
         now: Time,
-        map: Arc<MonMap>,
-        (removed, may_elect): (Option<RankSet>, bool),
+        monmap: Arc<MonMap>,
+        (removed_ranks, may_start_election): (Option<RankSet>, bool),
         out: &mut Outcome,
     ) -> MonitorResult {
-        self.monmap = map;
+        self.monmap = monmap;
         let strategy = self.monmap.rules.strategy;
-        if let Some(owner) = self.elector.modern_mut() {
-            let old_strategy = std::mem::replace(&mut owner.logic.strategy, strategy);
+        if let Some(modern_elector) = self.elector.modern_mut() {
+            let old_strategy = std::mem::replace(&mut modern_elector.logic.strategy, strategy);
             if old_strategy != strategy {
                 out.path.take2(Branch::C1, old_strategy as u32, strategy as u32);
             }
         }
-        match removed {
+        match removed_ranks {
             Some(RankSet::EMPTY) => {}
             Some(ranks) => self.dispatch_ping(now, &PingCall::Removed { ranks, now: self.seat() }, out)?,
             None => self.dispatch_ping(now, &PingCall::Clear, out)?,
         }
-        self.update_disallowed_leaders(now, may_elect, out)
+        self.update_disallowed_leaders(now, may_start_election, out)
     }
 
     fn apply_effect(&mut self, now: Time, effect: ElectorEffect, out: &mut Outcome) -> MonitorResult {
@@ -161,11 +161,11 @@ impl Monitor {
             ElectorEffect::Send { to, election } => self.send(to, Body::Election(election), out),
             ElectorEffect::ArmTimer(timeout) => self.arm_timer(now, Timer::Election, timeout, out),
             ElectorEffect::CancelTimer => self.cancel_timer(Timer::Election, out),
-            ElectorEffect::TakeMonmap(map) => {
-                Self::persist(Write::Monmap(map.epoch), out);
-                self.store.monmap = Arc::clone(&map);
-                let removed = map.rules.removed;
-                self.adopt_monmap(now, map, (Some(removed), false), out)?;
+            ElectorEffect::TakeMonmap(monmap) => {
+                Self::persist(Write::Monmap(monmap.epoch), out);
+                self.store.monmap = Arc::clone(&monmap);
+                let removed_ranks = monmap.rules.removed;
+                self.adopt_monmap(now, monmap, (Some(removed_ranks), false), out)?;
             }
             ElectorEffect::Win { epoch, quorum, features } => self.win_election(now, epoch, (quorum, features), out)?,
             ElectorEffect::Lose { epoch, leader, quorum, features } => {
@@ -236,9 +236,9 @@ impl Monitor {
         for request in std::mem::take(&mut self.waiting) {
             self.handle_request(now, request, out)?;
         }
-        self.resend_routed(now, out)?;
-        let member = self.rank.and_then(|rank| self.monmap.members.get(rank.index()));
-        let has_wrong_name = member.is_some_and(|member| member.name != self.name);
+        self.resend_routed_requests(now, out)?;
+        let own_entry = self.rank.and_then(|rank| self.monmap.members.get(rank.index()));
+        let has_wrong_name = own_entry.is_some_and(|member| member.name != self.name);
         if (has_wrong_name || !self.site_matches_monmap())
             && let Some((target_rank, addr)) = self
                 .edition
@@ -257,7 +257,7 @@ impl Monitor {
         let Some(site) = self.settings.site else {
             return true;
         };
-        let member = self.monmap.members.iter().find(|m| m.name == self.name);
-        member.is_none_or(|member| member.site == Some(site))
+        let own_entry = self.monmap.members.iter().find(|member| member.name == self.name);
+        own_entry.is_none_or(|member| member.site == Some(site))
     }
 }

@@ -59,7 +59,7 @@ pub struct Store {
 impl Store {
     /// Returns the newest stored monmap, which a process uses at startup.
     pub fn latest_map(&self) -> &Arc<MonMap> {
-        self.paxos.latest_map().filter(|committed| committed.epoch >= self.monmap.epoch).unwrap_or(&self.monmap)
+        self.paxos.latest_map().filter(|committed_map| committed_map.epoch >= self.monmap.epoch).unwrap_or(&self.monmap)
     }
 }
 
@@ -244,29 +244,29 @@ impl Monitor {
     /// Returns this monitor with `settings` applied.
     pub fn with(mut self, settings: DaemonSettings) -> Self {
         self.settings = settings;
-        if let Some(owner) = self.elector.modern_mut() {
-            owner.release = settings.release;
+        if let Some(elector) = self.elector.modern_mut() {
+            elector.release = settings.release;
         }
         self
     }
 
     /// Ends the process: discards all in-memory state, and keeps the store.
     pub fn end(&mut self) {
-        let reset_monitor = Self::new(
+        let fresh_monitor = Self::new(
             self.id,
             self.addr,
             (self.supported, self.required),
             (self.edition, self.options),
             self.store.clone(),
         );
-        *self = Self { clock: self.clock, ..reset_monitor.with(self.settings) };
+        *self = Self { clock: self.clock, ..fresh_monitor.with(self.settings) };
     }
 
     /// Handles one input at `now`. Clears `out`, then fills it with the resulting effects and branches.
     pub fn handle(&mut self, now: Time, input: Input<'_>, out: &mut Outcome) {
         out.clear();
         // Ignore the error, because an exit or abort has already been recorded as an effect.
-        let _ended = match input {
+        let _result = match input {
             Input::Boot => self.boot(now, out),
             Input::Message(message) => self.dispatch(now, message, out),
             Input::Timer(timer) => self.handle_timer(now, timer, out),
@@ -292,12 +292,14 @@ impl Monitor {
     /// Updates the leader's list of quorum members that cannot reach each other. Requires the connectivity strategy and
     /// at least three monitors, because any split in a two-monitor cluster breaks the quorum.
     fn detect_netsplits(&mut self, now: Time) {
-        let can_detect = self.monmap.rules.strategy == Strategy::Connectivity && self.monmap.len() >= 3;
-        let splits = match self.elector.modern() {
-            Some(owner) if can_detect && self.state == State::Leader => owner.logic.peer_tracker.splits(self.quorum),
+        let can_detect_splits = self.monmap.rules.strategy == Strategy::Connectivity && self.monmap.len() >= 3;
+        let disconnected_pairs = match self.elector.modern() {
+            Some(elector) if can_detect_splits && self.state == State::Leader => {
+                elector.logic.peer_tracker.splits(self.quorum)
+            }
             _ => Vec::new(),
         };
-        self.netsplits.look(now, &splits);
+        self.netsplits.look(now, &disconnected_pairs);
     }
 
     /// Returns the netsplits that this leader would report in a health warning.
@@ -320,7 +322,7 @@ impl Monitor {
             Body::Sync(op) => self.handle_sync(now, message, op, out)?,
             Body::Request(request) => self.handle_request(now, *request, out)?,
             Body::Forward(forward) => self.handle_forward(now, message.addr, *forward, out)?,
-            Body::Route(tid) => self.handle_route(*tid, out),
+            Body::Route(transaction_id) => self.handle_route(*transaction_id, out),
             Body::Ping(ping) => {
                 self.dispatch_ping(now, &PingCall::Message(self.monmap.rank_of_addr(message.addr), ping), out)?
             }
@@ -336,29 +338,29 @@ impl Monitor {
                 Self::assert_that(self.state.is_searching(), Branch::ProbeTimeout, out)?;
                 self.bootstrap(now, out)
             }
-            Timer::Election => self.call_elector(now, &ElectorCall::Expire, out),
-            Timer::Collect => self.collect_timeout(now, out),
-            Timer::Accept => self.accept_timeout(now, out),
+            Timer::Election => self.call_elector(now, &ElectorCall::HandleTimeout, out),
+            Timer::Collect => self.handle_collect_timeout(now, out),
+            Timer::Accept => self.handle_accept_timeout(now, out),
             Timer::Sync => self.sync_timeout(now, out),
             Timer::LeaseRenew => {
                 out.path.take(Branch::LeaseRenew);
                 self.extend_lease(now, out);
                 Ok(())
             }
-            Timer::LeaseAck => self.lease_ack_timeout(now, out),
-            Timer::LeaseTimeout => self.lease_timeout(now, out),
+            Timer::LeaseAck => self.handle_lease_ack_timeout(now, out),
+            Timer::LeaseTimeout => self.handle_lease_timeout(now, out),
             Timer::Ping => {
                 self.dispatch_ping(now, &PingCall::Timer, out)?;
                 self.detect_netsplits(now);
                 Ok(())
             }
-            Timer::Recovery => self.recover_stretch(now, out),
+            Timer::Recovery => self.propose_stretch_recovery(now, out),
         }
     }
 
-    fn arm_timer(&mut self, now: Time, timer: Timer, length: Span, out: &mut Outcome) {
-        self.timers[timer as usize] = Some(Armed { at: now + length, length });
-        out.effects.push(Effect::Arm(timer, length));
+    fn arm_timer(&mut self, now: Time, timer: Timer, duration: Span, out: &mut Outcome) {
+        self.timers[timer as usize] = Some(Armed { at: now + duration, length: duration });
+        out.effects.push(Effect::Arm(timer, duration));
     }
 
     fn cancel_timer(&mut self, timer: Timer, out: &mut Outcome) {

@@ -44,7 +44,7 @@ impl Monitor {
         self.discard_proposals();
         self.paxos.phase = Phase::Recovering;
         self.paxos.lease_expire = Time::ZERO;
-        self.arm_timer(now, Timer::LeaseTimeout, self.lease_timeout_span(), out);
+        self.arm_timer(now, Timer::LeaseTimeout, self.lease_timeout_duration(), out);
     }
 
     /// Discards the in-flight value and the queued proposals. Requests from this monitor's own clients wait for the
@@ -107,27 +107,27 @@ impl Monitor {
 
     // -- Timeouts
 
-    pub(super) fn collect_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
+    pub(super) fn handle_collect_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take2(Branch::CollectTimeout, self.paxos.num_last, self.quorum);
         Self::assert_that(self.state == State::Leader, Branch::CollectTimeout, out)?;
         self.bootstrap(now, out)
     }
 
-    pub(super) fn accept_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
+    pub(super) fn handle_accept_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take2(Branch::AcceptTimeout, self.paxos.accepted, self.quorum);
         let is_committing = self.paxos.phase.is_updating() || self.paxos.phase.is_writing();
         Self::assert_that(self.state == State::Leader && is_committing, Branch::AcceptTimeout, out)?;
         self.bootstrap(now, out)
     }
 
-    pub(super) fn lease_ack_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
+    pub(super) fn handle_lease_ack_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take2(Branch::LeaseAckTimeout, self.paxos.acked_lease, self.quorum);
         let is_active_leader = self.state == State::Leader && self.paxos.phase == Phase::Active;
         Self::assert_that(is_active_leader, Branch::LeaseAckTimeout, out)?;
         self.bootstrap(now, out)
     }
 
-    pub(super) fn lease_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
+    pub(super) fn handle_lease_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         out.path.take1(Branch::LeaseTimeout, self.leader);
         Self::assert_that(self.state == State::Peon, Branch::LeaseTimeout, out)?;
         self.bootstrap(now, out)
@@ -138,7 +138,7 @@ impl Monitor {
     /// MON-MONMAP: adopts a newly committed monmap, if there is one, and bootstraps.
     ///
     /// Returns whether the monitor bootstrapped, in which case the caller must abandon the round.
-    pub(super) fn refresh(&mut self, now: Time, out: &mut Outcome) -> MonitorResult<bool> {
+    pub(super) fn bootstrap_if_monmap_changed(&mut self, now: Time, out: &mut Outcome) -> MonitorResult<bool> {
         let Some(latest_map) = self.store.paxos.latest_map() else {
             return Ok(false);
         };
@@ -158,8 +158,8 @@ impl Monitor {
         {
             let latest_map = Arc::clone(latest_map);
             Self::persist(Write::Monmap(latest_map.epoch), out);
-            let removed = latest_map.rules.removed;
-            self.adopt_monmap(now, latest_map, (Some(removed), true), out)?;
+            let removed_ranks = latest_map.rules.removed;
+            self.adopt_monmap(now, latest_map, (Some(removed_ranks), true), out)?;
         }
         Ok(())
     }
@@ -185,16 +185,16 @@ impl Monitor {
     }
 
     /// STORE: stores committed versions from a peer, and returns whether any were applied. (`Paxos::store_state`)
-    pub(super) fn store_state(&mut self, share: &Share, out: &mut Outcome) -> bool {
+    pub(super) fn store_committed_versions(&mut self, versions: &Share, out: &mut Outcome) -> bool {
         let last_committed = self.store.paxos.last_committed;
-        let store_changed = self.store.paxos.apply(share);
-        if share.from > last_committed + 1 {
-            out.path.take2(Branch::StoreGap, share.from, last_committed);
+        let store_changed = self.store.paxos.apply(versions);
+        if versions.from > last_committed + 1 {
+            out.path.take2(Branch::StoreGap, versions.from, last_committed);
         } else if !store_changed {
-            out.path.take2(Branch::StoreOld, share.to, last_committed);
+            out.path.take2(Branch::StoreOld, versions.to, last_committed);
         }
         if store_changed {
-            out.path.take2(Branch::StoreApply, share.from, share.to);
+            out.path.take2(Branch::StoreApply, versions.from, versions.to);
             Self::persist(Write::LastCommitted(self.store.paxos.last_committed), out);
         }
         store_changed
@@ -203,30 +203,30 @@ impl Monitor {
     /// Returns the quorum members other than this monitor.
     pub fn members(&self) -> RankSet {
         let mut members = self.quorum;
-        if let Some(me) = self.rank {
-            members.remove(me);
+        if let Some(own_rank) = self.rank {
+            members.remove(own_rank);
         }
         members
     }
 
-    pub(super) fn lease_timeout_span(&self) -> Span {
+    pub(super) fn lease_timeout_duration(&self) -> Span {
         self.options.mon_lease.times_milli(self.options.mon_lease_ack_timeout_factor)
     }
 
-    pub(super) fn accept_timeout_span(&self) -> Span {
+    pub(super) fn accept_timeout_duration(&self) -> Span {
         self.options.mon_lease.times_milli(self.options.mon_accept_timeout_factor)
     }
 
-    pub(super) fn send_paxos(&self, to: Rank, op: PaxosOp, pn: u64, out: &mut Outcome) {
-        self.send_paxos_with_versions(to, op, pn, None, out);
+    pub(super) fn send_paxos(&self, to: Rank, op: PaxosOp, proposal_number: u64, out: &mut Outcome) {
+        self.send_paxos_with_versions(to, op, proposal_number, None, out);
     }
 
     pub(super) fn send_paxos_with_versions(
         &self,
         to: Rank,
         op: PaxosOp,
-        pn: u64,
-        share: Option<Share>,
+        proposal_number: u64,
+        versions: Option<Share>,
         out: &mut Outcome,
     ) {
         let store = &self.store.paxos;
@@ -235,8 +235,8 @@ impl Monitor {
             epoch: self.elector.epoch(),
             first_committed: store.first_committed,
             last_committed: store.last_committed,
-            pn,
-            share: share.map(Box::new),
+            pn: proposal_number,
+            share: versions.map(Box::new),
         };
         self.send(to, Body::Paxos(message), out);
     }

@@ -67,13 +67,13 @@ impl Monitor {
         &mut self,
         now: Time,
         message: &Message,
-        release: Release,
+        peer_release: Release,
         peer_first_version: u64,
         out: &mut Outcome,
     ) -> MonitorResult {
-        let lacks_feature = self.required.con & !message.con_features != 0;
-        if lacks_feature || release < self.monmap.rules.min_release {
-            out.path.take3(Branch::Probe1, message.con_features, self.required.con, release.0);
+        let lacks_required_feature = self.required.con & !message.con_features != 0;
+        if lacks_required_feature || peer_release < self.monmap.rules.min_release {
+            out.path.take3(Branch::Probe1, message.con_features, self.required.con, peer_release.0);
             out.effects.push(Effect::Send { to: message.addr, body: self.probe_message(ProbeOp::MissingFeatures) });
             return Ok(());
         }
@@ -92,12 +92,12 @@ impl Monitor {
             last_committed: own_last_version,
         };
         out.effects.push(Effect::Send { to: message.addr, body: self.probe_message(reply) });
-        let Some(peer) = self.monmap.rank_of_addr(message.addr) else {
+        let Some(peer_rank) = self.monmap.rank_of_addr(message.addr) else {
             out.path.take(Branch::Probe5);
             self.extra_probe_peers.insert(message.addr);
             return Ok(());
         };
-        self.dispatch_ping(now, &PingCall::Begin(peer), out)
+        self.dispatch_ping(now, &PingCall::Begin(peer_rank), out)
     }
 
     /// HANDLE-PROBE-REPLY: compares a peer's monmap, versions and quorum with this monitor's, and takes the next step
@@ -125,9 +125,9 @@ impl Monitor {
             out.path.take(Branch::Reply5);
             return Ok(());
         }
-        if let Some(extent) = self.required_sync(*first_committed, *last_committed, out) {
+        if let Some(sync_extent) = self.required_sync_extent(*first_committed, *last_committed, out) {
             self.cancel_timer(Timer::Probe, out);
-            return self.sync_start(now, from, extent, out);
+            return self.sync_start(now, from, sync_extent, out);
         }
         if quorum.is_empty() {
             return self.add_outside_quorum(now, probe.name, out);
@@ -140,7 +140,7 @@ impl Monitor {
         out.path.take1(Branch::Reply10b, *quorum);
         // Look up the peer's ranks in the local monmap. The two maps agree, because a monitor that has never joined has
         // already adopted the peer's map (REPLY-2).
-        if let Some(addr) = self.edition.asked_to_join(*quorum, *leader).and_then(|target| self.monmap.addr(target)) {
+        if let Some(addr) = self.edition.asked_to_join(*quorum, *leader).and_then(|rank| self.monmap.addr(rank)) {
             self.ask_to_join(addr, out);
         }
         Ok(())
@@ -150,14 +150,17 @@ impl Monitor {
     /// caller must bootstrap again.
     fn learn_peer_identity(&mut self, from: Addr, probe: &Probe, out: &mut Outcome) -> bool {
         let mut map = (*self.monmap).clone();
-        if let Some(member) = map.members.iter_mut().find(|m| m.addr == from && m.name.is_placeholder()) {
+        if let Some(member) = map.members.iter_mut().find(|member| member.addr == from && member.name.is_placeholder())
+        {
             out.path.take1(Branch::Reply3, probe.name.0);
             member.name = probe.name;
             map.sort(self.edition);
             self.monmap = Arc::new(map);
             return self.state == State::Electing;
         }
-        if let Some(member) = map.members.iter_mut().find(|m| m.name == probe.name && m.addr == Addr::BLANK) {
+        if let Some(member) =
+            map.members.iter_mut().find(|member| member.name == probe.name && member.addr == Addr::BLANK)
+        {
             out.path.take1(Branch::Reply4, probe.name.0);
             member.addr = from;
             map.sort(self.edition);
@@ -168,7 +171,12 @@ impl Monitor {
     }
 
     /// REPLY-6 to 8: returns the kind of sync needed to catch up with the peer before an election, if any.
-    fn required_sync(&self, peer_first_version: u64, peer_last_version: u64, out: &mut Outcome) -> Option<Extent> {
+    fn required_sync_extent(
+        &self,
+        peer_first_version: u64,
+        peer_last_version: u64,
+        out: &mut Outcome,
+    ) -> Option<Extent> {
         if peer_last_version < self.sync_floor {
             out.path.take2(Branch::Reply6, peer_last_version, self.sync_floor);
             return None;
@@ -186,12 +194,12 @@ impl Monitor {
     }
 
     /// REPLY-11: counts a peer that is out of quorum, and calls an election once a majority is known to be alive.
-    fn add_outside_quorum(&mut self, now: Time, name: Name, out: &mut Outcome) -> MonitorResult {
-        if !self.monmap.has_name(name) {
+    fn add_outside_quorum(&mut self, now: Time, peer_name: Name, out: &mut Outcome) -> MonitorResult {
+        if !self.monmap.has_name(peer_name) {
             out.path.take(Branch::Reply11a);
             return Ok(());
         }
-        self.outside_quorum.insert(name);
+        self.outside_quorum.insert(peer_name);
         out.path.take1(Branch::Reply11b, RankSet(self.outside_quorum.0));
         let (alive_count, majority) = (self.outside_quorum.len(), self.monmap.majority());
         if alive_count < majority {

@@ -7,7 +7,7 @@ use crate::mon::paxos::{Accepted, PeerVersions, Phase};
 use crate::mon::{Branch, Monitor, Rank, State, Time, Timer};
 
 /// The gap between a monitor's proposal numbers. Each number is a multiple of this step plus the monitor's rank.
-const PN_STEP: u64 = 100;
+const PROPOSAL_NUMBER_STEP: u64 = 100;
 
 impl Monitor {
     /// COLLECT: picks a proposal number above `old_pn`, and asks every peon for a promise and its state.
@@ -18,8 +18,8 @@ impl Monitor {
         out.path.take(Branch::Collect2);
         self.paxos.peers.clear();
         self.paxos.uncommitted = self.store.paxos.uncommitted().cloned();
-        if let Some(pending) = &self.paxos.uncommitted {
-            out.path.take2(Branch::Collect3, pending.version, pending.pn);
+        if let Some(uncommitted) = &self.paxos.uncommitted {
+            out.path.take2(Branch::Collect3, uncommitted.version, uncommitted.pn);
         }
         let pn = self.new_proposal_number(self.paxos.accepted_pn.max(old_pn), out);
         self.paxos.accepted_pn = pn;
@@ -32,7 +32,7 @@ impl Monitor {
             self.send_paxos(to, PaxosOp::Collect, pn, out);
         }
         out.path.take(Branch::Collect7);
-        self.arm_timer(now, Timer::Collect, self.accept_timeout_span(), out);
+        self.arm_timer(now, Timer::Collect, self.accept_timeout_duration(), out);
         Ok(())
     }
 
@@ -41,7 +41,7 @@ impl Monitor {
     fn new_proposal_number(&mut self, floor: u64, out: &mut Outcome) -> u64 {
         let last_pn = self.store.paxos.last_pn.max(floor);
         let rank = self.rank.map_or(0, |rank| u64::from(rank.0));
-        let pn = (last_pn / PN_STEP + 1) * PN_STEP + rank;
+        let pn = (last_pn / PROPOSAL_NUMBER_STEP + 1) * PROPOSAL_NUMBER_STEP + rank;
         self.store.paxos.last_pn = pn;
         Self::persist(Write::LastPn(pn), out);
         out.path.take2(Branch::NewPn, floor, pn);
@@ -61,7 +61,7 @@ impl Monitor {
         out.path.take(Branch::HandleCollect2);
         self.paxos.phase = Phase::Recovering;
         out.path.take(Branch::HandleCollect3);
-        self.arm_timer(now, Timer::LeaseTimeout, self.lease_timeout_span(), out);
+        self.arm_timer(now, Timer::LeaseTimeout, self.lease_timeout_duration(), out);
         let last_committed = self.store.paxos.last_committed;
         if message.first_committed > last_committed + 1 {
             out.path.take2(Branch::HandleCollect4, message.first_committed, last_committed);
@@ -76,16 +76,22 @@ impl Monitor {
         }
         let pn = self.paxos.accepted_pn;
         out.path.take1(Branch::HandleCollect7, pn);
-        let share = self.store.paxos.share_beyond(message.last_committed);
-        if share.is_some() {
+        let missing_versions = self.store.paxos.share_beyond(message.last_committed);
+        if missing_versions.is_some() {
             out.path.take2(Branch::HandleCollect8, message.last_committed, last_committed);
         }
-        let pending = self.store.paxos.uncommitted().filter(|_| message.last_committed <= last_committed).cloned();
-        if let Some(pending) = &pending {
-            out.path.take2(Branch::HandleCollect9, pending.version, pending.pn);
+        let uncommitted = self.store.paxos.uncommitted().filter(|_| message.last_committed <= last_committed).cloned();
+        if let Some(uncommitted) = &uncommitted {
+            out.path.take2(Branch::HandleCollect9, uncommitted.version, uncommitted.pn);
         }
         out.path.take1(Branch::HandleCollect10, pn);
-        self.send_paxos_with_versions(from, PaxosOp::Last { uncommitted: pending.map(Box::new) }, pn, share, out);
+        self.send_paxos_with_versions(
+            from,
+            PaxosOp::Last { uncommitted: uncommitted.map(Box::new) },
+            pn,
+            missing_versions,
+            out,
+        );
         Ok(())
     }
 
@@ -108,9 +114,10 @@ impl Monitor {
             return self.bootstrap(now, out);
         }
         out.path.take2(Branch::HandleLast4, message.last_committed, self.store.paxos.last_committed);
-        let mut needs_refresh = message.share.as_ref().is_some_and(|share| self.store_state(share, out));
+        let mut needs_refresh =
+            message.share.as_ref().is_some_and(|versions| self.store_committed_versions(versions, out));
         let last_committed = self.store.paxos.last_committed;
-        self.paxos.uncommitted.take_if(|pending| pending.version <= last_committed);
+        self.paxos.uncommitted.take_if(|uncommitted| uncommitted.version <= last_committed);
         if let Some(lagging_peer) = self.catch_up_peers(out) {
             out.path.take3(
                 Branch::HandleLast5Gap,
@@ -136,22 +143,22 @@ impl Monitor {
         }
         if needs_refresh {
             out.path.take(Branch::HandleLast9);
-            self.refresh(now, out)?;
+            self.bootstrap_if_monmap_changed(now, out)?;
         }
         Ok(())
     }
 
     /// HANDLE-LAST-7: keeps the uncommitted value with the highest proposal number.
     fn merge_uncommitted(&mut self, message: &PaxosMessage, out: &mut Outcome) {
-        let PaxosOp::Last { uncommitted: Some(pending) } = &message.op else {
+        let PaxosOp::Last { uncommitted: Some(uncommitted) } = &message.op else {
             return;
         };
         let (best_pn, best_version) = self.paxos.uncommitted.as_ref().map_or((0, 0), |best| (best.pn, best.version));
-        let is_current =
+        let is_peer_up_to_date =
             message.last_committed >= self.store.paxos.last_committed && message.last_committed + 1 >= best_version;
-        if pending.pn >= best_pn && is_current {
-            out.path.take2(Branch::HandleLast7Uncommitted, pending.version, pending.pn);
-            self.paxos.uncommitted = Some(Accepted { version: message.last_committed + 1, ..(**pending).clone() });
+        if uncommitted.pn >= best_pn && is_peer_up_to_date {
+            out.path.take2(Branch::HandleLast7Uncommitted, uncommitted.version, uncommitted.pn);
+            self.paxos.uncommitted = Some(Accepted { version: message.last_committed + 1, ..(**uncommitted).clone() });
         }
     }
 
@@ -161,14 +168,14 @@ impl Monitor {
         self.cancel_timer(Timer::Collect, out);
         self.paxos.peers.clear();
         let next_version = self.store.paxos.last_committed + 1;
-        if let Some(pending) = self.paxos.uncommitted.take_if(|pending| pending.version == next_version) {
-            out.path.take2(Branch::HandleLast7Previous, pending.version, pending.pn);
+        if let Some(uncommitted) = self.paxos.uncommitted.take_if(|uncommitted| uncommitted.version == next_version) {
+            out.path.take2(Branch::HandleLast7Previous, uncommitted.version, uncommitted.pn);
             self.paxos.phase = Phase::UpdatingPrevious;
-            self.begin(now, pending.value, out)?;
+            self.begin_proposal(now, uncommitted.value, out)?;
             return Ok(false);
         }
         self.extend_lease(now, out);
-        if !self.refresh(now, out)? {
+        if !self.bootstrap_if_monmap_changed(now, out)? {
             self.finish_round(now, out)?;
         }
         Ok(true)
@@ -178,17 +185,17 @@ impl Monitor {
     /// versions have been trimmed.
     fn catch_up_peers(&self, out: &mut Outcome) -> Option<PeerVersions> {
         let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
-        for versions in &self.paxos.peers {
-            if first_committed > 1 && versions.last + 1 < first_committed {
-                return Some(*versions);
+        for peer_versions in &self.paxos.peers {
+            if first_committed > 1 && peer_versions.last + 1 < first_committed {
+                return Some(*peer_versions);
             }
-            if versions.last < last_committed {
-                out.path.take3(Branch::HandleLast5, versions.peer, versions.last, last_committed);
+            if peer_versions.last < last_committed {
+                out.path.take3(Branch::HandleLast5, peer_versions.peer, peer_versions.last, last_committed);
                 self.send_paxos_with_versions(
-                    versions.peer,
+                    peer_versions.peer,
                     PaxosOp::Commit,
                     0,
-                    self.store.paxos.share_beyond(versions.last),
+                    self.store.paxos.share_beyond(peer_versions.last),
                     out,
                 );
             }
@@ -198,7 +205,7 @@ impl Monitor {
 
     /// Inserts or replaces a peon's entry in `paxos.peers`, which stays sorted by rank.
     fn record_peer_versions(&mut self, versions: PeerVersions) {
-        match self.paxos.peers.binary_search_by_key(&versions.peer, |peer| peer.peer) {
+        match self.paxos.peers.binary_search_by_key(&versions.peer, |entry| entry.peer) {
             Ok(index) => self.paxos.peers[index] = versions,
             Err(index) => self.paxos.peers.insert(index, versions),
         }

@@ -65,7 +65,7 @@ impl Monitor {
     }
 
     /// FINISH-ELECTION-5: resends unanswered commands to the new leader, or executes them if this monitor now leads.
-    pub(super) fn resend_routed(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
+    pub(super) fn resend_routed_requests(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if self.routed.is_empty() {
             return Ok(());
         }
@@ -87,12 +87,12 @@ impl Monitor {
         let Some(index) = self.under_way.iter().position(|entry| entry.value == *value) else {
             return;
         };
-        let entry = &mut self.under_way[index];
-        let forwarder = entry.by;
-        if !advance_request(&mut entry.request) {
+        let in_flight = &mut self.under_way[index];
+        let forwarder = in_flight.by;
+        if !advance_request(&mut in_flight.request) {
             self.under_way.remove(index);
-        } else if let Request::Commit { first, .. } = entry.request {
-            entry.value = Value::Plain(first);
+        } else if let Request::Commit { first, .. } = in_flight.request {
+            in_flight.value = Value::Plain(first);
         }
         Self::send_reply(forwarder, out);
     }
@@ -123,11 +123,11 @@ impl Monitor {
             self.paxos.proposals.extend((0..count).map(|i| Value::Plain(first.wrapping_add(i))));
             Value::Plain(first)
         } else {
-            let Some(map) = self.prepare_map(request, out) else {
+            let Some(new_monmap) = self.monmap_after_request(request, out) else {
                 Self::send_reply(forwarder, out);
                 return Ok(());
             };
-            self.queue_map(map)
+            self.queue_monmap_proposal(new_monmap)
         };
         // Do not track a join as in flight, because it needs no reply.
         if !matches!(request, Request::Join { .. }) {

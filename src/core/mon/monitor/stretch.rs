@@ -14,16 +14,21 @@ use crate::mon::{Branch, Monitor, State, Time, Timer};
 impl Monitor {
     /// C4: passes the monmap's disallowed leaders to the elector. If they changed and `may_start_election` is set, the
     /// elector starts an election directly, bypassing `start_election`.
-    pub(super) fn update_disallowed_leaders(&mut self, now: Time, may_elect: bool, out: &mut Outcome) -> MonitorResult {
-        let disallowed = self.monmap.disallowed_leaders();
-        let Some(owner) = self.elector.modern_mut() else {
+    pub(super) fn update_disallowed_leaders(
+        &mut self,
+        now: Time,
+        may_start_election: bool,
+        out: &mut Outcome,
+    ) -> MonitorResult {
+        let disallowed_ranks = self.monmap.disallowed_leaders();
+        let Some(elector) = self.elector.modern_mut() else {
             return Ok(());
         };
-        let has_changed = std::mem::replace(&mut owner.disallowed, disallowed) != disallowed;
-        out.path.take2(Branch::C4, disallowed, has_changed);
-        if has_changed && may_elect {
-            out.path.take1(Branch::C4Start, disallowed);
-            return self.call_elector(now, &ElectorCall::Start, out);
+        let has_changed = std::mem::replace(&mut elector.disallowed, disallowed_ranks) != disallowed_ranks;
+        out.path.take2(Branch::C4, disallowed_ranks, has_changed);
+        if has_changed && may_start_election {
+            out.path.take1(Branch::C4Start, disallowed_ranks);
+            return self.call_elector(now, &ElectorCall::StartElection, out);
         }
         Ok(())
     }
@@ -35,13 +40,13 @@ impl Monitor {
             return Ok(());
         }
         let dead_sites = self.monmap.dead_sites(self.quorum);
-        let previous_dead = std::mem::replace(&mut self.dead_sites, dead_sites);
+        let previous_dead_sites = std::mem::replace(&mut self.dead_sites, dead_sites);
         out.path.take2(Branch::C5, self.quorum, self.monmap.ranks_of(dead_sites.mons));
         // Keep `wants_degraded` set across elections, so that an interrupted switch to degraded mode is retried, as in
         // Ceph.
-        self.wants_degraded |= dead_sites != previous_dead && dead_sites.len() >= previous_dead.len();
+        self.wants_degraded |= dead_sites != previous_dead_sites && dead_sites.len() >= previous_dead_sites.len();
         if self.wants_degraded {
-            self.degrade_stretch(now, dead_sites, out)?;
+            self.propose_degraded_mode(now, dead_sites, out)?;
         }
         // All OSDs are assumed to be up once no site is dead, so any recovery ratio below 1 (1,000 thousandths) is met.
         let enough_osds_up = self.options.mon_stretch_cluster_recovery_ratio < 1_000;
@@ -56,7 +61,7 @@ impl Monitor {
     }
 
     /// Proposes marking the dead data sites' monitors down, unless the cluster is already degraded.
-    fn degrade_stretch(&mut self, now: Time, dead_sites: DeadSites, out: &mut Outcome) -> MonitorResult {
+    fn propose_degraded_mode(&mut self, now: Time, dead_sites: DeadSites, out: &mut Outcome) -> MonitorResult {
         let dead_mons = self.monmap.at_data_sites(dead_sites.mons);
         if self.is_degraded() || dead_mons.is_empty() {
             self.wants_degraded = false;
@@ -67,7 +72,7 @@ impl Monitor {
     }
 
     /// Proposes leaving degraded mode, once the restored sites are assumed to have recovered their data.
-    pub(super) fn recover_stretch(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
+    pub(super) fn propose_stretch_recovery(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         let is_stretch_disabled = self.monmap.rules.tiebreaker.is_none();
         if self.state != State::Leader || !self.dead_sites.is_empty() || is_stretch_disabled {
             return Ok(());
@@ -78,9 +83,9 @@ impl Monitor {
 
     /// Proposes a monmap in which exactly `mons` are marked down.
     fn propose_marked_down(&mut self, now: Time, mons: NameSet, out: &mut Outcome) -> MonitorResult {
-        let mut map = self.next_map(&self.newest_map(), |_| false);
+        let mut map = self.next_epoch_map(&self.newest_map(), |_| false);
         map.rules.marked_down = mons;
-        self.queue_map(map);
+        self.queue_monmap_proposal(map);
         self.propose_next(now, out)
     }
 }

@@ -10,7 +10,7 @@ use crate::mon::paxos::{Paxos, PaxosStore};
 use crate::mon::{Addr, Branch, Monitor, Span, State, Time, Timer};
 
 /// The assumed size of a Paxos version, which determines how many fit in `mon_sync_max_payload_size`.
-const VERSION_BYTES: u64 = 4_096;
+const BYTES_PER_PAXOS_VERSION: u64 = 4_096;
 
 /// The bit offset of the provider's election epoch in a cookie (a sync session id). The lower bits are a counter.
 const COOKIE_EPOCH_SHIFT: u32 = 24;
@@ -23,11 +23,11 @@ impl Monitor {
         self.state = State::Synchronizing;
         self.sync_clients.clear();
         if extent == Extent::Full {
-            let floor = self.store.sync.last_committed_floor.max(self.store.paxos.last_committed);
-            out.path.take1(Branch::SyncStartFull, floor);
+            let version_floor = self.store.sync.last_committed_floor.max(self.store.paxos.last_committed);
+            out.path.take1(Branch::SyncStartFull, version_floor);
             self.store.sync.in_sync = true;
-            self.store.sync.last_committed_floor = floor;
-            self.sync_floor = floor;
+            self.store.sync.last_committed_floor = version_floor;
+            self.sync_floor = version_floor;
             self.store.monmap = Arc::clone(self.store.latest_map());
             Self::persist(Write::InSync, out);
             self.wipe_paxos();
@@ -100,7 +100,7 @@ impl Monitor {
         self.sync_counter += 1;
         let cookie = Cookie((u64::from(self.elector.epoch()) << COOKIE_EPOCH_SHIFT) + self.sync_counter);
         let store = &self.store.paxos;
-        let (position, scan) = match extent {
+        let (start_version, scan) = match extent {
             Extent::Recent => (peer_last_version, None),
             Extent::Full => {
                 let scan = Scan {
@@ -110,8 +110,14 @@ impl Monitor {
                 (store.last_committed, Some(scan))
             }
         };
-        out.path.take2(Branch::GetCookie3, cookie.0, position);
-        self.sync_clients.push(Client { cookie, addr: message.addr, position, scan, expires: self.cookie_expiry(now) });
+        out.path.take2(Branch::GetCookie3, cookie.0, start_version);
+        self.sync_clients.push(Client {
+            cookie,
+            addr: message.addr,
+            position: start_version,
+            scan,
+            expires: self.cookie_expiry(now),
+        });
         self.send_sync(message.addr, SyncOp::Cookie(cookie), out);
     }
 
@@ -123,9 +129,9 @@ impl Monitor {
     /// Returns whether the client's sync session has expired. Ceph discards a session on the first periodic tick after
     /// its deadline, so the deadline is rounded up to a tick.
     fn is_cookie_expired(&self, client: &Client, now: Time) -> bool {
-        let (tick_us, expiry_uptime_us) =
+        let (tick_interval_us, expiry_uptime_us) =
             (self.options.mon_tick_interval.0.max(1), client.expires.since(self.started).0);
-        self.started + Span(expiry_uptime_us.div_ceil(tick_us) * tick_us) <= now
+        self.started + Span(expiry_uptime_us.div_ceil(tick_interval_us) * tick_interval_us) <= now
     }
 
     /// Sends a requester its next chunk, or `NoCookie` if its session is gone or the versions that it needs are
@@ -141,41 +147,41 @@ impl Monitor {
             return;
         };
         let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
-        let expires = self.cookie_expiry(now);
+        let expires_at = self.cookie_expiry(now);
         let client = &mut self.sync_clients[index];
-        let position = client.position;
-        if position < first_committed && first_committed > 1 {
-            out.path.take2(Branch::GetChunk2, position, first_committed);
+        let last_sent_version = client.position;
+        if last_sent_version < first_committed && first_committed > 1 {
+            out.path.take2(Branch::GetChunk2, last_sent_version, first_committed);
             self.sync_clients.remove(index);
             self.send_sync(from, SyncOp::NoCookie, out);
             return;
         }
-        let capacity = (self.options.mon_sync_max_payload_size / VERSION_BYTES).max(1);
-        let capacity = capacity.min(self.edition.keys_in_a_chunk(&self.options));
-        let chunk_end = last_committed.min(position + capacity).max(position);
-        client.expires = expires;
+        let max_keys = (self.options.mon_sync_max_payload_size / BYTES_PER_PAXOS_VERSION).max(1);
+        let max_keys = max_keys.min(self.edition.keys_in_a_chunk(&self.options));
+        let chunk_end = last_committed.min(last_sent_version + max_keys).max(last_sent_version);
+        client.expires = expires_at;
         client.position = chunk_end;
         // Fill the chunk with new versions first, and use any remaining room for the store snapshot.
-        let content = advance_scan(&mut client.scan, capacity - (chunk_end - position));
-        let is_last = chunk_end >= last_committed && client.scan.is_none();
-        out.path.take3(Branch::GetChunk3, position, chunk_end, is_last);
-        if is_last {
+        let snapshot = advance_scan(&mut client.scan, max_keys - (chunk_end - last_sent_version));
+        let is_last_chunk = chunk_end >= last_committed && client.scan.is_none();
+        out.path.take3(Branch::GetChunk3, last_sent_version, chunk_end, is_last_chunk);
+        if is_last_chunk {
             self.sync_clients.remove(index);
         }
-        let share = self.store.paxos.share_between(position, chunk_end).map(Box::new);
-        self.send_sync(from, SyncOp::Chunk { cookie, share, content, last: is_last }, out);
+        let versions = self.store.paxos.share_between(last_sent_version, chunk_end).map(Box::new);
+        self.send_sync(from, SyncOp::Chunk { cookie, share: versions, content: snapshot, last: is_last_chunk }, out);
     }
 
     // -- The requester's side
 
     /// Stores the session id that the provider issued, and requests the first chunk.
     fn handle_cookie(&mut self, now: Time, from: Addr, cookie: Cookie, out: &mut Outcome) {
-        let is_expected = |sync: &&mut Requester| sync.provider == from && sync.cookie.is_none();
-        let Some(sync) = self.syncing.as_mut().filter(is_expected) else {
+        let is_expected = |session: &&mut Requester| session.provider == from && session.cookie.is_none();
+        let Some(session) = self.syncing.as_mut().filter(is_expected) else {
             out.path.take(Branch::Cookie1);
             return;
         };
-        sync.cookie = Some(cookie);
+        session.cookie = Some(cookie);
         out.path.take1(Branch::Cookie2, cookie.0);
         self.arm_timer(now, Timer::Sync, self.options.mon_sync_timeout, out);
         self.send_sync(from, SyncOp::GetChunk(cookie), out);
@@ -186,21 +192,21 @@ impl Monitor {
         let SyncOp::Chunk { cookie, share, content, last } = op else {
             return Ok(());
         };
-        let is_expected = |sync: &&mut Requester| sync.provider == from && sync.cookie == Some(*cookie);
-        let Some(sync) = self.syncing.as_mut().filter(is_expected) else {
+        let is_expected = |session: &&mut Requester| session.provider == from && session.cookie == Some(*cookie);
+        let Some(session) = self.syncing.as_mut().filter(is_expected) else {
             out.path.take(Branch::Chunk1);
             return Ok(());
         };
         out.path.take1(Branch::Chunk2, share.as_ref().map_or(0, |share| share.to));
-        if sync.extent == Extent::Full {
-            sync.content = content.clone().or(sync.content.take());
-            match (&mut sync.beside, share) {
+        if session.extent == Extent::Full {
+            session.content = content.clone().or(session.content.take());
+            match (&mut session.beside, share) {
                 (Some(buffered), Some(received)) => buffered.extend(received),
                 (slot @ None, Some(first_share)) => *slot = Some((**first_share).clone()),
                 (_, None) => {}
             }
         } else if let Some(share) = share {
-            self.store_state(share, out);
+            self.store_committed_versions(share, out);
             self.paxos = Paxos::of(&self.store.paxos);
         }
         if !*last {
@@ -215,12 +221,12 @@ impl Monitor {
     /// Completes the sync after the last chunk, and returns to probing. The in-memory `sync_floor` is kept, so that the
     /// monitor still refuses to sync from a peer that is behind the store that it wiped.
     fn finish_sync(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
-        if let Some(sync) = self.syncing.take()
-            && let Some(content) = sync.content
+        if let Some(session) = self.syncing.take()
+            && let Some(snapshot) = session.content
         {
-            self.store.paxos = (*content).clone();
-            if let Some(versions) = &sync.beside {
-                self.store.paxos.apply(versions);
+            self.store.paxos = (*snapshot).clone();
+            if let Some(buffered_versions) = &session.beside {
+                self.store.paxos.apply(buffered_versions);
             }
             self.paxos = Paxos::of(&self.store.paxos);
             let (first_committed, last_committed) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
@@ -238,9 +244,9 @@ impl Monitor {
 }
 
 /// Advances a full sync by up to `max_keys` keys. Returns the store snapshot once all keys have been sent.
-fn advance_scan(scan: &mut Option<Scan>, capacity: u64) -> Option<Arc<PaxosStore>> {
+fn advance_scan(scan: &mut Option<Scan>, max_keys: u64) -> Option<Arc<PaxosStore>> {
     let progress = scan.as_mut()?;
-    progress.left = progress.left.saturating_sub(capacity);
+    progress.left = progress.left.saturating_sub(max_keys);
     if progress.left > 0 {
         return None;
     }

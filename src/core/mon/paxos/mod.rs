@@ -67,16 +67,17 @@ impl Share {
 
 impl PaxosStore {
     /// Returns the committed versions after `peer_last_version`, or `None` if there are none.
-    pub fn share_beyond(&self, peer_last: u64) -> Option<Share> {
-        self.share_between(peer_last, self.last_committed)
+    pub fn share_beyond(&self, peer_last_version: u64) -> Option<Share> {
+        self.share_between(peer_last_version, self.last_committed)
     }
 
     /// Returns the versions after `peer_last_version`, up to and including `to`, or `None` if there are none.
-    pub fn share_between(&self, peer_last: u64, to: u64) -> Option<Share> {
-        let maps_in_range =
-            || self.maps.iter().filter(|(version, _)| *version > peer_last && *version <= to).cloned().collect();
-        (peer_last < to).then(|| Share {
-            from: peer_last + 1,
+    pub fn share_between(&self, peer_last_version: u64, to: u64) -> Option<Share> {
+        let maps_in_range = || {
+            self.maps.iter().filter(|(version, _)| *version > peer_last_version && *version <= to).cloned().collect()
+        };
+        (peer_last_version < to).then(|| Share {
+            from: peer_last_version + 1,
             to,
             maps: maps_in_range(),
             first_committed: self.first_committed,
@@ -102,7 +103,7 @@ impl PaxosStore {
         match value {
             Value::Plain(_) => {}
             Value::Monmap(map) => self.maps.push((self.last_committed, Arc::clone(map))),
-            Value::Trim(trim_to) => self.first_committed = self.first_committed.max(*trim_to),
+            Value::Trim(first_kept_version) => self.first_committed = self.first_committed.max(*first_kept_version),
         }
         self.first_committed = self.first_committed.max(1);
         self.clear_stale_accepted();

@@ -65,10 +65,7 @@ pub struct SyncStore {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SyncOp {
     /// Requests a sync session. An incremental sync ("recent" in Ceph) starts after `last_committed`.
-    GetCookie {
-        extent: Extent,
-        last_committed: u64,
-    },
+    GetCookie { extent: Extent, last_committed: u64 },
     /// Grants a sync session with the given id.
     Cookie(Cookie),
     /// Requests the next chunk.

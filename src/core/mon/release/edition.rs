@@ -41,9 +41,14 @@ impl Edition {
                     Real::seconds(options.mon_con_tracker_score_halflife),
                     options.mon_con_tracker_persist_interval,
                 );
-                let margin = Real::parts(options.mon_elector_ignore_propose_margin, 1_000_000);
-                let logic = modern::ElectionLogic::new(map.rules.strategy, margin, Store { epoch, scores }, tracker);
-                AnyElector::Modern(Box::new(Owner::new(logic, self.release())))
+                let ignore_propose_margin = Real::parts(options.mon_elector_ignore_propose_margin, 1_000_000);
+                let election_logic = modern::ElectionLogic::new(
+                    map.rules.strategy,
+                    ignore_propose_margin,
+                    Store { epoch, scores },
+                    tracker,
+                );
+                AnyElector::Modern(Box::new(Owner::new(election_logic, self.release())))
             }
         }
     }
@@ -77,8 +82,8 @@ impl Edition {
     }
 
     /// Returns whether a daemon respawns because the monmap lists different protocols than it is listening on.
-    pub fn starts_again(self, listening: Protocols, in_monmap: Protocols) -> bool {
-        matches!(self, Self::Modern) && listening != in_monmap
+    pub fn starts_again(self, bound_protocols: Protocols, monmap_protocols: Protocols) -> bool {
+        matches!(self, Self::Modern) && bound_protocols != monmap_protocols
     }
 
     /// Returns whether a monmap of this epoch is ranked by address. Modern monmaps keep their order after epoch 0.

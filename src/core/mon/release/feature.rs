@@ -15,27 +15,27 @@ pub struct Named {
 }
 
 /// Defines a connection feature.
-const fn con(name: &'static str, con: u64) -> Named {
-    Named { name, bit: Features { con, mon: 0 } }
+const fn connection_feature(name: &'static str, bits: u64) -> Named {
+    Named { name, bit: Features { con: bits, mon: 0 } }
 }
 
 /// Defines a monitor feature.
-const fn mon(name: &'static str, mon: u64) -> Named {
-    Named { name, bit: Features { con: 0, mon } }
+const fn monitor_feature(name: &'static str, bits: u64) -> Named {
+    Named { name, bit: Features { con: 0, mon: bits } }
 }
 
 /// All features, in the order in which scenarios list them.
 pub const FEATURES: &[Named] = &[
-    con("server-jewel", 1),
-    con("server-kraken", 2),
-    con("server-luminous", 4),
-    mon("kraken", 1),
-    mon("luminous", 2),
-    mon("mimic", 4),
-    mon("nautilus", 8),
-    mon("octopus", 16),
-    mon("pacific", 32),
-    mon("elector-pinging", PINGING),
+    connection_feature("server-jewel", 1),
+    connection_feature("server-kraken", 2),
+    connection_feature("server-luminous", 4),
+    monitor_feature("kraken", 1),
+    monitor_feature("luminous", 2),
+    monitor_feature("mimic", 4),
+    monitor_feature("nautilus", 8),
+    monitor_feature("octopus", 16),
+    monitor_feature("pacific", 32),
+    monitor_feature("elector-pinging", PINGING),
 ];
 
 /// The monitor feature that enables pings.
@@ -99,7 +99,7 @@ impl Release {
     pub fn find(text: &str) -> Option<Self> {
         let oldest_version = Self::LUMINOUS.0;
         let index = RELEASES.iter().position(|name| *name == text);
-        let parse_version_index = || text.parse().ok().and_then(|n: u8| n.checked_sub(oldest_version));
+        let parse_version_index = || text.parse().ok().and_then(|version: u8| version.checked_sub(oldest_version));
         let index = index.or_else(|| parse_version_index().map(usize::from))?;
         Some(Self(oldest_version + index.min(RELEASES.len() - 1) as u8))
     }
@@ -125,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn releases_have_names_and_numbers() {
+    fn releases_parse_from_names_and_major_versions() {
         for (index, name) in RELEASES.iter().enumerate() {
             let release = Release(12 + index as u8);
             assert_eq!(release.name(), *name);
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn all_features_have_names_and_their_bits_differ() {
+    fn every_feature_bit_has_exactly_one_name() {
         let mut seen_features = Features::NONE;
         for feature in FEATURES {
             assert_eq!(seen_features.and(feature.bit), Features::NONE, "{}", feature.name);

@@ -46,9 +46,9 @@ impl PeerReports {
     }
 
     /// Removes a rank's report, and shifts higher ranks down by one.
-    fn remove_rank(&mut self, removed: Rank) {
-        if removed.index() < self.slots.len() {
-            self.slots.remove(removed.index());
+    fn remove_rank(&mut self, removed_rank: Rank) {
+        if removed_rank.index() < self.slots.len() {
+            self.slots.remove(removed_rank.index());
             self.trim_empty_slots();
         }
     }
@@ -155,7 +155,7 @@ impl ConnectionTracker {
         self.report_connection(peer, duration, false)
     }
 
-    fn report_connection(&mut self, peer: Option<Rank>, duration: Real, alive: bool) -> bool {
+    fn report_connection(&mut self, peer: Option<Rank>, duration: Real, is_alive: bool) -> bool {
         // Ignore this monitor's own rank, and ranks that do not fit in a `RankSet`.
         let Some(peer) = peer.filter(|peer| Some(*peer) != self.rank && peer.index() < 64) else {
             return false;
@@ -163,11 +163,11 @@ impl ConnectionTracker {
         let state = Arc::make_mut(&mut self.0);
         let weight = duration.get() / (2.0 * state.half_life.get());
         let report = state.own_report_mut();
-        let score = report.score(peer).unwrap_or(Real::ONE).get();
-        let decayed = score * (1.0 - weight);
-        let score = if alive { (decayed + weight).min(1.0) } else { (decayed - weight).max(0.0) };
-        report.set_score(peer, Real::of(score));
-        report.set_alive(peer, alive);
+        let old_score = report.score(peer).unwrap_or(Real::ONE).get();
+        let decayed_score = old_score * (1.0 - weight);
+        let new_score = if is_alive { (decayed_score + weight).min(1.0) } else { (decayed_score - weight).max(0.0) };
+        report.set_score(peer, Real::of(new_score));
+        report.set_alive(peer, is_alive);
         state.increase_version()
     }
 
@@ -190,19 +190,19 @@ impl ConnectionTracker {
     /// Returns the changes that merging the reports in `other` would make, without applying them.
     fn plan_merge(&self, other: &Self) -> Merge {
         let mut merge = Merge::default();
-        for (rank, incoming) in other.peer_reports.iter() {
+        for (rank, incoming_report) in other.peer_reports.iter() {
             if self.rank == Some(rank) {
                 continue;
             }
-            let existing = self.peer_reports.get(rank);
-            if existing.is_some_and(|existing| Arc::ptr_eq(existing, incoming)) {
+            let local_report = self.peer_reports.get(rank);
+            if local_report.is_some_and(|report| Arc::ptr_eq(report, incoming_report)) {
                 continue;
             }
-            if (incoming.epoch, incoming.version)
-                > existing.map_or((0, 0), |existing| (existing.epoch, existing.version))
+            if (incoming_report.epoch, incoming_report.version)
+                > local_report.map_or((0, 0), |report| (report.epoch, report.version))
             {
                 merge.replaced.insert(rank);
-            } else if existing.is_none() {
+            } else if local_report.is_none() {
                 merge.created.insert(rank);
             }
         }
@@ -214,17 +214,17 @@ impl ConnectionTracker {
         let Some(peer) = peer else {
             return (Real::ZERO, 0);
         };
-        let (mut total, mut live_count) = (0.0, 0);
+        let (mut total_score, mut live_count) = (0.0, 0);
         for (rank, report) in self.peer_reports.iter() {
             if rank == peer {
                 continue;
             }
             if let Some(score) = report.share(peer) {
-                total += score.get();
+                total_score += score.get();
                 live_count += 1;
             }
         }
-        (Real::of(total), live_count)
+        (Real::of(total_score), live_count)
     }
 
     // -- Rank changes
@@ -250,11 +250,11 @@ impl ConnectionTracker {
     ///
     /// # Errors
     /// Returns the id of Ceph's failed assertion if this monitor's resulting rank is not `new_rank`.
-    pub fn notify_rank_removed(&mut self, removed: Rank, new_rank: Option<Rank>) -> Result<bool, Branch> {
+    pub fn notify_rank_removed(&mut self, removed_rank: Rank, new_rank: Option<Rank>) -> Result<bool, Branch> {
         let state = Arc::make_mut(&mut self.0);
-        state.own_report_mut().remove_rank(removed);
-        state.peer_reports.remove_rank(removed);
-        if let Some(rank) = state.rank.filter(|rank| removed < *rank) {
+        state.own_report_mut().remove_rank(removed_rank);
+        state.peer_reports.remove_rank(removed_rank);
+        if let Some(rank) = state.rank.filter(|rank| removed_rank < *rank) {
             state.set_rank(Some(Rank(rank.0 - 1)));
         }
         if state.rank == new_rank { Ok(state.increase_version()) } else { Err(Branch::C3) }
@@ -262,10 +262,10 @@ impl ConnectionTracker {
 
     /// Removes a rank as Ceph does since 20.2.4. Unlike [`Self::notify_rank_removed`], adopts `new_rank` from the
     /// monmap without asserting on it. Returns whether the scores should be persisted.
-    pub(crate) fn adopt_rank_after_removal(&mut self, removed: Rank, new_rank: Rank) -> bool {
+    pub(crate) fn adopt_rank_after_removal(&mut self, removed_rank: Rank, new_rank: Rank) -> bool {
         let state = Arc::make_mut(&mut self.0);
-        state.own_report_mut().remove_rank(removed);
-        state.peer_reports.remove_rank(removed);
+        state.own_report_mut().remove_rank(removed_rank);
+        state.peer_reports.remove_rank(removed_rank);
         state.set_rank(Some(new_rank));
         state.increase_version()
     }
@@ -377,18 +377,18 @@ mod tests {
     }
 
     #[test]
-    fn a_fresh_tracker_decodes_to_an_empty_report_of_its_own() {
-        let decoded = tracker_with_rank(1).decoded();
-        assert_eq!(*decoded.my_report, ConnectionReport::default());
-        assert_eq!(decoded.restored(7).persist_interval, 7);
+    fn decoding_a_new_tracker_yields_an_empty_report() {
+        let decoded_tracker = tracker_with_rank(1).decoded();
+        assert_eq!(*decoded_tracker.my_report, ConnectionReport::default());
+        assert_eq!(decoded_tracker.restored(7).persist_interval, 7);
         let mut receiver = tracker_with_rank(0);
-        let merge = receiver.receive_peer_report(&decoded);
+        let merge = receiver.receive_peer_report(&decoded_tracker);
         assert_eq!((merge.replaced, merge.created), (RankSet::EMPTY, RankSet::one(Rank(1))));
         assert_eq!(ConnectionTracker::new(None, Real::of(5.0), 2).decoded().peer_reports, PeerReports::default());
     }
 
     #[test]
-    fn a_zero_interval_never_persists() {
+    fn a_zero_persist_interval_disables_persistence() {
         let mut tracker = ConnectionTracker::new(Some(Rank(0)), Real::of(5.0), 0);
         assert!(!tracker.increase_version());
         assert_eq!(tracker.version, 1);
@@ -397,8 +397,8 @@ mod tests {
     #[test]
     fn out_of_range_ranks_are_ignored() {
         let mut tracker = tracker_with_rank(0);
-        let before = tracker.clone();
+        let original_tracker = tracker.clone();
         assert!(!tracker.report_live(Some(Rank(64)), Real::ONE));
-        assert_eq!(tracker, before);
+        assert_eq!(tracker, original_tracker);
     }
 }

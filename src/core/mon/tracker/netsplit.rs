@@ -10,22 +10,24 @@ pub type Pair = (Rank, Rank);
 impl ConnectionTracker {
     /// Returns the split pairs among `up_ranks`, in ascending order. A pair is split if, according to the reports,
     /// neither monitor can reach the other, but each is reachable from some other monitor.
-    pub fn splits(&self, up: RankSet) -> Vec<Pair> {
+    pub fn splits(&self, up_ranks: RankSet) -> Vec<Pair> {
         // Collect each rank's live peers, and a bit mask of the ranks that at least one other monitor can reach.
-        let mut live_peers = [RankSet::EMPTY; 64];
+        let mut live_peers_by_rank = [RankSet::EMPTY; 64];
         let mut reachable_mask = 0;
         for (reporter, report) in self.peer_reports.iter() {
-            if up.contains(reporter) && reporter.index() < live_peers.len() {
-                let alive = RankSet(report.alive.0 & up.0);
-                live_peers[reporter.index()] = alive;
-                reachable_mask |= alive.0 & !RankSet::one(reporter).0;
+            if up_ranks.contains(reporter) && reporter.index() < live_peers_by_rank.len() {
+                let alive_ranks = RankSet(report.alive.0 & up_ranks.0);
+                live_peers_by_rank[reporter.index()] = alive_ranks;
+                reachable_mask |= alive_ranks.0 & !RankSet::one(reporter).0;
             }
         }
         let mut splits = Vec::new();
-        for lower_rank in RankSet(up.0 & reachable_mask).iter() {
-            for higher_rank in RankSet(up.0 & reachable_mask).iter().filter(|higher_rank| *higher_rank > lower_rank) {
-                let is_linked = live_peers[lower_rank.index()].contains(higher_rank)
-                    || live_peers[higher_rank.index()].contains(lower_rank);
+        for lower_rank in RankSet(up_ranks.0 & reachable_mask).iter() {
+            for higher_rank in
+                RankSet(up_ranks.0 & reachable_mask).iter().filter(|higher_rank| *higher_rank > lower_rank)
+            {
+                let is_linked = live_peers_by_rank[lower_rank.index()].contains(higher_rank)
+                    || live_peers_by_rank[higher_rank.index()].contains(lower_rank);
                 if !is_linked {
                     splits.push((lower_rank, higher_rank));
                 }
@@ -53,8 +55,11 @@ impl Netsplits {
     }
 
     /// Returns the pairs that have been split for at least `grace_period`.
-    pub fn reported(&self, now: Time, grace: Span) -> impl Iterator<Item = Pair> {
-        self.start_times.iter().filter(move |(_, start_time)| now.since(*start_time) >= grace).map(|(pair, _)| *pair)
+    pub fn reported(&self, now: Time, grace_period: Span) -> impl Iterator<Item = Pair> {
+        self.start_times
+            .iter()
+            .filter(move |(_, start_time)| now.since(*start_time) >= grace_period)
+            .map(|(pair, _)| *pair)
     }
 }
 
@@ -68,20 +73,20 @@ mod tests {
     fn tracker_with_links(links: &[(u8, &[u8])]) -> ConnectionTracker {
         let mut tracker = ConnectionTracker::new(None, Real::of(5.0), 0);
         let state = Arc::make_mut(&mut tracker.0);
-        for (from, alive) in links {
-            let mut report = ConnectionReport::of_rank(Some(Rank(*from)));
+        for (reporter, live_peers) in links {
+            let mut report = ConnectionReport::of_rank(Some(Rank(*reporter)));
             for peer in 0..5 {
-                report.set_alive(Rank(peer), alive.contains(&peer));
+                report.set_alive(Rank(peer), live_peers.contains(&peer));
             }
-            state.peer_reports.insert(Rank(*from), Arc::new(report));
+            state.peer_reports.insert(Rank(*reporter), Arc::new(report));
         }
         tracker
     }
 
     const ALL_RANKS: RankSet = RankSet::below(4);
 
-    fn find_splits(links: &[(u8, &[u8])], up: RankSet) -> Vec<(u8, u8)> {
-        tracker_with_links(links).splits(up).into_iter().map(|(a, b)| (a.0, b.0)).collect()
+    fn find_splits(links: &[(u8, &[u8])], up_ranks: RankSet) -> Vec<(u8, u8)> {
+        tracker_with_links(links).splits(up_ranks).into_iter().map(|(a, b)| (a.0, b.0)).collect()
     }
 
     #[test]
@@ -103,16 +108,16 @@ mod tests {
     #[test]
     fn a_split_is_reported_after_the_grace_period() {
         let (first_pair, second_pair) = ((Rank(0), Rank(1)), (Rank(2), Rank(3)));
-        let grace = Span::from_secs(9);
+        let grace_period = Span::from_secs(9);
         let at_secs = |secs: u64| Time::from_ms(secs * 1_000);
         let mut splits = Netsplits::default();
         splits.look(at_secs(1), &[first_pair]);
         splits.look(at_secs(5), &[first_pair, second_pair]);
-        assert_eq!(splits.reported(at_secs(9), grace).count(), 0);
-        assert!(splits.reported(at_secs(10), grace).eq([first_pair]));
-        assert!(splits.reported(at_secs(14), grace).eq([first_pair, second_pair]));
+        assert_eq!(splits.reported(at_secs(9), grace_period).count(), 0);
+        assert!(splits.reported(at_secs(10), grace_period).eq([first_pair]));
+        assert!(splits.reported(at_secs(14), grace_period).eq([first_pair, second_pair]));
         splits.look(at_secs(15), &[second_pair]);
         splits.look(at_secs(16), &[first_pair, second_pair]);
-        assert!(splits.reported(at_secs(17), grace).eq([second_pair]), "it begins anew");
+        assert!(splits.reported(at_secs(17), grace_period).eq([second_pair]), "it begins anew");
     }
 }

@@ -42,9 +42,9 @@ impl Real {
 
     /// Returns the value in billionths, rounded, for traces and for display.
     pub const fn billionths(self) -> i64 {
-        let scaled = self.get() * 1e9;
+        let billionths = self.get() * 1e9;
         // The cast truncates, so first move half a unit away from zero.
-        (scaled + if scaled < 0.0 { -0.5 } else { 0.5 }) as i64
+        (billionths + if billionths < 0.0 { -0.5 } else { 0.5 }) as i64
     }
 }
 

@@ -47,9 +47,9 @@ impl ConnectionReport {
         RankSet(self.alive.0 & self.history.0).contains(peer).then(|| self.scores[peer.index()])
     }
 
-    pub const fn set_alive(&mut self, peer: Rank, alive: bool) {
+    pub const fn set_alive(&mut self, peer: Rank, is_alive: bool) {
         self.current.insert(peer);
-        if alive {
+        if is_alive {
             self.alive.insert(peer);
         } else {
             self.alive.remove(peer);
@@ -65,12 +65,12 @@ impl ConnectionReport {
     }
 
     /// Removes a rank's entry, and shifts higher ranks down by one.
-    pub fn remove_rank(&mut self, removed: Rank) {
-        self.current = self.current.closed_up(removed);
-        self.alive = self.alive.closed_up(removed);
-        self.history = self.history.closed_up(removed);
-        if removed.index() < self.scores.len() {
-            self.scores.remove(removed.index());
+    pub fn remove_rank(&mut self, removed_rank: Rank) {
+        self.current = self.current.closed_up(removed_rank);
+        self.alive = self.alive.closed_up(removed_rank);
+        self.history = self.history.closed_up(removed_rank);
+        if removed_rank.index() < self.scores.len() {
+            self.scores.remove(removed_rank.index());
         }
         let highest_rank = self.history.iter().last();
         self.scores.truncate(highest_rank.map_or(0, |highest_rank| highest_rank.index() + 1));

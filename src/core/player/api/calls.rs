@@ -52,7 +52,7 @@ impl Call {
     pub fn read(name: &str, argument: &Value, scenario: &Scenario) -> Result<Self, DocError> {
         let node = Node::root(argument);
         let parse_time = |name| -> Result<Time, DocError> {
-            Ok(Time(node.require(name)?.read_micros(Phrase::CallInstant, limits::TIME_MAX)?))
+            Ok(Time(node.require_field(name)?.read_micros(Phrase::CallInstant, limits::TIME_MAX)?))
         };
         let call = match name {
             "step" => Self::Step,
@@ -63,11 +63,11 @@ impl Call {
                 node.check_fields(Phrase::CallEventsOption, &["from_ms", "to_ms", "after"])?;
                 let parse_time_or =
                     |name, default| if node.get(name).is_some() { parse_time(name) } else { Ok(default) };
-                let after = node.get("after").map(|node| node.integer(Phrase::CallEvent, 0, u32::MAX.into()));
+                let after_id = node.get("after").map(|node| node.read_integer(Phrase::CallEvent, 0, u32::MAX.into()));
                 Self::Events(EventRange {
                     from: parse_time_or("from_ms", Time::ZERO)?,
                     to: parse_time_or("to_ms", Time(u64::MAX))?,
-                    after: after.transpose()?.unwrap_or_default() as u32,
+                    after: after_id.transpose()?.unwrap_or_default() as u32,
                 })
             }
             "snapshot" => Self::Snapshot,
@@ -108,12 +108,12 @@ pub struct Problem {
 
 impl Problem {
     pub fn new(error: &DocError, lang: Lang) -> Self {
-        let nonzero = |number: u32| (number > 0).then_some(number);
+        let none_if_zero = |number: u32| (number > 0).then_some(number);
         Self {
             message: error.text(lang),
             path: error.path.clone(),
-            line: nonzero(error.line),
-            column: nonzero(error.column),
+            line: none_if_zero(error.line),
+            column: none_if_zero(error.column),
         }
     }
 }
@@ -143,18 +143,20 @@ impl Player {
                 let event = self.step().and_then(|id| self.event(id));
                 Answer::Event(event.map(|event| self.event_view(event)))
             }
-            Call::RunUntil(at) => {
-                let previous_event = self.world().last_event();
-                let event_limit = previous_event.saturating_add(MAX_EVENTS_PER_CALL as u32);
-                while self.next_at().is_some_and(|next| next <= at) && self.world().last_event() < event_limit {
+            Call::RunUntil(target_time) => {
+                let previous_event_id = self.world().last_event();
+                let event_limit = previous_event_id.saturating_add(MAX_EVENTS_PER_CALL as u32);
+                while self.next_at().is_some_and(|next_at| next_at <= target_time)
+                    && self.world().last_event() < event_limit
+                {
                     self.go_on();
                 }
-                let has_more = self.next_at().is_some_and(|next| next <= at);
+                let has_more = self.next_at().is_some_and(|next_at| next_at <= target_time);
                 if !has_more {
-                    self.advance_to(at);
+                    self.advance_to(target_time);
                 }
                 Answer::Events(
-                    self.event_views(self.known_between(previous_event, self.world().last_event())),
+                    self.event_views(self.known_between(previous_event_id, self.world().last_event())),
                     has_more,
                 )
             }
@@ -162,12 +164,12 @@ impl Player {
                 let id = self.apply(action).map_err(|error| DocError::new(Place::NOWHERE, error))?;
                 Answer::Event(self.event(id).map(|event| self.event_view(event)))
             }
-            Call::Seek(at) => {
+            Call::Seek(target_time) => {
                 // Seek until the position stops changing, so that the call returns only at the target.
-                let mut previous_event = u32::MAX;
-                while previous_event != self.world().last_event() {
-                    previous_event = self.world().last_event();
-                    self.seek(at);
+                let mut previous_event_id = u32::MAX;
+                while previous_event_id != self.world().last_event() {
+                    previous_event_id = self.world().last_event();
+                    self.seek(target_time);
                 }
                 Answer::Nothing
             }
@@ -183,12 +185,12 @@ impl Player {
     /// Returns a batch of past events in `range`, and whether there are more. Replays the run to recover events that
     /// are no longer in memory.
     pub(in crate::player) fn events_in_range(&self, range: EventRange) -> (Vec<Event>, bool) {
-        let current_event = self.world().last_event();
+        let current_event_id = self.world().last_event();
         let is_too_early = |event: &Event| event.at < range.from || event.id.get() <= range.after;
         // Appends the events that are in range, and returns whether any did not fit in the batch.
         let fill_batch = |batch: &mut Vec<Event>, events: &[Event]| {
             let events = events.iter().skip_while(|event| is_too_early(event));
-            for event in events.take_while(|event| event.at <= range.to && event.id.get() <= current_event) {
+            for event in events.take_while(|event| event.at <= range.to && event.id.get() <= current_event_id) {
                 if batch.len() == MAX_EVENTS_PER_CALL {
                     return true;
                 }
@@ -205,11 +207,11 @@ impl Player {
         let keyframe = self
             .history
             .latest_matching(|frame| frame.world.last_event() <= range.after || frame.world.now() < range.from);
-        let mut replay = self.replay(keyframe, Trace::default());
-        while replay.world.last_event() < current_event && replay.now() <= range.to {
-            let previous_event = replay.world.last_event();
+        let mut replay = self.replay_from(keyframe, Trace::default());
+        while replay.world.last_event() < current_event_id && replay.now() <= range.to {
+            let previous_event_id = replay.world.last_event();
             let has_run_ended = replay.go_on().is_none();
-            if fill_batch(&mut batch, replay.trace.between(previous_event, replay.world.last_event())) {
+            if fill_batch(&mut batch, replay.trace.between(previous_event_id, replay.world.last_event())) {
                 return (batch, true);
             }
             if has_run_ended {
@@ -244,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn calls_control_the_run() {
+    fn calls_step_seek_and_export_a_reproducible_run() {
         let mut player = Player::new(gallery::first());
         let step_result = invoke(&mut player, "step", "{}").expect("something happens");
         assert!(step_result.starts_with(r#"{"id":1,"at_ms":0.0,"kind":"user""#), "{step_result}");
@@ -261,28 +263,28 @@ mod tests {
 
         let document = invoke(&mut player, "scenario", "{}").expect("it has a document");
         assert!(document.contains(r#""mon":1,"by":"user"}"#), "{document}");
-        let mut restored = Player::new(parse_object(&document).expect("which can be read"));
-        restored.advance_to(player.now());
-        assert_eq!(invoke(&mut restored, "snapshot", "{}"), Ok(snapshot));
+        let mut restored_player = Player::new(parse_object(&document).expect("which can be read"));
+        restored_player.advance_to(player.now());
+        assert_eq!(invoke(&mut restored_player, "snapshot", "{}"), Ok(snapshot));
     }
 
     #[test]
     fn the_event_log_includes_evicted_events() {
-        let scenario = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";
-        let mut player = Player::new(crate::scenario::read(scenario).expect("a scenario"));
+        let scenario_text = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";
+        let mut player = Player::new(crate::scenario::read(scenario_text).expect("a scenario"));
         player.advance_to(Time::from_ms(30_000_000));
-        let current_event = player.world().last_event();
-        assert!(player.events().len() < current_event as usize, "not all are kept");
+        let current_event_id = player.world().last_event();
+        assert!(player.events().len() < current_event_id as usize, "not all are kept");
         let make_range =
             |from_ms, to_ms, after| EventRange { from: Time::from_ms(from_ms), to: Time::from_ms(to_ms), after };
         let (mut ids, mut has_more) = (Vec::new(), true);
         while has_more {
-            let after = ids.last().copied().unwrap_or_default();
-            let (events, is_partial) = player.events_in_range(make_range(0, u64::MAX / 1_000, after));
+            let after_id = ids.last().copied().unwrap_or_default();
+            let (events, batch_has_more) = player.events_in_range(make_range(0, u64::MAX / 1_000, after_id));
             ids.extend(events.iter().map(|event| event.id.get()));
-            has_more = is_partial;
+            has_more = batch_has_more;
         }
-        assert!(ids.iter().copied().eq(1..=current_event));
+        assert!(ids.iter().copied().eq(1..=current_event_id));
         let (events, has_more) = player.events_in_range(make_range(11_000, 11_000, 0));
         assert!(!has_more && events.iter().any(|event| event.kind == EventKind::User));
         assert!(events.iter().all(|event| event.at == Time::from_ms(11_000)));
@@ -298,7 +300,7 @@ mod tests {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(12_000));
         let initial_snapshot = invoke(&mut player, "snapshot", "{}");
-        for (name, argument, path) in [
+        for (name, argument, error_path) in [
             ("runUntil", r#"{"at_ms": "soon"}"#, "at_ms"),
             ("runUntil", "{}", "at_ms"),
             ("runUntil", r#"{"at_ms": 1e18}"#, "at_ms"),
@@ -316,7 +318,7 @@ mod tests {
             ("dance", "{}", ""),
         ] {
             let error = invoke(&mut player, name, argument).expect_err(argument);
-            assert!(error.contains(&format!(r#""path":"{path}""#)), "{name} {argument}: {error}");
+            assert!(error.contains(&format!(r#""path":"{error_path}""#)), "{name} {argument}: {error}");
             assert_eq!(invoke(&mut player, "snapshot", "{}"), initial_snapshot);
         }
     }
@@ -333,18 +335,19 @@ mod tests {
     }
 
     #[test]
-    fn victories_are_announced() {
+    fn a_victory_produces_a_notification() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));
         let notifications = player.news((0, player.events().len() as u32));
         assert_eq!(notifications[0].name(), "monscope-events");
-        let detail = line(notifications.iter().find(|item| item.name() == "monscope-victory").expect("somebody wins"));
-        assert!(detail.contains(r#""leader":0,"leader_mon":0,"quorum":[0,1,2,3,4]"#), "{detail}");
+        let detail_json =
+            line(notifications.iter().find(|item| item.name() == "monscope-victory").expect("somebody wins"));
+        assert!(detail_json.contains(r#""leader":0,"leader_mon":0,"quorum":[0,1,2,3,4]"#), "{detail_json}");
         assert!(player.news((7, 7)).is_empty());
     }
 
     #[test]
-    fn violations_are_announced() {
+    fn a_violation_produces_a_notification() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));
         // No scenario causes a violation, so insert one into the trace.
@@ -353,9 +356,9 @@ mod tests {
         player.trace.record(Event { id, kind: EventKind::Violation, index: 0, ..last_event });
         let notifications = player.news((last_event.id.get(), id.get()));
         assert_eq!(notifications.iter().map(News::name).collect::<Vec<_>>(), ["monscope-events", "monscope-violation"]);
-        let (property, event) = (Property::ALL[0].id(), id.get());
-        let prefix = format!(r#"{{"property":"{property}","event":{event},"text":"#);
-        let detail = line(&notifications[1]);
-        assert!(detail.starts_with(&prefix), "{detail}");
+        let (property_id, event_id) = (Property::ALL[0].id(), id.get());
+        let expected_prefix = format!(r#"{{"property":"{property_id}","event":{event_id},"text":"#);
+        let detail_json = line(&notifications[1]);
+        assert!(detail_json.starts_with(&expected_prefix), "{detail_json}");
     }
 }

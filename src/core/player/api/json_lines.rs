@@ -13,16 +13,16 @@ const EVENTS_PER_CHUNK: u32 = 1_000;
 #[derive(Debug)]
 pub struct Lines {
     replay: Player,
-    last_event: u32,
+    final_event_id: u32,
 }
 
 #[doc(hidden)]
 impl Player {
     /// Returns all events up to the current position, one per line, in chunks to limit memory use.
     pub fn lines(&self) -> Lines {
-        let first_keyframe = self.history.latest_matching(|frame| frame.world.last_event() == 0);
-        let replay = Self { scenario: self.scenario.clone(), ..self.replay(first_keyframe, Trace::default()) };
-        Lines { replay, last_event: self.world.last_event() }
+        let first_keyframe = self.history.latest_matching(|keyframe| keyframe.world.last_event() == 0);
+        let replay = Self { scenario: self.scenario.clone(), ..self.replay_from(first_keyframe, Trace::default()) };
+        Lines { replay, final_event_id: self.world.last_event() }
     }
 }
 
@@ -30,7 +30,7 @@ impl Lines {
     /// Returns the percentage of the events that have been exported so far.
     pub fn percent(&self) -> u8 {
         let scaled_event_count = u64::from(self.replay.world.last_event()) * 100;
-        (scaled_event_count / u64::from(self.last_event.max(1))).min(100) as u8
+        (scaled_event_count / u64::from(self.final_event_id.max(1))).min(100) as u8
     }
 }
 
@@ -40,11 +40,11 @@ impl Iterator for Lines {
     fn next(&mut self) -> Option<String> {
         let replay = &mut self.replay;
         let chunk_start = replay.world.last_event();
-        let chunk_end = self.last_event.min(chunk_start.saturating_add(EVENTS_PER_CHUNK));
+        let chunk_end = self.final_event_id.min(chunk_start.saturating_add(EVENTS_PER_CHUNK));
         while replay.world.last_event() < chunk_end {
             replay.go_on()?;
         }
-        let events = replay.trace.between(chunk_start, self.last_event);
+        let events = replay.trace.between(chunk_start, self.final_event_id);
         let chunk = (!events.is_empty()).then(|| events.iter().map(|event| line(&replay.event_view(event))).collect());
         replay.trace.begin_after(replay.world.last_event());
         chunk
@@ -72,24 +72,24 @@ mod tests {
             player.advance_to(Time::from_ms(60_000));
             assert!(player.apply(Action::Kill(vec![MonId(0)])).is_ok(), "{}", entry.slug);
             player.advance_to(Time::from_ms(100_000));
-            let mut lines = player.lines();
-            assert_eq!(lines.percent(), 0);
-            let text: String = lines.by_ref().collect();
-            assert_eq!(lines.percent(), 100);
-            let expected = player.events().iter().map(|event| line(&player.event_view(event)));
-            assert_eq!(text, expected.collect::<String>(), "{}", entry.slug);
+            let mut chunks = player.lines();
+            assert_eq!(chunks.percent(), 0);
+            let text: String = chunks.by_ref().collect();
+            assert_eq!(chunks.percent(), 100);
+            let expected_lines = player.events().iter().map(|event| line(&player.event_view(event)));
+            assert_eq!(text, expected_lines.collect::<String>(), "{}", entry.slug);
             assert!(text.contains("\"action\":\"kill"), "{}", entry.slug);
         }
     }
 
     #[test]
     fn a_long_run_is_exported_up_to_the_current_position() {
-        let scenario = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";
-        let mut player = Player::new(crate::scenario::read(scenario).expect("a scenario"));
+        let scenario_text = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";
+        let mut player = Player::new(crate::scenario::read(scenario_text).expect("a scenario"));
         player.advance_to(Time::from_ms(30_000_000));
         player.seek(Time::from_ms(29_000_000));
-        let current_event = player.world().last_event();
-        assert!(player.events().len() < current_event as usize, "not all are kept");
+        let current_event_id = player.world().last_event();
+        assert!(player.events().len() < current_event_id as usize, "not all are kept");
         let mut expected_id = 0;
         for chunk in player.lines() {
             for line in chunk.lines() {
@@ -97,6 +97,6 @@ mod tests {
                 assert!(line.starts_with(&format!("{{\"id\":{expected_id},")), "{line}");
             }
         }
-        assert_eq!(expected_id, current_event);
+        assert_eq!(expected_id, current_event_id);
     }
 }

@@ -31,8 +31,8 @@ impl News {
 impl Player {
     /// Returns the notifications for the simulation events in `id_range`: one for the whole batch, then one per victory
     /// or violation. Skips events that are no longer in memory.
-    pub fn news(&self, events: Stretch) -> Vec<News> {
-        let events = self.known_between(events.0, events.1);
+    pub fn news(&self, id_range: Stretch) -> Vec<News> {
+        let events = self.known_between(id_range.0, id_range.1);
         if events.is_empty() {
             return Vec::new();
         }

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::mon::{MonId, Rank, RankSet, State, Time, Timer};
 use crate::player::Player;
-use crate::player::expectations::quorum;
+use crate::player::expectations::quorum_starting_ranks;
 use crate::sim::network::{Flight, LinkState, all_links};
 use crate::sim::{Event, EventId, EventKind, Property};
 use crate::text::Lang;
@@ -218,19 +218,23 @@ impl Player {
         let leader = world.leader().map(|leader| world.monitor(leader));
         Snapshot {
             at_ms: to_millis(self.now()),
-            leader: leader.and_then(|m| rank_number(m.rank)),
-            leader_mon: leader.map(|m| self.api_id(m.id)),
-            leaders: monitors.iter().filter(|m| m.state == State::Leader).filter_map(|m| rank_number(m.rank)).collect(),
-            quorum: leader.map_or_else(Vec::new, |m| rank_numbers(m.quorum)),
-            quorum_mons: rank_numbers(quorum(world)),
-            epoch: monitors.iter().map(|m| m.elector.epoch()).max().unwrap_or(0),
-            monitors: monitors.iter().map(|m| self.monitor_view(m.id)).collect(),
+            leader: leader.and_then(|monitor| rank_number(monitor.rank)),
+            leader_mon: leader.map(|monitor| self.api_id(monitor.id)),
+            leaders: monitors
+                .iter()
+                .filter(|monitor| monitor.state == State::Leader)
+                .filter_map(|monitor| rank_number(monitor.rank))
+                .collect(),
+            quorum: leader.map_or_else(Vec::new, |monitor| rank_numbers(monitor.quorum)),
+            quorum_mons: rank_numbers(quorum_starting_ranks(world)),
+            epoch: monitors.iter().map(|monitor| monitor.elector.epoch()).max().unwrap_or(0),
+            monitors: monitors.iter().map(|monitor| self.monitor_view(monitor.id)).collect(),
             messages: self.message_views(),
             links: self.link_views(),
             violations: world
                 .violations()
                 .iter()
-                .map(|(event, property)| self.violation_view(*event, *property))
+                .map(|(event_id, property)| self.violation_view(*event_id, *property))
                 .collect(),
         }
     }
@@ -238,13 +242,13 @@ impl Player {
     /// Describes the violation that event `id` records.
     pub(in crate::player) fn violation_view(&self, id: EventId, property: Property) -> ViolationView {
         let event = self.event(id);
-        let related_events = event.map(|event| [event.missing, event.cause]);
+        let related_event_ids = event.map(|event| [event.missing, event.cause]);
         ViolationView {
             property: property.id(),
             event: id.get(),
             text: Lang::En.broken(property),
             mon: event.and_then(|event| event.mon).map(|mon| self.api_id(mon)),
-            events: related_events.into_iter().flatten().flatten().map(EventId::get).collect(),
+            events: related_event_ids.into_iter().flatten().flatten().map(EventId::get).collect(),
         }
     }
 
@@ -255,15 +259,16 @@ impl Player {
 
     fn monitor_view(&self, mon: MonId) -> MonitorView {
         let (monitor, process) = (self.world().monitor(mon), self.world().process(mon));
-        let specs = &self.scenario().monitors;
+        let monitor_specs = &self.scenario().monitors;
         let to_timer_view =
             |timer: &Timer| Some(TimerView { timer: timer.name(), at_ms: to_millis(monitor.armed(*timer)?.at) });
-        let out_of_quorum = monitor.outside_quorum.iter().filter_map(|name| specs.get(usize::from(name.0)));
+        let outside_quorum_specs =
+            monitor.outside_quorum.iter().filter_map(|name| monitor_specs.get(usize::from(name.0)));
         MonitorView {
             mon: self.api_id(mon),
             // A monitor that is down has no rank of its own, so use the newest monmap's.
             rank: rank_number(if process.up { monitor.rank } else { self.world().seat_of(mon) }),
-            name: specs[mon.index()].name.clone(),
+            name: monitor_specs[mon.index()].name.clone(),
             state: monitor.state.name(),
             epoch: monitor.elector.epoch(),
             leader: rank_number(monitor.leader),
@@ -275,7 +280,7 @@ impl Player {
             has_ever_joined: monitor.has_ever_joined,
             monmap_epoch: monitor.monmap.epoch,
             last_committed: monitor.store.paxos.last_committed,
-            outside_quorum: out_of_quorum.map(|spec| spec.name.clone()).collect(),
+            outside_quorum: outside_quorum_specs.map(|spec| spec.name.clone()).collect(),
             timers: Timer::ALL.iter().filter_map(to_timer_view).collect(),
             up: process.up,
             paused: process.paused_by.is_some(),
@@ -288,20 +293,20 @@ impl Player {
         let mut views = Vec::new();
         for (from, to) in all_links(world.monitors().len()) {
             let link = world.wire().link(from, to);
-            let (state, retry_at) = match world.wire().state_of(now, from, to) {
+            let (state_name, retry_at) = match world.wire().state_of(now, from, to) {
                 LinkState::Passes => ("passes", None),
                 LinkState::Retries { at } => ("retries", Some(at)),
                 LinkState::Broken { at: Some(at) } => ("connects", Some(at)),
                 LinkState::Broken { at: None } => ("closed", None),
             };
-            let is_stalled = state != "passes" && from != to && [from, to].iter().all(is_up);
+            let is_stalled = state_name != "passes" && from != to && [from, to].iter().all(is_up);
             if link.cut_by.is_some() || is_stalled {
                 views.push(LinkView {
                     from: self.api_id(from),
                     to: self.api_id(to),
                     cut: link.cut_by.is_some(),
                     how: link.cut_by.map(|_| link.how.name()),
-                    state,
+                    state: state_name,
                     retry_ms: retry_at.map(to_millis),
                 });
             }
@@ -338,8 +343,8 @@ impl Player {
             message_epoch: (event.message_epoch > 0).then_some(event.message_epoch),
             timer: event.timer.map(Timer::name),
             reason: event.loss.map(crate::sim::trace::Loss::name),
-            deed: self.action(event).map(|scripted| scripted.action.name()),
-            action: self.action(event).map(|scripted| self.scenario().action_words(&scripted.action)),
+            deed: self.action(event).map(|entry| entry.action.name()),
+            action: self.action(event).map(|entry| self.scenario().action_words(&entry.action)),
             property: (event.kind == EventKind::Violation)
                 .then(|| Property::ALL.get(event.index as usize).map(|property| property.id()))
                 .flatten(),

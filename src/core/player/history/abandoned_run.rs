@@ -11,21 +11,21 @@ pub(in crate::player) struct AbandonedRun {
     script: Vec<Scripted>,
     /// The id of the last event that this run has in common with the current run.
     last_shared_event: u32,
-    known_until: Time,
+    simulated_until: Time,
 }
 
 #[doc(hidden)]
 impl Player {
     /// Discards the simulated events and user actions after the current position, and saves them as the abandoned run.
-    pub(in crate::player) fn fork(&mut self) {
-        let last_event = self.world.last_event();
+    pub(in crate::player) fn fork_run(&mut self) {
+        let current_event_id = self.world.last_event();
         let is_user_action = |entry: &Scripted| entry.by == By::User;
         if self.timeline.entries[self.timeline.applied_count..].iter().any(is_user_action)
-            || self.trace.last_id > last_event
+            || self.trace.last_id > current_event_id
         {
-            self.abandoned_run = Some(self.to_abandoned_run(last_event));
+            self.abandoned_run = Some(self.to_abandoned_run(current_event_id));
         }
-        self.truncate_history(last_event);
+        self.truncate_history(current_event_id);
         self.timeline.remove_pending_user_actions();
     }
 
@@ -41,7 +41,7 @@ impl Player {
     }
 
     fn to_abandoned_run(&self, last_shared_event: u32) -> AbandonedRun {
-        AbandonedRun { script: self.timeline.entries.to_vec(), last_shared_event, known_until: self.known_until() }
+        AbandonedRun { script: self.timeline.entries.to_vec(), last_shared_event, simulated_until: self.known_until() }
     }
 
     /// Returns whether there is an abandoned run to restore.
@@ -58,14 +58,14 @@ impl Player {
 
     /// Like [`Self::back_to_left`], but stops at a keyframe before the runs diverge, and returns the time to seek to.
     pub fn turn_to_left(&mut self) -> Option<Time> {
-        let abandoned = self.abandoned_run.take()?;
-        let current = self.to_abandoned_run(abandoned.last_shared_event);
-        self.restore_keyframe(|world, _| world.last_event() <= abandoned.last_shared_event);
-        self.truncate_history(abandoned.last_shared_event);
-        self.timeline.entries = abandoned.script;
+        let run_to_restore = self.abandoned_run.take()?;
+        let current_run = self.to_abandoned_run(run_to_restore.last_shared_event);
+        self.restore_keyframe(|world, _| world.last_event() <= run_to_restore.last_shared_event);
+        self.truncate_history(run_to_restore.last_shared_event);
+        self.timeline.entries = run_to_restore.script;
         self.timeline.revision += 1;
-        self.abandoned_run = Some(current);
+        self.abandoned_run = Some(current_run);
         self.finish_seek();
-        Some(abandoned.known_until)
+        Some(run_to_restore.simulated_until)
     }
 }

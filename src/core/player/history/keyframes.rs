@@ -6,7 +6,7 @@ use crate::sim::World;
 
 /// The minimum number of events between keyframes. A large cluster gets a longer interval, because it is slower to
 /// clone.
-const MIN_INTERVAL_EVENTS: u32 = 400;
+const MIN_EVENTS_BETWEEN_KEYFRAMES: u32 = 400;
 
 /// The number of bytes of a world that can be cloned in about the time it takes to simulate one event.
 const CLONED_BYTES_PER_EVENT: usize = 256;
@@ -19,7 +19,7 @@ const MAX_TOTAL_BYTES: usize = 10 << 20;
 
 /// Determines how many keyframes just before the current position are exempt from eviction: 3 means a third of all
 /// keyframes.
-const PROTECTED_SHARE_DIVISOR: usize = 3;
+const PROTECTED_FRACTION_DIVISOR: usize = 3;
 
 /// A saved state of the run, from which a seek can replay.
 #[derive(Clone, Debug)]
@@ -59,26 +59,26 @@ impl History {
         if !self.is_enabled {
             return;
         }
-        let current_event = world.last_event();
+        let current_event_id = world.last_event();
         // Skip the search in the common case, where the position is past the last keyframe.
         let insert_index = match self.keyframes.last() {
-            Some(last) if last.last_event() > current_event => {
-                self.keyframes.partition_point(|frame| frame.last_event() <= current_event)
+            Some(last) if last.last_event() > current_event_id => {
+                self.keyframes.partition_point(|keyframe| keyframe.last_event() <= current_event_id)
             }
             _ => self.keyframes.len(),
         };
-        let previous = insert_index.checked_sub(1).map_or(0, |previous| self.keyframes[previous].last_event());
-        if current_event < previous.saturating_add(MIN_INTERVAL_EVENTS) {
+        let previous_event = insert_index.checked_sub(1).map_or(0, |i| self.keyframes[i].last_event());
+        if current_event_id < previous_event.saturating_add(MIN_EVENTS_BETWEEN_KEYFRAMES) {
             return;
         }
         let world_bytes = world.weight();
-        if current_event < previous.saturating_add((world_bytes / CLONED_BYTES_PER_EVENT) as u32) {
+        if current_event_id < previous_event.saturating_add((world_bytes / CLONED_BYTES_PER_EVENT) as u32) {
             return;
         }
         self.total_bytes += world_bytes;
         self.keyframes.insert(insert_index, Keyframe { world: world.clone(), applied_count, score: score.clone() });
         while self.keyframes.len() > MAX_KEYFRAMES || self.total_bytes > MAX_TOTAL_BYTES {
-            if !self.evict_one(current_event) {
+            if !self.evict_one(current_event_id) {
                 return;
             }
         }
@@ -86,14 +86,14 @@ impl History {
 
     /// Evicts the keyframe whose removal leaves the smallest gap, sparing the first keyframe and those just before the
     /// current position. Returns `false` if none can be evicted.
-    fn evict_one(&mut self, current_event: u32) -> bool {
-        let frames = &self.keyframes;
-        let event_at = |index: usize| frames[index.min(frames.len() - 1)].last_event();
-        let current_index = frames.partition_point(|frame| frame.last_event() <= current_event);
-        let protected_count = (frames.len() / PROTECTED_SHARE_DIVISOR).max(1);
-        let candidates =
-            (1..frames.len()).filter(|index| *index >= current_index || index + protected_count < current_index);
-        let Some(index) = candidates.min_by_key(|index| event_at(index + 1) - event_at(index - 1)) else {
+    fn evict_one(&mut self, current_event_id: u32) -> bool {
+        let keyframes = &self.keyframes;
+        let event_id_at = |index: usize| keyframes[index.min(keyframes.len() - 1)].last_event();
+        let current_index = keyframes.partition_point(|keyframe| keyframe.last_event() <= current_event_id);
+        let protected_count = (keyframes.len() / PROTECTED_FRACTION_DIVISOR).max(1);
+        let evictable_indices =
+            (1..keyframes.len()).filter(|index| *index >= current_index || index + protected_count < current_index);
+        let Some(index) = evictable_indices.min_by_key(|index| event_id_at(index + 1) - event_id_at(index - 1)) else {
             return false;
         };
         self.total_bytes -= self.keyframes.remove(index).world.weight();
@@ -101,13 +101,13 @@ impl History {
     }
 
     pub(in crate::player) fn truncate(&mut self, last_event: u32) {
-        self.keyframes.retain(|frame| frame.last_event() <= last_event);
-        self.total_bytes = self.keyframes.iter().map(|frame| frame.world.weight()).sum();
+        self.keyframes.retain(|keyframe| keyframe.last_event() <= last_event);
+        self.total_bytes = self.keyframes.iter().map(|keyframe| keyframe.world.weight()).sum();
     }
 
     /// Returns the latest keyframe that matches `predicate`, or else the first keyframe.
     pub(in crate::player) fn latest_matching(&self, predicate: impl Fn(&Keyframe) -> bool) -> &Keyframe {
-        self.keyframes.iter().rev().find(|frame| predicate(frame)).unwrap_or(&self.keyframes[0])
+        self.keyframes.iter().rev().find(|keyframe| predicate(keyframe)).unwrap_or(&self.keyframes[0])
     }
 }
 
@@ -134,18 +134,18 @@ mod tests {
         }
     }
 
-    fn keyframe_events(history: &History) -> Vec<u32> {
+    fn keyframe_event_ids(history: &History) -> Vec<u32> {
         history.keyframes.iter().map(Keyframe::last_event).collect()
     }
 
     #[test]
-    fn gaps_grow_evenly() {
+    fn eviction_leaves_no_large_gap_between_keyframes() {
         let (mut world, mut history) = boot_cluster(3);
         advance(&mut world, &mut history, 400_000);
-        let ids = keyframe_events(&history);
-        assert_eq!(ids[0], 0);
-        assert!(ids.len() <= MAX_KEYFRAMES);
-        let max_gap = ids.windows(2).map(|pair| pair[1] - pair[0]).max();
+        let event_ids = keyframe_event_ids(&history);
+        assert_eq!(event_ids[0], 0);
+        assert!(event_ids.len() <= MAX_KEYFRAMES);
+        let max_gap = event_ids.windows(2).map(|pair| pair[1] - pair[0]).max();
         assert!(max_gap < Some(400_000 / 40), "{max_gap:?} events between two keyframes");
     }
 
@@ -153,26 +153,29 @@ mod tests {
     fn keyframes_are_dense_near_the_current_position() {
         let (mut world, mut history) = boot_cluster(3);
         advance(&mut world, &mut history, 400_000);
-        let mut earlier_world = history.latest_matching(|frame| frame.last_event() < 100_000).world.clone();
-        let from = earlier_world.last_event();
+        let mut earlier_world = history.latest_matching(|keyframe| keyframe.last_event() < 100_000).world.clone();
+        let start_id = earlier_world.last_event();
         advance(&mut earlier_world, &mut history, 10_000);
-        let ids = keyframe_events(&history);
-        assert!(ids.is_sorted());
-        assert!(ids.iter().filter(|id| (from..from + 10_000).contains(id)).count() >= 15, "{ids:?}");
-        assert!(ids.len() <= MAX_KEYFRAMES);
-        let max_gap = ids.windows(2).map(|pair| pair[1] - pair[0]).max();
+        let event_ids = keyframe_event_ids(&history);
+        assert!(event_ids.is_sorted());
+        assert!(
+            event_ids.iter().filter(|id| (start_id..start_id + 10_000).contains(id)).count() >= 15,
+            "{event_ids:?}"
+        );
+        assert!(event_ids.len() <= MAX_KEYFRAMES);
+        let max_gap = event_ids.windows(2).map(|pair| pair[1] - pair[0]).max();
         assert!(max_gap < Some(400_000 / 30), "{max_gap:?}");
     }
 
     /// Large clusters get fewer keyframes instead of using more memory.
     #[test]
     fn keyframes_stay_within_the_memory_limit() {
-        for monitors in [5, 31] {
-            let (mut world, mut history) = boot_cluster(monitors);
+        for monitor_count in [5, 31] {
+            let (mut world, mut history) = boot_cluster(monitor_count);
             advance(&mut world, &mut history, 300_000);
-            let bytes: usize = history.keyframes.iter().map(|f| f.world.weight()).sum();
-            assert_eq!(bytes, history.total_bytes);
-            assert!(bytes <= MAX_TOTAL_BYTES, "{monitors} monitors: {bytes} bytes");
+            let total_bytes: usize = history.keyframes.iter().map(|keyframe| keyframe.world.weight()).sum();
+            assert_eq!(total_bytes, history.total_bytes);
+            assert!(total_bytes <= MAX_TOTAL_BYTES, "{monitor_count} monitors: {total_bytes} bytes");
             assert!(history.keyframes.len() > 20);
         }
     }

@@ -33,7 +33,7 @@ impl Player {
     pub fn seek_on(&mut self, at: Time, max_steps: usize) -> bool {
         self.restore_nearest_keyframe(|world| world.now() <= at);
         for _ in 0..max_steps {
-            if self.next_at().is_none_or(|next| next > at) {
+            if self.next_at().is_none_or(|next_at| next_at > at) {
                 self.idle_until(at);
                 self.finish_seek();
                 return true;
@@ -57,7 +57,7 @@ impl Player {
     /// Restores the latest keyframe that matches `predicate`, unless the current state matches and is closer. Once
     /// false, the predicate must stay false for the rest of the run.
     fn restore_nearest_keyframe(&mut self, predicate: impl Fn(&World) -> bool) {
-        let keyframe_world = &self.history.latest_matching(|frame| predicate(&frame.world)).world;
+        let keyframe_world = &self.history.latest_matching(|keyframe| predicate(&keyframe.world)).world;
         // Restore if the target is in the past, or if the keyframe lets a forward seek skip ahead.
         if !predicate(&self.world) || keyframe_world.last_event() > self.world.last_event() {
             self.restore_keyframe(|world, _| predicate(world));
@@ -66,29 +66,30 @@ impl Player {
 
     /// Replays the events around the current position into the trace, if they were evicted.
     pub(in crate::player) fn restore_trace(&mut self) {
-        let (current_event, last_event) = (self.world.last_event(), self.trace.last_id);
+        let (current_event_id, last_known_id) = (self.world.last_event(), self.trace.last_id);
         let window_start = self.trace.window_offset;
         let window_end = window_start + self.trace.events().len() as u32;
-        if (window_start == 0 || current_event >= window_start + MIN_MARGIN_EVENTS)
-            && window_end >= last_event.min(current_event + MIN_MARGIN_EVENTS)
+        if (window_start == 0 || current_event_id >= window_start + MIN_MARGIN_EVENTS)
+            && window_end >= last_known_id.min(current_event_id + MIN_MARGIN_EVENTS)
         {
             return;
         }
-        let is_early_enough = |world: &World| world.last_event() + RESTORED_EVENTS_BEFORE <= current_event;
+        let is_early_enough = |world: &World| world.last_event() + RESTORED_EVENTS_BEFORE <= current_event_id;
         let trace = std::mem::take(&mut self.trace);
-        let mut replay = self.replay(self.history.latest_matching(|frame| is_early_enough(&frame.world)), trace);
-        let event_limit = last_event.min(current_event + RESTORED_EVENTS_AFTER);
+        let mut replay =
+            self.replay_from(self.history.latest_matching(|keyframe| is_early_enough(&keyframe.world)), trace);
+        let event_limit = last_known_id.min(current_event_id + RESTORED_EVENTS_AFTER);
         while replay.world.last_event() < event_limit && replay.go_on().is_some() {}
         self.trace = replay.trace;
     }
 
     /// Moves to before the latest step, so that [`Self::step`] repeats it. Returns `false` at the start of the run.
     pub fn step_back(&mut self) -> bool {
-        let Some(previous_event) = self.event_before_step(self.world.last_event()) else {
+        let Some(previous_event_id) = self.event_before_step(self.world.last_event()) else {
             return false;
         };
-        self.restore_keyframe(|world, _| world.last_event() <= previous_event);
-        while self.world.last_event() < previous_event && self.go_on().is_some() {}
+        self.restore_keyframe(|world, _| world.last_event() <= previous_event_id);
+        while self.world.last_event() < previous_event_id && self.go_on().is_some() {}
         self.finish_seek();
         true
     }
@@ -99,22 +100,27 @@ impl Player {
             return None;
         }
         self.restore_keyframe(|world, _| world.last_event() < last_event);
-        let mut previous_event = self.world.last_event();
+        let mut previous_event_id = self.world.last_event();
         while self.world.last_event() < last_event {
-            previous_event = self.world.last_event();
+            previous_event_id = self.world.last_event();
             self.go_on()?;
         }
-        Some(previous_event)
+        Some(previous_event_id)
     }
 
     /// Moves back to just after the previous matching event. If there is none, moves to time zero and returns `false`.
     pub fn previous_of(&mut self, target: Target) -> bool {
-        let previous_event = self.event_before_step(self.world.last_event()).unwrap_or_default();
+        let previous_event_id = self.event_before_step(self.world.last_event()).unwrap_or_default();
         // Also search `Trace::marks`, which keeps the key events from the part of the run that is no longer in memory.
-        let last_evicted = previous_event.min(self.trace.window_offset);
-        let older_marks = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > last_evicted);
-        let matching_event =
-            self.trace.between(0, previous_event).iter().rev().chain(older_marks).find(|event| target.matches(event));
+        let last_evicted_id = previous_event_id.min(self.trace.window_offset);
+        let older_marks = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > last_evicted_id);
+        let matching_event = self
+            .trace
+            .between(0, previous_event_id)
+            .iter()
+            .rev()
+            .chain(older_marks)
+            .find(|event| target.matches(event));
         match matching_event.map(|event| event.id) {
             Some(id) => self.go_to_event(id),
             None => {
@@ -128,11 +134,11 @@ impl Player {
     /// [`Self::known_marks`].
     pub fn latest_of_interest(&self) -> Option<&Event> {
         let mut recent_events = self.events().iter().rev().take(MAX_SEARCH_EVENTS);
-        let last_event = self.world.last_event();
+        let current_event_id = self.world.last_event();
         let marks = self.trace.marks.iter().rev();
         recent_events
             .find(|event| is_election_event(event))
-            .or_else(|| marks.skip_while(|mark| mark.id.get() > last_event).find(|mark| is_election_event(mark)))
+            .or_else(|| marks.skip_while(|mark| mark.id.get() > current_event_id).find(|mark| is_election_event(mark)))
     }
 
     /// Moves back to time zero. The user's actions stay in the script.
@@ -144,44 +150,44 @@ impl Player {
     /// Restores the latest keyframe that matches `predicate`, or else the first keyframe.
     pub(in crate::player) fn restore_keyframe(&mut self, predicate: impl Fn(&World, usize) -> bool) {
         self.furthest_time = self.furthest_time.max(self.now());
-        let frame = self.history.latest_matching(|frame| predicate(&frame.world, frame.applied_count));
-        self.world = frame.world.clone();
-        self.score = frame.score.clone();
-        self.timeline.applied_count = frame.applied_count;
+        let keyframe = self.history.latest_matching(|keyframe| predicate(&keyframe.world, keyframe.applied_count));
+        self.world = keyframe.world.clone();
+        self.expectations = keyframe.score.clone();
+        self.timeline.applied_count = keyframe.applied_count;
         self.version += 1;
     }
 
     /// Advances to the next matching event and returns its id. If there is none within ten minutes, returns `None` and
     /// leaves the time unchanged.
     pub fn next_of(&mut self, target: Target) -> Option<EventId> {
-        let now = self.now();
-        let matching_event = self.search_forward(now + MAX_SEARCH_SPAN, target);
-        if matching_event.is_none() {
-            self.seek(now);
+        let start_time = self.now();
+        let match_id = self.search_forward(start_time + MAX_SEARCH_SPAN, target);
+        if match_id.is_none() {
+            self.seek(start_time);
         }
-        matching_event
+        match_id
     }
 
     /// Advances to the next whole second, stopping early at a breakpoint, a note, or optionally an election event.
-    pub(in crate::player) fn advance_frame(&mut self, stops_at_events: bool) {
+    pub(in crate::player) fn advance_frame(&mut self, stops_at_election_events: bool) {
         const SECOND_US: u64 = Span::from_secs(1).0;
-        let target = Time((self.now().0 / SECOND_US + 1) * SECOND_US);
+        let next_second = Time((self.now().0 / SECOND_US + 1) * SECOND_US);
         for _ in 0..MAX_SEARCH_EVENTS {
-            let next_event_at = self.next_at().filter(|at| *at <= target);
-            let note_at = self.stops.note_at;
-            if self.advance_to_stop(next_event_at.unwrap_or(target)) {
+            let next_event_at = self.next_at().filter(|at| *at <= next_second);
+            let note_at = self.stop_conditions.note_at;
+            if self.advance_to_stop(next_event_at.unwrap_or(next_second)) {
                 // Reaching a note clears `note_at`. Restore it so that further steps in this frame also stop there.
-                self.stops.note_at = note_at;
+                self.stop_conditions.note_at = note_at;
                 return;
             }
             if next_event_at.is_none() {
-                return self.advance_to(target);
+                return self.advance_to(next_second);
             }
-            let previous_event = self.world.last_event();
+            let previous_event_id = self.world.last_event();
             self.go_on();
-            let new_events = self.trace.between(previous_event, self.world.last_event());
-            let has_match = stops_at_events && new_events.iter().any(is_election_event);
-            if has_match || self.stopped().is_some() {
+            let new_events = self.trace.between(previous_event_id, self.world.last_event());
+            let hit_election_event = stops_at_election_events && new_events.iter().any(is_election_event);
+            if hit_election_event || self.stopped().is_some() {
                 return;
             }
         }
@@ -192,9 +198,9 @@ impl Player {
             if self.next_at().is_none_or(|at| at > deadline) {
                 return None;
             }
-            let previous_event = self.world.last_event();
+            let previous_event_id = self.world.last_event();
             self.go_on();
-            let new_events = self.trace.between(previous_event, self.world.last_event());
+            let new_events = self.trace.between(previous_event_id, self.world.last_event());
             if let Some(event) = new_events.iter().find(|event| target.matches(event)) {
                 return Some(event.id);
             }

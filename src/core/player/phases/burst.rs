@@ -6,28 +6,28 @@ use crate::mon::{Kind, MonId, RankSet, Time};
 /// One step of the simulation: its time, and the id of its first event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Step {
-    pub event: u32,
+    pub first_event: u32,
     pub at: Time,
 }
 
 impl Step {
     /// Creates a phase of `kind` that starts at this step.
     pub const fn to_phase(self, kind: PhaseKind) -> Phase {
-        let Self { event: first_event, at: start } = self;
+        let Self { first_event, at: start } = self;
         Phase { kind, start, end: None, first_event, round: 0, candidate: None, epoch: 0, timeout: None }
     }
 }
 
 /// Returns whether this kind of message indicates activity, such as an election or an update. Leases and pings do not,
 /// because even an idle cluster sends them periodically.
-pub(crate) const fn is_notable(kind: Kind) -> bool {
+pub(crate) const fn is_non_periodic(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }
 
 /// One monitor's candidacy in one epoch.
 #[derive(Clone, Copy, Debug)]
 struct Candidacy {
-    monitor: MonId,
+    candidate: MonId,
     rank: u8,
     epoch: u32,
     /// The monitors that sent an ack, as bits indexed by `MonId` rather than by rank.
@@ -42,7 +42,7 @@ pub(super) struct Victory {
     pub winner: MonId,
     pub epoch: u32,
     /// The step in which the last victory message arrived.
-    pub announced_at: Option<Step>,
+    pub last_delivery_step: Option<Step>,
 }
 
 /// A period of continuous message traffic, with the step at which each stage of the election first occurred.
@@ -80,11 +80,11 @@ impl Burst {
     }
 
     /// Records that `candidate` proposed itself or, if `voter` is given, that `voter` acked it.
-    pub fn record_candidate(&mut self, monitor: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
+    pub fn record_candidate(&mut self, candidate: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
         let existing_index =
-            self.candidacies.iter().rposition(|candidacy| (candidacy.monitor, candidacy.epoch) == (monitor, epoch));
+            self.candidacies.iter().rposition(|candidacy| (candidacy.candidate, candidacy.epoch) == (candidate, epoch));
         let index = existing_index.unwrap_or_else(|| {
-            self.candidacies.push(Candidacy { monitor, rank, epoch, voters: RankSet::EMPTY, first_ack: None });
+            self.candidacies.push(Candidacy { candidate, rank, epoch, voters: RankSet::EMPTY, first_ack: None });
             self.candidacies.len() - 1
         });
         if let Some(voter) = voter {
@@ -96,10 +96,10 @@ impl Burst {
 
     /// Returns the candidacy that the phases describe. Prefers the winner, if it received an ack in this burst.
     /// Otherwise prefers, in order: having any ack, a higher epoch, more acks, and a lower rank.
-    fn top_candidate(&self) -> Option<&Candidacy> {
+    fn leading_candidacy(&self) -> Option<&Candidacy> {
         self.candidacies.iter().max_by_key(|candidacy| {
             let is_acked = candidacy.first_ack.is_some();
-            let is_winner = self.victory.is_some_and(|victory| victory.winner == candidacy.monitor);
+            let is_winner = self.victory.is_some_and(|victory| victory.winner == candidacy.candidate);
             (
                 is_acked && is_winner,
                 is_acked,
@@ -113,30 +113,31 @@ impl Burst {
     /// Returns the burst's phases in order. A burst that only delivered messages left over from an earlier one has no
     /// phases.
     pub fn phases(&self) -> Vec<Phase> {
-        let top_candidate = self.top_candidate();
-        let vote_start = top_candidate.and_then(|candidacy| candidacy.first_ack);
+        let leading_candidacy = self.leading_candidacy();
+        let vote_start = leading_candidacy.and_then(|candidacy| candidacy.first_ack);
         let propose_start = self.first_proposal.filter(|step| vote_start.is_none_or(|vote_start| *step < vote_start));
-        let probe_start = self.first_probe.filter(|step| propose_start.or(vote_start).is_none_or(|next| *step < next));
+        let probe_start =
+            self.first_probe.filter(|step| propose_start.or(vote_start).is_none_or(|next_start| *step < next_start));
         let election_start = probe_start.or(propose_start).or(vote_start).or(self.victory.map(|victory| victory.step));
-        let commit_start = self.first_update.filter(|step| election_start.is_none_or(|next| *step < next));
-        let candidate_phase = |step: Option<Step>, kind| {
+        let commit_start = self.first_update.filter(|step| election_start.is_none_or(|next_start| *step < next_start));
+        let make_candidate_phase = |step: Option<Step>, kind| {
             Some(Phase {
-                candidate: top_candidate.map(|candidacy| candidacy.monitor),
-                epoch: top_candidate.map_or(0, |candidacy| candidacy.epoch),
+                candidate: leading_candidacy.map(|candidacy| candidacy.candidate),
+                epoch: leading_candidacy.map_or(0, |candidacy| candidacy.epoch),
                 ..step?.to_phase(kind)
             })
         };
-        let winner_phase = |step: Option<Step>, kind| {
+        let make_winner_phase = |step: Option<Step>, kind| {
             let victory = self.victory?;
             Some(Phase { candidate: Some(victory.winner), epoch: victory.epoch, ..step?.to_phase(kind) })
         };
         let phases = [
             commit_start.map(|step| step.to_phase(PhaseKind::Commit)),
             probe_start.map(|step| step.to_phase(PhaseKind::Probe)),
-            candidate_phase(propose_start, PhaseKind::Propose),
-            candidate_phase(vote_start, PhaseKind::Vote),
-            winner_phase(self.victory.map(|victory| victory.step), PhaseKind::Victory),
-            winner_phase(self.victory.and_then(|victory| victory.announced_at), PhaseKind::Recover),
+            make_candidate_phase(propose_start, PhaseKind::Propose),
+            make_candidate_phase(vote_start, PhaseKind::Vote),
+            make_winner_phase(self.victory.map(|victory| victory.step), PhaseKind::Victory),
+            make_winner_phase(self.victory.and_then(|victory| victory.last_delivery_step), PhaseKind::Recover),
         ];
         phases.into_iter().flatten().collect()
     }

@@ -10,15 +10,15 @@ use crate::sim::EventId;
 const MAX_STEPS_PER_CALL: usize = 20_000;
 
 /// The minimum screen time of a Detect or Wait phase, so that even a short one is visible.
-const MIN_WAIT_US: u64 = 400_000;
+const MIN_WAIT_SCREEN_US: u64 = 400_000;
 
 /// The number of rounds without a new action after which the run is treated as an election storm.
-const STORM_ROUNDS: usize = 3;
+const MIN_STORM_ROUNDS: usize = 3;
 /// The factor by which the rounds of an election storm are sped up.
 const STORM_SPEEDUP: u64 = 4;
 
 /// The maximum time between Commit phases that belong to the same series of updates.
-const MAX_SERIES_GAP: Span = Span::from_secs(1);
+const MAX_COMMIT_SERIES_GAP: Span = Span::from_secs(1);
 
 /// The speedup of steady phases (Quorum and Blocked) when fast-forwarding to a story's next note.
 const FAST_FORWARD_FACTOR: u64 = 5;
@@ -28,7 +28,7 @@ const FRAME_DURATION_US: u64 = 1_000_000;
 
 impl PhaseKind {
     /// Returns the default time on screen in microseconds, or `None` for steady phases, which play in real time.
-    pub(crate) const fn screen_us(self) -> Option<u64> {
+    pub(crate) const fn default_screen_time_us(self) -> Option<u64> {
         match self {
             Self::Quorum | Self::Blocked => None,
             Self::Probe | Self::Recover => Some(1_000_000),
@@ -59,45 +59,46 @@ fn mul_div(value: u64, numerator: u64, denominator: u64) -> u64 {
 
 /// Returns whether a Commit phase closely follows another one. Such a phase plays in real time rather than in slow
 /// motion.
-fn is_in_series(commit: &Phase, earlier_phases: &[Phase]) -> bool {
+fn follows_recent_commit(commit: &Phase, earlier_phases: &[Phase]) -> bool {
     let mut recent_phases =
-        earlier_phases.iter().rev().take_while(|phase| commit.start.since(phase.start) <= MAX_SERIES_GAP);
+        earlier_phases.iter().rev().take_while(|phase| commit.start.since(phase.start) <= MAX_COMMIT_SERIES_GAP);
     recent_phases.any(|phase| phase.kind == PhaseKind::Commit)
 }
 
 impl Phases {
     /// Returns how long the phase at `index` stays on screen, in microseconds, or `None` if it plays in real time.
-    pub fn screen_us(&self, index: usize) -> Option<u64> {
+    pub fn screen_time_us(&self, index: usize) -> Option<u64> {
         let phase = self.all().get(index)?;
-        let (default_us, duration) = (phase.kind.screen_us()?, phase.end?.since(phase.start));
-        let round = self.round_at(index);
-        let (earlier_phases, round) = (&self.all()[..round.start], &self.all()[round]);
-        let has_round_failed = round.iter().all(|phase| phase.kind != PhaseKind::Victory);
+        let (default_screen_us, duration) = (phase.kind.default_screen_time_us()?, phase.end?.since(phase.start));
+        let round_indices = self.round_indices(index);
+        let (earlier_phases, round_phases) = (&self.all()[..round_indices.start], &self.all()[round_indices]);
+        let has_round_failed = round_phases.iter().all(|phase| phase.kind != PhaseKind::Victory);
         let screen_us = match phase.kind {
-            PhaseKind::Commit if is_in_series(phase, earlier_phases) => return None,
-            PhaseKind::Detect | PhaseKind::Commit => default_us,
-            _ if self.is_storm(index) => default_us / STORM_SPEEDUP,
-            _ if has_round_failed => default_us / 2,
-            _ => default_us,
+            PhaseKind::Commit if follows_recent_commit(phase, earlier_phases) => return None,
+            PhaseKind::Detect | PhaseKind::Commit => default_screen_us,
+            _ if self.is_election_storm(index) => default_screen_us / STORM_SPEEDUP,
+            _ if has_round_failed => default_screen_us / 2,
+            _ => default_screen_us,
         };
         match phase.kind {
-            PhaseKind::Detect | PhaseKind::Wait => Some(screen_us.min(duration.0.max(MIN_WAIT_US))),
+            PhaseKind::Detect | PhaseKind::Wait => Some(screen_us.min(duration.0.max(MIN_WAIT_SCREEN_US))),
             // Play a long message phase in real time. Shortening it would make its messages too fast to follow.
-            _ => (duration.0 <= default_us).then_some(screen_us),
+            _ => (duration.0 <= default_screen_us).then_some(screen_us),
         }
     }
 
     /// Returns whether the phase at `index` is part of an election storm: at least `MIN_STORM_ROUNDS` earlier rounds
     /// have run since the last action.
-    pub(crate) fn is_storm(&self, index: usize) -> bool {
-        let round_start_index = self.round_at(index).start;
-        let (start, earlier_phases) = (self.all()[round_start_index].start, &self.all()[..round_start_index]);
+    pub(crate) fn is_election_storm(&self, index: usize) -> bool {
+        let round_start_index = self.round_indices(index).start;
+        let (round_start_time, earlier_phases) =
+            (self.all()[round_start_index].start, &self.all()[..round_start_index]);
         let script = self.lookahead.script();
-        let last_action = script[..script.partition_point(|entry| entry.at <= start)].last();
+        let last_action = script[..script.partition_point(|entry| entry.at <= round_start_time)].last();
         let last_action_at = last_action.map_or(Time::ZERO, |entry| entry.at);
         let recent_phases = &earlier_phases[earlier_phases.partition_point(|phase| phase.start < last_action_at)..];
         let rounds = recent_phases.chunk_by(|a, b| a.round == b.round);
-        rounds.filter(|round| !round[0].kind.is_steady()).nth(STORM_ROUNDS - 1).is_some()
+        rounds.filter(|round| !round[0].kind.is_steady()).nth(MIN_STORM_ROUNDS - 1).is_some()
     }
 
     /// Moves `player` to the start of the phase at `index`.
@@ -105,9 +106,9 @@ impl Phases {
         let Some(phase) = self.all().get(index) else { return };
         match phase.first_event.try_into() {
             Err(_) => player.restart(),
-            Ok(event) => {
+            Ok(event_id) => {
                 // Seek by event, because seeking by time would skip over phases that start at the same instant.
-                if !player.go_to_event(EventId(event)) {
+                if !player.go_to_event(EventId(event_id)) {
                     while player.world.last_event() < phase.first_event && player.go_on().is_some() {}
                     if player.now() < phase.start {
                         // An unanswered question lies before the phase, so advance only as far as that question.
@@ -121,12 +122,12 @@ impl Phases {
 
     /// Moves `player` to the start of the next phase. Does nothing if no later phase is known.
     pub fn seek_next(&self, player: &mut Player) {
-        self.seek(self.current(player) + 1, player);
+        self.seek(self.current_index(player) + 1, player);
     }
 
     /// Moves `player` to the start of its phase or, if it is already there, to the start of the previous one.
     pub fn seek_previous(&self, player: &mut Player) {
-        let index = self.current(player);
+        let index = self.current_index(player);
         let is_at_start = player.now() <= self.all()[index].start;
         self.seek(index.saturating_sub(usize::from(is_at_start)), player);
     }
@@ -142,7 +143,7 @@ pub struct PhaseClock {
     pub fast_forward: bool,
     /// The screen time in microseconds that the previous call did not use, and the `first_event` of the phase that was
     /// playing. The time carries over only within the same phase.
-    carryover: (u64, u32),
+    unused_screen_time: (u64, u32),
     /// How long the current frame has been shown. Used only for reduced motion.
     frame_elapsed_us: u64,
 }
@@ -173,13 +174,13 @@ impl PhaseClock {
         second_run: Option<PhasedRun<'_>>,
     ) -> bool {
         self.frame_elapsed_us += real_us;
-        let is_due = real_us == 0 || self.frame_elapsed_us >= FRAME_DURATION_US;
-        if is_due {
+        let is_frame_due = real_us == 0 || self.frame_elapsed_us >= FRAME_DURATION_US;
+        if is_frame_due {
             self.frame_elapsed_us = 0;
             let max_phases = speed_milli.div_ceil(1_000) as usize;
             self.play_phases(FRAME_DURATION_US * u64::from(speed_milli) / 1_000, max_phases, first_run, second_run);
         }
-        is_due
+        is_frame_due
     }
 
     fn play_phases(
@@ -192,12 +193,12 @@ impl PhaseClock {
         let ((player, phases), mut remaining_us, mut step_budget) = (first_run, screen_us, MAX_STEPS_PER_CALL);
         for _ in 0..max_phases {
             phases.update(player);
-            let index = phases.current(player);
+            let index = phases.current_index(player);
             let (phase, next_phase) = (phases.all()[index], phases.all().get(index + 1).copied());
             let (mut rate, mut phase_end) = (self.playback_rate(phases, index), phase.end);
             if let Some((player, phases)) = &mut second_run {
                 phases.update(player);
-                let index = phases.current(player);
+                let index = phases.current_index(player);
                 // Ignore the second run's phase if it has zero duration, because that run advances by time and so skips
                 // such phases.
                 if let second_rate @ PlaybackRate { simulated_us: 1.., .. } = self.playback_rate(phases, index) {
@@ -205,16 +206,16 @@ impl PhaseClock {
                     phase_end = phase_end.into_iter().chain(phases.all()[index].end).min();
                 }
             }
-            if self.carryover.1 == phase.first_event {
-                remaining_us += self.carryover.0;
+            if self.unused_screen_time.1 == phase.first_event {
+                remaining_us += self.unused_screen_time.0;
             }
-            let needed_us = phase_end.map_or(u64::MAX, |phase_end| match rate.simulated_us {
+            let us_to_phase_end = phase_end.map_or(u64::MAX, |phase_end| match rate.simulated_us {
                 0 => rate.screen_us,
                 _ => mul_div(phase_end.since(player.now()).0, rate.screen_us, rate.simulated_us),
             });
-            let should_continue = match phase_end.filter(|_| remaining_us >= needed_us) {
+            let should_continue = match phase_end.filter(|_| remaining_us >= us_to_phase_end) {
                 Some(phase_end) => {
-                    (remaining_us, self.carryover.0) = (remaining_us - needed_us, 0);
+                    (remaining_us, self.unused_screen_time.0) = (remaining_us - us_to_phase_end, 0);
                     play_to(
                         player,
                         phase_end,
@@ -225,7 +226,7 @@ impl PhaseClock {
                 None => {
                     let simulated_us = mul_div(remaining_us, rate.simulated_us, rate.screen_us);
                     let spent_us = mul_div(simulated_us, rate.screen_us, rate.simulated_us);
-                    self.carryover = (remaining_us - spent_us, phase.first_event);
+                    self.unused_screen_time = (remaining_us - spent_us, phase.first_event);
                     if simulated_us > 0 {
                         play_to(player, player.now() + Span(simulated_us), None, &mut step_budget);
                     }
@@ -243,7 +244,7 @@ impl PhaseClock {
 
     fn playback_rate(&self, phases: &Phases, index: usize) -> PlaybackRate {
         let phase = phases.all()[index];
-        match (phase.end, phases.screen_us(index)) {
+        match (phase.end, phases.screen_time_us(index)) {
             (Some(end), Some(screen_us)) => PlaybackRate { simulated_us: end.since(phase.start).0, screen_us },
             _ => PlaybackRate { simulated_us: if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 }, screen_us: 1 },
         }
@@ -256,7 +257,7 @@ fn play_to(player: &mut Player, until: Time, next_phase: Option<Phase>, step_bud
     while *step_budget > 0 {
         *step_budget -= 1;
         // At a note, keep going into the next phase, because playback must pause after all events at the note's time.
-        let is_at_note = player.stops.note_at.is_some_and(|note| note <= player.now());
+        let is_at_note = player.stop_conditions.note_at.is_some_and(|note_at| note_at <= player.now());
         if !is_at_note && next_phase.is_some_and(|next| player.world.last_event() >= next.first_event) {
             return true;
         }

@@ -13,7 +13,7 @@ use std::ops::Range;
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::sim::{Trace, World};
-pub(crate) use burst::is_notable;
+pub(crate) use burst::is_non_periodic;
 use reader::PhaseClassifier;
 
 /// How far the lookahead simulation runs ahead of the player, unless it reaches its event or phase limit first.
@@ -89,7 +89,7 @@ pub struct Focus {
 pub struct Phases {
     /// A copy of the simulation that runs ahead of the player.
     lookahead: Player,
-    reader: PhaseClassifier,
+    classifier: PhaseClassifier,
     phases: Vec<Phase>,
     /// The earliest event for which the phases are valid. They are rebuilt if the player moves before it.
     first_valid_event: u32,
@@ -103,21 +103,21 @@ impl Phases {
     }
 
     fn with_followed_mon(player: &Player, followed_mon: Option<MonId>) -> Self {
-        let current_event = player.world.last_event();
-        let keyframe = player
-            .history
-            .latest_matching(|frame| frame.world.last_event().saturating_add(MIN_HISTORY_EVENTS) <= current_event);
-        let lookahead = player.replay(keyframe, Trace::default());
-        let first_event = lookahead.world.last_event();
+        let current_event_id = player.world.last_event();
+        let keyframe = player.history.latest_matching(|keyframe| {
+            keyframe.world.last_event().saturating_add(MIN_HISTORY_EVENTS) <= current_event_id
+        });
+        let lookahead = player.replay_from(keyframe, Trace::default());
+        let keyframe_event_id = lookahead.world.last_event();
         let mut phases = Self {
-            reader: PhaseClassifier::new(&lookahead.world, followed_mon),
+            classifier: PhaseClassifier::new(&lookahead.world, followed_mon),
             lookahead,
             phases: Vec::new(),
-            first_valid_event: if first_event == 0 { 0 } else { first_event + MIN_HISTORY_EVENTS / 2 },
+            first_valid_event: if keyframe_event_id == 0 { 0 } else { keyframe_event_id + MIN_HISTORY_EVENTS / 2 },
             followed_mon,
         };
         phases.advance_lookahead(player);
-        phases.phases = phases.reader.phases();
+        phases.phases = phases.classifier.phases();
         phases
     }
 
@@ -126,29 +126,29 @@ impl Phases {
     pub fn update(&mut self, player: &Player) -> bool {
         if player.world.partition().is_empty() {
             // Reset the selected side when the partition ends.
-            self.follow(None);
+            self.follow_side_of(None);
         }
-        let current_event = player.world.last_event();
+        let current_event_id = player.world.last_event();
         let is_same_run = self.lookahead.timeline.revision == player.timeline.revision;
-        let valid_events =
+        let valid_event_ids =
             self.first_valid_event..=self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
-        if !is_same_run || !valid_events.contains(&current_event) {
+        if !is_same_run || !valid_event_ids.contains(&current_event_id) {
             *self = Self::with_followed_mon(player, self.followed_mon);
             return true;
         }
         if !self.advance_lookahead(player) {
             return false;
         }
-        if let Some(first_kept) = self.reader.evict_old_phases() {
-            self.first_valid_event = first_kept;
+        if let Some(first_valid_event) = self.classifier.evict_old_phases() {
+            self.first_valid_event = first_valid_event;
         }
-        let phases = self.reader.phases();
+        let phases = self.classifier.phases();
         std::mem::replace(&mut self.phases, phases) != self.phases
     }
 
     /// Selects the side of a partition that the phases describe: the one containing `monitor`, or the largest if
     /// `None`. Takes effect at the next update.
-    pub fn follow(&mut self, monitor: Option<MonId>) {
+    pub fn follow_side_of(&mut self, monitor: Option<MonId>) {
         if std::mem::replace(&mut self.followed_mon, monitor) != monitor {
             self.first_valid_event = u32::MAX;
         }
@@ -156,18 +156,19 @@ impl Phases {
 
     /// Advances the lookahead simulation, and returns whether it took any step.
     fn advance_lookahead(&mut self, player: &Player) -> bool {
-        let (current_event, horizon) = (player.world.last_event(), player.now() + MAX_LOOKAHEAD);
+        let (current_event_id, lookahead_until) = (player.world.last_event(), player.now() + MAX_LOOKAHEAD);
         let mut has_advanced = false;
-        while self.lookahead.next_at().is_some_and(|at| at <= horizon) {
-            let previous_event = self.lookahead.world.last_event();
-            if previous_event >= current_event.saturating_add(MAX_LOOKAHEAD_EVENTS)
-                || self.reader.has_phases_after(current_event, MAX_LOOKAHEAD_PHASES)
+        while self.lookahead.next_at().is_some_and(|at| at <= lookahead_until) {
+            let previous_event_id = self.lookahead.world.last_event();
+            if previous_event_id >= current_event_id.saturating_add(MAX_LOOKAHEAD_EVENTS)
+                || self.classifier.has_phases_after(current_event_id, MAX_LOOKAHEAD_PHASES)
             {
                 break;
             }
             self.lookahead.go_on();
             let last_event = self.lookahead.world.last_event();
-            self.reader.read(self.lookahead.trace.between(previous_event, last_event), &self.lookahead.world);
+            self.classifier
+                .process_step(self.lookahead.trace.between(previous_event_id, last_event), &self.lookahead.world);
             self.lookahead.trace = Trace::default();
             has_advanced = true;
         }
@@ -180,13 +181,13 @@ impl Phases {
     }
 
     /// Returns the index of the phase that `player` is in.
-    pub fn current(&self, player: &Player) -> usize {
-        let current_event = player.world.last_event();
-        self.phases.partition_point(|phase| phase.first_event <= current_event).saturating_sub(1)
+    pub fn current_index(&self, player: &Player) -> usize {
+        let current_event_id = player.world.last_event();
+        self.phases.partition_point(|phase| phase.first_event <= current_event_id).saturating_sub(1)
     }
 
     /// Returns the indices of all phases in the same round as the phase at `index`.
-    pub fn round_at(&self, index: usize) -> Range<usize> {
+    pub fn round_indices(&self, index: usize) -> Range<usize> {
         let Some(round) = self.phases.get(index).map(|phase| phase.round) else { return index..index };
         self.phases.partition_point(|phase| phase.round < round)
             ..self.phases.partition_point(|phase| phase.round <= round)
@@ -198,7 +199,7 @@ impl Phases {
     }
 
     pub fn focus(&self, player: &Player) -> Focus {
-        let Phase { kind, candidate, epoch, .. } = self.phases[self.current(player)];
+        let Phase { kind, candidate, epoch, .. } = self.phases[self.current_index(player)];
         let side = followed_side(&player.world, self.followed_mon).to_vec();
         Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new() }
     }
@@ -209,7 +210,7 @@ impl Phases {
 fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[MonId] {
     let sides = world.partition();
     let is_on_a_side = |mon| sides.iter().any(|side| side.contains(&mon));
-    let running_count = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
+    let count_running = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
     let is_followed = |side: &[MonId]| followed_mon.is_some_and(|mon| side.contains(&mon));
     // Treat the cluster as unpartitioned if a running monitor belongs to no side, because that monitor takes part in
     // every side's elections.
@@ -217,5 +218,5 @@ fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[MonId] {
         return &[];
     }
     // Reversed so that the first side wins ties: `max_by_key` returns the last maximum.
-    sides.iter().rev().max_by_key(|side| (is_followed(side), running_count(side))).map_or(&[], Vec::as_slice)
+    sides.iter().rev().max_by_key(|side| (is_followed(side), count_running(side))).map_or(&[], Vec::as_slice)
 }

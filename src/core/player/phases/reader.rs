@@ -1,6 +1,6 @@
 //! Turns the events of a run into phases, one simulation step at a time.
 
-use super::burst::{Burst, Step, Victory, is_notable};
+use super::burst::{Burst, Step, Victory, is_non_periodic};
 use super::{Phase, PhaseKind, followed_side};
 use crate::mon::{Kind, MonId, Span, State, Timer};
 use crate::sim::network::Flight;
@@ -19,40 +19,40 @@ const MAX_PHASES: usize = 2_048;
 
 /// The group of monitors that the phases describe: one side of a partition, or the whole cluster if `members` is empty.
 #[derive(Clone, Copy)]
-struct Side<'a> {
+struct PartitionSide<'a> {
     world: &'a World,
     members: &'a [MonId],
 }
 
-impl<'a> Side<'a> {
+impl<'a> PartitionSide<'a> {
     fn new(world: &'a World, followed_mon: Option<MonId>) -> Self {
         Self { world, members: followed_side(world, followed_mon) }
     }
 
-    fn contains(self, monitor: MonId) -> bool {
-        self.members.is_empty() || self.members.contains(&monitor)
+    fn contains(self, mon: MonId) -> bool {
+        self.members.is_empty() || self.members.contains(&mon)
     }
 
     /// Returns this side's messages in flight, except for leases, pings, and messages that a cut link is holding back.
-    fn notable_flights(self) -> impl Iterator<Item = &'a Flight> {
+    fn messages_in_flight(self) -> impl Iterator<Item = &'a Flight> {
         let is_relevant =
-            move |flight: &&Flight| is_notable(flight.message.body.kind()) && self.contains(flight.message.from);
+            move |flight: &&Flight| is_non_periodic(flight.message.body.kind()) && self.contains(flight.message.from);
         self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(is_relevant)
     }
 
     /// Returns whether messages other than leases and pings are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
         let leader = self.world.serving().filter(|leader| self.contains(*leader));
-        self.notable_flights().next().is_some()
+        self.messages_in_flight().next().is_some()
             || leader.is_some_and(|mon| self.world.monitor(mon).paxos.phase.is_writing())
     }
 
-    fn is_serving(self) -> bool {
+    fn has_serving_leader(self) -> bool {
         self.world.serving().is_some_and(|leader| self.contains(leader))
     }
 
     /// Whether a running monitor is waiting for a timer before it tries again to join a quorum.
-    fn is_waiting(self) -> bool {
+    fn has_waiting_monitor(self) -> bool {
         self.world.monitors().iter().any(|monitor| {
             matches!(monitor.state, State::Probing | State::Synchronizing | State::Electing)
                 && self.contains(monitor.id)
@@ -61,8 +61,8 @@ impl<'a> Side<'a> {
         })
     }
 
-    fn steady_kind(self) -> PhaseKind {
-        if self.is_serving() { PhaseKind::Quorum } else { PhaseKind::Blocked }
+    fn steady_phase_kind(self) -> PhaseKind {
+        if self.has_serving_leader() { PhaseKind::Quorum } else { PhaseKind::Blocked }
     }
 }
 
@@ -73,15 +73,15 @@ pub(super) struct PhaseClassifier {
     phases: Vec<Phase>,
     burst: Option<Burst>,
     /// The step of the latest action since the last burst of messages. A later timeout may be attributed to it.
-    last_action: Option<Step>,
+    last_action_step: Option<Step>,
     followed_mon: Option<MonId>,
 }
 
 impl PhaseClassifier {
     pub fn new(world: &World, followed_mon: Option<MonId>) -> Self {
-        let start = Step { event: world.last_event(), at: world.now() };
-        let initial_phase = start.to_phase(Side::new(world, followed_mon).steady_kind());
-        Self { phases: vec![initial_phase], burst: None, last_action: None, followed_mon }
+        let start = Step { first_event: world.last_event(), at: world.now() };
+        let initial_phase = start.to_phase(PartitionSide::new(world, followed_mon).steady_phase_kind());
+        Self { phases: vec![initial_phase], burst: None, last_action_step: None, followed_mon }
     }
 
     /// Returns the phases so far, including provisional phases for the burst in progress.
@@ -92,8 +92,8 @@ impl PhaseClassifier {
     }
 
     /// Returns whether at least `count` phases start after the event `event_id`.
-    pub fn has_phases_after(&self, event: u32, count: usize) -> bool {
-        self.phases.len().checked_sub(count).is_some_and(|index| self.phases[index].first_event > event)
+    pub fn has_phases_after(&self, event_id: u32, count: usize) -> bool {
+        self.phases.len().checked_sub(count).is_some_and(|index| self.phases[index].first_event > event_id)
     }
 
     /// Evicts the older half of the phases once there are `MAX_PHASES`. Returns the earliest event that the player can
@@ -106,10 +106,10 @@ impl PhaseClassifier {
     }
 
     /// Updates the phases with the events of one simulation step. `world` is the state after that step.
-    pub fn read(&mut self, events: &[Event], world: &World) {
+    pub fn process_step(&mut self, events: &[Event], world: &World) {
         let Some(first_event) = events.first() else { return };
-        let step = Step { event: first_event.id.get(), at: first_event.at };
-        let side = Side::new(world, self.followed_mon);
+        let step = Step { first_event: first_event.id.get(), at: first_event.at };
+        let side = PartitionSide::new(world, self.followed_mon);
         if self.burst.as_ref().is_some_and(|burst| step.at.since(burst.start.at) > MAX_BURST_DURATION) {
             self.close_burst();
         }
@@ -117,72 +117,75 @@ impl PhaseClassifier {
         let side_events = || events.iter().filter(|event| event.mon.is_some_and(|monitor| side.contains(monitor)));
         if self.burst.is_none() {
             // Do not start a round for a probe retry that reaches no peer, because an isolated monitor retries forever.
-            let is_retry = first_event.timer == Some(Timer::Probe)
+            let is_probe_retry = first_event.timer == Some(Timer::Probe)
                 && self.phases.last().is_some_and(|phase| phase.kind.is_steady());
             if !is_busy
-                && !side_events().any(|event| event.kind == EventKind::Victory || starts_round(event) && !is_retry)
+                && !side_events()
+                    .any(|event| event.kind == EventKind::Victory || starts_round(event) && !is_probe_retry)
             {
-                return self.read_idle_step(first_event, step, side);
+                return self.process_idle_step(first_event, step, side);
             }
             self.open_burst(first_event, step, side);
         }
-        side_events().for_each(|event| self.read_event(event, step, world));
+        side_events().for_each(|event| self.process_event(event, step, world));
         if !is_busy {
             self.close_burst();
             self.start_idle_phase(step, side);
         } else if let Some(victory) = self.burst.as_mut().and_then(|burst| burst.victory.as_mut())
-            && victory.announced_at.is_none()
-            && side.notable_flights().all(|flight| flight.message.body.kind() != Kind::Victory)
+            && victory.last_delivery_step.is_none()
+            && side.messages_in_flight().all(|flight| flight.message.body.kind() != Kind::Victory)
         {
-            victory.announced_at = Some(step).filter(|step| *step > victory.step);
+            victory.last_delivery_step = Some(step).filter(|step| *step > victory.step);
         }
     }
 
-    fn read_event(&mut self, event: &Event, step: Step, world: &World) {
+    fn process_event(&mut self, event: &Event, step: Step, world: &World) {
         let has_victory = self.burst.as_ref().is_some_and(|burst| burst.victory.is_some());
         if has_victory && (event.kind == EventKind::Victory || starts_round(event)) {
             self.close_burst();
         }
         let burst = self.burst.get_or_insert_with(|| Burst::new(step));
-        let Some(monitor) = event.mon else { return };
-        let rank_of = |monitor| world.monitor(monitor).rank.map_or(u8::MAX, |rank_of| rank_of.0);
+        let Some(mon) = event.mon else { return };
+        let rank_of = |monitor| world.monitor(monitor).rank.map_or(u8::MAX, |rank| rank.0);
         match (event.kind, event.message, event.peer) {
             (EventKind::Victory, ..) => {
-                burst.victory = Some(Victory { step, winner: monitor, epoch: event.epoch, announced_at: None });
+                burst.victory = Some(Victory { step, winner: mon, epoch: event.epoch, last_delivery_step: None });
             }
             (EventKind::Send, Some(Kind::Ack), Some(candidate)) => {
-                burst.record_candidate(candidate, rank_of(candidate), event.message_epoch, Some(monitor), step);
+                burst.record_candidate(candidate, rank_of(candidate), event.message_epoch, Some(mon), step);
             }
             (EventKind::Send, Some(kind), _) if burst.victory.is_none() => {
                 burst.record_message(kind, step);
                 if kind == Kind::Propose {
-                    burst.record_candidate(monitor, rank_of(monitor), event.message_epoch, None, step);
+                    burst.record_candidate(mon, rank_of(mon), event.message_epoch, None, step);
                 }
             }
             _ => {}
         }
     }
 
-    fn open_burst(&mut self, trigger: &Event, step: Step, side: Side<'_>) {
+    fn open_burst(&mut self, trigger: &Event, step: Step, side: PartitionSide<'_>) {
         if let (EventKind::Timer, Some(monitor), Some(timer)) = (trigger.kind, trigger.mon, trigger.timer)
             && matches!(timer, Timer::LeaseTimeout | Timer::LeaseAck | Timer::Collect | Timer::Accept | Timer::Ping)
             && trigger.state != trigger.state_before
         {
-            self.mark_detection(monitor, timer, step);
+            self.add_detect_phase(monitor, timer, step);
         }
-        self.last_action = None;
+        self.last_action_step = None;
         let burst = self.burst.insert(Burst::new(step));
         // Also record the messages already in flight: healing a link releases queued messages without new send events.
-        side.notable_flights().for_each(|flight| burst.record_message(flight.message.body.kind(), step));
+        side.messages_in_flight().for_each(|flight| burst.record_message(flight.message.body.kind(), step));
     }
 
     /// Records the time between a fault and its timeout as a Detect phase.
-    fn mark_detection(&mut self, monitor: MonId, timer: Timer, timeout: Step) {
+    fn add_detect_phase(&mut self, monitor: MonId, timer: Timer, timeout_step: Step) {
         let fault_step = match self.phases.last() {
-            Some(last) if last.kind == PhaseKind::Blocked => Some(Step { event: last.first_event, at: last.start }),
+            Some(last) if last.kind == PhaseKind::Blocked => {
+                Some(Step { first_event: last.first_event, at: last.start })
+            }
             // Take the latest action as the fault, because a fault such as packet loss does not start a Blocked phase.
             Some(last) if last.kind == PhaseKind::Quorum => {
-                self.last_action.filter(|action| timeout.at.since(action.at) <= MAX_DETECTION_DELAY)
+                self.last_action_step.filter(|action| timeout_step.at.since(action.at) <= MAX_DETECTION_DELAY)
             }
             _ => None,
         };
@@ -200,24 +203,26 @@ impl PhaseClassifier {
     }
 
     /// Handles a step in which no election or update messages are in flight.
-    fn read_idle_step(&mut self, trigger: &Event, step: Step, side: Side<'_>) {
+    fn process_idle_step(&mut self, trigger: &Event, step: Step, side: PartitionSide<'_>) {
         if trigger.kind == EventKind::User {
-            self.last_action = Some(step);
+            self.last_action_step = Some(step);
         }
         self.start_idle_phase(step, side);
     }
 
     /// Starts a Wait or steady phase, unless it is already current.
-    fn start_idle_phase(&mut self, step: Step, side: Side<'_>) {
+    fn start_idle_phase(&mut self, step: Step, side: PartitionSide<'_>) {
         let Some(&last_phase) = self.phases.last() else { return };
-        let is_election_open = matches!(last_phase.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
+        let is_election_in_progress = matches!(last_phase.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
         // While a quorum is serving, a monitor that was left out or is only probing does not start a Wait phase.
-        let phase = if side.is_waiting() && (is_election_open || !side.is_serving() && !last_phase.kind.is_steady()) {
+        let phase = if side.has_waiting_monitor()
+            && (is_election_in_progress || !side.has_serving_leader() && !last_phase.kind.is_steady())
+        {
             let (candidate, epoch) =
-                if is_election_open { (last_phase.candidate, last_phase.epoch) } else { (None, 0) };
+                if is_election_in_progress { (last_phase.candidate, last_phase.epoch) } else { (None, 0) };
             Phase { candidate, epoch, ..step.to_phase(PhaseKind::Wait) }
         } else {
-            step.to_phase(side.steady_kind())
+            step.to_phase(side.steady_phase_kind())
         };
         if phase.kind != last_phase.kind {
             append_phase(&mut self.phases, phase);

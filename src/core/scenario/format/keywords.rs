@@ -12,7 +12,7 @@ pub const FORMAT_VERSION: u64 = 1;
 pub const MON_INTRODUCING_ACTIONS: &[&str] = &["add", "boot"];
 
 /// The keywords that end a list of arguments in an action, as `how` does in `kill 0 1 how host`.
-pub const STOP_WORDS: &[&str] = &["by", "how", "then", "after"];
+pub const LIST_TERMINATORS: &[&str] = &["by", "how", "then", "after"];
 
 /// The actions that require `edition modern`.
 pub const MODERN_ACTIONS: &[&str] =
@@ -49,7 +49,7 @@ pub const MON_FIELDS: &[&str] = &[
 
 /// The number of `MON_FIELDS`, from the start, that are reserved words and so end a `seed_map` or feature list. The
 /// rest are not reserved, because older documents may use them as monitor names.
-pub const LEGACY_FIELD_COUNT: usize = 13;
+pub const RESERVED_MON_FIELD_COUNT: usize = 13;
 
 /// The keyword for an empty feature list.
 pub const NO_FEATURES: &str = "none";
@@ -78,7 +78,7 @@ pub const UNKNOWN_COMMAND_LABEL: &str = "Ceph's tools";
 ///
 /// `ceph mon dump` shows the quorum only in JSON output, so for that command this is assumed only if the document lists
 /// monitors as out of quorum.
-pub(super) fn implies_quorum(command: &str, has_out_of_quorum_mons: bool) -> bool {
+pub(super) fn command_shows_quorum(command: &str, has_out_of_quorum_mons: bool) -> bool {
     match command {
         "ceph mon dump" => has_out_of_quorum_mons,
         _ => command != UNKNOWN_COMMAND_LABEL && !STORED_MAP_COMMANDS.contains(&command),
@@ -86,16 +86,16 @@ pub(super) fn implies_quorum(command: &str, has_out_of_quorum_mons: bool) -> boo
 }
 
 /// Returns the keywords of the text format.
-pub fn words() -> Vec<&'static str> {
+pub fn all_keywords() -> Vec<&'static str> {
     const CONNECTIVES: &[&str] = &["after", "all", "at", "by", "every", "from", "how", "never", "none", "then", "to"];
-    let mut words = statement_keywords();
-    words.extend(actions::names().into_iter().flat_map(|name| name.split('_')));
-    words.extend([CONNECTIVES, CONDITIONS, MON_FIELDS].into_iter().flatten());
-    words
+    let mut keywords = statement_keywords();
+    keywords.extend(actions::names().into_iter().flat_map(|name| name.split('_')));
+    keywords.extend([CONNECTIVES, CONDITIONS, MON_FIELDS].into_iter().flatten());
+    keywords
 }
 
 /// Returns whether a monitor's name can be written without the `mon.` prefix in the text format.
-fn is_bare_name(name: &str) -> bool {
+fn can_omit_mon_prefix(name: &str) -> bool {
     const KEYWORDS: &[&str] =
         &["all", "after", "at", "by", "from", "how", "mon", "never", "none", "then", "to", "user"];
     let is_number = Number::parse(name).is_some() || name.bytes().all(|b| b.is_ascii_digit());
@@ -103,13 +103,13 @@ fn is_bare_name(name: &str) -> bool {
 }
 
 /// Adds the `mon.` prefix to a name that would otherwise parse as a number or keyword.
-pub fn disambiguate(name: &str) -> String {
-    let prefix = if is_bare_name(name) { "" } else { "mon." };
+pub fn prefix_if_ambiguous(name: &str) -> String {
+    let prefix = if can_omit_mon_prefix(name) { "" } else { "mon." };
     [prefix, name].concat()
 }
 
 /// Doubles the prefix of a name that itself begins with `mon.`, because the reader strips one prefix.
-pub fn escape_name(name: &str) -> String {
+pub fn escape_mon_prefix(name: &str) -> String {
     let prefix = if name.starts_with("mon.") { "mon." } else { "" };
     [prefix, name].concat()
 }

@@ -17,7 +17,7 @@ use proptest::sample::{Index, select, subsequence};
 
 fn arb_micros(max_us: u64) -> impl Strategy<Value = u64> {
     prop_oneof![
-        (0..=max_us / 1_000_000).prop_map(|s| s * 1_000_000),
+        (0..=max_us / 1_000_000).prop_map(|secs| secs * 1_000_000),
         (0..=max_us.min(100_000_000) / 1_000).prop_map(|ms| ms * 1_000),
         0..=max_us,
     ]
@@ -44,17 +44,17 @@ fn arb_text() -> impl Strategy<Value = String> {
     ]
 }
 
-fn arb_names(count: usize) -> impl Strategy<Value = Vec<String>> {
+fn arb_names(mon_count: usize) -> impl Strategy<Value = Vec<String>> {
     let ambiguous_names = "none leader by 2 07 1.5 1e3 user then never state all node-1.example.com how A+b";
     let ambiguous_names = select(ambiguous_names.split(' ').collect::<Vec<_>>());
     let name = prop_oneof![
         4 => "[a-z][a-z0-9._-]{0,9}".prop_map(|name| keywords::strip_mon_prefix(&name).to_owned()),
         1 => ambiguous_names.prop_map(str::to_owned),
     ];
-    let custom_names = vec(name, count).prop_filter("names are unique", |names| {
+    let custom_names = vec(name, mon_count).prop_filter("names are unique", |names| {
         (1..names.len()).all(|i| !names[..i].contains(&names[i])) && !names.iter().any(String::is_empty)
     });
-    prop_oneof![Just((0..count).map(default_name).collect()), custom_names]
+    prop_oneof![Just((0..mon_count).map(default_name).collect()), custom_names]
 }
 
 fn arb_addr(index: usize) -> impl Strategy<Value = String> {
@@ -76,20 +76,21 @@ fn arb_release() -> impl Strategy<Value = Release> {
 
 /// Generates the initial monmap members, followed by up to two non-members.
 fn arb_monitors() -> impl Strategy<Value = Vec<MonSpec>> {
-    let names_and_counts = (1..=limits::MONS_MAX as usize, 0..=2_usize).prop_flat_map(|(count, non_member_count)| {
-        (arb_names(count), Just(count.saturating_sub(non_member_count).max(1)))
-    });
+    let names_and_counts =
+        (1..=limits::MONS_MAX as usize, 0..=2_usize).prop_flat_map(|(mon_count, non_member_count)| {
+            (arb_names(mon_count), Just(mon_count.saturating_sub(non_member_count).max(1)))
+        });
     names_and_counts.prop_flat_map(|(names, member_count)| {
-        let count = names.len();
-        let to_monitor = |(index, name): (usize, String)| arb_monitor(index, name, index < member_count, count);
+        let mon_count = names.len();
+        let to_monitor = |(index, name): (usize, String)| arb_monitor(index, name, index < member_count, mon_count);
         names.into_iter().enumerate().map(to_monitor).collect::<Vec<_>>()
     })
 }
 
-fn arb_monitor(index: usize, name: String, is_member: bool, count: usize) -> impl Strategy<Value = MonSpec> {
+fn arb_monitor(index: usize, name: String, is_member: bool, mon_count: usize) -> impl Strategy<Value = MonSpec> {
     let rarely_some = |strategy| proptest::option::weighted(0.1, strategy);
     let starts = prop_oneof![4 => Just(Starts::Up), 1 => Just(Starts::Down)];
-    let basics = (
+    let basic_fields = (
         arb_addr(index),
         proptest::option::weighted(0.2, 0..=limits::EPOCH_MAX as u32),
         prop::bool::weighted(0.9),
@@ -98,7 +99,7 @@ fn arb_monitor(index: usize, name: String, is_member: bool, count: usize) -> imp
     let stored_state = (
         proptest::option::weighted(0.1, any::<bool>()),
         rarely_some(0..=limits::VERSION_MAX),
-        prop_oneof![9 => Just(Vec::new()), 1 => arb_mons(count)],
+        prop_oneof![9 => Just(Vec::new()), 1 => arb_mons(mon_count)],
         proptest::option::weighted(
             0.1,
             (0..=limits::EPOCH_MAX as u32, select(StateName::ALL.to_vec()), "[a-f0-9-]{1,36}"),
@@ -112,8 +113,8 @@ fn arb_monitor(index: usize, name: String, is_member: bool, count: usize) -> imp
         prop_oneof![9 => Just(0), 1 => any::<u16>()],
         proptest::option::weighted(0.1, arb_release()),
     );
-    (basics, stored_state, map_entry, arb_features(), arb_features()).prop_map(
-        move |((addr, epoch, capable, starts), stored_state, map, features, required_features)| MonSpec {
+    (basic_fields, stored_state, map_entry, arb_features(), arb_features()).prop_map(
+        move |((addr, epoch, capable, starts), stored_state, map_entry, features, required_features)| MonSpec {
             monmap_epoch: stored_state.3.as_ref().map(|stored| stored.0),
             state: stored_state.3.as_ref().map(|stored| stored.1),
             fsid: stored_state.3.as_ref().map(|stored| stored.2.clone()),
@@ -125,10 +126,10 @@ fn arb_monitor(index: usize, name: String, is_member: bool, count: usize) -> imp
             seat: is_member,
             joined: stored_state.0,
             last_committed: stored_state.1,
-            location: map.0,
-            priority: map.1,
-            weight: map.2,
-            release: map.3,
+            location: map_entry.0,
+            priority: map_entry.1,
+            weight: map_entry.2,
+            release: map_entry.3,
             features,
             required_features,
             own_map: stored_state.2,
@@ -137,28 +138,29 @@ fn arb_monitor(index: usize, name: String, is_member: bool, count: usize) -> imp
     )
 }
 
-fn arb_mon(count: usize) -> impl Strategy<Value = MonId> {
-    (0..count as u8).prop_map(MonId)
+fn arb_mon(mon_count: usize) -> impl Strategy<Value = MonId> {
+    (0..mon_count as u8).prop_map(MonId)
 }
 
-fn arb_mons(count: usize) -> impl Strategy<Value = Vec<MonId>> {
-    subsequence((0..count as u8).map(MonId).collect::<Vec<_>>(), 1..=count)
+fn arb_mons(mon_count: usize) -> impl Strategy<Value = Vec<MonId>> {
+    subsequence((0..mon_count as u8).map(MonId).collect::<Vec<_>>(), 1..=mon_count)
 }
 
-fn arb_mon_pair(count: usize) -> impl Strategy<Value = (MonId, MonId)> {
-    (0..count as u8, 1..count as u8).prop_map(move |(a, step)| (MonId(a), MonId((a + step) % count as u8)))
+fn arb_mon_pair(mon_count: usize) -> impl Strategy<Value = (MonId, MonId)> {
+    (0..mon_count as u8, 1..mon_count as u8)
+        .prop_map(move |(first, distance)| (MonId(first), MonId((first + distance) % mon_count as u8)))
 }
 
 fn arb_cut_mode() -> impl Strategy<Value = How> {
     select(vec![How::Drop, How::Reset])
 }
 
-fn arb_share() -> impl Strategy<Value = Share> {
+fn arb_probability() -> impl Strategy<Value = Share> {
     (0..=Share::ALL.0).prop_map(Share)
 }
 
 fn arb_network() -> impl Strategy<Value = Network> {
-    (arb_latency(), select(Session::ALL.as_slice()), arb_share(), arb_share()).prop_map(
+    (arb_latency(), select(Session::ALL.as_slice()), arb_probability(), arb_probability()).prop_map(
         |(latency, session, loss, duplicate)| Network {
             latency,
             session,
@@ -168,7 +170,7 @@ fn arb_network() -> impl Strategy<Value = Network> {
     )
 }
 
-fn arb_message_action(count: usize) -> impl Strategy<Value = Action> {
+fn arb_message_action(mon_count: usize) -> impl Strategy<Value = Action> {
     let operation = prop_oneof![
         Just(Deed::Drop),
         Just(Deed::Duplicate),
@@ -176,7 +178,7 @@ fn arb_message_action(count: usize) -> impl Strategy<Value = Action> {
         arb_span(limits::LATENCY_MAX).prop_map(Deed::Delay),
     ];
     let ordinal = 1..=limits::ORDINAL_MAX as u32;
-    (arb_mon_pair(count), select(Kind::ALL.as_slice()), ordinal, operation).prop_map(
+    (arb_mon_pair(mon_count), select(Kind::ALL.as_slice()), ordinal, operation).prop_map(
         |((from, to), kind, ordinal, operation)| Action::Message {
             message: Address { kind, from, to, ordinal },
             deed: operation,
@@ -190,73 +192,76 @@ fn clear_loss(action: &mut Action) {
     }
 }
 
-pub(crate) fn action(count: usize) -> BoxedStrategy<Action> {
-    let without_link = prop_oneof![
+pub(crate) fn arb_action(mon_count: usize) -> BoxedStrategy<Action> {
+    let actions_without_link = prop_oneof![
         Just(Action::Boot(Vec::new())),
-        arb_mons(count).prop_map(Action::Boot),
-        arb_mons(count).prop_map(Action::Kill),
-        arb_mons(count).prop_map(Action::Restart),
-        arb_mons(count).prop_map(Action::Pause),
-        arb_mons(count).prop_map(Action::Resume),
-        arb_mons(count).prop_map(Action::Wipe),
-        arb_mons(count).prop_map(Action::Terminate),
-        arb_mons(count).prop_map(Action::KillHost),
-        arb_mon(count).prop_map(Action::Add),
-        arb_mon(count).prop_map(Action::Remove),
+        arb_mons(mon_count).prop_map(Action::Boot),
+        arb_mons(mon_count).prop_map(Action::Kill),
+        arb_mons(mon_count).prop_map(Action::Restart),
+        arb_mons(mon_count).prop_map(Action::Pause),
+        arb_mons(mon_count).prop_map(Action::Resume),
+        arb_mons(mon_count).prop_map(Action::Wipe),
+        arb_mons(mon_count).prop_map(Action::Terminate),
+        arb_mons(mon_count).prop_map(Action::KillHost),
+        arb_mon(mon_count).prop_map(Action::Add),
+        arb_mon(mon_count).prop_map(Action::Remove),
         select(crate::scenario::Strategy::ALL.as_slice()).prop_map(Action::SetStrategy),
-        arb_mon(count).prop_map(Action::Disallow),
-        arb_mon(count).prop_map(Action::Allow),
-        arb_mon(count).prop_map(Action::SetTiebreaker),
-        (arb_mon(count), select(vec!["dc1", "by", "a"]))
+        arb_mon(mon_count).prop_map(Action::Disallow),
+        arb_mon(mon_count).prop_map(Action::Allow),
+        arb_mon(mon_count).prop_map(Action::SetTiebreaker),
+        (arb_mon(mon_count), select(vec!["dc1", "by", "a"]))
             .prop_map(|(mon, location)| Action::SetLocation { mon, location: location.to_owned() }),
         Just(Action::DisableStretch),
-        (1..=limits::COMMITS_MAX as u32, proptest::option::of(arb_mon(count)))
+        (1..=limits::COMMITS_MAX as u32, proptest::option::of(arb_mon(mon_count)))
             .prop_map(|(count, mon)| Action::Commit { count, mon }),
-        arb_mon(count).prop_map(Action::QuorumExit),
-        arb_mon(count).prop_map(Action::QuorumEnter),
+        arb_mon(mon_count).prop_map(Action::QuorumExit),
+        arb_mon(mon_count).prop_map(Action::QuorumEnter),
         Just(Action::Heal(None)),
         arb_latency().prop_map(|range| Action::Latency { link: None, range }),
-        arb_share().prop_map(|share| Action::Loss { link: None, share }),
+        arb_probability().prop_map(|share| Action::Loss { link: None, share }),
     ];
-    if count < 2 {
-        return without_link.boxed();
+    if mon_count < 2 {
+        return actions_without_link.boxed();
     }
-    let groups =
-        (arb_mons(count), any::<Index>(), arb_cut_mode()).prop_filter_map("two groups", |(ids, split_index, how)| {
+    let partition = (arb_mons(mon_count), any::<Index>(), arb_cut_mode()).prop_filter_map(
+        "two groups",
+        |(ids, split_index, how)| {
             let split_index = 1 + split_index.index(ids.len().max(2) - 1);
             (split_index < ids.len()).then(|| Action::Partition {
                 groups: vec![ids[..split_index].to_vec(), ids[split_index..].to_vec()],
                 how,
             })
-        });
-    let link = (arb_mon_pair(count), any::<bool>(), arb_cut_mode());
+        },
+    );
+    let cut_arguments = (arb_mon_pair(mon_count), any::<bool>(), arb_cut_mode());
     prop_oneof![
-        without_link,
-        arb_message_action(count),
-        (arb_mon(count), prop_oneof![Just(0), -999..999, -4_000_000..4_000_000])
+        actions_without_link,
+        arb_message_action(mon_count),
+        (arb_mon(mon_count), prop_oneof![Just(0), -999..999, -4_000_000..4_000_000])
             .prop_map(|(mon, ms)| Action::Clock { mon, offset: ClockOffset::from_ms(ms) }),
-        (arb_mon_pair(count), arb_share()).prop_map(|(link, share)| Action::Loss { link: Some(link), share }),
-        link.prop_map(|((from, to), both, how)| Action::Cut { from, to, both, how }),
-        (arb_mon_pair(count), any::<bool>(), subsequence(Kind::ALL.to_vec(), 1..4))
+        (arb_mon_pair(mon_count), arb_probability()).prop_map(|(link, share)| Action::Loss { link: Some(link), share }),
+        cut_arguments.prop_map(|((from, to), both, how)| Action::Cut { from, to, both, how }),
+        (arb_mon_pair(mon_count), any::<bool>(), subsequence(Kind::ALL.to_vec(), 1..4))
             .prop_map(|((from, to), both, kinds)| Action::Filter { from, to, both, kinds }),
-        (arb_mon_pair(count), any::<bool>()).prop_map(|((from, to), both)| Action::Heal(Some(HealLink {
+        (arb_mon_pair(mon_count), any::<bool>()).prop_map(|((from, to), both)| Action::Heal(Some(HealLink {
             from,
             to,
             both
         }))),
-        (arb_mon_pair(count), arb_latency()).prop_map(|(link, range)| Action::Latency { link: Some(link), range }),
-        groups,
+        (arb_mon_pair(mon_count), arb_latency()).prop_map(|(link, range)| Action::Latency { link: Some(link), range }),
+        partition,
     ]
     .boxed()
 }
 
-fn arb_repetition(count: usize) -> impl Strategy<Value = Every> {
-    let follow_up = (arb_span(limits::TIME_MAX), action(count)).prop_map(|(after, action)| Then { after, action });
-    let rounds = (arb_micros(1_000_000_000), 0..50_u64, arb_span(limits::TIME_MAX / 2));
-    (rounds, action(count), vec(follow_up, 0..3)).prop_map(|((period, rounds, from), action, then)| {
+fn arb_repetition(mon_count: usize) -> impl Strategy<Value = Every> {
+    let follow_up =
+        (arb_span(limits::TIME_MAX), arb_action(mon_count)).prop_map(|(after, action)| Then { after, action });
+    let schedule = (arb_micros(1_000_000_000), 0..50_u64, arb_span(limits::TIME_MAX / 2));
+    (schedule, arb_action(mon_count), vec(follow_up, 0..3)).prop_map(|((period, round_count, from), action, then)| {
         let period = Span(period.max(limits::PERIOD_MIN));
         let from = Time(from.0);
-        Every { period, from, to: Time((from.0 + period.0 * rounds).min(limits::TIME_MAX)), action, then }
+        Every { period, from, to: Time((from.0 + period.0 * round_count).min(limits::TIME_MAX)), action, then }
     })
 }
 
@@ -265,7 +270,7 @@ fn arb_time_range() -> impl Strategy<Value = (Time, Time)> {
 }
 
 /// Generates conditions in the order of the grammar's condition table, because the parser returns them in that order.
-fn arb_conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
+fn arb_conditions(mon_count: usize) -> impl Strategy<Value = Vec<Condition>> {
     fn up_to<T: std::fmt::Debug + 'static>(
         max_count: usize,
         values: impl Strategy<Value = T> + 'static,
@@ -274,17 +279,17 @@ fn arb_conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
         vec(values.prop_map(condition), 0..=max_count).boxed()
     }
     use proptest::option::of;
-    let ranks = arb_mons(count).prop_map(|ids| ids.into_iter().map(|id| Rank(id.0)).collect());
+    let ranks = arb_mons(mon_count).prop_map(|ids| ids.into_iter().map(|id| Rank(id.0)).collect());
     let violation = select(vec![None, Some("SAFE-3"), Some("SAFE-6a"), Some("SAFE-11")]);
     let message_limits = (select(&Kind::ALL[..]), 0..100_u32, arb_time_range());
     let epochs = || 0..=limits::EPOCH_MAX as u32;
-    let lists = vec![
-        up_to(1, of(arb_mon(count)), Condition::Leader),
+    let lists_by_kind = vec![
+        up_to(1, of(arb_mon(mon_count)), Condition::Leader),
         up_to(1, ranks, Condition::Quorum),
-        up_to(2, (arb_mon(count), select(&StateName::ALL[..])), |(id, state)| Condition::State(id, state)),
+        up_to(2, (arb_mon(mon_count), select(&StateName::ALL[..])), |(id, state)| Condition::State(id, state)),
         up_to(1, 0..1_000_u32, Condition::Epoch),
         up_to(1, 0..1_000_u32, Condition::Victories),
-        up_to(2, (select(BRANCHES), of(arb_mon(count))), |(branch, id)| Condition::BranchTaken(branch, id)),
+        up_to(2, (select(BRANCHES), of(arb_mon(mon_count))), |(branch, id)| Condition::BranchTaken(branch, id)),
         up_to(1, Just(()), |()| Condition::TwoLeaders),
         up_to(1, 0..31_u32, Condition::Leaders),
         up_to(1, arb_span(limits::TIME_MAX), Condition::Outage),
@@ -298,19 +303,19 @@ fn arb_conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
             to,
         }),
         up_to(2, violation, |id| Condition::Violation(id.map(str::to_owned))),
-        up_to(1, (arb_mon(count), epochs()), |(id, epoch)| Condition::MonmapEpoch(id, epoch)),
-        up_to(1, (arb_mon(count), 0..=limits::VERSION_MAX), |(id, v)| Condition::LastCommitted(id, v)),
-        up_to(2, (arb_mon(count), select(&LeaseState::ALL[..])), |(id, state)| Condition::Lease(id, state)),
-        up_to(2, of(arb_mon(count)), Condition::ClockWarning),
+        up_to(1, (arb_mon(mon_count), epochs()), |(id, epoch)| Condition::MonmapEpoch(id, epoch)),
+        up_to(1, (arb_mon(mon_count), 0..=limits::VERSION_MAX), |(id, version)| Condition::LastCommitted(id, version)),
+        up_to(2, (arb_mon(mon_count), select(&LeaseState::ALL[..])), |(id, state)| Condition::Lease(id, state)),
+        up_to(2, of(arb_mon(mon_count)), Condition::ClockWarning),
         up_to(1, Just(()), |()| Condition::AllUp),
         up_to(1, Just(()), |()| Condition::LeftOut),
         up_to(2, (0..100_u32, arb_time_range()), |(count, (from, to))| Condition::ElectionsAtLeast { count, from, to }),
     ];
-    lists.prop_map(|lists| lists.concat()).prop_filter("something is expected", |lists| !lists.is_empty())
+    lists_by_kind.prop_map(|lists| lists.concat()).prop_filter("something is expected", |lists| !lists.is_empty())
 }
 
-fn arb_expectation(count: usize) -> impl Strategy<Value = Expect> {
-    (arb_time(), any::<bool>(), any::<bool>(), arb_conditions(count)).prop_map(
+fn arb_expectation(mon_count: usize) -> impl Strategy<Value = Expect> {
+    (arb_time(), any::<bool>(), any::<bool>(), arb_conditions(mon_count)).prop_map(
         |(at, is_deadline, never, conditions)| Expect {
             when: if is_deadline { When::By(at) } else { When::At(at) },
             never,
@@ -319,12 +324,12 @@ fn arb_expectation(count: usize) -> impl Strategy<Value = Expect> {
     )
 }
 
-fn arb_options(count: usize) -> impl Strategy<Value = Options> {
+fn arb_options(mon_count: usize) -> impl Strategy<Value = Options> {
     vec((select(OPTIONS), any::<u64>()), 0..3).prop_map(move |changes| {
         let mut options = Options::default();
         for (option, value) in changes {
             let (min, max) = match option.unit {
-                Unit::Names => (0, (1 << count) - 1),
+                Unit::Names => (0, (1 << mon_count) - 1),
                 unit => limits::option_scale_and_range(unit).1,
             };
             option.set(&mut options, min + value % (max - min + 1));
@@ -333,34 +338,35 @@ fn arb_options(count: usize) -> impl Strategy<Value = Options> {
     })
 }
 
-fn arb_origin(count: usize) -> impl Strategy<Value = Origin> {
-    let leadership =
-        prop_oneof![Just(Led::Unsaid), Just(Led::Unnamed), Just(Led::Nobody), arb_mon(count).prop_map(Led::Mon)];
-    let imported_origin = (select(keywords::IMPORT_COMMANDS), arb_mons(count), any::<bool>(), leadership);
+fn arb_origin(mon_count: usize) -> impl Strategy<Value = Origin> {
+    let reported_leader =
+        prop_oneof![Just(Led::Unsaid), Just(Led::Unnamed), Just(Led::Nobody), arb_mon(mon_count).prop_map(Led::Mon)];
+    let imported_origin = (select(keywords::IMPORT_COMMANDS), arb_mons(mon_count), any::<bool>(), reported_leader);
     prop_oneof![
         4 => Just(Origin::Written),
-        1 => imported_origin.prop_map(|(command, down, has_down, leadership)| Origin::Ceph {
+        1 => imported_origin.prop_map(|(command, down, has_down, reported_leader)| Origin::Ceph {
             command,
             down: if has_down { down } else { Vec::new() },
-            led: leadership,
+            led: reported_leader,
         }),
     ]
 }
 
 pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
     arb_monitors().prop_flat_map(|monitors| {
-        let count = monitors.len();
-        let order = prop_oneof![Just(RankOrder::ByAddress), Just(RankOrder::AsListed)];
-        let by = prop_oneof![Just(By::Author), Just(By::User)];
-        let scripted = (arb_time(), action(count), by).prop_map(|(at, action, by)| Scripted { at, action, by });
+        let mon_count = monitors.len();
+        let rank_order = prop_oneof![Just(RankOrder::ByAddress), Just(RankOrder::AsListed)];
+        let actor = prop_oneof![Just(By::Author), Just(By::User)];
+        let scripted =
+            (arb_time(), arb_action(mon_count), actor).prop_map(|(at, action, by)| Scripted { at, action, by });
         let note = (arb_time(), arb_text()).prop_map(|(at, text)| Note { at, text });
         let answer = (arb_text(), any::<bool>(), proptest::option::of(arb_text()));
         let answer = answer.prop_map(|(text, right, because)| Answer { text, right, because });
         let ask = (arb_time(), arb_text(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
             // Clear the explanations of duplicate answers: a `because` line always attaches to the first match.
             for index in 1..answers.len() {
-                let (before, rest) = answers.split_at_mut(index);
-                if before.iter().any(|other| other.text == rest[0].text) {
+                let (earlier_answers, rest) = answers.split_at_mut(index);
+                if earlier_answers.iter().any(|other| other.text == rest[0].text) {
                     rest[0].because = None;
                 }
             }
@@ -369,26 +375,27 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
         let loops = arb_time_range().prop_map(|(from, to)| Loop { from, to });
         let cluster = (
             arb_text(),
-            order,
+            rank_order,
             prop_oneof![Just(0), 1..=limits::EPOCH_MAX as u32],
             proptest::option::of("[0-9a-f-]{36}"),
             select(crate::scenario::Strategy::ALL.as_slice()),
-            prop_oneof![Just(Vec::new()), arb_mons(count)],
+            prop_oneof![Just(Vec::new()), arb_mons(mon_count)],
             (
-                proptest::option::of(arb_mon(count)),
-                prop_oneof![Just(Vec::new()), arb_mons(count)],
+                proptest::option::of(arb_mon(mon_count)),
+                prop_oneof![Just(Vec::new()), arb_mons(mon_count)],
                 proptest::option::of(arb_release()),
                 prop::bool::weighted(0.3),
             ),
         );
         let engine = proptest::option::of(1..u32::MAX);
         let overlays = subsequence(Overlay::ALL.to_vec(), 0..=Overlay::ALL.len());
-        let run_settings = (any::<u64>(), arb_network(), arb_options(count), arb_origin(count), engine, overlays);
-        let script = (vec(scripted, 0..6), vec(arb_repetition(count), 0..3));
-        let story = (vec(note, 0..4), vec(arb_expectation(count), 0..4), vec(ask, 0..3), vec(loops, 0..3));
+        let run_settings =
+            (any::<u64>(), arb_network(), arb_options(mon_count), arb_origin(mon_count), engine, overlays);
+        let script = (vec(scripted, 0..6), vec(arb_repetition(mon_count), 0..3));
+        let story = (vec(note, 0..4), vec(arb_expectation(mon_count), 0..4), vec(ask, 0..3), vec(loops, 0..3));
         (Just(monitors), cluster, run_settings, script, story).prop_map(
             |(monitors, cluster, run_settings, script, story)| {
-                let mut generated = Scenario {
+                let mut scenario = Scenario {
                     title: cluster.0,
                     monitors,
                     rank_order: cluster.1,
@@ -417,26 +424,26 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                     engine: run_settings.4,
                 };
                 if cluster.6.3 {
-                    downgrade_to_luminous(&mut generated);
+                    downgrade_to_luminous(&mut scenario);
                 }
-                if !generated.network.session.may_lose() {
-                    let script = generated.script.iter_mut().map(|scripted| &mut scripted.action);
-                    let every = generated.every.iter_mut().flat_map(|every| {
+                if !scenario.network.session.may_lose() {
+                    let script_actions = scenario.script.iter_mut().map(|scripted| &mut scripted.action);
+                    let repeated_actions = scenario.every.iter_mut().flat_map(|every| {
                         std::iter::once(&mut every.action).chain(every.then.iter_mut().map(|then| &mut then.action))
                     });
-                    script.chain(every).for_each(clear_loss);
+                    script_actions.chain(repeated_actions).for_each(clear_loss);
                 }
                 // Add a `boot` action for each monitor outside the initial monmap, because the parser creates such a
                 // monitor only if the document refers to it.
-                let boots = generated.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(index, _)| {
+                let boots = scenario.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(index, _)| {
                     Scripted { at: Time::ZERO, action: Action::Boot(vec![MonId(index as u8)]), by: By::Author }
                 });
-                generated.script.splice(0..0, boots.collect::<Vec<_>>());
-                generated.script.sort_by_key(|scripted| scripted.at);
-                generated.notes.sort_by_key(|note| note.at);
-                generated.expects.sort_by_key(|expect| expect.when.time());
-                generated.asks.sort_by_key(|ask| ask.at);
-                generated
+                scenario.script.splice(0..0, boots.collect::<Vec<_>>());
+                scenario.script.sort_by_key(|scripted| scripted.at);
+                scenario.notes.sort_by_key(|note| note.at);
+                scenario.expects.sort_by_key(|expect| expect.when.time());
+                scenario.asks.sort_by_key(|ask| ask.at);
+                scenario
             },
         )
     })

@@ -5,14 +5,14 @@ use super::grammar::{actions, conditions};
 /// Returns a usage line for each action, such as `kill MON [how HOW]`.
 pub fn action_usages() -> Vec<String> {
     let mut usages: Vec<String> =
-        actions::forms().map(|(name, form)| format_usage(&actions::text_name(name), form)).collect();
+        actions::templates().map(|(name, template)| format_usage(&actions::text_name(name), template)).collect();
     usages.dedup();
     usages
 }
 
 /// Returns a usage line for each condition, such as `state MON STATE`.
 pub fn condition_usages() -> Vec<String> {
-    conditions::forms().map(|(name, form)| format_usage(name, form)).collect()
+    conditions::templates().map(|(name, template)| format_usage(name, template)).collect()
 }
 
 fn format_usage(name: &str, template: &str) -> String {

@@ -50,8 +50,8 @@ impl Entry {
     }
 
     pub fn title(&self) -> &'static str {
-        let line = self.text.lines().next().unwrap_or(self.slug);
-        line.strip_prefix("title ").unwrap_or(line)
+        let first_line = self.text.lines().next().unwrap_or(self.slug);
+        first_line.strip_prefix("title ").unwrap_or(first_line)
     }
 
     pub fn scenario(&self) -> Scenario {

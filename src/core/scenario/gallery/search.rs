@@ -114,23 +114,23 @@ mod tests {
     }
 
     #[track_caller]
-    fn assert_finds(queries: &[&str], expected: &[&str]) {
+    fn assert_finds(queries: &[&str], expected_slugs: &[&str]) {
         for query in queries {
             for &lang in Lang::ALL {
-                assert_eq!(search(query, lang), expected, "`{query}` in {lang:?}");
+                assert_eq!(search(query, lang), expected_slugs, "`{query}` in {lang:?}");
             }
         }
     }
 
     #[test]
-    fn topics_name_existing_scenarios() {
+    fn search_topics_refer_to_existing_scenarios() {
         for slug in SEARCH_TOPICS.iter().flat_map(|(_, slugs)| *slugs) {
             assert!(find(slug).is_some(), "{slug}");
         }
     }
 
     #[test]
-    fn operators_terms_find_the_same_stories_in_every_language() {
+    fn search_terms_find_the_same_scenarios_in_every_language() {
         assert_finds(
             &["partition", "Network Partitions", "分区", "网络分区"],
             &["even-split", "minority-cut-off", "leader-cut-off", "two-sites", "timer-while-probing"],
@@ -172,17 +172,20 @@ mod tests {
 
     #[test]
     fn netsplit_finds_full_and_partial_partitions() {
-        let found = search("netsplit", Lang::En);
-        assert!(["even-split", "broken-link", "two-sites"].iter().all(|slug| found.contains(slug)), "{found:?}");
-        assert!(!found.contains(&"leader-dies"));
+        let found_slugs = search("netsplit", Lang::En);
+        assert!(
+            ["even-split", "broken-link", "two-sites"].iter().all(|slug| found_slugs.contains(slug)),
+            "{found_slugs:?}"
+        );
+        assert!(!found_slugs.contains(&"leader-dies"));
     }
 
     #[test]
-    fn a_word_matches_only_from_its_start() {
+    fn a_query_matches_only_word_prefixes() {
         for &lang in Lang::ALL {
-            let found = search("lease", lang);
-            assert!(found.contains(&"leader-dies") && found.contains(&"paused-leader"), "{found:?}");
-            assert!(!found.contains(&"too-old"), "its notes only mention a release");
+            let found_slugs = search("lease", lang);
+            assert!(found_slugs.contains(&"leader-dies") && found_slugs.contains(&"paused-leader"), "{found_slugs:?}");
+            assert!(!found_slugs.contains(&"too-old"), "its notes only mention a release");
         }
     }
 

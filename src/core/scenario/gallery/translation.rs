@@ -54,5 +54,8 @@ const DISPLAYED_TITLES: &[(&str, &str)] = &[
 ];
 
 pub(crate) fn display_title(title: &str) -> &str {
-    DISPLAYED_TITLES.iter().find(|(released, _)| *released == title).map_or(title, |&(_, displayed)| displayed)
+    DISPLAYED_TITLES
+        .iter()
+        .find(|(source_title, _)| *source_title == title)
+        .map_or(title, |&(_, displayed_title)| displayed_title)
 }

@@ -70,9 +70,9 @@ mod tests {
         };
         let render = |host| snippet(host, "", "", &options);
         let html = render(Host::Html);
-        let element = "<mon-scope t=\"12000\">\nmonitors 3\n\
+        let expected_element = "<mon-scope t=\"12000\">\nmonitors 3\n\
                       note 1s &quot;&lt;/mon-scope> &amp; ``` &lt;b>&quot;\n</mon-scope>\n";
-        assert!(html.ends_with(element), "{html}");
+        assert!(html.ends_with(expected_element), "{html}");
         let expected_sphinx = ".. monscope::\n   :t: 12000\n\n   monitors 3\n   note 1s \"</mon-scope> & ``` <b>\"\n";
         assert_eq!(render(Host::Sphinx), expected_sphinx);
         assert_eq!(

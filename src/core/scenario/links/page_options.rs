@@ -64,7 +64,7 @@ pub enum Named {
 
 impl Named {
     pub fn find(&self, scenario: &Scenario) -> Result<MonId, DocError> {
-        let (id, label) = match self {
+        let (id, reference_text) = match self {
             Self::Rank(rank) => (scenario.by_rank().get(usize::from(*rank)).copied(), rank.to_string()),
             Self::Name(name) => {
                 let index = scenario.monitors.iter().position(|mon| mon.name == *name);
@@ -72,7 +72,7 @@ impl Named {
             }
         };
         let names: Vec<&str> = scenario.monitors.iter().map(|mon| mon.name.as_str()).collect();
-        id.ok_or_else(|| unknown_value_error("mon", Phrase::DocMonHere, &label, &names))
+        id.ok_or_else(|| unknown_value_error("mon", Phrase::DocMonHere, &reference_text, &names))
     }
 }
 
@@ -107,8 +107,8 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     let mut errors = Vec::new();
     let query = query.strip_prefix('?').unwrap_or(query);
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
-    for (part, in_fragment) in [(query, false), (fragment, true)] {
-        for pair in part.split('&').filter(|pair| !pair.is_empty()) {
+    for (url_part, in_fragment) in [(query, false), (fragment, true)] {
+        for pair in url_part.split('&').filter(|pair| !pair.is_empty()) {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
             let result = if name == "s" {
                 options.set_document(value, !in_fragment)
@@ -135,13 +135,13 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
 impl PageOptions {
     /// Sets the document from a link. If the link is corrupt, keeps the lines before the damage and returns an error.
     fn set_document(&mut self, value: &str, plus_is_space: bool) -> Result<(), DocError> {
-        let decoded = if is_compressed(value) {
+        let decode_result = if is_compressed(value) {
             share_link::decompress(value)
         } else {
             percent_decode(value, plus_is_space).map_err(share_link::keep_complete_lines)
         };
-        let is_corrupt = decoded.is_err();
-        let text = decoded.unwrap_or_else(|partial_text| partial_text);
+        let is_corrupt = decode_result.is_err();
+        let text = decode_result.unwrap_or_else(|partial_text| partial_text);
         let message = if text.is_empty() { Phrase::LinkNothingRead } else { Phrase::LinkPartRead };
         self.text = (!text.is_empty()).then_some(text);
         if is_corrupt { Err(option_error("s", message)) } else { Ok(()) }
@@ -156,7 +156,7 @@ impl PageOptions {
     /// Sets one option by its URL parameter or attribute name.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), DocError> {
         match name {
-            "scenario" => self.scenario = Some(find_built_in(value)?),
+            "scenario" => self.scenario = Some(find_built_in_slug(value)?),
             "s" => self.text = Some(value.to_owned()),
             // Accept `src` without storing it, because the page's JavaScript fetches that URL itself.
             "src" => {}
@@ -193,25 +193,25 @@ impl PageOptions {
     fn set_visible_panels(&mut self, value: &str) -> Result<(), DocError> {
         // Exclude the editor, the last entry of `PANELS`, because it is available only in the full page.
         let selectable_panels = &PANELS[..PANELS.len() - 1];
-        let mut selected = [false; PANELS.len()];
+        let mut is_selected_by_index = [false; PANELS.len()];
         let mut result = Ok(());
-        for word in value.split(',').map(str::trim).filter(|word| !word.is_empty()) {
-            if let Some(index) = selectable_panels.iter().position(|(name, _)| *name == word) {
-                selected[index] = true;
+        for panel_name in value.split(',').map(str::trim).filter(|panel_name| !panel_name.is_empty()) {
+            if let Some(index) = selectable_panels.iter().position(|(name, _)| *name == panel_name) {
+                is_selected_by_index[index] = true;
             } else if result.is_ok() {
-                let known: Vec<&str> = selectable_panels.iter().map(|(name, _)| *name).collect();
-                result = Err(unknown_value_error("show", Phrase::LinkPart, word, &known));
+                let valid_names: Vec<&str> = selectable_panels.iter().map(|(name, _)| *name).collect();
+                result = Err(unknown_value_error("show", Phrase::LinkPart, panel_name, &valid_names));
             }
         }
-        if selected.contains(&true) {
-            let panels = PANELS.iter().zip(selected).filter(|(_, selected)| *selected);
+        if is_selected_by_index.contains(&true) {
+            let panels = PANELS.iter().zip(is_selected_by_index).filter(|(_, is_selected)| *is_selected);
             self.show = Some(panels.map(|((_, panel), _)| *panel).collect());
         }
         result
     }
 }
 
-fn find_built_in(slug: &str) -> Result<&'static str, DocError> {
+fn find_built_in_slug(slug: &str) -> Result<&'static str, DocError> {
     match gallery::find(slug) {
         Some(entry) => Ok(entry.slug),
         None => {
@@ -235,13 +235,19 @@ fn parse_count(name: &str, value: &str) -> Result<u32, DocError> {
 }
 
 /// Parses a number, multiplies it by `scale`, and checks that the result is in the inclusive range.
-fn parse_number(name: &str, value: &str, scale: u32, (min, max): (u64, u64), label: Phrase) -> Result<u64, DocError> {
+fn parse_number(
+    name: &str,
+    value: &str,
+    scale: u32,
+    (min, max): (u64, u64),
+    expected: Phrase,
+) -> Result<u64, DocError> {
     let number = Number::parse(value).and_then(|number| number.scaled(scale));
-    number.filter(|number| (min..=max).contains(number)).ok_or_else(|| invalid_value_error(name, value, label))
+    number.filter(|number| (min..=max).contains(number)).ok_or_else(|| invalid_value_error(name, value, expected))
 }
 
-pub(crate) fn parse_choice(name: &str, kind: Phrase, value: &str, known: &[&str]) -> Result<usize, DocError> {
-    known.iter().position(|choice| *choice == value).ok_or_else(|| unknown_value_error(name, kind, value, known))
+pub(crate) fn parse_choice(name: &str, kind: Phrase, value: &str, choices: &[&str]) -> Result<usize, DocError> {
+    choices.iter().position(|choice| *choice == value).ok_or_else(|| unknown_value_error(name, kind, value, choices))
 }
 
 /// Parses a boolean option. A flag without a value is on; `0` and `false` turn it off.
@@ -258,12 +264,12 @@ fn option_error(name: &str, message: Phrase) -> DocError {
     with_option_name(name, DocError::new(Place::NOWHERE, message))
 }
 
-fn invalid_value_error(name: &str, value: &str, label: Phrase) -> DocError {
-    with_option_name(name, DocError::expected(Place::NOWHERE, quoted(value), label))
+fn invalid_value_error(name: &str, value: &str, expected: Phrase) -> DocError {
+    with_option_name(name, DocError::expected(Place::NOWHERE, quoted(value), expected))
 }
 
-fn unknown_value_error(name: &str, kind: Phrase, value: &str, known: &[&str]) -> DocError {
-    with_option_name(name, DocError::unknown(Place::NOWHERE, kind, value, known))
+fn unknown_value_error(name: &str, kind: Phrase, value: &str, choices: &[&str]) -> DocError {
+    with_option_name(name, DocError::unknown(Place::NOWHERE, kind, value, choices))
 }
 
 fn with_option_name(name: &str, error: DocError) -> DocError {
@@ -302,8 +308,8 @@ mod tests {
     use super::*;
 
     fn error_messages(query: &str, fragment: &str) -> Vec<String> {
-        let (_, problems) = read_url(query, fragment);
-        problems.iter().map(ToString::to_string).collect()
+        let (_, errors) = read_url(query, fragment);
+        errors.iter().map(ToString::to_string).collect()
     }
 
     #[test]
@@ -311,8 +317,8 @@ mod tests {
         let query = "?scenario=leader-dies&seed=7&t=12000.5&events=3&autoplay&speed=0.05\
                      &show=log,stage,+why&panel=log&mon=2&event=417&theme=dark&lang=en&embed=1\
                      &notes=wait&present";
-        let (options, problems) = read_url(query, "");
-        assert_eq!(problems, []);
+        let (options, errors) = read_url(query, "");
+        assert_eq!(errors, []);
         assert_eq!(
             options,
             PageOptions {
@@ -339,30 +345,31 @@ mod tests {
     #[test]
     fn parses_scenario_from_fragment() {
         let fragment = "#s=title%20a%20%2B%20b%0Amonitors%203%0Anote%201s%20%22%E4%B8%80%26%22&seed=9";
-        let (options, problems) = read_url("?theme=light", fragment);
-        assert_eq!(problems, []);
+        let (options, errors) = read_url("?theme=light", fragment);
+        assert_eq!(errors, []);
         let text = "title a + b\nmonitors 3\nnote 1s \"一&\"";
         assert_eq!(options.text.as_deref(), Some(text));
         assert_eq!((options.seed, options.theme), (Some(9), Theme::Light));
-        let (combined_options, problems) = read_url("?scenario=cold-start", fragment);
+        let (combined_options, errors) = read_url("?scenario=cold-start", fragment);
         assert_eq!((combined_options.scenario, combined_options.text.is_some()), (None, true));
-        assert_eq!(problems.len(), 1);
+        assert_eq!(errors.len(), 1);
     }
 
     #[test]
-    fn a_monitor_is_named_by_its_rank_or_its_name() {
+    fn mon_option_accepts_a_rank_or_a_name() {
         let scenario = crate::scenario::read("monitors c b a\nranks as_listed").expect("a scenario");
         let resolve = |query| {
-            let (options, problems) = read_url(query, "");
-            assert_eq!(problems, [], "{query}");
+            let (options, errors) = read_url(query, "");
+            assert_eq!(errors, [], "{query}");
             options.mon.expect("it is named").find(&scenario).map_err(|error| error.to_string())
         };
         for query in ["?mon=1", "?mon=b", "?mon=mon.b"] {
             assert_eq!(resolve(query), Ok(MonId(1)), "{query}");
         }
-        let unknown = |word| format!("mon: `{word}` is not a monitor in this cluster; expected one of: c, b, a");
-        assert_eq!(resolve("?mon=3"), Err(unknown("3")));
-        assert_eq!(resolve("?mon=mon.x"), Err(unknown("x")));
+        let unknown_mon_message =
+            |word| format!("mon: `{word}` is not a monitor in this cluster; expected one of: c, b, a");
+        assert_eq!(resolve("?mon=3"), Err(unknown_mon_message("3")));
+        assert_eq!(resolve("?mon=mon.x"), Err(unknown_mon_message("x")));
         assert_eq!(
             error_messages("?mon=-1&mon=a%20b", ""),
             ["-1", "a b"].map(|value| { format!("mon: expected a monitor's name or initial rank, found `{value}`") })
@@ -382,8 +389,8 @@ mod tests {
             (String::new(), ["#s=", percent_encoded].concat()),
             (String::new(), ["#s=", compressed].concat()),
         ] {
-            let (options, problems) = read_url(&query, &fragment);
-            assert_eq!(problems, [], "{query}{fragment}");
+            let (options, errors) = read_url(&query, &fragment);
+            assert_eq!(errors, [], "{query}{fragment}");
             assert_eq!(options.text.as_deref(), Some(json), "{query}{fragment}");
             assert_eq!(crate::scenario::read(json).expect("a scenario").title, "a + b");
         }
@@ -412,11 +419,8 @@ mod tests {
         assert_eq!(options.show, Some(vec![Panel::Stage]));
         assert_eq!(options.autoplay, Some(false));
         for (query, fragment) in [("?seed=%E4%B8", ""), ("?seed=%4", ""), ("", "t=%zz")] {
-            let problems = error_messages(query, fragment);
-            assert!(
-                problems[0].ends_with("this part of the URL is corrupt; copy the complete URL again"),
-                "{problems:?}"
-            );
+            let errors = error_messages(query, fragment);
+            assert!(errors[0].ends_with("this part of the URL is corrupt; copy the complete URL again"), "{errors:?}");
         }
     }
 }

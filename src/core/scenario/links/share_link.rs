@@ -11,7 +11,7 @@ use crate::scenario::syntax::{DocError, Number, Place};
 use crate::text::Phrase;
 
 /// The maximum number of invalid lines to report for a link.
-const MAX_REPORTED_LINES: usize = 3;
+const MAX_REPORTED_ERRORS: usize = 3;
 
 const BASE64URL_ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
@@ -19,25 +19,26 @@ impl PageOptions {
     /// Returns the options as name-value pairs for a URL or for attributes, without the document and the language. An
     /// enabled flag has an empty value.
     pub fn told(&self) -> Vec<(&'static str, String)> {
-        let number = |number: Option<u32>| number.map(|number| number.to_string());
-        let panel = |panel: Panel| PANELS.iter().find(|(_, other)| *other == panel).map_or("", |(name, _)| *name);
-        let show = self.show.as_ref().map(|show| show.iter().map(|item| panel(*item)).collect::<Vec<_>>().join(","));
-        let format_notes = |waits: bool| String::from(if waits { "wait" } else { "run" });
+        let format_number = |number: Option<u32>| number.map(|number| number.to_string());
+        let panel_name = |panel: Panel| PANELS.iter().find(|(_, other)| *other == panel).map_or("", |(name, _)| *name);
+        let show =
+            self.show.as_ref().map(|show| show.iter().map(|item| panel_name(*item)).collect::<Vec<_>>().join(","));
+        let format_notes_mode = |waits_at_notes: bool| String::from(if waits_at_notes { "wait" } else { "run" });
         let format_flag = |is_on: bool| String::from(if is_on { "" } else { "0" });
         let pairs = [
             ("scenario", self.scenario.map(str::to_owned)),
             ("seed", self.seed.map(|seed| seed.to_string())),
             ("t", self.at.map(|at| Number::thousandths(at.0).to_string())),
-            ("events", number(self.events)),
+            ("events", format_number(self.events)),
             ("autoplay", self.autoplay.map(format_flag)),
             ("speed", self.speed_milli.map(|speed| Number::thousandths(speed.into()).to_string())),
             ("show", show),
-            ("panel", self.panel.map(|item| panel(item).to_owned())),
+            ("panel", self.panel.map(|item| panel_name(item).to_owned())),
             ("mon", self.mon.as_ref().map(format_monitor)),
-            ("event", number(self.event)),
+            ("event", format_number(self.event)),
             ("theme", (self.theme != Theme::Auto).then(|| self.theme.name().to_owned())),
             ("embed", self.embed.then(String::new)),
-            ("notes", self.waits_at_notes.map(format_notes)),
+            ("notes", self.waits_at_notes.map(format_notes_mode)),
             ("present", self.presents.then(String::new)),
         ];
         pairs.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
@@ -47,18 +48,18 @@ impl PageOptions {
     /// comes last, so that truncating the link does not lose the other options.
     pub fn to_fragment(&self, compressed: Option<&[u8]>) -> String {
         let mut fragment = String::new();
-        let mut push = |name: &str, value: &str| {
+        let mut push_parameter = |name: &str, value: &str| {
             let separator = if fragment.is_empty() { "" } else { "&" };
-            let equals = if value.is_empty() { "" } else { "=" };
-            fragment.extend([separator, name, equals, value]);
+            let equals_sign = if value.is_empty() { "" } else { "=" };
+            fragment.extend([separator, name, equals_sign, value]);
         };
         for (name, value) in self.told() {
-            push(name, &value);
+            push_parameter(name, &value);
         }
         if let Some(text) = &self.text {
             let percent_encoded = percent_encode(text);
             let compressed = compressed.map(encode_base64url);
-            push(
+            push_parameter(
                 "s",
                 &compressed.filter(|compressed| compressed.len() < percent_encoded.len()).unwrap_or(percent_encoded),
             );
@@ -84,7 +85,7 @@ fn percent_encode(text: &str) -> String {
         if byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_') {
             encoded.push(byte.into());
         } else {
-            let hex_digit = |value: u8| char::from(b"0123456789ABCDEF"[usize::from(value)]);
+            let hex_digit = |nibble: u8| char::from(b"0123456789ABCDEF"[usize::from(nibble)]);
             encoded.extend(['%', hex_digit(byte >> 4), hex_digit(byte & 15)]);
         }
     }
@@ -107,10 +108,10 @@ fn encode_base64url(bytes: &[u8]) -> String {
 fn decode_base64url(encoded: &str) -> Vec<u8> {
     let (mut bytes, mut bits, mut bit_count) = (Vec::new(), 0_u32, 0);
     for symbol in encoded.bytes() {
-        let Some(value) = BASE64URL_ALPHABET.iter().position(|other| *other == symbol) else {
+        let Some(sextet) = BASE64URL_ALPHABET.iter().position(|other| *other == symbol) else {
             break;
         };
-        bits = bits << 6 | value as u32;
+        bits = bits << 6 | sextet as u32;
         bit_count += 6;
         if bit_count >= 8 {
             bit_count -= 8;
@@ -142,13 +143,13 @@ pub(in crate::scenario) fn keep_complete_lines(mut bytes: Vec<u8>) -> String {
 pub fn read_in_part(text: &str) -> (Option<Scenario>, Vec<DocError>) {
     let PartialParse { scenario, mut errors, .. } = parse_with_recovery(text);
     if !errors.is_empty() {
-        let (max_errors, outcome) = if scenario.is_some() {
-            (MAX_REPORTED_LINES, Phrase::LinkPartShown)
+        let (max_errors, summary_phrase) = if scenario.is_some() {
+            (MAX_REPORTED_ERRORS, Phrase::LinkPartShown)
         } else {
             (1, Phrase::LinkNothingShown)
         };
         errors.truncate(max_errors);
-        errors.push(DocError::new(Place::NOWHERE, outcome));
+        errors.push(DocError::new(Place::NOWHERE, summary_phrase));
     }
     (scenario, errors)
 }

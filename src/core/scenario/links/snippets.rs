@@ -11,21 +11,21 @@ pub(super) struct ElementSpec {
     tag: &'static str,
     /// The name of the element's Sphinx directive and Markdown code block.
     block_name: &'static str,
-    script: &'static str,
-    wasm: &'static str,
+    script_file: &'static str,
+    wasm_file: &'static str,
 }
 
 pub(super) const MON_SCOPE: ElementSpec = ElementSpec {
     tag: "mon-scope",
     block_name: "monscope",
-    script: "monscope-element.js",
-    wasm: "monscope-page_bg.wasm",
+    script_file: "monscope-element.js",
+    wasm_file: "monscope-page_bg.wasm",
 };
 const MON_FIGURE: ElementSpec = ElementSpec {
     tag: "mon-figure",
     block_name: "mon-figure",
-    script: "monscope-figure.js",
-    wasm: "monscope-figure-app_bg.wasm",
+    script_file: "monscope-figure.js",
+    wasm_file: "monscope-figure-app_bg.wasm",
 };
 
 /// Returns the options that a figure supports, as attributes. A flag has an empty value.
@@ -38,8 +38,8 @@ pub fn figure_attributes(options: &PageOptions) -> Vec<(&'static str, String)> {
 
 /// Returns the embed code for a `<mon-figure>`. `folder` is the URL of monscope's files. Set `has_previews` if that
 /// folder contains preview images of the built-in scenarios.
-pub fn figure_snippet(host: Host, folder: &str, options: &PageOptions, has_images: bool) -> String {
-    Snippet { element: &MON_FIGURE, attributes: figure_attributes(options), options }.render(host, folder, has_images)
+pub fn figure_snippet(host: Host, folder: &str, options: &PageOptions, has_previews: bool) -> String {
+    Snippet { element: &MON_FIGURE, attributes: figure_attributes(options), options }.render(host, folder, has_previews)
 }
 
 pub(super) struct Snippet<'a> {
@@ -49,9 +49,9 @@ pub(super) struct Snippet<'a> {
 }
 
 impl Snippet<'_> {
-    pub fn render(&self, host: Host, folder: &str, has_images: bool) -> String {
+    pub fn render(&self, host: Host, folder: &str, has_previews: bool) -> String {
         match host {
-            Host::Html | Host::Frame => self.render_html(&escape_markup(folder), has_images),
+            Host::Html | Host::Frame => self.render_html(&escape_markup(folder), has_previews),
             Host::Sphinx => self.render_sphinx_directive(),
             Host::MdBook if self.scenario_text().is_empty() => self.render_element(""),
             Host::MdBook => self.render_fenced_block(),
@@ -62,9 +62,9 @@ impl Snippet<'_> {
         self.options.text.as_deref().unwrap_or_default()
     }
 
-    fn render_html(&self, folder: &str, has_images: bool) -> String {
-        let ElementSpec { script, wasm, .. } = self.element;
-        let fallback = self.options.scenario.and_then(gallery::find).filter(|_| has_images).map(|entry| {
+    fn render_html(&self, folder: &str, has_previews: bool) -> String {
+        let ElementSpec { script_file, wasm_file, .. } = self.element;
+        let fallback_html = self.options.scenario.and_then(gallery::find).filter(|_| has_previews).map(|entry| {
             let (slug, title) = (entry.slug, escape_markup(entry.headline()));
             // Set the width with an attribute, because a strict Content Security Policy blocks inline styles.
             format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
@@ -72,23 +72,31 @@ impl Snippet<'_> {
         // Make the script block rendering, because otherwise the content below the element would shift when the script
         // loads.
         format!(
-            "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{folder}{wasm}\">\n\
-             <script type=\"module\" blocking=\"render\" src=\"{folder}{script}\"></script>\n{}",
-            self.render_element(&fallback.unwrap_or_default())
+            "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{folder}{wasm_file}\">\n\
+             <script type=\"module\" blocking=\"render\" src=\"{folder}{script_file}\"></script>\n{}",
+            self.render_element(&fallback_html.unwrap_or_default())
         )
     }
 
-    fn render_element(&self, fallback: &str) -> String {
-        let mut tag = ["<", self.element.tag].concat();
+    fn render_element(&self, fallback_html: &str) -> String {
+        let mut html = ["<", self.element.tag].concat();
         for (name, value) in &self.attributes {
-            tag.extend([" ", name]);
+            html.extend([" ", name]);
             if !value.is_empty() {
-                tag.extend(["=\"", value, "\""]);
+                html.extend(["=\"", value, "\""]);
             }
         }
         let line_break = if self.scenario_text().is_empty() { "" } else { "\n" };
-        tag.extend([">", line_break, &escape_markup(self.scenario_text()), fallback, "</", self.element.tag, ">\n"]);
-        tag
+        html.extend([
+            ">",
+            line_break,
+            &escape_markup(self.scenario_text()),
+            fallback_html,
+            "</",
+            self.element.tag,
+            ">\n",
+        ]);
+        html
     }
 
     fn render_sphinx_directive(&self) -> String {
@@ -117,8 +125,8 @@ impl Snippet<'_> {
         }
         let mut block = [&fence, self.element.block_name].concat();
         for (name, value) in &self.attributes {
-            let equals = if value.is_empty() { "" } else { "=" };
-            block.extend([",", name, equals, value]);
+            let equals_sign = if value.is_empty() { "" } else { "=" };
+            block.extend([",", name, equals_sign, value]);
         }
         block.extend(["\n", self.scenario_text(), &fence, "\n"]);
         block

@@ -38,54 +38,54 @@ impl Settings {
         if self.all_wrong().next().is_some() {
             return None;
         }
-        let members = MonitorRemapping::new(original, &self.names());
+        let remapping = MonitorRemapping::new(original, &self.names());
         let mut dropped = Left::default();
         let mut scenario = Scenario {
-            monitors: members.monitors.clone(),
+            monitors: remapping.monitors.clone(),
             seed: self.stored_value(Setting::Seed)?,
-            disallowed: members.remap_all(&original.disallowed),
-            tiebreaker: original.tiebreaker.and_then(|mon| members.remap(mon)),
-            marked_down: members.remap_all(&original.marked_down),
+            disallowed: remapping.remap_all(&original.disallowed),
+            tiebreaker: original.tiebreaker.and_then(|mon| remapping.remap(mon)),
+            marked_down: remapping.remap_all(&original.marked_down),
             ..original.clone()
         };
         scenario.marked_down.sort_by_cached_key(|mon| u64::from(mon.0));
         dropped.tiebreaker = scenario.tiebreaker != original.tiebreaker && scenario.tiebreaker.is_none();
-        if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
-            *down = members.remap_all(down);
-            if let Led::Mon(mon) = *led {
-                *led = members.remap(mon).map_or(Led::Unnamed, Led::Mon);
+        if let Origin::Ceph { down: down_mons, led: imported_leader, .. } = &mut scenario.origin {
+            *down_mons = remapping.remap_all(down_mons);
+            if let Led::Mon(mon) = *imported_leader {
+                *imported_leader = remapping.remap(mon).map_or(Led::Unnamed, Led::Mon);
             }
             // Forget the leader imported from Ceph if the number of monitors changes, because its quorum no longer
             // applies.
             if self.names().len() != original.seats() {
-                *led = Led::Unsaid;
+                *imported_leader = Led::Unsaid;
             }
         }
-        self.apply_election_rules(&mut scenario, &mut dropped);
-        let read_span = |setting| self.stored_value(setting).map(Span);
-        let read_fraction = |setting| Some(Share(self.stored_value(setting)? as u32));
-        scenario.network.latency = (read_span(Setting::Shortest)?, read_span(Setting::Longest)?);
+        self.apply_strategy_and_edition(&mut scenario, &mut dropped);
+        let parse_duration = |setting| self.stored_value(setting).map(Span);
+        let parse_fraction = |setting| Some(Share(self.stored_value(setting)? as u32));
+        scenario.network.latency = (parse_duration(Setting::Shortest)?, parse_duration(Setting::Longest)?);
         scenario.network.session = self.session();
-        scenario.network.loss = read_fraction(Setting::Loss)?;
-        scenario.network.duplicate = read_fraction(Setting::Duplicate)?;
+        scenario.network.loss = parse_fraction(Setting::Loss)?;
+        scenario.network.duplicate = parse_fraction(Setting::Duplicate)?;
         for (index, option) in OPTIONS.iter().enumerate() {
             let setting = Setting::Option(index as u8);
-            let raw_value = match option.unit {
+            let stored_value = match option.unit {
                 Unit::Flag => u64::from(self.text(setting) == "true"),
-                Unit::Names => members.name_mask(split_names(self.text(setting))),
+                Unit::Names => remapping.name_mask(split_names(self.text(setting))),
                 _ => self.stored_value(setting)?,
             };
-            option.set(&mut scenario.options, raw_value);
+            option.set(&mut scenario.options, stored_value);
         }
-        adapt_script(&mut scenario, &members, &mut dropped);
-        boot_added_monitors(&mut scenario, &members);
-        adapt_story(&mut scenario, &members, &mut dropped);
-        adapt_comparison(&mut scenario, &members);
+        adapt_script(&mut scenario, &remapping, &mut dropped);
+        boot_added_monitors(&mut scenario, &remapping);
+        adapt_story(&mut scenario, &remapping, &mut dropped);
+        adapt_comparison(&mut scenario, &remapping);
         Some((scenario, dropped))
     }
 
     /// Sets the election strategy and the edition. For Luminous, also drops the settings that it does not support.
-    fn apply_election_rules(&self, scenario: &mut Scenario, dropped: &mut Left) {
+    fn apply_strategy_and_edition(&self, scenario: &mut Scenario, dropped: &mut Left) {
         let has_default_order = scenario.rank_order == scenario.usual_rank_order();
         let is_selected = |strategy: &Strategy| strategy.name() == self.text(Setting::Strategy);
         scenario.strategy = Strategy::ALL.into_iter().find(is_selected).unwrap_or_default();
@@ -112,16 +112,16 @@ impl Settings {
 }
 
 /// Adapts an action to the new monitors and settings. Returns `None` if it no longer applies.
-fn adapt_action(action: &Action, scenario: &Scenario, members: &MonitorRemapping) -> Option<Action> {
+fn adapt_action(action: &Action, scenario: &Scenario, remapping: &MonitorRemapping) -> Option<Action> {
     let is_supported = scenario.edition == Edition::Modern || !MODERN_ACTIONS.contains(&action.name());
-    let action = remap_action(action, members).filter(|_| is_supported)?;
+    let action = remap_action(action, remapping).filter(|_| is_supported)?;
     action.check(scenario.monitors.len(), scenario.network.session).ok()?;
     Some(action)
 }
 
 /// Adapts all one-time and repeated actions, and moves those that no longer apply to `dropped`.
-fn adapt_script(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &mut Left) {
-    let adapt = |action: &Action| adapt_action(action, scenario, members);
+fn adapt_script(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &mut Left) {
+    let adapt = |action: &Action| adapt_action(action, scenario, remapping);
     let mut script = Vec::new();
     for scripted in &scenario.script {
         match adapt(&scripted.action) {
@@ -130,57 +130,65 @@ fn adapt_script(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &m
         }
     }
     let mut repeated_actions = Vec::new();
-    for every in &scenario.every {
-        repeated_actions.extend(adapt_every(every, &adapt, &mut dropped.script));
+    for repeated_action in &scenario.every {
+        repeated_actions.extend(adapt_repeated_action(repeated_action, &adapt, &mut dropped.script));
     }
     (scenario.script, scenario.every) = (script, repeated_actions);
 }
 
 /// Adds the new monitors to the script's first `boot` action if that action lists monitors by name, because they would
 /// otherwise never start.
-fn boot_added_monitors(scenario: &mut Scenario, members: &MonitorRemapping) {
+fn boot_added_monitors(scenario: &mut Scenario, remapping: &MonitorRemapping) {
     let is_member = |mon: &MonId| scenario.monitors[mon.index()].seat;
-    let first_boot = scenario.script.iter_mut().find_map(|scripted| match &mut scripted.action {
+    let first_boot_mons = scenario.script.iter_mut().find_map(|scripted| match &mut scripted.action {
         Action::Boot(mons) if mons.is_empty() || mons.iter().any(is_member) => Some(mons),
         _ => None,
     });
-    if let Some(mons) = first_boot.filter(|mons| !mons.is_empty()) {
-        mons.extend(members.added_mons());
+    if let Some(mons) = first_boot_mons.filter(|mons| !mons.is_empty()) {
+        mons.extend(remapping.added_mons());
     }
 }
 
 /// Drops the steps of a repeated action that no longer apply. The remaining steps keep their times.
-fn adapt_every(every: &Every, adapt: &dyn Fn(&Action) -> Option<Action>, dropped: &mut Vec<Scripted>) -> Option<Every> {
-    let mut adapted_every: Option<Every> = None;
-    let mut delay = Span::ZERO;
-    let first_step = (Span::ZERO, &every.action);
-    let then = every.then.iter().map(|then| (then.after, &then.action));
-    for (after, action) in std::iter::once(first_step).chain(then) {
-        delay = Span(delay.0.saturating_add(after.0));
+fn adapt_repeated_action(
+    repeated_action: &Every,
+    adapt: &dyn Fn(&Action) -> Option<Action>,
+    dropped: &mut Vec<Scripted>,
+) -> Option<Every> {
+    let mut adapted_repetition: Option<Every> = None;
+    let mut delay_since_kept_step = Span::ZERO;
+    let first_step = (Span::ZERO, &repeated_action.action);
+    let follow_ups = repeated_action.then.iter().map(|follow_up| (follow_up.after, &follow_up.action));
+    for (step_delay, action) in std::iter::once(first_step).chain(follow_ups) {
+        delay_since_kept_step = Span(delay_since_kept_step.0.saturating_add(step_delay.0));
         let Some(action) = adapt(action) else {
-            dropped.push(Scripted { at: every.from + delay, action: action.clone(), by: By::Author });
+            dropped.push(Scripted {
+                at: repeated_action.from + delay_since_kept_step,
+                action: action.clone(),
+                by: By::Author,
+            });
             continue;
         };
-        let after = std::mem::take(&mut delay);
-        match &mut adapted_every {
-            Some(adapted_every) => adapted_every.then.push(Then { after, action }),
+        let after = std::mem::take(&mut delay_since_kept_step);
+        match &mut adapted_repetition {
+            Some(adapted_repetition) => adapted_repetition.then.push(Then { after, action }),
             None => {
-                let shift = |at: Time| Time((at + after).0.min(limits::TIME_MAX));
-                adapted_every = Some(Every {
-                    period: every.period,
-                    from: shift(every.from),
-                    to: shift(every.to),
+                let postpone = |time: Time| Time((time + after).0.min(limits::TIME_MAX));
+                adapted_repetition = Some(Every {
+                    period: repeated_action.period,
+                    from: postpone(repeated_action.from),
+                    to: postpone(repeated_action.to),
                     action,
                     then: Vec::new(),
                 });
             }
         }
     }
-    adapted_every
+    adapted_repetition
 }
 
 /// Maps an action to the new monitor ids. Returns `None` if too few of its monitors remain.
-fn remap_action(action: &Action, members: &MonitorRemapping) -> Option<Action> {
+fn remap_action(action: &Action, remapping: &MonitorRemapping) -> Option<Action> {
     let mut action = action.clone();
     match &mut action {
         Action::Boot(mons)
@@ -193,24 +201,24 @@ fn remap_action(action: &Action, members: &MonitorRemapping) -> Option<Action> {
         | Action::KillHost(mons) => {
             // Leave an empty list as it is, because it means all monitors.
             if !mons.is_empty() {
-                *mons = members.remap_all(mons);
+                *mons = remapping.remap_all(mons);
                 mons.first()?;
             }
         }
         Action::Partition { groups, .. } => {
             for group in groups.iter_mut() {
-                *group = members.remap_all(group);
+                *group = remapping.remap_all(group);
             }
             groups.retain(|group| !group.is_empty());
             groups.get(1)?;
         }
-        other => {
-            let mut all_remain = true;
-            other.each_mon(&mut |mon| match members.remap(*mon) {
+        other_action => {
+            let mut all_mons_remain = true;
+            other_action.each_mon(&mut |mon| match remapping.remap(*mon) {
                 Some(new_id) => *mon = new_id,
-                None => all_remain = false,
+                None => all_mons_remain = false,
             });
-            if !all_remain {
+            if !all_mons_remain {
                 return None;
             }
         }
@@ -219,12 +227,12 @@ fn remap_action(action: &Action, members: &MonitorRemapping) -> Option<Action> {
 }
 
 /// Removes the `compare` lines if any of them is invalid under the new settings.
-fn adapt_comparison(scenario: &mut Scenario, members: &MonitorRemapping) {
+fn adapt_comparison(scenario: &mut Scenario, remapping: &MonitorRemapping) {
     let is_still_valid = |change: &Change| match change {
         Change::Strategy(_) => scenario.edition == Edition::Modern,
         Change::Loss(_) => scenario.network.session.may_lose(),
         Change::With(_, action) | Change::Without(_, action) => {
-            adapt_action(action, scenario, members).as_ref() == Some(action)
+            adapt_action(action, scenario, remapping).as_ref() == Some(action)
         }
         _ => true,
     };
@@ -236,8 +244,8 @@ fn adapt_comparison(scenario: &mut Scenario, members: &MonitorRemapping) {
 
 /// Drops expectations about removed monitors. Also drops the notes and questions if they may no longer be true: when an
 /// expectation was dropped, or an action in a lesson would change.
-fn adapt_story(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &mut Left) {
-    let adapt = |condition: &mut Condition| match condition {
+fn adapt_story(scenario: &mut Scenario, remapping: &MonitorRemapping, dropped: &mut Left) {
+    let try_remap_condition = |condition: &mut Condition| match condition {
         Condition::Leader(Some(mon))
         | Condition::State(mon, _)
         | Condition::BranchTaken(_, Some(mon))
@@ -245,17 +253,17 @@ fn adapt_story(scenario: &mut Scenario, members: &MonitorRemapping, dropped: &mu
         | Condition::Lease(mon, _)
         | Condition::ClockWarning(Some(mon))
         | Condition::LastCommitted(mon, _) => {
-            let new_id = members.remap(*mon);
+            let new_id = remapping.remap(*mon);
             *mon = new_id.unwrap_or(*mon);
             new_id.is_some()
         }
-        Condition::Quorum(ranks) => ranks.iter().all(|rank| rank.index() < members.monitors.len()),
+        Condition::Quorum(ranks) => ranks.iter().all(|rank| rank.index() < remapping.monitors.len()),
         _ => true,
     };
-    let original_count = scenario.expects.len();
-    scenario.expects.retain_mut(|expect| expect.what.iter_mut().all(adapt));
-    let is_unchanged = |action: &Action| adapt_action(action, scenario, members).as_ref() == Some(action);
-    if scenario.expects.len() < original_count || !scenario.lesson.actions().all(is_unchanged) {
+    let original_expect_count = scenario.expects.len();
+    scenario.expects.retain_mut(|expectation| expectation.what.iter_mut().all(try_remap_condition));
+    let is_unchanged = |action: &Action| adapt_action(action, scenario, remapping).as_ref() == Some(action);
+    if scenario.expects.len() < original_expect_count || !scenario.lesson.actions().all(is_unchanged) {
         dropped.story = scenario.forget_story();
     }
 }

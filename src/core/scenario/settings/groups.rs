@@ -51,8 +51,8 @@ impl Group {
             Self::Network => GENERAL_SETTINGS[5..].to_vec(),
             Self::Idle => {
                 let is_ungrouped = |name| !Self::ALL.iter().any(|group| group.options().contains(&name));
-                let options = OPTIONS.iter().map(|option| option.name);
-                options.filter(|name| is_ungrouped(name)).filter_map(Setting::named).collect()
+                let option_names = OPTIONS.iter().map(|option| option.name);
+                option_names.filter(|name| is_ungrouped(name)).filter_map(Setting::named).collect()
             }
             _ => self.options().iter().filter_map(|name| Setting::named(name)).collect(),
         }

@@ -29,7 +29,7 @@ impl MonitorRemapping {
                 old_indices[index] = Some(index);
             }
         }
-        let non_members: Vec<usize> =
+        let non_member_indices: Vec<usize> =
             (member_count..old_monitors.len()).filter(|index| !old_indices.contains(&Some(*index))).collect();
         let mut new_ids = vec![None; old_monitors.len()];
         let mut indexed_monitors = old_monitors.iter().enumerate();
@@ -52,7 +52,7 @@ impl MonitorRemapping {
                 new_ids[old_index] = Some(MonId(index as u8));
             }
         }
-        for old_index in non_members {
+        for old_index in non_member_indices {
             let (index, mut monitor) = (monitors.len(), old_monitors[old_index].clone());
             if has_default_addrs {
                 monitor.addr = default_addr(index);
@@ -60,20 +60,20 @@ impl MonitorRemapping {
             monitors.push(monitor);
             new_ids[old_index] = Some(MonId(index as u8));
         }
-        let mut members = Self { monitors, new_ids };
-        for index in 0..members.monitors.len() {
-            let map = &members.monitors[index].own_map;
-            if !map.is_empty() {
-                let mut map = members.remap_all(map);
+        let mut remapping = Self { monitors, new_ids };
+        for index in 0..remapping.monitors.len() {
+            let old_monmap = &remapping.monitors[index].own_map;
+            if !old_monmap.is_empty() {
+                let mut new_monmap = remapping.remap_all(old_monmap);
                 // If all its members were removed, list the monitor itself: an empty `own_map` would mean no separate
                 // monmap.
-                if map.is_empty() {
-                    map.push(MonId(index as u8));
+                if new_monmap.is_empty() {
+                    new_monmap.push(MonId(index as u8));
                 }
-                members.monitors[index].own_map = map;
+                remapping.monitors[index].own_map = new_monmap;
             }
         }
-        members
+        remapping
     }
 
     pub(super) fn remap(&self, old_id: MonId) -> Option<MonId> {
@@ -128,13 +128,13 @@ fn next_addr(monitors: &[MonSpec]) -> String {
         IpAddr::V4(ip) => (false, u128::from(u32::from(ip))),
         IpAddr::V6(ip) => (true, u128::from(ip)),
     };
-    let mut highest: Option<SocketAddr> = None;
+    let mut highest_addr: Option<SocketAddr> = None;
     for addr in monitors.iter().filter_map(parse_addr) {
-        if highest.is_none_or(|highest| sort_key(&addr) > sort_key(&highest)) {
-            highest = Some(addr);
+        if highest_addr.is_none_or(|highest_addr| sort_key(&addr) > sort_key(&highest_addr)) {
+            highest_addr = Some(addr);
         }
     }
-    let Some(mut addr) = highest else {
+    let Some(mut addr) = highest_addr else {
         return default_addr(monitors.len());
     };
     addr.set_ip(match addr.ip() {
@@ -149,12 +149,12 @@ impl Settings {
     pub(super) fn resize_names(&mut self, count: usize) {
         let mut names: Vec<String> = self.names().into_iter().map(str::to_owned).collect();
         if names.len() > count {
-            self.spare_names.splice(0..0, names.drain(count..));
+            self.removed_names.splice(0..0, names.drain(count..));
         }
         while names.len() < count {
-            let is_taken = |name: &String| names.contains(name) || self.non_members.contains(name);
-            let name = match self.spare_names.iter().position(|name| !is_taken(name)) {
-                Some(index) => self.spare_names.remove(index),
+            let is_taken = |name: &String| names.contains(name) || self.non_member_names.contains(name);
+            let name = match self.removed_names.iter().position(|name| !is_taken(name)) {
+                Some(index) => self.removed_names.remove(index),
                 None => next_name(names.last(), &is_taken),
             };
             names.push(name);
@@ -164,16 +164,17 @@ impl Settings {
 }
 
 /// Returns the next unused name: `stor6` after `stor5`, or a default name if `last_name` does not end in a number.
-fn next_name(last: Option<&String>, is_taken: &dyn Fn(&String) -> bool) -> String {
-    let last = last.map_or("", String::as_str);
-    let stem = last.trim_end_matches(|c: char| c.is_ascii_digit());
-    let with_number = |n: u64| {
-        let digits = n.to_string();
-        let padding_len = (last.len() - stem.len()).saturating_sub(digits.len());
+fn next_name(last_name: Option<&String>, is_taken: &dyn Fn(&String) -> bool) -> String {
+    let last_name = last_name.map_or("", String::as_str);
+    let stem = last_name.trim_end_matches(|c: char| c.is_ascii_digit());
+    let format_name = |number: u64| {
+        let digits = number.to_string();
+        let padding_len = (last_name.len() - stem.len()).saturating_sub(digits.len());
         [stem, &"0".repeat(padding_len), &digits].concat()
     };
-    let last_number: Option<u64> = last[stem.len()..].parse().ok();
+    let last_number: Option<u64> = last_name[stem.len()..].parse().ok();
     let numbers = last_number.filter(|_| !stem.is_empty()).into_iter();
-    let numbers = numbers.flat_map(|last_number| (1..=limits::MONS_MAX).map(move |n| last_number.saturating_add(n)));
-    numbers.map(with_number).chain((0..).map(default_name)).find(|name| !is_taken(name)).unwrap_or_default()
+    let candidate_numbers = numbers
+        .flat_map(|last_number| (1..=limits::MONS_MAX).map(move |increment| last_number.saturating_add(increment)));
+    candidate_numbers.map(format_name).chain((0..).map(default_name)).find(|name| !is_taken(name)).unwrap_or_default()
 }

@@ -100,7 +100,7 @@ impl Setting {
 
     fn format_value(self, scenario: &Scenario) -> String {
         let network = &scenario.network;
-        let raw_value = match self {
+        let stored_value = match self {
             Self::Monitors => scenario.seats() as u64,
             Self::Names => return monitor_names(&scenario.monitors[..scenario.seats()]).join(" "),
             Self::Edition => return scenario.edition.name().to_owned(),
@@ -114,12 +114,12 @@ impl Setting {
             Self::Option(_) => self.option().map_or(0, |option| option.get(&scenario.options)),
         };
         match self.option().map(|option| option.unit) {
-            Some(Unit::Flag) => String::from(if raw_value == 0 { "false" } else { "true" }),
+            Some(Unit::Flag) => String::from(if stored_value == 0 { "false" } else { "true" }),
             Some(Unit::Names) => {
-                let monitors = RankSet(raw_value).iter().filter_map(|bit| scenario.monitors.get(bit.index()));
+                let monitors = RankSet(stored_value).iter().filter_map(|bit| scenario.monitors.get(bit.index()));
                 monitors.map(|mon| mon.name.as_str()).collect::<Vec<_>>().join(" ")
             }
-            _ => self.format_number(raw_value),
+            _ => self.format_number(stored_value),
         }
     }
 
@@ -142,12 +142,12 @@ impl Setting {
         }
     }
 
-    fn format_number(self, raw_value: u64) -> String {
+    fn format_number(self, stored_value: u64) -> String {
         let (scale, _) = self.scale_and_range();
         let number = if scale == 1 {
-            Number::whole(raw_value)
+            Number::whole(stored_value)
         } else {
-            Number::millionths(raw_value * u64::from(1_000_000 / scale))
+            Number::millionths(stored_value * u64::from(1_000_000 / scale))
         };
         number.to_string()
     }
@@ -155,14 +155,16 @@ impl Setting {
     fn parse(self, text: &str) -> Option<u64> {
         let text = text.trim();
         let (scale, (min, max)) = self.scale_and_range();
-        let digits = text.strip_suffix('%').unwrap_or(text).trim_end();
-        let in_seconds = self.option().is_some_and(|option| option.unit == Unit::Seconds);
-        let raw_value = match Number::parse(digits) {
+        let number_text = text.strip_suffix('%').unwrap_or(text).trim_end();
+        let is_duration_option = self.option().is_some_and(|option| option.unit == Unit::Seconds);
+        let stored_value = match Number::parse(number_text) {
             Some(number) => number.scaled(scale),
-            None if in_seconds || matches!(self, Self::Shortest | Self::Longest) => parse_time(&text.replace(' ', "")),
+            None if is_duration_option || matches!(self, Self::Shortest | Self::Longest) => {
+                parse_time(&text.replace(' ', ""))
+            }
             None => None,
         };
-        raw_value.filter(|raw_value| (min..=max).contains(raw_value))
+        stored_value.filter(|stored_value| (min..=max).contains(stored_value))
     }
 }
 
@@ -192,17 +194,17 @@ pub enum Wrong {
 pub struct Settings {
     field_texts: Vec<String>,
     /// Names that were removed by lowering the monitor count. Raising the count restores them.
-    spare_names: Vec<String>,
+    removed_names: Vec<String>,
     /// The names of the scenario's monitors that are not in the initial monmap.
-    non_members: Vec<String>,
+    non_member_names: Vec<String>,
 }
 
 impl Settings {
     pub fn of(scenario: &Scenario) -> Self {
         Self {
             field_texts: Setting::all().map(|setting| setting.format_value(scenario)).collect(),
-            spare_names: Vec::new(),
-            non_members: monitor_names(&scenario.monitors[scenario.seats()..]),
+            removed_names: Vec::new(),
+            non_member_names: monitor_names(&scenario.monitors[scenario.seats()..]),
         }
     }
 
@@ -247,7 +249,7 @@ impl Settings {
             Kind::Choice(_) | Kind::Flag => None,
             Kind::Words => self.validate_names(setting),
             Kind::Number => {
-                let Some(raw_value) = self.stored_value(setting) else {
+                let Some(stored_value) = self.stored_value(setting) else {
                     let (scale, (min, max)) = setting.scale_and_range();
                     return Some(Wrong::Number(
                         setting.format_number(min),
@@ -259,10 +261,10 @@ impl Settings {
                 match setting {
                     Setting::Longest => self
                         .stored_value(Setting::Shortest)
-                        .is_some_and(|shortest| shortest > raw_value)
+                        .is_some_and(|min_latency| min_latency > stored_value)
                         .then_some(Wrong::Order),
-                    Setting::Loss if raw_value > 0 && !session.may_lose() => Some(Wrong::LosesNothing),
-                    Setting::Duplicate if raw_value > 0 && session != Session::Lossy => Some(Wrong::ComesOnce),
+                    Setting::Loss if stored_value > 0 && !session.may_lose() => Some(Wrong::LosesNothing),
+                    Setting::Duplicate if stored_value > 0 && session != Session::Lossy => Some(Wrong::ComesOnce),
                     _ => None,
                 }
             }
@@ -276,7 +278,7 @@ impl Settings {
 
     fn validate_names(&self, setting: Setting) -> Option<Wrong> {
         let names = self.names();
-        let non_member_names = || self.non_members.iter().map(String::as_str).filter(|name| !names.contains(name));
+        let non_member_names = || self.non_member_names.iter().map(String::as_str).filter(|name| !names.contains(name));
         if setting != Setting::Names {
             let is_unknown = |name: &&str| !names.contains(name) && !non_member_names().any(|other| other == *name);
             return Some(Wrong::Nobody(split_names(self.text(setting)).find(is_unknown)?.to_owned()));

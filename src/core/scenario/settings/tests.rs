@@ -9,11 +9,11 @@ use proptest::prelude::{
 };
 use proptest::sample::{Index, select};
 
-fn option(name: &str) -> Setting {
+fn option_setting(name: &str) -> Setting {
     Setting::named(name).expect("it is in the table")
 }
 
-fn read(document: &str) -> Scenario {
+fn parse_scenario(document: &str) -> Scenario {
     crate::scenario::read(document).expect("a scenario")
 }
 
@@ -28,13 +28,13 @@ fn apply_changes(scenario: &Scenario, changes: &[(Setting, &str)]) -> (Scenario,
 
 #[test]
 fn applies_several_settings_together() {
-    let original = read("monitors 5\nseed 42\nat 12s kill 0");
+    let original = parse_scenario("monitors 5\nseed 42\nat 12s kill 0");
     let (scenario, dropped) = apply_changes(
         &original,
         &[
             (Setting::Monitors, "7"),
             (Setting::Strategy, "connectivity"),
-            (option("mon_lease"), "10 s"),
+            (option_setting("mon_lease"), "10 s"),
             (Setting::Shortest, "20"),
             (Setting::Longest, "60"),
             (Setting::Session, "messenger"),
@@ -45,7 +45,7 @@ fn applies_several_settings_together() {
     assert!(dropped.is_nothing());
     let expected = "monitors 7\nedition modern\nstrategy connectivity\nseed 7\nlatency 20ms..60ms\n\
         session messenger\nloss 0.02\noption mon_lease 10s\nat 12s kill 0";
-    assert_eq!(scenario, read(expected));
+    assert_eq!(scenario, parse_scenario(expected));
 }
 
 #[test]
@@ -61,12 +61,12 @@ fn invalid_input_reports_allowed_values() {
         error
     };
     let range_error = |min: &str, max: &str, decimals| Some(Wrong::Number(min.to_owned(), max.to_owned(), decimals));
-    let name = |name: &str| Some(Wrong::Name(name.to_owned()));
+    let name_error = |name: &str| Some(Wrong::Name(name.to_owned()));
     assert_eq!(validate(Setting::Monitors, "32"), range_error("1", "31", 0));
     assert_eq!(validate(Setting::Monitors, "0"), range_error("1", "31", 0));
     assert_eq!(validate(Setting::Monitors, "three"), range_error("1", "31", 0));
-    assert_eq!(validate(Setting::Names, "a b/c"), name("b/c"));
-    assert_eq!(validate(Setting::Names, " "), name(""));
+    assert_eq!(validate(Setting::Names, "a b/c"), name_error("b/c"));
+    assert_eq!(validate(Setting::Names, " "), name_error(""));
     assert_eq!(validate(Setting::Names, "a, mon.b, a"), Some(Wrong::Twice("a".into())));
     assert_eq!(validate(Setting::Seed, "-1"), range_error("0", "18446744073709551615", 0));
     assert_eq!(validate(Setting::Shortest, "soon"), range_error("0", "3600000", 3));
@@ -74,19 +74,19 @@ fn invalid_input_reports_allowed_values() {
     assert_eq!(validate(Setting::Loss, "101"), range_error("0", "100", 4));
     assert_eq!(validate(Setting::Loss, "2"), Some(Wrong::LosesNothing));
     assert_eq!(validate(Setting::Duplicate, "2"), Some(Wrong::ComesOnce));
-    assert_eq!(validate(option("mon_lease"), "0"), range_error("0.01", "86400", 6));
-    assert_eq!(validate(option("paxos_min"), "1.5"), range_error("0", "1000000000", 0));
-    assert_eq!(validate(option("mon_initial_members"), "a x"), Some(Wrong::Nobody("x".into())));
+    assert_eq!(validate(option_setting("mon_lease"), "0"), range_error("0.01", "86400", 6));
+    assert_eq!(validate(option_setting("paxos_min"), "1.5"), range_error("0", "1000000000", 0));
+    assert_eq!(validate(option_setting("mon_initial_members"), "a x"), Some(Wrong::Nobody("x".into())));
     // An empty field uses the default, and units are accepted.
-    assert_eq!(validate(option("mon_lease"), ""), None);
-    assert_eq!(validate(option("mon_lease"), "500ms"), None);
+    assert_eq!(validate(option_setting("mon_lease"), ""), None);
+    assert_eq!(validate(option_setting("mon_lease"), "500ms"), None);
     assert_eq!(validate(Setting::Longest, "1 s"), None);
-    assert_eq!(validate(option("mon_initial_members"), "a, c"), None);
+    assert_eq!(validate(option_setting("mon_initial_members"), "a, c"), None);
 }
 
 #[test]
 fn names_and_count_stay_in_sync() {
-    let mut settings = Settings::of(&read("monitors stor08 stor09"));
+    let mut settings = Settings::of(&parse_scenario("monitors stor08 stor09"));
     settings.set(Setting::Monitors, "4");
     assert_eq!(settings.text(Setting::Names), "stor08 stor09 stor10 stor11");
     settings.set(Setting::Names, "stor08, db");
@@ -96,26 +96,27 @@ fn names_and_count_stay_in_sync() {
     settings.set(Setting::Monitors, "x");
     settings.set(Setting::Monitors, "2");
     assert_eq!(settings.text(Setting::Names), "stor08 db");
-    let mut settings = Settings::of(&read("monitors 3\nat 5s boot d"));
+    let mut settings = Settings::of(&parse_scenario("monitors 3\nat 5s boot d"));
     settings.set(Setting::Monitors, "4");
     assert_eq!(settings.text(Setting::Names), "a b c e", "mon.d comes later");
 }
 
 #[test]
 fn monitor_keeps_state_when_membership_changes() {
-    let original = read(
+    let original = parse_scenario(
         "monitors 5\nmon c epoch 9\nat 1s kill 2\nat 2s partition 0 1 | 2 3 4\nat 3s kill 3 4\nat 4s quorum exit 4\n\
          at 5s boot f\nevery 10s from 10s to 30s kill 4 then restart 2 after 5s",
     );
     let (scenario, dropped) = apply_changes(&original, &[(Setting::Names, "a b sea d")]);
     assert_eq!(scenario.monitors[2].epoch, Some(9), "a new name in its place is a new name");
-    let expected = read(
+    let expected = parse_scenario(
         "monitors a b sea d\nmon sea epoch 9\nat 1s kill sea\nat 2s partition a b | sea d\nat 3s kill d\n\
          at 5s boot f\nevery 10s from 15s to 35s restart sea",
     );
     assert_eq!(scenario, expected);
-    let actions: Vec<_> = dropped.script.iter().map(|scripted| original.action_words(&scripted.action)).collect();
-    assert_eq!(actions, ["quorum exit 4", "kill 4"]);
+    let dropped_actions: Vec<_> =
+        dropped.script.iter().map(|scripted| original.action_words(&scripted.action)).collect();
+    assert_eq!(dropped_actions, ["quorum exit 4", "kill 4"]);
     assert_eq!(dropped.script[0].at, Time(4_000_000));
 
     let (scenario, _) = apply_changes(&original, &[(Setting::Names, "c a f")]);
@@ -125,13 +126,14 @@ fn monitor_keeps_state_when_membership_changes() {
 
 #[test]
 fn luminous_drops_unsupported_settings() {
-    let two_sites = GALLERY.iter().find(|entry| entry.slug == "two-sites");
+    let two_sites_entry = GALLERY.iter().find(|entry| entry.slug == "two-sites");
     let (scenario, dropped) =
-        apply_changes(&read(two_sites.expect("it is there").text), &[(Setting::Edition, "luminous")]);
+        apply_changes(&parse_scenario(two_sites_entry.expect("it is there").text), &[(Setting::Edition, "luminous")]);
     assert_eq!((scenario.strategy, scenario.tiebreaker), (Strategy::Classic, None));
     assert!(dropped.tiebreaker && !dropped.rules);
-    let scenario_with_rules = read("monitors 3\nedition modern\ndisallowed 0\nat 9s allow 0\nat 10s kill 1");
-    let (scenario, dropped) = apply_changes(&scenario_with_rules, &[(Setting::Edition, "luminous")]);
+    let scenario_with_disallowed =
+        parse_scenario("monitors 3\nedition modern\ndisallowed 0\nat 9s allow 0\nat 10s kill 1");
+    let (scenario, dropped) = apply_changes(&scenario_with_disallowed, &[(Setting::Edition, "luminous")]);
     assert!(dropped.rules && scenario.disallowed.is_empty());
     assert_eq!((dropped.script.len(), scenario.script.len()), (1, 1));
     // Selecting a strategy other than classic also selects the modern edition.
@@ -146,7 +148,7 @@ fn luminous_drops_unsupported_settings() {
 fn added_monitor_follows_existing_names_and_addresses() {
     let document = "monitors stor1 stor2\nmon stor1 addr 10.1.0.9:6789\nmon stor2 addr 10.1.0.10:6789\n\
         mon stor1 epoch 40\nmon stor2 epoch 40";
-    let (scenario, _) = apply_changes(&read(document), &[(Setting::Monitors, "3")]);
+    let (scenario, _) = apply_changes(&parse_scenario(document), &[(Setting::Monitors, "3")]);
     let added_monitor = &scenario.monitors[2];
     assert_eq!((added_monitor.name.as_str(), added_monitor.addr.as_str()), ("stor3", "10.1.0.11:6789"));
     assert_eq!(added_monitor.epoch, Some(40));
@@ -154,7 +156,7 @@ fn added_monitor_follows_existing_names_and_addresses() {
 
 #[test]
 fn another_seed_increments_and_wraps() {
-    let mut settings = Settings::of(&read("monitors 3\nseed 42"));
+    let mut settings = Settings::of(&parse_scenario("monitors 3\nseed 42"));
     settings.another_seed();
     assert_eq!(settings.text(Setting::Seed), "43");
     settings.set(Setting::Seed, "18446744073709551615");
@@ -166,10 +168,13 @@ fn another_seed_increments_and_wraps() {
 fn defaults_match_scenario_defaults() {
     assert_eq!(Setting::Shortest.usual().as_deref(), Some("1"));
     assert_eq!(Setting::Longest.usual().as_deref(), Some("5"));
-    assert_eq!(option("mon_lease").usual().as_deref(), Some("5"));
-    assert_eq!(option("mon_elector_ignore_propose_margin").usual().as_deref(), Some("0.0005"));
+    assert_eq!(option_setting("mon_lease").usual().as_deref(), Some("5"));
+    assert_eq!(option_setting("mon_elector_ignore_propose_margin").usual().as_deref(), Some("0.0005"));
     assert_eq!(Setting::Seed.usual(), None);
-    assert_eq!(apply_changes(&Scenario::of(1), &[(option("mon_lease"), "")]).0.options.mon_lease, Span::from_secs(5));
+    assert_eq!(
+        apply_changes(&Scenario::of(1), &[(option_setting("mon_lease"), "")]).0.options.mon_lease,
+        Span::from_secs(5)
+    );
 }
 
 proptest! {
@@ -192,27 +197,27 @@ proptest! {
     #[test]
     fn applied_settings_round_trip(
         scenario in round_trip_test::scenario(),
-        changes in proptest::collection::vec((any::<Index>(), field_input()), 0..5),
+        changes in proptest::collection::vec((any::<Index>(), arbitrary_field_text()), 0..5),
     ) {
         let mut settings = Settings::of(&scenario);
         let all_settings: Vec<Setting> = Setting::all().collect();
         for (index, text) in &changes {
             let setting = all_settings[index.index(all_settings.len())];
             match setting.kind() {
-                Kind::Choice(words) => settings.set(setting, words[index.index(words.len())]),
+                Kind::Choice(choices) => settings.set(setting, choices[index.index(choices.len())]),
                 Kind::Flag => settings.set(setting, "true"),
                 _ => settings.set(setting, text),
             }
         }
-        if let Some((changed, _)) = settings.apply(&scenario) {
-            let text = changed.to_text();
-            let read = crate::scenario::read(&text).map_err(|e| TestCaseError::fail(format!("{e}\n{text}")))?;
-            prop_assert_eq!(read, changed);
+        if let Some((updated_scenario, _)) = settings.apply(&scenario) {
+            let text = updated_scenario.to_text();
+            let reparsed = crate::scenario::read(&text).map_err(|e| TestCaseError::fail(format!("{e}\n{text}")))?;
+            prop_assert_eq!(reparsed, updated_scenario);
         }
     }
 }
 
-fn field_input() -> impl PropStrategy<Value = String> {
+fn arbitrary_field_text() -> impl PropStrategy<Value = String> {
     let typical_inputs =
         select(vec!["", "0", "1", "2", "3", "5", "7", "31", "32", "0.5", "10 s", "a b c", "c b a x", "x y", "2 %"]);
     prop_oneof![3 => typical_inputs.prop_map(str::to_owned), 1 => "\\PC{0,12}"]
@@ -220,7 +225,7 @@ fn field_input() -> impl PropStrategy<Value = String> {
 
 #[test]
 fn reordering_names_remaps_ids() {
-    let original = read("monitors 3\nedition modern\ndisallowed c\nat 1s kill c");
+    let original = parse_scenario("monitors 3\nedition modern\ndisallowed c\nat 1s kill c");
     let (scenario, _) = apply_changes(&original, &[(Setting::Names, "c a b")]);
     assert_eq!(scenario.disallowed, [MonId(0)]);
 }

@@ -51,11 +51,11 @@ impl<'a> Cursor<'a> {
     }
 
     pub(crate) fn take_while(&mut self, predicate: impl Fn(char) -> bool) -> &'a str {
-        let start = self.rest;
+        let initial_rest = self.rest;
         while self.peek().is_some_and(&predicate) {
             self.next();
         }
-        &start[..start.len() - self.rest.len()]
+        &initial_rest[..initial_rest.len() - self.rest.len()]
     }
 
     pub(crate) fn skip_whitespace(&mut self) {

@@ -58,19 +58,19 @@ impl DocError {
 
     /// Creates the error for a word that is not one of `valid_words`. `kind` describes what was expected, such as "an
     /// action".
-    pub fn unknown(position: Place, kind: impl Into<Said>, word: &str, known: &[&str]) -> Self {
-        let message = match closest_match(word, known) {
+    pub fn unknown(position: Place, kind: impl Into<Said>, word: &str, valid_words: &[&str]) -> Self {
+        let message = match closest_match(word, valid_words) {
             Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
             // Omit the valid choices if there are too many to read in one message.
-            None if known.is_empty() || known.len() > 14 => Phrase::DocUnknown.into(),
-            None => Phrase::DocUnknownAmong.with("known", known.join(", ")),
+            None if valid_words.is_empty() || valid_words.len() > 14 => Phrase::DocUnknown.into(),
+            None => Phrase::DocUnknownAmong.with("known", valid_words.join(", ")),
         };
         Self::new(position, message.with("word", shorten(word)).with("kind", kind.into()))
     }
 
-    pub fn at(mut self, place: Place) -> Self {
-        self.0.line = place.line;
-        self.0.column = place.column;
+    pub fn at(mut self, position: Place) -> Self {
+        self.0.line = position.line;
+        self.0.column = position.column;
         self
     }
 
@@ -85,14 +85,15 @@ impl DocError {
 
     pub fn text(&self, lang: Lang) -> String {
         let message = self.said.text(lang);
-        let place = Phrase::DocPlace.with("line", u64::from(self.line)).with("column", u64::from(self.column));
-        let place: Arg = match (self.path.as_str(), self.line) {
+        let line_and_column =
+            Phrase::DocPlace.with("line", u64::from(self.line)).with("column", u64::from(self.column));
+        let location: Arg = match (self.path.as_str(), self.line) {
             ("", 0) => return message,
-            ("", _) => place.into(),
+            ("", _) => line_and_column.into(),
             (path, 0) => path.into(),
-            (path, _) => Phrase::DocPath.with("path", path).with("place", place).into(),
+            (path, _) => Phrase::DocPath.with("path", path).with("place", line_and_column).into(),
         };
-        Phrase::DocAt.with("place", place).with("what", message).text(lang)
+        Phrase::DocAt.with("place", location).with("what", message).text(lang)
     }
 }
 
@@ -111,15 +112,15 @@ pub(crate) fn quoted(word: &str) -> Said {
 /// Truncates a long word with an ellipsis, for use in an error message.
 pub(crate) fn shorten(word: &str) -> String {
     const MAX_CHARS: usize = 60;
-    let mut short: String = word.chars().take(MAX_CHARS).collect();
-    if short.len() < word.len() {
-        short.push('…');
+    let mut excerpt: String = word.chars().take(MAX_CHARS).collect();
+    if excerpt.len() < word.len() {
+        excerpt.push('…');
     }
-    short
+    excerpt
 }
 
 /// Returns the entry of `valid_words` that `word` is most likely a misspelling of.
-pub(crate) fn closest_match<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
+pub(crate) fn closest_match<'a>(word: &str, valid_words: &[&'a str]) -> Option<&'a str> {
     let max_distance = match word.chars().count() {
         0 | 1 => return None,
         2..=4 => 1,
@@ -127,19 +128,19 @@ pub(crate) fn closest_match<'a>(word: &str, known: &[&'a str]) -> Option<&'a str
         _ => 3,
     };
     let lowercase_word = word.to_ascii_lowercase();
-    let distance = |candidate: &&str| strsim::osa_distance(&lowercase_word, &candidate.to_ascii_lowercase());
-    let best = known
+    let edit_distance_to = |candidate: &&str| strsim::osa_distance(&lowercase_word, &candidate.to_ascii_lowercase());
+    let closest_word = valid_words
         .iter()
         .filter(|candidate| candidate.len().abs_diff(word.len()) <= max_distance)
         .copied()
-        .min_by_key(distance);
-    if let Some(best) = best.filter(|best| distance(best) <= max_distance) {
-        return Some(best);
+        .min_by_key(edit_distance_to);
+    if let Some(closest_word) = closest_word.filter(|closest_word| edit_distance_to(closest_word) <= max_distance) {
+        return Some(closest_word);
     }
     let is_prefix_match = |candidate: &&str| {
         candidate.len() > 2 && word.starts_with(*candidate) || word.len() > 2 && candidate.starts_with(word)
     };
-    known.iter().copied().find(is_prefix_match)
+    valid_words.iter().copied().find(is_prefix_match)
 }
 
 #[cfg(test)]
@@ -148,14 +149,14 @@ mod tests {
 
     #[test]
     fn suggests_closest_known_word() {
-        let known = ["monitors", "title", "kill", "heal"];
-        assert_eq!(closest_match("monitor", &known), Some("monitors"));
-        assert_eq!(closest_match("Tilte", &known), Some("title"));
-        assert_eq!(closest_match("kil", &known), Some("kill"));
-        assert_eq!(closest_match("healing", &known), Some("heal"));
-        assert_eq!(closest_match("xyzzy", &known), None);
-        assert_eq!(closest_match("", &known), None);
-        assert_eq!(closest_match(&"k".repeat(500), &known), None);
+        let valid_words = ["monitors", "title", "kill", "heal"];
+        assert_eq!(closest_match("monitor", &valid_words), Some("monitors"));
+        assert_eq!(closest_match("Tilte", &valid_words), Some("title"));
+        assert_eq!(closest_match("kil", &valid_words), Some("kill"));
+        assert_eq!(closest_match("healing", &valid_words), Some("heal"));
+        assert_eq!(closest_match("xyzzy", &valid_words), None);
+        assert_eq!(closest_match("", &valid_words), None);
+        assert_eq!(closest_match(&"k".repeat(500), &valid_words), None);
     }
 
     #[test]

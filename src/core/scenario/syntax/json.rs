@@ -9,15 +9,15 @@ pub fn parse(text: &str) -> Result<Value, DocError> {
     let mut cursor = Cursor::new(text);
     let value = parse_value(&mut cursor)?;
     cursor.skip_whitespace();
-    if cursor.peek().is_none() { Ok(value) } else { Err(expected_error(&cursor, Phrase::DocEnd)) }
+    if cursor.peek().is_none() { Ok(value) } else { Err(unexpected_char_error(&cursor, Phrase::DocEnd)) }
 }
 
 /// Parses one value, and advances the cursor past it.
 pub(crate) fn parse_value(cursor: &mut Cursor<'_>) -> Result<Value, DocError> {
-    parse_nested(cursor, 0)
+    parse_value_at_depth(cursor, 0)
 }
 
-fn parse_nested(cursor: &mut Cursor<'_>, depth: usize) -> Result<Value, DocError> {
+fn parse_value_at_depth(cursor: &mut Cursor<'_>, depth: usize) -> Result<Value, DocError> {
     cursor.skip_whitespace();
     let position = cursor.position;
     if depth >= DEPTH_MAX {
@@ -26,16 +26,16 @@ fn parse_nested(cursor: &mut Cursor<'_>, depth: usize) -> Result<Value, DocError
     let data = match cursor.peek() {
         Some('{') => {
             let parse_member = |cursor: &mut Cursor<'_>| parse_field(cursor, depth + 1);
-            Data::Object(parse_sequence(cursor, '}', Phrase::DocCommaOrBrace, parse_member)?)
+            Data::Object(parse_comma_separated(cursor, '}', Phrase::DocCommaOrBrace, parse_member)?)
         }
         Some('[') => {
-            let parse_element = |cursor: &mut Cursor<'_>| parse_nested(cursor, depth + 1);
-            Data::List(parse_sequence(cursor, ']', Phrase::DocCommaOrBracket, parse_element)?)
+            let parse_element = |cursor: &mut Cursor<'_>| parse_value_at_depth(cursor, depth + 1);
+            Data::List(parse_comma_separated(cursor, ']', Phrase::DocCommaOrBracket, parse_element)?)
         }
         Some('"') => Data::Text(parse_string(cursor)?),
         Some('-' | '0'..='9') => parse_number(cursor)?,
         Some('a'..='z') => parse_literal(cursor)?,
-        _ => return Err(expected_error(cursor, Phrase::DocValue)),
+        _ => return Err(unexpected_char_error(cursor, Phrase::DocValue)),
     };
     Ok(Value::new(position, data))
 }
@@ -44,18 +44,18 @@ fn parse_field(cursor: &mut Cursor<'_>, depth: usize) -> Result<Field, DocError>
     cursor.skip_whitespace();
     let position = cursor.position;
     if cursor.peek() != Some('"') {
-        return Err(expected_error(cursor, Phrase::DocFieldName));
+        return Err(unexpected_char_error(cursor, Phrase::DocFieldName));
     }
     let name = parse_string(cursor)?;
     cursor.skip_whitespace();
     if !cursor.eat(':') {
-        return Err(expected_error(cursor, Phrase::DocColon));
+        return Err(unexpected_char_error(cursor, Phrase::DocColon));
     }
-    Ok(Field { name, at: position, value: parse_nested(cursor, depth)? })
+    Ok(Field { name, at: position, value: parse_value_at_depth(cursor, depth)? })
 }
 
 /// Parses the comma-separated items of an array or object. The cursor must be at the opening delimiter.
-fn parse_sequence<T>(
+fn parse_comma_separated<T>(
     cursor: &mut Cursor<'_>,
     closing_delimiter: char,
     expected_separator: Phrase,
@@ -66,7 +66,7 @@ fn parse_sequence<T>(
     cursor.skip_whitespace();
     while !cursor.eat(closing_delimiter) {
         if !items.is_empty() && !cursor.eat(',') {
-            return Err(expected_error(cursor, expected_separator));
+            return Err(unexpected_char_error(cursor, expected_separator));
         }
         items.push(parse_item(cursor)?);
         cursor.skip_whitespace();
@@ -92,18 +92,18 @@ fn parse_number(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
         return Ok(Data::Number(number));
     }
     // Preserve the text of a number that is too large or too precise for `Number`. Reject malformed numbers.
-    let digits = text.strip_prefix('-').unwrap_or(text);
-    let ends_with_digit = digits.ends_with(|c: char| c.is_ascii_digit());
-    let sign_count = digits.bytes().filter(|b| matches!(b, b'-' | b'+')).count();
-    let dot_count = digits.bytes().filter(|b| *b == b'.').count();
-    if ends_with_digit && digits.len() > 6 && sign_count < 2 && dot_count < 2 {
+    let unsigned_text = text.strip_prefix('-').unwrap_or(text);
+    let ends_with_digit = unsigned_text.ends_with(|c: char| c.is_ascii_digit());
+    let sign_count = unsigned_text.bytes().filter(|b| matches!(b, b'-' | b'+')).count();
+    let dot_count = unsigned_text.bytes().filter(|b| *b == b'.').count();
+    if ends_with_digit && unsigned_text.len() > 6 && sign_count < 2 && dot_count < 2 {
         return Ok(Data::Digits(text.to_owned()));
     }
     Err(DocError::expected(position, Phrase::DocWord.with("word", text), Phrase::DocNumber))
 }
 
 fn parse_string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
-    let start = cursor.position;
+    let opening_quote_position = cursor.position;
     let mut text = String::new();
     cursor.next();
     loop {
@@ -122,16 +122,16 @@ fn parse_string(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
                 _ => return Err(DocError::new(position, Phrase::DocEscape)),
             },
             Some(_) => return Err(DocError::new(position, Phrase::DocBrokenString)),
-            None => return Err(DocError::new(start, Phrase::DocOpenString)),
+            None => return Err(DocError::new(opening_quote_position, Phrase::DocOpenString)),
         }
     }
 }
 
 fn parse_unicode_escape(cursor: &mut Cursor<'_>) -> Result<char, DocError> {
-    let first_code_unit = parse_hex4(cursor)?;
+    let first_code_unit = parse_hex_code_unit(cursor)?;
     let mut lookahead = cursor.clone();
     if (0xd800..0xdc00).contains(&first_code_unit) && lookahead.eat('\\') && lookahead.eat('u') {
-        let surrogate_pair = [first_code_unit, parse_hex4(&mut lookahead)?];
+        let surrogate_pair = [first_code_unit, parse_hex_code_unit(&mut lookahead)?];
         if let Some(Ok(c)) = char::decode_utf16(surrogate_pair).next() {
             *cursor = lookahead;
             return Ok(c);
@@ -140,26 +140,26 @@ fn parse_unicode_escape(cursor: &mut Cursor<'_>) -> Result<char, DocError> {
     Ok(char::from_u32(first_code_unit.into()).unwrap_or(char::REPLACEMENT_CHARACTER))
 }
 
-fn parse_hex4(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
-    let mut code = 0;
+fn parse_hex_code_unit(cursor: &mut Cursor<'_>) -> Result<u16, DocError> {
+    let mut code_unit = 0;
     for _ in 0..4 {
         let position = cursor.position;
         let digit =
             cursor.next().and_then(|c| c.to_digit(16)).ok_or_else(|| DocError::new(position, Phrase::DocHexDigits))?;
-        code = code * 16 + digit as u16;
+        code_unit = code_unit * 16 + digit as u16;
     }
-    Ok(code)
+    Ok(code_unit)
 }
 
 /// Creates an "expected X, found Y" error for the character at the cursor.
-fn expected_error(cursor: &Cursor<'_>, label: Phrase) -> DocError {
-    let mut word = String::new();
+fn unexpected_char_error(cursor: &Cursor<'_>, expected: Phrase) -> DocError {
+    let mut found_text = String::new();
     match cursor.peek() {
-        Some(c) if c.is_control() => word.extend(c.escape_default()),
-        c => word.extend(c),
+        Some(c) if c.is_control() => found_text.extend(c.escape_default()),
+        c => found_text.extend(c),
     }
-    let found = if word.is_empty() { Phrase::DocEnd.into() } else { quoted(&word) };
-    DocError::expected(cursor.position, found, label)
+    let found = if found_text.is_empty() { Phrase::DocEnd.into() } else { quoted(&found_text) };
+    DocError::expected(cursor.position, found, expected)
 }
 
 pub fn print(value: &Value) -> String {
@@ -168,7 +168,7 @@ pub fn print(value: &Value) -> String {
         Data::Bool(flag) => flag.to_string(),
         Data::Number(number) => number.to_string(),
         Data::Digits(text) => text.clone(),
-        Data::Text(text) => print_string(text),
+        Data::Text(text) => quote_and_escape(text),
         Data::List(items) => ["[", &print_joined(items, ", "), "]"].concat(),
         Data::Object(fields) if fields.is_empty() => "{}".to_owned(),
         Data::Object(fields) => ["{ ", &fields.iter().map(print_field).collect::<Vec<_>>().join(", "), " }"].concat(),
@@ -180,36 +180,36 @@ fn print_joined(items: &[Value], separator: &str) -> String {
 }
 
 fn print_field(field: &Field) -> String {
-    [&print_string(&field.name), ": ", &print(&field.value)].concat()
+    [&quote_and_escape(&field.name), ": ", &print(&field.value)].concat()
 }
 
 /// Pretty-prints a document with one line per top-level field, and one line per item in lists of objects.
 pub fn print_document(value: &Value) -> String {
     let is_object = |item: &Value| matches!(item.data, Data::Object(_));
-    let fields = value.fields().iter().map(|field| {
+    let field_lines = value.fields().iter().map(|field| {
         let items = field.value.items();
         if !items.iter().any(is_object) {
             return print_field(field);
         }
-        let (name, items) = (print_string(&field.name), print_joined(items, ",\n    "));
+        let (name, items) = (quote_and_escape(&field.name), print_joined(items, ",\n    "));
         format!("{name}: [\n    {items}\n  ]")
     });
-    ["{\n  ", &fields.collect::<Vec<_>>().join(",\n  "), "\n}\n"].concat()
+    ["{\n  ", &field_lines.collect::<Vec<_>>().join(",\n  "), "\n}\n"].concat()
 }
 
-fn print_string(text: &str) -> String {
-    let mut out = String::from("\"");
+fn quote_and_escape(text: &str) -> String {
+    let mut literal = String::from("\"");
     for c in text.chars() {
         match c {
-            '"' => out.push_str("\\\""),
-            '\\' => out.push_str("\\\\"),
-            '\n' => out.push_str("\\n"),
-            '\t' => out.push_str("\\t"),
-            '\r' => out.push_str("\\r"),
-            c if c < ' ' => out.push_str(&format!("\\u{:04x}", c as u32)),
-            c => out.push(c),
+            '"' => literal.push_str("\\\""),
+            '\\' => literal.push_str("\\\\"),
+            '\n' => literal.push_str("\\n"),
+            '\t' => literal.push_str("\\t"),
+            '\r' => literal.push_str("\\r"),
+            c if c < ' ' => literal.push_str(&format!("\\u{:04x}", c as u32)),
+            c => literal.push(c),
         }
     }
-    out.push('"');
-    out
+    literal.push('"');
+    literal
 }

@@ -11,7 +11,7 @@ pub(crate) struct Node<'a> {
     pub(crate) value: &'a Value,
     parent: Option<&'a Node<'a>>,
     /// The field name or list index that leads from `parent` to this node.
-    segment: PathSegment<'a>,
+    last_segment: PathSegment<'a>,
 }
 
 #[derive(Clone, Copy)]
@@ -23,12 +23,12 @@ enum PathSegment<'a> {
 
 impl<'a> Node<'a> {
     pub(crate) const fn root(value: &'a Value) -> Self {
-        Self { value, parent: None, segment: PathSegment::Root }
+        Self { value, parent: None, last_segment: PathSegment::Root }
     }
 
     /// Returns the node's path in the document, such as `script[3].mon`.
     fn path(&self) -> String {
-        self.parent.map_or_else(String::new, |parent| parent.path_to(self.segment))
+        self.parent.map_or_else(String::new, |parent| parent.path_to(self.last_segment))
     }
 
     fn path_to(&self, segment: PathSegment<'_>) -> String {
@@ -55,42 +55,44 @@ impl<'a> Node<'a> {
     }
 
     /// Creates an "expected X, found Y" error, where Y describes this node's value.
-    pub(crate) fn expected_error(&self, label: impl Into<Said>) -> DocError {
-        self.attach_location(DocError::expected(self.value.at, self.value.describe(), label))
+    pub(crate) fn mismatch_error(&self, expected: impl Into<Said>) -> DocError {
+        self.attach_location(DocError::expected(self.value.at, self.value.describe(), expected))
     }
 
-    pub(crate) fn unknown_word_error(&self, kind: impl Into<Said>, word: &str, known: &[&str]) -> DocError {
-        self.attach_location(DocError::unknown(self.value.at, kind, word, known))
+    pub(crate) fn unknown_word_error(&self, kind: impl Into<Said>, word: &str, valid_words: &[&str]) -> DocError {
+        self.attach_location(DocError::unknown(self.value.at, kind, word, valid_words))
     }
 
     pub(crate) fn fields(&self) -> Result<&'a [Field], DocError> {
         if let Data::Object(fields) = &self.value.data {
             Ok(fields)
         } else {
-            Err(self.expected_error(Phrase::DocObject))
+            Err(self.mismatch_error(Phrase::DocObject))
         }
     }
 
     /// Checks that this is an object, that every field name is in `allowed_names`, and that no name is repeated.
-    pub(crate) fn check_fields(&self, kind: Phrase, known: &[&str]) -> Result<(), DocError> {
-        self.check_known_fields(kind, "", known)
+    pub(crate) fn check_fields(&self, kind: Phrase, allowed_names: &[&str]) -> Result<(), DocError> {
+        self.check_known_fields(kind, "", allowed_names)
     }
 
     /// Like [`Self::check_fields`], but the error for an unknown field mentions `object_name`.
-    pub(crate) fn check_fields_of(&self, name: &str, known: &[&str]) -> Result<(), DocError> {
-        self.check_known_fields(Phrase::DocFieldOf, name, known)
+    pub(crate) fn check_fields_of(&self, object_name: &str, allowed_names: &[&str]) -> Result<(), DocError> {
+        self.check_known_fields(Phrase::DocFieldOf, object_name, allowed_names)
     }
 
-    fn check_known_fields(&self, kind: Phrase, object_name: &str, known: &[&str]) -> Result<(), DocError> {
+    fn check_known_fields(&self, kind: Phrase, object_name: &str, allowed_names: &[&str]) -> Result<(), DocError> {
         let fields = self.fields()?;
         #[cfg(test)]
-        crate::scenario::format::samples_test::record_fields(&kind.with("name", object_name), known, fields);
+        crate::scenario::format::samples_test::record_fields(&kind.with("name", object_name), allowed_names, fields);
         for (i, field) in fields.iter().enumerate() {
             let node = self.child(field);
-            if !known.contains(&field.name.as_str()) {
-                return Err(node.unknown_word_error(kind.with("name", object_name), &field.name, known).at(field.at));
+            if !allowed_names.contains(&field.name.as_str()) {
+                return Err(node
+                    .unknown_word_error(kind.with("name", object_name), &field.name, allowed_names)
+                    .at(field.at));
             }
-            if fields[..i].iter().any(|other| other.name == field.name) {
+            if fields[..i].iter().any(|earlier_field| earlier_field.name == field.name) {
                 return Err(node.error(Phrase::DocTwice.with("name", field.name.as_str())).at(field.at));
             }
         }
@@ -98,7 +100,7 @@ impl<'a> Node<'a> {
     }
 
     fn child<'b>(&'b self, field: &'b Field) -> Node<'b> {
-        Node { value: &field.value, parent: Some(self), segment: PathSegment::Field(&field.name) }
+        Node { value: &field.value, parent: Some(self), last_segment: PathSegment::Field(&field.name) }
     }
 
     /// Returns the field `name`, treating `null` as missing.
@@ -113,7 +115,7 @@ impl<'a> Node<'a> {
         Some(self.child(fields.iter().find(|field| field.name == name)?))
     }
 
-    pub(crate) fn require<'b>(&'b self, name: &str) -> Result<Node<'b>, DocError> {
+    pub(crate) fn require_field<'b>(&'b self, name: &str) -> Result<Node<'b>, DocError> {
         self.get(name).ok_or_else(|| {
             self.error(Phrase::DocMissing.with("name", name)).with_path(self.path_to(PathSegment::Field(name)))
         })
@@ -125,30 +127,30 @@ impl<'a> Node<'a> {
 
     pub(crate) fn items<'b>(&'b self) -> Result<impl Iterator<Item = Node<'b>>, DocError> {
         let Data::List(items) = &self.value.data else {
-            return Err(self.expected_error(Phrase::DocList));
+            return Err(self.mismatch_error(Phrase::DocList));
         };
         Ok(self.item_nodes(items))
     }
 
     /// Iterates over the items of a list. Any other value is treated as a list of one item.
     pub(crate) fn items_or_self<'b>(&'b self) -> impl Iterator<Item = Node<'b>> {
-        let (items, single): (&[Value], _) = match &self.value.data {
+        let (items, sole_item): (&[Value], _) = match &self.value.data {
             Data::List(items) => (items, None),
             _ => (&[], Some(*self)),
         };
-        self.item_nodes(items).chain(single)
+        self.item_nodes(items).chain(sole_item)
     }
 
     fn item_nodes<'b>(&'b self, items: &'b [Value]) -> impl Iterator<Item = Node<'b>> {
         items.iter().enumerate().map(move |(index, value)| Node {
             value,
             parent: Some(self),
-            segment: PathSegment::Item(index),
+            last_segment: PathSegment::Item(index),
         })
     }
 
     pub(crate) fn text(&self) -> Result<&'a str, DocError> {
-        self.as_text().ok_or_else(|| self.expected_error(Phrase::DocText))
+        self.as_text().ok_or_else(|| self.mismatch_error(Phrase::DocText))
     }
 
     pub(crate) fn as_text(&self) -> Option<&'a str> {
@@ -156,7 +158,7 @@ impl<'a> Node<'a> {
     }
 
     pub(crate) fn bool(&self) -> Result<bool, DocError> {
-        if let Data::Bool(flag) = self.value.data { Ok(flag) } else { Err(self.expected_error(Phrase::DocFlag)) }
+        if let Data::Bool(flag) = self.value.data { Ok(flag) } else { Err(self.mismatch_error(Phrase::DocFlag)) }
     }
 
     /// Reads an optional boolean field, which defaults to false.
@@ -168,32 +170,32 @@ impl<'a> Node<'a> {
         if let Data::Number(number) = self.value.data { Some(number) } else { None }
     }
 
-    pub(crate) fn integer(&self, label: Phrase, min: u64, max: u64) -> Result<u64, DocError> {
+    pub(crate) fn read_integer(&self, label: Phrase, min: u64, max: u64) -> Result<u64, DocError> {
         self.as_number().and_then(Number::as_whole).filter(|n| (min..=max).contains(n)).ok_or_else(|| {
-            self.expected_error(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max))
+            self.mismatch_error(Phrase::DocWhole.with("what", label).with("lowest", min).with("highest", max))
         })
     }
 
     /// Reads a number of milliseconds, and returns it in microseconds. Fails if the result exceeds `max_us`.
     pub(crate) fn read_micros(&self, label: Phrase, max_us: u64) -> Result<u64, DocError> {
         let Some(number) = self.as_number() else {
-            return Err(self.expected_error(Phrase::DocMillis.with("what", label)));
+            return Err(self.mismatch_error(Phrase::DocMillis.with("what", label)));
         };
         match number.scaled(1_000) {
             Some(micros) if micros <= max_us => Ok(micros),
             Some(_) => {
                 Err(self
-                    .expected_error(Phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max_us))))
+                    .mismatch_error(Phrase::DocAtMost.with("what", label).with("most", describe_time_limit(max_us))))
             }
-            None => Err(self.expected_error(Phrase::DocMillisFine.with("what", label))),
+            None => Err(self.mismatch_error(Phrase::DocMillisFine.with("what", label))),
         }
     }
 
     /// Returns the index of this node's string in `choices`, or an error if it is not one of them.
-    pub(crate) fn choice_index(&self, kind: Phrase, known: &[&str]) -> Result<usize, DocError> {
+    pub(crate) fn choice_index(&self, kind: Phrase, choices: &[&str]) -> Result<usize, DocError> {
         let text = self.text()?;
         #[cfg(test)]
-        crate::scenario::format::samples_test::record_word(&kind.into(), known, text);
-        known.iter().position(|choice| *choice == text).ok_or_else(|| self.unknown_word_error(kind, text, known))
+        crate::scenario::format::samples_test::record_word(&kind.into(), choices, text);
+        choices.iter().position(|choice| *choice == text).ok_or_else(|| self.unknown_word_error(kind, text, choices))
     }
 }

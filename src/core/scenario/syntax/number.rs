@@ -9,7 +9,7 @@ use serde::{Serialize, Serializer};
 pub struct Number {
     /// Whether the number is below zero. There is no negative zero.
     is_negative: bool,
-    integer: u64,
+    integer_part: u64,
     /// The fractional part in millionths; less than a million.
     millionths: u32,
 }
@@ -17,7 +17,7 @@ pub struct Number {
 const MILLION: u32 = 1_000_000;
 
 impl Number {
-    pub const MINUS_ONE: Self = Self { is_negative: true, integer: 1, millionths: 0 };
+    pub const MINUS_ONE: Self = Self { is_negative: true, integer_part: 1, millionths: 0 };
 
     pub const fn whole(integer: u64) -> Self {
         Self::from_parts(integer, 0)
@@ -32,7 +32,7 @@ impl Number {
     }
 
     pub(crate) const fn negated(self) -> Self {
-        Self { is_negative: !self.is_negative && (self.integer > 0 || self.millionths > 0), ..self }
+        Self { is_negative: !self.is_negative && (self.integer_part > 0 || self.millionths > 0), ..self }
     }
 
     /// Returns whether the number is negative, and its absolute value.
@@ -40,36 +40,36 @@ impl Number {
         (self.is_negative, Self { is_negative: false, ..self })
     }
 
-    const fn from_parts(integer: u64, millionths: u32) -> Self {
-        Self { is_negative: false, integer, millionths }
+    const fn from_parts(integer_part: u64, millionths: u32) -> Self {
+        Self { is_negative: false, integer_part, millionths }
     }
 
     /// Parses a JSON number. Returns `None` if it is invalid or cannot be represented exactly.
     pub fn parse(text: &str) -> Option<Self> {
         let is_negative = text.starts_with('-');
-        let digits = text.strip_prefix('-').unwrap_or(text);
-        let (mantissa, exponent) = match digits.find(['e', 'E']) {
-            Some(index) => (&digits[..index], digits[index + 1..].parse().ok()?),
-            None => (digits, 0_i32),
+        let unsigned_text = text.strip_prefix('-').unwrap_or(text);
+        let (mantissa, exponent) = match unsigned_text.find(['e', 'E']) {
+            Some(index) => (&unsigned_text[..index], unsigned_text[index + 1..].parse().ok()?),
+            None => (unsigned_text, 0_i32),
         };
         if exponent.unsigned_abs() > 999 {
             return None;
         }
-        let (integer, fraction) = mantissa.split_once('.').unwrap_or((mantissa, "0"));
-        let all_digits = |s: &str| !s.is_empty() && s.bytes().all(|b| b.is_ascii_digit());
-        if !all_digits(integer) || !all_digits(fraction) {
+        let (integer_digits, fraction_digits) = mantissa.split_once('.').unwrap_or((mantissa, "0"));
+        let is_all_digits = |part: &str| !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit());
+        if !is_all_digits(integer_digits) || !is_all_digits(fraction_digits) {
             return None;
         }
         // Read all digits as one integer, ignoring the decimal point. Multiplying that integer by `10^power_of_ten`
         // gives the value in millionths.
-        let digits = || integer.bytes().chain(fraction.bytes());
-        let mut power = 6 + exponent - fraction.len() as i32;
+        let digits = || integer_digits.bytes().chain(fraction_digits.bytes());
+        let mut power_of_ten = 6 + exponent - fraction_digits.len() as i32;
         let mut magnitude: u128 = 0;
         let mut trailing_zeros = digits().rev().take_while(|b| *b == b'0').count();
-        let mut digit_count = integer.len() + fraction.len();
+        let mut digit_count = integer_digits.len() + fraction_digits.len();
         // Drop trailing zeros, so that 1.0000000 is still representable.
-        while power < 0 && trailing_zeros > 0 {
-            (power, trailing_zeros, digit_count) = (power + 1, trailing_zeros - 1, digit_count - 1);
+        while power_of_ten < 0 && trailing_zeros > 0 {
+            (power_of_ten, trailing_zeros, digit_count) = (power_of_ten + 1, trailing_zeros - 1, digit_count - 1);
         }
         for digit in digits().take(digit_count) {
             magnitude = magnitude.checked_mul(10)?.checked_add(u128::from(digit - b'0'))?;
@@ -77,26 +77,26 @@ impl Number {
         if magnitude == 0 {
             return Some(Self::from_parts(0, 0));
         }
-        if power < 0 {
+        if power_of_ten < 0 {
             return None;
         }
-        for _ in 0..power {
+        for _ in 0..power_of_ten {
             magnitude = magnitude.checked_mul(10)?;
         }
         Some(Self {
             is_negative,
-            integer: u64::try_from(magnitude / u128::from(MILLION)).ok()?,
+            integer_part: u64::try_from(magnitude / u128::from(MILLION)).ok()?,
             millionths: (magnitude % u128::from(MILLION)) as u32,
         })
     }
 
     /// Multiplies by `factor`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
-    pub fn scaled(self, unit: u32) -> Option<u64> {
-        let divisor = MILLION / unit.clamp(1, MILLION);
+    pub fn scaled(self, factor: u32) -> Option<u64> {
+        let divisor = MILLION / factor.clamp(1, MILLION);
         if self.is_negative || !self.millionths.is_multiple_of(divisor) {
             return None;
         }
-        self.integer.checked_mul(u64::from(unit))?.checked_add(u64::from(self.millionths / divisor))
+        self.integer_part.checked_mul(u64::from(factor))?.checked_add(u64::from(self.millionths / divisor))
     }
 
     pub fn as_whole(self) -> Option<u64> {
@@ -104,7 +104,7 @@ impl Number {
     }
 
     pub fn is_zero(self) -> bool {
-        self.integer == 0 && self.millionths == 0
+        self.integer_part == 0 && self.millionths == 0
     }
 }
 
@@ -114,7 +114,7 @@ impl fmt::Display for Number {
         if self.is_negative {
             f.write_str("-")?;
         }
-        write!(f, "{}", self.integer)?;
+        write!(f, "{}", self.integer_part)?;
         if self.millionths > 0 {
             let digits = format!("{:06}", self.millionths);
             f.write_str(".")?;
@@ -127,13 +127,13 @@ impl fmt::Display for Number {
 /// Parses a time such as `12s`, `1.5s`, `20ms` or `40us` into microseconds.
 pub(crate) fn parse_time(text: &str) -> Option<u64> {
     let unit_start = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
-    let scale = match &text[unit_start..] {
+    let micros_per_unit = match &text[unit_start..] {
         "s" => 1_000_000,
         "ms" => 1_000,
         "us" | "µs" => 1,
         _ => return None,
     };
-    Number::parse(&text[..unit_start])?.scaled(scale)
+    Number::parse(&text[..unit_start])?.scaled(micros_per_unit)
 }
 
 /// Formats microseconds in a suitable unit: `12s`, `1.5s`, `20ms`, `40us`.
@@ -149,13 +149,14 @@ pub(crate) fn format_duration(micros: u64) -> String {
 
 impl Serialize for Number {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.millionths == 0 && self.integer < 1 << 53 {
-            let integer = self.integer as i64;
+        if self.millionths == 0 && self.integer_part < 1 << 53 {
+            let integer = self.integer_part as i64;
             return serializer.serialize_i64(if self.is_negative { -integer } else { integer });
         }
         // Divide last so that the result is rounded only once. Adding the fraction to the integer part would round
         // twice, turning 1.128 into 1.1280000000000001.
-        let magnitude = (self.integer as f64 * f64::from(MILLION) + f64::from(self.millionths)) / f64::from(MILLION);
+        let magnitude =
+            (self.integer_part as f64 * f64::from(MILLION) + f64::from(self.millionths)) / f64::from(MILLION);
         serializer.serialize_f64(if self.is_negative { -magnitude } else { magnitude })
     }
 }
@@ -213,9 +214,9 @@ mod tests {
 
     #[test]
     fn scaling_requires_unsigned_integer_result() {
-        let n = Number::parse("12000.5").expect("a number");
-        assert_eq!(n.scaled(1_000), Some(12_000_500));
-        assert_eq!(n.as_whole(), None);
+        let number = Number::parse("12000.5").expect("a number");
+        assert_eq!(number.scaled(1_000), Some(12_000_500));
+        assert_eq!(number.as_whole(), None);
         assert_eq!(Number::parse("0.0005").and_then(|n| n.scaled(1_000)), None);
         assert_eq!(Number::parse("-1").and_then(Number::as_whole), None);
     }

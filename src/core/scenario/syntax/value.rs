@@ -47,8 +47,8 @@ impl Value {
         Self { at, data, source_text: None }
     }
 
-    pub(in crate::scenario) fn with_source_text(mut self, word: &str) -> Self {
-        self.source_text = Some(word.to_owned());
+    pub(in crate::scenario) fn with_source_text(mut self, source_text: &str) -> Self {
+        self.source_text = Some(source_text.to_owned());
         self
     }
 

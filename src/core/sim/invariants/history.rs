@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::{MAX_RECENT_ENTRIES, Observation, PreviousState, Reporter, push_bounded};
+use super::{MAX_RECENT_ENTRIES, Observation, PreviousState, ViolationReporter, push_bounded};
 use crate::mon::effect::{Effect, Write};
 use crate::mon::monmap::AddrSet;
 use crate::mon::paxos::{Accepted, Value};
@@ -27,23 +27,23 @@ struct CommittedVersion {
 
 /// A quorum, and the victory event that formed it.
 #[derive(Clone, Copy, Debug)]
-struct Quorum {
-    map_epoch: u32,
+struct FormedQuorum {
+    monmap_epoch: u32,
     members: AddrSet,
     event: EventId,
 }
 
 /// Remembers recent Paxos commits and quorums, and checks new ones against them.
 #[derive(Clone, Debug, Default)]
-pub(super) struct History {
+pub(super) struct HistoryChecker {
     stores: Vec<StoreState>,
     /// The highest version ever committed.
     newest_version: u64,
-    versions: VecDeque<CommittedVersion>,
-    quorums: VecDeque<Quorum>,
+    recent_commits: VecDeque<CommittedVersion>,
+    recent_quorums: VecDeque<FormedQuorum>,
 }
 
-impl History {
+impl HistoryChecker {
     /// Creates a checker for a cluster in which a majority has all Paxos versions up to `newest_version`.
     pub(super) fn new(monitor_count: usize, newest_version: u64) -> Self {
         Self { stores: vec![StoreState::default(); monitor_count], newest_version, ..Self::default() }
@@ -58,28 +58,32 @@ impl History {
         observation: &Observation<'_>,
         has_wiped_store: bool,
         mon_by_addr: impl Fn(Addr) -> Option<MonId>,
-        reporter: &mut Reporter<'_>,
+        reporter: &mut ViolationReporter<'_>,
     ) {
         let mut violations = Vec::new();
-        let collector = &mut Reporter(&mut violations);
-        self.check_durability(observation, collector);
-        self.check_commits(observation, mon_by_addr, collector);
-        self.check_quorums_intersect(observation, collector);
+        let buffered_reporter = &mut ViolationReporter(&mut violations);
+        self.check_durability(observation, buffered_reporter);
+        self.check_commits(observation, mon_by_addr, buffered_reporter);
+        self.check_quorums_intersect(observation, buffered_reporter);
         if !has_wiped_store {
-            reporter.0.append(collector.0);
+            reporter.0.append(buffered_reporter.0);
         }
     }
 
     /// Checks SAFE-8: a monitor loses committed versions only during a full sync, and all stores agree.
-    fn check_durability(&self, observation: &Observation<'_>, reporter: &mut Reporter<'_>) {
+    fn check_durability(&self, observation: &Observation<'_>, reporter: &mut ViolationReporter<'_>) {
         let paxos = &observation.monitor.store.paxos;
-        let store = &self.stores[observation.monitor.id.index()];
-        if paxos.last_committed == store.last_committed {
+        let previous_store = &self.stores[observation.monitor.id.index()];
+        if paxos.last_committed == previous_store.last_committed {
             return;
         }
-        let has_grown = paxos.last_committed > store.last_committed;
-        reporter.ensure(has_grown || observation.monitor.store.sync.in_sync, Property::Committed, store.changed_by);
-        for version in &self.versions {
+        let has_new_commits = paxos.last_committed > previous_store.last_committed;
+        reporter.ensure(
+            has_new_commits || observation.monitor.store.sync.in_sync,
+            Property::Committed,
+            previous_store.changed_by,
+        );
+        for version in &self.recent_commits {
             let Value::Monmap(map) = &version.value else {
                 continue;
             };
@@ -97,49 +101,59 @@ impl History {
         &mut self,
         observation: &Observation<'_>,
         mon_by_addr: impl Fn(Addr) -> Option<MonId>,
-        reporter: &mut Reporter<'_>,
+        reporter: &mut ViolationReporter<'_>,
     ) {
         for effect in observation.effects_if(observation.has_commit) {
-            let Effect::Committed { version, value, by } = effect else {
+            let Effect::Committed { version, value, by: acceptors } = effect else {
                 continue;
             };
-            for peer in by.iter().filter(|addr| *addr != observation.monitor.addr).filter_map(&mon_by_addr) {
-                let store = &self.stores[peer.index()];
-                reporter.ensure(has_accepted(store, *version, value), Property::Committed, store.changed_by);
+            for peer in acceptors.iter().filter(|addr| *addr != observation.monitor.addr).filter_map(&mon_by_addr) {
+                let peer_store = &self.stores[peer.index()];
+                reporter.ensure(has_accepted(peer_store, *version, value), Property::Committed, peer_store.changed_by);
             }
             self.check_version_unchanged(*version, value, observation.event.id, reporter);
         }
     }
 
-    fn check_version_unchanged(&mut self, number: u64, value: &Value, event: EventId, reporter: &mut Reporter<'_>) {
-        let recorded_version = self.versions.iter().find(|recorded_version| recorded_version.number == number);
+    fn check_version_unchanged(
+        &mut self,
+        version_number: u64,
+        value: &Value,
+        event: EventId,
+        reporter: &mut ViolationReporter<'_>,
+    ) {
+        let recorded_version = self.recent_commits.iter().find(|version| version.number == version_number);
         if let Some(recorded_version) = recorded_version {
             reporter.ensure(recorded_version.value == *value, Property::Committed, Some(recorded_version.event));
             return;
         }
         // Skip a version older than all of `recent_commits`, because its value is no longer known. This happens when a
         // leader resumes after a pause and finishes an old write.
-        if self.versions.len() == MAX_RECENT_ENTRIES
-            && self.versions.iter().all(|recorded_version| number < recorded_version.number)
+        if self.recent_commits.len() == MAX_RECENT_ENTRIES
+            && self.recent_commits.iter().all(|recorded_version| version_number < recorded_version.number)
         {
             return;
         }
-        reporter.ensure(number > self.newest_version, Property::Committed, None);
-        self.newest_version = self.newest_version.max(number);
-        push_bounded(&mut self.versions, CommittedVersion { number, value: value.clone(), event });
+        reporter.ensure(version_number > self.newest_version, Property::Committed, None);
+        self.newest_version = self.newest_version.max(version_number);
+        push_bounded(
+            &mut self.recent_commits,
+            CommittedVersion { number: version_number, value: value.clone(), event },
+        );
     }
 
-    fn check_quorums_intersect(&mut self, observation: &Observation<'_>, reporter: &mut Reporter<'_>) {
-        let map_epoch = observation.monitor.monmap.epoch;
+    fn check_quorums_intersect(&mut self, observation: &Observation<'_>, reporter: &mut ViolationReporter<'_>) {
+        let monmap_epoch = observation.monitor.monmap.epoch;
         // Skip monmap epoch 0: a new cluster's monitors can start with different monmaps, so their quorums need not
         // overlap.
-        for (_, quorum) in observation.victories().filter(|_| map_epoch > 0) {
+        for (_, quorum) in observation.victories().filter(|_| monmap_epoch > 0) {
             let members = observation.monitor.monmap.addrs_of(quorum);
-            let is_disjoint = |other: &&Quorum| other.map_epoch == map_epoch && !other.members.meets(members);
-            if let Some(other) = self.quorums.iter().find(is_disjoint) {
-                reporter.ensure(false, Property::QuorumsMeet, Some(other.event));
+            let is_disjoint =
+                |earlier: &&FormedQuorum| earlier.monmap_epoch == monmap_epoch && !earlier.members.meets(members);
+            if let Some(earlier) = self.recent_quorums.iter().find(is_disjoint) {
+                reporter.ensure(false, Property::QuorumsMeet, Some(earlier.event));
             }
-            push_bounded(&mut self.quorums, Quorum { map_epoch, members, event: observation.event.id });
+            push_bounded(&mut self.recent_quorums, FormedQuorum { monmap_epoch, members, event: observation.event.id });
         }
     }
 
@@ -162,7 +176,7 @@ impl History {
 pub(super) fn check_proposal_numbers(
     observation: &Observation<'_>,
     previous: &PreviousState,
-    reporter: &mut Reporter<'_>,
+    reporter: &mut ViolationReporter<'_>,
 ) {
     let paxos = &observation.monitor.store.paxos;
     let (mut last_pn, changed_by) = previous.last_pn;
@@ -171,18 +185,18 @@ pub(super) fn check_proposal_numbers(
     }
     let mut is_valid = paxos.last_pn >= last_pn && paxos.accepted_pn >= previous.accepted_pn;
     // Accept both the old and the new rank, because handling the input may have changed it.
-    let ranks = [observation.monitor.rank, previous.rank].map(|rank| rank.map(|rank| u64::from(rank.0)));
+    let allowed_ranks = [observation.monitor.rank, previous.rank].map(|rank| rank.map(|rank| u64::from(rank.0)));
     for effect in observation.effects {
         if let Effect::Persist(Write::LastPn(pn)) = effect {
-            is_valid &= *pn > last_pn && ranks.contains(&Some(pn % 100));
+            is_valid &= *pn > last_pn && allowed_ranks.contains(&Some(pn % 100));
             last_pn = *pn;
         }
     }
     reporter.ensure(is_valid || observation.monitor.store.sync.in_sync, Property::ProposalNumbers, changed_by);
 }
 
-fn has_accepted(peer: &StoreState, version: u64, value: &Value) -> bool {
-    let accepted = peer.accepted.as_ref();
-    peer.last_committed >= version
+fn has_accepted(peer_store: &StoreState, version: u64, value: &Value) -> bool {
+    let accepted = peer_store.accepted.as_ref();
+    peer_store.last_committed >= version
         || accepted.is_some_and(|accepted| accepted.version == version && accepted.value == *value)
 }

@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use super::{Observation, Reporter, push_bounded};
+use super::{Observation, ViolationReporter, push_bounded};
 use crate::mon::paxos::Phase;
 use crate::mon::{MonId, Monitor, Rank, RankSet, State, Strategy};
 use crate::sim::{EventId, Property};
@@ -33,7 +33,7 @@ pub(super) struct LeadershipChecker {
     /// For each monitor, the epoch, leader and event of the last time that it became a peon.
     followed_leaders: Vec<Option<(u32, Rank, EventId)>>,
     /// The recent events at which a leader finished the Paxos collect phase.
-    activations: VecDeque<EpochEvent>,
+    leader_activations: VecDeque<EpochEvent>,
     victories: VecDeque<EpochEvent>,
     round_starts: VecDeque<EpochEvent>,
     /// The latest event that may have prevented the delivery of an election message.
@@ -57,7 +57,12 @@ impl LeadershipChecker {
         self.last_disturbance = Some(event);
     }
 
-    pub(super) fn check(&self, observation: &Observation<'_>, has_wiped_store: bool, reporter: &mut Reporter<'_>) {
+    pub(super) fn check(
+        &self,
+        observation: &Observation<'_>,
+        has_wiped_store: bool,
+        reporter: &mut ViolationReporter<'_>,
+    ) {
         let (monitor, epoch) = (observation.monitor, observation.epoch());
         for (epoch, _) in observation.victories().filter(|_| !observation.is_sole_member()) {
             self.check_single_victory(monitor, epoch, reporter);
@@ -65,8 +70,10 @@ impl LeadershipChecker {
         if observation.has_exited || !monitor.state.in_quorum() {
             return;
         }
-        let i = monitor.id.index();
-        if let (State::Peon, Some((followed_epoch, leader, follow_event))) = (monitor.state, self.followed_leaders[i]) {
+        let mon_index = monitor.id.index();
+        if let (State::Peon, Some((followed_epoch, leader, follow_event))) =
+            (monitor.state, self.followed_leaders[mon_index])
+        {
             reporter.ensure(
                 followed_epoch != epoch || Some(leader) == monitor.leader,
                 Property::OneLeaderFollowed,
@@ -75,18 +82,18 @@ impl LeadershipChecker {
         }
         if is_active_leader(monitor)
             && !has_wiped_store
-            && let Some(rival) = find_rival(&self.activations, epoch, monitor.id)
+            && let Some(rival) = find_rival(&self.leader_activations, epoch, monitor.id)
         {
             reporter.ensure(false, Property::OneLeaderActive, Some(rival.event));
         }
-        if role_of(monitor) != self.roles[i] && !observation.is_sole_member() {
+        if role_of(monitor) != self.roles[mon_index] && !observation.is_sole_member() {
             reporter.ensure(has_valid_leader(monitor), Property::RankOrder, None);
         }
     }
 
     /// Checks SAFE-6c: at most one monitor wins an election round in which all messages arrived in time. `World`
     /// discards the violation if a fault is still in effect.
-    fn check_single_victory(&self, monitor: &Monitor, epoch: u32, reporter: &mut Reporter<'_>) {
+    fn check_single_victory(&self, monitor: &Monitor, epoch: u32, reporter: &mut ViolationReporter<'_>) {
         let Some(rival) = find_rival(&self.victories, epoch, monitor.id) else {
             return;
         };
@@ -116,8 +123,8 @@ impl LeadershipChecker {
             }
         }
         let is_duplicate = |entry: &EpochEvent| entry.epoch == epoch && entry.mon == monitor.id;
-        if is_active_leader(monitor) && !self.activations.iter().any(is_duplicate) {
-            push_bounded(&mut self.activations, entry_for_epoch(epoch));
+        if is_active_leader(monitor) && !self.leader_activations.iter().any(is_duplicate) {
+            push_bounded(&mut self.leader_activations, entry_for_epoch(epoch));
         }
     }
 }
@@ -142,16 +149,16 @@ fn is_active_leader(monitor: &Monitor) -> bool {
 fn has_valid_leader(monitor: &Monitor) -> bool {
     let (strategy, disallowed) = match monitor.monmap.rules.strategy {
         Strategy::Classic => (Strategy::Classic, RankSet::EMPTY),
-        other => (other, monitor.monmap.disallowed_leaders()),
+        strategy => (strategy, monitor.monmap.disallowed_leaders()),
     };
     let (Some(own_rank), Some(leader)) = (monitor.rank, monitor.leader) else {
         return false;
     };
-    let may_lead = !disallowed.contains(leader);
+    let is_leader_allowed = !disallowed.contains(leader);
     match monitor.state {
-        State::Leader => may_lead && leader == own_rank,
-        State::Peon if strategy == Strategy::Connectivity => may_lead && leader != own_rank,
-        State::Peon => may_lead && (leader < own_rank || disallowed.contains(own_rank)),
+        State::Leader => is_leader_allowed && leader == own_rank,
+        State::Peon if strategy == Strategy::Connectivity => is_leader_allowed && leader != own_rank,
+        State::Peon => is_leader_allowed && (leader < own_rank || disallowed.contains(own_rank)),
         _ => true,
     }
 }

@@ -18,7 +18,7 @@ mod violations_test;
 
 use std::collections::VecDeque;
 
-use history::History;
+use history::HistoryChecker;
 use leadership::LeadershipChecker;
 use scores::ScoreChecker;
 
@@ -85,7 +85,7 @@ struct PreviousState {
     electing_me: bool,
     voters: RankSet,
     /// The epoch and event of the latest ack from each monitor, indexed by `MonId`. Epoch 0 means no ack yet.
-    acks: Vec<ObservedEpoch>,
+    latest_acks: Vec<ObservedEpoch>,
     leader_acked: Option<(Rank, EventId)>,
     /// The scores sent by the candidate that this monitor acked.
     leader_tracker: Option<ConnectionTracker>,
@@ -94,16 +94,16 @@ struct PreviousState {
     accepted_pn: u64,
     rank: Option<Rank>,
     monmap_size: usize,
-    reports: ScoreChecker,
+    score_checker: ScoreChecker,
 }
 
 /// Checks every [`Property`] as the simulation runs.
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
     mons_by_addr: Vec<MonId>,
-    previous: Vec<PreviousState>,
-    leadership: LeadershipChecker,
-    history: History,
+    previous_states: Vec<PreviousState>,
+    leadership_checker: LeadershipChecker,
+    history_checker: HistoryChecker,
     /// Whether any store was wiped. A wiped monitor can vote twice in an epoch and forget accepted values, so the
     /// properties that depend on durable storage are no longer checked.
     has_wiped_store: bool,
@@ -118,7 +118,7 @@ struct Observation<'a> {
     monitor: &'a Monitor,
     event: &'a Event,
     effects: &'a [Effect],
-    steps: &'a [Step],
+    decision_steps: &'a [Step],
     /// Whether the process ended inside the handler, possibly midway through a state change.
     has_exited: bool,
     has_victory: bool,
@@ -132,7 +132,7 @@ impl<'a> Observation<'a> {
             monitor,
             event,
             effects: &outcome.effects,
-            steps: outcome.path.steps(),
+            decision_steps: outcome.path.steps(),
             has_exited: false,
             has_victory: false,
             has_election_message: false,
@@ -157,7 +157,7 @@ impl<'a> Observation<'a> {
     }
 
     fn took_branch(&self, branch: Branch) -> bool {
-        self.steps.iter().any(|step| step.branch == branch)
+        self.decision_steps.iter().any(|step| step.branch == branch)
     }
 
     /// Returns whether the monmap has no other member. Such a monitor wins without a normal election.
@@ -190,46 +190,46 @@ impl<'a> Observation<'a> {
 /// version again.
 const MAX_RECENT_ENTRIES: usize = 16;
 
-fn push_bounded<T>(recent: &mut VecDeque<T>, entry: T) {
-    if recent.len() == MAX_RECENT_ENTRIES {
-        recent.pop_front();
+fn push_bounded<T>(recent_entries: &mut VecDeque<T>, entry: T) {
+    if recent_entries.len() == MAX_RECENT_ENTRIES {
+        recent_entries.pop_front();
     }
-    recent.push_back(entry);
+    recent_entries.push_back(entry);
 }
 
 /// Collects violations of safety properties.
-struct Reporter<'a>(&'a mut Vec<Broken>);
+struct ViolationReporter<'a>(&'a mut Vec<Broken>);
 
-impl Reporter<'_> {
+impl ViolationReporter<'_> {
     /// Records a violation of `property` unless `is_satisfied` is true.
-    fn ensure(&mut self, holds: bool, property: Property, against: Option<EventId>) {
-        if !holds {
-            self.0.push(Broken { property, against });
+    fn ensure(&mut self, is_satisfied: bool, property: Property, conflicting_event: Option<EventId>) {
+        if !is_satisfied {
+            self.0.push(Broken { property, against: conflicting_event });
         }
     }
 }
 
 impl Checker {
     /// Creates a checker. `last_committed` is the highest Paxos version that a majority has.
-    pub fn new(owners: &[MonId], last_committed: u64) -> Self {
-        let monitor_count = owners.len();
-        let previous = PreviousState { acks: vec![(0, None); monitor_count], ..PreviousState::default() };
+    pub fn new(mons_by_addr: &[MonId], last_committed: u64) -> Self {
+        let monitor_count = mons_by_addr.len();
+        let initial_state = PreviousState { latest_acks: vec![(0, None); monitor_count], ..PreviousState::default() };
         Self {
-            mons_by_addr: owners.to_vec(),
-            previous: vec![previous; monitor_count],
-            leadership: LeadershipChecker::new(monitor_count),
-            history: History::new(monitor_count, last_committed),
+            mons_by_addr: mons_by_addr.to_vec(),
+            previous_states: vec![initial_state; monitor_count],
+            leadership_checker: LeadershipChecker::new(monitor_count),
+            history_checker: HistoryChecker::new(monitor_count, last_committed),
             ..Self::default()
         }
     }
 
     /// Forgets a monitor's in-memory state after its process ends. Its persistent state is kept.
     pub fn process_ended(&mut self, mon: MonId) {
-        let previous = &mut self.previous[mon.index()];
+        let previous = &mut self.previous_states[mon.index()];
         *previous = PreviousState {
             stored_epoch: previous.stored_epoch,
             epoch: (0, previous.epoch.1),
-            acks: vec![(0, None); self.mons_by_addr.len()],
+            latest_acks: vec![(0, None); self.mons_by_addr.len()],
             last_pn: previous.last_pn,
             accepted_pn: previous.accepted_pn,
             rank: previous.rank,
@@ -239,10 +239,10 @@ impl Checker {
 
     pub fn disk_wiped(&mut self, mon: MonId) {
         self.has_wiped_store = true;
-        self.previous[mon.index()] =
-            PreviousState { acks: vec![(0, None); self.mons_by_addr.len()], ..PreviousState::default() };
-        self.leadership.forget_followed_leader(mon);
-        self.history.forget_store(mon);
+        self.previous_states[mon.index()] =
+            PreviousState { latest_acks: vec![(0, None); self.mons_by_addr.len()], ..PreviousState::default() };
+        self.leadership_checker.forget_followed_leader(mon);
+        self.history_checker.forget_store(mon);
     }
 
     /// Stops checking Ceph's assertions, because messages can now be lost, duplicated or reordered.
@@ -253,34 +253,34 @@ impl Checker {
     /// Records an event that may have blocked an election message: an action, or a lost, rejected or late message. Two
     /// victories in a round that contains such an event are not a violation.
     pub fn disturbed(&mut self, event: EventId) {
-        self.leadership.record_disturbance(event);
+        self.leadership_checker.record_disturbance(event);
     }
 
     /// Checks a monitor that just handled an input, and appends any violations to `violations`. The caller must discard
     /// a [`Property::OneVictory`] violation if a fault is still in effect.
     pub fn observe(&mut self, monitor: &Monitor, event: &Event, outcome: &Outcome, violations: &mut Vec<Broken>) {
         let observation = Observation::new(monitor, event, outcome);
-        let reporter = &mut Reporter(violations);
+        let reporter = &mut ViolationReporter(violations);
         if !self.has_unreliable_sessions {
             check_assertions(&observation, self.has_monmap_shrunk, reporter);
         }
-        let owners = &self.mons_by_addr;
-        let mon_by_addr = |addr: Addr| owners.get(addr.0 as usize).copied();
-        let previous = &mut self.previous[monitor.id.index()];
+        let mons_by_addr = &self.mons_by_addr;
+        let mon_by_addr = |addr: Addr| mons_by_addr.get(addr.0 as usize).copied();
+        let previous = &mut self.previous_states[monitor.id.index()];
         round::check(&observation, previous, mon_by_addr, reporter);
-        self.leadership.check(&observation, self.has_wiped_store, reporter);
+        self.leadership_checker.check(&observation, self.has_wiped_store, reporter);
         history::check_proposal_numbers(&observation, previous, reporter);
-        self.history.check(&observation, self.has_wiped_store, mon_by_addr, reporter);
+        self.history_checker.check(&observation, self.has_wiped_store, mon_by_addr, reporter);
         self.has_monmap_shrunk |= monitor.monmap.len() < previous.monmap_size;
-        previous.reports.check(&observation, self.has_monmap_shrunk, reporter);
+        previous.score_checker.check(&observation, self.has_monmap_shrunk, reporter);
         update_previous_state(&observation, previous);
-        self.leadership.record(&observation);
-        self.history.record(&observation);
+        self.leadership_checker.record(&observation);
+        self.history_checker.record(&observation);
     }
 }
 
 /// Reports failed Ceph assertions as violations, except those that can also fail in Ceph when ranks change.
-fn check_assertions(observation: &Observation<'_>, has_monmap_shrunk: bool, reporter: &mut Reporter<'_>) {
+fn check_assertions(observation: &Observation<'_>, has_monmap_shrunk: bool, reporter: &mut ViolationReporter<'_>) {
     for effect in observation.effects_if(observation.has_exited) {
         if let Effect::Abort(branch) = effect {
             // These failures are expected after a removal, as in Ceph. A monitor that missed the removal keeps its old

@@ -1,6 +1,6 @@
 //! Checks SAFE-1 to SAFE-5: one monitor's epochs, acks and votes.
 
-use super::{Observation, PreviousState, Reporter};
+use super::{Observation, PreviousState, ViolationReporter};
 use crate::mon::message::ElectionOp;
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Addr, Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy, Timer};
@@ -10,12 +10,12 @@ pub(super) fn check(
     observation: &Observation<'_>,
     previous: &mut PreviousState,
     mon_by_addr: impl Fn(Addr) -> Option<MonId>,
-    reporter: &mut Reporter<'_>,
+    reporter: &mut ViolationReporter<'_>,
 ) {
     record_ack(observation, previous);
     check_epochs(observation, previous, reporter);
     if !observation.is_sole_member() {
-        check_parity(observation, previous, reporter);
+        check_epoch_parity(observation, previous, reporter);
         check_acks(observation, previous, mon_by_addr, reporter);
     }
     check_majority(observation, previous, reporter);
@@ -40,20 +40,20 @@ fn record_ack(observation: &Observation<'_>, previous: &mut PreviousState) {
     let event = observation.event;
     if let (Some(Kind::Ack), Some(from)) = (event.message, event.peer)
         && (observation.took_branch(Branch::Hack6) || observation.took_branch(Branch::AAck3))
-        && let Some(ack) = previous.acks.get_mut(from.index())
+        && let Some(ack) = previous.latest_acks.get_mut(from.index())
     {
         *ack = (event.message_epoch, Some(event.id));
     }
 }
 
-fn check_epochs(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut Reporter<'_>) {
+fn check_epochs(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
     let (previous_epoch, epoch_event) = previous.epoch;
     let is_monotonic =
         observation.epoch() >= previous_epoch && observation.monitor.store.election_epoch >= previous.stored_epoch;
     reporter.ensure(is_monotonic, Property::EpochMonotone, epoch_event);
 }
 
-fn check_parity(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut Reporter<'_>) {
+fn check_epoch_parity(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
     let is_odd = |epoch: u32| epoch % 2 == 1;
     let is_odd_epoch = is_odd(observation.epoch());
     let is_state_valid = match observation.monitor.state {
@@ -70,12 +70,12 @@ fn check_parity(observation: &Observation<'_>, previous: &PreviousState, reporte
         ElectionOp::Victory { .. } => !is_odd(election.epoch),
         ElectionOp::Nak { .. } => true,
     });
-    let ends_round = |(epoch, _): (u32, RankSet)| !is_odd(epoch) && epoch == previous.epoch.0.wrapping_add(1);
-    let is_valid = is_state_valid && are_messages_valid && observation.victories().all(ends_round);
+    let is_next_even_epoch = |(epoch, _): (u32, RankSet)| !is_odd(epoch) && epoch == previous.epoch.0.wrapping_add(1);
+    let is_valid = is_state_valid && are_messages_valid && observation.victories().all(is_next_even_epoch);
     reporter.ensure(is_valid, Property::Parity, previous.epoch.1);
 }
 
-fn check_majority(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut Reporter<'_>) {
+fn check_majority(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
     let monitor = observation.monitor;
     for (_, quorum) in observation.victories() {
         let is_majority = quorum.len() >= monitor.monmap.majority();
@@ -97,15 +97,16 @@ fn check_acks(
     observation: &Observation<'_>,
     previous: &PreviousState,
     mon_by_addr: impl Fn(Addr) -> Option<MonId>,
-    reporter: &mut Reporter<'_>,
+    reporter: &mut ViolationReporter<'_>,
 ) {
     let monitor = observation.monitor;
     // Skip the monitor's own vote. Match its previous rank too, in case a new monmap just changed its rank.
     let mut check_voters = |voters: RankSet, round_epoch: u32| {
         for voter in voters.iter().filter(|voter| ![monitor.rank, previous.rank].contains(&Some(*voter))) {
-            let id = monitor.monmap.addr(voter).and_then(&mon_by_addr);
-            let (epoch, ack_event) = id.and_then(|id| previous.acks.get(id.index())).copied().unwrap_or((0, None));
-            reporter.ensure(epoch == round_epoch, Property::AcksOfTheRound, ack_event);
+            let voter_mon = monitor.monmap.addr(voter).and_then(&mon_by_addr);
+            let (ack_epoch, ack_event) =
+                voter_mon.and_then(|id| previous.latest_acks.get(id.index())).copied().unwrap_or((0, None));
+            reporter.ensure(ack_epoch == round_epoch, Property::AcksOfTheRound, ack_event);
         }
     };
     for (epoch, quorum) in observation.victories() {
@@ -117,7 +118,7 @@ fn check_acks(
     }
 }
 
-fn check_vote(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut Reporter<'_>) {
+fn check_vote(observation: &Observation<'_>, previous: &PreviousState, reporter: &mut ViolationReporter<'_>) {
     let elector = &observation.monitor.elector;
     let (is_candidate, vote) = (elector.electing_me(), elector.leader_acked());
     if !is_candidate && vote.is_none() {

@@ -1,6 +1,6 @@
 //! Checks SAFE-11: connection scores stay in range, and score reports are only replaced by newer ones.
 
-use super::{Observation, Reporter};
+use super::{Observation, ViolationReporter};
 use crate::mon::tracker::{ConnectionReport, ConnectionTracker, Real};
 use crate::mon::{Branch, Kind, Rank, Timer};
 use crate::sim::{EventId, EventKind, Property};
@@ -15,7 +15,7 @@ pub(super) struct ScoreChecker {
     /// The last version seen of each peer's report, indexed by rank.
     versions_by_rank: Vec<Option<ReportVersion>>,
     /// The event of the previous check, or `None` after a boot or a change of ranks.
-    last_checked: Option<EventId>,
+    last_check_event: Option<EventId>,
 }
 
 impl ScoreChecker {
@@ -27,21 +27,22 @@ impl ScoreChecker {
         &mut self,
         observation: &Observation<'_>,
         has_monmap_shrunk: bool,
-        reporter: &mut Reporter<'_>,
+        reporter: &mut ViolationReporter<'_>,
     ) {
         let Some(elector) = observation.monitor.elector.modern() else {
             return;
         };
         let peer_count = observation.monitor.monmap.others(observation.monitor.rank).len() as i64;
-        let max_total = if has_monmap_shrunk { i64::MAX } else { peer_count * Real::ONE.billionths() };
+        let max_total_score = if has_monmap_shrunk { i64::MAX } else { peer_count * Real::ONE.billionths() };
         let mut is_rank_state_reset = observation.event.kind == EventKind::Boot;
-        for step in observation.steps {
+        for step in observation.decision_steps {
             match step.branch {
                 // This branch computes a total score. Each peer contributes at most 1, so check it against
                 // `max_total_score`.
                 Branch::AScore => {
-                    let total = step.values[1];
-                    let is_valid = (0..=max_total).contains(&total) || total == Real::DISALLOWED.billionths();
+                    let total_score = step.values[1];
+                    let is_valid =
+                        (0..=max_total_score).contains(&total_score) || total_score == Real::DISALLOWED.billionths();
                     reporter.ensure(is_valid, Property::Scores, None);
                 }
                 // These branches renumber ranks or clear per-rank state, so the recorded report versions no longer
@@ -58,29 +59,29 @@ impl ScoreChecker {
         }
     }
 
-    fn check_tracker(&mut self, tracker: &ConnectionTracker, event: EventId, reporter: &mut Reporter<'_>) {
+    fn check_tracker(&mut self, tracker: &ConnectionTracker, event: EventId, reporter: &mut ViolationReporter<'_>) {
         let tracker_version = (tracker.epoch, tracker.version);
-        let has_baseline = self.last_checked.is_some();
+        let has_previous_check = self.last_check_event.is_some();
         let mut is_valid = true;
         for (rank, report) in tracker.peer_reports.iter() {
             if self.versions_by_rank.len() <= rank.index() {
                 self.versions_by_rank.resize(rank.index() + 1, None);
             }
-            let (previous, version) = (self.versions_by_rank[rank.index()], (report.epoch, report.version));
-            if let Some(previous) = previous.filter(|_| has_baseline) {
+            let (previous_version, version) = (self.versions_by_rank[rank.index()], (report.epoch, report.version));
+            if let Some(previous_version) = previous_version.filter(|_| has_previous_check) {
                 // A monitor's own report may only change together with its tracker's version.
-                let is_own = tracker.rank == Some(rank);
-                is_valid &=
-                    version >= previous && (!is_own || tracker_version != self.tracker_version || version == previous);
+                let is_own_report = tracker.rank == Some(rank);
+                is_valid &= version >= previous_version
+                    && (!is_own_report || tracker_version != self.tracker_version || version == previous_version);
             }
-            if !has_baseline || previous != Some(version) {
+            if !has_previous_check || previous_version != Some(version) {
                 is_valid &= has_valid_scores(report);
                 self.versions_by_rank[rank.index()] = Some(version);
             }
         }
         self.tracker_version = tracker_version;
-        reporter.ensure(is_valid, Property::Scores, self.last_checked);
-        self.last_checked = Some(event);
+        reporter.ensure(is_valid, Property::Scores, self.last_check_event);
+        self.last_check_event = Some(event);
     }
 }
 

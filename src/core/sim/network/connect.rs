@@ -23,11 +23,11 @@ const CONNECT_TIMEOUT: Span = Span::from_secs(1);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ConnectOutcome {
     /// A cut link silently drops the packets.
-    Lost,
+    PacketsDropped,
     /// The peer is down, the network resets the connection, or the sequence number is stale.
     Refused,
     /// The peer is connecting at the same time and has the lower address, so this endpoint must wait.
-    Wait,
+    WaitForPeer,
     Accepted,
 }
 
@@ -35,14 +35,14 @@ impl Wire {
     /// Schedules a connection attempt, unless one is already pending.
     pub(super) fn ensure_connecting(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let endpoint = self.endpoint_mut(from, to);
-        if endpoint.attempt.is_some() {
+        if endpoint.connect_attempt.is_some() {
             return;
         }
-        if endpoint.is_half_open && endpoint.retries.is_none() {
+        if endpoint.is_half_open && endpoint.retry_schedule.is_none() {
             self.begin_retransmission(now, from, to, false);
         }
         let endpoint = self.endpoint_mut(from, to);
-        let attempt_at = match &mut endpoint.retries {
+        let attempt_at = match &mut endpoint.retry_schedule {
             Some(retries) if endpoint.is_half_open => retries.advance_to(now),
             _ => now,
         };
@@ -52,52 +52,55 @@ impl Wire {
     fn schedule_connect(&mut self, attempt_at: Time, from: MonId, to: MonId, seq: Option<u32>, queue: &mut Queue) {
         let token = self.next_token;
         self.next_token = token.wrapping_add(1);
-        self.endpoint_mut(from, to).attempt = Some(ConnectAttempt { at: attempt_at, token, seq, is_blocked: false });
+        self.endpoint_mut(from, to).connect_attempt =
+            Some(ConnectAttempt { due_at: attempt_at, token, seq, is_blocked: false });
         queue.push(attempt_at, Due::Call { from, to, token });
     }
 
     /// Returns whether the connection attempt `token` is still pending, and is not blocked by a paused process.
     pub fn is_called(&self, from: MonId, to: MonId, token: u32) -> bool {
-        let attempt = self.messenger.endpoints[self.link_index(from, to)].attempt;
+        let attempt = self.messenger.endpoints[self.link_index(from, to)].connect_attempt;
         attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
     }
 
     /// Starts a scheduled connection attempt, or handles the reply to its handshake.
     pub fn connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         self.clear_finished_retries(now, from, to);
-        let link = self.link_index(from, to);
-        let Some(attempt) = &mut self.messenger.endpoints[link].attempt else {
+        let link_index = self.link_index(from, to);
+        let Some(attempt) = &mut self.messenger.endpoints[link_index].connect_attempt else {
             return;
         };
         let hosts = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
-        if hosts.iter().any(|host| host.up && host.paused) {
+        if hosts.iter().any(|host| host.is_up && host.is_paused) {
             attempt.is_blocked = true;
             return;
         }
         let seq = attempt.seq;
         match self.connect_outcome(from, to, seq) {
-            _ if self.session_state(from, to) == SessionState::Open => self.messenger.endpoints[link].attempt = None,
+            _ if self.session_state(from, to) == SessionState::Open => {
+                self.messenger.endpoints[link_index].connect_attempt = None
+            }
             ConnectOutcome::Accepted => match seq {
                 Some(seq) => self.open_session(now, from, to, seq, queue),
                 None => {
                     let initiator = &mut self.messenger.hosts[from.index()];
-                    initiator.seq += 1;
-                    let seq = Some(initiator.seq);
+                    initiator.connect_seq += 1;
+                    let seq = Some(initiator.connect_seq);
                     // Reaching the new peer process reveals that the old one ended, so stop retransmitting to it.
-                    let endpoint = &mut self.messenger.endpoints[link];
+                    let endpoint = &mut self.messenger.endpoints[link_index];
                     endpoint.is_half_open = false;
-                    endpoint.retries = None;
+                    endpoint.retry_schedule = None;
                     let reply_at = now + self.sample_handshake_time(from, to);
                     self.schedule_connect(reply_at, from, to, seq, queue);
                 }
             },
-            ConnectOutcome::Lost => self.retry_connect(now, from, to, queue),
-            ConnectOutcome::Wait => {
-                self.messenger.endpoints[link].backoff = MAX_BACKOFF;
+            ConnectOutcome::PacketsDropped => self.retry_connect(now, from, to, queue),
+            ConnectOutcome::WaitForPeer => {
+                self.messenger.endpoints[link_index].backoff = MAX_BACKOFF;
                 self.schedule_connect(now + MAX_BACKOFF, from, to, None, queue);
             }
             ConnectOutcome::Refused => {
-                self.messenger.hosts[from.index()].seq += 1;
+                self.messenger.hosts[from.index()].connect_seq += 1;
                 self.retry_connect(now, from, to, queue);
             }
         }
@@ -106,28 +109,34 @@ impl Wire {
     /// Returns the outcome of a connection attempt. If `seq` is `None`, the handshake has not started, so this only
     /// checks whether the peer is reachable.
     fn connect_outcome(&self, from: MonId, to: MonId, seq: Option<u32>) -> ConnectOutcome {
-        let (link, reverse) = (self.link_index(from, to), self.link_index(to, from));
-        let cuts = [link, reverse].map(|link| self.is_cut(link).then_some(self.links[link].how));
-        if cuts.contains(&Some(How::Drop)) {
-            return ConnectOutcome::Lost;
+        let (link_index, reverse_index) = (self.link_index(from, to), self.link_index(to, from));
+        let cut_modes =
+            [link_index, reverse_index].map(|link_index| self.is_cut(link_index).then_some(self.links[link_index].how));
+        if cut_modes.contains(&Some(How::Drop)) {
+            return ConnectOutcome::PacketsDropped;
         }
         let [initiator, acceptor] = [from, to].map(|mon| self.messenger.hosts[mon.index()]);
-        if cuts.contains(&Some(How::Reset)) || !acceptor.up {
+        if cut_modes.contains(&Some(How::Reset)) || !acceptor.is_up {
             return ConnectOutcome::Refused;
         }
-        let (endpoint, peer) = (&self.messenger.endpoints[link], &self.messenger.endpoints[reverse]);
-        let is_reconnect =
-            (endpoint.peer_incarnation, peer.peer_incarnation) == (acceptor.incarnation, initiator.incarnation);
+        let (endpoint, peer_endpoint) =
+            (&self.messenger.endpoints[link_index], &self.messenger.endpoints[reverse_index]);
+        let is_reconnect = (endpoint.peer_incarnation, peer_endpoint.peer_incarnation)
+            == (acceptor.incarnation, initiator.incarnation);
         match seq {
-            Some(seq) if !is_reconnect && peer.peer_incarnation > 0 && seq < peer.peer_seq => ConnectOutcome::Refused,
-            Some(_) if peer.peer_incarnation == 0 && peer.attempt.is_some() && to < from => ConnectOutcome::Wait,
+            Some(seq) if !is_reconnect && peer_endpoint.peer_incarnation > 0 && seq < peer_endpoint.peer_seq => {
+                ConnectOutcome::Refused
+            }
+            Some(_) if peer_endpoint.peer_incarnation == 0 && peer_endpoint.connect_attempt.is_some() && to < from => {
+                ConnectOutcome::WaitForPeer
+            }
             _ => ConnectOutcome::Accepted,
         }
     }
 
     fn retry_connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let endpoint = self.endpoint_mut(from, to);
-        let attempt_at = match &mut endpoint.retries {
+        let attempt_at = match &mut endpoint.retry_schedule {
             Some(retries) if endpoint.is_half_open => retries.back_off(),
             _ => {
                 endpoint.backoff = next_backoff(endpoint.backoff);
@@ -140,29 +149,30 @@ impl Wire {
     /// Opens the connection after an accepted attempt, and sends the queued messages.
     fn open_session(&mut self, now: Time, from: MonId, to: MonId, seq: u32, queue: &mut Queue) {
         let acceptor = &mut self.messenger.hosts[to.index()];
-        acceptor.seq += 1;
-        let (acceptor_seq, incarnation) = (acceptor.seq, acceptor.incarnation);
+        acceptor.connect_seq += 1;
+        let (acceptor_seq, acceptor_incarnation) = (acceptor.connect_seq, acceptor.incarnation);
         let initiator_incarnation = self.messenger.hosts[from.index()].incarnation;
-        for (a, b, incarnation, seq) in [(from, to, incarnation, acceptor_seq), (to, from, initiator_incarnation, seq)]
+        for (local, peer, peer_incarnation, peer_seq) in
+            [(from, to, acceptor_incarnation, acceptor_seq), (to, from, initiator_incarnation, seq)]
         {
-            let endpoint = self.endpoint_mut(a, b);
+            let endpoint = self.endpoint_mut(local, peer);
             endpoint.clear_pending();
-            endpoint.peer_incarnation = incarnation;
-            endpoint.peer_seq = seq;
-            if a == from {
+            endpoint.peer_incarnation = peer_incarnation;
+            endpoint.peer_seq = peer_seq;
+            if local == from {
                 endpoint.backoff = Span::ZERO;
             }
         }
         self.set_session_state(from, to, SessionState::Open);
         for (a, b) in [(from, to), (to, from)] {
-            self.flush_held(now, a, b, queue);
+            self.send_held_messages(now, a, b, queue);
         }
     }
 
     /// Reschedules the connection attempts between two monitors that a pause had blocked.
     pub(super) fn resume_connects(&mut self, now: Time, a: MonId, b: MonId, queue: &mut Queue) {
         for (from, to) in [(a, b), (b, a)] {
-            let attempt = self.messenger.endpoints[self.link_index(from, to)].attempt;
+            let attempt = self.messenger.endpoints[self.link_index(from, to)].connect_attempt;
             if let Some(attempt) = attempt.filter(|attempt| attempt.is_blocked) {
                 self.schedule_connect(now, from, to, attempt.seq, queue);
             }
@@ -174,8 +184,8 @@ impl Wire {
         if self.session_state(a, b) == SessionState::Broken {
             return;
         }
-        for link in [self.link_index(a, b), self.link_index(b, a)] {
-            let endpoint = &mut self.messenger.endpoints[link];
+        for link_index in [self.link_index(a, b), self.link_index(b, a)] {
+            let endpoint = &mut self.messenger.endpoints[link_index];
             if endpoint.resumes_at.is_some_and(|at| at <= now) {
                 endpoint.clear_pending();
             }
@@ -184,11 +194,11 @@ impl Wire {
 
     /// Returns a random duration for a handshake, including the timeouts for any lost packets.
     fn sample_handshake_time(&mut self, from: MonId, to: MonId) -> Span {
-        let links = [self.link_index(from, to), self.link_index(to, from)];
+        let link_indices = [self.link_index(from, to), self.link_index(to, from)];
         let latencies = [self.latency_of(from, to), self.latency_of(to, from)];
-        let loss_rates = links.map(|link| self.links[link].loss);
-        let rng = &mut self.messenger.rngs[links[0]];
-        let mut total = Span::ZERO;
+        let loss_rates = link_indices.map(|link_index| self.links[link_index].loss);
+        let rng = &mut self.messenger.link_rngs[link_indices[0]];
+        let mut handshake_time = Span::ZERO;
         for round_trip in 0..HANDSHAKE_ROUND_TRIPS {
             let mut retry_timeout =
                 if round_trip == 0 { CONNECT_TIMEOUT } else { sample_retransmit_timeout(latencies[0], rng) };
@@ -196,14 +206,14 @@ impl Wire {
                 if loss_rates.iter().filter(|loss| rng.hits(**loss)).count() == 0 {
                     break;
                 }
-                total = total + retry_timeout;
+                handshake_time = handshake_time + retry_timeout;
                 retry_timeout = Span(retry_timeout.0 * 2);
             }
             for latency in latencies {
                 let (min, max) = packet_latency(latency);
-                total = total + rng.span(min, max);
+                handshake_time = handshake_time + rng.span(min, max);
             }
         }
-        total
+        handshake_time
     }
 }

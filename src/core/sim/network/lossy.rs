@@ -7,7 +7,7 @@ use crate::sim::{Chance, Loss, Network, Purpose, Queue, Session, Share};
 #[derive(Clone, Debug, Default)]
 pub(super) struct LossyModel {
     duplicate_rate: Share,
-    rngs: Vec<Chance>,
+    link_rngs: Vec<Chance>,
 }
 
 impl LossyModel {
@@ -15,7 +15,7 @@ impl LossyModel {
         if network.session != Session::Lossy {
             return Self::default();
         }
-        Self { duplicate_rate: network.duplicate, rngs: Chance::of_links(seed, Purpose::Loss, monitor_count) }
+        Self { duplicate_rate: network.duplicate, link_rngs: Chance::of_links(seed, Purpose::Loss, monitor_count) }
     }
 }
 
@@ -27,10 +27,10 @@ impl Wire {
         if cut_by.is_some() {
             return Some((Loss::Cut, cut_by));
         }
-        if self.lossy.rngs[link_index].hits(loss) {
+        if self.lossy.link_rngs[link_index].hits(loss) {
             return Some((Loss::Network, loss_by));
         }
-        if self.lossy.rngs[link_index].hits(self.lossy.duplicate_rate) {
+        if self.lossy.link_rngs[link_index].hits(self.lossy.duplicate_rate) {
             let duplicate_slot = self.insert_flight(flight.clone());
             self.transmit(now, duplicate_slot, queue);
         }
@@ -40,7 +40,7 @@ impl Wire {
 
     /// Removes and returns the messages that are still traveling on a link.
     pub(super) fn take_in_flight(&mut self, now: Time, from: MonId, to: MonId) -> Vec<Flight> {
-        let is_in_flight = |flight: &Flight| flight.due.is_some_and(|due| due > now);
-        self.take_matching(&|flight| flight.message.from == from && flight.to == to && is_in_flight(flight))
+        let is_in_flight = |flight: &Flight| flight.due.is_some_and(|arrives_at| arrives_at > now);
+        self.take_matching_messages(&|flight| flight.message.from == from && flight.to == to && is_in_flight(flight))
     }
 }

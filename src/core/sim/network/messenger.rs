@@ -32,9 +32,9 @@ pub(super) struct Endpoint {
     pub(super) peer_seq: u32,
     /// The latest reconnect delay, or zero after a successful attempt.
     pub(super) backoff: Span,
-    pub(super) attempt: Option<ConnectAttempt>,
+    pub(super) connect_attempt: Option<ConnectAttempt>,
     /// The retransmission schedule of the oldest unacknowledged packet.
-    pub(super) retries: Option<RetrySchedule>,
+    pub(super) retry_schedule: Option<RetrySchedule>,
     /// The time of the first successful retransmission, once known.
     pub(super) resumes_at: Option<Time>,
     /// The time at which outgoing messages stop arriving. Set only if the link loses acknowledgments but not data.
@@ -47,7 +47,7 @@ pub(super) struct Endpoint {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ConnectAttempt {
     /// The time at which the attempt starts or, once `seq` is set, at which the reply arrives.
-    pub(super) at: Time,
+    pub(super) due_at: Time,
     /// Identifies this attempt's queue entry, so that entries for earlier attempts can be ignored.
     pub(super) token: u32,
     /// The initiator's sequence number, or `None` before the handshake starts.
@@ -61,21 +61,21 @@ pub(super) struct ConnectAttempt {
 pub(super) struct Host {
     /// The number of times that the monitor has started.
     pub(super) incarnation: u32,
-    pub(super) up: bool,
-    pub(super) paused: bool,
+    pub(super) is_up: bool,
+    pub(super) is_paused: bool,
     /// The latest connection sequence number. Resets when the process restarts.
-    pub(super) seq: u32,
+    pub(super) connect_seq: u32,
 }
 
 /// The state of all messenger sessions. Empty under other session models.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Messenger {
+pub(super) struct MessengerModel {
     pub(super) hosts: Vec<Host>,
     /// The sender's endpoint of each link.
     pub(super) endpoints: Vec<Endpoint>,
-    pub(super) rngs: Vec<Chance>,
+    pub(super) link_rngs: Vec<Chance>,
     /// The state of each session, by link index. Of a pair's two links, only the one from the lower `MonId` is used.
-    pub(super) states: Vec<SessionState>,
+    pub(super) session_states: Vec<SessionState>,
 }
 
 /// Whether a link is delivering messages, retransmitting or disconnected.
@@ -92,7 +92,7 @@ pub enum LinkState {
     },
 }
 
-impl Messenger {
+impl MessengerModel {
     pub(super) fn new(monitor_count: usize, network: &Network, seed: u64) -> Self {
         if network.session != Session::Messenger {
             return Self::default();
@@ -100,8 +100,8 @@ impl Messenger {
         Self {
             hosts: vec![Host::default(); monitor_count],
             endpoints: vec![Endpoint::default(); monitor_count * monitor_count],
-            rngs: Chance::of_links(seed, Purpose::Session, monitor_count),
-            states: vec![SessionState::Broken; monitor_count * monitor_count],
+            link_rngs: Chance::of_links(seed, Purpose::Session, monitor_count),
+            session_states: vec![SessionState::Broken; monitor_count * monitor_count],
         }
     }
 }
@@ -123,47 +123,47 @@ impl Wire {
     pub fn started(&mut self, mon: MonId) {
         if self.session == Session::Messenger {
             let host = &mut self.messenger.hosts[mon.index()];
-            *host = Host { incarnation: host.incarnation + 1, up: true, ..Host::default() };
+            *host = Host { incarnation: host.incarnation + 1, is_up: true, ..Host::default() };
         }
     }
 
     /// Records that a process was paused or resumed. A paused process keeps its connections, but cannot open new ones.
-    pub fn paused(&mut self, now: Time, mon: MonId, paused: bool, queue: &mut Queue) {
+    pub fn paused(&mut self, now: Time, mon: MonId, is_paused: bool, queue: &mut Queue) {
         if self.session != Session::Messenger {
             return;
         }
-        self.messenger.hosts[mon.index()].paused = paused;
+        self.messenger.hosts[mon.index()].is_paused = is_paused;
         for peer in self.peers(mon) {
             self.clear_finished_retries(now, mon, peer);
-            if !paused {
+            if !is_paused {
                 self.resume_connects(now, mon, peer, queue);
             }
         }
     }
 
-    pub(super) fn end_messenger_sessions(&mut self, now: Time, mon: MonId, end: End) {
+    pub(super) fn end_messenger_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) {
         for peer in self.peers(mon) {
             self.clear_finished_retries(now, mon, peer);
-            let (outgoing, reverse) = (self.link_index(mon, peer), self.link_index(peer, mon));
-            let is_peer_notified = end != End::Silent && self.links[outgoing].cut_by.is_none();
+            let (outgoing_link, incoming_link) = (self.link_index(mon, peer), self.link_index(peer, mon));
+            let is_peer_notified = disconnect_kind != End::Silent && self.links[outgoing_link].cut_by.is_none();
             let was_open = self.session_state(mon, peer) == SessionState::Open;
             self.set_session_state(mon, peer, SessionState::Broken);
             let endpoints = &mut self.messenger.endpoints;
-            endpoints[outgoing] = Endpoint::default();
-            endpoints[reverse].resumes_at = None;
-            endpoints[reverse].stalls_at = None;
+            endpoints[outgoing_link] = Endpoint::default();
+            endpoints[incoming_link].resumes_at = None;
+            endpoints[incoming_link].stalls_at = None;
             match (was_open, is_peer_notified) {
-                (true, true) => endpoints[reverse].clear_pending(),
-                (true, false) => endpoints[reverse].is_half_open = true,
+                (true, true) => endpoints[incoming_link].clear_pending(),
+                (true, false) => endpoints[incoming_link].is_half_open = true,
                 (false, _) => {}
             }
-            if end == End::Dropped {
-                endpoints[reverse].clear_pending();
-                endpoints[reverse].peer_incarnation = 0;
+            if disconnect_kind == End::Dropped {
+                endpoints[incoming_link].clear_pending();
+                endpoints[incoming_link].peer_incarnation = 0;
             }
         }
-        if end != End::Dropped {
-            self.messenger.hosts[mon.index()].up = false;
+        if disconnect_kind != End::Dropped {
+            self.messenger.hosts[mon.index()].is_up = false;
         }
     }
 
@@ -175,61 +175,61 @@ impl Wire {
         let flight = self.flights[slot as usize].as_ref()?;
         let (from, to) = (flight.message.from, flight.to);
         self.clear_finished_retries(now, from, to);
-        let (forward, reverse) = (self.link_index(from, to), self.link_index(to, from));
+        let (forward_link, reverse_link) = (self.link_index(from, to), self.link_index(to, from));
         if self.session_state(from, to) != SessionState::Open {
             self.ensure_connecting(now, from, to, queue);
-            let (peer_incarnation, host) =
-                (self.messenger.endpoints[forward].peer_incarnation, self.messenger.hosts[to.index()]);
+            let (peer_incarnation, peer_host) =
+                (self.messenger.endpoints[forward_link].peer_incarnation, self.messenger.hosts[to.index()]);
             // Drop the message if its session belongs to a peer process that has ended. Otherwise, hold it until a
             // connection opens.
-            if peer_incarnation > 0 && !host.up {
+            if peer_incarnation > 0 && !peer_host.is_up {
                 return Some((Loss::PeerDown, None));
             }
-            if peer_incarnation > 0 && peer_incarnation != host.incarnation {
+            if peer_incarnation > 0 && peer_incarnation != peer_host.incarnation {
                 return Some((Loss::StaleSession, None));
             }
-            self.links[forward].held.push_back(slot);
+            self.links[forward_link].held_slots.push_back(slot);
             return None;
         }
-        let (is_cut, is_reverse_cut) = (self.is_cut(forward), self.is_cut(reverse));
-        if self.messenger.endpoints[forward].retries.is_none() && (is_cut || is_reverse_cut) {
+        let (is_cut, is_reverse_cut) = (self.is_cut(forward_link), self.is_cut(reverse_link));
+        if self.messenger.endpoints[forward_link].retry_schedule.is_none() && (is_cut || is_reverse_cut) {
             self.begin_retransmission(now, from, to, !is_cut);
         }
-        let endpoint = &self.messenger.endpoints[forward];
-        let departure = match (&endpoint.retries, endpoint.resumes_at) {
+        let endpoint = &self.messenger.endpoints[forward_link];
+        let departure = match (&endpoint.retry_schedule, endpoint.resumes_at) {
             (None, _) => Some(now),
-            (Some(_), Some(at)) => Some(at),
-            (Some(_), None) => endpoint.stalls_at.filter(|until| now < *until && !is_cut).map(|_| now),
+            (Some(_), Some(resumes_at)) => Some(resumes_at),
+            (Some(_), None) => endpoint.stalls_at.filter(|stalls_at| now < *stalls_at && !is_cut).map(|_| now),
         };
         match departure {
-            Some(at) => self.transmit_with_retries(at, slot, queue),
-            None => self.links[forward].held.push_back(slot),
+            Some(departs_at) => self.transmit_with_retries(departs_at, slot, queue),
+            None => self.links[forward_link].held_slots.push_back(slot),
         }
         None
     }
 
     /// Transmits a message at `departs_at`, or later if random packet loss forces retransmissions.
-    fn transmit_with_retries(&mut self, at: Time, slot: u32, queue: &mut Queue) {
+    fn transmit_with_retries(&mut self, departs_at: Time, slot: u32, queue: &mut Queue) {
         let Some(flight) = &self.flights[slot as usize] else {
             return;
         };
         let (from, to) = (flight.message.from, flight.to);
         let link_index = self.link_index(from, to);
-        let loss = self.links[link_index].loss;
+        let loss_rate = self.links[link_index].loss;
         let latency = self.latency_of(from, to);
-        let rng = &mut self.messenger.rngs[link_index];
-        let mut at = at;
-        if rng.hits(loss) {
-            let mut retries = RetrySchedule::new(at, sample_retransmit_timeout(latency, rng));
+        let rng = &mut self.messenger.link_rngs[link_index];
+        let mut departs_at = departs_at;
+        if rng.hits(loss_rate) {
+            let mut retries = RetrySchedule::new(departs_at, sample_retransmit_timeout(latency, rng));
             for _ in 0..MAX_CONSECUTIVE_LOSSES {
-                if !rng.hits(loss) {
+                if !rng.hits(loss_rate) {
                     break;
                 }
                 retries.back_off();
             }
-            at = retries.advance_to(at);
+            departs_at = retries.advance_to(departs_at);
         }
-        self.transmit(at, slot, queue);
+        self.transmit(departs_at, slot, queue);
     }
 
     /// Updates a session after its link is cut. `How::Reset` closes the connection; `How::Drop` leaves it open but
@@ -242,25 +242,25 @@ impl Wire {
         let link_index = self.link_index(from, to);
         if self.links[link_index].how == How::Reset {
             self.set_session_state(from, to, SessionState::Broken);
-            for (a, b) in [(from, to), (to, from)] {
-                self.hold_matching(now, a, b, &|_| true);
-                let link_index = self.link_index(a, b);
+            for (sender, receiver) in [(from, to), (to, from)] {
+                self.hold_matching_messages(now, sender, receiver, &|_| true);
+                let link_index = self.link_index(sender, receiver);
                 self.messenger.endpoints[link_index].clear_pending();
-                if !self.links[link_index].held.is_empty() {
-                    self.ensure_connecting(now, a, b, queue);
+                if !self.links[link_index].held_slots.is_empty() {
+                    self.ensure_connecting(now, sender, receiver, queue);
                 }
             }
             return;
         }
-        for (a, b, is_cut) in [(from, to, true), (to, from, false)] {
-            let link_index = self.link_index(a, b);
-            let first_departure = self.earliest_departure(now, a, b);
-            self.hold_matching(now, a, b, &|flight| is_cut || flight.left > now);
+        for (sender, receiver, is_cut) in [(from, to, true), (to, from, false)] {
+            let link_index = self.link_index(sender, receiver);
+            let first_departure = self.earliest_departure(now, sender, receiver);
+            self.hold_matching_messages(now, sender, receiver, &|flight| is_cut || flight.left > now);
             self.messenger.endpoints[link_index].resumes_at = None;
             if let Some(first_departure) = first_departure
-                && self.messenger.endpoints[link_index].retries.is_none()
+                && self.messenger.endpoints[link_index].retry_schedule.is_none()
             {
-                self.begin_retransmission(first_departure, a, b, !is_cut);
+                self.begin_retransmission(first_departure, sender, receiver, !is_cut);
             }
         }
     }
@@ -270,19 +270,19 @@ impl Wire {
         self.clear_finished_retries(now, from, to);
         if self.session_state(from, to) != SessionState::Open {
             let attempt_times = [self.link_index(from, to), self.link_index(to, from)]
-                .map(|link_index| self.messenger.endpoints[link_index].attempt.map(|attempt| attempt.at));
+                .map(|link_index| self.messenger.endpoints[link_index].connect_attempt.map(|attempt| attempt.due_at));
             return attempt_times.into_iter().flatten().min().unwrap_or(now);
         }
-        let (forward, reverse) = (self.link_index(from, to), self.link_index(to, from));
-        if self.is_cut(forward) || self.is_cut(reverse) {
+        let (forward_link, reverse_link) = (self.link_index(from, to), self.link_index(to, from));
+        if self.is_cut(forward_link) || self.is_cut(reverse_link) {
             return now;
         }
-        for link_index in [forward, reverse] {
+        for link_index in [forward_link, reverse_link] {
             let endpoint = &mut self.messenger.endpoints[link_index];
-            let retries = endpoint.retries.as_mut();
+            let retries = endpoint.retry_schedule.as_mut();
             endpoint.resumes_at = retries.map(|retries| retries.advance_to(now));
         }
-        for (link_index, opposite_index) in [(forward, reverse), (reverse, forward)] {
+        for (link_index, opposite_index) in [(forward_link, reverse_link), (reverse_link, forward_link)] {
             let peer_resumes_at = self.messenger.endpoints[opposite_index].resumes_at;
             let endpoint = &mut self.messenger.endpoints[link_index];
             // If only acknowledgments were lost, resume as soon as either side retransmits, because the peer's packet
@@ -294,18 +294,18 @@ impl Wire {
             }
         }
         let mut resumes_at = now;
-        for (a, b) in [(from, to), (to, from)] {
-            if let Some(at) = self.messenger.endpoints[self.link_index(a, b)].resumes_at {
-                resumes_at = resumes_at.max(at);
-                self.flush_held(at, a, b, queue);
+        for (sender, receiver) in [(from, to), (to, from)] {
+            if let Some(departs_at) = self.messenger.endpoints[self.link_index(sender, receiver)].resumes_at {
+                resumes_at = resumes_at.max(departs_at);
+                self.send_held_messages(departs_at, sender, receiver, queue);
             }
         }
         resumes_at
     }
 
-    pub(super) fn flush_held(&mut self, at: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        for slot in std::mem::take(&mut self.link_mut(from, to).held) {
-            self.transmit_with_retries(at, slot, queue);
+    pub(super) fn send_held_messages(&mut self, departs_at: Time, from: MonId, to: MonId, queue: &mut Queue) {
+        for slot in std::mem::take(&mut self.link_mut(from, to).held_slots) {
+            self.transmit_with_retries(departs_at, slot, queue);
         }
     }
 
@@ -317,12 +317,12 @@ impl Wire {
         in_flight.map(|flight| flight.left).min()
     }
 
-    pub(super) fn begin_retransmission(&mut self, sent_at: Time, from: MonId, to: MonId, is_delivered: bool) {
+    pub(super) fn begin_retransmission(&mut self, sent_at: Time, from: MonId, to: MonId, is_only_ack_lost: bool) {
         let link_index = self.link_index(from, to);
-        let timeout = sample_retransmit_timeout(self.latency_of(from, to), &mut self.messenger.rngs[link_index]);
+        let timeout = sample_retransmit_timeout(self.latency_of(from, to), &mut self.messenger.link_rngs[link_index]);
         let endpoint = &mut self.messenger.endpoints[link_index];
-        endpoint.retries = Some(RetrySchedule::new(sent_at, timeout));
-        endpoint.stalls_at = is_delivered.then_some(sent_at + timeout);
+        endpoint.retry_schedule = Some(RetrySchedule::new(sent_at, timeout));
+        endpoint.stalls_at = is_only_ack_lost.then_some(sent_at + timeout);
     }
 
     pub(super) fn endpoint_mut(&mut self, from: MonId, to: MonId) -> &mut Endpoint {
@@ -335,12 +335,12 @@ impl Wire {
     }
 
     pub(super) fn session_state(&self, a: MonId, b: MonId) -> SessionState {
-        self.messenger.states[self.link_index(a.min(b), a.max(b))]
+        self.messenger.session_states[self.link_index(a.min(b), a.max(b))]
     }
 
     pub(super) fn set_session_state(&mut self, a: MonId, b: MonId, state: SessionState) {
         let index = self.link_index(a.min(b), a.max(b));
-        self.messenger.states[index] = state;
+        self.messenger.session_states[index] = state;
     }
 
     pub fn state_of(&self, now: Time, from: MonId, to: MonId) -> LinkState {
@@ -348,19 +348,21 @@ impl Wire {
             return LinkState::Passes;
         }
         let mut endpoint = self.messenger.endpoints[self.link_index(from, to)].clone();
-        let next_retry = |endpoint: &mut Endpoint| Some(endpoint.retries.as_mut()?.advance_to(now));
+        let find_next_retry = |endpoint: &mut Endpoint| Some(endpoint.retry_schedule.as_mut()?.advance_to(now));
         match self.session_state(from, to) {
             SessionState::Open if endpoint.resumes_at.is_some_and(|at| at <= now) => LinkState::Passes,
             SessionState::Open => {
-                let at = endpoint.resumes_at.or_else(|| next_retry(&mut endpoint));
+                let at = endpoint.resumes_at.or_else(|| find_next_retry(&mut endpoint));
                 at.map_or(LinkState::Passes, |at| LinkState::Retries { at })
             }
             // The sender does not know that its peer has ended, so report it as retransmitting rather than
             // disconnected.
             SessionState::Broken if endpoint.is_half_open => {
-                next_retry(&mut endpoint).map_or(LinkState::Passes, |at| LinkState::Retries { at })
+                find_next_retry(&mut endpoint).map_or(LinkState::Passes, |at| LinkState::Retries { at })
             }
-            SessionState::Broken => LinkState::Broken { at: endpoint.attempt.map(|attempt| attempt.at.max(now)) },
+            SessionState::Broken => {
+                LinkState::Broken { at: endpoint.connect_attempt.map(|attempt| attempt.due_at.max(now)) }
+            }
         }
     }
 }

@@ -23,7 +23,7 @@ use crate::mon::message::Message;
 use crate::mon::{Kind, MonId, Span, Time};
 use crate::sim::{Address, Chance, Due, EventId, Loss, Purpose, Queue};
 use lossy::LossyModel;
-use messenger::Messenger;
+use messenger::MessengerModel;
 
 pub use messenger::LinkState;
 pub use settings::{How, Network, Session, Share};
@@ -49,27 +49,27 @@ pub struct Flight {
     /// The arrival time, or `None` while the message is waiting for a cut link or broken connection to recover.
     pub due: Option<Time>,
     /// The extra delay from `delay` actions, applied when the held message is released.
-    delay: Span,
+    extra_delay: Span,
     /// Identifies the queue entry for the arrival, so that outdated entries can be ignored.
-    token: u32,
+    arrival_token: u32,
 }
 
 impl Flight {
     /// Returns the distance traveled at `now`, in thousandths of the link.
     pub fn progress(&self, now: Time) -> u16 {
-        let Some(due) = self.due else {
+        let Some(arrives_at) = self.due else {
             return self.from_way;
         };
-        let (elapsed, duration) = (now.since(self.left).0, due.since(self.left).0);
-        if elapsed >= duration {
+        let (elapsed_us, duration_us) = (now.since(self.left).0, arrives_at.since(self.left).0);
+        if elapsed_us >= duration_us {
             return WAY;
         }
-        let remaining = u64::from(WAY - self.from_way);
+        let remaining_distance = u64::from(WAY - self.from_way);
         // The cast cannot overflow, because `elapsed_us < duration_us` keeps the sum below `WAY`.
-        self.from_way + (remaining * elapsed / duration) as u16
+        self.from_way + (remaining_distance * elapsed_us / duration_us) as u16
     }
 
-    fn has_address(&self, address: Address) -> bool {
+    fn is_identified_by(&self, address: Address) -> bool {
         (self.message.from, self.to) == (address.from, address.to)
             && self.ordinal == address.ordinal
             && self.message.body.kind() == address.kind
@@ -114,10 +114,10 @@ pub struct Link {
     /// A bit mask of the message kinds to drop, and the action that set it.
     pub filter: Option<(u32, EventId)>,
     /// The messages waiting for the link to recover, oldest first, as indices into `Wire::flights`.
-    held: VecDeque<u32>,
+    held_slots: VecDeque<u32>,
     /// The arrival time of the last message sent, used to keep messages in order.
-    last_due: Time,
-    sent_counts: [u32; Kind::COUNT],
+    last_arrival_time: Time,
+    sent_counts_by_kind: [u32; Kind::COUNT],
 }
 
 impl Link {
@@ -132,7 +132,7 @@ pub struct Wire {
     monitor_count: usize,
     links: Vec<Link>,
     /// The random number generator for each link's latencies.
-    rngs: Vec<Chance>,
+    latency_rngs: Vec<Chance>,
     /// The messages in flight. An index into this list is called a slot; `None` marks a free slot.
     flights: Vec<Option<Flight>>,
     free_slots: Vec<u32>,
@@ -146,9 +146,9 @@ pub struct Wire {
     session: Session,
     /// The state of the lossy session model. Empty under other models.
     lossy: LossyModel,
-    messenger: Messenger,
+    messenger: MessengerModel,
     /// Requests to drop, delay, duplicate or deliver messages that have not been sent yet.
-    pending_orders: Vec<Order>,
+    pending_tamper_requests: Vec<Order>,
 }
 
 /// A link's sender and receiver.
@@ -168,11 +168,11 @@ impl Wire {
         Self {
             monitor_count,
             links: vec![Link { loss: network.loss, ..Link::default() }; monitor_count * monitor_count],
-            rngs: Chance::of_links(seed, Purpose::Latency, monitor_count),
+            latency_rngs: Chance::of_links(seed, Purpose::Latency, monitor_count),
             latency: network.latency,
             session: network.session,
             lossy: LossyModel::new(monitor_count, network, seed),
-            messenger: Messenger::new(monitor_count, network, seed),
+            messenger: MessengerModel::new(monitor_count, network, seed),
             ..Self::default()
         }
     }
@@ -220,7 +220,7 @@ impl Wire {
 
     /// Returns the messages held on a link, oldest first.
     pub fn held(&self, from: MonId, to: MonId) -> impl ExactSizeIterator<Item = Option<&Flight>> {
-        self.link(from, to).held.iter().map(|slot| self.flights[*slot as usize].as_ref())
+        self.link(from, to).held_slots.iter().map(|slot| self.flights[*slot as usize].as_ref())
     }
 
     pub const fn counts(&self) -> &[u32; Kind::COUNT] {
@@ -229,7 +229,7 @@ impl Wire {
 
     /// Returns the `ordinal`th message of its kind on a link, if it is currently in flight.
     pub fn find(&self, kind: Kind, from: MonId, to: MonId, ordinal: u32) -> Option<&Flight> {
-        self.flights().find(|flight| flight.has_address(Address { kind, from, to, ordinal }))
+        self.flights().find(|flight| flight.is_identified_by(Address { kind, from, to, ordinal }))
     }
 
     /// Sends a message: schedules its arrival, or queues it until the link recovers. Returns the reason if the message
@@ -237,9 +237,9 @@ impl Wire {
     pub fn send(&mut self, now: Time, sent_by: EventId, to: MonId, message: Message, queue: &mut Queue) -> LostAtOnce {
         let link_index = self.link_index(message.from, to);
         let kind = message.body.kind();
-        let ordinal = &mut self.links[link_index].sent_counts[kind as usize];
-        *ordinal += 1;
-        let ordinal = *ordinal;
+        let sent_count = &mut self.links[link_index].sent_counts_by_kind[kind as usize];
+        *sent_count += 1;
+        let ordinal = *sent_count;
         let slot = self.insert_flight(Flight {
             sent_by,
             to,
@@ -249,16 +249,16 @@ impl Wire {
             left: now,
             from_way: 0,
             due: None,
-            delay: Span::ZERO,
-            token: 0,
+            extra_delay: Span::ZERO,
+            arrival_token: 0,
         });
-        let loss = match self.session {
+        let immediate_loss = match self.session {
             _ if self.links[link_index].loses(kind) => {
                 Some((Loss::ByHand, self.links[link_index].filter.map(|(_, cause)| cause)))
             }
             Session::Lossless => {
                 if self.links[link_index].cut_by.is_some() {
-                    self.links[link_index].held.push_back(slot);
+                    self.links[link_index].held_slots.push_back(slot);
                 } else {
                     self.transmit(now, slot, queue);
                 }
@@ -267,10 +267,14 @@ impl Wire {
             Session::Messenger => self.send_in_session(now, slot, queue),
             Session::Lossy => self.send_lossy(now, slot, queue),
         };
-        if loss.is_some() {
+        if immediate_loss.is_some() {
             self.take(slot);
         }
-        if self.pending_orders.is_empty() { loss } else { self.apply_pending_orders(now, slot, loss, queue) }
+        if self.pending_tamper_requests.is_empty() {
+            immediate_loss
+        } else {
+            self.apply_pending_tamper_requests(now, slot, immediate_loss, queue)
+        }
     }
 
     /// Removes and returns a link's oldest held message if more than [`HELD_MAX`] messages are in flight.
@@ -278,11 +282,11 @@ impl Wire {
         if self.in_flight() <= HELD_MAX {
             return None;
         }
-        let held = &mut self.link_mut(from, to).held;
-        if held.len() <= MIN_HELD_PER_LINK {
+        let held_slots = &mut self.link_mut(from, to).held_slots;
+        if held_slots.len() <= MIN_HELD_PER_LINK {
             return None;
         }
-        let slot = held.pop_front()?;
+        let slot = held_slots.pop_front()?;
         self.take(slot)
     }
 
@@ -297,42 +301,42 @@ impl Wire {
     }
 
     /// Samples a latency, and schedules the arrival of the message in `slot`.
-    fn transmit(&mut self, at: Time, slot: u32, queue: &mut Queue) {
+    fn transmit(&mut self, departs_at: Time, slot: u32, queue: &mut Queue) {
         let default_latency = self.latency;
         let Some(flight) = self.flights[slot as usize].as_mut() else {
             return;
         };
-        let index = flight.message.from.index() * self.monitor_count + flight.to.index();
-        let link = &mut self.links[index];
+        let link_index = flight.message.from.index() * self.monitor_count + flight.to.index();
+        let link = &mut self.links[link_index];
         let (min, max) = link.latency.unwrap_or(default_latency);
-        let mut due = at + self.rngs[index].span(min, max) + flight.delay;
+        let mut arrives_at = departs_at + self.latency_rngs[link_index].span(min, max) + flight.extra_delay;
         if self.session == Session::Lossy {
             // Add at least 1 µs, so that simulated time advances even with zero latency.
-            due = due.max(at + Span(1));
+            arrives_at = arrives_at.max(departs_at + Span(1));
         } else {
-            due = due.max(link.last_due + Span(1));
-            link.last_due = due;
+            arrives_at = arrives_at.max(link.last_arrival_time + Span(1));
+            link.last_arrival_time = arrives_at;
         }
-        flight.left = at;
-        flight.delay = Span::ZERO;
-        self.schedule(slot, due, queue);
+        flight.left = departs_at;
+        flight.extra_delay = Span::ZERO;
+        self.schedule_arrival(slot, arrives_at, queue);
     }
 
-    fn schedule(&mut self, slot: u32, due: Time, queue: &mut Queue) {
+    fn schedule_arrival(&mut self, slot: u32, arrives_at: Time, queue: &mut Queue) {
         let Some(flight) = self.flights[slot as usize].as_mut() else {
             return;
         };
         let token = self.next_token;
-        flight.due = Some(due);
-        flight.token = token;
+        flight.due = Some(arrives_at);
+        flight.arrival_token = token;
         self.next_token = token.wrapping_add(1);
         if let Err(index) = self.scheduled_slots.binary_search(&slot) {
             self.scheduled_slots.insert(index, slot);
         }
-        queue.push(due, Due::Arrival { slot, token });
+        queue.push(arrives_at, Due::Arrival { slot, token });
     }
 
-    fn unschedule(&mut self, slot: u32) {
+    fn cancel_arrival(&mut self, slot: u32) {
         if let Ok(index) = self.scheduled_slots.binary_search(&slot) {
             self.scheduled_slots.remove(index);
         }
@@ -341,14 +345,14 @@ impl Wire {
     /// Returns the receiver of a queued arrival, or `None` if the message was since lost, held or rescheduled.
     pub fn receiver(&self, slot: u32, token: u32) -> Option<MonId> {
         let flight = self.flights.get(slot as usize)?.as_ref()?;
-        (flight.due.is_some() && flight.token == token).then_some(flight.to)
+        (flight.due.is_some() && flight.arrival_token == token).then_some(flight.to)
     }
 
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
         let flight = self.flights.get_mut(slot as usize)?.take();
         if let Some(flight) = &flight {
             self.free_slots.push(slot);
-            self.unschedule(slot);
+            self.cancel_arrival(slot);
             self.flight_counts_by_kind[flight.message.body.kind() as usize] -= 1;
         }
         // Clear `flights` once all slots are free, so that it does not stay large after a burst.
@@ -361,16 +365,23 @@ impl Wire {
 
     /// Cuts one direction of a link, and returns the messages that are lost, oldest first. Only the lossy model loses
     /// any; the other models hold them until the link is healed.
-    pub fn cut(&mut self, now: Time, (from, to): Ends, how: How, cause: EventId, queue: &mut Queue) -> Vec<Flight> {
+    pub fn cut(
+        &mut self,
+        now: Time,
+        (from, to): Ends,
+        cut_mode: How,
+        cause: EventId,
+        queue: &mut Queue,
+    ) -> Vec<Flight> {
         let link_index = self.link_index(from, to);
         let existing_cut = self.links[link_index].cut_by;
-        if existing_cut.is_some() && self.links[link_index].how == how {
+        if existing_cut.is_some() && self.links[link_index].how == cut_mode {
             return Vec::new();
         }
         self.links[link_index].cut_by = existing_cut.or(Some(cause));
-        self.links[link_index].how = how;
+        self.links[link_index].how = cut_mode;
         match self.session {
-            Session::Lossless => self.hold_matching(now, from, to, &|_| true),
+            Session::Lossless => self.hold_matching_messages(now, from, to, &|_| true),
             Session::Messenger => self.cut_sessions(now, from, to, queue),
             Session::Lossy => return self.take_in_flight(now, from, to),
         }
@@ -378,8 +389,8 @@ impl Wire {
     }
 
     /// Suspends delivery of a link's messages that match `predicate`, and queues them in the order they were sent.
-    fn hold_matching(&mut self, now: Time, from: MonId, to: MonId, predicate: &dyn Fn(&Flight) -> bool) {
-        let (mut held, mut last_due) = (VecDeque::new(), now);
+    fn hold_matching_messages(&mut self, now: Time, from: MonId, to: MonId, predicate: &dyn Fn(&Flight) -> bool) {
+        let (mut held_slots, mut last_arrival_time) = (VecDeque::new(), now);
         for slot in self.slots_between(from, to) {
             let Some(flight) = self.flights[slot as usize].as_mut() else {
                 continue;
@@ -387,19 +398,19 @@ impl Wire {
             match flight.due {
                 // Hold only messages that are still traveling. An overdue one has arrived, and is waiting for a paused
                 // receiver.
-                Some(due) if due > now && predicate(flight) => {
+                Some(arrives_at) if arrives_at > now && predicate(flight) => {
                     flight.from_way = flight.progress(now);
                     flight.due = None;
-                    self.unschedule(slot);
-                    held.push_back(slot);
+                    self.cancel_arrival(slot);
+                    held_slots.push_back(slot);
                 }
-                Some(due) => last_due = last_due.max(due),
-                None => held.push_back(slot),
+                Some(arrives_at) => last_arrival_time = last_arrival_time.max(arrives_at),
+                None => held_slots.push_back(slot),
             }
         }
         let link = self.link_mut(from, to);
-        link.held = held;
-        link.last_due = last_due;
+        link.held_slots = held_slots;
+        link.last_arrival_time = last_arrival_time;
     }
 
     /// Drops all future messages of the given kinds in one direction.
@@ -417,8 +428,8 @@ impl Wire {
         let resumes_at = match self.session {
             Session::Messenger => self.heal_sessions(now, from, to, queue),
             Session::Lossless | Session::Lossy => {
-                self.links[link_index].last_due = now;
-                self.release_held(now, from, to, queue);
+                self.links[link_index].last_arrival_time = now;
+                self.release_held_messages(now, from, to, queue);
                 now
             }
         };
@@ -426,9 +437,9 @@ impl Wire {
     }
 
     /// Transmits a link's held messages in order, starting at `departs_at`.
-    fn release_held(&mut self, at: Time, from: MonId, to: MonId, queue: &mut Queue) {
-        for slot in std::mem::take(&mut self.link_mut(from, to).held) {
-            self.transmit(at, slot, queue);
+    fn release_held_messages(&mut self, departs_at: Time, from: MonId, to: MonId, queue: &mut Queue) {
+        for slot in std::mem::take(&mut self.link_mut(from, to).held_slots) {
+            self.transmit(departs_at, slot, queue);
         }
     }
 
@@ -437,7 +448,7 @@ impl Wire {
     }
 
     /// Returns both directions between two monitors, or all links if `ends` is `None`.
-    fn links_mut(&mut self, ends: Option<Ends>) -> impl Iterator<Item = &mut Link> {
+    fn selected_links_mut(&mut self, ends: Option<Ends>) -> impl Iterator<Item = &mut Link> {
         let is_selected = move |(from, to)| ends.is_none_or(|(a, b)| (from, to) == (a, b) || (from, to) == (b, a));
         all_links(self.monitor_count)
             .zip(&mut self.links)
@@ -449,44 +460,44 @@ impl Wire {
         if ends.is_none() {
             self.latency = range;
         }
-        self.links_mut(ends).for_each(|link| link.latency = ends.map(|_| range));
+        self.selected_links_mut(ends).for_each(|link| link.latency = ends.map(|_| range));
     }
 
-    pub fn set_loss(&mut self, ends: Option<Ends>, share: Share, cause: EventId) {
-        for link in self.links_mut(ends) {
-            link.loss = share;
+    pub fn set_loss(&mut self, ends: Option<Ends>, loss_rate: Share, cause: EventId) {
+        for link in self.selected_links_mut(ends) {
+            link.loss = loss_rate;
             link.loss_by = Some(cause);
         }
     }
 
     /// Ends a monitor's sessions and returns the lost messages, oldest first. Outgoing messages that are waiting for a
     /// paused receiver have already arrived, and are kept.
-    pub fn end_sessions(&mut self, now: Time, mon: MonId, end: End) -> Vec<Flight> {
+    pub fn end_sessions(&mut self, now: Time, mon: MonId, disconnect_kind: End) -> Vec<Flight> {
         if self.session == Session::Lossy {
             // Without sessions, only incoming messages are lost.
-            return self.take_matching(&|flight| flight.to == mon);
+            return self.take_matching_messages(&|flight| flight.to == mon);
         }
         if self.session == Session::Messenger {
-            self.end_messenger_sessions(now, mon, end);
+            self.end_messenger_sessions(now, mon, disconnect_kind);
         }
         for peer in (0..self.monitor_count).map(|i| MonId(i as u8)) {
-            let (outgoing, incoming) = (self.link_index(mon, peer), self.link_index(peer, mon));
-            self.links[outgoing].held.clear();
-            self.links[incoming].held.clear();
+            let (outgoing_link, incoming_link) = (self.link_index(mon, peer), self.link_index(peer, mon));
+            self.links[outgoing_link].held_slots.clear();
+            self.links[incoming_link].held_slots.clear();
             // Reset `last_arrival_time` on links whose messages are lost, so that new messages don't wait behind them.
-            self.links[incoming].last_due = Time::ZERO;
-            if matches!(end, End::Broken | End::Silent) {
-                self.links[outgoing].last_due = Time::ZERO;
+            self.links[incoming_link].last_arrival_time = Time::ZERO;
+            if matches!(disconnect_kind, End::Broken | End::Silent) {
+                self.links[outgoing_link].last_arrival_time = Time::ZERO;
             }
         }
-        let will_arrive = |flight: &Flight| match end {
-            End::Broken | End::Silent => flight.due.is_some_and(|due| due <= now),
+        let will_arrive = |flight: &Flight| match disconnect_kind {
+            End::Broken | End::Silent => flight.due.is_some_and(|arrives_at| arrives_at <= now),
             End::Closed | End::Dropped => flight.due.is_some() && flight.left <= now,
         };
-        self.take_matching(&|flight| flight.to == mon || flight.message.from == mon && !will_arrive(flight))
+        self.take_matching_messages(&|flight| flight.to == mon || flight.message.from == mon && !will_arrive(flight))
     }
 
-    fn take_matching(&mut self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<Flight> {
+    fn take_matching_messages(&mut self, predicate: &dyn Fn(&Flight) -> bool) -> Vec<Flight> {
         self.slots_in_send_order(predicate).into_iter().filter_map(|slot| self.take(slot)).collect()
     }
 

@@ -9,7 +9,7 @@ const BACKOFF_RANGE: (Span, Span) = (Span::from_ms(200), Span::from_secs(15));
 pub(super) const MAX_BACKOFF: Span = BACKOFF_RANGE.1;
 
 /// The kernel's minimum and maximum retransmission timeouts.
-const RTO_RANGE: (Span, Span) = (Span::from_ms(200), Span::from_secs(120));
+const RETRANSMIT_TIMEOUT_RANGE: (Span, Span) = (Span::from_ms(200), Span::from_secs(120));
 
 /// The minimum and maximum time that a receiver takes to acknowledge a packet on average, excluding network latency.
 const ACK_DELAY_RANGE: (Span, Span) = (Span::from_ms(6), Span::from_ms(18));
@@ -21,51 +21,55 @@ const MAX_RETRANSMISSIONS: u8 = 15;
 const KERNEL_TICK: Span = Span::from_ms(4);
 
 /// Returns the next reconnect delay: twice `previous_delay`, within `BACKOFF_RANGE`.
-pub(super) fn next_backoff(previous: Span) -> Span {
-    Span(previous.0 * 2).clamp(BACKOFF_RANGE.0, BACKOFF_RANGE.1)
+pub(super) fn next_backoff(previous_delay: Span) -> Span {
+    Span(previous_delay.0 * 2).clamp(BACKOFF_RANGE.0, BACKOFF_RANGE.1)
 }
 
 /// A retry schedule with exponential backoff.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct RetrySchedule {
-    next_at: Time,
-    delay: Span,
+    next_retry_at: Time,
+    backoff_delay: Span,
     retransmissions_left: u8,
 }
 
 impl RetrySchedule {
     /// Creates the schedule for an unacknowledged packet. The first retry is `timeout` after `sent_at`.
     pub(super) fn new(sent_at: Time, timeout: Span) -> Self {
-        Self { next_at: sent_at + timeout, delay: Span(timeout.0 * 2), retransmissions_left: MAX_RETRANSMISSIONS }
+        Self {
+            next_retry_at: sent_at + timeout,
+            backoff_delay: Span(timeout.0 * 2),
+            retransmissions_left: MAX_RETRANSMISSIONS,
+        }
     }
 
     /// Treats all retries before `now` as failed, and returns the time of the next one.
     pub(super) fn advance_to(&mut self, now: Time) -> Time {
-        while self.next_at < now {
+        while self.next_retry_at < now {
             self.back_off();
         }
-        self.next_at
+        self.next_retry_at
     }
 
     /// Treats the next retry as failed, and returns the time of the one after it.
     pub(super) fn back_off(&mut self) -> Time {
-        self.next_at = round_to_timer_wheel(self.next_at + self.delay, self.delay);
-        self.delay = Span(self.delay.0 * 2);
+        self.next_retry_at = round_to_timer_wheel(self.next_retry_at + self.backoff_delay, self.backoff_delay);
+        self.backoff_delay = Span(self.backoff_delay.0 * 2);
         if self.retransmissions_left > 0 {
             self.retransmissions_left -= 1;
-            self.delay = self.delay.min(RTO_RANGE.1);
+            self.backoff_delay = self.backoff_delay.min(RETRANSMIT_TIMEOUT_RANGE.1);
         } else {
             // The kernel has closed the connection, so the messenger's backoff applies.
-            self.delay = self.delay.min(BACKOFF_RANGE.1);
+            self.backoff_delay = self.backoff_delay.min(BACKOFF_RANGE.1);
         }
-        self.next_at
+        self.next_retry_at
     }
 }
 
 /// Samples the retransmission timeout of a link with the given message latency.
 pub(super) fn sample_retransmit_timeout(latency: (Span, Span), rng: &mut Chance) -> Span {
     let (min, max) = packet_latency(latency);
-    RTO_RANGE.0 + min + max + rng.span(ACK_DELAY_RANGE.0, ACK_DELAY_RANGE.1)
+    RETRANSMIT_TIMEOUT_RANGE.0 + min + max + rng.span(ACK_DELAY_RANGE.0, ACK_DELAY_RANGE.1)
 }
 
 /// Estimates a packet's latency range as the lowest quarter of a message's. The rest of a message's latency is
@@ -79,9 +83,9 @@ pub(super) fn packet_latency((min, max): (Span, Span)) -> (Span, Span) {
 /// The rounding is the same for all monitors, so their retries coincide, like those of real monitors on one host.
 fn round_to_timer_wheel(deadline: Time, delay: Span) -> Time {
     const SLOTS_PER_LEVEL: u64 = 63;
-    let mut tick = KERNEL_TICK;
-    while delay.0 >= tick.0 * SLOTS_PER_LEVEL {
-        tick = Span(tick.0 * 8);
+    let mut resolution = KERNEL_TICK;
+    while delay.0 >= resolution.0 * SLOTS_PER_LEVEL {
+        resolution = Span(resolution.0 * 8);
     }
-    Time((deadline.0 / tick.0 + 1) * tick.0)
+    Time((deadline.0 / resolution.0 + 1) * resolution.0)
 }

@@ -3,7 +3,7 @@
 //! Maps can be updated while every member of a leader's quorum is running, reachable in both directions, and following
 //! it. An outage starts as soon as that stops being true, even before a monitor detects it.
 
-use super::start::FSID;
+use super::start::CLUSTER_FSID;
 use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Time};
 use crate::sim::World;
 
@@ -12,30 +12,30 @@ const ELECTION_RACE_WINDOW: Span = Span::from_secs(1);
 
 /// The maximum number of times that startup may re-elect the same quorum. Further repeats are treated as an election
 /// storm.
-const MAX_STARTUP_REPEATS: u8 = 3;
+const MAX_STARTUP_REELECTIONS: u8 = 3;
 
 /// Statistics for the cluster's startup, which lasts until the first quorum with a committed monmap.
 ///
 /// A later election extends the startup if it enlarges the quorum, or restores a quorum that a late election message
 /// ended. Any action after the first quorum ends the startup for good.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Startup {
-    pub end: Time,
+pub(crate) struct StartupStats {
+    pub ended_at: Time,
     pub victory_count: u32,
     pub blocked_time: Span,
     quorum: RankSet,
     /// Whether `quorum` ended within `ELECTION_RACE_WINDOW` of forming, probably because of a late election message.
     was_quorum_brief: bool,
-    repeat_count: u8,
+    reelection_count: u8,
     /// Whether later elections can no longer be part of the startup.
     is_final: bool,
 }
 
 /// The longest and total durations of one kind of outage, such as having no leader.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Outages {
+pub(crate) struct OutageStats {
     pub(super) ongoing_since: Option<Time>,
-    longest: Span,
+    longest_finished: Span,
     /// The longest finished outage since the last [`Self::reset_recent`].
     longest_recent: Span,
     /// The total duration of finished outages.
@@ -43,21 +43,21 @@ pub(crate) struct Outages {
 }
 
 /// Starts with an ongoing outage, because there is no leader at time zero.
-impl Default for Outages {
+impl Default for OutageStats {
     fn default() -> Self {
         Self {
             ongoing_since: Some(Time::ZERO),
-            longest: Span::ZERO,
+            longest_finished: Span::ZERO,
             longest_recent: Span::ZERO,
             finished_total: Span::ZERO,
         }
     }
 }
 
-impl Outages {
+impl OutageStats {
     fn update(&mut self, is_outage: bool, now: Time) {
         if !is_outage {
-            (self.longest, self.finished_total) = (self.longest(now), self.total(now));
+            (self.longest_finished, self.finished_total) = (self.longest(now), self.total(now));
             self.longest_recent = self.longest_recent(now);
             self.ongoing_since = None;
         } else if self.ongoing_since.is_none() {
@@ -65,24 +65,24 @@ impl Outages {
         }
     }
 
-    fn current_duration(&self, at: Time) -> Span {
-        self.ongoing_since.map_or(Span::ZERO, |since| at.since(since))
+    fn current_duration(&self, now: Time) -> Span {
+        self.ongoing_since.map_or(Span::ZERO, |since| now.since(since))
     }
 
-    pub(super) fn longest(&self, at: Time) -> Span {
-        self.longest.max(self.current_duration(at))
+    pub(super) fn longest(&self, now: Time) -> Span {
+        self.longest_finished.max(self.current_duration(now))
     }
 
-    pub(super) fn longest_recent(&self, at: Time) -> Span {
-        self.longest_recent.max(self.current_duration(at))
+    pub(super) fn longest_recent(&self, now: Time) -> Span {
+        self.longest_recent.max(self.current_duration(now))
     }
 
     const fn reset_recent(&mut self) {
         self.longest_recent = Span::ZERO;
     }
 
-    pub(crate) fn total(&self, at: Time) -> Span {
-        self.finished_total + self.current_duration(at)
+    pub(crate) fn total(&self, now: Time) -> Span {
+        self.finished_total + self.current_duration(now)
     }
 }
 
@@ -100,7 +100,7 @@ impl World {
         let is_serving = |monitor: &&Monitor| self.is_established_leader(monitor) && self.can_reach_quorum(monitor);
         let was_serving = self.serving_leader.is_some();
         self.serving_leader = self.monitors.iter().find(is_serving).map(|monitor| monitor.id);
-        self.update_outages.update(self.serving_leader.is_none(), self.now);
+        self.map_update_outages.update(self.serving_leader.is_none(), self.now);
         if self.startup.is_none_or(|startup| !startup.is_final && was_serving != self.serving_leader.is_some()) {
             self.track_startup();
         }
@@ -113,25 +113,26 @@ impl World {
         else {
             let race_window = ELECTION_RACE_WINDOW + self.wire.latency.1.times_milli(2_000);
             if let Some(startup) = &mut self.startup {
-                startup.was_quorum_brief = self.now.since(startup.end) < race_window;
+                startup.was_quorum_brief = self.now.since(startup.ended_at) < race_window;
             }
             return;
         };
-        let (quorum, previous) = (leader.quorum, self.startup.unwrap_or_default());
-        let is_repeat =
-            quorum == previous.quorum && previous.was_quorum_brief && previous.repeat_count < MAX_STARTUP_REPEATS;
-        if quorum.len() <= previous.quorum.len() && !is_repeat {
+        let (quorum, previous_stats) = (leader.quorum, self.startup.unwrap_or_default());
+        let is_reelection = quorum == previous_stats.quorum
+            && previous_stats.was_quorum_brief
+            && previous_stats.reelection_count < MAX_STARTUP_REELECTIONS;
+        if quorum.len() <= previous_stats.quorum.len() && !is_reelection {
             return self.finish_startup();
         }
-        self.startup = Some(Startup {
-            end: self.now,
+        self.startup = Some(StartupStats {
+            ended_at: self.now,
             victory_count: self.victory_count,
             blocked_time: self.unwritable(),
             quorum,
-            repeat_count: previous.repeat_count + u8::from(is_repeat),
-            ..Startup::default()
+            reelection_count: previous_stats.reelection_count + u8::from(is_reelection),
+            ..StartupStats::default()
         });
-        self.update_outages.reset_recent();
+        self.map_update_outages.reset_recent();
     }
 
     /// Ends the startup period, provided that a quorum has formed.
@@ -146,7 +147,7 @@ impl World {
         self.startup.is_none_or(|startup| !startup.is_final && self.serving_leader.is_none())
     }
 
-    fn followers<'a>(&'a self, leader: &'a Monitor) -> impl Iterator<Item = Option<&'a Monitor>> {
+    fn peons_of<'a>(&'a self, leader: &'a Monitor) -> impl Iterator<Item = Option<&'a Monitor>> {
         let peon_ranks = leader.quorum.iter().filter(|rank| Some(*rank) != leader.rank);
         peon_ranks.map(|rank| Some(self.monitor(self.owner(leader.monmap.addr(rank)?)?)))
     }
@@ -157,9 +158,9 @@ impl World {
             peon.state == State::Peon && peon.leader == leader.rank && peon.elector.epoch() == leader.elector.epoch()
         };
         leader.state == State::Leader
-            && self.followers(leader).all(|peon| peon.is_some_and(is_following))
+            && self.peons_of(leader).all(|peon| peon.is_some_and(is_following))
             && leader.quorum.len() >= self.min_quorum_size
-            && leader.monmap.fsid == FSID
+            && leader.monmap.fsid == CLUSTER_FSID
     }
 
     fn can_reach_quorum(&self, leader: &Monitor) -> bool {
@@ -173,6 +174,6 @@ impl World {
                 && can_deliver(leader.id, peon.id, Kind::Begin)
                 && can_deliver(peon.id, leader.id, Kind::Accept)
         };
-        is_running(leader.id) && self.followers(leader).flatten().all(is_reachable)
+        is_running(leader.id) && self.peons_of(leader).flatten().all(is_reachable)
     }
 }

@@ -30,9 +30,9 @@ pub struct Jump {
 
 /// A leader's next comparison of its peons' clocks with its own.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Timecheck {
+pub(super) struct PendingTimecheck {
     token: u32,
-    at: Time,
+    due_at: Time,
     /// The number of consecutive checks that found skew (Ceph's `timecheck_rounds_since_clean`).
     rounds_with_skew: u32,
 }
@@ -56,12 +56,12 @@ impl World {
     /// Returns the monitors in the `MON_CLOCK_SKEW` warning, in rank order. The list reflects the last time check, not
     /// the current clocks.
     pub fn clock_warning(&self) -> &[Skew] {
-        &self.skews
+        &self.clock_skews
     }
 
     pub(in crate::sim) fn set_clock(&mut self, mon: MonId, offset: ClockOffset, cause: EventId) {
-        let (i, now) = (mon.index(), self.now);
-        let old_offset = std::mem::replace(&mut self.monitors[i].clock, offset);
+        let (mon_index, now) = (mon.index(), self.now);
+        let old_offset = std::mem::replace(&mut self.monitors[mon_index].clock, offset);
         if old_offset == offset {
             return;
         }
@@ -70,18 +70,22 @@ impl World {
         }
         // Move pending timers only if a running daemon sees the clock jump. A clock set at time zero was already wrong
         // when the daemon started.
-        if now == Time::ZERO || !self.processes[i].up || !self.monitors[i].has_wall_clock_timers() {
+        if now == Time::ZERO || !self.processes[mon_index].up || !self.monitors[mon_index].has_wall_clock_timers() {
             return;
         }
-        self.processes[i].jump = Some(Jump { by: cause, is_forward: offset > old_offset });
-        for (timer, at) in self.monitors[i].reschedule_timers(now, old_offset) {
+        self.processes[mon_index].jump = Some(Jump { by: cause, is_forward: offset > old_offset });
+        for (timer, due_at) in self.monitors[mon_index].reschedule_timers(now, old_offset) {
             let token = self.new_token();
-            let armed = &mut self.processes[i].timers[timer as usize];
-            *armed = armed.map(|armed| ArmedTimer { token, ..armed });
-            self.queue.push(at, Due::Timer { mon, timer, token });
+            let armed_timer = &mut self.processes[mon_index].timers[timer as usize];
+            *armed_timer = armed_timer.map(|armed_timer| ArmedTimer { token, ..armed_timer });
+            self.queue.push(due_at, Due::Timer { mon, timer, token });
         }
-        if let Some(check) = self.processes[i].timecheck {
-            self.schedule_timecheck(mon, offset.time_of(old_offset.reading(check.at)).max(now), check.rounds_with_skew);
+        if let Some(check) = self.processes[mon_index].next_timecheck {
+            self.schedule_timecheck(
+                mon,
+                offset.time_of(old_offset.reading(check.due_at)).max(now),
+                check.rounds_with_skew,
+            );
         }
     }
 
@@ -96,8 +100,8 @@ impl World {
     /// Starts each leader's time checks, which are not simulated until a clock is first set. Schedules the next one as
     /// if checks had run at the regular interval since the leader's victory.
     fn schedule_first_timechecks(&mut self) {
-        for i in 0..self.monitors.len() {
-            let monitor = &self.monitors[i];
+        for mon_index in 0..self.monitors.len() {
+            let monitor = &self.monitors[mon_index];
             if monitor.state == State::Leader {
                 let interval_us = monitor.options.mon_timecheck_interval.0.max(1);
                 let delay = Span(interval_us - self.now.since(monitor.leader_since).0 % interval_us);
@@ -106,15 +110,15 @@ impl World {
         }
     }
 
-    fn schedule_timecheck(&mut self, mon: MonId, at: Time, rounds_with_skew: u32) {
+    fn schedule_timecheck(&mut self, mon: MonId, due_at: Time, rounds_with_skew: u32) {
         let token = self.new_token();
-        self.processes[mon.index()].timecheck = Some(Timecheck { token, at, rounds_with_skew });
-        self.queue.push(at, Due::Timecheck { mon, token });
+        self.processes[mon.index()].next_timecheck = Some(PendingTimecheck { token, due_at, rounds_with_skew });
+        self.queue.push(due_at, Due::Timecheck { mon, token });
     }
 
-    pub(super) fn awaits_timecheck(&self, mon: MonId, token: u32) -> bool {
+    pub(super) fn is_timecheck_pending(&self, mon: MonId, token: u32) -> bool {
         self.monitor(mon).state == State::Leader
-            && self.process(mon).timecheck.is_some_and(|check| check.token == token)
+            && self.process(mon).next_timecheck.is_some_and(|check| check.token == token)
     }
 
     /// Runs a new leader's first time check immediately.
@@ -125,30 +129,39 @@ impl World {
     }
 
     pub(super) fn handle_timecheck(&mut self, mon: MonId, trace: &mut Trace) -> Option<EventId> {
-        let skewed_rounds = self.process(mon).timecheck?.rounds_with_skew;
+        let rounds_with_skew = self.process(mon).next_timecheck?.rounds_with_skew;
         if self.serving_leader == Some(mon) {
-            return Some(self.run_timecheck(mon, skewed_rounds, None, trace));
+            return Some(self.run_timecheck(mon, rounds_with_skew, None, trace));
         }
         // Retry later without a result, because a check completes only when the whole quorum answers.
         self.schedule_timecheck(
             mon,
-            self.now + timecheck_delay(&self.monitor(mon).options, skewed_rounds),
-            skewed_rounds,
+            self.now + timecheck_delay(&self.monitor(mon).options, rounds_with_skew),
+            rounds_with_skew,
         );
         None
     }
 
-    fn run_timecheck(&mut self, mon: MonId, skewed_rounds: u32, cause: Option<EventId>, trace: &mut Trace) -> EventId {
+    fn run_timecheck(
+        &mut self,
+        mon: MonId,
+        rounds_with_skew: u32,
+        cause: Option<EventId>,
+        trace: &mut Trace,
+    ) -> EventId {
         let leader = self.monitor(mon);
         let options = leader.options;
         let peons = leader.members().iter().filter_map(|rank| self.owner(leader.monmap.addr(rank)?));
         let skews = peons.map(|mon| Skew { mon, amount: self.clock_offset(mon).distance(leader.clock) });
-        self.skews = skews.filter(|skew| skew.amount > options.mon_clock_drift_allowed).collect();
+        self.clock_skews = skews.filter(|skew| skew.amount > options.mon_clock_drift_allowed).collect();
         // When skew first disappears, schedule one more early check to confirm that it is gone.
-        let (backoff_steps, skewed_rounds) =
-            if self.skews.is_empty() { (skewed_rounds.min(1), 0) } else { (skewed_rounds + 1, skewed_rounds + 1) };
-        self.schedule_timecheck(mon, self.now + timecheck_delay(&options, backoff_steps), skewed_rounds);
-        let skewed_mask = self.skews.iter().fold(0, |bits, skew| bits | 1 << skew.mon.0);
+        let (backoff_steps, rounds_with_skew) = if self.clock_skews.is_empty() {
+            (rounds_with_skew.min(1), 0)
+        } else {
+            (rounds_with_skew + 1, rounds_with_skew + 1)
+        };
+        self.schedule_timecheck(mon, self.now + timecheck_delay(&options, backoff_steps), rounds_with_skew);
+        let skewed_mask = self.clock_skews.iter().fold(0, |bits, skew| bits | 1 << skew.mon.0);
         self.record(Event { cause, index: skewed_mask, ..self.draft_event(EventKind::Timecheck, Some(mon)) }, trace)
     }
 }

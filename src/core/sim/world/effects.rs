@@ -11,31 +11,31 @@ use crate::sim::{Due, Event, EventId, EventKind, Loss, Session, Trace, World};
 
 impl World {
     pub(super) fn apply_effect(&mut self, mon: MonId, effect: Effect, cause: EventId, trace: &mut Trace) {
-        let i = mon.index();
+        let mon_index = mon.index();
         match effect {
             Effect::Send { to, body } => self.send(mon, to, body, cause, trace),
             Effect::Arm(timer, duration) => {
-                let armed = self.new_armed_timer(cause);
-                self.processes[i].timers[timer as usize] = Some(armed);
-                self.queue.push(self.now + duration, Due::Timer { mon, timer, token: armed.token });
+                let armed_timer = self.new_armed_timer(cause);
+                self.processes[mon_index].timers[timer as usize] = Some(armed_timer);
+                self.queue.push(self.now + duration, Due::Timer { mon, timer, token: armed_timer.token });
             }
-            Effect::Cancel(timer) => self.processes[i].timers[timer as usize] = None,
+            Effect::Cancel(timer) => self.processes[mon_index].timers[timer as usize] = None,
             // Nothing to do: the monitor has already updated its store, and the write takes no simulated time.
             Effect::Persist(_) => {}
             Effect::QueueWrite => {
-                let armed = self.new_armed_timer(cause);
-                self.processes[i].pending_write = Some(armed);
-                self.queue.push(self.now, Due::Write { mon, token: armed.token });
+                let pending_write = self.new_armed_timer(cause);
+                self.processes[mon_index].pending_write = Some(pending_write);
+                self.queue.push(self.now, Due::Write { mon, token: pending_write.token });
             }
             // Only the invariant checker uses this effect.
             Effect::Committed { .. } => {}
-            Effect::SpeakAs(rank) => self.processes[i].rank = rank,
+            Effect::SpeakAs(rank) => self.processes[mon_index].source_rank = rank,
             Effect::DropSessions => self.drop_sessions(mon, End::Dropped, Loss::SessionDropped, cause, trace),
             Effect::Victory { epoch, quorum } => {
                 self.victory_count += 1;
-                let draft = self.draft_event(EventKind::Victory, Some(mon));
-                let victory = self.record(Event { cause: Some(cause), epoch, quorum, ..draft }, trace);
-                self.start_timechecks(mon, victory, trace);
+                let draft_event = self.draft_event(EventKind::Victory, Some(mon));
+                let victory_event = self.record(Event { cause: Some(cause), epoch, quorum, ..draft_event }, trace);
+                self.start_timechecks(mon, victory_event, trace);
             }
             Effect::Exit | Effect::StartAgain => {
                 let exit_event =
@@ -47,8 +47,8 @@ impl World {
             }
             Effect::Abort(branch) => {
                 let path = compact_path(std::iter::once(branch));
-                let draft = Event { cause: Some(cause), path, ..self.draft_event(EventKind::Abort, Some(mon)) };
-                let exit_event = self.record(draft, trace);
+                let draft_event = Event { cause: Some(cause), path, ..self.draft_event(EventKind::Abort, Some(mon)) };
+                let exit_event = self.record(draft_event, trace);
                 self.end_process(mon, End::Broken, exit_event, trace);
             }
         }
@@ -73,16 +73,16 @@ impl World {
         let message = Message {
             from: mon,
             // Use the rank from when the message was produced. `monitor.rank` may have changed since, in a bootstrap.
-            source: self.processes[mon.index()].rank,
+            source: self.processes[mon.index()].source_rank,
             addr: monitor.addr,
             con_features: monitor.supported.con,
             from_monitor: true,
             capable: self.processes[mon.index()].capable,
             body,
         };
-        let draft =
+        let draft_event =
             Event { cause: Some(cause), ..self.draft_message_event(&message.body, EventKind::Send, mon, receiver) };
-        let send_id = self.record(draft, trace);
+        let send_id = self.record(draft_event, trace);
         let process = &self.processes[receiver.index()];
         let (is_receiver_up, ended_by) = (process.up, process.ended_by);
         let immediate_loss = if is_receiver_up || self.wire.session() == Session::Messenger {
@@ -90,11 +90,17 @@ impl World {
         } else {
             Some((Loss::PeerDown, None))
         };
-        if let Some((loss, loss_cause)) = immediate_loss {
-            let loss_cause = loss_cause.or(ended_by.filter(|_| matches!(loss, Loss::PeerDown | Loss::StaleSession)));
-            self.record_loss(&draft, send_id, loss, loss_cause, trace);
+        if let Some((loss_reason, loss_cause)) = immediate_loss {
+            let loss_cause =
+                loss_cause.or(ended_by.filter(|_| matches!(loss_reason, Loss::PeerDown | Loss::StaleSession)));
+            self.record_loss(&draft_event, send_id, loss_reason, loss_cause, trace);
         } else if let Some(flight) = self.wire.crowded_out(mon, receiver) {
-            self.record_lost_flight(&flight, Loss::Cut, self.wire.link(mon, receiver).cut_by.unwrap_or(send_id), trace);
+            self.record_lost_message(
+                &flight,
+                Loss::Cut,
+                self.wire.link(mon, receiver).cut_by.unwrap_or(send_id),
+                trace,
+            );
         }
     }
 
@@ -103,69 +109,76 @@ impl World {
         &mut self,
         send_event: &Event,
         send_id: EventId,
-        loss: Loss,
+        loss_reason: Loss,
         cause: Option<EventId>,
         trace: &mut Trace,
     ) {
-        let draft = Event {
+        let draft_event = Event {
             kind: EventKind::Drop,
             at: self.now,
             cause: Some(send_id),
             missing: cause,
-            loss: Some(loss),
+            loss: Some(loss_reason),
             ..*send_event
         };
-        let event = self.record(draft, trace);
+        let event = self.record(draft_event, trace);
         self.checker.disturbed(event);
         if let (Some(from), Some(to), Some(kind)) = (send_event.mon, send_event.peer, send_event.message)
             && kind != Kind::Ping
         {
-            self.losses.record(LostMessage { event, from, to, class: MessageClass::from_kind(kind) });
+            self.recent_losses.record(LostMessage { event, from, to, class: MessageClass::from_kind(kind) });
         }
     }
 
-    pub(super) fn record_discarded(&mut self, event: EventId, flight: &Flight) {
+    pub(super) fn record_discarded_message(&mut self, event: EventId, flight: &Flight) {
         let class = MessageClass::from_kind(flight.message.body.kind());
-        self.losses.record(LostMessage { event, from: flight.message.from, to: flight.to, class });
+        self.recent_losses.record(LostMessage { event, from: flight.message.from, to: flight.to, class });
     }
 
-    fn drop_sessions(&mut self, mon: MonId, end: End, loss: Loss, cause: EventId, trace: &mut Trace) {
-        for flight in self.wire.end_sessions(self.now, mon, end) {
-            self.record_lost_flight(&flight, loss, cause, trace);
+    fn drop_sessions(
+        &mut self,
+        mon: MonId,
+        disconnect_kind: End,
+        loss_reason: Loss,
+        cause: EventId,
+        trace: &mut Trace,
+    ) {
+        for flight in self.wire.end_sessions(self.now, mon, disconnect_kind) {
+            self.record_lost_message(&flight, loss_reason, cause, trace);
         }
     }
 
-    pub(in crate::sim) fn record_lost_flight(
+    pub(in crate::sim) fn record_lost_message(
         &mut self,
         flight: &Flight,
-        loss: Loss,
+        loss_reason: Loss,
         cause: EventId,
         trace: &mut Trace,
     ) {
         let send_event =
             self.draft_message_event(&flight.message.body, EventKind::Drop, flight.message.from, flight.to);
-        self.record_loss(&send_event, flight.sent_by, loss, Some(cause), trace);
+        self.record_loss(&send_event, flight.sent_by, loss_reason, Some(cause), trace);
     }
 
     /// Ends a process, discarding its memory and sessions but keeping its store.
-    pub(in crate::sim) fn end_process(&mut self, mon: MonId, end: End, cause: EventId, trace: &mut Trace) {
-        let i = mon.index();
-        let draft = self.draft_event(EventKind::State, Some(mon));
-        let process = &mut self.processes[i];
+    pub(in crate::sim) fn end_process(&mut self, mon: MonId, disconnect_kind: End, cause: EventId, trace: &mut Trace) {
+        let mon_index = mon.index();
+        let draft_event = self.draft_event(EventKind::State, Some(mon));
+        let process = &mut self.processes[mon_index];
         process.up = false;
         process.paused_by = None;
         process.exited_by = None;
         process.since = self.now;
         process.ended_by = Some(cause);
-        process.deferred.clear();
-        process.rank = None;
+        process.deferred_tasks.clear();
+        process.source_rank = None;
         process.terminated_by = None;
         process.pending_write = None;
         process.timers = [None; Timer::ALL.len()];
-        self.monitors[i].end();
+        self.monitors[mon_index].end();
         self.checker.process_ended(mon);
-        self.record(Event { cause: Some(cause), state: State::Down, epoch: 0, active: false, ..draft }, trace);
-        self.drop_sessions(mon, end, Loss::EndDied, cause, trace);
+        self.record(Event { cause: Some(cause), state: State::Down, epoch: 0, active: false, ..draft_event }, trace);
+        self.drop_sessions(mon, disconnect_kind, Loss::EndDied, cause, trace);
         self.update_leader();
     }
 }

@@ -21,8 +21,8 @@ use crate::mon::message::Body;
 use crate::mon::monmap::Site;
 use crate::mon::{Branch, Input, Kind, MonId, Monitor, Rank, Span, State, Time, Timer};
 use crate::sim::{Due, Event, EventId, EventKind, Property, Queue, Starts, Trace};
-use availability::{Outages, Startup};
-use clocks::Timecheck;
+use availability::{OutageStats, StartupStats};
+use clocks::PendingTimecheck;
 use record::compact_path;
 
 /// The simulator's state for one monitor daemon: whether it is running, its timers, and its recent faults.
@@ -48,16 +48,16 @@ pub struct Process {
     pub seat: bool,
     pub capable: bool,
     /// The timers, messages and other tasks that came due while the process was paused. They run when it resumes.
-    pub(super) deferred: Vec<(Time, Due)>,
+    pub(super) deferred_tasks: Vec<(Time, Due)>,
     /// The source rank of outgoing messages.
-    rank: Option<Rank>,
+    source_rank: Option<Rank>,
     /// The SIGTERM that is pending while the process is paused.
     pub(super) terminated_by: Option<EventId>,
     timers: [Option<ArmedTimer>; Timer::ALL.len()],
     /// The commit that is queued for the disk.
     pending_write: Option<ArmedTimer>,
     /// The next time check, if the monitor is the leader.
-    timecheck: Option<Timecheck>,
+    next_timecheck: Option<PendingTimecheck>,
     /// A bit set of the decision branches that this monitor has ever taken, indexed by `Branch`.
     taken_branches: [u64; BRANCHES.len().div_ceil(64)],
 }
@@ -75,15 +75,15 @@ pub(super) struct ArmedTimer {
 pub struct World {
     pub(super) now: Time,
     pub(super) monitors: Vec<Monitor>,
-    addr_owners: Vec<MonId>,
+    mons_by_addr: Vec<MonId>,
     /// The location name of each `Site`: one entry per monitor, followed by locations added during the run.
-    sites: Vec<Option<String>>,
+    site_names: Vec<Option<String>>,
     /// Each monitor's starting rank. Non-members are numbered after the members.
     starting_ranks: Vec<Rank>,
     pub(super) processes: Vec<Process>,
     pub(super) wire: Wire,
     pub(super) queue: Queue,
-    pub(super) losses: RecentLosses,
+    pub(super) recent_losses: RecentLosses,
     pub(super) checker: Checker,
     checks_invariants: bool,
     /// The quorum size below which a leader is not recognized as the cluster's. Needed only if monitors start with
@@ -91,21 +91,21 @@ pub struct World {
     min_quorum_size: usize,
     /// The groups of the latest partition, which may since have been partly healed.
     pub(super) partition_groups: Vec<Vec<MonId>>,
-    last_event: u32,
+    last_event_id: u32,
     next_token: u32,
     /// The next value to use for a requested commit.
-    pub(super) next_value: u32,
-    hash: u64,
+    pub(super) next_commit_value: u32,
+    event_hash: u64,
     victory_count: u32,
-    startup: Option<Startup>,
+    startup: Option<StartupStats>,
     violations: Vec<(EventId, Property)>,
     /// A reusable buffer for the checker's results.
     violation_buffer: Vec<Broken>,
     leader: Option<MonId>,
-    pub(crate) leaderless_outages: Outages,
+    pub(crate) leaderless_outages: OutageStats,
     /// The leader, if it can reach its whole quorum and so can update maps.
     serving_leader: Option<MonId>,
-    update_outages: Outages,
+    map_update_outages: OutageStats,
     /// The last action's script index, and the total time that map updates had been blocked before it. Subtracting that
     /// time from the current total gives the downtime since the action.
     pub(super) last_action: Option<(u32, Span)>,
@@ -114,11 +114,11 @@ pub struct World {
     /// Whether any clock has been set. Until then, time checks can find nothing and are not scheduled.
     has_set_clocks: bool,
     /// The result of the latest time check.
-    skews: Vec<Skew>,
-    outcome: Outcome,
+    clock_skews: Vec<Skew>,
+    last_outcome: Outcome,
     /// The event for which to save the monitor's state and decision steps in `captured_details`.
     watched_event: Option<EventId>,
-    capture: Option<Box<Watched>>,
+    captured_details: Option<Box<Watched>>,
 }
 
 /// A monitor before and after it handled an input, with the steps it took.
@@ -134,15 +134,15 @@ pub struct Watched {
 impl World {
     pub(super) fn intern_site(&mut self, location: &str) -> Site {
         let is_match = |site: &Option<String>| site.as_deref() == Some(location);
-        let index = self.sites.iter().position(is_match).unwrap_or_else(|| {
-            self.sites.push(Some(location.to_owned()));
-            self.sites.len() - 1
+        let index = self.site_names.iter().position(is_match).unwrap_or_else(|| {
+            self.site_names.push(Some(location.to_owned()));
+            self.site_names.len() - 1
         });
         Site(u8::try_from(index).unwrap_or(u8::MAX))
     }
 
     pub fn location(&self, site: Site) -> Option<&str> {
-        self.sites.get(usize::from(site.0))?.as_deref()
+        self.site_names.get(usize::from(site.0))?.as_deref()
     }
 
     /// Returns whether the invariants apply to this run, which requires that the monitors start with the same monmap.
@@ -160,15 +160,15 @@ impl World {
     /// Handles the next queue entry and returns its event. Returns `None` if the queue is empty, or if the entry
     /// records no event.
     pub fn step(&mut self, trace: &mut Trace) -> Option<EventId> {
-        let (at, due) = self.queue.pop()?;
-        self.now = at;
-        let event = match due {
+        let (due_at, task) = self.queue.pop()?;
+        self.now = due_at;
+        let event = match task {
             Due::Arrival { slot, .. } => self.wire.take(slot).map(|flight| self.deliver(&flight, trace)),
             Due::Timer { mon, timer, .. } => Some(self.fire_timer(mon, timer, trace)),
             Due::Write { mon, .. } => Some(self.complete_write(mon, trace)),
             Due::Timecheck { mon, .. } => self.handle_timecheck(mon, trace),
             Due::Call { from, to, .. } => {
-                self.wire.connect(at, from, to, &mut self.queue);
+                self.wire.connect(due_at, from, to, &mut self.queue);
                 None
             }
         };
@@ -179,7 +179,7 @@ impl World {
     /// Handles all entries due up to `until`, and advances the time to it. The work is unbounded, so for untrusted
     /// scenarios, call [`Self::step`] with a limit instead.
     pub fn run_until(&mut self, until: Time, trace: &mut Trace) {
-        while self.next_at().is_some_and(|at| at <= until) {
+        while self.next_at().is_some_and(|due_at| due_at <= until) {
             self.step(trace);
         }
         self.wait_until(until);
@@ -192,8 +192,8 @@ impl World {
 
     /// Pops entries until the first one is runnable, discarding canceled ones and deferring those of paused processes.
     pub(super) fn skip_to_runnable(&mut self) {
-        while let Some((at, due)) = self.queue.peek() {
-            let target = match due {
+        while let Some((due_at, task)) = self.queue.peek() {
+            let target_mon = match task {
                 Due::Call { from, to, token } => {
                     if self.wire.is_called(from, to, token) {
                         return;
@@ -202,10 +202,10 @@ impl World {
                 }
                 Due::Arrival { slot, token } => self.wire.receiver(slot, token),
                 Due::Timer { mon, timer, token } => {
-                    let armed = self.processes[mon.index()].timers[timer as usize];
-                    armed.is_some_and(|armed| armed.token == token).then_some(mon)
+                    let armed_timer = self.processes[mon.index()].timers[timer as usize];
+                    armed_timer.is_some_and(|armed_timer| armed_timer.token == token).then_some(mon)
                 }
-                Due::Timecheck { mon, token } => self.awaits_timecheck(mon, token).then_some(mon),
+                Due::Timecheck { mon, token } => self.is_timecheck_pending(mon, token).then_some(mon),
                 Due::Write { mon, token } => {
                     let pending_write = self.processes[mon.index()].pending_write;
                     // Skip the entry if the monitor already completed the write synchronously (branch MON-WAITWRITE).
@@ -213,9 +213,9 @@ impl World {
                     pending_write.is_some_and(|write| is_writing && write.token == token).then_some(mon)
                 }
             };
-            match target {
+            match target_mon {
                 Some(mon) if self.processes[mon.index()].paused_by.is_some() => {
-                    self.processes[mon.index()].deferred.push((at, due));
+                    self.processes[mon.index()].deferred_tasks.push((due_at, task));
                 }
                 Some(_) => return,
                 None => {}
@@ -226,7 +226,7 @@ impl World {
 
     fn deliver(&mut self, flight: &Flight, trace: &mut Trace) -> EventId {
         let message = &flight.message;
-        let draft = Event {
+        let draft_event = Event {
             cause: Some(flight.sent_by),
             // Record any `quorum exit` command as the reason why the monitor will discard this election message.
             missing: self.processes[flight.to.index()].exited_by.filter(|_| matches!(message.body, Body::Election(_))),
@@ -235,12 +235,12 @@ impl World {
         if message.body.kind() == Kind::Victory {
             self.record_leader_clock(flight.to, message.from);
         }
-        let event = self.handle_input(flight.to, Input::Message(message), draft, trace);
-        if self.outcome.path.choices().any(discards_message) {
-            self.record_discarded(event, flight);
+        let event = self.handle_input(flight.to, Input::Message(message), draft_event, trace);
+        if self.last_outcome.path.choices().any(discards_message) {
+            self.record_discarded_message(event, flight);
         }
         if matches!(message.body, Body::Election(_))
-            && (self.is_late(flight) || self.outcome.path.choices().any(rejects_election_message))
+            && (self.is_late(flight) || self.last_outcome.path.choices().any(rejects_election_message))
         {
             self.checker.disturbed(event);
         }
@@ -248,14 +248,14 @@ impl World {
     }
 
     fn fire_timer(&mut self, mon: MonId, timer: Timer, trace: &mut Trace) -> EventId {
-        let armed = self.processes[mon.index()].timers[timer as usize].take();
-        let draft = Event {
-            cause: armed.map(|armed| armed.armed_by),
-            missing: armed.and_then(|armed| timeout_cause::explain(self, mon, timer, armed)),
+        let armed_timer = self.processes[mon.index()].timers[timer as usize].take();
+        let draft_event = Event {
+            cause: armed_timer.map(|armed_timer| armed_timer.armed_by),
+            missing: armed_timer.and_then(|armed_timer| timeout_cause::find_cause(self, mon, timer, armed_timer)),
             timer: Some(timer),
             ..self.draft_event(EventKind::Timer, Some(mon))
         };
-        let event = self.handle_input(mon, Input::Timer(timer), draft, trace);
+        let event = self.handle_input(mon, Input::Timer(timer), draft_event, trace);
         let is_timeout = !matches!(timer, Timer::Probe | Timer::Ping);
         if is_timeout && self.monitors[mon.index()].state == State::Probing {
             self.processes[mon.index()].gave_up_by = Some(event);
@@ -265,39 +265,51 @@ impl World {
 
     fn complete_write(&mut self, mon: MonId, trace: &mut Trace) -> EventId {
         let pending_write = self.processes[mon.index()].pending_write.take();
-        let draft =
+        let draft_event =
             Event { cause: pending_write.map(|write| write.armed_by), ..self.draft_event(EventKind::Write, Some(mon)) };
-        self.handle_input(mon, Input::Written, draft, trace)
+        self.handle_input(mon, Input::Written, draft_event, trace)
     }
 
     /// Passes an input to a monitor, records the event, and applies the resulting effects.
-    pub(super) fn handle_input(&mut self, mon: MonId, input: Input<'_>, draft: Event, trace: &mut Trace) -> EventId {
-        let i = mon.index();
-        let mut outcome = std::mem::take(&mut self.outcome);
-        let is_watched = self.watched_event.is_some_and(|event| event.get() == self.last_event + 1);
-        let before = is_watched.then(|| {
+    pub(super) fn handle_input(
+        &mut self,
+        mon: MonId,
+        input: Input<'_>,
+        draft_event: Event,
+        trace: &mut Trace,
+    ) -> EventId {
+        let mon_index = mon.index();
+        let mut outcome = std::mem::take(&mut self.last_outcome);
+        let is_watched = self.watched_event.is_some_and(|event| event.get() == self.last_event_id + 1);
+        let snapshot_before = is_watched.then(|| {
             let body = if let Input::Message(message) = input { Some(message.body.clone()) } else { None };
-            (self.monitors[i].clone(), body)
+            (self.monitors[mon_index].clone(), body)
         });
-        self.monitors[i].handle(self.now, input, &mut outcome);
-        let monitor = &self.monitors[i];
-        if let Some((before, body)) = before {
+        self.monitors[mon_index].handle(self.now, input, &mut outcome);
+        let monitor = &self.monitors[mon_index];
+        if let Some((before, body)) = snapshot_before {
             let steps = outcome.path.steps().to_vec();
-            self.capture = Some(Box::new(Watched { before, after: monitor.clone(), steps, said: body }));
+            self.captured_details = Some(Box::new(Watched { before, after: monitor.clone(), steps, said: body }));
         }
         let path = compact_path(outcome.path.choices());
         for step in outcome.path.steps() {
-            self.processes[i].taken_branches[step.branch as usize / 64] |= 1 << (step.branch as usize % 64);
+            self.processes[mon_index].taken_branches[step.branch as usize / 64] |= 1 << (step.branch as usize % 64);
         }
-        let active = monitor.paxos.phase == crate::mon::paxos::Phase::Active;
-        let input_event = Event { state: monitor.state, epoch: monitor.elector.epoch(), active, path, ..draft };
+        let is_paxos_active = monitor.paxos.phase == crate::mon::paxos::Phase::Active;
+        let input_event = Event {
+            state: monitor.state,
+            epoch: monitor.elector.epoch(),
+            active: is_paxos_active,
+            path,
+            ..draft_event
+        };
         let event = self.record(input_event, trace);
         let input_event = Event { id: event, ..input_event };
         let mut violations = std::mem::take(&mut self.violation_buffer);
         if self.checks_invariants {
-            self.checker.observe(&self.monitors[i], &input_event, &outcome, &mut violations);
+            self.checker.observe(&self.monitors[mon_index], &input_event, &outcome, &mut violations);
         }
-        self.record_changes(event, &input_event, trace);
+        self.record_epoch_and_state_changes(event, &input_event, trace);
         for effect in outcome.effects.drain(..) {
             self.apply_effect(mon, effect, event, trace);
         }
@@ -305,7 +317,7 @@ impl World {
             self.record_violation(mon, violation, event, trace);
         }
         self.violation_buffer = violations;
-        self.outcome = outcome;
+        self.last_outcome = outcome;
         if input_event.state != input_event.state_before || input_event.epoch != input_event.epoch_before {
             self.update_leader();
         }

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use super::start::FSID;
-use super::{ArmedTimer, Process, Startup, Watched};
+use super::start::CLUSTER_FSID;
+use super::{ArmedTimer, Process, StartupStats, Watched};
 use crate::mon::{Addr, Branch, MonId, MonMap, Monitor, Rank, Span, Time, Timer};
 use crate::sim::network::{Flight, Wire};
 use crate::sim::{EventId, Property, World};
@@ -25,20 +25,20 @@ impl World {
 
     /// Returns the monitor that listens on `addr`, if any.
     pub fn owner(&self, addr: Addr) -> Option<MonId> {
-        let default_owner = self.addr_owners.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
+        let default_owner = self.mons_by_addr.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
         // Fall back to a search, because `public_addr` can make a monitor listen on another address than its default.
         default_owner.or_else(|| self.monitors.iter().find(|monitor| monitor.addr == addr).map(|monitor| monitor.id))
     }
 
     pub fn by_addr(&self) -> impl Iterator<Item = MonId> + '_ {
-        self.addr_owners.iter().copied()
+        self.mons_by_addr.iter().copied()
     }
 
     /// Returns the newest monmap that any monitor has, even one that is down. Prefers monitors that belong to this
     /// cluster and have joined a quorum.
     pub fn newest_map(&self) -> Option<&Arc<MonMap>> {
         let recency_key =
-            |monitor: &&Monitor| (monitor.monmap.fsid == FSID, monitor.has_ever_joined, monitor.monmap.epoch);
+            |monitor: &&Monitor| (monitor.monmap.fsid == CLUSTER_FSID, monitor.has_ever_joined, monitor.monmap.epoch);
         self.monitors.iter().max_by_key(recency_key).map(|monitor| &monitor.monmap)
     }
 
@@ -73,12 +73,12 @@ impl World {
     /// Returns the groups of the latest partition, or an empty slice if any link between them was healed.
     pub fn partition(&self) -> &[Vec<MonId>] {
         let is_cut = |a: MonId, b: MonId| self.wire.link(a, b).cut_by.is_some();
-        let is_intact = self.partition_groups.iter().enumerate().all(|(i, group)| {
+        let are_all_links_cut = self.partition_groups.iter().enumerate().all(|(i, group)| {
             let other_group_mons =
                 || self.partition_groups.iter().enumerate().filter(|(j, _)| *j != i).flat_map(|(_, other)| other);
             group.iter().all(|a| other_group_mons().all(|b| is_cut(*a, *b)))
         });
-        if is_intact { &self.partition_groups } else { &[] }
+        if are_all_links_cut { &self.partition_groups } else { &[] }
     }
 
     /// Returns the current leader, provided that every peon in its quorum follows it in the same epoch.
@@ -101,29 +101,29 @@ impl World {
     }
 
     pub const fn unwritable_since(&self) -> Option<Time> {
-        self.update_outages.ongoing_since
+        self.map_update_outages.ongoing_since
     }
 
     /// Returns the longest time with map updates blocked as of `at`, which must be between the latest event and the
     /// next.
     pub fn longest_unwritable_by(&self, at: Time) -> Span {
-        self.update_outages.longest(at)
+        self.map_update_outages.longest(at)
     }
 
     /// Returns the total time with map updates blocked.
     pub fn unwritable(&self) -> Span {
-        self.update_outages.total(self.now)
+        self.map_update_outages.total(self.now)
     }
 
     /// Returns the startup statistics, or `None` until the first quorum has formed.
-    pub(crate) const fn startup(&self) -> Option<Startup> {
+    pub(crate) const fn startup(&self) -> Option<StartupStats> {
         self.startup
     }
 
     /// Returns the longest time with map updates blocked since startup ended, or since time zero if no quorum has
     /// formed yet.
-    pub(crate) fn longest_unwritable_after_startup(&self) -> Span {
-        self.update_outages.longest_recent(self.now)
+    pub(crate) fn longest_blocked_time_after_startup(&self) -> Span {
+        self.map_update_outages.longest_recent(self.now)
     }
 
     /// Whether the monitor's daemon is up and not paused.
@@ -140,7 +140,7 @@ impl World {
 
     /// Returns the script index of the last action other than a boot, and the time with map updates blocked since then.
     pub fn last_deed(&self) -> Option<(u32, Span)> {
-        self.last_action.map(|(index, baseline)| (index, self.unwritable() - baseline))
+        self.last_action.map(|(index, blocked_time_before)| (index, self.unwritable() - blocked_time_before))
     }
 
     pub const fn victories(&self) -> u32 {
@@ -174,8 +174,8 @@ impl World {
     }
 
     pub fn has_taken(&self, branch: Branch, mon: Option<MonId>) -> bool {
-        let (word, bit) = (branch as usize / 64, branch as usize % 64);
-        let has_taken = |process: &Process| process.taken_branches[word] >> bit & 1 == 1;
+        let (word_index, bit_index) = (branch as usize / 64, branch as usize % 64);
+        let has_taken = |process: &Process| process.taken_branches[word_index] >> bit_index & 1 == 1;
         mon.map_or_else(
             || self.processes.iter().any(has_taken),
             |mon| self.processes.get(mon.index()).is_some_and(has_taken),
@@ -184,12 +184,12 @@ impl World {
 
     /// Returns the rolling hash of all events so far, which identifies the run.
     pub const fn hash(&self) -> u64 {
-        self.hash
+        self.event_hash
     }
 
     /// Returns the id of the latest event, or 0 if there is none.
     pub const fn last_event(&self) -> u32 {
-        self.last_event
+        self.last_event_id
     }
 
     /// Requests that the details of a future event be captured. Used on a clone that replays up to that event.
@@ -199,7 +199,7 @@ impl World {
 
     /// Returns the details requested with [`Self::watch`].
     pub fn watched(self) -> Option<Watched> {
-        self.capture.map(|watched| *watched)
+        self.captured_details.map(|watched| *watched)
     }
 
     pub(in crate::sim) fn armed_timer(&self, mon: MonId, timer: Timer) -> Option<ArmedTimer> {
@@ -210,17 +210,23 @@ impl World {
     ///
     /// The cause can be a crash, pause or cut link, even one that is now over. It can also be the peer's `quorum exit`,
     /// or a timeout that sent the peer back to probing.
-    pub(in crate::sim) fn silence_cause(&self, mon: MonId, peer: MonId, since: (EventId, Time)) -> Option<EventId> {
+    pub(in crate::sim) fn find_silence_cause(
+        &self,
+        mon: MonId,
+        peer: MonId,
+        wait_start: (EventId, Time),
+    ) -> Option<EventId> {
         let process = self.process(peer);
-        let event_if_recent =
-            |fault: Option<(EventId, Time)>| fault.filter(|(_, end)| *end > since.1).map(|(event, _)| event);
-        let ended_by = process.ended_by.filter(|_| !process.up || process.since > since.1);
+        let event_if_recent = |fault: Option<(EventId, Time)>| {
+            fault.filter(|(_, ended_at)| *ended_at > wait_start.1).map(|(event, _)| event)
+        };
+        let ended_by = process.ended_by.filter(|_| !process.up || process.since > wait_start.1);
         let paused_by = || process.paused_by.or(event_if_recent(process.last_pause));
         let cut_by = |from, to| {
             let link = self.wire.link(from, to);
             link.cut_by.or(event_if_recent(link.last_cut))
         };
-        let timed_out_by = || process.gave_up_by.filter(|event| *event > since.0);
+        let timed_out_by = || process.gave_up_by.filter(|event| *event > wait_start.0);
         ended_by
             .or_else(paused_by)
             .or_else(|| cut_by(peer, mon))

@@ -42,20 +42,20 @@ impl World {
         if property == Property::OneVictory && !self.is_fault_free(mon) {
             return;
         }
-        let draft = Event {
+        let draft_event = Event {
             cause: Some(cause),
             missing: violation.against,
             index: property as u32,
             ..self.draft_event(EventKind::Violation, Some(mon))
         };
-        let event = self.record(draft, trace);
+        let event = self.record(draft_event, trace);
         if self.violations.len() < MAX_VIOLATIONS {
             self.violations.push((event, property));
         }
     }
 
-    pub(super) fn record_changes(&mut self, cause: EventId, event: &Event, trace: &mut Trace) {
-        let change_event = |kind| Event {
+    pub(super) fn record_epoch_and_state_changes(&mut self, cause: EventId, event: &Event, trace: &mut Trace) {
+        let build_change_event = |kind| Event {
             cause: Some(cause),
             missing: None,
             peer: None,
@@ -67,10 +67,10 @@ impl World {
             ..*event
         };
         if event.epoch != event.epoch_before {
-            self.record(change_event(EventKind::Epoch), trace);
+            self.record(build_change_event(EventKind::Epoch), trace);
         }
         if event.state != event.state_before {
-            self.record(change_event(EventKind::State), trace);
+            self.record(build_change_event(EventKind::State), trace);
         }
     }
 
@@ -112,11 +112,11 @@ impl World {
     }
 
     /// Assigns the event's id, folds the event into the hash, and appends it to the trace.
-    pub(in crate::sim) fn record(&mut self, draft: Event, trace: &mut Trace) -> EventId {
-        self.last_event += 1;
-        let id = EventId(std::num::NonZeroU32::new(self.last_event).unwrap_or(std::num::NonZeroU32::MAX));
-        let event = Event { id, ..draft };
-        self.hash = event.fold(self.hash);
+    pub(in crate::sim) fn record(&mut self, draft_event: Event, trace: &mut Trace) -> EventId {
+        self.last_event_id += 1;
+        let id = EventId(std::num::NonZeroU32::new(self.last_event_id).unwrap_or(std::num::NonZeroU32::MAX));
+        let event = Event { id, ..draft_event };
+        self.event_hash = event.fold(self.event_hash);
         for (filter, count) in &mut self.event_counts {
             *count += u32::from(filter.has(&event));
         }
@@ -127,15 +127,15 @@ impl World {
 
 /// Packs the decision branches that a handler took into the fixed-size array of an event. Omits repeats, which occur
 /// when a handler processes several queued requests, for example.
-pub(super) fn compact_path(choices: impl Iterator<Item = Branch>) -> [Option<Branch>; PATH_MAX] {
+pub(super) fn compact_path(branches: impl Iterator<Item = Branch>) -> [Option<Branch>; PATH_MAX] {
     let mut path = [None; PATH_MAX];
-    let mut length = 0;
-    for branch in choices {
-        if !path[..length].contains(&Some(branch)) {
-            debug_assert!(length < PATH_MAX, "a path that a record can't hold");
-            if length < PATH_MAX {
-                path[length] = Some(branch);
-                length += 1;
+    let mut branch_count = 0;
+    for branch in branches {
+        if !path[..branch_count].contains(&Some(branch)) {
+            debug_assert!(branch_count < PATH_MAX, "a path that a record can't hold");
+            if branch_count < PATH_MAX {
+                path[branch_count] = Some(branch);
+                branch_count += 1;
             }
         }
     }

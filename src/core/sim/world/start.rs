@@ -18,7 +18,7 @@ use crate::sim::{Cluster, MonSpec, World};
 const DEFAULT_ELECTION_EPOCH: u32 = 2;
 
 /// The simulated cluster's fsid. Other clusters get higher values.
-pub(super) const FSID: u32 = 1;
+pub(super) const CLUSTER_FSID: u32 = 1;
 
 /// A type that [`World::new`] accepts: a cluster or, for backward compatibility, a scenario.
 pub trait ToCluster {
@@ -51,10 +51,10 @@ impl World {
         let last_committed_of = |monitor: &Monitor| monitor.store.paxos.last_committed;
         // A version counts as committed if a majority of the members has it.
         let member_count = builder.initial_map.members.len();
-        let is_on_majority = |min_version: &u64| {
+        let is_stored_by_majority = |min_version: &u64| {
             monitors.iter().filter(|monitor| last_committed_of(monitor) >= *min_version).count() > member_count / 2
         };
-        let committed_versions = monitors.iter().map(last_committed_of).filter(is_on_majority);
+        let committed_versions = monitors.iter().map(last_committed_of).filter(is_stored_by_majority);
         let mut starting_ranks = vec![Rank(0); monitor_count];
         for (rank, mon) in cluster.by_rank().into_iter().enumerate() {
             starting_ranks[mon.index()] = Rank(rank as u8);
@@ -78,11 +78,11 @@ impl World {
             // common one.
             checks_invariants: !has_divergent_maps,
             min_quorum_size: if has_divergent_maps { member_count / 2 + 1 } else { 0 },
-            addr_owners: cluster.by_addr.clone(),
-            sites: cluster.monitors.iter().map(|spec| spec.location.clone()).collect(),
+            mons_by_addr: cluster.by_addr.clone(),
+            site_names: cluster.monitors.iter().map(|spec| spec.location.clone()).collect(),
             starting_ranks,
             monitors,
-            next_value: 1,
+            next_commit_value: 1,
             ..Self::default()
         }
     }
@@ -132,16 +132,16 @@ impl<'a> MonitorBuilder<'a> {
             None => !self.cluster.is_new() && spec.seat,
         };
         let joined = spec.joined.unwrap_or(joined_by_default);
-        let (epoch, version) = if joined { (DEFAULT_ELECTION_EPOCH, 1) } else { (0, 0) };
+        let (default_epoch, default_version) = if joined { (DEFAULT_ELECTION_EPOCH, 1) } else { (0, 0) };
         let committed_map = own_map.clone().filter(|_| spec.is_apart());
         let monmap = own_map.unwrap_or_else(|| Arc::clone(if joined { &self.initial_map } else { &self.seed_map }));
         // Start a monitor with an old monmap one Paxos version behind, because it missed the commit of the new monmap.
-        let is_outdated = monmap.fsid == FSID && (1..self.initial_map.epoch).contains(&monmap.epoch);
+        let is_outdated = monmap.fsid == CLUSTER_FSID && (1..self.initial_map.epoch).contains(&monmap.epoch);
         Store {
-            election_epoch: spec.epoch.unwrap_or(epoch),
+            election_epoch: spec.epoch.unwrap_or(default_epoch),
             joined,
             paxos: self.build_paxos_store(
-                spec.last_committed.unwrap_or(if is_outdated { 0 } else { version }),
+                spec.last_committed.unwrap_or(if is_outdated { 0 } else { default_version }),
                 committed_map.as_ref().unwrap_or(&self.initial_map),
             ),
             monmap,
@@ -158,8 +158,8 @@ impl<'a> MonitorBuilder<'a> {
         };
         let mut map = build_monmap(self.cluster, members, spec.monmap_epoch.unwrap_or(epoch));
         if spec.fsid.is_some() {
-            let first_index = self.cluster.monitors.iter().position(|other| other.fsid == spec.fsid);
-            map.fsid += 1 + first_index.unwrap_or_default() as u32;
+            let first_mon_index = self.cluster.monitors.iter().position(|other| other.fsid == spec.fsid);
+            map.fsid += 1 + first_mon_index.unwrap_or_default() as u32;
         }
         for member in &mut map.members {
             if member.name == Name(id.0) {
@@ -184,7 +184,7 @@ impl<'a> MonitorBuilder<'a> {
             return PaxosStore::default();
         }
         PaxosStore {
-            first_committed: first_committed(last_committed, &self.cluster.options),
+            first_committed: first_committed_after_trim(last_committed, &self.cluster.options),
             last_committed,
             maps: if self.cluster.is_new() { Vec::new() } else { vec![(1, Arc::clone(map))] },
             ..PaxosStore::default()
@@ -193,7 +193,7 @@ impl<'a> MonitorBuilder<'a> {
 }
 
 /// Returns the oldest Paxos version that remains after trimming.
-fn first_committed(last_committed: u64, options: &Options) -> u64 {
+fn first_committed_after_trim(last_committed: u64, options: &Options) -> u64 {
     if last_committed.saturating_sub(1) > options.paxos_min.saturating_add(options.paxos_trim_min) {
         (last_committed - options.paxos_min).max(1)
     } else {
@@ -208,15 +208,15 @@ fn addr_of(cluster: &Cluster, id: MonId) -> Addr {
 /// Returns a monitor's site, which is the index of the first monitor with the same location.
 fn site_of(cluster: &Cluster, id: MonId) -> Option<Site> {
     let location = cluster.monitors.get(id.index())?.location.as_deref()?;
-    let first_index = cluster.monitors.iter().position(|spec| spec.location.as_deref() == Some(location))?;
-    cluster.edition.has_rules().then_some(Site(first_index as u8))
+    let first_mon_index = cluster.monitors.iter().position(|spec| spec.location.as_deref() == Some(location))?;
+    cluster.edition.has_rules().then_some(Site(first_mon_index as u8))
 }
 
 fn build_monmap(cluster: &Cluster, members: &[MonId], epoch: u32) -> MonMap {
     let build_member =
         |id: &MonId| Member { site: site_of(cluster, *id), ..Member::new(Name(id.0), addr_of(cluster, *id)) };
     let mut map =
-        MonMap { epoch, fsid: FSID, members: members.iter().map(build_member).collect(), rules: cluster.rules };
+        MonMap { epoch, fsid: CLUSTER_FSID, members: members.iter().map(build_member).collect(), rules: cluster.rules };
     map.sort(cluster.edition);
     map
 }

@@ -8,7 +8,7 @@ use crate::diagnosis::observed::has_unrelated_monitors;
 use crate::diagnosis::report::full_reports;
 use crate::diagnosis::{Method, Options, Report};
 use crate::experiment::as_printed;
-use crate::input::anonymize::name_mapping;
+use crate::input::anonymize::format_name_mapping;
 use crate::input::logs::{Run, like_this};
 use crate::input::reader::{Reading, finish_reading};
 use crate::input::warnings::file_warnings;
@@ -27,7 +27,7 @@ pub struct Session {
     reader: Reader,
     lang: Lang,
     /// The index of the first newly added file. Earlier files were already part of the previous diagnosis.
-    first_new_file: usize,
+    first_new_file_index: usize,
     warnings: Vec<String>,
 }
 
@@ -36,7 +36,7 @@ impl Session {
     pub fn new(year: i64, lang: Lang) -> Self {
         let mut reader = Reader::new(Assumed { year, zone: 0 }, Window::default());
         reader.keep_masked_copy();
-        Self { reader, lang, first_new_file: 0, warnings: Vec::new() }
+        Self { reader, lang, first_new_file_index: 0, warnings: Vec::new() }
     }
 
     pub const fn reader(&mut self) -> &mut Reader {
@@ -46,7 +46,7 @@ impl Session {
     /// Starts a batch of files to add to those already read. The batch is refused if none of its files is usable.
     pub fn begin_new_files(&mut self) {
         self.reader.end();
-        self.first_new_file = self.reader.file_count();
+        self.first_new_file_index = self.reader.file_count();
     }
 
     /// Adds a warning that some input was skipped or could not be read.
@@ -56,23 +56,28 @@ impl Session {
 
     /// Diagnoses the files that were read. `load_guide` returns the troubleshooting guide with the given title.
     pub fn finish(self, load_guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
-        let Self { mut reader, lang, first_new_file, mut warnings } = self;
+        let Self { mut reader, lang, first_new_file_index, mut warnings } = self;
         let masked_files = reader.take_masked_copy();
         let input = finish_reading(reader);
-        let is_empty = input.evidence.is_empty() && input.run.is_empty();
-        if let Some(opened) =
-            input.cluster.as_ref().ok().filter(|opened| is_empty && opened.scenario.origin == Origin::Written)
+        let has_no_ceph_data = input.evidence.is_empty() && input.run.is_empty();
+        if let Some(document) = input
+            .cluster
+            .as_ref()
+            .ok()
+            .filter(|document| has_no_ceph_data && document.scenario.origin == Origin::Written)
         {
-            let mut remarks: Vec<String> = opened.scenario.import_remarks.iter().map(|it| it.text(lang)).collect();
+            let mut remarks: Vec<String> =
+                document.scenario.import_remarks.iter().map(|remark| remark.text(lang)).collect();
             if input.evidence.files.len() > 1 {
                 remarks.push(Phrase::CaseOneScenario.with("count", input.evidence.files.len() as u64).text(lang));
             }
-            return Outcome::Scenario { text: opened.scenario.to_text(), remarks };
+            return Outcome::Scenario { text: document.scenario.to_text(), remarks };
         }
-        let adds_evidence = input.evidence.observations.iter().any(|it| it.source.file >= first_new_file);
-        let problems = describe_problems(&input, first_new_file, lang);
-        let has_new_files = input.evidence.files.len() > first_new_file;
-        if is_empty || first_new_file > 0 && !adds_evidence && (!problems.is_empty() || !has_new_files) {
+        let adds_evidence =
+            input.evidence.observations.iter().any(|observation| observation.source.file >= first_new_file_index);
+        let problems = describe_problems(&input, first_new_file_index, lang);
+        let has_new_files = input.evidence.files.len() > first_new_file_index;
+        if has_no_ceph_data || first_new_file_index > 0 && !adds_evidence && (!problems.is_empty() || !has_new_files) {
             warnings.extend(problems);
             if warnings.is_empty() {
                 warnings.push(lang.owned(Phrase::RecordedNothing));
@@ -86,15 +91,15 @@ impl Session {
 }
 
 /// Describes the errors in the files at index `first_file_index` and later.
-fn describe_problems(input: &Reading, first_file: usize, lang: Lang) -> Vec<String> {
-    let files = &input.evidence.files[first_file..];
+fn describe_problems(input: &Reading, first_file_index: usize, lang: Lang) -> Vec<String> {
+    let files = &input.evidence.files[first_file_index..];
     // If no evidence remains, include errors in earlier files too. This happens when a new file is from another
     // cluster, which causes all files to be refused.
     let should_report = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
     let problems: Vec<_> = input.problems.iter().filter(should_report).cloned().collect();
     match files {
         [only_file] if problems.iter().all(|(file, _)| file == only_file) => {
-            problems.iter().map(|it| it.1.text(lang)).collect()
+            problems.iter().map(|problem| problem.1.text(lang)).collect()
         }
         _ => file_warnings(&problems, lang),
     }
@@ -113,36 +118,47 @@ fn build_case(
     let mut real_names = input.evidence.anonymize();
     let anonymous_reports = diagnose(&input);
     std::mem::swap(&mut evidence, &mut input.evidence);
-    let run = &input.run;
+    let log_run = &input.run;
     let has_status = input.evidence.has_status();
     // If there is status output, show a timeline only for logs that contain an election. Otherwise the status is more
     // informative.
-    let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
+    let has_timeline =
+        !log_run.is_empty() && !log_run.members().is_empty() && (!has_status || !log_run.elections.is_empty());
     // Don't offer a simulation if the inputs disagree about the quorum, because it could match only one of them.
-    let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !report.quorum.has_conflict);
-    let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
+    let imported_scenario =
+        input.cluster.as_ref().ok().map(|document| &document.scenario).filter(|_| !report.quorum.has_conflict);
+    let imported_scenario =
+        imported_scenario.filter(|scenario| scenario.origin != Origin::Written && (has_status || log_run.is_empty()));
     let parts = CaseParts {
         evidence: input.evidence.clone(),
-        timeline: has_timeline.then(|| Recording::from_run(run, lang)),
-        imported: imported.cloned(),
-        log_scenario: has_timeline.then(|| scenario_from_logs(run, lang)),
+        timeline: has_timeline.then(|| Recording::from_log_run(log_run, lang)),
+        imported_scenario: imported_scenario.cloned(),
+        log_scenario: has_timeline.then(|| scenario_from_logs(log_run, lang)),
         is_anonymous: false,
     };
-    let mut anonymous = parts.anonymized(evidence, &mut real_names).into_variant(run, &anonymous_reports, lang);
-    let mut named = parts.into_variant(run, &reports, lang);
-    named.private.real_names = name_mapping(&real_names);
-    named.warnings = [warnings, file_warnings(&input.problems, lang)].concat();
+    let mut anonymous_variant =
+        parts.anonymized(evidence, &mut real_names).into_variant(log_run, &anonymous_reports, lang);
+    let mut named_variant = parts.into_variant(log_run, &reports, lang);
+    named_variant.private.real_names = format_name_mapping(&real_names);
+    named_variant.warnings = [warnings, file_warnings(&input.problems, lang)].concat();
     // Add the log parser's remarks, except for files that already have a warning in `input.problems`.
     let is_for_unreported_file = |remark: &&Said| {
         remark
             .value("file")
             .is_some_and(|file| input.problems.iter().all(|(problem_file, _)| *file != problem_file.into()))
     };
-    named.warnings.extend(run.remarks.iter().filter(is_for_unreported_file).map(|remark| remark.text(lang)));
-    named.warnings.extend(has_unrelated_monitors(&input.evidence).then(|| lang.owned(Phrase::CaseMixed)));
-    anonymous.warnings.extend((!named.warnings.is_empty()).then(|| lang.owned(Phrase::CaseIncomplete)));
+    named_variant
+        .warnings
+        .extend(log_run.remarks.iter().filter(is_for_unreported_file).map(|remark| remark.text(lang)));
+    named_variant.warnings.extend(has_unrelated_monitors(&input.evidence).then(|| lang.owned(Phrase::CaseMixed)));
+    anonymous_variant.warnings.extend((!named_variant.warnings.is_empty()).then(|| lang.owned(Phrase::CaseIncomplete)));
     let guides = applicable_guides(report).map(|title| Guide { title: lang.owned(title), blocks: load_guide(title) });
-    Case { method: input.evidence.install.method, named, anonymous, guides: guides.into() }
+    Case {
+        method: input.evidence.install.method,
+        named: named_variant,
+        anonymous: anonymous_variant,
+        guides: guides.into(),
+    }
 }
 
 /// The parts of a case that contain real names and can be anonymized.
@@ -150,7 +166,7 @@ struct CaseParts {
     evidence: Evidence,
     timeline: Option<Recording>,
     /// The scenario imported from status output.
-    imported: Option<Scenario>,
+    imported_scenario: Option<Scenario>,
     log_scenario: Option<Scenario>,
     is_anonymous: bool,
 }
@@ -159,37 +175,41 @@ impl CaseParts {
     /// Returns an anonymized copy that uses `evidence`, which must already be anonymized.
     ///
     /// A monitor's placeholder depends on its index in `real_names`. Monitors that are not listed there are appended.
-    fn anonymized(&self, evidence: Evidence, names: &mut Vec<String>) -> Self {
-        let scenarios = self.imported.iter().chain(&self.log_scenario);
+    fn anonymized(&self, evidence: Evidence, real_names: &mut Vec<String>) -> Self {
+        let scenarios = self.imported_scenario.iter().chain(&self.log_scenario);
         let simulated_names = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
         for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated_names) {
             // Skip numeric names: they are ranks, which logs use for unnamed monitors, and need no anonymizing.
-            if !names.contains(name) && name.parse::<u8>().is_err() {
-                names.push(name.clone());
+            if !real_names.contains(name) && name.parse::<u8>().is_err() {
+                real_names.push(name.clone());
             }
         }
-        let rename = |name: &str| {
-            let index = names.iter().position(|real_name| real_name == name);
-            index.map_or(name.to_owned(), |index| placeholder_name(index, names))
+        let to_placeholder = |name: &str| {
+            let index = real_names.iter().position(|real_name| real_name == name);
+            index.map_or(name.to_owned(), |index| placeholder_name(index, real_names))
         };
         let anonymize = |scenario: &Scenario| {
-            let mut anonymized = scenario.without_names();
-            anonymized.monitors.iter_mut().zip(&scenario.monitors).for_each(|(to, from)| to.name = rename(&from.name));
-            anonymized
+            let mut anonymous_scenario = scenario.without_names();
+            anonymous_scenario
+                .monitors
+                .iter_mut()
+                .zip(&scenario.monitors)
+                .for_each(|(monitor, original)| monitor.name = to_placeholder(&original.name));
+            anonymous_scenario
         };
         let mut timeline = self.timeline.clone();
-        timeline.iter_mut().for_each(|timeline| timeline.anonymize(rename));
-        let [imported, log_scenario] =
-            [&self.imported, &self.log_scenario].map(|scenario| scenario.as_ref().map(anonymize));
-        Self { evidence, timeline, imported, log_scenario, is_anonymous: true }
+        timeline.iter_mut().for_each(|timeline| timeline.anonymize(to_placeholder));
+        let [imported_scenario, log_scenario] =
+            [&self.imported_scenario, &self.log_scenario].map(|scenario| scenario.as_ref().map(anonymize));
+        Self { evidence, timeline, imported_scenario, log_scenario, is_anonymous: true }
     }
 
     /// Builds the named or anonymized version of the case. `reports` has one report per deployment method, and these
     /// differ only in their suggested steps.
-    fn into_variant(self, run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
+    fn into_variant(self, log_run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
         let first_report = &reports[0];
-        let Self { evidence, timeline, imported, log_scenario, is_anonymous } = self;
-        let context = ReportContext { run, recording: timeline.as_ref(), has_status: evidence.has_status() };
+        let Self { evidence, timeline, imported_scenario, log_scenario, is_anonymous } = self;
+        let context = ReportContext { log_run, recording: timeline.as_ref(), has_status: evidence.has_status() };
         let mut options = Options::new(&evidence, lang);
         let reports = reports.each_ref().map(|report| {
             options.install.method = report.install;
@@ -197,44 +217,49 @@ impl CaseParts {
         });
         let recording = Recording::from_case(timeline, first_report, &evidence, lang);
         let status_simulations =
-            imported.iter().flat_map(|scenario| simulations::from_status(scenario, first_report, lang));
+            imported_scenario.iter().flat_map(|scenario| simulations::from_status(scenario, first_report, lang));
         Variant {
-            summary: summarize_input(&evidence.files, run, lang),
+            summary: summarize_input(&evidence.files, log_run, lang),
             warnings: Vec::new(),
             reports,
             recording,
-            scenario: imported.as_ref().or(log_scenario.as_ref()).map(Scenario::to_text),
-            keys: imported.iter().chain(&log_scenario).map(cluster_key).collect(),
+            scenario: imported_scenario.as_ref().or(log_scenario.as_ref()).map(Scenario::to_text),
+            keys: imported_scenario.iter().chain(&log_scenario).map(cluster_key).collect(),
             simulations: status_simulations
-                .chain(log_scenario.iter().map(|it| Simulation::from_logs(it, lang)))
+                .chain(log_scenario.iter().map(|scenario| Simulation::from_logs(scenario, lang)))
                 .collect(),
-            assumptions: imported.iter().filter(|_| !is_anonymous).flat_map(|it| list_assumptions(it, lang)).collect(),
+            assumptions: imported_scenario
+                .iter()
+                .filter(|_| !is_anonymous)
+                .flat_map(|scenario| list_assumptions(scenario, lang))
+                .collect(),
             private: PrivateData { namespace: options.install.namespace, ..PrivateData::default() },
         }
     }
 }
 
-fn scenario_from_logs(run: &Run, lang: Lang) -> Scenario {
-    let mut scenario = like_this(run).unwrap_or_else(|| Scenario::of(run.members().len().clamp(1, MONITORS_MAX)));
+fn scenario_from_logs(log_run: &Run, lang: Lang) -> Scenario {
+    let mut scenario =
+        like_this(log_run).unwrap_or_else(|| Scenario::of(log_run.members().len().clamp(1, MONITORS_MAX)));
     scenario.title = Phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(lang);
     scenario
 }
 
-fn summarize_input(files: &[String], run: &Run, lang: Lang) -> String {
-    let files = match files.len() {
+fn summarize_input(files: &[String], log_run: &Run, lang: Lang) -> String {
+    let files_text = match files.len() {
         ..=MAX_NAMED_FILES => lang.list(files),
         count => Phrase::CaseFileCount.with("count", count as u64).text(lang),
     };
-    let summary = match run.from.zip(run.to).filter(|_| !run.is_empty()) {
+    let summary = match log_run.from.zip(log_run.to).filter(|_| !log_run.is_empty()) {
         Some((from, to)) => {
-            let line_count: u64 = run.files.iter().map(|file| file.lines).sum();
+            let line_count: u64 = log_run.files.iter().map(|file| file.lines).sum();
             let format_time =
                 |at: crate::input::Instant| if from.date() == to.date() { at.time_of_day() } else { at.date() };
             Phrase::CaseReadLogs.with("lines", line_count).with("from", format_time(from)).with("to", format_time(to))
         }
         None => Phrase::CaseRead.into(),
     };
-    summary.with("files", files).text(lang)
+    summary.with("files", files_text).text(lang)
 }
 
 /// Lists the ways in which the simulated cluster may differ from the real one.

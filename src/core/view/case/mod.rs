@@ -65,7 +65,7 @@ pub struct Variant {
 
 impl Variant {
     pub fn report(&self, method: Method) -> &CaseReport {
-        &self.reports[Method::ALL.iter().position(|known| *known == method).unwrap_or_default()]
+        &self.reports[Method::ALL.iter().position(|other| *other == method).unwrap_or_default()]
     }
 }
 

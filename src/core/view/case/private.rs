@@ -3,12 +3,12 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Case, Variant};
-use crate::input::masked_copy::Files;
+use crate::input::masked_copy::MaskedFiles;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct PrivateData {
     /// The input files with secret keys masked. Always `None` in the anonymized variant.
-    pub masked_files: Option<Files>,
+    pub masked_files: Option<MaskedFiles>,
     /// The mapping from placeholders to real monitor names. Empty in the anonymized variant.
     pub real_names: String,
     pub namespace: Option<String>,

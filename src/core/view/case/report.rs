@@ -62,7 +62,7 @@ impl Entry {
 
 /// The inputs that a report needs besides the diagnosis.
 pub(super) struct ReportContext<'a> {
-    pub run: &'a Run,
+    pub log_run: &'a Run,
     /// The recording built from the logs, or `None` if the case has no timeline.
     pub recording: Option<&'a Recording>,
     pub has_status: bool,
@@ -76,7 +76,9 @@ impl CaseReport {
             verdict: report.quorum.headline.clone(),
             detail: [&report.quorum.detail, &report.checks].into_iter().flatten().cloned().reduce(|a, b| a + " " + &b),
             has_no_fault: report.has_no_fault(),
-            findings: (0..report.findings.len()).map(|index| context.finding_entry(report, index, lang)).collect(),
+            findings: (0..report.findings.len())
+                .map(|index| context.build_finding_entry(report, index, lang))
+                .collect(),
             next: report.next.clone(),
             monitors: report.monitors.clone(),
             restart_plan: report.shown_restart_plan().cloned(),
@@ -86,15 +88,20 @@ impl CaseReport {
             ..Self::default()
         };
         if let Some(event_list) = report.event_list(lang) {
-            let date = context.run.from.map(|from| format_date_range(from, context.run.to, lang));
-            let with_date =
-                |phrase: Phrase| Some(phrase.with("date", date.as_ref()?).with("elections", event_list.elections));
-            let cause = case_report.findings.first().map_or("", |finding| &finding.title);
+            let date_range = context.log_run.from.map(|from| format_date_range(from, context.log_run.to, lang));
+            let with_date = |phrase: Phrase| {
+                Some(phrase.with("date", date_range.as_ref()?).with("elections", event_list.election_summary))
+            };
+            let main_cause = case_report.findings.first().map_or("", |finding| &finding.title);
             let headline = with_date(Phrase::CaseHeadline).filter(|_| !context.has_status);
-            case_report.headline = headline.map(|it| it.with("cause", cause).text(lang).trim_end().to_owned());
-            case_report.elections =
-                Some(with_date(Strings::EventsDated).map_or(event_list.elections.to_owned(), |it| it.text(lang)));
-            case_report.events = event_list.events.iter().map(|event| context.event_entry(event, options)).collect();
+            case_report.headline =
+                headline.map(|message| message.with("cause", main_cause).text(lang).trim_end().to_owned());
+            case_report.elections = Some(
+                with_date(Strings::EventsDated)
+                    .map_or(event_list.election_summary.to_owned(), |message| message.text(lang)),
+            );
+            case_report.events =
+                event_list.events.iter().map(|event| context.build_event_entry(event, options)).collect();
             case_report.notes.extend(event_list.omitted_note);
         }
         case_report
@@ -119,19 +126,20 @@ fn format_date_range(from: logs::Instant, to: Option<logs::Instant>, lang: Lang)
 }
 
 impl ReportContext<'_> {
-    fn finding_entry(&self, report: &Report, index: usize, lang: Lang) -> Entry {
+    fn build_finding_entry(&self, report: &Report, index: usize, lang: Lang) -> Entry {
         let finding = &report.findings[index];
         // Use the start of the earliest incident that the finding explains. The finding's own time can be too late,
         // because its evidence may be the election that followed the fault.
-        let events = report.events.iter().filter(|it| it.explained_by.contains(&index) && it.episode.occurrences == 1);
-        let start = events.map(Event::start).min().or(finding.when.as_ref().map(|when| when.span.from));
+        let explained_events =
+            report.events.iter().filter(|event| event.explained_by.contains(&index) && event.episode.occurrences == 1);
+        let start_time = explained_events.map(Event::start).min().or(finding.when.as_ref().map(|when| when.span.from));
         Entry {
             severity: Some(finding.severity),
             confidence: finding.confidence,
             title: finding.title_sentence().text(lang),
             likely: finding.likely.clone(),
             when: finding.when.as_ref().map(|when| when.text.clone()),
-            at_us: start.and_then(|start| self.recording_time_us(start)),
+            at_us: start_time.and_then(|start| self.recording_time_us(start)),
             precedes_verdict: report.findings_come_first(),
             evidence: finding.evidence.clone(),
             line_count: finding.evidence.len(),
@@ -140,7 +148,7 @@ impl ReportContext<'_> {
         }
     }
 
-    fn event_entry(&self, event: &Event, options: &Options) -> Entry {
+    fn build_event_entry(&self, event: &Event, options: &Options) -> Entry {
         Entry {
             severity: None,
             confidence: event.confidence(),
@@ -151,7 +159,7 @@ impl ReportContext<'_> {
             precedes_verdict: false,
             evidence: event.episode.lines.iter().map(|line| self.quote_line(*line)).collect(),
             line_count: event.episode.line_count,
-            next: event.steps(self.run, options),
+            next: event.steps(self.log_run, options),
             learn_more: None,
         }
     }
@@ -161,8 +169,8 @@ impl ReportContext<'_> {
     }
 
     fn quote_line(&self, line_index: u32) -> Quote {
-        let Line { file, number, text } = self.run.line(line_index);
-        let file = self.run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
+        let Line { file, number, text } = self.log_run.line(line_index);
+        let file = self.log_run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
         Quote { file, line: Some(number), text, count: 1 }
     }
 }

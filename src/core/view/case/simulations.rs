@@ -49,10 +49,11 @@ impl Simulation {
 /// Returns the simulations for a cluster imported from status output. In order, they restore the quorum, start or watch
 /// each monitor that is out of quorum, stop each quorum member, and leave the cluster unchanged.
 pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec<Simulation> {
-    let Some(runs) = SuggestedRuns::new(scenario, report, lang) else { return Vec::new() };
-    let fixes = runs.fixes.into_iter().map(|fix| Simulation::new(SimulationKind::Fix, fix.show, Some(fix.text)));
+    let Some(suggested_runs) = SuggestedRuns::new(scenario, report, lang) else { return Vec::new() };
+    let fixes =
+        suggested_runs.fixes.into_iter().map(|fix| Simulation::new(SimulationKind::Fix, fix.show, Some(fix.text)));
     let mut simulations: Vec<Simulation> = fixes.collect();
-    for absent_mon in runs.outside {
+    for absent_mon in suggested_runs.out_of_quorum {
         let Some(replay) =
             absent_mon.show.filter(|replay| simulations.iter().all(|existing| existing.label != replay.label))
         else {
@@ -60,18 +61,19 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
         };
         // Tell the user that starting the monitor assumes its fault is fixed. The simulator has no disk or key faults,
         // so a simulated start always succeeds.
-        let needs_start = scenario.monitors.iter().any(|it| it.name == absent_mon.mon && it.starts == Starts::Down);
-        let result = needs_start.then(|| lang.owned(Phrase::CaseAssumesFixed));
-        simulations.push(Simulation::new(SimulationKind::Monitor, replay, result));
+        let needs_start =
+            scenario.monitors.iter().any(|spec| spec.name == absent_mon.mon && spec.starts == Starts::Down);
+        let caveat = needs_start.then(|| lang.owned(Phrase::CaseAssumesFixed));
+        simulations.push(Simulation::new(SimulationKind::Monitor, replay, caveat));
     }
-    let losses = runs.losses.into_iter();
-    simulations.extend(losses.map(|loss| Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text))));
+    let member_losses = suggested_runs.member_losses.into_iter();
+    simulations.extend(member_losses.map(|loss| Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text))));
     let mut observed_scenario = scenario.clone();
-    let at = as_printed(&mut observed_scenario).map_or(NO_LEADER_AT, |(at, _)| at);
+    let start_time = as_printed(&mut observed_scenario).map_or(NO_LEADER_AT, |(start_time, _)| start_time);
     let replay = Show {
         label: lang.owned(Phrase::CaseCluster),
         scenario: observed_scenario.to_text(),
-        at_ms: at.0.div_ceil(1_000),
+        at_ms: start_time.0.div_ceil(1_000),
     };
     simulations.push(Simulation::new(SimulationKind::Cluster, replay, Some(lang.owned(Phrase::CaseClusterResult))));
     simulations
@@ -80,11 +82,11 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
 /// Returns a key that identifies the cluster that a scenario simulates, regardless of its actions.
 pub fn cluster_key(scenario: &Scenario) -> String {
     let name_of = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("", |monitor| &monitor.name);
-    let mut parts: Vec<&str> = match &scenario.origin {
+    let mut key_parts: Vec<&str> = match &scenario.origin {
         Origin::Ceph { command, down, .. } => [*command].into_iter().chain(down.iter().map(name_of)).collect(),
         Origin::Written => vec![&scenario.title],
     };
-    parts.extend(scenario.fsid.as_deref());
-    parts.extend(scenario.monitors.iter().flat_map(|monitor| [monitor.name.as_str(), &monitor.addr]));
-    parts.join(" ")
+    key_parts.extend(scenario.fsid.as_deref());
+    key_parts.extend(scenario.monitors.iter().flat_map(|monitor| [monitor.name.as_str(), &monitor.addr]));
+    key_parts.join(" ")
 }

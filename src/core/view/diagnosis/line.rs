@@ -10,54 +10,65 @@ use crate::text::Lang;
 /// Ceph output.
 ///
 /// `reports_by_method` holds the report with commands for packages, cephadm and Rook, in that order.
-pub fn diagnosis_line(scenario: &Scenario, report: &Report, per_method: [&Report; 3], lang: Lang) -> Option<Diagnosis> {
-    let SuggestedRuns { leader, alive, needed, fixes, outside, losses } = SuggestedRuns::new(scenario, report, lang)?;
-    let summary = &report.quorum;
-    let is_listed_in_outside = |finding: &Finding| {
+pub fn diagnosis_line(
+    scenario: &Scenario,
+    report: &Report,
+    reports_by_method: [&Report; 3],
+    lang: Lang,
+) -> Option<Diagnosis> {
+    let SuggestedRuns { leader, running_count, majority_size, fixes, out_of_quorum, member_losses } =
+        SuggestedRuns::new(scenario, report, lang)?;
+    let quorum_summary = &report.quorum;
+    let explains_absent_monitors = |finding: &Finding| {
         finding.is_explanation
             && !finding.monitors.is_empty()
-            && finding.monitors.iter().all(|name| outside.iter().any(|it| it.mon == *name))
+            && finding.monitors.iter().all(|name| out_of_quorum.iter().any(|absent| absent.mon == *name))
     };
-    let other_findings =
-        report.findings.iter().filter(|finding| !is_listed_in_outside(finding)).map(|finding| finding.sentences(lang));
-    let verdict = [summary.headline.clone()].into_iter().chain(summary.detail.clone());
-    let location_notes = shared_location_warnings(scenario, &summary.members).into_iter().map(|note| note.text(lang));
-    let restart_notes = report.restart_plan.iter().map(|restart_notes| restart_notes.text.clone());
+    let other_findings = report
+        .findings
+        .iter()
+        .filter(|finding| !explains_absent_monitors(finding))
+        .map(|finding| finding.sentences(lang));
+    let verdict = [quorum_summary.headline.clone()].into_iter().chain(quorum_summary.detail.clone());
+    let location_notes =
+        shared_location_warnings(scenario, &quorum_summary.members).into_iter().map(|note| note.text(lang));
+    let restart_notes = report.restart_plan.iter().map(|plan| plan.text.clone());
     Some(Diagnosis {
-        quorum: summary.state == QuorumState::Shown,
+        quorum: quorum_summary.state == QuorumState::Shown,
         monitors: scenario.seats(),
-        alive,
-        needed,
+        alive: running_count,
+        needed: majority_size,
         says: verdict.chain(other_findings).collect(),
         cures: fixes,
-        losses,
+        losses: member_losses,
         notes: location_notes.chain(restart_notes).chain(report.notes.clone()).collect(),
-        checks: build_checks(per_method, report.install),
+        checks: build_checks(reports_by_method, report.install),
         clinic: applicable_guides(report).iter().map(|guide| lang.say(*guide)).collect(),
         leader,
-        outside,
+        outside: out_of_quorum,
         findings: report.findings.clone(),
     })
 }
 
-fn build_checks(per_method: [&Report; 3], method: Method) -> Vec<Check> {
-    let [packages, cephadm, rook] = per_method.map(|Report { findings, next, restart_plan, .. }| {
-        let restart_steps = restart_plan.iter().flat_map(|restart_steps| &restart_steps.steps);
-        let steps = findings.iter().flat_map(|finding| &finding.next).chain(next).chain(restart_steps);
-        let mut steps: Vec<NextStep> = steps.cloned().collect();
-        steps.sort_by_key(|step| step.changes_cluster);
-        steps
-    });
-    let rows = packages.into_iter().zip(cephadm).zip(rook);
-    let checks = rows.map(|((packages, cephadm), rook)| Check {
+fn build_checks(reports_by_method: [&Report; 3], method: Method) -> Vec<Check> {
+    let [package_steps, cephadm_steps, rook_steps] =
+        reports_by_method.map(|Report { findings, next, restart_plan, .. }| {
+            let restart_steps = restart_plan.iter().flat_map(|plan| &plan.steps);
+            let steps = findings.iter().flat_map(|finding| &finding.next).chain(next).chain(restart_steps);
+            let mut steps: Vec<NextStep> = steps.cloned().collect();
+            steps.sort_by_key(|step| step.changes_cluster);
+            steps
+        });
+    let steps_by_method = package_steps.into_iter().zip(cephadm_steps).zip(rook_steps);
+    let checks = steps_by_method.map(|((package_step, cephadm_step), rook_step)| Check {
         text: match method {
-            Method::Cephadm => cephadm.text,
-            Method::Rook => rook.text,
-            _ => packages.text,
+            Method::Cephadm => cephadm_step.text,
+            Method::Rook => rook_step.text,
+            _ => package_step.text,
         },
-        packages: packages.commands.join("\n"),
-        cephadm: cephadm.commands.join("\n"),
-        rook: rook.commands.join("\n"),
+        packages: package_step.commands.join("\n"),
+        cephadm: cephadm_step.commands.join("\n"),
+        rook: rook_step.commands.join("\n"),
     });
     checks.collect()
 }

@@ -58,7 +58,7 @@ pub(super) fn applicable_guides(report: &Report) -> [Phrase; 3] {
     let has_skew = report
         .findings
         .iter()
-        .any(|it| matches!(it.kind, Cause::ClockSkew | Cause::LeaderClockSkew | Cause::ExpiredLeases));
+        .any(|finding| matches!(finding.kind, Cause::ClockSkew | Cause::LeaderClockSkew | Cause::ExpiredLeases));
     match report.quorum.state {
         QuorumState::Shown if has_skew => [Phrase::ClinicClockSkew, Phrase::ClinicOutside, Phrase::ClinicAgain],
         QuorumState::Shown if report.restart_plan.is_some() => {

@@ -60,18 +60,19 @@ impl Reason {
     }
 }
 
-pub(super) fn list_monitors(
+pub(super) fn list_out_of_quorum(
     report: &Report,
     simulator: &Simulator<'_>,
-    silent_mons: &[MonId],
+    unresponsive_mons: &[MonId],
     lang: Lang,
 ) -> Vec<Outside> {
     let rows = simulator.scenario.monitors.iter().enumerate().filter_map(|(index, spec)| {
         let id = MonId(index as u8);
-        let finding = report.findings.iter().find(|it| it.is_explanation && it.monitors.contains(&spec.name));
+        let finding =
+            report.findings.iter().find(|finding| finding.is_explanation && finding.monitors.contains(&spec.name));
         let (reason, text) = match finding {
             Some(finding) => (Reason::from_cause(finding.kind)?, finding.sentences(lang)),
-            None if silent_mons.contains(&id) && spec.state.is_none() => {
+            None if unresponsive_mons.contains(&id) && spec.state.is_none() => {
                 (Reason::NotRunning, lang.say(Phrase::DiagnosisSilent).to_owned())
             }
             None => return None,

@@ -11,10 +11,10 @@ use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, Origin, Scenario, Strategy};
 use crate::text::{Lang, Phrase};
 
-const MAX_FIXES: usize = 3;
-const MAX_LOSSES: usize = 9;
+const MAX_SIMULATED_FIXES: usize = 3;
+const MAX_SIMULATED_LOSSES: usize = 9;
 /// How long a replay plays before its first action.
-const LEAD_IN: Span = Span::from_secs(1);
+const REPLAY_LEAD_IN: Span = Span::from_secs(1);
 
 /// A suggested simulation that the page can replay.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -59,28 +59,29 @@ pub struct Loss {
 /// The simulations to offer for a diagnosed cluster, and the leader and monitor counts that they assume.
 pub(in crate::view) struct SuggestedRuns {
     pub leader: Option<String>,
-    pub alive: usize,
-    pub needed: usize,
+    pub running_count: usize,
+    pub majority_size: usize,
     pub fixes: Vec<Cure>,
-    pub outside: Vec<Outside>,
-    pub losses: Vec<Loss>,
+    pub out_of_quorum: Vec<Outside>,
+    pub member_losses: Vec<Loss>,
 }
 
 impl SuggestedRuns {
     /// Simulates the runs that `report` suggests. Returns `None` if the scenario was not imported from Ceph output.
     pub fn new(scenario: &Scenario, report: &Report, lang: Lang) -> Option<Self> {
-        let Origin::Ceph { down, .. } = &scenario.origin else { return None };
+        let Origin::Ceph { down: down_mons, .. } = &scenario.origin else { return None };
         let (simulator, quorum, monmap_size) = (Simulator::new(scenario), &report.quorum, scenario.seats());
-        let alive =
-            if quorum.members.is_empty() { monmap_size.saturating_sub(down.len()) } else { quorum.members.len() };
-        let needed = monmap_size / 2 + 1;
-        let missing_count = if quorum.state == QuorumState::Shown { 0 } else { needed.saturating_sub(alive) };
-        let lowest_ranked = quorum.members.first().filter(|_| scenario.strategy == Strategy::Classic);
-        let leader = quorum.leader.as_ref().or(lowest_ranked).cloned();
-        let outside = outside::list_monitors(report, &simulator, down, lang);
-        let fixes = simulate_fixes(&simulator, report, &outside, missing_count, lang);
-        let losses = simulate_losses(&simulator, report, leader.as_deref(), needed, lang);
-        Some(Self { leader, alive, needed, fixes, outside, losses })
+        let running_count =
+            if quorum.members.is_empty() { monmap_size.saturating_sub(down_mons.len()) } else { quorum.members.len() };
+        let majority_size = monmap_size / 2 + 1;
+        let missing_count =
+            if quorum.state == QuorumState::Shown { 0 } else { majority_size.saturating_sub(running_count) };
+        let presumed_leader = quorum.members.first().filter(|_| scenario.strategy == Strategy::Classic);
+        let leader = quorum.leader.as_ref().or(presumed_leader).cloned();
+        let out_of_quorum = outside::list_out_of_quorum(report, &simulator, down_mons, lang);
+        let fixes = simulate_fixes(&simulator, report, &out_of_quorum, missing_count, lang);
+        let member_losses = simulate_losses(&simulator, report, leader.as_deref(), majority_size, lang);
+        Some(Self { leader, running_count, majority_size, fixes, out_of_quorum, member_losses })
     }
 }
 
@@ -91,31 +92,34 @@ pub(super) fn build_replay(
     actions: &[(Span, Action)],
     lang: Lang,
 ) -> Show {
-    let monitors: Vec<&str> = monitors.iter().map(|monitor| simulator.name(*monitor)).collect();
+    let mon_names: Vec<&str> = monitors.iter().map(|monitor| simulator.name(*monitor)).collect();
     Show {
-        label: label.with("mons", names(&monitors)).text(lang),
+        label: label.with("mons", names(&mon_names)).text(lang),
         scenario: simulator.baseline.document(actions).to_text(),
-        at_ms: simulator.baseline.at().since(Time::ZERO).0.saturating_sub(LEAD_IN.0) / 1_000,
+        at_ms: simulator.baseline.at().since(Time::ZERO).0.saturating_sub(REPLAY_LEAD_IN.0) / 1_000,
     }
 }
 
 fn simulate_fixes(
     simulator: &Simulator<'_>,
     report: &Report,
-    outside: &[Outside],
+    out_of_quorum: &[Outside],
     missing_count: usize,
     lang: Lang,
 ) -> Vec<Cure> {
     // Exclude monitors with a fault such as a full disk or a broken store, which would exit again if started.
     let can_start = |monitor: &&Outside| {
-        let mut causes = report.findings.iter().filter(|it| it.is_explanation && it.monitors.contains(&monitor.mon));
+        let mut causes =
+            report.findings.iter().filter(|finding| finding.is_explanation && finding.monitors.contains(&monitor.mon));
         monitor.reason.is_startable()
-            && causes.all(|it| matches!(it.kind, Cause::Stopped | Cause::Crashed | Cause::Absent | Cause::Hung))
+            && causes
+                .all(|finding| matches!(finding.kind, Cause::Stopped | Cause::Crashed | Cause::Absent | Cause::Hung))
     };
-    let startable: Vec<MonId> = outside.iter().filter(can_start).filter_map(|it| simulator.id(&it.mon)).collect();
+    let startable_mons: Vec<MonId> =
+        out_of_quorum.iter().filter(can_start).filter_map(|monitor| simulator.find_mon(&monitor.mon)).collect();
     let simulate_fix = |monitors: &[MonId]| {
         let actions = prediction::start_actions(monitors);
-        let outage = simulator.outage(&actions);
+        let outage = simulator.simulate_outage(&actions);
         Cure {
             start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
             takes_ms: outage.map(|outage| outage.duration_ms),
@@ -127,7 +131,7 @@ fn simulate_fixes(
     if missing_count == 0 {
         Vec::new()
     } else {
-        startable.windows(missing_count).take(MAX_FIXES).map(simulate_fix).collect()
+        startable_mons.windows(missing_count).take(MAX_SIMULATED_FIXES).map(simulate_fix).collect()
     }
 }
 
@@ -145,31 +149,33 @@ fn simulate_losses(
     }
     // Exclude monitors with an error finding: the simulator has no disk faults, so it would show a successful restart
     // where a real one may fail.
-    let is_at_risk = |name: &str| {
-        report
-            .findings
-            .iter()
-            .any(|it| it.severity == Severity::Error && it.monitors.iter().any(|monitor| monitor == name))
+    let has_error_finding = |name: &str| {
+        report.findings.iter().any(|finding| {
+            finding.severity == Severity::Error && finding.monitors.iter().any(|monitor| monitor == name)
+        })
     };
     let peons = members.iter().map(String::as_str).filter(|member| Some(*member) != leader);
-    let mons_to_stop: Vec<MonId> =
-        peons.chain(leader).filter(|name| !is_at_risk(name)).filter_map(|name| simulator.id(name)).collect();
+    let mons_to_stop: Vec<MonId> = peons
+        .chain(leader)
+        .filter(|name| !has_error_finding(name))
+        .filter_map(|name| simulator.find_mon(name))
+        .collect();
     let simulate_loss = |monitor: &MonId| {
         let is_only_leader =
             matches!(tolerance, Some(Tolerance::OneLeader(only_leader)) if only_leader == simulator.name(*monitor));
-        let fatal = members.len() <= majority || is_only_leader;
+        let breaks_quorum = members.len() <= majority || is_only_leader;
         let kill_actions = prediction::kill_actions(*monitor);
-        let restart_outage = simulator.outage(&prediction::restart_actions(*monitor));
-        let stop_outage = (!fatal).then(|| simulator.outage(&kill_actions)).flatten();
+        let restart_outage = simulator.simulate_outage(&prediction::restart_actions(*monitor));
+        let stop_outage = (!breaks_quorum).then(|| simulator.simulate_outage(&kill_actions)).flatten();
         let text = match restart_outage.zip(stop_outage) {
-            Some((restart_outage, stop_outage)) => {
-                Phrase::DiagnosisRestart.with("restart", restart_outage.range()).with("stop", stop_outage.range())
-            }
+            Some((restart_outage, stop_outage)) => Phrase::DiagnosisRestart
+                .with("restart", restart_outage.describe_range())
+                .with("stop", stop_outage.describe_range()),
             None => Phrase::DiagnosisRestartFatal.into(),
         };
         Loss {
             mon: simulator.name(*monitor).to_owned(),
-            fatal,
+            fatal: breaks_quorum,
             restart_ms: restart_outage.map(|outage| outage.duration_ms),
             stop_ms: stop_outage.map(|outage| outage.duration_ms),
             restart_range_ms: restart_outage.map(|outage| outage.range_ms),
@@ -178,5 +184,5 @@ fn simulate_losses(
             show: build_replay(simulator, Phrase::DiagnosisStop, &[*monitor], &kill_actions, lang),
         }
     };
-    mons_to_stop[mons_to_stop.len().saturating_sub(MAX_LOSSES)..].iter().map(simulate_loss).collect()
+    mons_to_stop[mons_to_stop.len().saturating_sub(MAX_SIMULATED_LOSSES)..].iter().map(simulate_loss).collect()
 }

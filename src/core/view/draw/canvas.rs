@@ -1,6 +1,6 @@
 //! Encodes a display list as numbers and strings, which `www/workers/painter.js` paints on a canvas.
 
-use super::{Form, HUES, Shape, run_style};
+use super::{Form, HUES, Shape, text_run_style};
 
 /// Drawing commands for a canvas. `numbers` starts with the width and height in CSS pixels, the device pixel ratio, and
 /// the horizontal range to repaint.
@@ -12,8 +12,8 @@ pub struct Commands {
 }
 
 impl Commands {
-    pub fn new((width, height): (f32, f32), pixel_ratio: f32, (from, to): (f32, f32)) -> Self {
-        Self { numbers: vec![width, height, pixel_ratio, from, to], words: String::new() }
+    pub fn new((width, height): (f32, f32), pixel_ratio: f32, (repaint_from_x, repaint_to_x): (f32, f32)) -> Self {
+        Self { numbers: vec![width, height, pixel_ratio, repaint_from_x, repaint_to_x], words: String::new() }
     }
 
     /// Appends the commands that draw `shapes`. Each shape is encoded as:
@@ -25,13 +25,13 @@ impl Commands {
     pub fn add(&mut self, shapes: &[Shape]) {
         let color_index = |color: &str| HUES.iter().position(|name| *name == color);
         let encode_color = |color: &str| color_index(color).map_or(-1.0, |index| index as f32);
-        for Shape { form, pen, at } in shapes {
+        for Shape { form, pen, at: instances } in shapes {
             let header = match form {
                 Form::Lines => [0.0, 0.0],
                 Form::Boxes(corner_radius) => [1.0, *corner_radius],
                 Form::Circles => [2.0, 0.0],
-                Form::Path(data) => {
-                    self.push_string(data);
+                Form::Path(path_data) => {
+                    self.push_string(path_data);
                     [3.0, 0.0]
                 }
                 Form::Text(_, _, anchor) => [4.0, f32::from(*anchor as u8)],
@@ -40,14 +40,14 @@ impl Commands {
             self.numbers.extend([encode_color(pen.fill), encode_color(pen.stroke)]);
             self.numbers.extend([pen.width, pen.dash.0, pen.dash.1]);
             self.numbers.extend([f32::from(u8::from(pen.round)), pen.opacity]);
-            self.numbers.push(at.len() as f32);
-            self.numbers.extend(at.iter().flatten());
+            self.numbers.push(instances.len() as f32);
+            self.numbers.extend(instances.iter().flatten());
             if let Form::Text(line, weight, _) = form {
                 self.numbers.push(line.0.len() as f32);
-                for run in &line.0 {
-                    let (color, weight) = run_style(run.role, pen.fill, *weight);
+                for segment in &line.0 {
+                    let (color, weight) = text_run_style(segment.role, pen.fill, *weight);
                     self.numbers.extend([encode_color(color), f32::from(weight)]);
-                    self.push_string(&run.text);
+                    self.push_string(&segment.text);
                 }
             }
         }

@@ -27,26 +27,28 @@ impl Track {
         // Skip keyframes while one straight line from the last kept keyframe stays within `tolerance` of all of them.
         // `slope_bounds` holds the minimum and maximum slope of such a line, for each axis.
         const UNBOUNDED_SLOPES: [(f32, f32); 2] = [(f32::MIN, f32::MAX); 2];
-        let mut slopes = UNBOUNDED_SLOPES;
+        let mut slope_bounds = UNBOUNDED_SLOPES;
         let mut kept_keyframes: Vec<(u32, [f32; 2])> = keyframes.first().copied().into_iter().collect();
         for (previous, next) in keyframes.iter().zip(keyframes.iter().skip(1)) {
-            let slope = |from: (u32, [f32; 2]), axis: usize, offset: f32| {
+            let slope_to_next = |from: (u32, [f32; 2]), axis: usize, offset: f32| {
                 (next.1[axis] + offset - from.1[axis]) / (next.0 - from.0) as f32
             };
-            let mut from = kept_keyframes[kept_keyframes.len() - 1];
-            let is_within_tolerance = |axis: usize| (slopes[axis].0..=slopes[axis].1).contains(&slope(from, axis, 0.0));
-            if next.0 > from.0 && !(is_within_tolerance(0) && is_within_tolerance(1)) {
+            let mut last_kept = kept_keyframes[kept_keyframes.len() - 1];
+            let is_within_tolerance = |axis: usize| {
+                (slope_bounds[axis].0..=slope_bounds[axis].1).contains(&slope_to_next(last_kept, axis, 0.0))
+            };
+            if next.0 > last_kept.0 && !(is_within_tolerance(0) && is_within_tolerance(1)) {
                 kept_keyframes.push(*previous);
-                (from, slopes) = (*previous, UNBOUNDED_SLOPES);
+                (last_kept, slope_bounds) = (*previous, UNBOUNDED_SLOPES);
             }
-            if next.0 > from.0 {
-                for (axis, (min, max)) in slopes.iter_mut().enumerate() {
-                    *min = min.max(slope(from, axis, -tolerance));
-                    *max = max.min(slope(from, axis, tolerance));
+            if next.0 > last_kept.0 {
+                for (axis, (min, max)) in slope_bounds.iter_mut().enumerate() {
+                    *min = min.max(slope_to_next(last_kept, axis, -tolerance));
+                    *max = max.min(slope_to_next(last_kept, axis, tolerance));
                 }
-            } else if next.1 != from.1 {
+            } else if next.1 != last_kept.1 {
                 kept_keyframes.push(*next);
-                slopes = UNBOUNDED_SLOPES;
+                slope_bounds = UNBOUNDED_SLOPES;
             }
         }
         kept_keyframes.extend(keyframes.last().filter(|last| kept_keyframes.last() != Some(*last)));
@@ -68,7 +70,7 @@ pub enum Act {
 impl Act {
     /// Whether both elements are stationary and visible at the same times.
     fn shares_visibility(&self, other: &Self) -> bool {
-        matches!((self, other), (Self::Rests(_, spans), Self::Rests(_, other_spans)) if spans == other_spans)
+        matches!((self, other), (Self::Rests(_, ranges), Self::Rests(_, other_ranges)) if ranges == other_ranges)
     }
 }
 
@@ -101,36 +103,37 @@ pub enum Colours<'a> {
 }
 
 /// Renders an animation as a standalone SVG file, or as an element for a page.
-pub fn svg(film: &Film, colors: Colours<'_>) -> String {
-    let color = |color_name: &str| match colors {
+pub fn svg(animation: &Film, colors: Colours<'_>) -> String {
+    let resolve_color = |color_name: &str| match colors {
         Colours::Own(palette, _) => color_value(palette, color_name),
         Colours::OfPage => ["var(--", color_name, ")"].concat(),
     };
-    let mut svg = SvgWriter { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), resolve_color: &color };
-    let (width, height) = film.size;
-    let groups: Vec<&[Act]> = film.acts.chunk_by(Act::shares_visibility).collect();
-    let fallback = fallback_items(&film.still, &groups);
+    let mut svg =
+        SvgWriter { out: String::from("<svg xmlns=\"http://www.w3.org/2000/svg\""), resolve_color: &resolve_color };
+    let (width, height) = animation.size;
+    let groups: Vec<&[Act]> = animation.acts.chunk_by(Act::shares_visibility).collect();
+    let fallback_image = fallback_items(&animation.still, &groups);
     let mut style_offset = 0;
-    let palettes = match colors {
-        Colours::Own(palette, dark) => Some((palette, dark)),
+    let embedded_palettes = match colors {
+        Colours::Own(palette, dark_palette) => Some((palette, dark_palette)),
         Colours::OfPage => None,
     };
-    if palettes.is_some() {
+    if embedded_palettes.is_some() {
         svg.write_number_attrs(&[("width", width), ("height", height)]);
     }
     svg.write_attr("viewBox", &["0 0", &tenths(width), &tenths(height)].join(" "));
-    if let Some((palette, _)) = palettes {
+    if let Some((palette, _)) = embedded_palettes {
         svg.write_attr("font-family", &palette.font);
         svg.out.push_str("><title>");
-        svg.write_escaped(&film.title);
+        svg.write_escaped(&animation.title);
         svg.out.push_str("</title><style>");
         style_offset = svg.out.len();
         svg.out.push_str("@media(prefers-reduced-motion:reduce){.m{display:none}.s{display:inline}}</style><defs>");
         svg.out.push_str("<g id=\"still\">");
-        for (index, item) in fallback.iter().enumerate() {
+        for (index, item) in fallback_image.iter().enumerate() {
             match item {
                 FallbackItem::Shape(shape) => svg.write_shape(shape),
-                FallbackItem::Group(_) => write_use(&mut svg, GROUP_ID_PREFIX, index),
+                FallbackItem::Group(_) => write_use_element(&mut svg, GROUP_ID_PREFIX, index),
             }
         }
         svg.out.push_str("</g></defs>");
@@ -140,54 +143,53 @@ pub fn svg(film: &Film, colors: Colours<'_>) -> String {
         svg.out.push_str("<use href=\"#still\"><set attributeName=\"display\" to=\"none\"/></use>");
         svg.out.push_str("<g display=\"none\"><set attributeName=\"display\" to=\"inline\"/>");
     } else {
-        let clock_entries = film
-            .clock
-            .0
-            .iter()
-            .map(|(screen_ms, [at, _])| [&screen_ms.to_string(), " ", &format_integer(*at)].concat());
+        let clock_entries = animation.clock.0.iter().map(|(screen_ms, [simulated_ms, _])| {
+            [&screen_ms.to_string(), " ", &format_integer(*simulated_ms)].concat()
+        });
         svg.write_attr("data-clock", &clock_entries.collect::<Vec<_>>().join(","));
         svg.out.push_str("><title>");
-        svg.write_escaped(&film.title);
+        svg.write_escaped(&animation.title);
         svg.out.push_str("</title>");
-        for (at, note) in &film.notes {
+        for (simulated_ms, note) in &animation.notes {
             svg.out.push_str("<desc");
-            svg.write_attr("data-at", &at.to_string());
+            svg.write_attr("data-at", &simulated_ms.to_string());
             svg.out.push('>');
             svg.write_escaped(note);
             svg.out.push_str("</desc>");
         }
         // Invisible markers that let the page locate the monitors.
-        for (x, y) in &film.discs {
+        for (x, y) in &animation.discs {
             svg.out.push_str("<circle data-disc=\"\" fill=\"none\" r=\"1\"");
             svg.write_number_attrs(&[("cx", *x), ("cy", *y)]);
             svg.out.push_str("/>");
         }
         svg.out.push_str("<g><g>");
     }
-    let begin_prefix = if palettes.is_some() { "f.begin+" } else { "" };
+    let begin_prefix = if embedded_palettes.is_some() { "f.begin+" } else { "" };
     let mut writer = AnimationWriter {
         svg,
-        duration_ms: film.length,
+        duration_ms: animation.length,
         begin_prefix,
         sprites: Vec::new(),
         written_motions: BTreeSet::new(),
     };
-    writer.write_defs(&film.acts);
-    if writer.repeats() {
+    writer.write_defs(&animation.acts);
+    if writer.is_looping() {
         // All other animations start relative to this one, so that they loop together.
         writer.svg.out.push_str("<animate id=\"f\" attributeName=\"visibility\" begin=\"0s;f.end\"");
-        writer.svg.write_attr("dur", &[&film.length.to_string(), "ms"].concat());
+        writer.svg.write_attr("dur", &[&animation.length.to_string(), "ms"].concat());
         writer.svg.out.push_str("/>");
     }
-    for (index, acts) in groups.into_iter().enumerate() {
-        let fallback_index =
-            fallback.iter().position(|item| matches!(item, FallbackItem::Group(group) if *group == index));
-        writer.acts(acts, fallback_index.filter(|_| palettes.is_some()));
+    for (index, elements) in groups.into_iter().enumerate() {
+        let fallback_index = fallback_image
+            .iter()
+            .position(|item| matches!(item, FallbackItem::Group(group_index) if *group_index == index));
+        writer.write_elements(elements, fallback_index.filter(|_| embedded_palettes.is_some()));
     }
     let mut out = writer.svg.out;
     out.push_str("</g></g></svg>");
-    if let Some((palette, Some(dark))) = palettes {
-        let rules = dark_rules(palette, dark, &out);
+    if let Some((palette, Some(dark_palette))) = embedded_palettes {
+        let rules = dark_mode_css(palette, dark_palette, &out);
         out.insert_str(style_offset, &rules);
     }
     out
@@ -198,7 +200,7 @@ const GROUP_ID_PREFIX: &str = "p";
 /// The id prefix for moving sprites.
 const SPRITE_ID_PREFIX: &str = "m";
 
-fn write_use(svg: &mut SvgWriter<'_>, prefix: &str, index: usize) {
+fn write_use_element(svg: &mut SvgWriter<'_>, prefix: &str, index: usize) {
     svg.out.push_str("<use");
     svg.write_attr("href", &["#", prefix, &index.to_string()].concat());
     svg.out.push_str("/>");
@@ -214,14 +216,13 @@ enum FallbackItem<'a> {
 fn fallback_items<'a>(mut shapes: &'a [Shape], groups: &[&[Act]]) -> Vec<FallbackItem<'a>> {
     let mut items = Vec::new();
     while let [first, rest @ ..] = shapes {
-        let is_prefix = |group: &&[Act]| {
-            let is_same =
-                |(act, shape): (&Act, &Shape)| matches!(act, Act::Rests(stationary, _) if stationary == shape);
+        let matches_next_shapes = |group: &&[Act]| {
+            let is_same = |(element, shape): (&Act, &Shape)| matches!(element, Act::Rests(other, _) if other == shape);
             group.len() <= shapes.len() && group.iter().zip(shapes).all(is_same)
         };
-        let group = groups.iter().position(is_prefix);
-        items.push(group.map_or(FallbackItem::Shape(first), FallbackItem::Group));
-        shapes = group.map_or(rest, |group| &shapes[groups[group].len()..]);
+        let group_index = groups.iter().position(matches_next_shapes);
+        items.push(group_index.map_or(FallbackItem::Shape(first), FallbackItem::Group));
+        shapes = group_index.map_or(rest, |group_index| &shapes[groups[group_index].len()..]);
     }
     items
 }
@@ -238,19 +239,19 @@ fn color_value(palette: &Palette, color_name: &str) -> String {
 }
 
 /// Returns the CSS rules that replace the colors used in `markup` in dark mode.
-fn dark_rules(palette: &Palette, dark: &Palette, markup: &str) -> String {
-    let rules_for_color = |(color_name, dark): (&&str, &String)| {
-        let light = color_value(palette, color_name);
+fn dark_mode_css(palette: &Palette, dark_palette: &Palette, markup: &str) -> String {
+    let rules_for_color = |(color_name, dark_color): (&&str, &String)| {
+        let light_color = color_value(palette, color_name);
         ["fill", "stroke"].map(|name| {
-            let attribute = [name, "=\"", &light, "\""].concat();
+            let attribute = [name, "=\"", &light_color, "\""].concat();
             if markup.contains(&attribute) {
-                ["[", &attribute, "]{", name, ":", dark, "}"].concat()
+                ["[", &attribute, "]{", name, ":", dark_color, "}"].concat()
             } else {
                 String::new()
             }
         })
     };
-    let mut rules: Vec<String> = HUES.iter().zip(&dark.colours).flat_map(rules_for_color).collect();
+    let mut rules: Vec<String> = HUES.iter().zip(&dark_palette.colours).flat_map(rules_for_color).collect();
     rules.sort_unstable();
     rules.dedup();
     ["@media(prefers-color-scheme:dark){", &rules.concat(), "}"].concat()
@@ -268,10 +269,10 @@ struct AnimationWriter<'a> {
 
 impl<'a> AnimationWriter<'a> {
     /// Writes the `<defs>` element, with one definition for each distinct sprite.
-    fn write_defs(&mut self, acts: &'a [Act]) {
+    fn write_defs(&mut self, elements: &'a [Act]) {
         self.svg.out.push_str("<defs>");
-        for act in acts {
-            let Act::Moves(shapes, _) = act else { continue };
+        for element in elements {
+            let Act::Moves(shapes, _) = element else { continue };
             let (sprite, _) = split_labels(shapes);
             if !self.sprites.contains(&sprite) {
                 self.svg.out.push_str("<g");
@@ -287,15 +288,15 @@ impl<'a> AnimationWriter<'a> {
 
     /// Writes one animated element, or a group of stationary elements that are visible together. If `group_id` is set,
     /// gives the group an id so that the static fallback image can reuse it.
-    fn acts(&mut self, acts: &[Act], id: Option<usize>) {
-        match acts {
+    fn write_elements(&mut self, elements: &[Act], group_id: Option<usize>) {
+        match elements {
             [Act::Moves(shapes, track)] => {
                 let (sprite, labels) = split_labels(shapes);
-                let sprite_def = self.sprites.iter().position(|sprite_def| *sprite_def == sprite).unwrap_or_default();
+                let sprite_index = self.sprites.iter().position(|defined| *defined == sprite).unwrap_or_default();
                 let markup_offset = self.svg.out.len();
                 // Place the sprite off screen, which hides it before and after its animation.
                 self.svg.out.push_str("<g transform=\"translate(-9999)\">");
-                write_use(&mut self.svg, SPRITE_ID_PREFIX, sprite_def);
+                write_use_element(&mut self.svg, SPRITE_ID_PREFIX, sprite_index);
                 labels.iter().for_each(|shape| self.svg.write_shape(shape));
                 self.write_motion(track);
                 self.svg.out.push_str("</g>");
@@ -305,41 +306,41 @@ impl<'a> AnimationWriter<'a> {
                 }
             }
             [Act::RunsDown(circle, track)] => self.write_countdown(circle, track),
-            _ => self.write_stationary(acts, id),
+            _ => self.write_stationary(elements, group_id),
         }
     }
 
-    fn write_stationary(&mut self, acts: &[Act], id: Option<usize>) {
-        let Some(Act::Rests(_, spans)) = acts.first() else { return };
-        let is_always_visible = spans.len() == 1 && spans[0] == (0..self.duration_ms);
+    fn write_stationary(&mut self, elements: &[Act], group_id: Option<usize>) {
+        let Some(Act::Rests(_, visible_ranges)) = elements.first() else { return };
+        let is_always_visible = visible_ranges.len() == 1 && visible_ranges[0] == (0..self.duration_ms);
         self.svg.out.push_str(if is_always_visible { "<g>" } else { "<g display=\"none\">" });
-        if let Some(id) = id {
+        if let Some(group_id) = group_id {
             self.svg.out.push_str("<g");
-            self.svg.write_attr("id", &[GROUP_ID_PREFIX, &id.to_string()].concat());
+            self.svg.write_attr("id", &[GROUP_ID_PREFIX, &group_id.to_string()].concat());
             self.svg.out.push('>');
         }
-        for act in acts {
-            if let Act::Rests(shape, _) = act {
+        for element in elements {
+            if let Act::Rests(shape, _) = element {
                 self.svg.write_shape(shape);
             }
         }
-        if id.is_some() {
+        if group_id.is_some() {
             self.svg.out.push_str("</g>");
         }
-        for span in spans {
-            let [begin, end] = round_span(span);
+        for time_range in visible_ranges {
+            let [begin, end] = round_time_range(time_range);
             // Skip a range that rounds to zero length, because SVG would treat that duration as indefinite.
             if is_always_visible || begin == end {
                 continue;
             }
             self.svg.out.push_str("<set attributeName=\"display\" to=\"inline\"");
-            self.write_timing(span);
+            self.write_timing(time_range);
         }
         self.svg.out.push_str("</g>");
     }
 
     fn write_motion(&mut self, Track(keyframes): &Track) {
-        let span = keyframes[0].0..keyframes[keyframes.len() - 1].0;
+        let time_range = keyframes[0].0..keyframes[keyframes.len() - 1].0;
         self.svg.out.push_str("<animateTransform attributeName=\"transform\" type=\"translate\"");
         let mut values: Vec<String> =
             keyframes.iter().map(|(_, [x, y])| [format_integer(*x), format_integer(*y)].join(" ")).collect();
@@ -349,64 +350,68 @@ impl<'a> AnimationWriter<'a> {
         }
         self.svg.write_attr("values", &values.join(";"));
         if keyframes.len() > 2 {
-            let times: Vec<String> = keyframes.iter().map(|(at, _)| key_time(*at, &span, 20)).collect();
+            let times: Vec<String> =
+                keyframes.iter().map(|(at_ms, _)| format_key_time(*at_ms, &time_range, 20)).collect();
             self.svg.write_attr("keyTimes", &times.join(";"));
         }
-        self.write_timing(&span);
+        self.write_timing(&time_range);
     }
 
     /// Writes the timing attributes of an animation element, and closes the element.
-    fn write_timing(&mut self, span: &Range<u32>) {
-        let [begin, end] = round_span(span);
+    fn write_timing(&mut self, time_range: &Range<u32>) {
+        let [begin, end] = round_time_range(time_range);
         // Write times in seconds, which need no unit suffix in SVG.
         let format_seconds = |ms: u32| number(ms as f32 / 1_000.0);
         self.svg.write_attr("begin", &[self.begin_prefix, &format_seconds(begin)].concat());
         self.svg.write_attr("dur", &format_seconds(end - begin));
-        if !self.repeats() && span.end == self.duration_ms {
+        if !self.is_looping() && time_range.end == self.duration_ms {
             self.svg.write_attr("fill", "freeze");
         }
         self.svg.out.push_str("/>");
     }
 
-    const fn repeats(&self) -> bool {
+    const fn is_looping(&self) -> bool {
         !self.begin_prefix.is_empty()
     }
 
     fn write_countdown(&mut self, circle: &Shape, Track(keyframes): &Track) {
-        let (Form::Circles, [[x, y, r, _]]) = (&circle.form, &circle.at[..]) else { return };
+        let (Form::Circles, [[x, y, radius, _]]) = (&circle.form, &circle.at[..]) else { return };
         // An SVG circle starts at its right, so rotate it to start at the top.
         self.svg.out.push_str("<circle pathLength=\"1\" fill=\"none\" stroke-dasharray=\"1 2\"");
         let color = (self.svg.resolve_color)(circle.pen.stroke);
         self.svg.write_attr("stroke", &color);
-        self.svg.write_number_attrs(&[("stroke-width", circle.pen.width), ("r", *r)]);
+        self.svg.write_number_attrs(&[("stroke-width", circle.pen.width), ("r", *radius)]);
         self.svg.write_attr("transform", &["translate(", &tenths(*x), " ", &tenths(*y), ")rotate(-90)"].concat());
         self.svg.out.push('>');
-        let mut values: Vec<(u32, f32)> = keyframes.iter().map(|(at, [fraction, _])| (*at, *fraction)).collect();
-        let (first_ms, last_ms) = (values[0].0, values[values.len() - 1].0);
+        let mut drawn_fractions: Vec<(u32, f32)> =
+            keyframes.iter().map(|(at_ms, [fraction, _])| (*at_ms, *fraction)).collect();
+        let (first_ms, last_ms) = (drawn_fractions[0].0, drawn_fractions[drawn_fractions.len() - 1].0);
         if first_ms > 0 {
-            values.splice(0..0, [(0, 0.0), (first_ms, 0.0)]);
+            drawn_fractions.splice(0..0, [(0, 0.0), (first_ms, 0.0)]);
         }
         if last_ms < self.duration_ms {
-            values.extend([(last_ms, 0.0), (self.duration_ms, 0.0)]);
+            drawn_fractions.extend([(last_ms, 0.0), (self.duration_ms, 0.0)]);
         }
-        let span = 0..self.duration_ms;
+        let time_range = 0..self.duration_ms;
         // Animate the dash offset, which equals the hidden fraction of the arc because one dash spans the whole circle.
-        let keys = values.iter().map(|(at, fraction)| (key_time(*at, &span, 120), format_fraction(1.0 - fraction, 2)));
-        let mut kept_keys: Vec<(String, String)> = Vec::new();
-        for key in keys {
+        let formatted_keyframes = drawn_fractions
+            .iter()
+            .map(|(at_ms, fraction)| (format_key_time(*at_ms, &time_range, 120), format_fraction(1.0 - fraction, 2)));
+        let mut kept_keyframes: Vec<(String, String)> = Vec::new();
+        for keyframe in formatted_keyframes {
             // Drop the middle of three keyframes with the same time or the same value, because it has no effect.
-            if let [.., a, b] = &kept_keys[..]
-                && ((a.0 == b.0 && b.0 == key.0) || (a.1 == b.1 && b.1 == key.1))
+            if let [.., a, b] = &kept_keyframes[..]
+                && ((a.0 == b.0 && b.0 == keyframe.0) || (a.1 == b.1 && b.1 == keyframe.1))
             {
-                kept_keys.pop();
+                kept_keyframes.pop();
             }
-            kept_keys.push(key);
+            kept_keyframes.push(keyframe);
         }
-        let (times, offsets): (Vec<_>, Vec<_>) = kept_keys.into_iter().unzip();
+        let (times, offsets): (Vec<_>, Vec<_>) = kept_keyframes.into_iter().unzip();
         self.svg.out.push_str("<animate attributeName=\"stroke-dashoffset\"");
         self.svg.write_attr("values", &offsets.join(";"));
         self.svg.write_attr("keyTimes", &times.join(";"));
-        self.write_timing(&span);
+        self.write_timing(&time_range);
         self.svg.out.push_str("</circle>");
     }
 }
@@ -422,15 +427,15 @@ fn format_integer(value: f32) -> String {
 }
 
 /// Rounds a range to tenths of a second. An error of 50 ms is not noticeable.
-fn round_span(span: &Range<u32>) -> [u32; 2] {
-    [span.start, span.end].map(|ms| (ms + 50) / 100 * 100)
+fn round_time_range(time_range: &Range<u32>) -> [u32; 2] {
+    [time_range.start, time_range.end].map(|ms| (ms + 50) / 100 * 100)
 }
 
 /// Formats `at_ms` as a fraction of `time_range`, using two to four decimals as `precision_ms` requires.
-fn key_time(at_ms: u32, span: &Range<u32>, precision_ms: u32) -> String {
-    let duration_ms = span.end - span.start;
+fn format_key_time(at_ms: u32, time_range: &Range<u32>, precision_ms: u32) -> String {
+    let duration_ms = time_range.end - time_range.start;
     let digits = (2..4).find(|digits| duration_ms / 10_u32.pow(*digits) <= precision_ms).unwrap_or(4);
-    format_fraction((at_ms - span.start) as f32 / duration_ms as f32, digits)
+    format_fraction((at_ms - time_range.start) as f32 / duration_ms as f32, digits)
 }
 
 /// Formats a fraction from 0 to 1 with at most `digits` decimals and no leading zero.
@@ -451,9 +456,13 @@ mod tests {
 
     #[test]
     fn track_drops_collinear_keyframes() {
-        let to_keyframes = |values: &[(u32, f32)]| values.iter().map(|(at, x)| (*at, [*x, 0.0])).collect::<Vec<_>>();
-        let straight: Vec<_> = (0..100).map(|at| (at, at as f32 / 3.0)).collect();
-        assert_eq!(Track::new(to_keyframes(&straight), 0.1).0, to_keyframes(&[straight[0], straight[99]]));
+        let to_keyframes =
+            |values: &[(u32, f32)]| values.iter().map(|(at_ms, x)| (*at_ms, [*x, 0.0])).collect::<Vec<_>>();
+        let collinear_points: Vec<_> = (0..100).map(|at| (at, at as f32 / 3.0)).collect();
+        assert_eq!(
+            Track::new(to_keyframes(&collinear_points), 0.1).0,
+            to_keyframes(&[collinear_points[0], collinear_points[99]])
+        );
         let jumps = [(0, 0.0), (10, 5.0), (10, 1.0), (20, 1.0), (20, 1.0), (30, 1.0)];
         assert_eq!(Track::new(to_keyframes(&jumps), 0.1).0, to_keyframes(&[(0, 0.0), (10, 5.0), (10, 1.0), (30, 1.0)]));
     }

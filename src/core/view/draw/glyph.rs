@@ -33,8 +33,8 @@ impl Glyph {
     }
 }
 
-const fn glyph(path: &'static str, paint: Paint, hue: &'static str) -> Glyph {
-    Glyph { path, paint, hue }
+const fn glyph(path: &'static str, paint: Paint, color_name: &'static str) -> Glyph {
+    Glyph { path, paint, hue: color_name }
 }
 
 /// Returns the glyph for a message kind. Requests are hollow and replies are filled, in the color of the related state.

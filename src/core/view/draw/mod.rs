@@ -145,8 +145,8 @@ pub struct Shape {
 }
 
 impl Shape {
-    pub const fn new(form: Form, pen: Pen, at: Vec<[f32; 4]>) -> Self {
-        Self { form, pen, at }
+    pub const fn new(form: Form, pen: Pen, instances: Vec<[f32; 4]>) -> Self {
+        Self { form, pen, at: instances }
     }
 
     pub fn line(pen: Pen, a: Point, b: Point) -> Self {
@@ -157,8 +157,8 @@ impl Shape {
         Self::new(Form::Circles, pen, vec![[x, y, radius, 1.0]])
     }
 
-    pub fn path(pen: Pen, data: impl Into<Cow<'static, str>>, instance: [f32; 4]) -> Self {
-        Self::new(Form::Path(data.into()), pen, vec![instance])
+    pub fn path(pen: Pen, path_data: impl Into<Cow<'static, str>>, instance: [f32; 4]) -> Self {
+        Self::new(Form::Path(path_data.into()), pen, vec![instance])
     }
 
     pub fn filled_box(fill: &'static str, instance: [f32; 4]) -> Self {
@@ -192,8 +192,8 @@ pub struct Type {
 }
 
 impl Type {
-    pub const fn new(hue: &'static str, size: f32) -> Self {
-        Self { hue, size, weight: 400, anchor: Anchor::Start }
+    pub const fn new(color_name: &'static str, size: f32) -> Self {
+        Self { hue: color_name, size, weight: 400, anchor: Anchor::Start }
     }
 
     #[must_use]
@@ -210,7 +210,7 @@ impl Type {
 }
 
 /// Returns the color and font weight of a text run, given those of the surrounding text.
-const fn run_style(role: Role, color: &'static str, weight: u16) -> (&'static str, u16) {
+const fn text_run_style(role: Role, color: &'static str, weight: u16) -> (&'static str, u16) {
     let color = match role {
         Role::Plain => return (color, weight),
         Role::Strong => color,
@@ -227,14 +227,14 @@ const fn run_style(role: Role, color: &'static str, weight: u16) -> (&'static st
 }
 
 /// Returns the unit vector at a fraction of a full turn, clockwise from the top.
-pub(super) fn unit_vector(turn: f32) -> Point {
-    (sine(turn), -sine(turn + 0.25))
+pub(super) fn unit_vector(angle_turns: f32) -> Point {
+    (sine(angle_turns), -sine(angle_turns + 0.25))
 }
 
 /// Returns the sine of an angle in full turns (1.0 is 360°), accurate to 1e-5. Used instead of `f32::sin`, which would
 /// add kilobytes to the page's wasm.
-fn sine(turn: f32) -> f32 {
-    let fraction = turn - turn.floor();
+fn sine(angle_turns: f32) -> f32 {
+    let fraction = angle_turns - angle_turns.floor();
     let fraction = match fraction {
         ..=0.25 => fraction,
         ..=0.75 => 0.5 - fraction,
@@ -269,18 +269,18 @@ mod tests {
 
     #[test]
     fn concave_outline_encloses_only_interior_points() {
-        let concave = [(0.0, 0.0), (10.0, 0.0), (10.0, 10.0), (5.0, 2.0), (0.0, 10.0)];
-        assert!(encloses(&concave, (1.0, 5.0)) && encloses(&concave, (9.0, 5.0)));
-        assert!(!encloses(&concave, (5.0, 5.0)), "in the bay");
-        assert!(!encloses(&concave, (-1.0, 5.0)) && !encloses(&concave, (11.0, 5.0)));
-        assert!(!encloses(&concave[..2], (5.0, 0.0)) && !encloses(&[], (0.0, 0.0)));
+        let concave_outline = [(0.0, 0.0), (10.0, 0.0), (10.0, 10.0), (5.0, 2.0), (0.0, 10.0)];
+        assert!(encloses(&concave_outline, (1.0, 5.0)) && encloses(&concave_outline, (9.0, 5.0)));
+        assert!(!encloses(&concave_outline, (5.0, 5.0)), "in the bay");
+        assert!(!encloses(&concave_outline, (-1.0, 5.0)) && !encloses(&concave_outline, (11.0, 5.0)));
+        assert!(!encloses(&concave_outline[..2], (5.0, 0.0)) && !encloses(&[], (0.0, 0.0)));
     }
 
     #[test]
     fn unit_vector_starts_at_top_and_turns_clockwise() {
-        for (turn, (x, y)) in [(0.0, (0.0, -1.0)), (0.25, (1.0, 0.0)), (0.5, (0.0, 1.0))] {
-            let (a, b) = unit_vector(turn);
-            assert!((a - x).abs() < 1e-4 && (b - y).abs() < 1e-4, "{turn}");
+        for (angle_turns, (x, y)) in [(0.0, (0.0, -1.0)), (0.25, (1.0, 0.0)), (0.5, (0.0, 1.0))] {
+            let (actual_x, actual_y) = unit_vector(angle_turns);
+            assert!((actual_x - x).abs() < 1e-4 && (actual_y - y).abs() < 1e-4, "{angle_turns}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Renders a display list as SVG. Each shape carries its own presentation attributes, so that any viewer can show it.
 
-use super::{Anchor, Form, HUES, Palette, Shape, run_style, unit_vector};
+use super::{Anchor, Form, HUES, Palette, Shape, text_run_style, unit_vector};
 use crate::text::xml::escape_xml;
 
 /// Prints a number with at most two decimals: `12`, `-0.5`, `1.25`.
@@ -18,10 +18,10 @@ pub fn tenths(value: f32) -> String {
 }
 
 /// Renders shapes as a standalone SVG file.
-pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, theme: &Palette) -> String {
+pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, palette: &Palette) -> String {
     let resolve_color = |color_name: &str| {
         let index = HUES.iter().position(|name| *name == color_name);
-        let color = index.and_then(|index| theme.colours.get(index));
+        let color = index.and_then(|index| palette.colours.get(index));
         color.cloned().unwrap_or_default()
     };
     let mut svg =
@@ -29,7 +29,7 @@ pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, theme: &
     svg.write_number_attrs(&[("width", width), ("height", height)]);
     let view_box = ["0 0", &tenths(width), &tenths(height)].join(" ");
     svg.write_attr("viewBox", &view_box);
-    svg.write_attr("font-family", &theme.font);
+    svg.write_attr("font-family", &palette.font);
     svg.out.push('>');
     if !title.is_empty() {
         svg.out.push_str("<title>");
@@ -80,22 +80,22 @@ impl SvgWriter<'_> {
         self.write_attr(name, &value);
     }
 
-    fn write_pen(&mut self, Shape { form, pen: write_pen, .. }: &Shape) {
-        self.write_color_attr("fill", write_pen.fill);
-        if !write_pen.stroke.is_empty() {
-            self.write_color_attr("stroke", write_pen.stroke);
-            self.write_attr("stroke-width", &number(write_pen.width));
+    fn write_pen(&mut self, Shape { form, pen, .. }: &Shape) {
+        self.write_color_attr("fill", pen.fill);
+        if !pen.stroke.is_empty() {
+            self.write_color_attr("stroke", pen.stroke);
+            self.write_attr("stroke-width", &number(pen.width));
         }
-        if write_pen.dash.1 > 0.0 {
-            let dash = [number(write_pen.dash.0), number(write_pen.dash.1)].join(" ");
+        if pen.dash.1 > 0.0 {
+            let dash = [number(pen.dash.0), number(pen.dash.1)].join(" ");
             self.write_attr("stroke-dasharray", &dash);
         }
-        if write_pen.round {
+        if pen.round {
             self.write_attr("stroke-linecap", "round");
             self.write_attr("stroke-linejoin", "round");
         }
-        if write_pen.opacity < 1.0 {
-            self.write_attr("opacity", &number(write_pen.opacity));
+        if pen.opacity < 1.0 {
+            self.write_attr("opacity", &number(pen.opacity));
         }
         let Form::Text(_, weight, anchor) = form else {
             return;
@@ -108,19 +108,19 @@ impl SvgWriter<'_> {
             Anchor::Middle => self.write_attr("text-anchor", "middle"),
             Anchor::End => self.write_attr("text-anchor", "end"),
         }
-        if !write_pen.stroke.is_empty() {
+        if !pen.stroke.is_empty() {
             self.write_attr("paint-order", "stroke");
         }
     }
 
     pub fn write_shape(&mut self, shape: &Shape) {
         if shape.form == Form::Lines {
-            let segment_path = |[x1, y1, x2, y2]: &[f32; 4]| {
+            let format_segment = |[x1, y1, x2, y2]: &[f32; 4]| {
                 ["M", &tenths(*x1), " ", &tenths(*y1), "L", &tenths(*x2), " ", &tenths(*y2)].concat()
             };
             self.out.push_str("<path");
             self.write_pen(shape);
-            self.write_attr("d", &shape.at.iter().map(segment_path).collect::<String>());
+            self.write_attr("d", &shape.at.iter().map(format_segment).collect::<String>());
             self.out.push_str("/>");
         } else if let [instance] = shape.at[..] {
             self.write_instance(shape, instance, true);
@@ -134,7 +134,7 @@ impl SvgWriter<'_> {
     }
 
     /// Writes one copy of a shape. The meaning of `z` and `w` depends on its [`Form`].
-    fn write_instance(&mut self, shape: &Shape, [x, y, z, w]: [f32; 4], with_pen: bool) {
+    fn write_instance(&mut self, shape: &Shape, [x, y, z, w]: [f32; 4], include_pen_attrs: bool) {
         let tag = match &shape.form {
             Form::Boxes(_) => "<rect",
             Form::Circles if w >= 1.0 => "<circle",
@@ -142,7 +142,7 @@ impl SvgWriter<'_> {
             Form::Text(..) => "<text",
         };
         self.out.push_str(tag);
-        if with_pen {
+        if include_pen_attrs {
             self.write_pen(shape);
         }
         match &shape.form {
@@ -154,14 +154,14 @@ impl SvgWriter<'_> {
             }
             Form::Circles if w >= 1.0 => self.write_number_attrs(&[("cx", x), ("cy", y), ("r", z)]),
             Form::Circles => {
-                let (end, r) = (unit_vector(w), tenths(z));
-                let (large_arc, x1, y1) = (if w > 0.5 { " 1" } else { " 0" }, tenths(x), tenths(y - z));
-                let (x2, y2) = (tenths(x + z * end.0), tenths(y + z * end.1));
-                let arc = ["M", &x1, " ", &y1, "A", &r, " ", &r, " 0", large_arc, " 1 ", &x2, " ", &y2];
+                let (end_direction, radius) = (unit_vector(w), tenths(z));
+                let (large_arc_flag, x1, y1) = (if w > 0.5 { " 1" } else { " 0" }, tenths(x), tenths(y - z));
+                let (x2, y2) = (tenths(x + z * end_direction.0), tenths(y + z * end_direction.1));
+                let arc = ["M", &x1, " ", &y1, "A", &radius, " ", &radius, " 0", large_arc_flag, " 1 ", &x2, " ", &y2];
                 self.write_attr("d", &arc.concat());
             }
-            Form::Path(data) => {
-                self.write_attr("d", data);
+            Form::Path(path_data) => {
+                self.write_attr("d", path_data);
                 self.write_transform((x, y), z, w);
             }
             Form::Text(line, weight, _) => {
@@ -172,18 +172,18 @@ impl SvgWriter<'_> {
                 }
                 self.write_number_attrs(&[("font-size", z)]);
                 self.out.push('>');
-                for run in &line.0 {
+                for text_run in &line.0 {
                     let color_name = shape.pen.fill;
-                    let (run_color, run_weight) = run_style(run.role, color_name, *weight);
+                    let (run_color, run_weight) = text_run_style(text_run.role, color_name, *weight);
                     if (run_color, run_weight) == (color_name, *weight) {
-                        self.write_escaped(&run.text);
+                        self.write_escaped(&text_run.text);
                         continue;
                     }
                     self.out.push_str("<tspan");
                     self.write_color_attr("fill", run_color);
                     self.write_attr("font-weight", &run_weight.to_string());
                     self.out.push('>');
-                    self.write_escaped(&run.text);
+                    self.write_escaped(&text_run.text);
                     self.out.push_str("</tspan>");
                 }
                 self.out.push_str("</text>");

@@ -13,16 +13,16 @@ pub fn text_width(text: &str, font_size: f32, is_bold: bool, scale: f32) -> f32 
 /// Wraps a line at spaces to fit `max_width`. A word that is wider than that is not split.
 pub fn wrapped(line: &Line, max_width: f32, font_size: f32, scale: f32) -> Vec<Line> {
     let (mut lines, mut line_width) = (Vec::new(), 0.0);
-    for run in &line.0 {
-        for word in run.text.split_inclusive(' ') {
-            let is_bold = run.role != Role::Plain;
+    for text_run in &line.0 {
+        for word in text_run.text.split_inclusive(' ') {
+            let is_bold = text_run.role != Role::Plain;
             let measure = |text| text_width(text, font_size, is_bold, scale);
             if lines.is_empty() || line_width > 0.0 && line_width + measure(word.trim_end()) > max_width {
                 lines.push(Line::default());
                 line_width = 0.0;
             }
-            if let Some(last) = lines.last_mut() {
-                last.push(run.role, word);
+            if let Some(last_line) = lines.last_mut() {
+                last_line.push(text_run.role, word);
             }
             line_width += measure(word);
         }

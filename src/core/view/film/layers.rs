@@ -42,9 +42,9 @@ impl Layers {
 
     /// Shows a shape at `min_index` or higher in the drawing order, and returns its index.
     fn show_shape(&mut self, step: usize, min_index: usize, shape: &Shape) -> usize {
-        let existing = self.0[min_index..].iter().position(|(existing, _)| existing == shape);
-        let index = existing.map_or(min_index, |index| min_index + index);
-        if existing.is_none() {
+        let existing_index = self.0[min_index..].iter().position(|(other, _)| other == shape);
+        let index = existing_index.map_or(min_index, |index| min_index + index);
+        if existing_index.is_none() {
             self.0.insert(index, (shape.clone(), Vec::new()));
         }
         let ranges = &mut self.0[index].1;
@@ -67,14 +67,15 @@ mod tests {
 
     #[test]
     fn repeated_shapes_are_stored_once_in_drawing_order() {
-        let circle = |r: f32| Shape::circle(Pen::fill("bg"), (0.0, 0.0), r);
+        let circle = |radius: f32| Shape::circle(Pen::fill("bg"), (0.0, 0.0), radius);
         let mut layers = Layers::default();
         for (step, radii) in [[1.0, 3.0], [2.0, 3.0], [1.0, 3.0]].into_iter().enumerate() {
             layers.show(step, &radii.map(circle));
         }
         let shapes = layers.into_shapes();
-        let starts = |ranges: &[Range<usize>]| ranges.iter().map(|steps| steps.start).collect::<Vec<_>>();
-        let radii: Vec<_> = shapes.iter().map(|(shape, ranges)| (shape.at[0][2], starts(ranges))).collect();
-        assert_eq!(radii, [(2.0, vec![1]), (1.0, vec![0, 2]), (3.0, vec![0])]);
+        let range_starts = |ranges: &[Range<usize>]| ranges.iter().map(|steps| steps.start).collect::<Vec<_>>();
+        let starts_by_radius: Vec<_> =
+            shapes.iter().map(|(shape, ranges)| (shape.at[0][2], range_starts(ranges))).collect();
+        assert_eq!(starts_by_radius, [(2.0, vec![1]), (1.0, vec![0, 2]), (3.0, vec![0])]);
     }
 }

@@ -11,10 +11,10 @@ use super::note::reading_ms;
 use super::wording::Lang;
 use crate::mon::{Span, Time};
 use crate::player::Player;
-use crate::player::phases::is_notable;
+use crate::player::phases::is_non_periodic;
 use crate::scenario::{Action, Scenario};
 pub use moment::busiest;
-use pace::Pace;
+use pace::PlaybackTiming;
 use recorder::Recorder;
 pub use slides::slides;
 
@@ -42,7 +42,7 @@ pub struct Shot {
 const MAX_SETTLE_TIME: Span = Span::from_secs(30);
 
 /// The simulated time shown before the first action, if the run has no notes.
-const LEAD_IN: Span = Span::from_secs(1);
+const LEAD_IN_DURATION: Span = Span::from_secs(1);
 /// The maximum simulated duration of the animation, if the run has no notes.
 const MAX_DURATION: Span = Span::from_secs(300);
 
@@ -57,44 +57,51 @@ pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
     player.advance_to(last_scripted_at);
     let mut settled_at = last_scripted_at;
     while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= last_scripted_at + MAX_SETTLE_TIME) {
-        if player.world().wire().flying().any(|flight| flight.due.is_some() && is_notable(flight.message.body.kind())) {
+        if player
+            .world()
+            .wire()
+            .flying()
+            .any(|flight| flight.due.is_some() && is_non_periodic(flight.message.body.kind()))
+        {
             settled_at = next_at;
         }
         player.advance_to(next_at);
     }
     let to = settled_at + Span::from_secs(1);
     let from = match (note_times().next(), action_times().min()) {
-        (Some(first_at), _) => first_at,
-        (None, Some(first_at)) => Time(first_at.0.saturating_sub(LEAD_IN.0).max(to.0.saturating_sub(MAX_DURATION.0))),
+        (Some(first_note_at), _) => first_note_at,
+        (None, Some(first_action_at)) => {
+            Time(first_action_at.0.saturating_sub(LEAD_IN_DURATION.0).max(to.0.saturating_sub(MAX_DURATION.0)))
+        }
         (None, None) => Time::ZERO,
     };
     (from, to)
 }
 
 /// Plays the scenario and records it.
-pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
+pub fn film(scenario: &Scenario, options: &Shot) -> Film {
     let mut player = Player::new(scenario.clone());
-    player.advance_to(shot.from);
-    let mut recorder = Recorder::new(&player, shot);
-    let mut pace = Pace::default();
+    player.advance_to(options.from);
+    let mut recorder = Recorder::new(&player, options);
+    let mut timing = PlaybackTiming::default();
     recorder.record(&player);
-    if shot.notes
-        && let Some(note) = player.note_in(shot.lang)
+    if options.notes
+        && let Some(note) = player.note_in(options.lang)
     {
         recorder.record(&player);
-        pace.add_pause(reading_ms(note));
+        timing.add_pause(reading_ms(note));
     }
-    while player.now() < shot.to {
+    while player.now() < options.to {
         let next_note_at = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
         let next_at = [player.next_at(), next_note_at].into_iter().flatten().min();
-        let next_at = next_at.unwrap_or(shot.to).min(shot.to);
-        pace.advance(next_at.since(player.now()), &player, recorder.phases());
+        let next_at = next_at.unwrap_or(options.to).min(options.to);
+        timing.add_step(next_at.since(player.now()), &player, recorder.phases());
         player.advance_to(next_at);
         recorder.record(&player);
-        if shot.notes && next_note_at == Some(next_at) {
+        if options.notes && next_note_at == Some(next_at) {
             recorder.record(&player);
-            pace.add_pause(player.note_in(shot.lang).map_or(0, reading_ms));
+            timing.add_pause(player.note_in(options.lang).map_or(0, reading_ms));
         }
     }
-    recorder.finish(&pace.step_times_ms(!shot.as_on_page))
+    recorder.finish(&timing.step_times_ms(!options.as_on_page))
 }

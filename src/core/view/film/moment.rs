@@ -17,12 +17,12 @@ pub fn busiest(scenario: &Scenario) -> Time {
         let is_boot = |action: &Action| matches!(action, Action::Boot(_));
         scenario.script.iter().filter(move |entry| !is_boot(&entry.action))
     };
-    let from = actions().map(|entry| entry.at).min().unwrap_or(Time::ZERO);
-    let until = actions().map(|entry| entry.at).max().unwrap_or(Time::ZERO) + SEARCH_WINDOW;
+    let search_start = actions().map(|entry| entry.at).min().unwrap_or(Time::ZERO);
+    let search_end = actions().map(|entry| entry.at).max().unwrap_or(Time::ZERO) + SEARCH_WINDOW;
     let mut player = Player::new(scenario.clone());
-    player.advance_to(from);
-    let (mut max_in_flight, mut busiest_at) = (0, from);
-    while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= until) {
+    player.advance_to(search_start);
+    let (mut max_in_flight, mut busiest_at) = (0, search_start);
+    while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= search_end) {
         let now = player.now();
         if next_at > now {
             let scene = gather(&player);

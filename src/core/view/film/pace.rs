@@ -5,7 +5,7 @@ use crate::player::Player;
 use crate::player::phases::Phases;
 
 /// The maximum screen time of a period without elections. Does not apply if the animation keeps the page's speed.
-const MAX_STEADY_US: u64 = 1_600_000;
+const MAX_STEADY_PERIOD_US: u64 = 1_600_000;
 
 /// The factor by which an election storm is sped up. At normal speed, its messages would make the file much larger.
 const STORM_SPEEDUP: u64 = 8;
@@ -16,7 +16,7 @@ enum IntervalKind {
     Storm,
     Steady,
     /// A pause that gives the viewer time to read a note.
-    Hold,
+    NotePause,
 }
 
 /// The time on screen between one recorded step and the next.
@@ -28,43 +28,46 @@ struct Interval {
 
 /// The playback duration of each recorded step.
 #[derive(Default)]
-pub(super) struct Pace(Vec<Interval>);
+pub(super) struct PlaybackTiming(Vec<Interval>);
 
-impl Pace {
+impl PlaybackTiming {
     /// Appends a step that covers `sim_duration` of simulated time from the player's current time.
-    pub fn advance(&mut self, span: Span, player: &Player, phases: &Phases) {
-        let index = phases.current(player);
-        let phase = phases.all()[index];
-        self.0.push(match phase.end.zip(phases.screen_us(index)) {
+    pub fn add_step(&mut self, sim_duration: Span, player: &Player, phases: &Phases) {
+        let phase_index = phases.current_index(player);
+        let phase = phases.all()[phase_index];
+        self.0.push(match phase.end.zip(phases.screen_time_us(phase_index)) {
             Some((end, screen_us)) => {
                 let scaled_us =
-                    u128::from(span.0) * u128::from(screen_us) / u128::from(end.since(phase.start).0.max(1));
-                let kind = if phases.is_storm(index) { IntervalKind::Storm } else { IntervalKind::Election };
+                    u128::from(sim_duration.0) * u128::from(screen_us) / u128::from(end.since(phase.start).0.max(1));
+                let kind =
+                    if phases.is_election_storm(phase_index) { IntervalKind::Storm } else { IntervalKind::Election };
                 Interval { duration_us: (scaled_us as u64).min(screen_us), kind }
             }
-            None => Interval { duration_us: span.0, kind: IntervalKind::Steady },
+            None => Interval { duration_us: sim_duration.0, kind: IntervalKind::Steady },
         });
     }
 
     pub fn add_pause(&mut self, duration_ms: u32) {
-        self.0.push(Interval { duration_us: u64::from(duration_ms) * 1_000, kind: IntervalKind::Hold });
+        self.0.push(Interval { duration_us: u64::from(duration_ms) * 1_000, kind: IntervalKind::NotePause });
     }
 
     /// Returns the time at which each step is shown, in milliseconds from the start of the animation.
-    pub fn step_times_ms(&self, is_shortened: bool) -> Vec<u32> {
-        let mut at_us = 0;
-        let mut times = vec![0];
+    pub fn step_times_ms(&self, shorten_waits: bool) -> Vec<u32> {
+        let mut elapsed_us = 0;
+        let mut times_ms = vec![0];
         for period in self.0.chunk_by(|a, b| a.kind == b.kind) {
             let period_us = period.iter().map(|interval| interval.duration_us).sum::<u64>().max(1);
             for &Interval { duration_us, kind } in period {
-                at_us += match kind {
-                    IntervalKind::Steady if is_shortened => duration_us * period_us.min(MAX_STEADY_US) / period_us,
-                    IntervalKind::Storm if is_shortened => duration_us / STORM_SPEEDUP,
+                elapsed_us += match kind {
+                    IntervalKind::Steady if shorten_waits => {
+                        duration_us * period_us.min(MAX_STEADY_PERIOD_US) / period_us
+                    }
+                    IntervalKind::Storm if shorten_waits => duration_us / STORM_SPEEDUP,
                     _ => duration_us,
                 };
-                times.push((at_us / 1_000) as u32);
+                times_ms.push((elapsed_us / 1_000) as u32);
             }
         }
-        times
+        times_ms
     }
 }

@@ -11,7 +11,7 @@ use crate::player::phases::{Focus, Phases};
 use crate::view::draw::film::{Act, Film, Track};
 use crate::view::draw::text_width::wrapped;
 use crate::view::draw::{Pen, Point, Shape, Type, glyph};
-use crate::view::real_comparison::image_label;
+use crate::view::real_comparison::simulated_caption_prefix;
 use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
 use crate::view::stage::in_motion::{MessageLabel, Moving, QueueSize};
@@ -43,11 +43,11 @@ type StepSamples<T> = Vec<(usize, T)>;
 type StepRanges = Vec<Range<usize>>;
 
 /// The recorded positions and appearance of one message in flight.
-struct RecordedFlight {
+struct RecordedMessage {
     scale: f32,
     /// The message's appearance at each step. The animation uses the middle entry for the whole flight.
     styles: Vec<(Emphasis, Option<MessageLabel>)>,
-    path: StepSamples<Point>,
+    positions: StepSamples<Point>,
 }
 
 struct Frame {
@@ -61,7 +61,7 @@ struct Frame {
 }
 
 pub(super) struct Recorder<'a> {
-    shot: &'a Shot,
+    options: &'a Shot,
     title: String,
     /// The text that precedes each headline.
     headline_prefix: Line,
@@ -70,62 +70,62 @@ pub(super) struct Recorder<'a> {
     stage_size: Point,
     height: f32,
     step_times: Vec<Time>,
-    frame: Option<Frame>,
+    last_frame: Option<Frame>,
     phases: Phases,
-    moving: Moving,
+    moving_parts: Moving,
     /// The labels that show how many messages are held at the boundary of a partition.
     queue_labels: Layers,
     background: Layers,
     leader_arrows: Layers,
     foreground: Layers,
     /// The paths of messages, ordered by kind as the page draws them, and then by send order.
-    flights: BTreeMap<(Kind, u32), RecordedFlight>,
+    messages: BTreeMap<(Kind, u32), RecordedMessage>,
     /// The icons of messages that are waiting on a cut link, with the steps in which they are visible. Messages with
     /// the same `HeldIconKey` share one entry.
-    held_messages: BTreeMap<HeldKey, (Vec<Shape>, StepRanges)>,
+    held_messages: BTreeMap<HeldIconKey, (Vec<Shape>, StepRanges)>,
     /// The timer arcs, keyed by their monitor's position and their color.
-    timers: BTreeMap<(u32, u32, &'static str), (f32, StepSamples<f32>)>,
+    timer_arcs: BTreeMap<(u32, u32, &'static str), (f32, StepSamples<f32>)>,
     /// The time of the note that is currently shown.
     note_time: Option<Time>,
     fallback_image: Option<Vec<Shape>>,
 }
 
 /// Identifies a held message's icon: its x and y coordinates as `f32` bits, its kind and its queue.
-type HeldKey = (u32, u32, Kind, QueueSize);
+type HeldIconKey = (u32, u32, Kind, QueueSize);
 
 impl<'a> Recorder<'a> {
-    pub fn new(player: &Player, shot: &'a Shot) -> Self {
+    pub fn new(player: &Player, options: &'a Shot) -> Self {
         let scenario = player.scenario();
-        let texts =
-            scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, shot.lang)));
-        let shown_notes = texts.clone().filter(|(at, _)| shot.notes && *at <= shot.to);
-        let max_line_count = shown_notes.map(|(_, text)| note_lines(text, shot).len()).max();
+        let timed_notes =
+            scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, options.lang)));
+        let shown_notes = timed_notes.clone().filter(|(at, _)| options.notes && *at <= options.to);
+        let max_line_count = shown_notes.map(|(_, text)| wrap_note(text, options).len()).max();
         let notes_height =
             max_line_count.map_or(0.0, |max_line_count| max_line_count as f32 * NOTE_LINE_HEIGHT + 1.5 * MARGIN);
-        let ring_height = (shot.width * 0.6).clamp(240.0, 480.0);
-        let stage_height = shot
-            .height
-            .map_or(ring_height, |stage_height| (stage_height - notes_height - PROGRESS_BAR_HEIGHT).max(240.0));
+        let default_stage_height = (options.width * 0.6).clamp(240.0, 480.0);
+        let stage_height = options.height.map_or(default_stage_height, |total_height| {
+            (total_height - notes_height - PROGRESS_BAR_HEIGHT).max(240.0)
+        });
 
         Self {
-            shot,
-            title: title(player.scenario(), shot.lang).to_owned(),
-            headline_prefix: image_label(scenario, shot.lang).map(Line::plain).unwrap_or_default(),
-            notes: texts.map(|(at, text)| (at.0 / 1_000, text.to_owned())).collect(),
+            options,
+            title: title(player.scenario(), options.lang).to_owned(),
+            headline_prefix: simulated_caption_prefix(scenario, options.lang).map(Line::plain).unwrap_or_default(),
+            notes: timed_notes.map(|(at, text)| (at.0 / 1_000, text.to_owned())).collect(),
             monitor_centers: Vec::new(),
-            stage_size: (shot.width, stage_height),
+            stage_size: (options.width, stage_height),
             height: stage_height + notes_height + PROGRESS_BAR_HEIGHT,
             step_times: Vec::new(),
-            frame: None,
+            last_frame: None,
             phases: Phases::new(player),
-            moving: Moving::default(),
+            moving_parts: Moving::default(),
             queue_labels: Layers::default(),
             background: Layers::default(),
             leader_arrows: Layers::default(),
             foreground: Layers::default(),
-            flights: BTreeMap::new(),
+            messages: BTreeMap::new(),
             held_messages: BTreeMap::new(),
-            timers: BTreeMap::new(),
+            timer_arcs: BTreeMap::new(),
             note_time: None,
             fallback_image: None,
         }
@@ -135,100 +135,108 @@ impl<'a> Recorder<'a> {
     pub fn record(&mut self, player: &Player) {
         let (step, now) = (self.step_times.len(), player.now());
         self.step_times.push(now);
-        if let Some(frame) = &self.frame {
-            self.moving.update(&frame.scene, &frame.layout, now, false);
+        if let Some(frame) = &self.last_frame {
+            self.moving_parts.update(&frame.scene, &frame.layout, now, false);
             self.record_motion(step);
         }
         self.phases.update(player);
         let scene = Scene { focus: self.phases.focus(player), ..gather(player) };
         let static_scene = without_motion(&scene);
-        let (frame, is_new_frame) = match self.frame.take().filter(|frame| frame.static_scene == static_scene) {
+        let (frame, is_new_frame) = match self.last_frame.take().filter(|frame| frame.static_scene == static_scene) {
             Some(frame) => (Frame { scene, ..frame }, false),
             None => (self.draw_frame(scene, static_scene), true),
         };
         if step == 0 {
             self.monitor_centers = frame.layout.spots.iter().map(|spot| (spot.x, spot.y)).collect();
         }
-        self.moving.update(&frame.scene, &frame.layout, now, false);
-        let wall_label = queue_label(&frame.scene, &frame.layout, self.shot.lang);
-        self.queue_labels.show_in_any_order(step, wall_label.as_slice());
+        self.moving_parts.update(&frame.scene, &frame.layout, now, false);
+        let partition_label = queue_label(&frame.scene, &frame.layout, self.options.lang);
+        self.queue_labels.show_in_any_order(step, partition_label.as_slice());
         let note_time = player.note().map(|note| note.at);
-        let needs_fallback = self.fallback_image.is_none() && now >= self.shot.still;
+        let needs_fallback = self.fallback_image.is_none() && now >= self.options.still;
         if is_new_frame || needs_fallback || note_time != self.note_time {
             self.note_time = note_time;
             let foreground = [&frame.foreground[..], &self.note_shapes(player)].concat();
             if needs_fallback {
-                let moving = self.moving.shapes();
+                let moving_shapes = self.moving_parts.shapes();
                 self.fallback_image = Some(
-                    [&frame.background[..], &frame.leader_arrows, wall_label.as_slice(), &moving, &foreground].concat(),
+                    [
+                        &frame.background[..],
+                        &frame.leader_arrows,
+                        partition_label.as_slice(),
+                        &moving_shapes,
+                        &foreground,
+                    ]
+                    .concat(),
                 );
             }
             self.background.show(step, &frame.background);
             self.leader_arrows.show_in_any_order(step, &frame.leader_arrows);
             self.foreground.show(step, &foreground);
         }
-        self.frame = Some(frame);
+        self.last_frame = Some(frame);
         self.record_motion(step);
-        self.record_held(step);
+        self.record_held_messages(step);
     }
 
     fn draw_frame(&self, scene: Scene, static_scene: Scene) -> Frame {
         let mut headline = self.headline_prefix.clone();
-        headline.append(&stage_verdict(&scene, scene.now, self.shot.lang).headline);
+        headline.append(&stage_verdict(&scene, scene.now, self.options.lang).headline);
         let headline = Shape::text(headline, (MARGIN, 34.0), HEADLINE_STYLE);
         let viewport = Room {
             width: self.stage_size.0,
             height: self.stage_size.1,
-            text: self.shot.text,
-            clear: vec![text_bounds(&headline, self.shot.text)],
+            text: self.options.text,
+            clear: vec![text_bounds(&headline, self.options.text)],
         };
-        let layout = Layout::new(&viewport, &scene, self.shot.lang);
-        let picture = StagePicture::new(&static_scene, &layout, self.shot.lang);
+        let layout = Layout::new(&viewport, &scene, self.options.lang);
+        let picture = StagePicture::new(&static_scene, &layout, self.options.lang);
         let links = picture.links.into_iter().flat_map(|link| link.shapes);
         let background = picture.back.into_iter().chain(links).collect();
-        let monitor_shapes = picture.discs.into_iter().flat_map(|disc| disc.shapes.into_iter().chain(disc.words));
+        let monitor_shapes =
+            picture.discs.into_iter().flat_map(|monitor| monitor.shapes.into_iter().chain(monitor.words));
         let foreground = std::iter::once(headline).chain(monitor_shapes).collect();
         Frame { background, leader_arrows: picture.follows, foreground, scene, static_scene, layout }
     }
 
     fn note_shapes(&self, player: &Player) -> Vec<Shape> {
-        let Some(note) = player.note_in(self.shot.lang).filter(|_| self.shot.notes) else {
+        let Some(note) = player.note_in(self.options.lang).filter(|_| self.options.notes) else {
             return Vec::new();
         };
-        let lines = note_lines(note, self.shot).into_iter().zip(1_u8..);
-        let baseline = |row: u8| self.stage_size.1 + f32::from(row) * NOTE_LINE_HEIGHT;
-        lines.map(|(line, row)| Shape::text(line, (MARGIN, baseline(row)), NOTE_FONT)).collect()
+        let lines = wrap_note(note, self.options).into_iter().zip(1_u8..);
+        let baseline_y = |row: u8| self.stage_size.1 + f32::from(row) * NOTE_LINE_HEIGHT;
+        lines.map(|(line, row)| Shape::text(line, (MARGIN, baseline_y(row)), NOTE_FONT)).collect()
     }
 
     /// Records the positions of messages and timer arcs at this step.
     fn record_motion(&mut self, step: usize) {
-        for message in self.moving.marks.iter().filter(|message| !message.is_held) {
-            let scale = self.moving.scale;
-            let flight = self.flights.entry((message.kind, message.id));
-            let flight = flight.or_insert_with(|| RecordedFlight { scale, styles: Vec::new(), path: Vec::new() });
-            let label = message.label.filter(|_| !self.shot.as_on_page || message.emphasis == Emphasis::Strong);
+        for message in self.moving_parts.marks.iter().filter(|message| !message.is_held) {
+            let scale = self.moving_parts.scale;
+            let flight = self.messages.entry((message.kind, message.id));
+            let flight = flight.or_insert_with(|| RecordedMessage { scale, styles: Vec::new(), positions: Vec::new() });
+            let label = message.label.filter(|_| !self.options.as_on_page || message.emphasis == Emphasis::Strong);
             flight.styles.push((message.emphasis, label));
-            flight.path.push((step, (message.x, message.y)));
+            flight.positions.push((step, (message.x, message.y)));
         }
-        for timer in &self.moving.timer_arcs {
+        for timer in &self.moving_parts.timer_arcs {
             let key = (timer.center.0.to_bits(), timer.center.1.to_bits(), timer.color);
-            let (_, fractions) = self.timers.entry(key).or_insert((self.moving.arc_radius, Vec::new()));
+            let (_, fractions) = self.timer_arcs.entry(key).or_insert((self.moving_parts.arc_radius, Vec::new()));
             fractions.push((step, timer.remaining_fraction));
         }
     }
 
     /// Records the messages that are waiting on a cut link at this step.
-    fn record_held(&mut self, step: usize) {
-        for message in self.moving.marks.iter().filter(|message| message.is_held) {
-            let key = (message.x.to_bits(), message.y.to_bits(), message.kind, message.queue);
-            let glyph = || {
-                let mut shapes = message_shapes(message.kind, self.moving.scale, Emphasis::Normal, None);
-                shapes.extend(message.queue.label((0.0, 0.0), self.moving.scale));
+    fn record_held_messages(&mut self, step: usize) {
+        for message in self.moving_parts.marks.iter().filter(|message| message.is_held) {
+            let key = (message.x.to_bits(), message.y.to_bits(), message.kind, message.queue_size);
+            let build_icon = || {
+                let mut shapes = message_shapes(message.kind, self.moving_parts.scale, Emphasis::Normal, None);
+                shapes.extend(message.queue_size.label((0.0, 0.0), self.moving_parts.scale));
                 shapes
             };
-            let (_, ranges) = self.held_messages.entry(key).or_insert_with(|| (glyph(), Vec::new()));
-            match ranges.last_mut().filter(|last| last.end >= step) {
-                Some(last) => last.end = step + 1,
+            let (_, ranges) = self.held_messages.entry(key).or_insert_with(|| (build_icon(), Vec::new()));
+            match ranges.last_mut().filter(|last_range| last_range.end >= step) {
+                Some(last_range) => last_range.end = step + 1,
                 None => ranges.push(step..step + 1),
             }
         }
@@ -242,82 +250,91 @@ impl<'a> Recorder<'a> {
     /// Builds the animation. `step_times_ms` gives the playback time at which each step starts.
     pub fn finish(self, step_times_ms: &[u32]) -> Film {
         let last_step_ms = step_times_ms.last().copied().unwrap_or_default();
-        let length = last_step_ms + FINAL_PAUSE_MS;
-        let step_ms = |step: usize| step_times_ms.get(step).copied().unwrap_or(length);
+        let duration_ms = last_step_ms + FINAL_PAUSE_MS;
+        let step_ms = |step: usize| step_times_ms.get(step).copied().unwrap_or(duration_ms);
         // Round times to `TICK_MS`. This drops states that are too brief to read, which keeps the file small.
         let rounded_step_ms = |step: usize| {
-            if step_ms(step) < length { (step_ms(step) + TICK_MS / 2) / TICK_MS * TICK_MS } else { length }
+            if step_ms(step) < duration_ms { (step_ms(step) + TICK_MS / 2) / TICK_MS * TICK_MS } else { duration_ms }
         };
-        let stationary_act = |(shape, ranges): (Shape, StepRanges)| {
-            let mut spans: Vec<Range<u32>> = Vec::new();
-            for span in ranges.into_iter().map(|steps| rounded_step_ms(steps.start)..rounded_step_ms(steps.end)) {
-                match spans.last_mut().filter(|last| last.end == span.start) {
-                    Some(last) => last.end = span.end,
-                    None if span.is_empty() => {}
-                    None => spans.push(span),
+        let to_stationary_element = |(shape, ranges): (Shape, StepRanges)| {
+            let mut visible_ranges: Vec<Range<u32>> = Vec::new();
+            for time_range in ranges.into_iter().map(|steps| rounded_step_ms(steps.start)..rounded_step_ms(steps.end)) {
+                match visible_ranges.last_mut().filter(|last_range| last_range.end == time_range.start) {
+                    Some(last_range) => last_range.end = time_range.end,
+                    None if time_range.is_empty() => {}
+                    None => visible_ranges.push(time_range),
                 }
             }
-            Act::Rests(shape, spans)
+            Act::Rests(shape, visible_ranges)
         };
         let layers = [self.background, self.leader_arrows, self.queue_labels];
-        let mut acts: Vec<Act> = layers.into_iter().flat_map(Layers::into_shapes).map(stationary_act).collect();
-        for ((x, y, color), (radius, fractions)) in self.timers {
+        let mut elements: Vec<Act> =
+            layers.into_iter().flat_map(Layers::into_shapes).map(to_stationary_element).collect();
+        for ((x, y, color), (radius, fractions)) in self.timer_arcs {
             let circle = Shape::circle(Pen::line(color, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
             let mut keyframes = Vec::new();
-            for period in fractions.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
-                let (from, to) = (step_ms(period[0].0), step_ms(period[period.len() - 1].0));
-                if to > from + 150 {
-                    keyframes.push((from, [0.0; 2]));
+            for armed_period in fractions.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
+                let (start_ms, end_ms) = (step_ms(armed_period[0].0), step_ms(armed_period[armed_period.len() - 1].0));
+                if end_ms > start_ms + 150 {
+                    keyframes.push((start_ms, [0.0; 2]));
                     // Freeze the arc during any countdown that restarts quickly, because animating it would cause
                     // flicker.
-                    for cycle in period.chunk_by(|previous, next| next.1 <= previous.1) {
-                        let is_brief = step_ms(cycle[cycle.len() - 1].0) < step_ms(cycle[0].0) + 2 * TICK_MS;
-                        let shown_fraction = |fraction: f32| if is_brief { cycle[0].1 } else { fraction };
+                    for countdown in armed_period.chunk_by(|previous, next| next.1 <= previous.1) {
+                        let is_brief =
+                            step_ms(countdown[countdown.len() - 1].0) < step_ms(countdown[0].0) + 2 * TICK_MS;
+                        let shown_fraction = |fraction: f32| if is_brief { countdown[0].1 } else { fraction };
                         keyframes.extend(
-                            cycle.iter().map(|(step, fraction)| (step_ms(*step), [shown_fraction(*fraction), 0.0])),
+                            countdown.iter().map(|(step, fraction)| (step_ms(*step), [shown_fraction(*fraction), 0.0])),
                         );
                     }
-                    keyframes.push((to, [0.0; 2]));
+                    keyframes.push((end_ms, [0.0; 2]));
                 }
             }
             if !keyframes.is_empty() {
-                acts.push(Act::RunsDown(circle, Track::new(keyframes, 0.05)));
+                elements.push(Act::RunsDown(circle, Track::new(keyframes, 0.05)));
             }
         }
         for ((x, y, ..), (shapes, ranges)) in self.held_messages {
             let position = [f32::from_bits(x), f32::from_bits(y)];
             let fixed_track =
                 |steps: Range<usize>| Track(vec![(step_ms(steps.start), position), (step_ms(steps.end), position)]);
-            acts.extend(ranges.into_iter().map(|steps| Act::Moves(shapes.clone(), fixed_track(steps))));
+            elements.extend(ranges.into_iter().map(|steps| Act::Moves(shapes.clone(), fixed_track(steps))));
         }
-        for ((kind, _), flight) in self.flights {
+        for ((kind, _), flight) in self.messages {
             let Some(&(emphasis, label)) = flight.styles.get(flight.styles.len() / 2) else { continue };
             let min_ms = if emphasis == Emphasis::Dimmed { MIN_DIMMED_FLIGHT_MS } else { MIN_FLIGHT_MS };
             // Split the path at gaps in the steps, during which the message was waiting on a cut link.
-            for path in flight.path.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
-                let path: Vec<_> = path.iter().map(|(step, (x, y))| (step_ms(*step), [*x, *y])).collect();
-                if path[path.len() - 1].0 >= path[0].0 + min_ms {
-                    acts.push(Act::Moves(message_shapes(kind, flight.scale, emphasis, label), Track::new(path, 1.5)));
+            for path in flight.positions.chunk_by(|previous, next| next.0 <= previous.0 + 1) {
+                let keyframes: Vec<_> = path.iter().map(|(step, (x, y))| (step_ms(*step), [*x, *y])).collect();
+                if keyframes[keyframes.len() - 1].0 >= keyframes[0].0 + min_ms {
+                    elements.push(Act::Moves(
+                        message_shapes(kind, flight.scale, emphasis, label),
+                        Track::new(keyframes, 1.5),
+                    ));
                 }
             }
         }
-        acts.extend(self.foreground.into_shapes().into_iter().map(stationary_act));
-        let (width, bar_top) = (self.shot.width, self.height - PROGRESS_BAR_HEIGHT);
-        if !self.shot.as_on_page {
-            let bar = Shape::filled_box("ink-3", [0.0, 0.0, width, PROGRESS_BAR_HEIGHT]);
-            acts.push(Act::Moves(vec![bar], Track(vec![(0, [-width, bar_top]), (length, [0.0, bar_top])])));
+        elements.extend(self.foreground.into_shapes().into_iter().map(to_stationary_element));
+        let (width, bar_top) = (self.options.width, self.height - PROGRESS_BAR_HEIGHT);
+        if !self.options.as_on_page {
+            let progress_bar = Shape::filled_box("ink-3", [0.0, 0.0, width, PROGRESS_BAR_HEIGHT]);
+            elements.push(Act::Moves(
+                vec![progress_bar],
+                Track(vec![(0, [-width, bar_top]), (duration_ms, [0.0, bar_top])]),
+            ));
         }
-        acts.retain(|act| !matches!(act, Act::Rests(_, ranges) if ranges.is_empty()));
-        let clock = self.step_times.iter().enumerate().map(|(step, at)| (step_ms(step), [at.0 as f32 / 1_000.0, 0.0]));
+        elements.retain(|element| !matches!(element, Act::Rests(_, ranges) if ranges.is_empty()));
+        let clock_keyframes =
+            self.step_times.iter().enumerate().map(|(step, at)| (step_ms(step), [at.0 as f32 / 1_000.0, 0.0]));
         Film {
             size: (width, self.height),
             title: self.title,
-            length,
+            length: duration_ms,
             still: self.fallback_image.unwrap_or_default(),
             notes: self.notes,
             discs: self.monitor_centers,
-            clock: Track::new(clock.collect(), 2.0),
-            acts,
+            clock: Track::new(clock_keyframes.collect(), 2.0),
+            acts: elements,
         }
     }
 }
@@ -341,8 +358,8 @@ fn without_motion(scene: &Scene) -> Scene {
     scene
 }
 
-fn note_lines(text: &str, shot: &Shot) -> Vec<Line> {
-    wrapped(&note::line(text), shot.width - 2.0 * MARGIN, NOTE_FONT.size, shot.text)
+fn wrap_note(text: &str, options: &Shot) -> Vec<Line> {
+    wrapped(&note::line(text), options.width - 2.0 * MARGIN, NOTE_FONT.size, options.text)
 }
 
 /// Returns the shapes of a message, centered on the origin.

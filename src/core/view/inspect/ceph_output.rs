@@ -65,21 +65,21 @@ pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printe
         Edition::Luminous => Release::LUMINOUS,
         Edition::Modern => monitor.settings.release,
     };
-    let printer = Printer { player, monitor, release };
+    let printer = StatusPrinter { player, monitor, release };
     let response = Value::from(match command {
         Command::MonStatus => printer.mon_status(),
         Command::QuorumStatus => printer.quorum_status(),
         Command::HealthDetail => return Some(printer.health_detail()),
     });
-    let mut text = Vec::new();
+    let mut json_bytes = Vec::new();
     let formatter = PrettyFormatter::with_indent(b"    ");
-    response.serialize(&mut Serializer::with_formatter(&mut text, formatter)).ok()?;
-    let line = |line: &str| {
+    response.serialize(&mut Serializer::with_formatter(&mut json_bytes, formatter)).ok()?;
+    let to_output_line = |line: &str| {
         let top_level_entry = line.strip_prefix("    \"");
         let key = top_level_entry.and_then(|member| member.split('"').next());
         Printed { text: line.to_owned(), strong: key.is_some_and(|key| HIGHLIGHTED_KEYS.contains(&key)) }
     };
-    Some(String::from_utf8(text).ok()?.lines().map(line).collect())
+    Some(String::from_utf8(json_bytes).ok()?.lines().map(to_output_line).collect())
 }
 
 /// The `required_con` and `quorum_con` feature bits recorded from real monitors.
@@ -94,23 +94,23 @@ struct HealthCheck {
     details: Vec<String>,
 }
 
-struct Printer<'a> {
+struct StatusPrinter<'a> {
     player: &'a Player,
     monitor: &'a Monitor,
     /// The release whose output format is used.
     release: Release,
 }
 
-impl<'a> Printer<'a> {
+impl<'a> StatusPrinter<'a> {
     fn sorted_names(&self, set: NameSet) -> Vec<&'a str> {
         let ids = RankSet(set.0).iter().map(|bit| MonId(bit.0));
         let mut names: Vec<&str> = ids.map(|id| name(self.player, id)).collect();
-        let unsorted = names.clone();
-        names.sort_by_cached_key(|name| unsorted.iter().filter(|other| *other < name).count() as u64);
+        let unsorted_names = names.clone();
+        names.sort_by_cached_key(|name| unsorted_names.iter().filter(|other| *other < name).count() as u64);
         names
     }
 
-    fn addrs(&self, addr: Addr, protocols: Protocols) -> Vec<(&'static str, String)> {
+    fn addrs_by_protocol(&self, addr: Addr, protocols: Protocols) -> Vec<(&'static str, String)> {
         let owner = self.player.world().owner(addr);
         let monitors = &self.player.scenario().monitors;
         let Some(spec) = owner.and_then(|owner| monitors.get(owner.index())) else {
@@ -127,18 +127,17 @@ impl<'a> Printer<'a> {
     }
 
     /// Formats the legacy `addr` field, which holds a single address: the v1 address if there is one.
-    fn addr(&self, addr: Addr, protocols: Protocols) -> String {
-        let addrs = self.addrs(addr, protocols);
+    fn format_addr(&self, addr: Addr, protocols: Protocols) -> String {
+        let addrs = self.addrs_by_protocol(addr, protocols);
         let host_port = addrs.last().map_or(":", |(_, addr)| addr.as_str());
         [host_port, "/0"].concat()
     }
 
     /// Returns a monitor's addresses as `{"addrvec": […]}`.
     fn addrvec(&self, addr: Addr, protocols: Protocols) -> Value {
-        let addrs = self
-            .addrs(addr, protocols)
-            .into_iter()
-            .map(|(kind, addr)| vec![Field::new("type", kind), Field::new("addr", addr), Field::new("nonce", 0_u32)]);
+        let addrs = self.addrs_by_protocol(addr, protocols).into_iter().map(|(protocol, addr)| {
+            vec![Field::new("type", protocol), Field::new("addr", addr), Field::new("nonce", 0_u32)]
+        });
         vec![Field::new("addrvec", addrs.collect::<Value>())].into()
     }
 
@@ -147,12 +146,12 @@ impl<'a> Printer<'a> {
         if self.release < Release::NAUTILUS {
             let rank = self.monitor.monmap.rank_of_addr(addr);
             let rank = rank.map_or_else(|| String::from("?"), |rank| rank.0.to_string());
-            return ["mon.", &rank, " ", &self.addr(addr, Protocols::V1)].concat();
+            return ["mon.", &rank, " ", &self.format_addr(addr, Protocols::V1)].concat();
         }
-        let addrs = self.addrs(addr, Protocols::Both).into_iter();
-        let addrs: Vec<String> = addrs.map(|(kind, addr)| [kind, ":", &addr, "/0"].concat()).collect();
+        let addrs = self.addrs_by_protocol(addr, Protocols::Both).into_iter();
+        let addrs: Vec<String> = addrs.map(|(protocol, addr)| [protocol, ":", &addr, "/0"].concat()).collect();
         match addrs.as_slice() {
-            [single] => single.clone(),
+            [only_addr] => only_addr.clone(),
             addrs => ["[", &addrs.join(","), "]"].concat(),
         }
     }
@@ -171,13 +170,13 @@ impl<'a> Printer<'a> {
             status.push(Field::new("uptime", uptime.0 / 1_000_000));
         }
         status.push(self.quorum_field());
-        status.extend(self.quorum_age());
+        status.extend(self.quorum_age_field());
         status.push(self.features_field(true));
         let outside_quorum = self.sorted_names(monitor.outside_quorum).into_iter();
         status.push(Field::new("outside_quorum", outside_quorum.collect::<Value>()));
         let extra_peers = monitor.extra_probe_peers.iter().map(|addr| {
             if self.release < Release::NAUTILUS {
-                self.addr(addr, Protocols::V1).into()
+                self.format_addr(addr, Protocols::V1).into()
             } else {
                 self.addrvec(addr, Protocols::Both)
             }
@@ -194,7 +193,7 @@ impl<'a> Printer<'a> {
 
     fn quorum_status(&self) -> Vec<Field> {
         let monitor = self.monitor;
-        let name = |rank| {
+        let name_of_rank = |rank| {
             let owner = monitor.monmap.addr(rank).and_then(|addr| self.player.world().owner(addr));
             owner.map_or("", |owner| name(self.player, owner))
         };
@@ -202,10 +201,10 @@ impl<'a> Printer<'a> {
         let mut status = vec![
             Field::new("election_epoch", monitor.elector.epoch()),
             self.quorum_field(),
-            Field::new("quorum_names", monitor.quorum.iter().map(name).collect::<Value>()),
-            Field::new("quorum_leader_name", leader.map_or("", name)),
+            Field::new("quorum_names", monitor.quorum.iter().map(name_of_rank).collect::<Value>()),
+            Field::new("quorum_leader_name", leader.map_or("", name_of_rank)),
         ];
-        status.extend(self.quorum_age());
+        status.extend(self.quorum_age_field());
         if self.release >= Release::OCTOPUS {
             status.push(self.features_field(false));
         }
@@ -240,9 +239,9 @@ impl<'a> Printer<'a> {
         let skews = self.player.world().clock_warning();
         let to_seconds = |span: Span| Number::millionths(span.0);
         let mon_name = |skew: &Skew| ["mon.", name(self.player, skew.mon)].concat();
-        let limit = to_seconds(self.monitor.options.mon_clock_drift_allowed);
+        let max_skew = to_seconds(self.monitor.options.mon_clock_drift_allowed);
         let format_detail =
-            |skew: &Skew| format!("{} clock skew {}s > max {limit}s", mon_name(skew), to_seconds(skew.amount));
+            |skew: &Skew| format!("{} clock skew {}s > max {max_skew}s", mon_name(skew), to_seconds(skew.amount));
         (!skews.is_empty()).then(|| HealthCheck {
             code: "MON_CLOCK_SKEW",
             summary: ["clock skew detected on ", &skews.iter().map(mon_name).collect::<Vec<_>>().join(", ")].concat(),
@@ -251,16 +250,16 @@ impl<'a> Printer<'a> {
     }
 
     fn mon_down_check(&self) -> Option<HealthCheck> {
-        let (mut quorum, mut details) = (Vec::new(), Vec::new());
+        let (mut quorum_names, mut details) = (Vec::new(), Vec::new());
         for (rank, member) in (0..).zip(&self.monitor.monmap.members) {
             let id = MonId(member.name.0);
             let name = name(self.player, id);
             if self.monitor.quorum.contains(Rank(rank)) {
-                quorum.push(name);
+                quorum_names.push(name);
             } else if !is_in_grace_period(self.player, self.monitor, id) {
                 let is_before_nautilus = self.release < Release::NAUTILUS;
                 let addr = if is_before_nautilus {
-                    self.addr(member.addr, Protocols::V1)
+                    self.format_addr(member.addr, Protocols::V1)
                 } else {
                     self.format_peer(member.addr)
                 };
@@ -268,8 +267,9 @@ impl<'a> Printer<'a> {
             }
         }
         // Count all monitors that are out of quorum, including those that `details` omits during their grace period.
-        let size = self.monitor.monmap.members.len();
-        let summary = format!("{}/{size} mons down, quorum {}", size - quorum.len(), quorum.join(","));
+        let monmap_size = self.monitor.monmap.members.len();
+        let summary =
+            format!("{}/{monmap_size} mons down, quorum {}", monmap_size - quorum_names.len(), quorum_names.join(","));
         (!details.is_empty()).then_some(HealthCheck { code: "MON_DOWN", summary, details })
     }
 
@@ -279,7 +279,7 @@ impl<'a> Printer<'a> {
     }
 
     /// Returns the number of whole seconds for which the monitor has been in its quorum.
-    fn quorum_age(&self) -> Option<Field> {
+    fn quorum_age_field(&self) -> Option<Field> {
         let (since, _) = self.monitor.latest_quorum?;
         let age_secs = self.player.now().since(since).0 / 1_000_000;
         let is_printed = !self.monitor.quorum.is_empty() && self.release >= Release::NAUTILUS;
@@ -307,11 +307,11 @@ impl<'a> Printer<'a> {
         features: Option<Features>,
         fields: &mut Vec<Field>,
     ) {
-        let supported = self.monitor.edition.features();
-        let recorded = RECORDED_FEATURE_BITS.iter().find(|(release, _)| *release == self.release);
-        match (features, recorded) {
+        let supported_features = self.monitor.edition.features();
+        let recorded_bits = RECORDED_FEATURE_BITS.iter().find(|(release, _)| *release == self.release);
+        match (features, recorded_bits) {
             (None, _) => fields.push(Field::new(con_key, "0")),
-            (Some(features), Some((_, bits))) if features == supported => {
+            (Some(features), Some((_, bits))) if features == supported_features => {
                 fields.push(Field::new(con_key, bits[bits_index]));
             }
             _ => {}
@@ -349,8 +349,8 @@ impl<'a> Printer<'a> {
     fn sync_status_fields(&self) -> Vec<Field> {
         let mut clients: Vec<Value> = Vec::new();
         for client in &self.monitor.sync_clients {
-            let mut expires = String::new();
-            push_fixed(&mut expires, client.expires.0, 6);
+            let mut expiry_text = String::new();
+            push_fixed(&mut expiry_text, client.expires.0, 6);
             clients.extend([
                 client.cookie.0.into(),
                 if self.release < Release::NAUTILUS {
@@ -358,7 +358,7 @@ impl<'a> Printer<'a> {
                 } else {
                     self.addrvec(client.addr, Protocols::Both)
                 },
-                expires.into(),
+                expiry_text.into(),
                 client.position.into(),
                 // Ceph prints the last key of a full sync here. Print an empty one, because simulated stores have no
                 // keys.
@@ -389,14 +389,14 @@ impl<'a> Printer<'a> {
         if self.release >= Release::PACIFIC {
             fields.extend(self.election_rule_fields(map));
         }
-        let persistent = if is_seed_map { Vec::new() } else { self.feature_names(self.monitor.required) };
+        let persistent_features = if is_seed_map { Vec::new() } else { self.feature_names(self.monitor.required) };
         let features = vec![
-            Field::new("persistent", persistent.into_iter().collect::<Value>()),
+            Field::new("persistent", persistent_features.into_iter().collect::<Value>()),
             Field::new("optional", Vec::<Value>::new()),
         ];
         fields.push(Field::new("features", features));
         let members = (0..).zip(&map.members);
-        let members = members.map(|(rank, member)| self.member(rank, member));
+        let members = members.map(|(rank, member)| self.member_fields(rank, member));
         fields.push(Field::new("mons", members.collect::<Value>()));
         Field::new("monmap", fields)
     }
@@ -410,19 +410,19 @@ impl<'a> Printer<'a> {
         let disallowed_key = select_key("disallowed_leaders", "disallowed_leaders: ");
         let removed_key = select_key("removed_ranks", "removed_ranks: ");
         let tiebreaker = rules.tiebreaker.map(|entry| name(self.player, MonId(entry.0)));
-        let ranks: Vec<String> = rules.removed.iter().map(|rank| rank.0.to_string()).collect();
+        let removed_ranks: Vec<String> = rules.removed.iter().map(|rank| rank.0.to_string()).collect();
         [
             Field::new("election_strategy", rules.strategy as u64),
             Field::new(disallowed_key, self.sorted_names(rules.barred()).join(",")),
             Field::new("stretch_mode", rules.tiebreaker.is_some()),
             Field::new("tiebreaker_mon", tiebreaker.unwrap_or_default()),
-            Field::new(removed_key, ranks.join(",")),
+            Field::new(removed_key, removed_ranks.join(",")),
         ]
     }
 
-    fn member(&self, rank: u32, member: &Member) -> Vec<Field> {
+    fn member_fields(&self, rank: u32, member: &Member) -> Vec<Field> {
         let id = MonId(member.name.0);
-        let addr = self.addr(member.addr, member.protocols);
+        let addr = self.format_addr(member.addr, member.protocols);
         let mut fields = vec![Field::new("rank", rank), Field::new("name", name(self.player, id))];
         if self.release >= Release::NAUTILUS {
             let addrs = self.addrvec(member.addr, member.protocols);
@@ -450,7 +450,7 @@ impl<'a> Printer<'a> {
             let site = site.map_or_else(String::new, |site| ["datacenter=", site].concat());
             return ["{", &site, "}"].concat().into();
         }
-        let pair = |site| vec![Field::new("key", "datacenter"), Field::new("val", site)];
-        site.into_iter().map(pair).collect()
+        let to_key_value = |site| vec![Field::new("key", "datacenter"), Field::new("val", site)];
+        site.into_iter().map(to_key_value).collect()
     }
 }

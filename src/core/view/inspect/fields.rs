@@ -45,40 +45,49 @@ pub fn fields(names: Names<'_>, monitor: &Monitor) -> Vec<Field> {
 pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<Story> {
     let lang = names.lang;
     let (old_fields, new_fields) = (fields(names, before), fields(names, after));
-    let find_new = |name: &str, home: Home| new_fields.iter().find(|field| field.name == name && field.home == home);
+    let find_new_field =
+        |name: &str, storage: Home| new_fields.iter().find(|field| field.name == name && field.home == storage);
     let mut changes = Vec::new();
-    for old in &old_fields {
-        let Some(new) = find_new(old.name, old.home).filter(|new| new.value != old.value) else {
+    for old_field in &old_fields {
+        let Some(new_field) =
+            find_new_field(old_field.name, old_field.home).filter(|new_field| new_field.value != old_field.value)
+        else {
             continue;
         };
         // Skip the stored epoch if the in-memory epoch also changed, because that field's line reports both.
-        if old.home == Home::Disk && old.name == STORED_EPOCH_FIELD && before.elector.epoch() != after.elector.epoch() {
+        if old_field.home == Home::Disk
+            && old_field.name == STORED_EPOCH_FIELD
+            && before.elector.epoch() != after.elector.epoch()
+        {
             continue;
         }
-        let mut line = format_change(lang, old, new);
-        if old.home == Home::Memory && old.name == EPOCH_FIELD && after.store.election_epoch == after.elector.epoch() {
+        let mut line = format_change(lang, old_field, new_field);
+        if old_field.home == Home::Memory
+            && old_field.name == EPOCH_FIELD
+            && after.store.election_epoch == after.elector.epoch()
+        {
             line.push(Role::Plain, lang.say(Phrase::WhyAlsoOnDisk));
         }
-        changes.push(Story { name: new.name, words: line });
+        changes.push(Story { name: new_field.name, words: line });
     }
     for timer in Timer::ALL {
-        changes.extend(timer_change(lang, timer, before, after, at));
+        changes.extend(describe_timer_change(lang, timer, before, after, at));
     }
     changes
 }
 
 /// Formats a changed field: `3 (mon.d) → 2 (mon.c)`.
-fn format_change(lang: Lang, old: &Field, new: &Field) -> Line {
+fn format_change(lang: Lang, old_field: &Field, new_field: &Field) -> Line {
     let format_value = |field: &Field| match field.who.as_str() {
         "" => field.value.clone(),
-        owner => [&field.value, " (", owner, ")"].concat(),
+        mon_name => [&field.value, " (", mon_name, ")"].concat(),
     };
-    Phrase::WhyChange.with("before", format_value(old)).with("after", format_value(new)).line(lang)
+    Phrase::WhyChange.with("before", format_value(old_field)).with("after", format_value(new_field)).line(lang)
 }
 
-fn timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<Story> {
-    let (old, new) = (before.armed(timer), after.armed(timer));
-    if old == new {
+fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<Story> {
+    let (old_timer, new_timer) = (before.armed(timer), after.armed(timer));
+    if old_timer == new_timer {
         return None;
     }
     let time_left = |armed: crate::mon::monitor::Armed| {
@@ -86,17 +95,18 @@ fn timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at:
         let remaining_text = Phrase::Seconds.with("n", hundredths(remaining.0)).text(lang);
         (remaining, remaining_text)
     };
-    let old = old.map(time_left).map_or_else(
+    let old_text = old_timer.map(time_left).map_or_else(
         || lang.owned(Phrase::WhyTimerOff),
         |(remaining, remaining_text)| match remaining {
             Span::ZERO => lang.owned(Phrase::WhyTimerOut),
             _ => Phrase::WhyTimerLeft.with("span", &remaining_text).text(lang),
         },
     );
-    let new = new.map(time_left).map_or_else(|| lang.owned(Phrase::WhyTimerOff), |(_, remaining_text)| remaining_text);
+    let new_text =
+        new_timer.map(time_left).map_or_else(|| lang.owned(Phrase::WhyTimerOff), |(_, remaining_text)| remaining_text);
     Some(Story {
         name: timer_name(timer),
-        words: Phrase::WhyChange.with("before", &old).with("after", &new).line(lang),
+        words: Phrase::WhyChange.with("before", &old_text).with("after", &new_text).line(lang),
     })
 }
 
@@ -125,8 +135,8 @@ struct FieldWriter<'a> {
 }
 
 impl FieldWriter<'_> {
-    fn push(&mut self, home: Home, name: &'static str, value: String, note: String) {
-        self.fields.push(Field { home, name, value, who: String::new(), note });
+    fn push(&mut self, storage: Home, name: &'static str, value: String, note: String) {
+        self.fields.push(Field { home: storage, name, value, who: String::new(), note });
     }
 
     fn push_disk(&mut self, name: &'static str, value: impl Into<u64>) {
@@ -137,23 +147,23 @@ impl FieldWriter<'_> {
         self.push(Home::Memory, name, value, String::new());
     }
 
-    fn push_flag(&mut self, home: Home, name: &'static str, value: bool) {
+    fn push_flag(&mut self, storage: Home, name: &'static str, value: bool) {
         let value = if value { "true" } else { "false" };
-        self.push(home, name, value.to_owned(), String::new());
+        self.push(storage, name, value.to_owned(), String::new());
     }
 
-    fn push_ranks(&mut self, name: &'static str, set: RankSet) {
-        self.push_memory(name, wrap_in_braces(&set.to_string()));
+    fn push_ranks(&mut self, name: &'static str, ranks: RankSet) {
+        self.push_memory(name, wrap_in_braces(&ranks.to_string()));
     }
 
     /// Adds a rank field, annotated with the monitor that has the rank.
-    fn rank(&mut self, name: &'static str, rank: Option<Rank>) {
+    fn push_rank(&mut self, name: &'static str, rank: Option<Rank>) {
         let value = rank.map_or_else(|| String::from("-1"), |rank| decimal(rank.0.into()));
         let mon_name = match rank {
             Some(rank) => self.names.rank(&self.monitor.monmap, rank),
             // A monitor's own rank of -1 only means that it is not in the monmap, so it gets no annotation.
             None if name == "rank" => None,
-            None => Some(self.phrase(Phrase::WhyNobody)),
+            None => Some(self.translate(Phrase::WhyNobody)),
         };
         self.fields.push(Field {
             home: Home::Memory,
@@ -164,7 +174,7 @@ impl FieldWriter<'_> {
         });
     }
 
-    fn phrase(&self, phrase: Phrase) -> String {
+    fn translate(&self, phrase: Phrase) -> String {
         self.names.lang.owned(phrase)
     }
 
@@ -175,7 +185,7 @@ impl FieldWriter<'_> {
             epoch if epoch % 2 == 1 => Phrase::FieldOdd,
             _ => Phrase::FieldEven,
         };
-        let parity = self.phrase(parity);
+        let parity = self.translate(parity);
         let epoch = decimal(store.election_epoch.into());
         self.push(Home::Disk, STORED_EPOCH_FIELD, epoch, parity);
         self.push_flag(Home::Disk, "joined", store.joined);
@@ -207,19 +217,19 @@ impl FieldWriter<'_> {
         self.push_flag(Home::Memory, "participating", elector.participating());
         self.push_flag(Home::Memory, "electing_me", elector.electing_me());
         self.push_ranks("acked_me", elector.voters());
-        self.rank("leader_acked", elector.leader_acked());
+        self.push_rank("leader_acked", elector.leader_acked());
         if let AnyElector::Modern(modern_elector) = elector {
             let logic = &modern_elector.logic;
-            self.rank("last_election_winner", logic.last_election_winner);
-            self.rank("last_voted_for", logic.last_voted_for);
+            self.push_rank("last_election_winner", logic.last_election_winner);
+            self.push_rank("last_voted_for", logic.last_voted_for);
         }
     }
 
     fn write_monitor(&mut self) {
         let monitor = self.monitor;
         let is_leader_stale = monitor.leader.is_some() && !monitor.state.in_quorum() && monitor.state != State::Down;
-        self.rank("rank", monitor.rank);
-        self.rank("leader", monitor.leader);
+        self.push_rank("rank", monitor.rank);
+        self.push_rank("leader", monitor.leader);
         if is_leader_stale && let Some(field) = self.fields.last_mut() {
             field.note = self.names.lang.owned(Phrase::FieldStale);
         }
@@ -251,16 +261,16 @@ impl FieldWriter<'_> {
             self.push_ranks("accepted", paxos.accepted);
         }
         self.push_ranks("acked_lease", paxos.acked_lease);
-        let lease = match paxos.lease_expire {
-            Time::ZERO => self.phrase(Phrase::FieldNoLease),
-            end => {
-                let end = self.monitor.lease_end().unwrap_or(end);
-                Phrase::FieldUntil.with("at", thousandths(end.0)).text(self.names.lang)
+        let lease_text = match paxos.lease_expire {
+            Time::ZERO => self.translate(Phrase::FieldNoLease),
+            expires_at => {
+                let expires_at = self.monitor.lease_end().unwrap_or(expires_at);
+                Phrase::FieldUntil.with("at", thousandths(expires_at.0)).text(self.names.lang)
             }
         };
         let is_expired = self.monitor.lease_state(self.names.player.now()) == Some(LeaseState::Expired);
-        let note = if is_expired { self.phrase(Phrase::FieldLeaseExpired) } else { String::new() };
-        self.push(Home::Memory, "lease_expire", lease, note);
+        let note = if is_expired { self.translate(Phrase::FieldLeaseExpired) } else { String::new() };
+        self.push(Home::Memory, "lease_expire", lease_text, note);
         if self.monitor.clock != ClockOffset::ZERO {
             self.push_memory("clock", self.names.lang.clock_offset(self.monitor.clock));
         }

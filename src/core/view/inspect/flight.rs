@@ -42,9 +42,9 @@ pub fn find(player: &Player, id: u32) -> Option<&Flight> {
 
 pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
     let flight = find(player, id)?;
-    let message = message_label(flight, lang);
+    let label = message_label(flight, lang);
     let description = Phrase::FlightWhat
-        .with("message", &message)
+        .with("message", &label)
         .with("mon", super::fields::name(player, flight.message.from))
         .with("peer", super::fields::name(player, flight.to))
         .line(lang);
@@ -56,22 +56,22 @@ pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
 pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize) {
     let mut flights: Vec<&Flight> = player.world().wire().flights().collect();
     flights.sort_by_cached_key(|flight| u64::from(flight.sent_by.get()));
-    flights.sort_by_cached_key(|flight| flight.due.map_or(u64::MAX, |due| due.0));
+    flights.sort_by_cached_key(|flight| flight.due.map_or(u64::MAX, |arrives_at| arrives_at.0));
     // List only the first copy of a duplicated message, because copies share an id and cannot be selected separately.
     let mut seen_ids = std::collections::BTreeSet::new();
     flights.retain(|flight| seen_ids.insert(flight.sent_by));
     let to_row = |flight: &&Flight| {
-        let message = message_label(flight, lang);
+        let label = message_label(flight, lang);
         Coming {
             id: flight.sent_by.get(),
             icon: glyph::of(flight.message.body.kind()),
             words: Phrase::FlightShort
-                .with("message", &message)
+                .with("message", &label)
                 .with("from", log::short_name(player, flight.message.from))
                 .with("to", log::short_name(player, flight.to))
                 .line(lang),
             due: match flight.due {
-                Some(due) => lang.span_fine(due.since(player.now())),
+                Some(arrives_at) => lang.span_fine(arrives_at.since(player.now())),
                 None => lang.owned(Phrase::InspectHeld),
             },
         }
@@ -82,7 +82,7 @@ pub fn coming(player: &Player, limit: usize, lang: Lang) -> (Vec<Coming>, usize)
 
 /// Whether the message has arrived and is waiting for a paused receiver. Such a message can no longer be manipulated.
 pub fn has_arrived(player: &Player, flight: &Flight) -> bool {
-    flight.due.is_some_and(|due| due <= player.now())
+    flight.due.is_some_and(|arrives_at| arrives_at <= player.now())
 }
 
 fn message_label(flight: &Flight, lang: Lang) -> String {
@@ -98,35 +98,35 @@ fn message_label(flight: &Flight, lang: Lang) -> String {
 
 /// Describes a message's arrival time and effect, and lists the branches that the receiver will take.
 fn describe_arrival(player: &Player, flight: &Flight, lang: Lang) -> (String, String) {
-    let without_branches =
+    let describe_waiting =
         |phrase: Phrase| (phrase.with("peer", super::fields::name(player, flight.to)).text(lang), String::new());
-    let Some(due) = flight.due else {
+    let Some(arrives_at) = flight.due else {
         let link = player.world().wire().link(flight.message.from, flight.to);
         let is_lossless = player.world().wire().session() == Session::Lossless;
-        return without_branches(if is_lossless && link.cut_by.is_some() {
+        return describe_waiting(if is_lossless && link.cut_by.is_some() {
             Phrase::FlightHeldByCut
         } else {
             Phrase::FlightHeld
         });
     };
     if has_arrived(player, flight) {
-        return without_branches(Phrase::FlightArrived);
+        return describe_waiting(Phrase::FlightArrived);
     }
-    let future_events = player.foresee(due);
-    let ends_flight = |event: &&Event| {
+    let future_events = player.foresee(arrives_at);
+    let is_delivery_or_loss = |event: &&Event| {
         let is_final = matches!(event.kind, EventKind::Deliver | EventKind::Drop);
         is_final && event.cause == Some(flight.sent_by)
     };
-    let Some(final_event) = future_events.iter().find(ends_flight) else {
+    let Some(final_event) = future_events.iter().find(is_delivery_or_loss) else {
         // No delivery or loss is foreseen, so a cut link or a paused receiver will delay the message.
-        return without_branches(Phrase::FlightWillWait);
+        return describe_waiting(Phrase::FlightWillWait);
     };
-    let remaining = lang.span_fine(final_event.at.since(player.now()));
+    let time_left_text = lang.span_fine(final_event.at.since(player.now()));
     let outcome = log::outcome(player, final_event, &future_events, lang);
     let phrase = match (final_event.kind, outcome.is_empty()) {
         (EventKind::Drop, _) => Phrase::FlightLost,
         (_, true) => Phrase::FlightLands,
         (_, false) => Phrase::FlightLandsAnd,
     };
-    (phrase.with("left", &remaining).with("what", &outcome).text(lang), log::branches(final_event))
+    (phrase.with("left", &time_left_text).with("what", &outcome).text(lang), log::branches(final_event))
 }

@@ -121,25 +121,25 @@ pub fn latest(player: &Player, mon: MonId) -> Option<EventId> {
 const MAX_SCANNED_EVENTS: usize = 20_000;
 
 /// Inspects a monitor at the player's current time. Fields that differ from `before` are marked as changed.
-pub fn inspect(player: &Player, mon: MonId, before: Option<&Before>, lang: Lang) -> Inspect {
-    let inspector = Inspector { names: Names { player, lang }, monitor: player.world().monitor(mon), before, lang };
+pub fn inspect(player: &Player, mon: MonId, snapshot: Option<&Before>, lang: Lang) -> Inspect {
+    let inspector = Inspector { names: Names { player, lang }, monitor: player.world().monitor(mon), snapshot, lang };
     let fields = inspector.field_rows();
-    let home = |home: Home| {
-        let matching = fields.iter().filter(|(field_home, _)| *field_home == home);
-        matching.map(|(_, row)| row.clone()).collect()
+    let fields_in = |storage: Home| {
+        let matching_fields = fields.iter().filter(|(field_home, _)| *field_home == storage);
+        matching_fields.map(|(_, row)| row.clone()).collect()
     };
-    let (wire, wire_count) = inspector.in_flight_messages();
+    let (message_rows, message_count_label) = inspector.in_flight_messages();
     Inspect {
         name: inspector.names.mon(mon),
         rank: inspector.rank_label(),
         state: inspector.monitor.state,
         about: inspector.summary(),
         beliefs: inspector.beliefs(),
-        disk: home(Home::Disk),
-        memory: home(Home::Memory),
+        disk: fields_in(Home::Disk),
+        memory: fields_in(Home::Memory),
         timers: inspector.timer_countdowns(),
-        wire,
-        wire_count,
+        wire: message_rows,
+        wire_count: message_count_label,
         scores: inspector.scores(),
     }
 }
@@ -147,7 +147,7 @@ pub fn inspect(player: &Player, mon: MonId, before: Option<&Before>, lang: Lang)
 struct Inspector<'a> {
     names: Names<'a>,
     monitor: &'a Monitor,
-    before: Option<&'a Before>,
+    snapshot: Option<&'a Before>,
     lang: Lang,
 }
 
@@ -195,27 +195,27 @@ impl Inspector<'_> {
         beliefs
     }
 
-    fn build_belief(&self, label: Phrase, believed: String, actual: &str, suffix: &str) -> Belief {
+    fn build_belief(&self, label: Phrase, believed_value: String, actual_value: &str, suffix: &str) -> Belief {
         let mut line = Line::default();
-        let role = if actual == believed { Role::Plain } else { Role::Strong };
-        line.push(role, actual);
+        let role = if actual_value == believed_value { Role::Plain } else { Role::Strong };
+        line.push(role, actual_value);
         line.push(Role::Dim, suffix);
-        Belief { what: self.lang.say(label), believes: believed, truth: line }
+        Belief { what: self.lang.say(label), believes: believed_value, truth: line }
     }
 
     fn leader_belief(&self) -> Belief {
         let none_label = || self.lang.owned(Phrase::InspectNone);
         let monitor = self.monitor;
-        let believed = monitor.leader.filter(|_| monitor.state.in_quorum());
-        let believed = believed.and_then(|rank| self.names.rank(&monitor.monmap, rank));
+        let believed_leader = monitor.leader.filter(|_| monitor.state.in_quorum());
+        let believed_leader = believed_leader.and_then(|rank| self.names.rank(&monitor.monmap, rank));
         let leader = self.player().world().leader();
-        let actual = leader.map_or_else(none_label, |leader| self.names.mon(leader));
-        self.build_belief(Phrase::InspectLeader, believed.unwrap_or_else(none_label), &actual, "")
+        let actual_leader = leader.map_or_else(none_label, |leader| self.names.mon(leader));
+        self.build_belief(Phrase::InspectLeader, believed_leader.unwrap_or_else(none_label), &actual_leader, "")
     }
 
     fn quorum_belief(&self) -> Belief {
         let format_quorum = |monitor: Option<&Monitor>| match monitor.filter(|monitor| !monitor.quorum.is_empty()) {
-            Some(monitor) => self.names.ranks(&monitor.monmap, monitor.quorum),
+            Some(monitor) => self.names.format_ranks(&monitor.monmap, monitor.quorum),
             None => self.lang.owned(Phrase::InspectNone),
         };
         let world = self.player().world();
@@ -224,17 +224,17 @@ impl Inspector<'_> {
     }
 
     fn epoch_belief(&self) -> Belief {
-        let running = || {
+        let running_monitors = || {
             let monitors = self.player().world().monitors().iter();
             monitors.filter(|monitor| monitor.state != State::Down)
         };
-        let max_epoch = running().map(|monitor| monitor.elector.epoch()).max().unwrap_or(0);
+        let max_epoch = running_monitors().map(|monitor| monitor.elector.epoch()).max().unwrap_or(0);
         let own_epoch = self.monitor.elector.epoch();
-        let newest_mons: Vec<String> = running()
+        let mons_at_max_epoch: Vec<String> = running_monitors()
             .filter(|monitor| monitor.elector.epoch() == max_epoch)
             .map(|monitor| self.names.mon(monitor.id))
             .collect();
-        let suffix = Phrase::InspectAt.with("mons", self.lang.list(&newest_mons)).text(self.lang);
+        let suffix = Phrase::InspectAt.with("mons", self.lang.list(&mons_at_max_epoch)).text(self.lang);
         self.build_belief(
             Phrase::InspectEpoch,
             decimal(own_epoch.into()),
@@ -262,32 +262,34 @@ impl Inspector<'_> {
         }
         let majority = monitor.monmap.majority() as u64;
         let with_values = |phrase: Phrase| phrase.with("votes", voters.len() as u64).with("need", majority);
-        let believed = with_values(Phrase::InspectVotesOf).text(self.lang);
+        let believed_votes = with_values(Phrase::InspectVotesOf).text(self.lang);
         let remaining_votes = voters.len() - former_voters.len();
-        let actual = if former_voters.is_empty() {
-            believed.clone()
+        let actual_votes = if former_voters.is_empty() {
+            believed_votes.clone()
         } else {
             Phrase::InspectMoved
                 .with("votes", remaining_votes as u64)
                 .with("mons", self.lang.list(&former_voters))
                 .text(self.lang)
         };
-        self.build_belief(Phrase::InspectVotes, believed, &actual, "")
+        self.build_belief(Phrase::InspectVotes, believed_votes, &actual_votes, "")
     }
 
     fn field_rows(&self) -> Vec<(Home, Known)> {
         let current_fields = fields::fields(self.names, self.monitor);
-        let elapsed = self.before.map(|before| self.lang.span_fine(self.now().since(before.at)));
-        let elapsed = elapsed.unwrap_or_default();
+        let elapsed_text = self.snapshot.map(|before| self.lang.span_fine(self.now().since(before.at)));
+        let elapsed_text = elapsed_text.unwrap_or_default();
         let previous_if_changed = |field: &Field| {
-            let mut before = self.before?.fields.iter();
-            let matching = before.find(|b| b.home == field.home && b.name == field.name);
-            matching.filter(|previous| previous.value != field.value)
+            let mut previous_fields = self.snapshot?.fields.iter();
+            let previous_field = previous_fields.find(|other| other.home == field.home && other.name == field.name);
+            previous_field.filter(|previous| previous.value != field.value)
         };
         let to_row = |field: Field| {
             let previous = previous_if_changed(&field);
             let note = match previous {
-                Some(previous) => Phrase::InspectWas.with("was", &previous.value).with("ago", &elapsed).text(self.lang),
+                Some(previous) => {
+                    Phrase::InspectWas.with("was", &previous.value).with("ago", &elapsed_text).text(self.lang)
+                }
                 None if field.note.is_empty() => field.who,
                 None => field.note,
             };
@@ -297,13 +299,16 @@ impl Inspector<'_> {
     }
 
     fn timer_countdowns(&self) -> Vec<Countdown> {
-        let countdown = |timer: &Timer| {
+        let build_countdown = |timer: &Timer| {
             let armed = self.monitor.armed(*timer);
             let remaining = armed.map(|armed| armed.at.since(self.now()));
             let text = match (armed, remaining) {
                 (Some(armed), Some(remaining)) => {
-                    let length = self.lang.span_whole(armed.length);
-                    Phrase::InspectLeft.with("left", hundredths(remaining.0)).with("length", &length).text(self.lang)
+                    let duration_text = self.lang.span_whole(armed.length);
+                    Phrase::InspectLeft
+                        .with("left", hundredths(remaining.0))
+                        .with("length", &duration_text)
+                        .text(self.lang)
                 }
                 _ => self.lang.owned(Phrase::InspectOff),
             };
@@ -314,13 +319,13 @@ impl Inspector<'_> {
                 words: text,
             }
         };
-        let (running, idle): (Vec<Timer>, Vec<Timer>) =
+        let (armed_timers, idle_timers): (Vec<Timer>, Vec<Timer>) =
             Timer::ALL.into_iter().partition(|timer| self.monitor.armed(*timer).is_some());
         // Timers that are not in this list are shown only while they are armed.
-        let always_shown = [Timer::Election, Timer::Probe, Timer::LeaseTimeout];
-        let idle = idle.into_iter().filter(|timer| always_shown.contains(timer));
-        let timers: Vec<Timer> = running.into_iter().chain(idle).collect();
-        timers.iter().map(countdown).collect()
+        let always_shown_timers = [Timer::Election, Timer::Probe, Timer::LeaseTimeout];
+        let idle_timers = idle_timers.into_iter().filter(|timer| always_shown_timers.contains(timer));
+        let timers: Vec<Timer> = armed_timers.into_iter().chain(idle_timers).collect();
+        timers.iter().map(build_countdown).collect()
     }
 
     fn in_flight_messages(&self) -> (Vec<Coming>, String) {
@@ -337,8 +342,9 @@ impl Inspector<'_> {
             outgoing_bit << 60 | flight.due.map_or(1 << 59, |due| due.0)
         });
         let incoming_count = flights.iter().filter(|flight| flight.to == mon).count();
-        let last_due = flights.iter().filter_map(|flight| flight.due).max();
-        let future_events = last_due.map_or_else(Vec::new, |last_due| self.player().foresee(last_due));
+        let last_arrival_time = flights.iter().filter_map(|flight| flight.due).max();
+        let future_events =
+            last_arrival_time.map_or_else(Vec::new, |last_arrival_time| self.player().foresee(last_arrival_time));
         let to_row = |flight: &&crate::sim::network::Flight| {
             let kind = flight.message.body.kind();
             let is_outgoing = flight.to != mon;
@@ -354,9 +360,9 @@ impl Inspector<'_> {
             let delivery = future_events
                 .iter()
                 .find(|event| event.kind == EventKind::Deliver && event.cause == Some(flight.sent_by));
-            let due = match flight.due {
-                Some(due) => {
-                    let remaining = self.lang.span_fine(due.since(self.now()));
+            let arrival_text = match flight.due {
+                Some(arrives_at) => {
+                    let remaining = self.lang.span_fine(arrives_at.since(self.now()));
                     Phrase::InspectDue.with("left", &remaining).text(self.lang)
                 }
                 None => self.lang.owned(Phrase::InspectHeld),
@@ -365,7 +371,7 @@ impl Inspector<'_> {
                 icon: glyph::of(kind),
                 words: text.replace("  ", " "),
                 branch: delivery.and_then(Event::branch),
-                due,
+                due: arrival_text,
             }
         };
         let count_label = Phrase::InspectWireCount
@@ -384,15 +390,15 @@ impl Inspector<'_> {
             let report = tracker.peer_reports.get(*from)?;
             Some(Cell { score: to_ten_thousandths(report.score(*to)?.billionths()) as u16, alive: report.alive(*to)? })
         };
-        let totals = |tracker: &ConnectionTracker| {
+        let total_scores_of = |tracker: &ConnectionTracker| {
             let total = |rank: &Rank| to_ten_thousandths(tracker.total(Some(*rank)).0.billionths());
             ranks.iter().map(total).collect::<Vec<u32>>()
         };
         Some(Scores {
             decide: logic.strategy == Strategy::Connectivity,
             cells: ranks.iter().map(|from| ranks.iter().map(|to| score_cell(from, to)).collect()).collect(),
-            live: totals(tracker),
-            frozen: logic.stable_tracker.as_ref().map_or_else(Vec::new, totals),
+            live: total_scores_of(tracker),
+            frozen: logic.stable_tracker.as_ref().map_or_else(Vec::new, total_scores_of),
             ranks,
         })
     }

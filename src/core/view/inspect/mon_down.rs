@@ -12,19 +12,19 @@ const UPTIME_GRACE: Span = Span::from_secs(60);
 const ADDED_GRACE: Span = Span::from_secs(180);
 
 /// Returns whether a grace period keeps the leader of `member`'s quorum from reporting `absent_mon` as down.
-pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent: MonId) -> bool {
+pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent_mon: MonId) -> bool {
     let world = player.world();
-    let leader = member.leader.and_then(|rank| world.owner(member.monmap.addr(rank)?));
-    let leader = leader.map_or(member, |leader| world.monitor(leader));
-    let created_at = player.scenario().is_new().then_some(Time::ZERO);
-    let periods = [
-        (Release::PACIFIC, created_at, MKFS_GRACE),
+    let leader_id = member.leader.and_then(|rank| world.owner(member.monmap.addr(rank)?));
+    let leader = leader_id.map_or(member, |leader| world.monitor(leader));
+    let cluster_created_at = player.scenario().is_new().then_some(Time::ZERO);
+    let grace_periods = [
+        (Release::PACIFIC, cluster_created_at, MKFS_GRACE),
         (Release::REEF, Some(leader.started), UPTIME_GRACE),
-        (Release::TENTACLE, time_added(player, absent).or(created_at), ADDED_GRACE),
+        (Release::TENTACLE, time_added(player, absent_mon).or(cluster_created_at), ADDED_GRACE),
     ];
     leader.edition == Edition::Modern
-        && periods.into_iter().any(|(first_release, start, length)| {
-            leader.settings.release >= first_release && start.is_some_and(|start| player.now() <= start + length)
+        && grace_periods.into_iter().any(|(first_release, start, duration)| {
+            leader.settings.release >= first_release && start.is_some_and(|start| player.now() <= start + duration)
         })
 }
 
@@ -34,7 +34,7 @@ fn time_added(player: &Player, mon: MonId) -> Option<Time> {
     let mut added_at = None;
     for entry in &player.script()[..player.applied_action_count()] {
         let is_join_action = match &entry.action {
-            Action::Add(other) => *other == mon,
+            Action::Add(added_mon) => *added_mon == mon,
             Action::Boot(mons) | Action::Wipe(mons) => mons.contains(&mon),
             _ => false,
         };

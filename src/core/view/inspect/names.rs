@@ -29,30 +29,30 @@ impl Names<'_> {
 
     /// Returns the full name of the monitor that has `rank` in `map`.
     pub fn rank(&self, map: &MonMap, rank: Rank) -> Option<String> {
-        let owner = self.player.world().owner(map.addr(rank)?)?;
-        Some(self.mon(owner))
+        let mon = self.player.world().owner(map.addr(rank)?)?;
+        Some(self.mon(mon))
     }
 
     /// Formats the names of the monitors with these ranks in `map`, without the `mon.` prefix: `b c d e`.
-    pub(in crate::view) fn ranks(&self, map: &MonMap, ranks: RankSet) -> String {
-        let owner = |rank| self.player.world().owner(map.addr(rank)?);
-        self.join_short_names(ranks.iter().map(owner))
+    pub(in crate::view) fn format_ranks(&self, map: &MonMap, ranks: RankSet) -> String {
+        let mon_with_rank = |rank| self.player.world().owner(map.addr(rank)?);
+        self.join_short_names(ranks.iter().map(mon_with_rank))
     }
 
     /// Formats the quorum of a victory event as names, using the ranks that applied at that time.
     pub(in crate::view) fn format_quorum(&self, victory: &Event) -> String {
-        let changes_ranks = |entry: &Scripted| matches!(entry.action, Action::Add(_) | Action::Remove(_));
+        let can_change_ranks = |entry: &Scripted| matches!(entry.action, Action::Add(_) | Action::Remove(_));
         let scenario = self.player.scenario();
-        if scenario.is_new() || self.player.script().iter().any(changes_ranks) {
+        if scenario.is_new() || self.player.script().iter().any(can_change_ranks) {
             // Looking up the winner's monmap replays part of the run, so do it only if ranks can have changed.
-            let winner = victory.cause.and_then(|cause| self.player.look(cause));
-            return match winner {
-                Some(winner) => self.ranks(&winner.after.monmap, victory.quorum),
+            let winner_snapshot = victory.cause.and_then(|cause| self.player.look(cause));
+            return match winner_snapshot {
+                Some(winner_snapshot) => self.format_ranks(&winner_snapshot.after.monmap, victory.quorum),
                 None => self.join_short_names(victory.quorum.iter().map(|_| None)),
             };
         }
-        let by_rank = scenario.by_rank();
-        self.join_short_names(victory.quorum.iter().map(|rank| by_rank.get(rank.index()).copied()))
+        let mons_by_rank = scenario.by_rank();
+        self.join_short_names(victory.quorum.iter().map(|rank| mons_by_rank.get(rank.index()).copied()))
     }
 
     pub(in crate::view) fn join_short_names(&self, mons: impl Iterator<Item = Option<MonId>>) -> String {
@@ -61,22 +61,22 @@ impl Names<'_> {
 
     /// Returns the full name of the monitor with this index, such as `mon.a` for 0.
     pub fn name(&self, name: i64) -> String {
-        u8::try_from(name).map_or_else(|_| String::new(), |name| self.mon(MonId(name)))
+        u8::try_from(name).map_or_else(|_| String::new(), |mon_index| self.mon(MonId(mon_index)))
     }
 
     /// Describes the action behind an event as a clause: `you killed mon.a`.
     pub fn deed(&self, event: &Event) -> String {
-        let scripted = self.player.action(event);
-        scripted.map_or_else(String::new, |scripted| self.did(scripted))
+        let script_entry = self.player.action(event);
+        script_entry.map_or_else(String::new, |script_entry| self.did(script_entry))
     }
 
     /// Describes a script entry in the past tense: `you killed mon.a`.
-    pub fn did(&self, scripted: &Scripted) -> String {
-        let actor = self.lang.say(match scripted.by {
+    pub fn did(&self, script_entry: &Scripted) -> String {
+        let actor = self.lang.say(match script_entry.by {
             By::User => Phrase::WhoYou,
             By::Author => Phrase::WhoScript,
         });
-        let name = |id: &MonId| name(self.player, *id);
-        action(&scripted.action, &name, Telling::Past { who: actor }, self.lang)
+        let name_of = |id: &MonId| name(self.player, *id);
+        action(&script_entry.action, &name_of, Telling::Past { who: actor }, self.lang)
     }
 }

@@ -56,20 +56,20 @@ impl Kinds {
     }
 
     fn includes(self, event: &Event) -> bool {
-        let has_message = |kinds: &[Kind]| event.message.is_some_and(|kind| kinds.contains(&kind));
+        let has_message_kind = |kinds: &[Kind]| event.message.is_some_and(|kind| kinds.contains(&kind));
         match self {
             Self::All => true,
             Self::Essential => is_essential(event),
             Self::Elections => {
-                has_message(&[Kind::Propose, Kind::Ack, Kind::Victory, Kind::Nak])
+                has_message_kind(&[Kind::Propose, Kind::Ack, Kind::Victory, Kind::Nak])
                     || event.kind == EventKind::Victory
                     || event.timer == Some(Timer::Election)
             }
-            Self::Probes => has_message(&[Kind::Probe, Kind::ProbeReply]) || event.timer == Some(Timer::Probe),
+            Self::Probes => has_message_kind(&[Kind::Probe, Kind::ProbeReply]) || event.timer == Some(Timer::Probe),
             Self::Paxos => {
                 let paxos_timers =
                     [Timer::Collect, Timer::Accept, Timer::LeaseRenew, Timer::LeaseAck, Timer::LeaseTimeout];
-                has_message(&[
+                has_message_kind(&[
                     Kind::Collect,
                     Kind::Last,
                     Kind::Begin,
@@ -80,7 +80,7 @@ impl Kinds {
                 ]) || event.kind == EventKind::Write
                     || event.timer.is_some_and(|timer| paxos_timers.contains(&timer))
             }
-            Self::Sync => has_message(&[Kind::Sync]) || event.timer == Some(Timer::Sync),
+            Self::Sync => has_message_kind(&[Kind::Sync]) || event.timer == Some(Timer::Sync),
             Self::Timers => event.kind == EventKind::Timer,
             Self::Dropped => is_dropped(event),
             Self::Epochs => event.kind.is_handled() && event.epoch != event.epoch_before,
@@ -104,9 +104,9 @@ impl Filter {
     /// Whether an event matches the filter.
     pub fn passes(&self, event: &Event) -> bool {
         // Actions are shown regardless of the selected monitor.
-        let mon = |mon: MonId| event.mon == Some(mon) || event.kind == EventKind::User;
+        let matches_mon = |mon: MonId| event.mon == Some(mon) || event.kind == EventKind::User;
         self.kinds.includes(event)
-            && self.mon.is_none_or(mon)
+            && self.mon.is_none_or(matches_mon)
             && (self.branch.is_empty() || event.branches().any(|branch| self.matches_branch(branch)))
     }
 

@@ -31,9 +31,9 @@ pub struct LogLine {
 
 /// Formats an event as a line of the Log panel.
 pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
-    let writer = LineWriter { player, event, future_events: &[], lang };
-    let mut description = writer.description();
-    let outcome = writer.describe_outcome();
+    let formatter = EventFormatter { player, event, future_events: &[], lang };
+    let mut description = formatter.describe_event();
+    let outcome = formatter.describe_outcome();
     if !outcome.is_empty() {
         description.append(&Phrase::LogOutcome.with("what", &outcome).line(lang));
     }
@@ -60,8 +60,8 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
 /// Briefly describes an event's outcome. For an event that has not happened yet, `future_events` must contain the
 /// events from now until then.
 pub fn outcome(player: &Player, event: &Event, future_events: &[Event], lang: Lang) -> String {
-    let writer = LineWriter { player, event, future_events, lang };
-    writer.describe_outcome()
+    let formatter = EventFormatter { player, event, future_events, lang };
+    formatter.describe_outcome()
 }
 /// The longest name that fits the log's column.
 const MAX_NAME_LEN: usize = 9;
@@ -81,8 +81,12 @@ pub fn short_name(player: &Player, mon: MonId) -> String {
             _ => host.to_owned(),
         }
     };
-    let shortened = shorten(name);
-    if monitors.iter().filter(|spec| shorten(&spec.name) == shortened).count() == 1 { shortened } else { name.clone() }
+    let shortened_name = shorten(name);
+    if monitors.iter().filter(|spec| shorten(&spec.name) == shortened_name).count() == 1 {
+        shortened_name
+    } else {
+        name.clone()
+    }
 }
 
 /// Returns the monitor's state after an event, or `None` for an action, which takes effect only in later events.
@@ -116,22 +120,22 @@ pub fn icon(event: &Event) -> Option<Glyph> {
 /// Lists the IDs of the branches taken. A repeated prefix is omitted: `PROPOSE-4` and `PROPOSE-7a` become
 /// `PROPOSE-4 7a`.
 pub fn branches(event: &Event) -> String {
-    let (mut out, mut previous_procedure) = (String::new(), "");
+    let (mut branch_list, mut previous_procedure) = (String::new(), "");
     for branch in event.branches() {
         let id = branch.id();
-        let (procedure, number) = id.rsplit_once('-').unwrap_or(("", id));
-        let is_numbered = number.starts_with(|c: char| c.is_ascii_digit());
-        if !out.is_empty() {
-            out.push(' ');
+        let (procedure, suffix) = id.rsplit_once('-').unwrap_or(("", id));
+        let is_numbered = suffix.starts_with(|c: char| c.is_ascii_digit());
+        if !branch_list.is_empty() {
+            branch_list.push(' ');
         }
-        out.push_str(if is_numbered && procedure == previous_procedure { number } else { id });
+        branch_list.push_str(if is_numbered && procedure == previous_procedure { suffix } else { id });
         previous_procedure = if is_numbered { procedure } else { "" };
     }
-    out
+    branch_list
 }
 
 /// Builds the description and outcome text of one event.
-struct LineWriter<'a> {
+struct EventFormatter<'a> {
     player: &'a Player,
     event: &'a Event,
     /// The events from now until `event`, if it has not happened yet.
@@ -139,12 +143,12 @@ struct LineWriter<'a> {
     lang: Lang,
 }
 
-impl LineWriter<'_> {
+impl EventFormatter<'_> {
     fn peer_name(&self) -> &str {
         self.event.peer.map_or("", |peer| name(self.player, peer))
     }
 
-    fn description(&self) -> Line {
+    fn describe_event(&self) -> Line {
         let event = self.event;
         let phrase = match event.kind {
             EventKind::User => return self.describe_action(),
@@ -187,13 +191,13 @@ impl LineWriter<'_> {
     }
 
     fn describe_action(&self) -> Line {
-        let Some(scripted) = self.player.action(self.event) else {
+        let Some(script_entry) = self.player.action(self.event) else {
             return Line::default();
         };
         let monitors = &self.player.scenario().monitors;
-        let name = |id: &MonId| monitors.get(id.index()).map_or("?", |spec| spec.name.as_str());
-        let description = action(&scripted.action, &name, Telling::Command, self.lang);
-        let phrase = match scripted.by {
+        let name_of = |id: &MonId| monitors.get(id.index()).map_or("?", |spec| spec.name.as_str());
+        let description = action(&script_entry.action, &name_of, Telling::Command, self.lang);
+        let phrase = match script_entry.by {
             By::User => Phrase::LogYou,
             By::Author => Phrase::LogScript,
         };
@@ -204,10 +208,11 @@ impl LineWriter<'_> {
         let Some(timer) = self.event.timer else {
             return Line::default();
         };
-        let arm_event = self.event.cause.and_then(|cause| self.player.known_event(cause));
-        let length = arm_event.map(|arm_event| self.lang.span_whole(self.event.at.since(arm_event.at)));
-        let length = length.unwrap_or_default();
-        self.lang.timer(timer).with("length", &length).line(self.lang)
+        let timer_set_event = self.event.cause.and_then(|cause| self.player.known_event(cause));
+        let timeout =
+            timer_set_event.map(|timer_set_event| self.lang.span_whole(self.event.at.since(timer_set_event.at)));
+        let timeout = timeout.unwrap_or_default();
+        self.lang.timer(timer).with("length", &timeout).line(self.lang)
     }
 
     fn describe_violation(&self) -> Line {
@@ -231,7 +236,7 @@ impl LineWriter<'_> {
             return self.describe_vote_count();
         }
         let state = self.lang.state(self.event.state_before);
-        Phrase::verbatim(self.lang.outcome(branch)).with("state", state).text(self.lang)
+        Phrase::verbatim(self.lang.outcome_template(branch)).with("state", state).text(self.lang)
     }
 
     /// Describes the candidate's vote count, as reconstructed from the trace: `vote 2 of 3`.
@@ -240,18 +245,21 @@ impl LineWriter<'_> {
         let member_count = self.player.scenario().seats();
         let mut voters = RankSet::EMPTY;
         let known_events = self.player.known_between(0, event.id.get());
-        let future = self.future_events.iter().rev();
-        let history = future.skip_while(|e| e.id > event.id).chain(known_events.iter().rev());
-        let own_events = history.filter(|e| e.mon == event.mon);
-        for earlier in own_events.take_while(|e| e.epoch_before == event.epoch_before || e.id == event.id) {
-            if earlier.branch().is_some_and(|branch| branch.outcome() == VOTE) {
-                voters.0 |= earlier.peer.map_or(0, |peer| 1 << peer.0);
+        let future_newest_first = self.future_events.iter().rev();
+        let events_newest_first =
+            future_newest_first.skip_while(|entry| entry.id > event.id).chain(known_events.iter().rev());
+        let candidate_events = events_newest_first.filter(|entry| entry.mon == event.mon);
+        for earlier_event in
+            candidate_events.take_while(|entry| entry.epoch_before == event.epoch_before || entry.id == event.id)
+        {
+            if earlier_event.branch().is_some_and(|branch| branch.outcome() == VOTE) {
+                voters.0 |= earlier_event.peer.map_or(0, |peer| 1 << peer.0);
             }
         }
         let (vote_count, majority) = (voters.len() + 1, member_count / 2 + 1);
         let phrase = match vote_count {
-            v if v == member_count => Phrase::OutcomeVoteAll,
-            v if v > majority => Phrase::OutcomeVoteMore,
+            count if count == member_count => Phrase::OutcomeVoteAll,
+            count if count > majority => Phrase::OutcomeVoteMore,
             _ => Phrase::OutcomeVote,
         };
         phrase.with("votes", vote_count as u64).with("need", majority as u64).text(self.lang)
@@ -266,7 +274,7 @@ pub fn timecheck(player: &Player, event: &Event, lang: Lang) -> Line {
 }
 
 fn has_branch(event: &Event, branch: Branch) -> bool {
-    event.branches().any(|taken| taken == branch)
+    event.branches().any(|taken_branch| taken_branch == branch)
 }
 
 const fn loss_phrase(loss: Loss) -> Phrase {

@@ -40,7 +40,7 @@ impl LogRow {
 pub struct Log {
     rows: Vec<LogRow>,
     line_count: u32,
-    unfiltered_count: u32,
+    unfiltered_line_count: u32,
     /// The ID of the first available event. The log is rebuilt when this changes.
     first_event_id: u32,
     /// The ID of the last event that `read` has processed.
@@ -72,23 +72,23 @@ impl Log {
 
     /// Returns the number of lines that the log would have without its filter.
     pub const fn all(&self) -> u32 {
-        self.unfiltered_count
+        self.unfiltered_line_count
     }
 
     /// Appends rows for the events added since the last call.
     ///
     /// `events` must be consecutive, but its oldest entries may have been discarded. If any other events were
     /// discarded, create a new log instead. `kept_events` lists the events that are retained for the whole run.
-    pub fn read(&mut self, events: &[Event], marks: &[Event]) {
-        let Some(first_id) = events.first().map(|first_id| first_id.id.get()) else {
+    pub fn read(&mut self, events: &[Event], kept_events: &[Event]) {
+        let Some(first_id) = events.first().map(|event| event.id.get()) else {
             return;
         };
         if self.first_event_id != first_id {
             *self = Self::new(std::mem::take(&mut self.filter));
             (self.first_event_id, self.last_read_id) = (first_id, first_id - 1);
-            let earlier_mark_count = marks.partition_point(|mark| mark.id.get() < first_id);
-            if let Some(mark) = earlier_mark_count.checked_sub(1).map(|last| &marks[last]) {
-                self.rows.push(LogRow::Earlier(mark.id.get() - 1));
+            let earlier_kept_count = kept_events.partition_point(|kept_event| kept_event.id.get() < first_id);
+            if let Some(kept_event) = earlier_kept_count.checked_sub(1).map(|last_index| &kept_events[last_index]) {
+                self.rows.push(LogRow::Earlier(kept_event.id.get() - 1));
             }
         }
         for event in events.iter().skip((self.last_read_id + 1 - first_id) as usize) {
@@ -96,7 +96,7 @@ impl Log {
             if !has_log_line(event) {
                 continue;
             }
-            self.unfiltered_count += 1;
+            self.unfiltered_line_count += 1;
             if !self.filter.passes(event) {
                 continue;
             }
@@ -113,13 +113,13 @@ impl Log {
 
     /// Returns the number of rows that belong to the run's first `event_count` events.
     pub fn rows_upto(&self, event_count: u32) -> usize {
-        let is_later = |row: &LogRow| matches!(row, LogRow::Event(index) if *index >= event_count);
+        let is_past_limit = |row: &LogRow| matches!(row, LogRow::Event(index) if *index >= event_count);
         // Binary search. A gap row has no event index, so use the event row that follows it.
         let (mut low, mut high) = (0, self.rows.len());
         while low < high {
             let middle = (low + high) / 2;
             let event_row = self.rows[middle..].iter().take(2).find(|row| matches!(row, LogRow::Event(_)));
-            if event_row.is_some_and(is_later) {
+            if event_row.is_some_and(is_past_limit) {
                 high = middle;
             } else {
                 low = middle + 1;

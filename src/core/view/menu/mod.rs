@@ -17,10 +17,10 @@ use crate::mon::{ClockOffset, MonId, Monitor, Span};
 use crate::player::Player;
 use crate::scenario::{Action, Address, Deed, HealLink, How, Session, Share, Starts, Strategy};
 
-const DELAYS: [Span; 3] = [Span::from_ms(100), Span::from_secs(1), Span::from_secs(10)];
+const DELAY_PRESETS: [Span; 3] = [Span::from_ms(100), Span::from_secs(1), Span::from_secs(10)];
 
 /// Latency presets: a local network, a national link, an intercontinental link, and a degraded network.
-const LATENCIES: [(Span, Span); 4] = [
+const LATENCY_PRESETS: [(Span, Span); 4] = [
     (Span::from_ms(1), Span::from_ms(5)),
     (Span::from_ms(20), Span::from_ms(60)),
     (Span::from_ms(100), Span::from_ms(200)),
@@ -28,12 +28,13 @@ const LATENCIES: [(Span, Span); 4] = [
 ];
 
 /// Message loss presets: 0%, 1%, 10% and 50%.
-const LOSS_RATES: [Share; 4] = [Share::NONE, Share(10_000), Share(100_000), Share(500_000)];
+const LOSS_PRESETS: [Share; 4] = [Share::NONE, Share(10_000), Share(100_000), Share(500_000)];
 
 /// Clock offset presets. 8 s exceeds the lease duration, so a clock jump of that size triggers the lease timeout.
-const CLOCK_OFFSETS: [ClockOffset; 3] = [ClockOffset::from_ms(-8_000), ClockOffset::ZERO, ClockOffset::from_ms(8_000)];
+const CLOCK_OFFSET_PRESETS: [ClockOffset; 3] =
+    [ClockOffset::from_ms(-8_000), ClockOffset::ZERO, ClockOffset::from_ms(8_000)];
 
-const COMMIT_COUNTS: [u32; 3] = [1, 100, 1_000];
+const COMMIT_COUNT_PRESETS: [u32; 3] = [1, 100, 1_000];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Menu {
@@ -76,8 +77,8 @@ pub enum Does {
 }
 
 impl Item {
-    fn new(label: impl Into<String>, does: Does) -> Self {
-        Self { words: label.into(), does, in_force: false, refused: String::new() }
+    fn new(label: impl Into<String>, effect: Does) -> Self {
+        Self { words: label.into(), does: effect, in_force: false, refused: String::new() }
     }
 
     /// Disables the item with `reason`, unless `reason` is empty or the item is already disabled.
@@ -102,18 +103,18 @@ struct MenuBuilder<'a> {
 pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     let builder = MenuBuilder { player, lang };
     let monitor = player.world().monitors().get(id.index())?;
-    let with_values = |phrase: Phrase| phrase.with("mon", name(player, id));
-    let mut title = with_values(Phrase::MenuMonTitle).line(lang);
+    let with_mon_name = |phrase: Phrase| phrase.with("mon", name(player, id));
+    let mut title = with_mon_name(Phrase::MenuMonTitle).line(lang);
     title.append(&state_line(&mon_scene(player, monitor), lang));
     let groups = [
-        builder.process_group(monitor),
+        builder.process_control_group(monitor),
         builder.quorum_group(monitor),
         builder.commit_group(monitor),
         builder.clock_group(monitor),
         builder.link_group(id),
     ];
     Some(Menu {
-        name: with_values(Phrase::MenuMonitor).text(lang),
+        name: with_mon_name(Phrase::MenuMonitor).text(lang),
         title,
         groups: groups.into_iter().chain(builder.what_if_group(&[id])).collect(),
         ..Menu::default()
@@ -152,32 +153,32 @@ pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
 /// Returns the context menu for a selection of several monitors.
 pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
     let builder = MenuBuilder { player, lang };
-    let full_name = |id: &MonId| Phrase::Mon.with("mon", name(player, *id)).text(lang);
-    let names = lang.list(&mons.iter().map(full_name).collect::<Vec<_>>());
+    let full_name_of = |id: &MonId| Phrase::Mon.with("mon", name(player, *id)).text(lang);
+    let names = lang.list(&mons.iter().map(full_name_of).collect::<Vec<_>>());
     let mut title = Line::default();
     title.push(Role::Strong, &names);
     let is_running = |id: &MonId| player.world().process(*id).up;
     let is_paused = |id: &MonId| player.world().process(*id).paused_by.is_some();
     let down_reason = if mons.iter().any(is_running) { "" } else { lang.say(Phrase::RefusedNoneRuns) };
     let targets = || mons.to_vec();
-    let cut = cut_off(player, mons);
-    let cut_disabled_reason = cut.is_none().then(|| lang.say(Phrase::RefusedEverybody));
-    let cut = cut.unwrap_or(Action::Partition { groups: Vec::new(), how: How::Drop });
-    let pause = if mons.iter().filter(|id| is_running(id)).all(is_paused) && down_reason.is_empty() {
+    let partition_action = cut_off(player, mons);
+    let cut_disabled_reason = partition_action.is_none().then(|| lang.say(Phrase::RefusedEverybody));
+    let partition_action = partition_action.unwrap_or(Action::Partition { groups: Vec::new(), how: How::Drop });
+    let pause_or_resume_item = if mons.iter().filter(|id| is_running(id)).all(is_paused) && down_reason.is_empty() {
         builder.action_item(Action::Resume(targets()))
     } else {
         builder.action_item(Action::Pause(targets())).with_disabled_reason(down_reason)
     };
-    let actions = untitled_group(vec![
-        builder.action_item(cut).with_disabled_reason(cut_disabled_reason.unwrap_or_default()),
+    let action_group = untitled_group(vec![
+        builder.action_item(partition_action).with_disabled_reason(cut_disabled_reason.unwrap_or_default()),
         builder.action_item(Action::Kill(targets())).with_disabled_reason(down_reason),
         builder.action_item(Action::Restart(targets())),
-        pause,
+        pause_or_resume_item,
     ]);
     Menu {
         name: Phrase::MenuSeveral.with("mons", &names).text(lang),
         title,
-        groups: std::iter::once(actions).chain(builder.what_if_group(mons)).collect(),
+        groups: std::iter::once(action_group).chain(builder.what_if_group(mons)).collect(),
         ..Menu::default()
     }
 }
@@ -193,8 +194,8 @@ pub fn cut_off(player: &Player, side: &[MonId]) -> Option<Action> {
         groups => groups,
     };
     for group in current_groups {
-        let (inside, outside): (Vec<_>, Vec<_>) = group.iter().partition(|id| side.contains(id));
-        groups.extend([inside, outside].into_iter().filter(|part| !part.is_empty()));
+        let (selected_mons, other_mons): (Vec<_>, Vec<_>) = group.iter().partition(|id| side.contains(id));
+        groups.extend([selected_mons, other_mons].into_iter().filter(|part| !part.is_empty()));
     }
     let is_split = side.len() < all_mons.len() && groups.len() > 1;
     is_split.then_some(Action::Partition { groups, how: How::Drop })
@@ -205,15 +206,15 @@ impl MenuBuilder<'_> {
     /// supported.
     fn what_if_group(&self, mons: &[MonId]) -> Option<Group> {
         let scenario = self.player.scenario();
-        let is_live_member = |id: &MonId| {
+        let starts_as_running_member = |id: &MonId| {
             let spec = scenario.monitors.get(id.index());
             spec.is_some_and(|spec| spec.seat && spec.starts == Starts::Up)
         };
         // Offer the item only for members that start out running, because no others can fail.
-        let are_all_live = mons.iter().all(is_live_member);
+        let can_all_fail = mons.iter().all(starts_as_running_member);
         let phrase = match mons.len() {
-            1 if are_all_live => Phrase::MenuWhatIf,
-            2 if are_all_live => Phrase::MenuWhatIfBoth,
+            1 if can_all_fail => Phrase::MenuWhatIf,
+            2 if can_all_fail => Phrase::MenuWhatIfBoth,
             _ => return None,
         };
         let item = Item::new(self.translate(phrase), Does::WhatIf(mons.to_vec()));
@@ -225,8 +226,8 @@ impl MenuBuilder<'_> {
     }
 
     fn format_with_names(&self, phrase: Phrase, mon: Option<MonId>, peer: Option<MonId>) -> String {
-        let name = |mon: Option<MonId>| mon.map_or("", |mon| name(self.player, mon));
-        phrase.with("mon", name(mon)).with("peer", name(peer)).text(self.lang)
+        let name_of = |mon: Option<MonId>| mon.map_or("", |mon| name(self.player, mon));
+        phrase.with("mon", name_of(mon)).with("peer", name_of(peer)).text(self.lang)
     }
 
     /// Creates an item for an action, with the action's standard label.
@@ -238,28 +239,28 @@ impl MenuBuilder<'_> {
     }
 
     /// Creates a group that offers one action with several values, titled with the action's name.
-    fn presets(&self, is_choice: bool, presets: Vec<(String, Action)>) -> Group {
+    fn preset_group(&self, is_radio_group: bool, presets: Vec<(String, Action)>) -> Group {
         let title = presets.first().map(|(_, action)| action.told()[2]);
-        let item = |(label, action)| Item::new(label, Does::Act(action));
+        let new_item = |(label, action)| Item::new(label, Does::Act(action));
         Group {
             title: title.map_or("", |title| self.translate(title)),
-            choice: is_choice,
-            items: presets.into_iter().map(item).collect(),
+            choice: is_radio_group,
+            items: presets.into_iter().map(new_item).collect(),
         }
     }
 
     /// Creates a radio group of `presets` with `current_value` selected, adding that value if it is not a preset.
     fn radio_group<T: Copy + PartialEq>(
         &self,
-        current: T,
+        current_value: T,
         presets: &[T],
-        to_option: impl Fn(T) -> (String, Action),
+        label_and_action: impl Fn(T) -> (String, Action),
     ) -> Group {
-        let custom_value = (!presets.contains(&current)).then_some(current);
+        let custom_value = (!presets.contains(&current_value)).then_some(current_value);
         let values: Vec<T> = custom_value.into_iter().chain(presets.iter().copied()).collect();
-        let mut group = self.presets(true, values.iter().map(|value| to_option(*value)).collect());
+        let mut group = self.preset_group(true, values.iter().map(|value| label_and_action(*value)).collect());
         for (item, value) in group.items.iter_mut().zip(values) {
-            item.in_force = value == current;
+            item.in_force = value == current_value;
         }
         group
     }
@@ -275,18 +276,18 @@ impl MenuBuilder<'_> {
         self.format_with_names(phrase, Some(monitor.id), None)
     }
 
-    fn process_group(&self, monitor: &Monitor) -> Group {
+    fn process_control_group(&self, monitor: &Monitor) -> Group {
         let process = self.player.world().process(monitor.id);
         let target = || vec![monitor.id];
         let down_reason = if process.up { String::new() } else { self.command_disabled_reason(monitor) };
-        let pause = match process.paused_by {
+        let pause_or_resume = match process.paused_by {
             Some(_) => Action::Resume(target()),
             None => Action::Pause(target()),
         };
         untitled_group(vec![
             self.action_item(Action::Kill(target())).with_disabled_reason(&down_reason),
             self.action_item(Action::Restart(target())),
-            self.action_item(pause).with_disabled_reason(&down_reason),
+            self.action_item(pause_or_resume).with_disabled_reason(&down_reason),
             self.action_item(Action::Wipe(target())),
         ])
     }
@@ -297,16 +298,16 @@ impl MenuBuilder<'_> {
         } else {
             Action::QuorumEnter(monitor.id)
         };
-        let map = self.player.world().newest_map();
-        let is_disallowed = map.is_some_and(|map| map.rules.disallowed.contains(monitor.name));
+        let monmap = self.player.world().newest_map();
+        let is_disallowed = monmap.is_some_and(|monmap| monmap.rules.disallowed.contains(monitor.name));
         let eligibility_action = if is_disallowed { Action::Allow(monitor.id) } else { Action::Disallow(monitor.id) };
         // Disable the item whenever `Monitor::prepare_map` would reject the command.
-        let is_last_eligible = map.is_some_and(|map| map.rules.disallowed.len() + 1 >= map.len());
+        let is_last_eligible = monmap.is_some_and(|monmap| monmap.rules.disallowed.len() + 1 >= monmap.len());
         let disabled_reason = if !self.player.scenario().edition.has_rules() {
             self.translate(Phrase::RefusedNoRules)
-        } else if map.is_some_and(|map| map.rules.strategy == Strategy::Classic) {
+        } else if monmap.is_some_and(|monmap| monmap.rules.strategy == Strategy::Classic) {
             self.translate(Phrase::RefusedClassic)
-        } else if !map.is_some_and(|map| map.has_name(monitor.name)) {
+        } else if !monmap.is_some_and(|monmap| monmap.has_name(monitor.name)) {
             self.translate(Phrase::RefusedNoSeat)
         } else if is_last_eligible && !is_disallowed {
             self.translate(Phrase::RefusedLast)
@@ -322,14 +323,14 @@ impl MenuBuilder<'_> {
     fn commit_group(&self, monitor: &Monitor) -> Group {
         let mon = Some(monitor.id);
         let commit_preset = |count: u32| (count.to_string(), Action::Commit { count, mon });
-        let mut group = self.presets(false, COMMIT_COUNTS.map(commit_preset).into());
+        let mut group = self.preset_group(false, COMMIT_COUNT_PRESETS.map(commit_preset).into());
         let disabled_reason = self.command_disabled_reason(monitor);
         group.items = group.items.into_iter().map(|item| item.with_disabled_reason(&disabled_reason)).collect();
         group
     }
 
     fn clock_group(&self, monitor: &Monitor) -> Group {
-        self.radio_group(monitor.clock, &CLOCK_OFFSETS, |offset| {
+        self.radio_group(monitor.clock, &CLOCK_OFFSET_PRESETS, |offset| {
             (self.lang.signed_clock_offset(offset), Action::Clock { mon: monitor.id, offset })
         })
     }
@@ -337,27 +338,27 @@ impl MenuBuilder<'_> {
     /// Lists a monitor's links, so that they can be selected by keyboard or touch.
     fn link_group(&self, id: MonId) -> Group {
         let monitors = self.player.world().monitors();
-        let others = monitors.iter().map(|monitor| monitor.id).filter(|other| *other != id);
-        let link_item = |other: MonId| Item::new(name(self.player, other), Does::Link(id, other));
-        Group { title: self.translate(Phrase::MenuLinkTo), choice: false, items: others.map(link_item).collect() }
+        let peers = monitors.iter().map(|monitor| monitor.id).filter(|other| *other != id);
+        let new_link_item = |other: MonId| Item::new(name(self.player, other), Does::Link(id, other));
+        Group { title: self.translate(Phrase::MenuLinkTo), choice: false, items: peers.map(new_link_item).collect() }
     }
 
     /// Returns the items that cut or heal the link between two monitors.
     fn cut_group(&self, a: MonId, b: MonId) -> Group {
-        let wire = self.player.world().wire();
-        let is_cut = |from, to| wire.link(from, to).cut_by.is_some();
-        let cut_item = |from, to, both| {
+        let network = self.player.world().wire();
+        let is_cut = |from, to| network.link(from, to).cut_by.is_some();
+        let new_cut_item = |from, to, both| {
             let how = How::Drop;
             self.action_item(Action::Cut { from, to, both, how })
         };
         let directions = [(a, b), (b, a)].into_iter();
         let uncut_directions = directions.filter(|(from, to)| !is_cut(*from, *to));
-        let mut items: Vec<Item> = uncut_directions.map(|(from, to)| cut_item(from, to, false)).collect();
+        let mut items: Vec<Item> = uncut_directions.map(|(from, to)| new_cut_item(from, to, false)).collect();
         let is_intact = items.len() == 2;
         if is_intact {
-            items.push(cut_item(a, b, true));
+            items.push(new_cut_item(a, b, true));
         }
-        let is_filtered = |from, to| wire.link(from, to).filter.is_some();
+        let is_filtered = |from, to| network.link(from, to).filter.is_some();
         if !is_intact || is_filtered(a, b) || is_filtered(b, a) {
             let link = HealLink { from: a, to: b, both: true };
             items.push(self.action_item(Action::Heal(Some(link))));
@@ -366,18 +367,20 @@ impl MenuBuilder<'_> {
     }
 
     fn latency_group(&self, a: MonId, b: MonId) -> Group {
-        let current = self.player.world().wire().latency_of(a, b);
+        let current_latency = self.player.world().wire().latency_of(a, b);
         let link = Some((a, b));
-        self.radio_group(current, &LATENCIES, |range| (range_words(range, self.lang), Action::Latency { link, range }))
+        self.radio_group(current_latency, &LATENCY_PRESETS, |range| {
+            (range_words(range, self.lang), Action::Latency { link, range })
+        })
     }
 
     fn loss_group(&self, a: MonId, b: MonId) -> Group {
-        let wire = self.player.world().wire();
+        let network = self.player.world().wire();
         let link = Some((a, b));
-        let mut group = self.radio_group(wire.link(a, b).loss, &LOSS_RATES, |share| {
+        let mut group = self.radio_group(network.link(a, b).loss, &LOSS_PRESETS, |share| {
             (loss_words(share, self.lang), Action::Loss { link, share })
         });
-        if !wire.session().may_lose() {
+        if !network.session().may_lose() {
             let no_loss = Does::Act(Action::Loss { link, share: Share::NONE });
             for item in group.items.iter_mut().filter(|item| item.does != no_loss) {
                 item.refused = self.translate(Phrase::RefusedLossless).to_owned();
@@ -386,31 +389,36 @@ impl MenuBuilder<'_> {
         group
     }
 
-    fn message_groups(&self, id: u32) -> Option<Vec<Group>> {
-        let flight = flight::find(self.player, id)?;
+    fn message_groups(&self, send_event_id: u32) -> Option<Vec<Group>> {
+        let flight = flight::find(self.player, send_event_id)?;
         let message = Address {
             kind: flight.message.body.kind(),
             from: flight.message.from,
             to: flight.to,
             ordinal: flight.ordinal,
         };
-        let action = |action| Action::Message { message, deed: action };
-        let wire = self.player.world().wire();
+        let message_action = |action| Action::Message { message, deed: action };
+        let network = self.player.world().wire();
         // Sessions preserve order, so delivering this message also delivers the earlier ones on its link.
-        let earlier_flights = wire.flights().filter(|other| {
+        let earlier_messages = network.flights().filter(|other| {
             let is_same_link = (other.message.from, other.to) == (message.from, message.to);
             is_same_link && other.sent_by < flight.sent_by && !flight::has_arrived(self.player, other)
         });
-        let earlier_count = earlier_flights.count() as u64;
-        let mut deliver_item = self.action_item(action(Deed::Deliver));
-        if wire.session() != Session::Lossy && earlier_count > 0 {
+        let earlier_count = earlier_messages.count() as u64;
+        let mut deliver_item = self.action_item(message_action(Deed::Deliver));
+        if network.session() != Session::Lossy && earlier_count > 0 {
             deliver_item.words = Phrase::MenuDeliverWith.with("n", earlier_count).text(self.lang);
         }
-        let delay_preset = |span: Span| (self.lang.span_fine(span), action(Deed::Delay(span)));
-        let immediate_items =
-            [self.action_item(action(Deed::Drop)), self.action_item(action(Deed::Duplicate)), deliver_item];
-        let mut groups =
-            vec![untitled_group(immediate_items.into()), self.presets(false, DELAYS.map(delay_preset).into())];
+        let delay_preset = |span: Span| (self.lang.span_fine(span), message_action(Deed::Delay(span)));
+        let immediate_items = [
+            self.action_item(message_action(Deed::Drop)),
+            self.action_item(message_action(Deed::Duplicate)),
+            deliver_item,
+        ];
+        let mut groups = vec![
+            untitled_group(immediate_items.into()),
+            self.preset_group(false, DELAY_PRESETS.map(delay_preset).into()),
+        ];
         if flight::has_arrived(self.player, flight) {
             for item in groups.iter_mut().flat_map(|group| &mut group.items) {
                 item.refused = self.translate(Phrase::RefusedArrived).to_owned();

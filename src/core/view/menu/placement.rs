@@ -3,9 +3,9 @@
 use crate::view::Rect;
 
 /// The clearance around a link's center line, in pixels.
-const LINK_CLEARANCE: f32 = 6.0;
+const LINK_CLEARANCE_PX: f32 = 6.0;
 /// The clearance around a monitor's center, in pixels.
-const MONITOR_CLEARANCE: f32 = 30.0;
+const MONITOR_CLEARANCE_PX: f32 = 30.0;
 
 /// The minimum distance between the menu and the edge of the available area.
 const MARGIN_PX: f32 = 4.0;
@@ -14,43 +14,43 @@ type Point = (f32, f32);
 
 /// Returns the top left corner for a menu of `size`. The menu is placed within `bounds` and near `anchor`, where it
 /// covers the least of the link between `link_ends`.
-pub fn beside_link(bounds: Rect, size: Point, anchor: Point, gap: f32, ends: (Point, Point)) -> Point {
+pub fn beside_link(bounds: Rect, size: Point, anchor: Point, gap: f32, link_ends: (Point, Point)) -> Point {
     let (width, height) = size;
     let x_candidates = [anchor.0 + gap, anchor.0 - gap - width, anchor.0 - width / 2.0];
     let y_candidates = [anchor.1 - height / 2.0, anchor.1 + gap, anchor.1 - gap - height];
     // The smallest overlap so far, and the menu's top left corner for that overlap.
-    let mut best = (f32::MAX, (0.0, 0.0));
+    let mut best_placement = (f32::MAX, (0.0, 0.0));
     for x in x_candidates {
         for y in y_candidates {
             let x = x.min(bounds.right - MARGIN_PX - width).max(bounds.left + MARGIN_PX);
             let y = y.min(bounds.bottom - MARGIN_PX - height).max(bounds.top + MARGIN_PX);
-            let menu = Rect { left: x, top: y, right: x + width, bottom: y + height };
-            let overlap = covered_length(menu, ends);
-            if overlap < best.0 {
-                best = (overlap, (x, y));
+            let menu_rect = Rect { left: x, top: y, right: x + width, bottom: y + height };
+            let overlap = covered_length(menu_rect, link_ends);
+            if overlap < best_placement.0 {
+                best_placement = (overlap, (x, y));
             }
         }
     }
-    best.1
+    best_placement.1
 }
 
 /// Returns how much of a link and its two monitors a menu covers, in pixels along the link.
-fn covered_length(menu: Rect, (a, b): (Point, Point)) -> f32 {
+fn covered_length(menu_rect: Rect, (a, b): (Point, Point)) -> f32 {
     let length = f32::hypot(b.0 - a.0, b.1 - a.1);
     let step_count = (length / 4.0).max(1.0) as u16;
     let is_covered = |(x, y): Point, clearance: f32| {
-        x > menu.left - clearance
-            && x < menu.right + clearance
-            && y > menu.top - clearance
-            && y < menu.bottom + clearance
+        x > menu_rect.left - clearance
+            && x < menu_rect.right + clearance
+            && y > menu_rect.top - clearance
+            && y < menu_rect.bottom + clearance
     };
     let point_at = |step: u16| {
         let fraction = f32::from(step) / f32::from(step_count);
         (a.0 + (b.0 - a.0) * fraction, a.1 + (b.1 - a.1) * fraction)
     };
-    let covered_samples = (0..=step_count).filter(|step| is_covered(point_at(*step), LINK_CLEARANCE)).count();
-    let covered_monitors = [a, b].into_iter().filter(|end| is_covered(*end, MONITOR_CLEARANCE)).count();
-    covered_samples as f32 * 4.0 + covered_monitors as f32 * MONITOR_CLEARANCE
+    let covered_sample_count = (0..=step_count).filter(|step| is_covered(point_at(*step), LINK_CLEARANCE_PX)).count();
+    let covered_monitor_count = [a, b].into_iter().filter(|end| is_covered(*end, MONITOR_CLEARANCE_PX)).count();
+    covered_sample_count as f32 * 4.0 + covered_monitor_count as f32 * MONITOR_CLEARANCE_PX
 }
 
 #[cfg(test)]
@@ -62,18 +62,18 @@ mod tests {
     #[test]
     fn menu_does_not_cover_its_link() {
         // Click every link in a ring of five monitors, in the middle and near each end.
-        let position = |index: u8| {
+        let monitor_center = |index: u8| {
             let (x, y) = crate::view::draw::unit_vector(f32::from(index) / 5.0);
             (430.0 + 180.0 * x, 330.0 + 180.0 * y)
         };
         for (a, b) in (0..5).flat_map(|a| (0..a).map(move |b| (a, b))) {
-            let ends = (position(a), position(b));
+            let link_ends = (monitor_center(a), monitor_center(b));
             for fraction in [0.3, 0.5, 0.7] {
                 let lerp = |a: f32, b: f32| a + (b - a) * fraction;
-                let anchor = (lerp(ends.0.0, ends.1.0), lerp(ends.0.1, ends.1.1));
-                let (x, y) = beside_link(BOUNDS, (264.0, 260.0), anchor, 10.0, ends);
-                let menu = Rect { left: x, top: y, right: x + 264.0, bottom: y + 260.0 };
-                assert!(covered_length(menu, ends) <= MONITOR_CLEARANCE, "{a}–{b} at {fraction}: {x} {y}");
+                let anchor = (lerp(link_ends.0.0, link_ends.1.0), lerp(link_ends.0.1, link_ends.1.1));
+                let (x, y) = beside_link(BOUNDS, (264.0, 260.0), anchor, 10.0, link_ends);
+                let menu_rect = Rect { left: x, top: y, right: x + 264.0, bottom: y + 260.0 };
+                assert!(covered_length(menu_rect, link_ends) <= MONITOR_CLEARANCE_PX, "{a}–{b} at {fraction}: {x} {y}");
                 assert!(x >= 4.0 && y >= 52.0 && x + 264.0 <= 860.0 && y + 260.0 <= 856.0);
             }
         }

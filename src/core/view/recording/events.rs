@@ -17,7 +17,7 @@ impl From<Sure> for Known {
 
 /// An event found in the logs, before its description is generated.
 #[derive(Clone, Copy, Debug)]
-struct Entry {
+struct EventEntry {
     at: Instant,
     kind: EntryKind,
     /// The index of the entry that caused this one.
@@ -27,69 +27,69 @@ struct Entry {
 /// The kind of an event. Each variant holds an index into the elections or incidents of the parsed logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum EntryKind {
-    Call(usize),
+    ElectionCall(usize),
     Victory(usize),
     Incident(usize),
 }
 
 const SECOND_US: i64 = 1_000_000;
 /// The maximum time between a monitor's start and an election that is attributed to that start.
-const MAX_PROBE_US: i64 = 600 * SECOND_US;
+const MAX_RESTART_TO_ELECTION_US: i64 = 600 * SECOND_US;
 /// The maximum time between the loss or return of a monitor and an election that is attributed to it.
-const MAX_DETECTION_US: i64 = 30 * SECOND_US;
+const MAX_DETECTION_DELAY_US: i64 = 30 * SECOND_US;
 /// The maximum time between a command and an election that is attributed to it. Commands take effect at once, but
 /// clocks differ slightly.
-const MAX_COMMAND_US: i64 = 5 * SECOND_US;
+const MAX_COMMAND_DELAY_US: i64 = 5 * SECOND_US;
 
 /// The maximum number of log lines quoted for one event.
-const MAX_PROOF_LINES: usize = 20;
+const MAX_QUOTED_LINES: usize = 20;
 
 /// Lists the election calls, victories and incidents in time order, and determines the cause of each.
-fn collect_entries(run: &Run) -> Vec<Entry> {
-    let mut entries: Vec<Entry> = Vec::new();
-    let mut push = |at, kind| entries.push(Entry { at, kind, cause: None });
-    for (index, election) in run.elections.iter().enumerate() {
+fn collect_entries(log_run: &Run) -> Vec<EventEntry> {
+    let mut entries: Vec<EventEntry> = Vec::new();
+    let mut push_entry = |at, kind| entries.push(EventEntry { at, kind, cause: None });
+    for (index, election) in log_run.elections.iter().enumerate() {
         if !election.called_by.is_empty() {
-            push(election.at, EntryKind::Call(index));
+            push_entry(election.at, EntryKind::ElectionCall(index));
         }
         if election.won_by.is_some() || election.quorum.is_some() {
-            push(election.won_at.unwrap_or(election.at), EntryKind::Victory(index));
+            push_entry(election.won_at.unwrap_or(election.at), EntryKind::Victory(index));
         }
     }
-    for (index, (kind, _, when)) in run.incidents().enumerate() {
+    for (index, (kind, _, time_range)) in log_run.incidents().enumerate() {
         // Skip incidents that the election entries already describe.
         if !matches!(kind, Kind::LeftOut | Kind::SlowStore | Kind::NoMajority) {
-            push(when.from, EntryKind::Incident(index));
+            push_entry(time_range.from, EntryKind::Incident(index));
         }
     }
     entries.sort_by_key(|entry| (entry.at, matches!(entry.kind, EntryKind::Victory(_))));
-    let incidents: Vec<(Kind, &[usize], When)> = run.incidents().collect();
+    let incidents: Vec<(Kind, &[usize], When)> = log_run.incidents().collect();
     for index in 0..entries.len() {
-        let earlier = &entries[..index];
+        let earlier_entries = &entries[..index];
         entries[index].cause = match entries[index].kind {
             EntryKind::Victory(election_index) => {
-                let since_call = earlier
+                let entries_since_call = earlier_entries
                     .iter()
                     .enumerate()
                     .rev()
-                    .take_while(|(_, entry)| entry.at >= run.elections[election_index].at);
-                since_call
+                    .take_while(|(_, entry)| entry.at >= log_run.elections[election_index].at);
+                entries_since_call
                     .into_iter()
-                    .find(|(_, entry)| entry.kind == EntryKind::Call(election_index))
+                    .find(|(_, entry)| entry.kind == EntryKind::ElectionCall(election_index))
                     .map(|(index, _)| index)
             }
-            EntryKind::Call(election_index) => {
-                let election = &run.elections[election_index];
-                let recent = earlier
+            EntryKind::ElectionCall(election_index) => {
+                let election = &log_run.elections[election_index];
+                let recent_entries = earlier_entries
                     .iter()
                     .enumerate()
                     .rev()
-                    .take_while(|(_, entry)| election.at.since(entry.at) <= MAX_PROBE_US);
-                let is_cause = |(_, entry): &(usize, &Entry)| match entry.kind {
+                    .take_while(|(_, entry)| election.at.since(entry.at) <= MAX_RESTART_TO_ELECTION_US);
+                let is_cause = |(_, entry): &(usize, &EventEntry)| match entry.kind {
                     EntryKind::Incident(index) => is_caused_by(election, incidents[index]),
                     _ => false,
                 };
-                recent.into_iter().find(is_cause).map(|(index, _)| index)
+                recent_entries.into_iter().find(is_cause).map(|(index, _)| index)
             }
             EntryKind::Incident(_) => None,
         };
@@ -98,9 +98,9 @@ fn collect_entries(run: &Run) -> Vec<Entry> {
 }
 
 /// Whether the incident caused the election.
-fn is_caused_by(election: &Election, (kind, mons, when): (Kind, &[usize], When)) -> bool {
-    let age_us = election.at.since(when.to);
-    let is_loss = matches!(
+fn is_caused_by(election: &Election, (kind, mons, time_range): (Kind, &[usize], When)) -> bool {
+    let since_incident_us = election.at.since(time_range.to);
+    let is_monitor_loss = matches!(
         kind,
         Kind::Stop
             | Kind::Crash
@@ -115,17 +115,17 @@ fn is_caused_by(election: &Election, (kind, mons, when): (Kind, &[usize], When))
     match election.reason {
         Reason::Restart => kind == Kind::Restart && mons.iter().any(|mon| election.called_by.contains(mon)),
         Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout | Reason::CollectTimeout => {
-            is_loss && age_us <= MAX_DETECTION_US
+            is_monitor_loss && since_incident_us <= MAX_DETECTION_DELAY_US
         }
-        Reason::Outsider => kind == Kind::Back && age_us <= MAX_DETECTION_US,
-        Reason::QuorumExit => kind == Kind::QuorumExit && age_us <= MAX_COMMAND_US,
-        Reason::QuorumEnter => kind == Kind::QuorumEnter && age_us <= MAX_COMMAND_US,
-        Reason::Monmap => kind == Kind::Monmap && age_us <= MAX_COMMAND_US,
+        Reason::Outsider => kind == Kind::Back && since_incident_us <= MAX_DETECTION_DELAY_US,
+        Reason::QuorumExit => kind == Kind::QuorumExit && since_incident_us <= MAX_COMMAND_DELAY_US,
+        Reason::QuorumEnter => kind == Kind::QuorumEnter && since_incident_us <= MAX_COMMAND_DELAY_US,
+        Reason::Monmap => kind == Kind::Monmap && since_incident_us <= MAX_COMMAND_DELAY_US,
         Reason::SlowStore | Reason::Unknown => false,
     }
 }
 
-const fn reason(reason: Reason) -> Phrase {
+const fn reason_phrase(reason: Reason) -> Phrase {
     match reason {
         Reason::Restart => Phrase::ReasonRestart,
         Reason::Lease => Phrase::ReasonLease,
@@ -146,78 +146,84 @@ pub(super) struct DescribedEvent {
     pub at: Instant,
     pub text: String,
     /// Whether the event was logged or inferred.
-    pub known: Known,
+    pub certainty: Known,
     /// The kind of incident, or `None` if the event is the start or result of an election.
     pub incident: Option<Kind>,
     /// The monitors involved, as indices into [`Run::monitors`].
     pub monitors: Vec<usize>,
     /// The index of the event that caused this one.
     pub cause: Option<usize>,
-    pub lines: Vec<Proof>,
+    pub quoted_lines: Vec<Proof>,
 }
 
-pub(super) fn describe_events(run: &Run, lang: Lang) -> Vec<DescribedEvent> {
-    let incidents: Vec<(Kind, &[usize], When)> = run.incidents().collect();
-    let describe_event = |Entry { at, kind, cause }| {
-        let (text, known, lines) = describe_entry(run, kind, lang);
+pub(super) fn describe_events(log_run: &Run, lang: Lang) -> Vec<DescribedEvent> {
+    let incidents: Vec<(Kind, &[usize], When)> = log_run.incidents().collect();
+    let describe_event = |EventEntry { at, kind, cause }| {
+        let (text, certainty, line_indices) = describe_entry(log_run, kind, lang);
         let (incident, monitors) = match kind {
-            EntryKind::Call(index) => (None, run.elections[index].called_by.clone()),
+            EntryKind::ElectionCall(index) => (None, log_run.elections[index].called_by.clone()),
             EntryKind::Victory(index) => {
-                let election = &run.elections[index];
+                let election = &log_run.elections[index];
                 (None, election.quorum.clone().unwrap_or_else(|| election.won_by.into_iter().collect()))
             }
             EntryKind::Incident(index) => (Some(incidents[index].0), incidents[index].1.to_vec()),
         };
-        let lines = lines.into_iter().take(MAX_PROOF_LINES).map(|line| quote_line(run, line)).collect();
-        DescribedEvent { at, text, known, incident, monitors, cause, lines }
+        let quoted_lines =
+            line_indices.into_iter().take(MAX_QUOTED_LINES).map(|line_index| quote_line(log_run, line_index)).collect();
+        DescribedEvent { at, text, certainty, incident, monitors, cause, quoted_lines }
     };
-    collect_entries(run).into_iter().map(describe_event).collect()
+    collect_entries(log_run).into_iter().map(describe_event).collect()
 }
 
 /// Returns a log line with its file name and line number, for display as evidence.
-pub(crate) fn quote_line(run: &Run, line_index: u32) -> Proof {
-    let Line { file, number, text } = run.line(line_index);
-    let file = run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
+pub(crate) fn quote_line(log_run: &Run, line_index: u32) -> Proof {
+    let Line { file, number, text } = log_run.line(line_index);
+    let file = log_run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
     Proof { file, number, text }
 }
 
 /// Returns an event's description, its certainty, and the indices of the log lines that support it.
-fn describe_entry(run: &Run, kind: EntryKind, lang: Lang) -> (String, Known, Vec<u32>) {
-    let certainty = |is_logged: bool| if is_logged { Known::InLog } else { Known::Concluded };
+fn describe_entry(log_run: &Run, kind: EntryKind, lang: Lang) -> (String, Known, Vec<u32>) {
+    let to_certainty = |is_logged: bool| if is_logged { Known::InLog } else { Known::Concluded };
     match kind {
-        EntryKind::Call(index) => {
-            let election = &run.elections[index];
-            let text = Phrase::RecordedCalled.with("mons", run.names(&election.called_by));
-            let text = text.with("reason", reason(election.reason)).text(lang);
-            let line = election.lines.first().copied();
+        EntryKind::ElectionCall(index) => {
+            let election = &log_run.elections[index];
+            let text = Phrase::RecordedCalled.with("mons", log_run.names(&election.called_by));
+            let text = text.with("reason", reason_phrase(election.reason)).text(lang);
+            let line_index = election.lines.first().copied();
             // Mark the event as inferred if its reason is inferred, even though the election call itself was logged.
-            let known = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
-            (text, known, line.into_iter().collect())
+            let certainty = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
+            (text, certainty, line_index.into_iter().collect())
         }
         EntryKind::Victory(index) => {
-            let election = &run.elections[index];
+            let election = &log_run.elections[index];
             let Some(winner) = election.won_by else {
                 return (lang.say(Phrase::RecordedNotWon).to_owned(), Known::InLog, Vec::new());
             };
             let phrase = if election.epoch.is_some() { Phrase::RecordedWonIn } else { Phrase::RecordedWon };
-            let text = phrase.with("mons", run.names(&[winner]));
+            let text = phrase.with("mons", log_run.names(&[winner]));
             let text = text.with("epoch", election.epoch.unwrap_or_default().to_string());
             let peons: Vec<usize> = election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
-            let peons = match &peons[..] {
+            let peon_names = match &peons[..] {
                 [] => Phrase::RecordedNobody.into(),
-                peons => run.names(peons),
+                peons => log_run.names(peons),
             };
-            let line = election.lines.get(1).or(election.lines.last()).copied();
-            (text.with("quorum", peons).text(lang), certainty(line.is_some()), line.into_iter().collect())
+            let line_index = election.lines.get(1).or(election.lines.last()).copied();
+            (
+                text.with("quorum", peon_names).text(lang),
+                to_certainty(line_index.is_some()),
+                line_index.into_iter().collect(),
+            )
         }
         EntryKind::Incident(index) => {
-            let Some(episode) = run.episode(index) else {
+            let Some(episode) = log_run.episode(index) else {
                 return (String::new(), Known::Unknown, Vec::new());
             };
-            let mut text = describe(run, &episode);
-            if episode.line_count > MAX_PROOF_LINES {
-                let with_count = Strings::CaseSomeLines.with("event", text).with("count", MAX_PROOF_LINES as u64);
-                text = with_count.with("total", episode.line_count as u64);
+            let mut text = describe(log_run, &episode);
+            if episode.line_count > MAX_QUOTED_LINES {
+                let truncation_notice =
+                    Strings::CaseSomeLines.with("event", text).with("count", MAX_QUOTED_LINES as u64);
+                text = truncation_notice.with("total", episode.line_count as u64);
             }
             (text.text(lang), episode.certainty.into(), episode.lines)
         }

@@ -1,9 +1,9 @@
 //! Appends the state from the diagnosis report to a recording of logs, so that the final frame agrees with the report.
 
-use super::{Monitor, Origin, Period, Quorum, Recording, Status};
+use super::{Monitor, Origin, Period, QuorumStatus, Recording, Status};
 use crate::diagnosis::{Cause, Report};
 use crate::input::Evidence;
-use crate::input::observation::parse_placeholder;
+use crate::input::observation::parse_rank_placeholder;
 use crate::mon::Time;
 use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
@@ -16,21 +16,26 @@ const LATEST_STATE_DURATION_US: u64 = 1_000;
 /// Converts a monitor's name in the report to its name in the cluster view. A placeholder such as `rank 2` becomes `2`,
 /// which is displayed as `mon.2`, as in Ceph.
 pub(super) fn display_name(name: &str) -> String {
-    parse_placeholder(name).map_or_else(|| name.to_owned(), |rank| rank.to_string())
+    parse_rank_placeholder(name).map_or_else(|| name.to_owned(), |rank| rank.to_string())
 }
 
 impl Recording {
     /// Builds the recording for a diagnosis: `log_recording`, followed by the report's final state, with a mark for
     /// each finding.
-    pub(crate) fn from_case(timeline: Option<Self>, report: &Report, evidence: &Evidence, lang: Lang) -> Option<Self> {
-        let mut recording = match (timeline, Self::of_report(report, evidence)) {
-            (Some(mut timeline), Some(latest)) if timeline.has_duration() => {
-                timeline.has_status = evidence.has_status();
-                timeline.append_latest_state(latest);
-                timeline.retract_unconfirmed_stops(report);
-                timeline
+    pub(crate) fn from_case(
+        log_recording: Option<Self>,
+        report: &Report,
+        evidence: &Evidence,
+        lang: Lang,
+    ) -> Option<Self> {
+        let mut recording = match (log_recording, Self::of_report(report, evidence)) {
+            (Some(mut log_recording), Some(latest)) if log_recording.has_duration() => {
+                log_recording.has_status = evidence.has_status();
+                log_recording.append_latest_state(latest);
+                log_recording.retract_unconfirmed_stops(report);
+                log_recording
             }
-            (timeline, latest) => latest.or(timeline)?,
+            (log_recording, latest) => latest.or(log_recording)?,
         };
         report.findings.iter().for_each(|finding| recording.add_marks(finding, lang));
         Some(recording)
@@ -50,17 +55,17 @@ impl Recording {
     }
 
     fn append_latest_state(&mut self, mut latest: Self) {
-        let ids = (0..latest.names.len()).map(|id| self.find_or_add(&latest, id));
-        let Some(ids) = ids.collect::<Option<Vec<u8>>>() else { return };
+        let new_ids = (0..latest.names.len()).map(|id| self.find_or_add_monitor(&latest, id));
+        let Some(new_ids) = new_ids.collect::<Option<Vec<u8>>>() else { return };
         let has_known_ranks = latest.monitors.iter().any(|monitor| monitor.is_rank_known);
-        latest.renumber(&ids, &self.names);
+        latest.renumber(&new_ids, &self.names);
         // If the report has no ranks, keep those from the logs, so that the monitors don't move in the cluster view.
-        for (monitor, logged) in latest.monitors.iter_mut().zip(&self.monitors).filter(|_| !has_known_ranks) {
+        for (monitor, logged_monitor) in latest.monitors.iter_mut().zip(&self.monitors).filter(|_| !has_known_ranks) {
             if monitor.rank.is_some() || monitor.periods.is_empty() {
-                (monitor.rank, monitor.is_rank_known) = (logged.rank, logged.is_rank_known);
+                (monitor.rank, monitor.is_rank_known) = (logged_monitor.rank, logged_monitor.is_rank_known);
             }
         }
-        if latest.origin == Origin::Status(Quorum::Lost) && !self.has_status {
+        if latest.origin == Origin::Status(QuorumStatus::Lost) && !self.has_status {
             latest.outages.extend(self.outages.last());
         }
         self.end_us += LATEST_STATE_DURATION_US;
@@ -68,13 +73,13 @@ impl Recording {
     }
 
     /// Returns the final state from the diagnosis report, if `now` is past the end of the logs.
-    pub(super) fn latest_at(&self, now: Time) -> Option<&Self> {
-        self.latest.as_deref().filter(|_| self.latest_start_us() <= Some(now.0))
+    pub(super) fn latest_state_at(&self, now: Time) -> Option<&Self> {
+        self.latest.as_deref().filter(|_| self.latest_state_start_us() <= Some(now.0))
     }
 
     /// Returns the time at which the report's final state takes over from the logs, or `None` if there is no such
     /// state.
-    pub(super) fn latest_start_us(&self) -> Option<u64> {
+    pub(super) fn latest_state_start_us(&self) -> Option<u64> {
         self.latest.as_ref().map(|_| self.end_us.saturating_sub(LATEST_STATE_DURATION_US) + 1)
     }
 
@@ -85,16 +90,17 @@ impl Recording {
 
     /// Returns this recording's id for a monitor of `latest`, adding the monitor if necessary. Returns `None` if there
     /// is no room to add it.
-    fn find_or_add(&mut self, latest: &Self, id: usize) -> Option<u8> {
+    fn find_or_add_monitor(&mut self, latest: &Self, id: usize) -> Option<u8> {
         let name = &latest.names[id];
         // Fall back to matching by rank, because the logs identify some monitors only by their rank.
         let rank = latest.monitors[id].rank.filter(|_| self.has_status || latest.monitors[id].is_rank_known);
-        let rank = rank.map(|rank| rank.to_string()).filter(|it| latest.id_of(it).is_none());
+        let rank = rank.map(|rank| rank.to_string()).filter(|name| latest.id_of(name).is_none());
         if let Some(existing_id) = self.id_of(name).or_else(|| self.id_of(&rank?)) {
             self.names[existing_id].clone_from(name);
             return Some(existing_id as u8);
         }
-        let free_rank = (0..MONITORS_MAX as u8).find(|rank| self.monitors.iter().all(|it| it.rank != Some(*rank)));
+        let free_rank =
+            (0..MONITORS_MAX as u8).find(|rank| self.monitors.iter().all(|monitor| monitor.rank != Some(*rank)));
         (self.names.len() < MONITORS_MAX).then(|| {
             let (rank, periods) =
                 (latest.monitors[id].rank.and(free_rank), vec![Period(0, Status::Unknown, Known::Unknown)]);
@@ -105,13 +111,14 @@ impl Recording {
     }
 
     /// Renumbers the monitors of a single-instant recording: monitor `i` becomes `new_ids[i]`, an index into `names`.
-    fn renumber(&mut self, ids: &[u8], names: &[String]) {
-        let monitors = std::mem::replace(&mut self.monitors, vec![Monitor::default(); names.len()]);
-        for (monitor, id) in monitors.into_iter().zip(ids) {
+    fn renumber(&mut self, new_ids: &[u8], names: &[String]) {
+        let old_monitors = std::mem::replace(&mut self.monitors, vec![Monitor::default(); names.len()]);
+        for (monitor, id) in old_monitors.into_iter().zip(new_ids) {
             self.monitors[usize::from(*id)] = monitor;
         }
-        let ids_in_elections = self.elections.iter_mut().flat_map(|it| it.winner.iter_mut().chain(&mut it.quorum));
-        ids_in_elections.chain(self.groups.iter_mut().flatten()).for_each(|id| *id = ids[usize::from(*id)]);
+        let ids_in_elections =
+            self.elections.iter_mut().flat_map(|election| election.winner.iter_mut().chain(&mut election.quorum));
+        ids_in_elections.chain(self.groups.iter_mut().flatten()).for_each(|id| *id = new_ids[usize::from(*id)]);
         self.names = names.to_vec();
     }
 }

@@ -122,9 +122,10 @@ fn mark_symbol(finding: &Finding, peers: &[u8]) -> MarkSymbol {
 impl Recording {
     /// Adds a mark to each monitor that `finding` concerns.
     pub(super) fn add_marks(&mut self, finding: &Finding, lang: Lang) {
-        let ids: Vec<u8> = finding.monitors.iter().filter_map(|name| self.id_of(name)).map(|id| id as u8).collect();
-        for &monitor in &ids {
-            let peers: Vec<u8> = ids.iter().copied().filter(|id| *id != monitor).collect();
+        let affected_mons: Vec<u8> =
+            finding.monitors.iter().filter_map(|name| self.id_of(name)).map(|id| id as u8).collect();
+        for &monitor in &affected_mons {
+            let peers: Vec<u8> = affected_mons.iter().copied().filter(|id| *id != monitor).collect();
             let mark = FindingMark {
                 monitor,
                 label: lang.owned(mark_label(finding)),
@@ -134,42 +135,57 @@ impl Recording {
             };
             self.marks.push(TimedMark { spans: self.active_spans(finding, &mark), mark });
         }
-        self.marks.retain(|timed| !timed.spans.is_empty());
+        self.marks.retain(|timed_mark| !timed_mark.spans.is_empty());
     }
 
     pub(super) fn marks_at(&self, now: Time) -> Vec<FindingMark> {
-        self.marks.iter().map(|timed| FindingMark { is_active: timed.is_active(now), ..timed.mark.clone() }).collect()
+        self.marks
+            .iter()
+            .map(|timed_mark| FindingMark { is_active: timed_mark.is_active(now), ..timed_mark.mark.clone() })
+            .collect()
     }
 
     /// Whether the monitor is an end of a confirmed broken link, which implies that it is running.
     pub(super) fn is_marked_running(&self, monitor: u8, now: Time) -> bool {
-        let mut marks = self.marks.iter().filter(|timed| timed.mark.monitor == monitor && timed.is_active(now));
-        marks.any(|timed| matches!(timed.mark.symbol, MarkSymbol::Link(_)) && !timed.mark.is_possible)
+        let mut marks =
+            self.marks.iter().filter(|timed_mark| timed_mark.mark.monitor == monitor && timed_mark.is_active(now));
+        marks.any(|timed_mark| matches!(timed_mark.mark.symbol, MarkSymbol::Link(_)) && !timed_mark.mark.is_possible)
     }
 
     /// Returns the time ranges, in microseconds, during which `mark` is active.
     fn active_spans(&self, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
-        let logs_end_us = self.latest_start_us().unwrap_or(self.end_us);
-        let evidence_range =
-            finding.when.as_ref().map(|when| [when.span.from, when.span.to].map(|at| self.time_of(at).0));
-        let [first_us, last_us] = evidence_range.unwrap_or([logs_end_us; 2]);
+        let logs_end_us = self.latest_state_start_us().unwrap_or(self.end_us);
+        let evidence_range = finding
+            .when
+            .as_ref()
+            .map(|occurrences| [occurrences.span.from, occurrences.span.to].map(|at| self.time_of(at).0));
+        let [first_seen_us, last_seen_us] = evidence_range.unwrap_or([logs_end_us; 2]);
         let monitor = &self.monitors[usize::from(mark.monitor)];
         let span = match MarkLifetime::from_finding(finding) {
-            MarkLifetime::Ongoing => first_us.max(self.last_recovery_us(finding, mark)).min(logs_end_us)..u64::MAX,
-            MarkLifetime::WhileLogged if last_us + MAX_WARNING_INTERVAL_US >= logs_end_us => first_us..u64::MAX,
-            MarkLifetime::WhileLogged => first_us..last_us + 1,
+            MarkLifetime::Ongoing => {
+                first_seen_us.max(self.last_healthy_until_us(finding, mark)).min(logs_end_us)..u64::MAX
+            }
+            MarkLifetime::WhileLogged if last_seen_us + MAX_WARNING_INTERVAL_US >= logs_end_us => {
+                first_seen_us..u64::MAX
+            }
+            MarkLifetime::WhileLogged => first_seen_us..last_seen_us + 1,
             MarkLifetime::UntilRejoined => {
-                let absence_from = |at: u64| {
-                    let rejoined = monitor.periods.iter().find(|period| period.0 > at && period.1.is_in_quorum());
-                    let has_rejoined = monitor.status(Time(at)).0.is_in_quorum();
-                    at..if has_rejoined { at + 1 } else { rejoined.map_or(logs_end_us, |period| period.0) }
+                let absence_starting_at = |start_us: u64| {
+                    let next_quorum_period =
+                        monitor.periods.iter().find(|period| period.0 > start_us && period.1.is_in_quorum());
+                    let is_already_in_quorum = monitor.status_at(Time(start_us)).0.is_in_quorum();
+                    start_us..if is_already_in_quorum {
+                        start_us + 1
+                    } else {
+                        next_quorum_period.map_or(logs_end_us, |period| period.0)
+                    }
                 };
                 // If the finding recurs, mark only its first and last absence, because absences in between may have
                 // other causes.
-                let is_single = finding.when.as_ref().is_some_and(|when| when.count == 1);
-                let final_absence =
-                    if is_single { first_us } else { last_us }..absence_from(last_us).end.min(logs_end_us);
-                return [absence_from(first_us), final_absence]
+                let occurred_once = finding.when.as_ref().is_some_and(|occurrences| occurrences.count == 1);
+                let final_absence = if occurred_once { first_seen_us } else { last_seen_us }
+                    ..absence_starting_at(last_seen_us).end.min(logs_end_us);
+                return [absence_starting_at(first_seen_us), final_absence]
                     .into_iter()
                     .filter(|span| span.start < logs_end_us)
                     .collect();
@@ -180,20 +196,20 @@ impl Recording {
 
     /// Returns the end of the monitor's or link's last healthy period, or 0 if none applies. The mark must not start
     /// earlier, even if the finding's evidence includes older occurrences.
-    fn last_recovery_us(&self, finding: &Finding, mark: &FindingMark) -> u64 {
+    fn last_healthy_until_us(&self, finding: &Finding, mark: &FindingMark) -> u64 {
         if let MarkSymbol::Link(peer) = mark.symbol {
-            let last_shared_quorum = self
+            let last_shared_quorum_index = self
                 .elections
                 .iter()
                 .rposition(|election| [mark.monitor, peer].iter().all(|id| election.quorum.contains(id)));
-            return last_shared_quorum
+            return last_shared_quorum_index
                 .and_then(|index| self.elections.get(index + 1).or(self.elections.last()))
                 .map_or(0, |election| election.at);
         }
         let periods = &self.monitors[usize::from(mark.monitor)].periods;
-        let last_in_quorum =
+        let last_in_quorum_index =
             periods.iter().rposition(|period| period.1.is_in_quorum()).filter(|_| finding.is_explanation);
-        last_in_quorum.map_or(0, |index| periods.get(index + 1).map_or(u64::MAX, |next| next.0))
+        last_in_quorum_index.map_or(0, |index| periods.get(index + 1).map_or(u64::MAX, |next_period| next_period.0))
     }
 }
 

@@ -26,7 +26,7 @@ use crate::input::logs::Instant;
 use crate::mon::{MonId, State, Time};
 
 /// The maximum number of causes listed in one row of the log.
-const MAX_CAUSES: usize = 8;
+const MAX_CAUSES_PER_ROW: usize = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recording {
@@ -64,12 +64,12 @@ enum Origin {
     #[default]
     Logs,
     /// A diagnosis report, which describes the cluster at a single instant.
-    Status(Quorum),
+    Status(QuorumStatus),
 }
 
 /// Whether the cluster has a quorum, according to a diagnosis report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Quorum {
+enum QuorumStatus {
     Present,
     Unstable,
     Lost,
@@ -160,8 +160,8 @@ struct Event {
 }
 
 /// Returns the items that start at or before `now`. `items` must be sorted by start time.
-fn started_by<T>(items: &[T], now: Time, start: impl Fn(&T) -> u64) -> &[T] {
-    &items[..items.partition_point(|item| start(item) <= now.0)]
+fn items_up_to<T>(items: &[T], now: Time, start_us_of: impl Fn(&T) -> u64) -> &[T] {
+    &items[..items.partition_point(|item| start_us_of(item) <= now.0)]
 }
 
 impl Recording {
@@ -186,7 +186,7 @@ impl Recording {
 
     /// Formats a time in UTC as `09:14:23`, preceded by the month and day if the recording is longer than a day.
     pub fn clock(&self, at: Time) -> String {
-        self.wall_clock().text(at)
+        self.wall_clock().format_time(at)
     }
 
     const fn wall_clock(&self) -> WallClock {
@@ -196,8 +196,8 @@ impl Recording {
     /// Renames the monitors, and drops all text that is quoted from the logs.
     pub fn anonymize(&mut self, rename: impl Fn(&str) -> String) {
         let new_names: Vec<String> = self.names.iter().map(|name| rename(name)).collect();
-        let mut pairs: Vec<(&String, &String)> = self.names.iter().zip(&new_names).collect();
-        pairs.sort_by_key(|(old, _)| Reverse(old.len()));
+        let mut renames: Vec<(&String, &String)> = self.names.iter().zip(&new_names).collect();
+        renames.sort_by_key(|(old_name, _)| Reverse(old_name.len()));
         for event in &mut self.events {
             event.lines.clear();
             event.text = match &event.incident {
@@ -208,7 +208,7 @@ impl Recording {
                     let separator = if names.is_empty() { "" } else { ": " };
                     [&names.join(", "), separator, &kind.replace('_', " ")].concat()
                 }
-                None => replace_mon_names(&event.text, &pairs),
+                None => replace_mon_names(&event.text, &renames),
             };
         }
         if let Some(latest) = &mut self.latest {
@@ -220,11 +220,12 @@ impl Recording {
     /// Returns up to `count` log rows around `now`, optionally only for `mon`, and the number of those rows that are
     /// not in the future.
     pub fn log_rows(&self, now: Time, mon: Option<MonId>, count: usize) -> (Vec<Told>, usize) {
-        let is_wanted = |event: &&Event| mon.is_none_or(|mon| event.monitors.contains(&mon.0));
+        let matches_mon = |event: &&Event| mon.is_none_or(|mon| event.monitors.contains(&mon.0));
         // Compare whole milliseconds, so that seeking to a row's `at_ms` puts that row in the past.
-        let (past, future) = self.events.split_at(self.events.partition_point(|it| it.at / 1_000 <= now.0 / 1_000));
+        let (past_events, future_events) =
+            self.events.split_at(self.events.partition_point(|event| event.at / 1_000 <= now.0 / 1_000));
         let (events, past_count) =
-            window_around_now(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
+            window_around_now(past_events.iter().filter(matches_mon), future_events.iter().filter(matches_mon), count);
         (events.into_iter().map(|event| self.log_row(event)).collect(), past_count)
     }
 
@@ -236,7 +237,7 @@ impl Recording {
             clock: self.clock(Time(event.at)),
             known: event.known,
             text: event.text.clone(),
-            because: causes.take(MAX_CAUSES).map(|cause| cause.text.clone()).collect(),
+            because: causes.take(MAX_CAUSES_PER_ROW).map(|cause| cause.text.clone()).collect(),
             lines: event.lines.clone(),
         }
     }
@@ -244,16 +245,16 @@ impl Recording {
 
 /// Replaces each `mon.NAME` in `text`, using the `(old, new)` pairs in `renames`. Longer names must come first, because
 /// names are matched by prefix.
-fn replace_mon_names(text: &str, pairs: &[(&String, &String)]) -> String {
-    let (mut renamed, mut rest) = (String::new(), text);
+fn replace_mon_names(text: &str, renames: &[(&String, &String)]) -> String {
+    let (mut output, mut rest) = (String::new(), text);
     while let Some((before, after)) = rest.split_once("mon.") {
-        let pair = pairs.iter().find(|(old, _)| after.starts_with(old.as_str()));
+        let matching_rename = renames.iter().find(|(old_name, _)| after.starts_with(old_name.as_str()));
         // Replace an unlisted name with `?`. This happens for monitors that have left the monmap.
         let unlisted_name_len = || after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
-        let (old_name_len, new_name) =
-            pair.map_or_else(|| (unlisted_name_len(), "?"), |(old, new_name)| (old.len(), new_name.as_str()));
-        renamed.extend([before, "mon.", new_name]);
+        let (old_name_len, new_name) = matching_rename
+            .map_or_else(|| (unlisted_name_len(), "?"), |(old_name, new_name)| (old_name.len(), new_name.as_str()));
+        output.extend([before, "mon.", new_name]);
         rest = &after[old_name_len..];
     }
-    renamed + rest
+    output + rest
 }

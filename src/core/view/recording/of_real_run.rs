@@ -7,15 +7,15 @@ use crate::mon::{MonId, Rank, State};
 use crate::scenario::Scenario;
 use crate::view::{Known, Scene};
 
-pub fn real_recording(real: &RealRun, scenario: &Scenario) -> Recording {
+pub fn real_recording(real_run: &RealRun, scenario: &Scenario) -> Recording {
     let build_monitor = |mon: MonId| {
         let rank = scenario.rank_of(mon).map(|rank| rank.0);
         // Each monitor starts as down. That state is inferred, because a stopped process logs nothing.
-        let periods = real.events.first().map(|_| Period(0, Status::Down, Known::Concluded)).into_iter().collect();
+        let periods = real_run.events.first().map(|_| Period(0, Status::Down, Known::Concluded)).into_iter().collect();
         Monitor { rank, is_rank_known: rank.is_some(), periods, ..Monitor::default() }
     };
     let mut monitors: Vec<Monitor> = (0..scenario.monitors.len() as u8).map(MonId).map(build_monitor).collect();
-    for (at, mon, event) in &real.events {
+    for (at, mon, event) in &real_run.events {
         let monitor = &mut monitors[mon.index()];
         let period = match event {
             RealEvent::Role { state, .. } => Period(at.0, status_from_state(*state), Known::InLog),
@@ -25,17 +25,17 @@ pub fn real_recording(real: &RealRun, scenario: &Scenario) -> Recording {
             }
             _ => continue,
         };
-        if monitor.periods.last().is_none_or(|last| last.1 != period.1) {
+        if monitor.periods.last().is_none_or(|last_period| last_period.1 != period.1) {
             monitor.periods.push(period);
         }
     }
-    let outages = real.periods(|_, state| !real.events.is_empty() && state.serving_leader().is_none());
+    let outages = real_run.periods(|_, state| !real_run.events.is_empty() && state.serving_leader().is_none());
     Recording {
-        end_us: real.end.0,
+        end_us: real_run.end.0,
         names: scenario.monitors.iter().map(|mon| mon.name.clone()).collect(),
         monitors,
         outages: outages.into_iter().map(|(from, to)| (from.0, to.map(|to| to.0))).collect(),
-        real: Some(real.clone()),
+        real: Some(real_run.clone()),
         ..Recording::default()
     }
 }
@@ -52,25 +52,26 @@ const fn status_from_state(state: State) -> Status {
 }
 
 /// Adds the logged epochs, votes, leaders and broken links to a scene that has only the monitors' states.
-pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
+pub(super) fn add_logged_details(scene: &mut Scene, state: &RealState) {
     let ranks = scene.monitors.iter().map(|mon| mon.rank.or(state.ever_in_quorum.get(&mon.id).map(|id| Rank(id.0))));
     let ranks: Vec<Option<Rank>> = ranks.collect();
     let rank_of = |mon: MonId| ranks[mon.index()];
     for mon in &mut scene.monitors {
-        let logged = state.monitor(mon.id);
-        let leader = logged.leader.filter(|_| logged.state.in_quorum());
+        let logged_mon = state.monitor(mon.id);
+        let leader = logged_mon.leader.filter(|_| logged_mon.state.in_quorum());
         mon.rank = rank_of(mon.id);
-        mon.epoch = Some(logged.epoch).filter(|epoch| *epoch > 0);
+        mon.epoch = Some(logged_mon.epoch).filter(|epoch| *epoch > 0);
         mon.leader = leader.and_then(rank_of);
         mon.quorum = leader.iter().flat_map(|leader| state.quorum_of(*leader)).copied().filter_map(rank_of).collect();
         // Require an odd epoch, because a monitor with an even epoch has not joined the new election yet.
-        let is_voting = logged.state == State::Electing && !logged.has_exited_quorum && !logged.epoch.is_multiple_of(2);
-        mon.electing_me = is_voting && logged.leader == Some(mon.id);
-        mon.leader_acked = logged.leader.filter(|_| is_voting && !mon.electing_me).and_then(rank_of);
+        let is_voting =
+            logged_mon.state == State::Electing && !logged_mon.has_exited_quorum && !logged_mon.epoch.is_multiple_of(2);
+        mon.electing_me = is_voting && logged_mon.leader == Some(mon.id);
+        mon.leader_acked = logged_mon.leader.filter(|_| is_voting && !mon.electing_me).and_then(rank_of);
         mon.acked_me =
             state.voters_for(mon.id).iter().copied().filter(|_| mon.electing_me).filter_map(rank_of).collect();
-        (mon.paused, mon.participating) = (logged.is_paused, !logged.has_exited_quorum);
+        (mon.paused, mon.participating) = (logged_mon.is_paused, !logged_mon.has_exited_quorum);
     }
     scene.leader = state.serving_leader();
-    scene.cuts = state.cuts.iter().copied().collect();
+    scene.cuts = state.cut_links.iter().copied().collect();
 }

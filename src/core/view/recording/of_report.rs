@@ -1,7 +1,7 @@
 //! Builds a recording that shows a single instant: the cluster state in a diagnosis report.
 
 use super::latest::display_name;
-use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status};
+use super::{Election, Monitor, Origin, Period, QuorumStatus, Recording, Status};
 use crate::diagnosis::observed::{self, ObservedMonitor};
 use crate::diagnosis::{QuorumState, Report};
 use crate::input::Evidence;
@@ -12,30 +12,34 @@ use crate::view::Known;
 impl Recording {
     /// Builds a recording of the state that `report` describes. Returns `None` if the evidence names no monitor.
     pub fn of_report(report: &Report, evidence: &Evidence) -> Option<Self> {
-        let mut observed = observed::monitors(evidence, &report.findings);
-        observed.truncate(MONITORS_MAX);
-        let ids_where = |is_wanted: &dyn Fn(&ObservedMonitor) -> bool| -> Vec<u8> {
-            (0..).zip(&observed).filter(|(_, monitor)| is_wanted(monitor)).map(|(id, _)| id).collect()
+        let mut observed_monitors = observed::monitors(evidence, &report.findings);
+        observed_monitors.truncate(MONITORS_MAX);
+        let ids_where = |predicate: &dyn Fn(&ObservedMonitor) -> bool| -> Vec<u8> {
+            (0..).zip(&observed_monitors).filter(|(_, monitor)| predicate(monitor)).map(|(id, _)| id).collect()
         };
-        let is_member = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
-        let winner = ids_where(&|monitor| is_member(monitor) && monitor.state == Some(State::Leader)).first().copied();
-        let election = Election { winner, quorum: ids_where(&is_member), ..Election::default() };
+        let is_in_quorum = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
+        let winner =
+            ids_where(&|monitor| is_in_quorum(monitor) && monitor.state == Some(State::Leader)).first().copied();
+        let election = Election { winner, quorum: ids_where(&is_in_quorum), ..Election::default() };
         // Show which monitors can reach each other only if the status output comes from exactly one monitor. Otherwise
         // the evidence does not say which monitor reached which.
-        let mut responders = observed.iter().filter(|monitor| monitor.has_answered);
+        let mut responders = observed_monitors.iter().filter(|monitor| monitor.has_answered);
         let sole_responder = responders.next().filter(|_| responders.next().is_none());
-        let reached_ids =
-            sole_responder.map(|sole_responder| ids_where(&|monitor| sole_responder.reached.contains(&monitor.name)));
+        let reached_ids = sole_responder
+            .map(|sole_responder| ids_where(&|monitor| sole_responder.reached_monitors.contains(&monitor.name)));
         let groups = reached_ids.filter(|group| group.len() > 1).into_iter().collect();
-        (!observed.is_empty()).then(|| Self {
+        (!observed_monitors.is_empty()).then(|| Self {
             origin: Origin::Status(match report.quorum.state {
-                QuorumState::Shown => Quorum::Present,
-                QuorumState::Unstable => Quorum::Unstable,
-                QuorumState::Lost => Quorum::Lost,
-                QuorumState::Unknown => Quorum::Unknown,
+                QuorumState::Shown => QuorumStatus::Present,
+                QuorumState::Unstable => QuorumStatus::Unstable,
+                QuorumState::Lost => QuorumStatus::Lost,
+                QuorumState::Unknown => QuorumStatus::Unknown,
             }),
-            names: observed.iter().map(|monitor| display_name(&monitor.name)).collect(),
-            monitors: (0..).zip(&observed).map(|(id, it)| build_monitor(id, it, is_member(it))).collect(),
+            names: observed_monitors.iter().map(|monitor| display_name(&monitor.name)).collect(),
+            monitors: (0..)
+                .zip(&observed_monitors)
+                .map(|(id, monitor)| build_monitor(id, monitor, is_in_quorum(monitor)))
+                .collect(),
             elections: winner.map(|_| election).into_iter().collect(),
             groups,
             ..Self::default()
@@ -43,8 +47,8 @@ impl Recording {
     }
 }
 
-fn build_monitor(id: u8, observed: &ObservedMonitor, is_in_quorum: bool) -> Monitor {
-    let status = match observed.state {
+fn build_monitor(id: u8, observation: &ObservedMonitor, is_in_quorum: bool) -> Monitor {
+    let status = match observation.state {
         Some(State::Leader) => Status::Leader,
         Some(State::Peon) => Status::Peon,
         Some(State::Electing) => Status::Electing,
@@ -52,22 +56,22 @@ fn build_monitor(id: u8, observed: &ObservedMonitor, is_in_quorum: bool) -> Moni
         Some(State::Synchronizing) => Status::Synchronizing,
         Some(State::Down) => Status::Down,
         None if is_in_quorum => Status::InQuorum,
-        None if observed.is_running && observed.in_quorum == Some(false) => Status::Outside,
-        None if observed.is_running => Status::Running,
-        None if observed.in_quorum == Some(false) => Status::Missing,
+        None if observation.is_running && observation.in_quorum == Some(false) => Status::Outside,
+        None if observation.is_running => Status::Running,
+        None if observation.in_quorum == Some(false) => Status::Missing,
         None => Status::Unknown,
     };
-    let certainty = match observed.state {
+    let certainty = match observation.state {
         None if is_in_quorum => Known::InLog,
-        None if observed.is_running => Known::Concluded,
+        None if observation.is_running => Known::Concluded,
         None => Known::Unknown,
-        Some(_) if observed.is_inferred => Known::Concluded,
+        Some(_) if observation.is_state_inferred => Known::Concluded,
         Some(_) => Known::InLog,
     };
     Monitor {
-        rank: observed.is_member.then_some(id),
-        is_rank_known: observed.is_ranked,
-        epoch: observed.epoch.and_then(|epoch| epoch.try_into().ok()),
+        rank: observation.is_member.then_some(id),
+        is_rank_known: observation.has_known_rank,
+        epoch: observation.epoch.and_then(|epoch| epoch.try_into().ok()),
         periods: vec![Period(0, status, certainty)],
         ..Monitor::default()
     }

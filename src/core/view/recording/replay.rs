@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Origin, Recording, started_by};
+use super::{Origin, Recording, items_up_to};
 use crate::experiment::real_run::RealEvent;
 use crate::mon::{MonId, Time};
 use crate::player::Clock;
@@ -14,31 +14,31 @@ use crate::view::{Direction, Provenance, Scene, Source, Stride, Told, Verdict};
 
 /// How fast the playhead moves at 1× speed. The timeline compresses quiet periods, so a short outage plays in real
 /// time, while a quiet hour takes four seconds.
-const PIXELS_PER_SECOND: f64 = 40.0;
+const PLAYBACK_PIXELS_PER_SECOND: f64 = 40.0;
 
 /// A recording and its playback position.
 #[derive(Clone, Debug)]
 pub struct Replay {
     recording: Rc<Recording>,
     /// The data from which the timeline is drawn.
-    facts: Facts,
+    timeline_data: Facts,
     /// The sorted times at which the scene or the log changes.
     change_times_us: Vec<u64>,
     now: Time,
     /// The x coordinate of `now` on the timeline, in subpixels. Stored as a float so that slow playback is not rounded
     /// down to no movement.
-    position: f64,
+    playhead_x: f64,
 }
 
 impl Replay {
     /// Creates a replay positioned at the end of the recording, which is the last observed state.
     pub fn new(recording: Rc<Recording>) -> Self {
         let mut replay = Self {
-            facts: recording.facts(),
+            timeline_data: recording.timeline_data(),
             change_times_us: recording.change_times_us(),
             recording,
             now: Time::ZERO,
-            position: 0.0,
+            playhead_x: 0.0,
         };
         replay.seek(replay.end());
         replay
@@ -48,8 +48,8 @@ impl Replay {
         &self.recording
     }
 
-    fn scale(&self) -> Scale<'_> {
-        Scale::new(self.facts.folding(), true, ZOOM_ONE, self.end())
+    fn time_scale(&self) -> Scale<'_> {
+        Scale::new(self.timeline_data.folding(), true, ZOOM_ONE, self.end())
     }
 }
 
@@ -59,7 +59,7 @@ impl Recording {
         let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
         // The chained times below stay sorted, because a recording has either log events or `monscope lab` events,
         // never both.
-        let lab_events = self.real.iter().flat_map(|lab_events| &lab_events.events);
+        let lab_events = self.real.iter().flat_map(|real_run| &real_run.events);
         let lab_times = lab_events.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.0);
         adjacent_time(events.map(|event| event.at).chain(lab_times), now, direction)
     }
@@ -90,20 +90,20 @@ impl Source for Replay {
 
     fn seek(&mut self, to: Time) {
         self.now = to.min(self.end());
-        self.position = self.scale().x(self.now) as f64;
+        self.playhead_x = self.time_scale().x(self.now) as f64;
     }
 
     fn advance(&mut self, clock: &mut Clock, real_us: u64) {
-        let seconds = real_us as f64 / 1e6 * f64::from(clock.speed_milli()) / 1e3;
-        self.position += seconds * PIXELS_PER_SECOND * SUB as f64;
-        let (scale, x) = (self.scale(), self.position as i64);
+        let playback_seconds = real_us as f64 / 1e6 * f64::from(clock.speed_milli()) / 1e3;
+        self.playhead_x += playback_seconds * PLAYBACK_PIXELS_PER_SECOND * SUB as f64;
+        let (scale, x) = (self.time_scale(), self.playhead_x as i64);
         self.now = if x > scale.x(self.end()) { self.end() } else { scale.time(x).max(self.now) };
     }
 
     fn advance_in_steps(&mut self, clock: &mut Clock, real_us: u64) -> bool {
-        let steps = clock.steps_due(real_us);
-        (0..steps).for_each(|_| self.skip(Stride::Mark, Direction::Forward));
-        steps > 0
+        let step_count = clock.steps_due(real_us);
+        (0..step_count).for_each(|_| self.skip(Stride::Mark, Direction::Forward));
+        step_count > 0
     }
 
     fn is_stopped(&self) -> bool {
@@ -111,17 +111,17 @@ impl Source for Replay {
     }
 
     fn skip(&mut self, stride: Stride, direction: Direction) {
-        let to = match stride {
+        let target_time = match stride {
             Stride::Event => adjacent_time(self.change_times_us.iter().copied(), self.now, direction),
             Stride::Election | Stride::Mark => {
                 self.recording.adjacent_event_time(self.now, direction, stride == Stride::Election)
             }
         };
-        self.seek(to.unwrap_or_else(|| if direction == Direction::Forward { self.end() } else { Time::ZERO }));
+        self.seek(target_time.unwrap_or_else(|| if direction == Direction::Forward { self.end() } else { Time::ZERO }));
     }
 
     fn version(&self) -> u64 {
-        started_by(&self.change_times_us, self.now, |at| *at).len() as u64
+        items_up_to(&self.change_times_us, self.now, |at| *at).len() as u64
     }
 
     fn scene(&self) -> Scene {
@@ -138,16 +138,16 @@ impl Source for Replay {
 
     fn clock_text(&self, lang: Lang) -> String {
         match self.recording.origin {
-            Origin::Logs if self.recording.has_status && self.recording.latest_at(self.now).is_some() => {
+            Origin::Logs if self.recording.has_status && self.recording.latest_state_at(self.now).is_some() => {
                 lang.owned(Strings::RecordedLatest)
             }
-            Origin::Logs => self.recording.wall_clock().precise_text(self.now),
+            Origin::Logs => self.recording.wall_clock().format_with_tenths(self.now),
             Origin::Status(_) => String::new(),
         }
     }
 
     fn new_facts(&self) -> Facts {
-        self.facts.clone()
+        self.timeline_data.clone()
     }
 
     fn update_facts(&self, facts: &mut Facts) {
@@ -161,7 +161,7 @@ impl Source for Replay {
     fn caption(&self, lang: Lang) -> (String, String) {
         match self.recording.origin {
             Origin::Logs => {
-                let date = self.recording.wall_clock().date(self.now);
+                let date = self.recording.wall_clock().format_date(self.now);
                 (lang.owned(Phrase::RecordedTitle), Phrase::RecordedDate.with("date", date).text(lang))
             }
             Origin::Status(_) => (lang.owned(Phrase::PageYourCluster), lang.owned(Phrase::RecordedInLog)),

@@ -2,7 +2,7 @@
 
 use std::num::NonZeroU32;
 
-use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status, started_by};
+use super::{Election, Monitor, Origin, Period, QuorumStatus, Recording, Status, items_up_to};
 use crate::mon::{MonId, Rank, Span, State, Time};
 use crate::player::phases::finding_mark::MarkSymbol;
 use crate::sim::EventId;
@@ -17,26 +17,26 @@ const TYPICAL_ELECTION_TIME: Span = Span::from_secs(2);
 
 impl Monitor {
     /// Returns the monitor's state at `now`, and whether that state was logged or inferred.
-    pub(super) fn status(&self, now: Time) -> (Status, Known) {
-        let period = started_by(&self.periods, now, |period| period.0).last();
-        let (status, known) = period.map_or((Status::Unknown, Known::Unknown), |period| (period.1, period.2));
+    pub(super) fn status_at(&self, now: Time) -> (Status, Known) {
+        let period = items_up_to(&self.periods, now, |period| period.0).last();
+        let (status, certainty) = period.map_or((Status::Unknown, Known::Unknown), |period| (period.1, period.2));
         match status {
             // Infer the electing state, in which a monitor stays after `quorum exit`.
-            Status::Outside | Status::Unknown if self.has_exited(now) => (Status::Electing, Known::Concluded),
-            _ => (status, known),
+            Status::Outside | Status::Unknown if self.has_exited_quorum(now) => (Status::Electing, Known::Concluded),
+            _ => (status, certainty),
         }
     }
 
-    fn has_exited(&self, now: Time) -> bool {
-        started_by(&self.exits, now, |exit| exit.0).last().is_some_and(|(_, has_exited)| *has_exited)
+    fn has_exited_quorum(&self, now: Time) -> bool {
+        items_up_to(&self.exits, now, |exit| exit.0).last().is_some_and(|(_, has_exited)| *has_exited)
     }
 }
 
 impl Recording {
     pub fn scene(&self, now: Time) -> Scene {
-        let mut scene = self.latest_at(now).unwrap_or(self).scene_without_findings(now);
-        if let Some(real) = &self.real {
-            super::of_real_run::add_details(&mut scene, &real.state_at(now));
+        let mut scene = self.latest_state_at(now).unwrap_or(self).scene_without_findings(now);
+        if let Some(real_run) = &self.real {
+            super::of_real_run::add_logged_details(&mut scene, &real_run.state_at(now));
         }
         scene.focus.findings = self.marks_at(now);
         for mark in scene.focus.findings.iter().filter(|mark| mark.is_active) {
@@ -54,13 +54,14 @@ impl Recording {
         let (votes, election) = (self.votes_at(now), self.last_victory(now));
         let monitors = (0..self.monitors.len()).map(|id| self.mon_scene(id, now, &votes, election));
         let monitors: Vec<MonScene> = monitors.collect();
-        let outage = started_by(&self.outages, now, |outage| outage.0).last();
+        let outage = items_up_to(&self.outages, now, |outage| outage.0).last();
         let outage = outage.filter(|(_, to)| to.is_none_or(|to| now.0 < to));
-        let may_have_leader = outage.is_none() && matches!(self.origin, Origin::Logs | Origin::Status(Quorum::Present));
+        let may_have_leader =
+            outage.is_none() && matches!(self.origin, Origin::Logs | Origin::Status(QuorumStatus::Present));
         // Prefer a leader in the latest quorum, because a deposed leader may still report that it leads.
         let leaders = || monitors.iter().filter(|mon| may_have_leader && mon.state == Some(State::Leader));
         let leader = leaders().find(|mon| !mon.quorum.is_empty()).or_else(|| leaders().next());
-        let cuts = started_by(&self.cuts, now, |change| change.0).last().into_iter().flat_map(|(_, cuts)| cuts);
+        let cuts = items_up_to(&self.cuts, now, |change| change.0).last().into_iter().flat_map(|(_, cuts)| cuts);
         Scene {
             now,
             leader: leader.map(|mon| mon.id),
@@ -75,35 +76,39 @@ impl Recording {
 
     /// Returns how certain each monitor's displayed state and rank are at `now`.
     pub fn provenance(&self, now: Time) -> Vec<Provenance> {
-        if let Some(latest) = self.latest_at(now) {
+        if let Some(latest) = self.latest_state_at(now) {
             return latest.provenance(now);
         }
         let provenance_of = |(id, monitor): (u8, &Monitor)| {
-            let (status, known) = monitor.status(now);
+            let (status, certainty) = monitor.status_at(now);
             let is_running =
                 self.origin == Origin::Logs && status == Status::Unknown && self.is_marked_running(id, now);
-            let known = if is_running { Known::Concluded } else { known };
-            let is_only_out = matches!(status, Status::Outside | Status::Missing);
-            Provenance { known, is_only_out, is_rank_known: monitor.is_rank_known }
+            let certainty = if is_running { Known::Concluded } else { certainty };
+            let is_only_known_out_of_quorum = matches!(status, Status::Outside | Status::Missing);
+            Provenance {
+                known: certainty,
+                is_only_out: is_only_known_out_of_quorum,
+                is_rank_known: monitor.is_rank_known,
+            }
         };
         (0..).zip(&self.monitors).map(provenance_of).collect()
     }
 
     fn last_victory(&self, now: Time) -> Option<&Election> {
         let is_won = |election: &&Election| election.winner.is_some() && election.won_at.is_none_or(|at| at <= now.0);
-        started_by(&self.elections, now, |election| election.at).iter().rfind(is_won)
+        items_up_to(&self.elections, now, |election| election.at).iter().rfind(is_won)
     }
 
     /// Returns the candidate that each monitor last voted for in the current election, indexed by voter ID.
     fn votes_at(&self, now: Time) -> Vec<Option<usize>> {
         let mut votes = vec![None; self.monitors.len()];
         let election_start_us =
-            started_by(&self.elections, now, |election| election.at).last().map_or(u64::MAX, |last| last.at);
-        for (_, from, to) in
-            started_by(&self.votes, now, |vote| vote.0).iter().rev().take_while(|vote| vote.0 >= election_start_us)
+            items_up_to(&self.elections, now, |election| election.at).last().map_or(u64::MAX, |election| election.at);
+        for (_, voter, candidate) in
+            items_up_to(&self.votes, now, |vote| vote.0).iter().rev().take_while(|vote| vote.0 >= election_start_us)
         {
-            if let Some(vote) = votes.get_mut(usize::from(*from)) {
-                vote.get_or_insert(usize::from(*to));
+            if let Some(vote) = votes.get_mut(usize::from(*voter)) {
+                vote.get_or_insert(usize::from(*candidate));
             }
         }
         votes
@@ -111,11 +116,11 @@ impl Recording {
 
     fn mon_scene(&self, id: usize, now: Time, votes: &[Option<usize>], election: Option<&Election>) -> MonScene {
         let monitor = &self.monitors[id];
-        let state = monitor.status(now).0.state();
+        let state = monitor.status_at(now).0.state();
         let rank_of = |id: usize| self.monitors.get(id)?.rank.map(Rank);
         let in_quorum = state.is_some_and(State::in_quorum);
-        let participating = state != Some(State::Electing) || !monitor.has_exited(now);
-        let is_electing = state == Some(State::Electing) && participating;
+        let is_participating = state != Some(State::Electing) || !monitor.has_exited_quorum(now);
+        let is_electing = state == Some(State::Electing) && is_participating;
         let acked_candidate = votes[id].filter(|_| is_electing);
         let voters: Vec<usize> = (0..votes.len()).filter(|voter| *voter == id || votes[*voter] == Some(id)).collect();
         // Treat a monitor as a candidate only if a peer's vote for it was logged.
@@ -137,7 +142,7 @@ impl Recording {
                 .flat_map(|election| &election.quorum)
                 .filter_map(|mon| rank_of((*mon).into()))
                 .collect(),
-            participating,
+            participating: is_participating,
             paused: false,
             active: true,
             outside_quorum: 0,
@@ -148,7 +153,7 @@ impl Recording {
     }
 
     /// Builds the data from which the timeline is drawn.
-    pub(crate) fn facts(&self) -> Facts {
+    pub(crate) fn timeline_data(&self) -> Facts {
         let mut facts = Facts::new(self.names.clone(), Folding::new(TYPICAL_ELECTION_TIME, TYPICAL_ELECTION_TIME));
         for (id, monitor) in (0..).zip(&self.monitors) {
             for Period(at, status, _) in &monitor.periods {
@@ -156,31 +161,39 @@ impl Recording {
                 facts.step(MonId(id), Step { at: Time(*at), event, state: status.state(), epoch: None, boots: false });
             }
         }
-        let changes = self.outages.iter().flat_map(|&(from, to)| [(Some(from), false), (to, true)]);
-        facts.set_writable(changes.filter_map(|(at, is_writable)| Some((Time(at?), is_writable))).collect());
-        let elections = self.elections.iter().map(|election| (election.at, election.won_at.unwrap_or(election.at)));
+        let writability_changes = self.outages.iter().flat_map(|&(from, to)| [(Some(from), false), (to, true)]);
+        facts
+            .set_writable(writability_changes.filter_map(|(at, is_writable)| Some((Time(at?), is_writable))).collect());
+        let election_spans =
+            self.elections.iter().map(|election| (election.at, election.won_at.unwrap_or(election.at)));
         let start_stop_times = self.monitors.iter().flat_map(|monitor| monitor.starts.iter().chain(&monitor.stops));
-        let instants = start_stop_times.copied().chain(self.events.iter().map(|event| event.at));
-        let mut active_periods: Vec<(u64, u64)> = elections.chain(instants.map(|at| (at, at))).collect();
+        let event_times_us = start_stop_times.copied().chain(self.events.iter().map(|event| event.at));
+        let mut active_periods: Vec<(u64, u64)> = election_spans.chain(event_times_us.map(|at| (at, at))).collect();
         // Sort first, because `Facts::open` takes quadratic time on unsorted periods.
         active_periods.sort_unstable();
         for (from, to) in active_periods {
             facts.open(Time(from), Time(to));
         }
         facts.until = self.end();
-        facts.annotate(Annotations {
+        facts.set_annotations(Annotations {
             clock: self.wall_clock(),
-            elections: self.elections.iter().map(|election| Time(election.won_at.unwrap_or(election.at))).collect(),
+            election_times: self
+                .elections
+                .iter()
+                .map(|election| Time(election.won_at.unwrap_or(election.at)))
+                .collect(),
             lanes: self.monitors.iter().map(|monitor| self.lane_annotations(monitor)).collect(),
         });
         facts
     }
 
     fn lane_annotations(&self, monitor: &Monitor) -> LaneAnnotations {
-        let ends = monitor.periods.iter().skip(1).map(|next| next.0).chain([self.end_us]);
-        let uncertain = monitor.periods.iter().zip(ends).filter(|(period, _)| period.2 != Known::InLog);
+        let period_ends = monitor.periods.iter().skip(1).map(|next| next.0).chain([self.end_us]);
+        let inferred_periods = monitor.periods.iter().zip(period_ends).filter(|(period, _)| period.2 != Known::InLog);
         LaneAnnotations {
-            uncertain_periods: uncertain.map(|(period, to)| (Time(period.0), Time(to), period.1.state())).collect(),
+            uncertain_periods: inferred_periods
+                .map(|(period, to)| (Time(period.0), Time(to), period.1.state()))
+                .collect(),
             start_times: monitor.starts.iter().copied().map(Time).collect(),
             stop_times: monitor.stops.iter().copied().map(Time).collect(),
         }
@@ -189,20 +202,20 @@ impl Recording {
     /// Every instant at which the scene or the log changes, in order.
     pub(super) fn change_times_us(&self) -> Vec<u64> {
         let monitors = self.monitors.iter();
-        let periods = monitors.clone().flat_map(|monitor| &monitor.periods).map(|period| period.0);
-        let marks = self.marks.iter().flat_map(|mark| &mark.spans).flat_map(|span| [span.start, span.end]);
-        let mut changes: Vec<u64> = periods
+        let period_starts = monitors.clone().flat_map(|monitor| &monitor.periods).map(|period| period.0);
+        let mark_boundaries = self.marks.iter().flat_map(|mark| &mark.spans).flat_map(|span| [span.start, span.end]);
+        let mut times_us: Vec<u64> = period_starts
             .chain(monitors.flat_map(|monitor| &monitor.exits).map(|exit| exit.0))
             .chain(self.votes.iter().map(|vote| vote.0))
             .chain(self.cuts.iter().map(|change| change.0))
             .chain(self.outages.iter().flat_map(|&(from, to)| [Some(from), to]).flatten())
             .chain(self.events.iter().map(|event| event.at))
-            .chain(marks.filter(|at| *at <= self.end_us))
-            .chain(self.real.iter().flat_map(|real| &real.events).map(|(at, ..)| at.0))
-            .chain(self.latest_start_us())
+            .chain(mark_boundaries.filter(|at| *at <= self.end_us))
+            .chain(self.real.iter().flat_map(|real_run| &real_run.events).map(|(at, ..)| at.0))
+            .chain(self.latest_state_start_us())
             .collect();
-        changes.sort_unstable();
-        changes.dedup();
-        changes
+        times_us.sort_unstable();
+        times_us.dedup();
+        times_us
     }
 }

@@ -1,6 +1,6 @@
 //! The headline above a recorded cluster. Unlike a simulation's headline, it must allow for unknown states.
 
-use super::{Origin, Quorum, Recording, Status};
+use super::{Origin, QuorumStatus, Recording, Status};
 use crate::mon::{MonId, State};
 use crate::text::Strings;
 use crate::view::stage::label::state_word;
@@ -10,62 +10,65 @@ use crate::view::{Known, MonScene, Scene, Verdict};
 
 impl Recording {
     pub fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
-        if let Some(latest) = self.latest_at(scene.now) {
-            let since = if self.has_status { lang.plain(Strings::RecordedWithStatus) } else { Line::default() };
-            return Verdict { since, ..latest.verdict(scene, lang) };
+        if let Some(latest) = self.latest_state_at(scene.now) {
+            let source_note = if self.has_status { lang.plain(Strings::RecordedWithStatus) } else { Line::default() };
+            return Verdict { since: source_note, ..latest.verdict(scene, lang) };
         }
         if let Some(headline) = self.real.as_ref().and_then(|_| election_headline(scene, lang)) {
-            return Verdict { headline, line: self.states_line(scene, lang), ..Verdict::default() };
+            return Verdict { headline, line: self.format_states(scene, lang), ..Verdict::default() };
         }
         let describe_group = |group: &Vec<MonId>| {
             Phrase::RecordedReach
                 .with("mons", format_names(group.iter().filter_map(|id| scene.mon(*id)), lang))
                 .text(lang)
         };
-        let since = Line::plain(scene.groups.iter().map(describe_group).collect::<Vec<_>>().join(" "));
+        let reachability_note = Line::plain(scene.groups.iter().map(describe_group).collect::<Vec<_>>().join(" "));
         if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
             let phrase = if leader.epoch.is_some() { Phrase::VerdictLeader } else { Phrase::RecordedLeader };
             let headline = phrase.with("mon", &leader.name).with("epoch", leader.epoch.unwrap_or_default().to_string());
-            let line =
-                if leader.quorum.is_empty() { self.states_line(scene, lang) } else { quorum_line(scene, leader, lang) };
+            let detail_line = if leader.quorum.is_empty() {
+                self.format_states(scene, lang)
+            } else {
+                quorum_line(scene, leader, lang)
+            };
             let mut headline = headline.toned_line(Tone::Leader, lang);
             if self.provenance(scene.now)[leader.id.index()].known == Known::Concluded {
                 let certainty = lang.say(Phrase::RecordedConcluded);
                 headline = Phrase::RecordedKnownAs.with("what", headline.text()).with("known", certainty).line(lang);
             }
-            return Verdict { headline, line, since, ..Verdict::default() };
+            return Verdict { headline, line: detail_line, since: reachability_note, ..Verdict::default() };
         }
-        let has_members = self.monitors.iter().any(|monitor| monitor.status(scene.now).0 == Status::InQuorum);
+        let has_quorum_members = self.monitors.iter().any(|monitor| monitor.status_at(scene.now).0 == Status::InQuorum);
         let phrase = match self.origin {
-            _ if has_members => Strings::RecordedLeaderUnknown,
+            _ if has_quorum_members => Strings::RecordedLeaderUnknown,
             Origin::Logs if scene.unwritable_since.is_some() => Phrase::VerdictNone,
             Origin::Logs => Phrase::RecordedNoLeader,
-            Origin::Status(Quorum::Present) => Phrase::RecordedQuorumUnlisted,
-            Origin::Status(Quorum::Unstable) => Phrase::RecordedQuorumUnstable,
-            Origin::Status(Quorum::Lost) => Phrase::RecordedQuorumLost,
-            Origin::Status(Quorum::Unknown) => Phrase::RecordedQuorumUnknown,
+            Origin::Status(QuorumStatus::Present) => Phrase::RecordedQuorumUnlisted,
+            Origin::Status(QuorumStatus::Unstable) => Phrase::RecordedQuorumUnstable,
+            Origin::Status(QuorumStatus::Lost) => Phrase::RecordedQuorumLost,
+            Origin::Status(QuorumStatus::Unknown) => Phrase::RecordedQuorumUnknown,
         };
         Verdict {
             headline: Said::from(phrase).line(lang),
             count: outage_duration_line(scene.unwritable_since, scene.now, lang),
-            line: self.states_line(scene, lang),
-            since,
+            line: self.format_states(scene, lang),
+            since: reachability_note,
         }
     }
 
     /// Lists the monitors by state, as in `down: mon.a · electing: mon.b and mon.c`.
-    fn states_line(&self, scene: &Scene, lang: Lang) -> Line {
-        let mut groups: Vec<(&str, Vec<&MonScene>)> = Vec::new();
+    fn format_states(&self, scene: &Scene, lang: Lang) -> Line {
+        let mut mons_by_state: Vec<(&str, Vec<&MonScene>)> = Vec::new();
         for (mon, provenance) in scene.monitors.iter().zip(self.provenance(scene.now)) {
-            let state_name = match (provenance.partial_state(mon.state), mon.state) {
-                (Some(partial), _) => lang.say(partial),
+            let state_name = match (provenance.partial_state_label(mon.state), mon.state) {
+                (Some(partial_state_label), _) => lang.say(partial_state_label),
                 (_, None) => continue,
                 (_, Some(State::Electing)) if mon.participating => lang.state(State::Electing),
                 _ => state_word(mon, lang),
             };
-            match groups.iter_mut().find(|(name, _)| *name == state_name) {
+            match mons_by_state.iter_mut().find(|(name, _)| *name == state_name) {
                 Some((_, mons)) => mons.push(mon),
-                None => groups.push((state_name, vec![mon])),
+                None => mons_by_state.push((state_name, vec![mon])),
             }
         }
         let describe_state = |(state_name, mons): (&str, Vec<&MonScene>)| {
@@ -74,7 +77,7 @@ impl Recording {
                 .with("mons", format_names(mons.into_iter(), lang))
                 .text(lang)
         };
-        Line::plain(groups.into_iter().map(describe_state).collect::<Vec<_>>().join(" · "))
+        Line::plain(mons_by_state.into_iter().map(describe_state).collect::<Vec<_>>().join(" · "))
     }
 }
 

@@ -1,7 +1,7 @@
 //! The labels of a sequence diagram, and its description for screen readers.
 
 use super::rounds::MAX_ROUNDS;
-use super::rows::{Content, DeliveryOutcome, GapEnd, Message, MessageFamily, Monitors, Row, Sequence};
+use super::rows::{DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, Row, RowContent, Sequence};
 use crate::mon::{Kind, MonId, Span, Time, Timer};
 use crate::scenario::Action;
 use crate::text::{Lang, Phrase, Strings};
@@ -10,7 +10,7 @@ use crate::view::verdict::{self, Telling};
 use crate::view::wording::{Line, Role, thousandths};
 
 /// The maximum number of monitors to list by name. Above this limit, only their count is shown.
-const MAX_NAMES: usize = 5;
+const MAX_LISTED_NAMES: usize = 5;
 
 /// Formats the text of one sequence diagram in one language.
 #[derive(Clone, Copy)]
@@ -24,35 +24,35 @@ impl<'a> Labels<'a> {
         self.sequence.participants.get(monitor.index()).map_or("?", |participant| &participant.name)
     }
 
-    pub fn name(self, monitor: MonId) -> String {
+    pub fn full_name(self, monitor: MonId) -> String {
         Phrase::Mon.with("mon", self.short_name(monitor)).text(self.lang)
     }
 
-    fn name_list(self, monitors: &Monitors) -> String {
-        if monitors.len() > MAX_NAMES {
-            return self.count(Strings::SequenceMonitors, monitors.len());
+    fn name_list(self, monitors: &MonitorSet) -> String {
+        if monitors.len() > MAX_LISTED_NAMES {
+            return self.count_text(Strings::SequenceMonitors, monitors.len());
         }
-        self.lang.list(&monitors.iter().map(|monitor| self.name(*monitor)).collect::<Vec<_>>())
+        self.lang.list(&monitors.iter().map(|monitor| self.full_name(*monitor)).collect::<Vec<_>>())
     }
 
-    pub fn count(self, phrase: Phrase, count: usize) -> String {
+    pub fn count_text(self, phrase: Phrase, count: usize) -> String {
         phrase.with("count", count as u64).text(self.lang)
     }
 
-    pub fn time(self, at: Time) -> String {
+    pub fn format_time(self, at: Time) -> String {
         Phrase::Seconds.with("n", thousandths(at.0)).text(self.lang)
     }
 
-    pub fn action(self, action: &Action) -> String {
+    pub fn action_text(self, action: &Action) -> String {
         verdict::action(action, &|monitor| self.short_name(*monitor), Telling::Command, self.lang)
     }
 
     pub fn exit_label(self, monitor: MonId) -> String {
-        Strings::SequenceExit.with("mon", self.name(monitor)).text(self.lang)
+        Strings::SequenceExit.with("mon", self.full_name(monitor)).text(self.lang)
     }
 
     /// Returns a message's label, such as `propose 5`, or `29 × ack 5` for merged acks.
-    pub fn message(self, message: &Message) -> String {
+    pub fn message_text(self, message: &Message) -> String {
         let kind = self.lang.kind(message.kind);
         let has_epoch = glyph::shows_epoch(message.kind) && message.epoch > 0;
         let text = if has_epoch { format!("{kind} {}", message.epoch) } else { kind.to_owned() };
@@ -65,11 +65,11 @@ impl<'a> Labels<'a> {
             GapEnd::Timer { monitor, timer, missing_voters } => {
                 let phrase =
                     if missing_voters.is_empty() { Strings::SequenceGapTimer } else { Strings::SequenceGapVotes };
-                let phrase = phrase.with("mon", self.name(*monitor)).with("timer", timer_name(*timer));
+                let phrase = phrase.with("mon", self.full_name(*monitor)).with("timer", timer_name(*timer));
                 phrase.with("missing", self.name_list(missing_voters))
             }
             GapEnd::Arrival(monitor, kind) => {
-                Strings::SequenceGapArrival.with("mon", self.name(*monitor)).with("kind", self.lang.kind(*kind))
+                Strings::SequenceGapArrival.with("mon", self.full_name(*monitor)).with("kind", self.lang.kind(*kind))
             }
             GapEnd::Other => Strings::SequenceGapOther.into(),
         };
@@ -80,12 +80,12 @@ impl<'a> Labels<'a> {
     }
 
     /// Returns a group's label, such as `16 probes (4 lost), 12 replies`.
-    pub fn group_label(self, family: MessageFamily, messages: &[usize]) -> String {
+    pub fn group_label(self, family: MessageFamily, message_indices: &[usize]) -> String {
         let mut outcomes_by_kind: Vec<(Kind, Vec<DeliveryOutcome>)> = Vec::new();
-        for message in messages.iter().map(|index| &self.sequence.messages[*index]) {
+        for message in message_indices.iter().map(|index| &self.sequence.messages[*index]) {
             let transfer_outcomes = message.transfers.iter().map(|transfer| transfer.outcome);
             match outcomes_by_kind.iter_mut().find(|(kind, _)| *kind == message.kind) {
-                Some((_, existing)) => existing.extend(transfer_outcomes),
+                Some((_, outcomes)) => outcomes.extend(transfer_outcomes),
                 None => outcomes_by_kind.push((message.kind, transfer_outcomes.collect())),
             }
         }
@@ -97,37 +97,38 @@ impl<'a> Labels<'a> {
             };
             let mut text =
                 phrase.with("count", outcomes.len() as u64).with("kind", self.lang.kind(*kind)).text(self.lang);
-            let failures = [
+            let failure_phrases = [
                 (DeliveryOutcome::Lost, Strings::SequenceLostCount),
                 (DeliveryOutcome::Undelivered, Strings::SequenceHeldCount),
             ];
-            for (outcome, phrase) in failures {
-                let count = outcomes.iter().filter(|it| **it == outcome).count();
+            for (outcome, phrase) in failure_phrases {
+                let count = outcomes.iter().filter(|other| **other == outcome).count();
                 if count > 0 {
                     text = phrase.with("messages", text).with("count", count as u64).text(self.lang);
                 }
             }
             text
         };
-        let counts = outcomes_by_kind.iter().map(format_tally).collect::<Vec<_>>().join(", ");
+        let counts_text = outcomes_by_kind.iter().map(format_tally).collect::<Vec<_>>().join(", ");
         match family {
-            MessageFamily::Probe => counts,
-            MessageFamily::Paxos => Strings::SequencePaxos.with("counts", counts).text(self.lang),
-            MessageFamily::OtherCandidates => Strings::SequenceOtherVotes.with("counts", counts).text(self.lang),
+            MessageFamily::Probe => counts_text,
+            MessageFamily::Paxos => Strings::SequencePaxos.with("counts", counts_text).text(self.lang),
+            MessageFamily::OtherCandidates => Strings::SequenceOtherVotes.with("counts", counts_text).text(self.lang),
         }
     }
 
-    pub fn quorum_label(self, members: &Monitors) -> String {
+    pub fn quorum_label(self, members: &MonitorSet) -> String {
         let names: Vec<_> = members.iter().map(|member| self.short_name(*member)).collect();
         Strings::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
     }
 
     /// Returns the footnotes that list what the diagram omits.
-    pub fn notes(self) -> Vec<String> {
-        let Sequence { omits_earlier, omits_later, is_truncated, ref hidden_monitors, .. } = *self.sequence;
+    pub fn footnotes(self) -> Vec<String> {
+        let Sequence { omits_earlier_rounds, omits_later_rounds, is_truncated, ref hidden_monitors, .. } =
+            *self.sequence;
         let notes = [
-            (omits_earlier, self.count(Strings::SequenceOmitsEarlier, MAX_ROUNDS)),
-            (omits_later && !is_truncated, self.count(Strings::SequenceOmitsLater, MAX_ROUNDS)),
+            (omits_earlier_rounds, self.count_text(Strings::SequenceOmitsEarlier, MAX_ROUNDS)),
+            (omits_later_rounds && !is_truncated, self.count_text(Strings::SequenceOmitsLater, MAX_ROUNDS)),
             (is_truncated, self.lang.owned(Strings::SequenceTruncated)),
             (
                 !hidden_monitors.is_empty(),
@@ -139,18 +140,18 @@ impl<'a> Labels<'a> {
 
     pub fn describe_row(self, row: &Row) -> String {
         let text = match &row.content {
-            Content::Message(index) => return self.describe_message(&self.sequence.messages[*index]),
-            Content::Action(action) => self.action(action),
-            Content::Exit(monitor) => self.exit_label(*monitor),
-            Content::Gap { span, end } => self.gap_label(*span, end).text(),
-            Content::Group(family, messages) => self.group_label(*family, messages),
-            Content::Quorum(members) => self.quorum_label(members),
+            RowContent::Message(index) => return self.describe_message(&self.sequence.messages[*index]),
+            RowContent::Action(action) => self.action_text(action),
+            RowContent::Exit(monitor) => self.exit_label(*monitor),
+            RowContent::Gap { span, end } => self.gap_label(*span, end).text(),
+            RowContent::Group(family, messages) => self.group_label(*family, messages),
+            RowContent::Quorum(members) => self.quorum_label(members),
         };
         self.with_timestamp(row.at, text)
     }
 
     pub fn describe_message(self, message: &Message) -> String {
-        let receivers = |outcome: Option<DeliveryOutcome>| -> Monitors {
+        let receivers_with_outcome = |outcome: Option<DeliveryOutcome>| -> MonitorSet {
             message
                 .transfers
                 .iter()
@@ -160,8 +161,8 @@ impl<'a> Labels<'a> {
         };
         let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
         let phrase = if message.transfers.is_empty() { Strings::SequenceWinsAlone } else { Strings::SequenceSends };
-        let summary = phrase.with("from", self.name_list(&senders)).with("message", self.message(message));
-        let mut summary = summary.with("to", self.name_list(&receivers(None))).text(self.lang);
+        let summary = phrase.with("from", self.name_list(&senders)).with("message", self.message_text(message));
+        let mut summary = summary.with("to", self.name_list(&receivers_with_outcome(None))).text(self.lang);
         let lost_count = message.transfers.iter().filter(|transfer| transfer.outcome == DeliveryOutcome::Lost).count();
         if message.is_merged() && lost_count > 0 {
             summary =
@@ -173,20 +174,23 @@ impl<'a> Labels<'a> {
             (DeliveryOutcome::Undelivered, Strings::SequenceHeldTo),
             (DeliveryOutcome::Unanswered, Strings::SequenceNoAckFrom),
         ] {
-            let monitors = receivers(Some(outcome));
+            let monitors = receivers_with_outcome(Some(outcome));
             if !monitors.is_empty() && !message.is_merged() {
                 parts.push(phrase.with("mons", self.name_list(&monitors)).text(self.lang));
             }
         }
         parts.extend(message.votes.as_ref().map(|votes| {
             let phrase = Strings::SequenceVotes.with("count", votes.voters.len() as u64);
-            phrase.with("total", votes.electorate.len() as u64).with("needed", votes.majority() as u64).text(self.lang)
+            phrase
+                .with("total", votes.eligible_voters.len() as u64)
+                .with("needed", votes.majority() as u64)
+                .text(self.lang)
         }));
         self.with_timestamp(message.at, parts.join("; "))
     }
 
     fn with_timestamp(self, at: Time, text: String) -> String {
-        Strings::SequenceRow.with("at", self.time(at)).with("text", text).text(self.lang)
+        Strings::SequenceRow.with("at", self.format_time(at)).with("text", text).text(self.lang)
     }
 }
 

@@ -1,14 +1,14 @@
 //! Assigns monitors to lifelines, the vertical lines of a sequence diagram. In a narrow diagram, monitors with the same
 //! role share a lifeline.
 
-use super::rows::{Content, Monitors, Sequence};
+use super::rows::{MonitorSet, RowContent, Sequence};
 use crate::mon::{Kind, MonId, State};
 
-const MIN_SPACING: f32 = 50.0;
-const MAX_SPACING: f32 = 180.0;
+const MIN_LANE_SPACING: f32 = 50.0;
+const MAX_LANE_SPACING: f32 = 180.0;
 
 /// The number of shared lifelines: one each for voters, monitors that are down, and the rest.
-const SHARED_LANES: usize = 3;
+const SHARED_LANE_COUNT: usize = 3;
 
 /// Which monitors a lifeline represents: a single monitor, or all monitors in a category.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,10 +33,10 @@ impl Lane {
     }
 
     /// Returns the state that all members share, or `None` if their states differ. `states` is indexed by monitor ID.
-    pub fn state(&self, states: &[State]) -> Option<State> {
+    pub fn common_state(&self, states: &[State]) -> Option<State> {
         let mut member_states = self.members.iter().map(|member| states.get(member.index()).copied());
-        let first = member_states.next()?;
-        first.filter(|_| member_states.all(|state| state == first))
+        let first_state = member_states.next()?;
+        first_state.filter(|_| member_states.all(|state| state == first_state))
     }
 }
 
@@ -49,41 +49,42 @@ pub(super) struct Lanes {
 impl Lanes {
     /// Spreads the lifelines between `left` and `right`, in order of rank.
     pub fn new(sequence: &Sequence, left: f32, right: f32) -> Self {
-        let max_lanes = ((right - left) / MIN_SPACING) as usize + 1;
+        let max_lanes = ((right - left) / MIN_LANE_SPACING) as usize + 1;
         let mut monitors: Vec<_> = (0..sequence.participants.len()).map(|index| MonId(index as u8)).collect();
         monitors.sort_by_key(|monitor| sequence.participants[monitor.index()].rank.unwrap_or(u8::MAX));
         let (candidates, voters) = candidates_and_voters(sequence);
-        let candidates = &candidates[..candidates.len().min(max_lanes.saturating_sub(SHARED_LANES))];
-        let is_down = |monitor: MonId| sequence.rows.iter().all(|row| row.states[monitor.index()] == State::Down);
-        let mut all: Vec<Lane> = Vec::new();
+        let candidates = &candidates[..candidates.len().min(max_lanes.saturating_sub(SHARED_LANE_COUNT))];
+        let is_always_down =
+            |monitor: MonId| sequence.rows.iter().all(|row| row.states[monitor.index()] == State::Down);
+        let mut lanes: Vec<Lane> = Vec::new();
         for &monitor in &monitors {
             let role = match monitor {
                 _ if monitors.len() <= max_lanes || candidates.contains(&monitor) => LaneRole::Dedicated(monitor),
                 _ if voters.contains(&monitor) => LaneRole::Voter,
-                _ if is_down(monitor) => LaneRole::Down,
+                _ if is_always_down(monitor) => LaneRole::Down,
                 _ => LaneRole::Other,
             };
-            match all.iter_mut().find(|lane| lane.role == role) {
+            match lanes.iter_mut().find(|lane| lane.role == role) {
                 Some(lane) => lane.members.push(monitor),
-                None => all.push(Lane { role, members: vec![monitor], x: 0.0 }),
+                None => lanes.push(Lane { role, members: vec![monitor], x: 0.0 }),
             }
         }
-        let gap_count = all.len().saturating_sub(1) as f32;
+        let gap_count = lanes.len().saturating_sub(1) as f32;
         // Leave extra room on the right if any lifeline is shared, because its heading is longer.
-        let right = if all.len() < monitors.len() { right - 16.0 } else { right };
-        let spacing = ((right - left) / gap_count.max(1.0)).min(MAX_SPACING);
+        let right = if lanes.len() < monitors.len() { right - 16.0 } else { right };
+        let spacing = ((right - left) / gap_count.max(1.0)).min(MAX_LANE_SPACING);
         let first_x = (left + right - spacing * gap_count) / 2.0;
-        for (index, lane) in all.iter_mut().enumerate() {
+        for (index, lane) in lanes.iter_mut().enumerate() {
             lane.x = (first_x + spacing * index as f32).round();
         }
-        Self { all, spacing }
+        Self { all: lanes, spacing }
     }
 
     fn lane_of(&self, monitor: MonId) -> Option<&Lane> {
         self.all.iter().find(|lane| lane.members.contains(&monitor))
     }
 
-    pub fn x(&self, monitor: MonId) -> f32 {
+    pub fn x_of(&self, monitor: MonId) -> f32 {
         self.lane_of(monitor).map_or(0.0, |lane| lane.x)
     }
 
@@ -92,17 +93,17 @@ impl Lanes {
     }
 
     /// Returns the x coordinates of the leftmost and rightmost lifelines of `monitors`.
-    pub fn extent(&self, monitors: impl IntoIterator<Item = MonId>) -> (f32, f32) {
-        let positions = monitors.into_iter().map(|monitor| self.x(monitor));
+    pub fn x_range(&self, monitors: impl IntoIterator<Item = MonId>) -> (f32, f32) {
+        let positions = monitors.into_iter().map(|monitor| self.x_of(monitor));
         positions.fold((f32::MAX, f32::MIN), |(left, right), x| (left.min(x), right.max(x)))
     }
 }
 
 /// Returns the leading candidates (most recent first) and the monitors that voted for them.
-fn candidates_and_voters(sequence: &Sequence) -> (Vec<MonId>, Monitors) {
-    let (mut candidates, mut voters) = (Vec::new(), Monitors::new());
+fn candidates_and_voters(sequence: &Sequence) -> (Vec<MonId>, MonitorSet) {
+    let (mut candidates, mut voters) = (Vec::new(), MonitorSet::new());
     for row in sequence.rows.iter().rev() {
-        let Content::Message(index) = row.content else { continue };
+        let RowContent::Message(index) = row.content else { continue };
         let message = &sequence.messages[index];
         if message.is_emphasized && message.kind == Kind::Ack {
             voters.extend(message.transfers.iter().map(|transfer| transfer.from));

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::labels::Labels;
 use super::lanes::{LaneRole, Lanes};
-use super::messages::{Arrows, fate_mark};
-use super::rows::{Content, DeliveryOutcome, MessageFamily, Monitors, Row, Sequence, SequenceTarget};
+use super::messages::{ArrowPainter, outcome_mark};
+use super::rows::{DeliveryOutcome, MessageFamily, MonitorSet, Row, RowContent, Sequence, SequenceTarget};
 use crate::mon::{Kind, MonId, State, Time};
 use crate::scenario::Action;
 use crate::text::xml::escape_xml;
@@ -27,7 +27,7 @@ const FONT_SIZE: f32 = 12.0;
 const MAX_EXPANDED_MESSAGES: usize = 40;
 
 const TEXT_STYLE: Type = Type::new("ink-2", FONT_SIZE);
-const CHEVRON: &str = "M-4-2L0 2L4-2";
+const CHEVRON_PATH: &str = "M-4-2L0 2L4-2";
 
 /// How to draw a diagram.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +39,7 @@ pub struct SequenceOptions {
     /// Whether to make every row tall enough to tap.
     pub is_touch: bool,
     /// The event IDs that identify the expanded rows. `None` for an exported image, in which rows cannot be expanded.
-    pub expanded: Option<BTreeSet<u32>>,
+    pub expanded_rows: Option<BTreeSet<u32>>,
 }
 
 /// The clickable area of a row, or of one message in an expanded row.
@@ -65,7 +65,7 @@ pub struct SequenceLayout {
     pub body: Vec<Shape>,
     pub areas: Vec<SequenceArea>,
     /// Footnotes that list what the diagram omits.
-    pub notes: Vec<String>,
+    pub footnotes: Vec<String>,
 }
 
 impl SequenceLayout {
@@ -76,11 +76,11 @@ impl SequenceLayout {
         let (lane_left, lane_right) = if is_wide { (left + 36.0, right - 26.0) } else { (left + 16.0, right - 20.0) };
         let lanes = Lanes::new(sequence, lane_left, lane_right);
         let labels = Labels { sequence, lang: options.lang };
-        let mut canvas = Canvas {
+        let mut builder = DiagramBuilder {
             labels,
             lanes: &lanes,
             options,
-            arrows: Arrows::new(labels, &lanes, (left, right), options.text_scale, is_wide),
+            arrows: ArrowPainter::new(labels, &lanes, (left, right), options.text_scale, is_wide),
             width,
             is_wide,
             left,
@@ -89,16 +89,17 @@ impl SequenceLayout {
             shapes: Vec::new(),
             areas: Vec::new(),
         };
-        let (bands, lifelines) = canvas.draw_rows();
-        canvas.draw_legend();
-        let body = [bands, lifelines, std::mem::take(&mut canvas.arrows.shapes), std::mem::take(&mut canvas.shapes)];
+        let (epoch_bands, lifelines) = builder.draw_rows();
+        builder.draw_legend();
+        let body =
+            [epoch_bands, lifelines, std::mem::take(&mut builder.arrows.shapes), std::mem::take(&mut builder.shapes)];
         Self {
-            size: (width, canvas.y.ceil()),
-            header: canvas.header_shapes(),
+            size: (width, builder.y.ceil()),
+            header: builder.header_shapes(),
             header_height: HEADER_HEIGHT,
             body: body.concat(),
-            areas: canvas.areas,
-            notes: labels.notes(),
+            areas: builder.areas,
+            footnotes: labels.footnotes(),
         }
     }
 
@@ -106,19 +107,19 @@ impl SequenceLayout {
     pub fn to_svg(&self, run_title: &str, lang: Lang, palette: &Palette) -> String {
         let title = Strings::SequenceFileTitle.with("title", run_title).text(lang);
         let picture = Picture::new(self.size, title, [&self.header[..], &self.body].concat());
-        let lines = self.areas.iter().map(|area| &area.description).chain(&self.notes);
+        let lines = self.areas.iter().map(|area| &area.description).chain(&self.footnotes);
         let description = lines.map(|line| escape_xml(line)).collect::<Vec<_>>().join("\n");
-        let file = svg::file(&picture.shapes, picture.size, &picture.title, palette);
-        file.replacen("</title>", &format!("</title><desc>{description}</desc>"), 1)
+        let svg_text = svg::file(&picture.shapes, picture.size, &picture.title, palette);
+        svg_text.replacen("</title>", &format!("</title><desc>{description}</desc>"), 1)
     }
 }
 
 /// Accumulates the shapes of a diagram as its rows are drawn from top to bottom.
-struct Canvas<'a> {
+struct DiagramBuilder<'a> {
     labels: Labels<'a>,
     lanes: &'a Lanes,
     options: &'a SequenceOptions,
-    arrows: Arrows<'a>,
+    arrows: ArrowPainter<'a>,
     width: f32,
     is_wide: bool,
     /// The x coordinate of the left edge of the area between the margins.
@@ -131,12 +132,12 @@ struct Canvas<'a> {
     areas: Vec<SequenceArea>,
 }
 
-impl Canvas<'_> {
-    fn measure(&self, text: &str, is_bold: bool) -> f32 {
+impl DiagramBuilder<'_> {
+    fn measure_text(&self, text: &str, is_bold: bool) -> f32 {
         text_width(text, FONT_SIZE, is_bold, self.options.text_scale)
     }
 
-    fn wrap(&self, line: &Line, width: f32) -> Vec<Line> {
+    fn wrap_text(&self, line: &Line, width: f32) -> Vec<Line> {
         wrapped(line, width, FONT_SIZE, self.options.text_scale)
     }
 
@@ -149,9 +150,9 @@ impl Canvas<'_> {
 
     /// Returns the left edge and width of a box that covers `x_range`, is at least `width` wide, and fits between the
     /// margins.
-    fn fit_box(&self, extent: (f32, f32), width: f32) -> (f32, f32) {
-        let width = width.max(extent.1 - extent.0 + 40.0).min(self.right - self.left);
-        (((extent.0 + extent.1 - width) / 2.0).min(self.right - width).max(self.left), width)
+    fn fit_box(&self, x_range: (f32, f32), width: f32) -> (f32, f32) {
+        let width = width.max(x_range.1 - x_range.0 + 40.0).min(self.right - self.left);
+        (((x_range.0 + x_range.1 - width) / 2.0).min(self.right - width).max(self.left), width)
     }
 
     fn header_shapes(&self) -> Vec<Shape> {
@@ -160,10 +161,10 @@ impl Canvas<'_> {
         let mut shapes = Vec::new();
         for lane in &self.lanes.all {
             let name = match (lane.sole_member(), lane.role) {
-                (Some(monitor), _) => self.labels.name(monitor),
-                (_, LaneRole::Voter) => self.labels.count(Strings::SequenceVoters, lane.members.len()),
-                (_, LaneRole::Down) => self.labels.count(Strings::SequenceDown, lane.members.len()),
-                _ => self.labels.count(Strings::SequenceOthers, lane.members.len()),
+                (Some(monitor), _) => self.labels.full_name(monitor),
+                (_, LaneRole::Voter) => self.labels.count_text(Strings::SequenceVoters, lane.members.len()),
+                (_, LaneRole::Down) => self.labels.count_text(Strings::SequenceDown, lane.members.len()),
+                _ => self.labels.count_text(Strings::SequenceOthers, lane.members.len()),
             };
             let max_width = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
             // If the full name does not fit, fall back to the name without `mon.`, or to the member count for a shared
@@ -171,13 +172,17 @@ impl Canvas<'_> {
             let short_name = lane
                 .sole_member()
                 .map_or_else(|| lane.members.len().to_string(), |mon| self.labels.short_name(mon).into());
-            let name = if self.measure(&name, true) <= max_width { name } else { self.shorten(&short_name, max_width) };
+            let name = if self.measure_text(&name, true) <= max_width {
+                name
+            } else {
+                self.truncate_start(&short_name, max_width)
+            };
             let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
             shapes.push(Shape::text(Line::plain(name), (lane.x, 19.0), style));
-            let state = lane.state(&states);
+            let state = lane.common_state(&states);
             shapes.extend(lifeline_segment(state, lane.x, 40.0, HEADER_HEIGHT));
-            let [edge, fill, text_color] = state_colors(state);
-            shapes.push(Shape::circle(Pen::fill(fill).edged(edge, 2.0), (lane.x, 40.0), 12.0));
+            let [outline_color, fill_color, text_color] = state_colors(state);
+            shapes.push(Shape::circle(Pen::fill(fill_color).edged(outline_color, 2.0), (lane.x, 40.0), 12.0));
             let rank = match lane.sole_member() {
                 Some(monitor) => sequence.participants[monitor.index()].rank.map(|rank| rank.to_string()),
                 None => Some("…".to_owned()),
@@ -189,23 +194,23 @@ impl Canvas<'_> {
     }
 
     /// Shortens `name` to fit `max_width` by removing leading characters, because host names tend to differ at the end.
-    fn shorten(&self, name: &str, max_width: f32) -> String {
-        let mut tails = name
+    fn truncate_start(&self, name: &str, max_width: f32) -> String {
+        let mut truncations = name
             .char_indices()
             .map(|(offset, _)| if offset == 0 { name.to_owned() } else { format!("…{}", &name[offset..]) });
-        tails.find(|tail| self.measure(tail, true) <= max_width).unwrap_or_default()
+        truncations.find(|truncated_name| self.measure_text(truncated_name, true) <= max_width).unwrap_or_default()
     }
 
     /// Draws the rows, and returns their background: the epoch bands and the lifelines.
     fn draw_rows(&mut self) -> (Vec<Shape>, Vec<Shape>) {
         let sequence = self.labels.sequence;
-        let (mut bands, mut states_by_y) = (Vec::new(), Vec::new());
-        let (mut index, mut last_phase) = (0, None);
-        for band in sequence.rows.chunk_by(|a, b| a.epoch == b.epoch) {
+        let (mut epoch_bands, mut states_by_y) = (Vec::new(), Vec::new());
+        let (mut row_index, mut last_phase) = (0, None);
+        for epoch_rows in sequence.rows.chunk_by(|a, b| a.epoch == b.epoch) {
             let top = self.y;
-            self.y += if self.is_wide && band[0].phase.is_some() { 20.0 } else { 4.0 };
-            for row in band {
-                let y = self.draw_row(index, row);
+            self.y += if self.is_wide && epoch_rows[0].phase.is_some() { 20.0 } else { 4.0 };
+            for row in epoch_rows {
+                let y = self.draw_row(row_index, row);
                 states_by_y.push((y, &row.states));
                 if let Some(phase) = row.phase.filter(|phase| self.is_wide && last_phase != Some(*phase))
                     && y > top + 36.0
@@ -218,16 +223,16 @@ impl Canvas<'_> {
                     );
                     last_phase = Some(phase);
                 }
-                index += 1;
+                row_index += 1;
             }
             self.y = (self.y + 4.0).max(top + 48.0);
-            bands.extend(self.epoch_band_shapes(band[0].epoch, top));
+            epoch_bands.extend(self.epoch_band_shapes(epoch_rows[0].epoch, top));
         }
         let initial_states: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
         let mut lifelines = Vec::new();
         for lane in &self.lanes.all {
-            let (mut top, mut state) = (HEADER_HEIGHT, lane.state(&initial_states));
-            for (y, next_state) in states_by_y.iter().map(|(y, states)| (*y, lane.state(states))) {
+            let (mut top, mut state) = (HEADER_HEIGHT, lane.common_state(&initial_states));
+            for (y, next_state) in states_by_y.iter().map(|(y, states)| (*y, lane.common_state(states))) {
                 if next_state != state {
                     lifelines.extend(lifeline_segment(state, lane.x, top, y));
                     (top, state) = (y, next_state);
@@ -235,27 +240,27 @@ impl Canvas<'_> {
             }
             lifelines.extend(lifeline_segment(state, lane.x, top, self.y));
         }
-        (bands, lifelines)
+        (epoch_bands, lifelines)
     }
 
     /// Returns the background and epoch label for the rows drawn since `top`. An odd epoch gets the color of an
     /// election in progress.
     fn epoch_band_shapes(&self, epoch: u32, top: f32) -> Vec<Shape> {
         let (color, text_color) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
-        let rectangle = |radius, pen, bounds| Shape::new(Form::Boxes(radius), pen, vec![bounds]);
+        let rounded_rect = |radius, pen, bounds| Shape::new(Form::Boxes(radius), pen, vec![bounds]);
         let mut shapes = vec![
-            rectangle(0.0, Pen::fill(color).opacity(0.06), [0.0, top, self.width, self.y - top]),
+            rounded_rect(0.0, Pen::fill(color).opacity(0.06), [0.0, top, self.width, self.y - top]),
             Shape::line(Pen::line(color, 1.0).opacity(0.3), (0.0, top), (self.width, top)),
         ];
         let style = Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
         let epoch_label = self.labels.lang.say(Strings::SequenceEpoch);
         if self.is_wide {
             let text = format!("{epoch_label} {epoch}");
-            let width = self.measure(&text, true) + 16.0;
-            shapes.push(rectangle(11.0, Pen::fill(color).opacity(0.14), [10.0, top + 6.0, width, 22.0]));
+            let width = self.measure_text(&text, true) + 16.0;
+            shapes.push(rounded_rect(11.0, Pen::fill(color).opacity(0.14), [10.0, top + 6.0, width, 22.0]));
             shapes.push(Shape::text(Line::plain(text), (10.0 + width / 2.0, top + 21.0), style));
         } else {
-            shapes.push(rectangle(8.0, Pen::fill(color).opacity(0.14), [4.0, top + 5.0, 44.0, 37.0]));
+            shapes.push(rounded_rect(8.0, Pen::fill(color).opacity(0.14), [4.0, top + 5.0, 44.0, 37.0]));
             shapes.push(Shape::text(Line::plain(epoch_label), (26.0, top + 20.0), style));
             shapes.push(Shape::text(Line::plain(epoch.to_string()), (26.0, top + 36.0), Type { size: 14.0, ..style }));
         }
@@ -263,29 +268,33 @@ impl Canvas<'_> {
     }
 
     /// Draws a row below the previous one, and returns the y coordinate at which its state changes apply.
-    fn draw_row(&mut self, index: usize, row: &Row) -> f32 {
+    fn draw_row(&mut self, row_index: usize, row: &Row) -> f32 {
         let top = self.y;
-        let is_group = matches!(row.content, Content::Group(..));
+        let is_group = matches!(row.content, RowContent::Group(..));
         let is_expanded =
-            self.options.expanded.as_ref().filter(|_| is_group).map(|rows| rows.contains(&row.event.get()));
+            self.options.expanded_rows.as_ref().filter(|_| is_group).map(|rows| rows.contains(&row.event.get()));
         let y = match &row.content {
-            Content::Action(Action::Kill(monitors)) if matches!(monitors[..], [mon] if !self.lanes.is_shared(mon)) => {
-                self.draw_kill(monitors[0])
+            RowContent::Action(Action::Kill(mons)) if matches!(mons[..], [mon] if !self.lanes.is_shared(mon)) => {
+                self.draw_kill(mons[0])
             }
-            Content::Action(action) => self.draw_banner(&self.labels.action(action), &action.monitors().collect()),
-            Content::Exit(monitor) => self.draw_banner(&self.labels.exit_label(*monitor), &Monitors::from([*monitor])),
-            Content::Gap { span, end } => self.draw_gap(&self.labels.gap_label(*span, end)),
-            Content::Message(message_index) => self.draw_message(*message_index),
-            Content::Group(family, messages) => self.draw_group(*family, messages, is_expanded),
-            Content::Quorum(members) => self.draw_quorum(members),
+            RowContent::Action(action) => {
+                self.draw_banner(&self.labels.action_text(action), &action.monitors().collect())
+            }
+            RowContent::Exit(monitor) => {
+                self.draw_banner(&self.labels.exit_label(*monitor), &MonitorSet::from([*monitor]))
+            }
+            RowContent::Gap { span, end } => self.draw_gap(&self.labels.gap_label(*span, end)),
+            RowContent::Message(message_index) => self.draw_message(*message_index),
+            RowContent::Group(family, message_indices) => self.draw_group(*family, message_indices, is_expanded),
+            RowContent::Quorum(members) => self.draw_quorum(members),
         };
         if !row.is_gap() {
             self.draw_time(row.at, y);
         }
-        let (height, target, description) = (self.end_row(top), row.target(), self.labels.describe_row(row));
-        self.areas.push(SequenceArea { row: index, is_expanded, top, height, target, description });
-        if let (Content::Group(_, messages), Some(true)) = (&row.content, is_expanded) {
-            self.draw_expanded(index, messages);
+        let (height, target, description) = (self.end_row(top), row.seek_target(), self.labels.describe_row(row));
+        self.areas.push(SequenceArea { row: row_index, is_expanded, top, height, target, description });
+        if let (RowContent::Group(_, message_indices), Some(true)) = (&row.content, is_expanded) {
+            self.draw_expanded_messages(row_index, message_indices);
         }
         y
     }
@@ -301,7 +310,7 @@ impl Canvas<'_> {
     fn draw_time(&mut self, at: Time, y: f32) {
         if self.is_wide {
             self.draw_text(
-                vec![Line::plain(self.labels.time(at))],
+                vec![Line::plain(self.labels.format_time(at))],
                 self.width - 10.0,
                 y - 8.0,
                 TEXT_STYLE.anchor(Anchor::End),
@@ -309,8 +318,8 @@ impl Canvas<'_> {
         }
     }
 
-    fn draw_expanded(&mut self, row: usize, messages: &[usize]) {
-        for &index in messages.iter().take(MAX_EXPANDED_MESSAGES) {
+    fn draw_expanded_messages(&mut self, row_index: usize, message_indices: &[usize]) {
+        for &index in message_indices.iter().take(MAX_EXPANDED_MESSAGES) {
             let (top, message) = (self.y, &self.labels.sequence.messages[index]);
             let y = self.draw_message(index);
             self.draw_time(message.at, y);
@@ -319,31 +328,31 @@ impl Canvas<'_> {
                 self.labels.describe_message(message),
             );
             let height = self.end_row(top);
-            self.areas.push(SequenceArea { row, is_expanded: None, top, height, target, description });
+            self.areas.push(SequenceArea { row: row_index, is_expanded: None, top, height, target, description });
         }
-        if messages.len() > MAX_EXPANDED_MESSAGES {
+        if message_indices.len() > MAX_EXPANDED_MESSAGES {
             self.draw_gap(&Line::plain(
-                self.labels.count(Strings::SequenceMoreRows, messages.len() - MAX_EXPANDED_MESSAGES),
+                self.labels.count_text(Strings::SequenceMoreRows, message_indices.len() - MAX_EXPANDED_MESSAGES),
             ));
         }
     }
 
-    fn draw_message(&mut self, index: usize) -> f32 {
-        let message = &self.labels.sequence.messages[index];
+    fn draw_message(&mut self, message_index: usize) -> f32 {
+        let message = &self.labels.sequence.messages[message_index];
         let is_tall = message.kind == Kind::Victory || message.kind == Kind::Ack && message.is_emphasized;
         self.y += if is_tall { 40.0 } else { 32.0 };
         let y = self.y - if is_tall { 13.0 } else { 9.0 };
-        self.arrows.draw(index, y);
+        self.arrows.draw(message_index, y);
         y
     }
 
     fn draw_kill(&mut self, monitor: MonId) -> f32 {
-        let (x, y) = (self.lanes.x(monitor), self.y + 17.0);
+        let (x, y) = (self.lanes.x_of(monitor), self.y + 17.0);
         self.shapes.push(Shape::circle(Pen::fill("bg").edged("fault", 1.0), (x, y), 9.0));
         self.shapes.push(Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]));
         let text = self.labels.lang.plain(Strings::SequenceKilled);
-        let fits = x + 13.0 + self.measure(&text.text(), true) <= self.right;
-        let (x, anchor) = if fits { (x + 13.0, Anchor::Start) } else { (x - 13.0, Anchor::End) };
+        let fits_on_right = x + 13.0 + self.measure_text(&text.text(), true) <= self.right;
+        let (x, anchor) = if fits_on_right { (x + 13.0, Anchor::Start) } else { (x - 13.0, Anchor::End) };
         self.draw_text(vec![text], x, y - 8.0, Type::new("fault-ink", FONT_SIZE).weight(600).anchor(anchor));
         self.y += 34.0;
         y
@@ -351,16 +360,16 @@ impl Canvas<'_> {
 
     /// Draws text in a rounded box across the lifelines of `monitors` (all lifelines if empty). Returns the y
     /// coordinate of its center.
-    fn draw_pill(&mut self, text: &str, monitors: &Monitors, pens: &[Pen], text_color: &'static str) -> f32 {
+    fn draw_pill(&mut self, text: &str, monitors: &MonitorSet, pens: &[Pen], text_color: &'static str) -> f32 {
         let lane_monitors = || self.lanes.all.iter().map(|lane| lane.members[0]);
-        let extent = if monitors.is_empty() {
-            self.lanes.extent(lane_monitors())
+        let x_range = if monitors.is_empty() {
+            self.lanes.x_range(lane_monitors())
         } else {
-            self.lanes.extent(monitors.iter().copied())
+            self.lanes.x_range(monitors.iter().copied())
         };
-        let (left, width) = self.fit_box(extent, self.measure(text, true) + 24.0);
+        let (left, width) = self.fit_box(x_range, self.measure_text(text, true) + 24.0);
         // Reduce the available width, because `wrap_text` measures regular text and bold text is about 10% wider.
-        let lines = self.wrap(&Line::plain(text), (width - 16.0) / 1.1);
+        let lines = self.wrap_text(&Line::plain(text), (width - 16.0) / 1.1);
         let (top, height) = (self.y + 5.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
         self.shapes
             .extend(pens.iter().map(|pen| Shape::new(Form::Boxes(13.0), *pen, vec![[left, top, width, height]])));
@@ -374,45 +383,47 @@ impl Canvas<'_> {
         top + height / 2.0
     }
 
-    fn draw_banner(&mut self, text: &str, monitors: &Monitors) -> f32 {
+    fn draw_banner(&mut self, text: &str, monitors: &MonitorSet) -> f32 {
         self.draw_pill(text, monitors, &[Pen::fill("bg").edged("ink-3", 1.0)], "ink")
     }
 
-    fn draw_quorum(&mut self, members: &Monitors) -> f32 {
+    fn draw_quorum(&mut self, members: &MonitorSet) -> f32 {
         let full_text = self.labels.quorum_label(members);
-        let fits = self.measure(&full_text, true) + 24.0 <= self.right - self.left;
-        let text = if fits { full_text } else { self.labels.count(Strings::SequenceQuorumOf, members.len()) };
+        let full_text_fits = self.measure_text(&full_text, true) + 24.0 <= self.right - self.left;
+        let text =
+            if full_text_fits { full_text } else { self.labels.count_text(Strings::SequenceQuorumOf, members.len()) };
         self.draw_pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
     }
 
     /// Draws an idle period as a band with jagged edges that interrupts the lifelines.
     fn draw_gap(&mut self, text: &Line) -> f32 {
         let width = self.right - self.left;
-        let lines = self.wrap(text, width - 12.0);
+        let lines = self.wrap_text(text, width - 12.0);
         let (top, height) = (self.y + 7.0, 12.0 + LINE_HEIGHT * lines.len() as f32);
         let tooth_count = (width / 12.0) as usize;
-        let step = svg::number(width / tooth_count as f32 / 2.0);
-        let zigzag_path = format!("l{step} -3 {step} 3").repeat(tooth_count);
+        let half_tooth_width = svg::number(width / tooth_count as f32 / 2.0);
+        let zigzag_path = format!("l{half_tooth_width} -3 {half_tooth_width} 3").repeat(tooth_count);
         self.shapes.push(Shape::filled_box("bg", [self.left, top - 1.5, width, height]));
-        let instances = vec![[self.left, top, 0.0, 1.0], [self.left, top + height, 0.0, 1.0]];
+        let edge_transforms = vec![[self.left, top, 0.0, 1.0], [self.left, top + height, 0.0, 1.0]];
         self.shapes.push(Shape::new(
             Form::Path(format!("M0 0{zigzag_path}").into()),
             Pen::line("edge", 0.75),
-            instances,
+            edge_transforms,
         ));
         self.draw_text(lines, self.left + width / 2.0, top + 4.5, TEXT_STYLE.anchor(Anchor::Middle));
         self.y += height + 12.0;
         top + height / 2.0
     }
 
-    fn draw_group(&mut self, family: MessageFamily, messages: &[usize], is_expanded: Option<bool>) -> f32 {
-        let group_messages = || messages.iter().map(|index| &self.labels.sequence.messages[*index]);
+    fn draw_group(&mut self, family: MessageFamily, message_indices: &[usize], is_expanded: Option<bool>) -> f32 {
+        let group_messages = || message_indices.iter().map(|index| &self.labels.sequence.messages[*index]);
         let involved_mons =
             group_messages().flat_map(|message| &message.transfers).flat_map(|transfer| [transfer.from, transfer.to]);
-        let text = self.labels.group_label(family, messages);
+        let text = self.labels.group_label(family, message_indices);
         let padding = if is_expanded.is_some() { 52.0 } else { 36.0 };
-        let (left, width) = self.fit_box(self.lanes.extent(involved_mons), self.measure(&text, false) + padding + 1.0);
-        let lines = self.wrap(&Line::plain(text), width - padding);
+        let (left, width) =
+            self.fit_box(self.lanes.x_range(involved_mons), self.measure_text(&text, false) + padding + 1.0);
+        let lines = self.wrap_text(&Line::plain(text), width - padding);
         let (top, height) = (self.y + 6.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
         let y = top + height / 2.0;
         let icon = glyph::of(group_messages().next().map_or(Kind::Probe, |message| message.kind));
@@ -424,8 +435,8 @@ impl Canvas<'_> {
         self.shapes.push(Shape::path(icon.pen(), icon.path, [left + 14.0, y, 0.0, 0.75]));
         self.draw_text(lines, left + 27.0, top + 5.0, TEXT_STYLE);
         if let Some(is_expanded) = is_expanded {
-            let instance = [left + width - 14.0, y, if is_expanded { 180.0 } else { 0.0 }, 1.0];
-            self.shapes.push(Shape::path(Pen::line("ink-2", 1.75).round(), CHEVRON, instance));
+            let chevron_transform = [left + width - 14.0, y, if is_expanded { 180.0 } else { 0.0 }, 1.0];
+            self.shapes.push(Shape::path(Pen::line("ink-2", 1.75).round(), CHEVRON_PATH, chevron_transform));
         }
         self.y += height + 12.0;
         y
@@ -433,7 +444,9 @@ impl Canvas<'_> {
 
     fn draw_legend(&mut self) {
         let Labels { sequence, lang } = self.labels;
-        let is_used = |fate| sequence.messages.iter().flat_map(|it| &it.transfers).any(|it| it.outcome == fate);
+        let has_outcome = |outcome| {
+            sequence.messages.iter().flat_map(|message| &message.transfers).any(|transfer| transfer.outcome == outcome)
+        };
         let mut entries = vec![
             (None, Strings::SequenceSent),
             (Some(DeliveryOutcome::Received), Strings::SequenceReceived),
@@ -441,29 +454,32 @@ impl Canvas<'_> {
             (Some(DeliveryOutcome::Lost), Strings::SequenceLost),
         ];
         entries.extend(
-            is_used(DeliveryOutcome::Undelivered)
+            has_outcome(DeliveryOutcome::Undelivered)
                 .then_some((Some(DeliveryOutcome::Undelivered), Strings::SequenceHeld)),
         );
         let mut x = 12.0;
         self.y += 10.0;
-        for (fate, phrase) in entries {
-            let width = 16.0 + self.measure(lang.say(phrase), false);
+        for (outcome, phrase) in entries {
+            let width = 16.0 + self.measure_text(lang.say(phrase), false);
             if x + width > self.width - 8.0 {
                 (x, self.y) = (12.0, self.y + LINE_HEIGHT + 2.0);
             }
             let y = self.y + 8.0;
-            self.shapes.push(match fate {
-                Some(fate) => {
-                    fate_mark(fate, "electing", (x + if fate < DeliveryOutcome::Lost { 9.0 } else { 5.0 }, y), 1.0)
-                }
+            self.shapes.push(match outcome {
+                Some(outcome) => outcome_mark(
+                    outcome,
+                    "electing",
+                    (x + if outcome < DeliveryOutcome::Lost { 9.0 } else { 5.0 }, y),
+                    1.0,
+                ),
                 None => Shape::circle(Pen::fill("electing"), (x + 5.0, y), 4.0),
             });
             self.draw_text(vec![lang.plain(phrase)], x + 16.0, self.y, TEXT_STYLE);
             x += width + 16.0;
         }
         self.y += LINE_HEIGHT + 4.0;
-        for note in [lang.owned(Strings::SequenceOrder)].into_iter().chain(self.labels.notes()) {
-            let lines = self.wrap(&Line::plain(note), self.width - 24.0);
+        for note in [lang.owned(Strings::SequenceOrder)].into_iter().chain(self.labels.footnotes()) {
+            let lines = self.wrap_text(&Line::plain(note), self.width - 24.0);
             let height = LINE_HEIGHT * lines.len() as f32;
             self.draw_text(lines, 12.0, self.y, TEXT_STYLE);
             self.y += height + 2.0;

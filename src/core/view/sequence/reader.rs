@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use super::rounds::SequenceRounds;
 use super::rows::{
-    Content, DeliveryOutcome, GapEnd, Message, MessageFamily, Monitors, Participant, Row, Sequence, Transfer, Votes,
+    DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, Participant, Row, RowContent, Sequence, Transfer,
+    Votes,
 };
 use crate::mon::branches::VOTE;
 use crate::mon::{Kind, MonId, RankSet, Span, State, Time, Timer};
@@ -13,7 +14,7 @@ use crate::player::phases::{PhaseKind, Phases};
 use crate::sim::{Event, EventId, EventKind, World};
 
 /// The minimum pause between messages that gets its own row.
-const MIN_GAP: Span = Span::from_ms(500);
+const MIN_GAP_DURATION: Span = Span::from_ms(500);
 
 /// How long the replay continues after the last row, to find out which messages arrive.
 const MAX_ARRIVAL_WAIT: Span = Span::from_secs(1);
@@ -22,7 +23,7 @@ const MAX_ARRIVAL_WAIT: Span = Span::from_secs(1);
 const MAX_IDLE_TIME: Span = Span::from_secs(120);
 
 const MAX_ROWS: usize = 150;
-const MAX_EVENTS: u32 = 150_000;
+const MAX_REPLAYED_EVENTS: u32 = 150_000;
 
 /// The largest cluster in which every candidate's messages get their own rows. In larger ones, the non-leading
 /// candidates share a row.
@@ -36,18 +37,20 @@ impl Sequence {
     pub fn new(player: &Player, phases: &Phases, rounds: &SequenceRounds) -> Self {
         let Some(first_phase) = rounds.phases.first() else { return Self::default() };
         let mut replay = player.replay_before(first_phase.first_event);
-        let mut reader = Reader::new(player, rounds, replay.world());
+        let mut builder = SequenceBuilder::new(player, rounds, replay.world());
         let mut end_time = None;
-        while let Some(at) = replay.next_at().filter(|at| rounds.question_time.is_none_or(|question| *at <= question)) {
-            let previous_event = replay.world().last_event();
-            let is_over =
-                rounds.to.is_some_and(|to| at > to) || rounds.end_event.is_some_and(|last| previous_event >= last);
-            let is_full = reader.sequence.rows.len() >= MAX_ROWS
-                || previous_event >= first_phase.first_event.saturating_add(MAX_EVENTS);
+        while let Some(at) =
+            replay.next_at().filter(|at| rounds.question_time.is_none_or(|question_time| *at <= question_time))
+        {
+            let previous_event_id = replay.world().last_event();
+            let is_past_last_round = rounds.to.is_some_and(|to| at > to)
+                || rounds.end_event.is_some_and(|end_event| previous_event_id >= end_event);
+            let has_reached_limit = builder.sequence.rows.len() >= MAX_ROWS
+                || previous_event_id >= first_phase.first_event.saturating_add(MAX_REPLAYED_EVENTS);
             let is_stalled =
-                rounds.end_event.is_none() && at > reader.last_activity.1.max(first_phase.start) + MAX_IDLE_TIME;
-            if end_time.is_none() && (is_over || is_full || is_stalled) {
-                reader.sequence.is_truncated = is_full && !is_over;
+                rounds.end_event.is_none() && at > builder.last_activity.1.max(first_phase.start) + MAX_IDLE_TIME;
+            if end_time.is_none() && (is_past_last_round || has_reached_limit || is_stalled) {
+                builder.sequence.is_truncated = has_reached_limit && !is_past_last_round;
                 end_time = Some(replay.now());
             }
             if end_time.is_some_and(|end_time| at > end_time + MAX_ARRIVAL_WAIT) {
@@ -55,7 +58,7 @@ impl Sequence {
             }
             replay.go_on();
             let world = replay.world();
-            let events = replay.known_between(previous_event, world.last_event());
+            let events = replay.known_between(previous_event_id, world.last_event());
             let Some(trigger) = events.first() else { continue };
             // Include the step at `end_event` only if it finishes the last round with a delivery, drop or write. Any
             // other step starts the next round.
@@ -65,18 +68,18 @@ impl Sequence {
                 && !starts_next_round
                 && trigger.id.get() >= first_phase.first_event
                 && at >= rounds.from;
-            reader.read_step(events, world, phases.followed_side(world), is_shown);
-            if !is_shown && reader.sequence.rows.is_empty() {
-                reader.reset_participants(world);
+            builder.read_step(events, world, phases.followed_side(world), is_shown);
+            if !is_shown && builder.sequence.rows.is_empty() {
+                builder.reset_participants(world);
             }
         }
-        reader.fill_row_states();
-        reader.sequence
+        builder.fill_row_states();
+        builder.sequence
     }
 }
 
 /// Converts simulation steps into diagram rows. A step is one triggering event and its immediate effects.
-struct Reader<'a> {
+struct SequenceBuilder<'a> {
     player: &'a Player,
     rounds: &'a SequenceRounds,
     sequence: Sequence,
@@ -87,7 +90,7 @@ struct Reader<'a> {
     /// The index of the first row whose `states` have not been filled in yet.
     first_unfilled_row: usize,
     /// Each monitor's state after the step recorded in `last_activity`.
-    last_states: Vec<State>,
+    states_after_activity: Vec<State>,
     epoch: u32,
     /// The message index and transfer index for each send event.
     transfers_by_send: BTreeMap<EventId, (usize, usize)>,
@@ -96,30 +99,30 @@ struct Reader<'a> {
     /// The event ID and time of the latest step that added to the diagram or delivered one of its messages.
     last_activity: (Option<EventId>, Time),
     /// The epoch and members of a newly won quorum. Its row is added once every member has joined.
-    pending_quorum: Option<(u32, Monitors)>,
+    pending_quorum: Option<(u32, MonitorSet)>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> SequenceBuilder<'a> {
     fn new(player: &'a Player, rounds: &'a SequenceRounds, world: &World) -> Self {
-        let SequenceRounds { omits_earlier, omits_later, .. } = *rounds;
-        let participant = |name: &String| Participant { name: name.clone(), rank: None, state: State::Down };
-        let participants = player.scenario().monitors.iter().map(|spec| participant(&spec.name)).collect();
-        let mut reader = Self {
+        let SequenceRounds { omits_earlier_rounds, omits_later_rounds, .. } = *rounds;
+        let new_participant = |name: &String| Participant { name: name.clone(), rank: None, state: State::Down };
+        let participants = player.scenario().monitors.iter().map(|spec| new_participant(&spec.name)).collect();
+        let mut builder = Self {
             player,
             rounds,
-            sequence: Sequence { participants, omits_earlier, omits_later, ..Sequence::default() },
+            sequence: Sequence { participants, omits_earlier_rounds, omits_later_rounds, ..Sequence::default() },
             states: world.monitors().iter().map(|monitor| monitor.state).collect(),
             votes: world.monitors().iter().map(|monitor| votes_of(world, monitor.id)).collect(),
             first_unfilled_row: 0,
-            last_states: Vec::new(),
+            states_after_activity: Vec::new(),
             epoch: 0,
             transfers_by_send: BTreeMap::new(),
             open_groups: Vec::new(),
             last_activity: (None, Time::ZERO),
             pending_quorum: None,
         };
-        reader.reset_participants(world);
-        reader
+        builder.reset_participants(world);
+        builder
     }
 
     fn reset_participants(&mut self, world: &World) {
@@ -133,36 +136,36 @@ impl<'a> Reader<'a> {
     fn fill_row_states(&mut self) {
         self.sequence.rows[self.first_unfilled_row..]
             .iter_mut()
-            .for_each(|row| row.states.clone_from(&self.last_states));
+            .for_each(|row| row.states.clone_from(&self.states_after_activity));
         self.first_unfilled_row = self.sequence.rows.len();
     }
 
     /// Processes the events of one step. `world` is the state after them. During a partition, only messages sent by the
     /// monitors in `shown_side` are drawn.
-    fn read_step(&mut self, events: &[Event], world: &World, side: &[MonId], is_shown: bool) {
+    fn read_step(&mut self, events: &[Event], world: &World, shown_side: &[MonId], is_shown: bool) {
         let Some(trigger) = events.first() else { return };
-        let is_followed = |monitor: MonId| side.is_empty() || side.contains(&monitor);
+        let is_on_shown_side = |monitor: MonId| shown_side.is_empty() || shown_side.contains(&monitor);
         if is_shown {
-            let followed = world.monitors().iter().filter(|monitor| is_followed(monitor.id));
-            self.epoch = followed.map(|monitor| monitor.elector.epoch()).fold(self.epoch, u32::max);
+            let shown_monitors = world.monitors().iter().filter(|monitor| is_on_shown_side(monitor.id));
+            self.epoch = shown_monitors.map(|monitor| monitor.elector.epoch()).fold(self.epoch, u32::max);
         }
         for event in events {
             match (event.kind, event.mon) {
                 (EventKind::Deliver | EventKind::Drop, _) => self.read_arrival(event, trigger, is_shown),
                 _ if !is_shown => {}
                 (EventKind::User, _) => {
-                    if let Some(scripted) = self.player.action(event) {
-                        self.add_interruption(trigger, Content::Action(scripted.action.clone()));
+                    if let Some(script_entry) = self.player.action(event) {
+                        self.add_separator_row(trigger, RowContent::Action(script_entry.action.clone()));
                     }
                 }
                 (EventKind::Exit | EventKind::Abort, Some(monitor)) => {
-                    self.add_interruption(trigger, Content::Exit(monitor));
+                    self.add_separator_row(trigger, RowContent::Exit(monitor));
                 }
-                (EventKind::Victory, Some(winner)) if is_followed(winner) => {
+                (EventKind::Victory, Some(winner)) if is_on_shown_side(winner) => {
                     self.find_or_add_message(trigger, Kind::Victory, event.epoch, winner, winner);
                     self.pending_quorum = Some((event.epoch, mons_with_ranks(world, winner, event.quorum).collect()));
                 }
-                (EventKind::Send, Some(sender)) if is_drawn(event, trigger) && is_followed(sender) => {
+                (EventKind::Send, Some(sender)) if is_drawn(event, trigger) && is_on_shown_side(sender) => {
                     self.read_send(event, trigger);
                 }
                 (EventKind::Send, Some(sender)) if is_drawn(event, trigger) => {
@@ -183,18 +186,19 @@ impl<'a> Reader<'a> {
             .pending_quorum
             .take_if(|(epoch, members)| is_shown && members.iter().all(|member| has_joined(*epoch, member)))
         {
-            self.add_row(trigger, None, Content::Quorum(members));
+            self.add_row(trigger, None, RowContent::Quorum(members));
         }
         if self.last_activity.0 == Some(trigger.id) {
-            self.last_states.clone_from(&self.states);
+            self.states_after_activity.clone_from(&self.states);
         }
     }
 
     fn read_arrival(&mut self, event: &Event, trigger: &Event, is_shown: bool) {
-        let Some(&(index, transfer_index)) = event.cause.and_then(|send| self.transfers_by_send.get(&send)) else {
+        let Some(&(message_index, transfer_index)) = event.cause.and_then(|send| self.transfers_by_send.get(&send))
+        else {
             return;
         };
-        let message = &mut self.sequence.messages[index];
+        let message = &mut self.sequence.messages[message_index];
         let transfer = &mut message.transfers[transfer_index];
         // Ignore duplicates of a message that has already arrived.
         if !matches!(transfer.outcome, DeliveryOutcome::Undelivered | DeliveryOutcome::Lost) {
@@ -212,35 +216,35 @@ impl<'a> Reader<'a> {
             message.votes = Some(votes);
         }
         if is_shown {
-            self.begin_step(trigger);
+            self.record_activity(trigger);
         }
     }
 
     fn read_send(&mut self, event: &Event, trigger: &Event) {
         let (Some(kind), Some(from), Some(to)) = (event.message, event.mon, event.peer) else { return };
-        let index = self.find_or_add_message(trigger, kind, event.message_epoch, from, to);
-        let transfers = &mut self.sequence.messages[index].transfers;
-        self.transfers_by_send.insert(event.id, (index, transfers.len()));
+        let message_index = self.find_or_add_message(trigger, kind, event.message_epoch, from, to);
+        let transfers = &mut self.sequence.messages[message_index].transfers;
+        self.transfers_by_send.insert(event.id, (message_index, transfers.len()));
         transfers.push(Transfer { from, to, outcome: DeliveryOutcome::Undelivered });
         if (kind, trigger.kind, trigger.message) == (Kind::Ack, EventKind::Deliver, Some(Kind::Propose))
             && let Some(&(proposal_index, transfer_index)) =
                 trigger.cause.and_then(|send| self.transfers_by_send.get(&send))
         {
             self.sequence.messages[proposal_index].transfers[transfer_index].outcome = DeliveryOutcome::Received;
-            self.sequence.messages[index].in_reply_to = Some(proposal_index);
+            self.sequence.messages[message_index].in_reply_to = Some(proposal_index);
         }
     }
 
     /// Returns the index of the diagram message that a send belongs to, adding the message if this is its first send.
     fn find_or_add_message(&mut self, trigger: &Event, kind: Kind, epoch: u32, sender: MonId, to: MonId) -> usize {
-        let this_step =
+        let step_messages =
             self.sequence.messages.iter().enumerate().rev().take_while(|(_, message)| message.event == trigger.id);
-        let mut matching =
-            this_step.filter(|(_, message)| (message.kind, message.epoch, message.sender) == (kind, epoch, sender));
-        if let Some((index, _)) = matching.next() {
-            return index;
+        let mut matching_messages =
+            step_messages.filter(|(_, message)| (message.kind, message.epoch, message.sender) == (kind, epoch, sender));
+        if let Some((message_index, _)) = matching_messages.next() {
+            return message_index;
         }
-        self.begin_step(trigger);
+        self.record_activity(trigger);
         let monitor_count = self.states.len();
         let is_emphasized = match kind {
             Kind::Propose => self.is_leading_candidate(trigger, sender, epoch),
@@ -248,26 +252,26 @@ impl<'a> Reader<'a> {
             _ => matches!(kind, Kind::Victory | Kind::Nak),
         };
         if kind == Kind::Ack && is_emphasized && monitor_count > MAX_MONITORS_WITH_SEPARATE_ACKS {
-            let last_row = self.sequence.rows.iter().rev().find(|row| !matches!(row.content, Content::Group(..)));
-            if let Some(&Row { content: Content::Message(index), .. }) = last_row
-                && let message = &self.sequence.messages[index]
+            let last_row = self.sequence.rows.iter().rev().find(|row| !matches!(row.content, RowContent::Group(..)));
+            if let Some(&Row { content: RowContent::Message(message_index), .. }) = last_row
+                && let message = &self.sequence.messages[message_index]
                 && (message.kind, message.epoch) == (kind, epoch)
                 && message.transfers.iter().all(|transfer| transfer.to == to)
             {
-                return index;
+                return message_index;
             }
         }
-        let index = self.sequence.messages.len();
+        let message_index = self.sequence.messages.len();
         let (event, at, transfers) = (trigger.id, trigger.at, Vec::new());
         let message =
             Message { event, at, kind, epoch, sender, transfers, is_emphasized, votes: None, in_reply_to: None };
         self.sequence.messages.push(message);
         match kind {
             Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => {
-                self.add_to_group(trigger, MessageFamily::Probe, index)
+                self.add_to_group(trigger, MessageFamily::Probe, message_index)
             }
             Kind::Propose | Kind::Ack if !is_emphasized && monitor_count > MAX_MONITORS_WITH_ALL_CANDIDATES => {
-                self.add_to_group(trigger, MessageFamily::OtherCandidates, index);
+                self.add_to_group(trigger, MessageFamily::OtherCandidates, message_index);
             }
             Kind::Propose | Kind::Ack | Kind::Nak => {
                 self.open_groups.retain(|(family, _)| *family != MessageFamily::Paxos);
@@ -275,15 +279,15 @@ impl<'a> Reader<'a> {
                     Kind::Propose => Some(PhaseKind::Propose),
                     _ => (kind == Kind::Ack && is_emphasized).then_some(PhaseKind::Vote),
                 };
-                self.add_row(trigger, phase, Content::Message(index));
+                self.add_row(trigger, phase, RowContent::Message(message_index));
             }
             Kind::Victory => {
                 self.open_groups.clear();
-                self.add_row(trigger, Some(PhaseKind::Victory), Content::Message(index));
+                self.add_row(trigger, Some(PhaseKind::Victory), RowContent::Message(message_index));
             }
-            _ => self.add_to_group(trigger, MessageFamily::Paxos, index),
+            _ => self.add_to_group(trigger, MessageFamily::Paxos, message_index),
         }
-        index
+        message_index
     }
 
     fn is_leading_candidate(&self, trigger: &Event, monitor: MonId, epoch: u32) -> bool {
@@ -295,9 +299,9 @@ impl<'a> Reader<'a> {
     }
 
     fn add_to_group(&mut self, trigger: &Event, family: MessageFamily, message_index: usize) {
-        let open = self.open_groups.iter().find(|(open, _)| *open == family);
-        if let Some(Row { content: Content::Group(_, messages), .. }) =
-            open.map(|(_, row)| &mut self.sequence.rows[*row])
+        let open_group = self.open_groups.iter().find(|(group_family, _)| *group_family == family);
+        if let Some(Row { content: RowContent::Group(_, messages), .. }) =
+            open_group.map(|(_, row)| &mut self.sequence.rows[*row])
         {
             return messages.push(message_index);
         }
@@ -307,50 +311,50 @@ impl<'a> Reader<'a> {
             _ => None,
         };
         self.open_groups.push((family, self.sequence.rows.len()));
-        self.add_row(trigger, phase, Content::Group(family, vec![message_index]));
+        self.add_row(trigger, phase, RowContent::Group(family, vec![message_index]));
     }
 
     /// Adds a row and closes all open groups, so that later messages start new groups below it.
-    fn add_interruption(&mut self, trigger: &Event, content: Content) {
-        self.begin_step(trigger);
+    fn add_separator_row(&mut self, trigger: &Event, content: RowContent) {
+        self.record_activity(trigger);
         self.open_groups.clear();
         self.add_row(trigger, None, content);
     }
 
     /// Records `trigger` as the latest activity, and adds a gap row if at least `MIN_GAP_DURATION` has passed since the
     /// previous one.
-    fn begin_step(&mut self, trigger: &Event) {
-        let (previous, since) = std::mem::replace(&mut self.last_activity, (Some(trigger.id), trigger.at));
-        let span = trigger.at.since(since);
-        let (Some(event), Some(previous_row)) = (previous, self.sequence.rows.last()) else { return };
-        if span < MIN_GAP {
+    fn record_activity(&mut self, trigger: &Event) {
+        let (previous_event, idle_since) = std::mem::replace(&mut self.last_activity, (Some(trigger.id), trigger.at));
+        let span = trigger.at.since(idle_since);
+        let (Some(event), Some(previous_row)) = (previous_event, self.sequence.rows.last()) else { return };
+        if span < MIN_GAP_DURATION {
             return;
         }
         let end = match (trigger.kind, trigger.mon, trigger.timer, trigger.message) {
             (EventKind::Timer, Some(monitor), Some(timer), _) => {
-                GapEnd::Timer { monitor, timer, missing_voters: self.missing_votes(monitor, timer) }
+                GapEnd::Timer { monitor, timer, missing_voters: self.missing_voters(monitor, timer) }
             }
             (EventKind::Deliver, Some(monitor), _, Some(kind)) => GapEnd::Arrival(monitor, kind),
             _ => GapEnd::Other,
         };
         let phase = self.rounds.phase_at(trigger.id.get() - 1).map(|phase| phase.kind);
         let phase = phase.filter(|kind| matches!(kind, PhaseKind::Detect | PhaseKind::Wait));
-        let (epoch, content) = (previous_row.epoch, Content::Gap { span, end });
+        let (epoch, content) = (previous_row.epoch, RowContent::Gap { span, end });
         self.fill_row_states();
-        self.sequence.rows.push(Row { event, at: since, phase, epoch, states: Vec::new(), content });
+        self.sequence.rows.push(Row { event, at: idle_since, phase, epoch, states: Vec::new(), content });
         self.open_groups.clear();
     }
 
-    fn missing_votes(&self, candidate: MonId, timer: Timer) -> Monitors {
+    fn missing_voters(&self, candidate: MonId, timer: Timer) -> MonitorSet {
         let votes = &self.votes[candidate.index()];
         if timer != Timer::Election || votes.voters.is_empty() {
-            return Monitors::new();
+            return MonitorSet::new();
         }
-        &votes.electorate - &votes.voters
+        &votes.eligible_voters - &votes.voters
     }
 
-    fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: Content) {
-        self.begin_step(trigger);
+    fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: RowContent) {
+        self.record_activity(trigger);
         // Fill in the states of earlier rows only now. A row shows both the sending and the arrival of a message, so
         // its states must include the effects of the arrival.
         while let Some(row) = self.sequence.rows.get_mut(self.first_unfilled_row).filter(|row| row.event < trigger.id) {
@@ -384,6 +388,6 @@ fn votes_of(world: &World, candidate: MonId) -> Votes {
     if monitor.state != State::Electing || !monitor.elector.electing_me() {
         return Votes::default();
     }
-    let electorate = world.members(&monitor.monmap).map(|(_, member)| member).collect();
-    Votes { voters: mons_with_ranks(world, candidate, monitor.elector.voters()).collect(), electorate }
+    let eligible_voters = world.members(&monitor.monmap).map(|(_, member)| member).collect();
+    Votes { voters: mons_with_ranks(world, candidate, monitor.elector.voters()).collect(), eligible_voters }
 }

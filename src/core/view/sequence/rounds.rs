@@ -10,7 +10,7 @@ use crate::scenario::{Action, Scenario};
 pub(super) const MAX_ROUNDS: usize = 6;
 
 /// How much time to simulate in search of an election if no end time is given.
-const SEARCH_SPAN: Span = Span::from_secs(600);
+const MAX_SEARCH_DURATION: Span = Span::from_secs(600);
 const SEARCH_STEP: Span = Span::from_secs(5);
 
 /// The part of a run that a diagram shows. Usable as a cache key: within one run, equal values produce the same
@@ -25,9 +25,9 @@ pub struct SequenceRounds {
     /// The time of an unanswered question, if it falls within these rounds.
     pub(super) question_time: Option<Time>,
     /// Whether earlier rounds were left out to stay within `MAX_ROUNDS`.
-    pub(super) omits_earlier: bool,
+    pub(super) omits_earlier_rounds: bool,
     /// Whether later rounds were left out to stay within `MAX_ROUNDS`.
-    pub(super) omits_later: bool,
+    pub(super) omits_later_rounds: bool,
 }
 
 fn is_election(round: &[Phase]) -> bool {
@@ -55,12 +55,12 @@ impl SequenceRounds {
         let first_index =
             rounds[..current_index].iter().rposition(|round| !is_election(round)).map_or(0, |index| index + 1);
         let round_count = rounds[first_index..].iter().take_while(|round| is_election(round)).count();
-        let skipped_rounds = (current_index - first_index) / MAX_ROUNDS * MAX_ROUNDS;
+        let skipped_round_count = (current_index - first_index) / MAX_ROUNDS * MAX_ROUNDS;
         let mut selection =
-            Self::from_rounds(&rounds[first_index + skipped_rounds..first_index + round_count], all_phases);
+            Self::from_rounds(&rounds[first_index + skipped_round_count..first_index + round_count], all_phases);
         let end = selection.phases.last().and_then(|phase| phase.end);
         selection.question_time = question_time.filter(|at| end.is_none_or(|end| *at < end));
-        Self { omits_earlier: skipped_rounds > 0, ..selection }
+        Self { omits_earlier_rounds: skipped_round_count > 0, ..selection }
     }
 
     /// Selects the election rounds that overlap a period. Without an end time, selects only the first election.
@@ -78,10 +78,11 @@ impl SequenceRounds {
 
     fn from_rounds(rounds: &[&[Phase]], all_phases: &[Phase]) -> Self {
         let phases = rounds[..rounds.len().min(MAX_ROUNDS)].concat();
-        let next_phase =
-            phases.last().and_then(|last| all_phases.iter().find(|phase| phase.first_event > last.first_event));
+        let next_phase = phases
+            .last()
+            .and_then(|last_phase| all_phases.iter().find(|phase| phase.first_event > last_phase.first_event));
         let end_event = next_phase.map(|phase| phase.first_event);
-        Self { phases, end_event, omits_later: rounds.len() > MAX_ROUNDS, ..Self::default() }
+        Self { phases, end_event, omits_later_rounds: rounds.len() > MAX_ROUNDS, ..Self::default() }
     }
 
     /// Returns the last selected phase that starts at or before `event`.
@@ -93,16 +94,17 @@ impl SequenceRounds {
 impl Sequence {
     /// Builds the diagram for a period of a scenario. By default, the diagram shows the first election after the first
     /// fault, or else the startup election.
-    pub fn of_scenario(scenario: &Scenario, from: Option<Time>, to: Option<Time>) -> Self {
+    pub fn from_scenario(scenario: &Scenario, from: Option<Time>, to: Option<Time>) -> Self {
         if let Some(from) = from {
             return Self::simulate_period(scenario, from, to, from);
         }
         let player = Player::new(scenario.clone());
-        let fault = player.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_)));
-        let fault_time = fault.map(|entry| entry.at).filter(|at| to.is_none_or(|to| *at < to));
-        let after_fault =
-            fault_time.map(|at| Self::simulate_period(scenario, at, to, Time::ZERO)).filter(|it| !it.is_empty());
-        after_fault.unwrap_or_else(|| Self::simulate_period(scenario, Time::ZERO, to, Time::ZERO))
+        let first_fault = player.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_)));
+        let fault_time = first_fault.map(|entry| entry.at).filter(|at| to.is_none_or(|to| *at < to));
+        let sequence_after_fault = fault_time
+            .map(|at| Self::simulate_period(scenario, at, to, Time::ZERO))
+            .filter(|sequence| !sequence.is_empty());
+        sequence_after_fault.unwrap_or_else(|| Self::simulate_period(scenario, Time::ZERO, to, Time::ZERO))
     }
 
     /// Simulates `scenario` and builds the diagram for the elections from `start` on, omitting rows before `rows_from`.
@@ -112,8 +114,8 @@ impl Sequence {
         let mut phases = Phases::new(&player);
         loop {
             let rounds = SequenceRounds { from: rows_from, ..SequenceRounds::between(&phases, start, to) };
-            let is_complete = rounds.omits_later || to.is_none() && rounds.end_event.is_some();
-            if is_complete || player.now() >= to.unwrap_or(start + SEARCH_SPAN) || player.is_full() {
+            let is_complete = rounds.omits_later_rounds || to.is_none() && rounds.end_event.is_some();
+            if is_complete || player.now() >= to.unwrap_or(start + MAX_SEARCH_DURATION) || player.is_full() {
                 return Self::new(&player, &phases, &rounds);
             }
             player.advance_to(player.now() + SEARCH_STEP);

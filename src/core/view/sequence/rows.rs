@@ -8,7 +8,7 @@ use crate::player::phases::{PhaseKind, Phases};
 use crate::scenario::Action;
 use crate::sim::EventId;
 
-pub(super) type Monitors = BTreeSet<MonId>;
+pub(super) type MonitorSet = BTreeSet<MonId>;
 
 /// A sequence diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -20,9 +20,9 @@ pub struct Sequence {
     /// All messages. Rows and groups refer to them by index.
     pub(super) messages: Vec<Message>,
     /// Monitors whose messages were left out, because they were on another side of a partition.
-    pub(super) hidden_monitors: Monitors,
-    pub(super) omits_earlier: bool,
-    pub(super) omits_later: bool,
+    pub(super) hidden_monitors: MonitorSet,
+    pub(super) omits_earlier_rounds: bool,
+    pub(super) omits_later_rounds: bool,
     /// Whether the diagram was cut off at its limit on rows or events.
     pub(super) is_truncated: bool,
 }
@@ -46,11 +46,11 @@ pub(super) struct Row {
     pub epoch: u32,
     /// Each monitor's state after this row, which sets the style of its lifeline down to the next row.
     pub states: Vec<State>,
-    pub content: Content,
+    pub content: RowContent,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Content {
+pub(super) enum RowContent {
     Action(Action),
     /// A daemon exits or aborts by itself.
     Exit(MonId),
@@ -64,7 +64,7 @@ pub(super) enum Content {
     /// Several messages summarized in one row, as indices into `Sequence::messages`.
     Group(MessageFamily, Vec<usize>),
     /// A quorum has formed: all of these monitors have accepted the leader.
-    Quorum(Monitors),
+    Quorum(MonitorSet),
 }
 
 /// The event that ends an idle period.
@@ -75,7 +75,7 @@ pub(super) enum GapEnd {
     Timer {
         monitor: MonId,
         timer: Timer,
-        missing_voters: Monitors,
+        missing_voters: MonitorSet,
     },
     Arrival(MonId, Kind),
     Other,
@@ -130,14 +130,14 @@ pub(super) enum DeliveryOutcome {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Votes {
     /// The monitors that voted for the candidate, including the candidate itself.
-    pub voters: Monitors,
+    pub voters: MonitorSet,
     /// The members of the candidate's monmap.
-    pub electorate: Monitors,
+    pub eligible_voters: MonitorSet,
 }
 
 impl Votes {
     pub fn majority(&self) -> usize {
-        self.electorate.len() / 2 + 1
+        self.eligible_voters.len() / 2 + 1
     }
 }
 
@@ -152,11 +152,11 @@ pub struct SequenceTarget {
 
 impl Row {
     pub const fn is_gap(&self) -> bool {
-        matches!(self.content, Content::Gap { .. })
+        matches!(self.content, RowContent::Gap { .. })
     }
 
-    pub fn target(&self) -> SequenceTarget {
-        let at = if let Content::Gap { span, .. } = self.content { self.at + Span(span.0 / 2) } else { self.at };
+    pub fn seek_target(&self) -> SequenceTarget {
+        let at = if let RowContent::Gap { span, .. } = self.content { self.at + Span(span.0 / 2) } else { self.at };
         SequenceTarget { at, event: self.event.get(), is_gap: self.is_gap() }
     }
 }
@@ -168,15 +168,15 @@ impl Sequence {
 
     /// Returns the index of the row that corresponds to the current playback position.
     pub fn current_row(&self, phases: &Phases, player: &Player) -> Option<usize> {
-        let phase = phases.all().get(phases.current(player))?.kind;
+        let phase = phases.all().get(phases.current_index(player))?.kind;
         let is_reached =
             |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
         let reached_rows = &self.rows[..=self.rows.iter().rposition(is_reached)?];
         // Use the phase to choose between the victory row and the first Paxos row, because both belong to the same
         // simulation step.
         let is_election_decided = matches!(phase, PhaseKind::Victory | PhaseKind::Recover);
-        let phase_row = reached_rows.iter().rposition(|row| is_election_decided && row.phase == Some(phase));
-        Some(phase_row.unwrap_or(reached_rows.len() - 1))
+        let phase_row_index = reached_rows.iter().rposition(|row| is_election_decided && row.phase == Some(phase));
+        Some(phase_row_index.unwrap_or(reached_rows.len() - 1))
     }
 }
 

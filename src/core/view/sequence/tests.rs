@@ -1,7 +1,7 @@
 //! Tests sequence diagrams against the trace, and checks that their text fits.
 
 use super::labels::Labels;
-use super::rows::{Content, DeliveryOutcome, GapEnd, Monitors};
+use super::rows::{DeliveryOutcome, GapEnd, MonitorSet, RowContent};
 use super::*;
 use crate::mon::{Kind, Span, Time};
 use crate::player::Player;
@@ -21,9 +21,12 @@ fn failover_scenario(monitor_count: usize) -> Scenario {
     parse_scenario(&format!("monitors {monitor_count}\nat 12s kill a"))
 }
 
-fn layout(sequence: &Sequence, width: f32, lang: Lang, is_expanded: bool) -> SequenceLayout {
-    let expanded = is_expanded.then(|| sequence.rows.iter().map(|row| row.event.get()).collect());
-    SequenceLayout::new(sequence, &SequenceOptions { width, text_scale: 0.9, lang, is_touch: is_expanded, expanded })
+fn build_layout(sequence: &Sequence, width: f32, lang: Lang, is_expanded: bool) -> SequenceLayout {
+    let expanded_rows = is_expanded.then(|| sequence.rows.iter().map(|row| row.event.get()).collect());
+    SequenceLayout::new(
+        sequence,
+        &SequenceOptions { width, text_scale: 0.9, lang, is_touch: is_expanded, expanded_rows },
+    )
 }
 
 fn describe_rows(sequence: &Sequence) -> Vec<String> {
@@ -32,7 +35,7 @@ fn describe_rows(sequence: &Sequence) -> Vec<String> {
 
 #[test]
 fn failover_rows_describe_each_step() {
-    let rows = describe_rows(&Sequence::of_scenario(&gallery::first(), None, None));
+    let rows = describe_rows(&Sequence::from_scenario(&gallery::first(), None, None));
     let rows: Vec<_> = rows.iter().filter_map(|row| Some(row.split_once(": ")?.1)).collect();
     assert_eq!(rows.len(), 14, "{rows:#?}");
     assert_eq!(rows[..3], ["kill mon.a", "7.3 s until mon.b's lease timeout fires", "16 probes (4 lost), 12 replies"]);
@@ -52,50 +55,53 @@ fn failover_rows_describe_each_step() {
 /// Asserts that a diagram matches the events of a separate simulation of the same scenario.
 fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
     let mut player = Player::new(scenario.clone());
-    let end = sequence.rows.iter().map(|row| row.at).chain(sequence.messages.iter().map(|it| it.at)).max();
-    let end = end.expect("the diagram has rows");
-    player.advance_to(end + Span::from_secs(3));
+    let end_time =
+        sequence.rows.iter().map(|row| row.at).chain(sequence.messages.iter().map(|message| message.at)).max();
+    let end_time = end_time.expect("the diagram has rows");
+    player.advance_to(end_time + Span::from_secs(3));
     let events = player.events();
-    let events_from = |first: u32| &events[first as usize - 1..];
-    let effects = |cause: &Event, kind| {
+    let events_from = |first_id: u32| &events[first_id as usize - 1..];
+    let events_caused_by = |cause: &Event, kind| {
         let cause = cause.id;
         events_from(cause.get()).iter().filter(move |event| event.cause == Some(cause) && event.kind == kind)
     };
     for message in &sequence.messages {
         for transfer in &message.transfers {
-            let key = (EventKind::Send, Some(message.kind), message.epoch, Some(transfer.from), Some(transfer.to));
-            let is_matching_send =
-                |event: &&Event| (event.kind, event.message, event.message_epoch, event.mon, event.peer) == key;
+            let expected_send =
+                (EventKind::Send, Some(message.kind), message.epoch, Some(transfer.from), Some(transfer.to));
+            let is_matching_send = |event: &&Event| {
+                (event.kind, event.message, event.message_epoch, event.mon, event.peer) == expected_send
+            };
             let send = events_from(message.event.get()).iter().find(is_matching_send).expect("each copy was sent");
             assert!(send.at == message.at || message.is_merged(), "{name}: {message:?}");
-            let delivery = || effects(send, EventKind::Deliver).next();
+            let find_delivery = || events_caused_by(send, EventKind::Deliver).next();
             let is_acked = |delivery: &Event| {
-                let mut step = events_from(delivery.id.get()).iter().take_while(|event| event.at == delivery.at);
-                step.any(|event| {
+                let mut step_events = events_from(delivery.id.get()).iter().take_while(|event| event.at == delivery.at);
+                step_events.any(|event| {
                     (event.cause, event.kind, event.message) == (Some(delivery.id), EventKind::Send, Some(Kind::Ack))
                 })
             };
             let matches_trace = match transfer.outcome {
                 DeliveryOutcome::Received => {
-                    delivery().is_some_and(|event| message.kind != Kind::Propose || is_acked(event))
+                    find_delivery().is_some_and(|event| message.kind != Kind::Propose || is_acked(event))
                 }
-                DeliveryOutcome::Unanswered => delivery().is_some_and(|event| !is_acked(event)),
-                DeliveryOutcome::Lost => effects(send, EventKind::Drop).next().is_some(),
-                DeliveryOutcome::Undelivered => delivery().is_none_or(|event| event.at > end),
+                DeliveryOutcome::Unanswered => find_delivery().is_some_and(|event| !is_acked(event)),
+                DeliveryOutcome::Lost => events_caused_by(send, EventKind::Drop).next().is_some(),
+                DeliveryOutcome::Undelivered => find_delivery().is_none_or(|event| event.at > end_time),
             };
             assert!(matches_trace, "{name}: {transfer:?} of {message:?}");
         }
         if let (Some(votes), Some(ack)) = (&message.votes, message.transfers.first()) {
-            assert!(votes.voters.is_superset(&Monitors::from([ack.from, ack.to])), "{name}: {message:?}");
-            assert!(votes.voters.is_subset(&votes.electorate), "{name}: {message:?}");
+            assert!(votes.voters.is_superset(&MonitorSet::from([ack.from, ack.to])), "{name}: {message:?}");
+            assert!(votes.voters.is_subset(&votes.eligible_voters), "{name}: {message:?}");
         }
     }
     assert!(sequence.rows.is_sorted_by_key(|row| row.at), "{name}");
     for row in &sequence.rows {
         let context = format!("{name}: {row:?}");
-        let Content::Gap { span, end } = &row.content else {
+        let RowContent::Gap { span, end } = &row.content else {
             assert_eq!(events_from(row.event.get())[0].at, row.at, "{context}");
-            if let Content::Quorum(members) = &row.content {
+            if let RowContent::Quorum(members) = &row.content {
                 let mut victories =
                     events.iter().filter(|event| event.kind == EventKind::Victory && event.at <= row.at);
                 assert!(victories.any(|victory| victory.quorum.len() == members.len()), "{context}");
@@ -111,12 +117,12 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
         match end {
             GapEnd::Timer { monitor, timer, missing_voters } => {
                 assert!(
-                    events_at_gap_end.clone().any(|it| (it.mon, it.timer) == (Some(*monitor), Some(*timer))),
+                    events_at_gap_end.clone().any(|event| (event.mon, event.timer) == (Some(*monitor), Some(*timer))),
                     "{context}"
                 );
                 // The winner's quorum consists of all monitors that are not listed as missing.
                 if let Some(victory) =
-                    events_at_gap_end.find(|it| (it.kind, it.mon) == (EventKind::Victory, Some(*monitor)))
+                    events_at_gap_end.find(|event| (event.kind, event.mon) == (EventKind::Victory, Some(*monitor)))
                 {
                     let mut replay = Player::new(scenario.clone());
                     replay.advance_to(gap_end_time);
@@ -125,20 +131,28 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
                 }
             }
             GapEnd::Arrival(monitor, kind) => {
-                assert!(events_at_gap_end.any(|it| (it.mon, it.message) == (Some(*monitor), Some(*kind))), "{context}");
+                assert!(
+                    events_at_gap_end.any(|event| (event.mon, event.message) == (Some(*monitor), Some(*kind))),
+                    "{context}"
+                );
             }
             GapEnd::Other => assert!(events_at_gap_end.next().is_some(), "{context}"),
         }
     }
     // Every election message must be drawn, unless its sender is listed as hidden.
     let first_event = sequence.rows[0].event.get();
-    let is_vote = |kind| matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak);
-    let sent_votes = events_from(first_event)
+    let is_election_kind = |kind| matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak);
+    let election_sends = events_from(first_event).iter().filter(|event| {
+        event.kind == EventKind::Send && event.at < end_time && event.message.is_some_and(is_election_kind)
+    });
+    let drawn_count = sequence
+        .messages
         .iter()
-        .filter(|event| event.kind == EventKind::Send && event.at < end && event.message.is_some_and(is_vote));
-    let drawn_count = sequence.messages.iter().filter(|it| is_vote(it.kind)).map(|it| it.transfers.len()).sum();
+        .filter(|message| is_election_kind(message.kind))
+        .map(|message| message.transfers.len())
+        .sum();
     assert!(
-        sent_votes.filter(|it| it.mon.is_some_and(|mon| !sequence.hidden_monitors.contains(&mon))).count()
+        election_sends.filter(|event| event.mon.is_some_and(|mon| !sequence.hidden_monitors.contains(&mon))).count()
             <= drawn_count,
         "{name}"
     );
@@ -159,12 +173,12 @@ fn check_text_fits(name: &str, layout: &SequenceLayout) {
 }
 
 #[test]
-fn every_row_agrees_with_the_events_and_fits() {
-    let stories = GALLERY.iter().map(|entry| (entry.slug.to_owned(), entry.scenario()));
-    let sizes = [2, 3, 9, 13].map(|monitors| (format!("{monitors} monitors"), failover_scenario(monitors)));
-    for (name, scenario) in stories.chain(sizes) {
+fn rows_match_the_trace_and_their_text_fits() {
+    let gallery_scenarios = GALLERY.iter().map(|entry| (entry.slug.to_owned(), entry.scenario()));
+    let failovers = [2, 3, 9, 13].map(|count| (format!("{count} monitors"), failover_scenario(count)));
+    for (name, scenario) in gallery_scenarios.chain(failovers) {
         for (from, to) in [(None, None), (Some(Time::ZERO), Some(Time::from_ms(45_000)))] {
-            let sequence = Sequence::of_scenario(&scenario, from, to);
+            let sequence = Sequence::from_scenario(&scenario, from, to);
             // A single monitor leads without an election.
             assert_eq!(sequence.is_empty(), scenario.monitors.len() == 1, "{name}");
             if sequence.is_empty() {
@@ -174,7 +188,7 @@ fn every_row_agrees_with_the_events_and_fits() {
             for (width, lang, is_expanded) in
                 [(360.0, Lang::Zh, false), (416.0, Lang::En, true), (700.0, Lang::En, false)]
             {
-                check_text_fits(&name, &layout(&sequence, width, lang, is_expanded));
+                check_text_fits(&name, &build_layout(&sequence, width, lang, is_expanded));
             }
         }
     }
@@ -182,7 +196,7 @@ fn every_row_agrees_with_the_events_and_fits() {
 
 #[test]
 fn a_large_cluster_shares_lifelines_and_rows() {
-    let layout = layout(&Sequence::of_scenario(&failover_scenario(31), None, None), 360.0, Lang::En, false);
+    let layout = build_layout(&Sequence::from_scenario(&failover_scenario(31), None, None), 360.0, Lang::En, false);
     check_text_fits("31 monitors", &layout);
     let svg = layout.to_svg("<b>", Lang::En, &Palette::default());
     for text in
@@ -194,11 +208,11 @@ fn a_large_cluster_shares_lifelines_and_rows() {
 }
 
 #[test]
-fn a_storm_is_cut_off_with_a_note() {
+fn election_storm_is_truncated_with_a_footnote() {
     let storm = parse_scenario("monitors 3\nat 12s kill a b");
-    let sequence = Sequence::of_scenario(&storm, None, None);
+    let sequence = Sequence::from_scenario(&storm, None, None);
     assert_eq!(
-        layout(&sequence, 700.0, Lang::En, false).notes,
+        build_layout(&sequence, 700.0, Lang::En, false).footnotes,
         ["Later rounds are omitted: a diagram shows at most 6."]
     );
 
@@ -206,7 +220,7 @@ fn a_storm_is_cut_off_with_a_note() {
     player.advance_to(Time::from_ms(60_000));
     let phases = Phases::new(&player);
     let sequence = Sequence::new(&player, &phases, &SequenceRounds::current(&phases, &player));
-    assert!(sequence.omits_earlier && sequence.omits_later);
+    assert!(sequence.omits_earlier_rounds && sequence.omits_later_rounds);
     assert!(sequence.current_row(&phases, &player).is_some());
 }
 
@@ -220,7 +234,7 @@ fn seeking_to_a_row_makes_it_current() {
     // Skip the last two rows: the first Paxos message is sent in the same step as the victory, so a seek by time cannot
     // separate them.
     for (index, row) in sequence.rows.iter().enumerate().take(sequence.rows.len() - 2) {
-        player.seek(row.target().at);
+        player.seek(row.seek_target().at);
         phases.update(&player);
         assert_eq!(SequenceRounds::current(&phases, &player), rounds);
         assert_eq!(sequence.current_row(&phases, &player), Some(index));

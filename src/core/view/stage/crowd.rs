@@ -1,6 +1,6 @@
 //! Draws votes and epochs inside the ring of monitors, for clusters whose labels are too small to show them.
 
-use super::label::{Around, Detail, leading_votes};
+use super::label::{Around, Detail, votes_if_leading};
 use super::layout::{Layout, Rect};
 use super::scene::MonScene;
 use crate::mon::{MonId, State};
@@ -10,36 +10,38 @@ use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
 /// The smallest ring radius, in pixels, at which the vote bar fits inside the ring.
-const MIN_RING_RADIUS: f32 = 80.0;
-const BAR_WIDTH: f32 = 124.0;
+const MIN_RING_RADIUS_FOR_VOTE_BAR: f32 = 80.0;
+const VOTE_BAR_WIDTH: f32 = 124.0;
 
 /// Returns a monitor's epoch badge and vote bar, which are drawn inside the ring, above the messages.
 pub(super) fn inner_ring_shapes(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Vec<Shape> {
-    let Some(card) = vote_card_bounds(mon.id, layout) else { return Vec::new() };
-    let bar = leading_votes(mon, context).map(|votes| vote_bar(mon, votes.len(), card, context));
-    epoch_badge(mon, layout, context).into_iter().flatten().chain(bar.into_iter().flatten()).collect()
+    let Some(card_bounds) = vote_card_bounds(mon.id, layout) else { return Vec::new() };
+    let bar_shapes = votes_if_leading(mon, context).map(|votes| vote_bar(mon, votes.len(), card_bounds, context));
+    epoch_badge(mon, layout, context).into_iter().flatten().chain(bar_shapes.into_iter().flatten()).collect()
 }
 
 /// Returns the area reserved for the vote bar at the center of a monitor's ring. Returns `None` if the labels show the
 /// votes or the ring is too small.
 pub(super) fn vote_card_bounds(mon: MonId, layout: &Layout) -> Option<Rect> {
     let ((x, y), radius) = layout.ring_of(mon);
-    let card = Rect { left: x - 70.0, top: y - 22.0, right: x + 70.0, bottom: y + 22.0 };
-    (layout.detail >= Detail::Name && radius >= MIN_RING_RADIUS).then_some(card)
+    let card_bounds = Rect { left: x - 70.0, top: y - 22.0, right: x + 70.0, bottom: y + 22.0 };
+    (layout.detail >= Detail::Name && radius >= MIN_RING_RADIUS_FOR_VOTE_BAR).then_some(card_bounds)
 }
 
 /// Draws a candidate's votes as a bar, with a tick at the number needed for a majority.
-fn vote_bar(candidate: &MonScene, vote_count: usize, card: Rect, context: Around<'_>) -> [Shape; 5] {
-    let (x, y) = (f32::midpoint(card.left, card.right), card.bottom - 19.0);
-    let background = [card.left, card.top, card.right - card.left, card.bottom - card.top];
-    let width_for_votes = |vote_count: usize| BAR_WIDTH * vote_count.min(context.all()) as f32 / context.all() as f32;
-    let left = x - BAR_WIDTH / 2.0;
+fn vote_bar(candidate: &MonScene, vote_count: usize, card_bounds: Rect, context: Around<'_>) -> [Shape; 5] {
+    let (x, y) = (f32::midpoint(card_bounds.left, card_bounds.right), card_bounds.bottom - 19.0);
+    let background_rect =
+        [card_bounds.left, card_bounds.top, card_bounds.right - card_bounds.left, card_bounds.bottom - card_bounds.top];
+    let width_for_votes =
+        |vote_count: usize| VOTE_BAR_WIDTH * vote_count.min(context.all()) as f32 / context.all() as f32;
+    let left = x - VOTE_BAR_WIDTH / 2.0;
     let majority_x = left + width_for_votes(context.need());
     let label = Strings::TallyVotes.with("mon", &candidate.name).with("votes", vote_count as u64);
     let label = label.with("all", context.all() as u64).line(context.lang);
     [
-        Shape::new(Form::Boxes(6.0), Pen::fill("bg"), vec![background]),
-        Shape::new(Form::Boxes(2.0), Pen::fill("bg").edged("electing", 1.0), vec![[left, y, BAR_WIDTH, 12.0]]),
+        Shape::new(Form::Boxes(6.0), Pen::fill("bg"), vec![background_rect]),
+        Shape::new(Form::Boxes(2.0), Pen::fill("bg").edged("electing", 1.0), vec![[left, y, VOTE_BAR_WIDTH, 12.0]]),
         Shape::new(Form::Boxes(2.0), Pen::fill("electing"), vec![[left, y, width_for_votes(vote_count), 12.0]]),
         Shape::line(Pen::line("ink", 1.5), (majority_x, y - 4.0), (majority_x, y + 16.0)),
         Shape::text(label, (x, y - 9.0), Type::new("ink", 12.0).anchor(Anchor::Middle)),
@@ -49,12 +51,12 @@ fn vote_bar(candidate: &MonScene, vote_count: usize, card: Rect, context: Around
 /// Draws the epoch of a running, unlabeled monitor if it differs from the cluster's most common epoch.
 fn epoch_badge(mon: &MonScene, layout: &Layout, context: Around<'_>) -> Option<[Shape; 2]> {
     let epoch = mon.epoch.filter(|epoch| ![0, context.usual_epoch].contains(epoch))?;
-    let spot = layout.spot(mon.id).filter(|_| layout.detail == Detail::Bare && mon.state != Some(State::Down))?;
+    let position = layout.spot(mon.id).filter(|_| layout.detail == Detail::Bare && mon.state != Some(State::Down))?;
     let (fill_color, text_color) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
     let text = epoch.to_string();
     let width = text_width(&text, 12.0, true, layout.text_scale) + 7.0;
     let inset = layout.arc() + width / 2.0 + 2.0;
-    let (x, y) = (spot.x - spot.away.0 * inset, spot.y - spot.away.1 * inset);
+    let (x, y) = (position.x - position.away.0 * inset, position.y - position.away.1 * inset);
     Some([
         Shape::new(
             Form::Boxes(7.5),

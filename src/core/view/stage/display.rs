@@ -6,7 +6,7 @@ use super::in_motion::Moving;
 use super::label::{Around, Detail, Label, label, label_for_question, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::{Layout, Place, Spot};
-pub(super) use super::links::{DEAD_LINK, INTACT_LINK};
+pub(super) use super::links::{DEAD_LINK_PEN, INTACT_LINK_PEN};
 use super::overlay_drawing::{footer_shapes, gauge_shapes, overlay_lines};
 use super::partition::partition_shapes;
 use super::regions::{group_outlines, quorum_regions};
@@ -78,7 +78,7 @@ pub enum Look {
 }
 
 impl Look {
-    pub(crate) fn of(mon: &MonScene) -> Self {
+    pub(crate) fn from_monitor(mon: &MonScene) -> Self {
         match mon.state {
             None => Self::Unknown,
             Some(StateName::Down) => Self::Down,
@@ -106,8 +106,8 @@ impl Look {
     }
 
     pub(in crate::view) fn pen(self, is_small: bool) -> Pen {
-        let [edge, _, fill] = self.hues();
-        let outlined_pen = |width| Pen::fill(fill).edged(edge, width);
+        let [outline_color, _, fill_color] = self.hues();
+        let outlined_pen = |width| Pen::fill(fill_color).edged(outline_color, width);
         match (self, is_small) {
             (Self::Probing, false) => outlined_pen(3.5).dotted(6.2),
             (Self::Probing, true) => outlined_pen(2.75).dotted(4.4),
@@ -127,11 +127,11 @@ impl Look {
 impl StagePicture {
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Self {
         let painter = StagePainter { scene, layout, lang };
-        let rings = layout.sides.iter().map(|side| (side.center, side.radius));
-        let rings = rings.chain(layout.sides.is_empty().then_some((layout.middle, layout.radius)));
+        let rings = layout.partition_sides.iter().map(|side| (side.center, side.radius));
+        let rings = rings.chain(layout.partition_sides.is_empty().then_some((layout.middle, layout.radius)));
         let rings = rings.filter(|_| layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS);
         let mut background = quorum_regions(scene, layout);
-        background.extend(rings.map(|(center, radius)| Shape::circle(INTACT_LINK, center, radius)));
+        background.extend(rings.map(|(center, radius)| Shape::circle(INTACT_LINK_PEN, center, radius)));
         background.extend(group_outlines(scene, layout).into_iter().chain(footer_shapes(scene, layout, lang)));
         Self {
             back: background,
@@ -145,12 +145,12 @@ impl StagePicture {
     pub fn conceal_for_question(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
         let context = Around { scene, usual_epoch: most_common_epoch(scene), lang };
         self.follows = StagePainter { scene, layout, lang }.shapes_above_links(true);
-        for disc in &mut self.discs {
-            let Some(mon) = scene.mon(disc.id) else { continue };
-            disc.label = label_for_question(mon, layout.detail, context);
-            disc.words = label_shapes(&disc.label, disc.place, layout, scene);
-            disc.words.extend(gauge_shapes(mon, &disc.label, disc.place, layout.detail, context));
-            disc.words.extend(inner_ring_shapes(mon, layout, context));
+        for monitor in &mut self.discs {
+            let Some(mon) = scene.mon(monitor.id) else { continue };
+            monitor.label = label_for_question(mon, layout.detail, context);
+            monitor.words = label_shapes(&monitor.label, monitor.place, layout, scene);
+            monitor.words.extend(gauge_shapes(mon, &monitor.label, monitor.place, layout.detail, context));
+            monitor.words.extend(inner_ring_shapes(mon, layout, context));
         }
     }
 
@@ -160,9 +160,9 @@ impl StagePicture {
         shapes.extend(self.links.into_iter().flat_map(|link| link.shapes));
         shapes.extend(self.follows);
         shapes.extend(moving.shapes());
-        for disc in self.discs {
-            shapes.extend(disc.shapes);
-            shapes.extend(disc.words);
+        for monitor in self.discs {
+            shapes.extend(monitor.shapes);
+            shapes.extend(monitor.words);
         }
         shapes
     }
@@ -188,7 +188,7 @@ impl StagePainter<'_> {
     fn shapes_above_links(&self, is_question_open: bool) -> Vec<Shape> {
         let Self { scene, layout, lang } = *self;
         let arrows = scene.monitors.iter().filter_map(|mon| self.leader_arrow(mon));
-        let mut shapes: Vec<Shape> = arrows.chain(self.link_scores()).flatten().collect();
+        let mut shapes: Vec<Shape> = arrows.chain(self.draw_link_scores()).flatten().collect();
         shapes.extend(partition_shapes(scene, layout, is_question_open, lang));
         shapes
     }
@@ -206,44 +206,44 @@ impl StagePainter<'_> {
         // Omit the arrow unless the candidate has counted the vote. Otherwise it would cover an ack in flight, or point
         // to a candidate that has withdrawn.
         let is_vote_counted = target.electing_me && mon.rank.is_some_and(|rank| target.acked_me.contains(&rank));
-        if is_ack && !is_vote_counted && Look::of(target) == Look::Electing {
+        if is_ack && !is_vote_counted && Look::from_monitor(target) == Look::Electing {
             return None;
         }
-        let (a, b) = self.layout.way(mon.id, target.id, 0.0, 3.0)?;
-        let (dx, dy) = (b.0 - a.0, b.1 - a.1);
+        let (tail, tip) = self.layout.way(mon.id, target.id, 0.0, 3.0)?;
+        let (dx, dy) = (tip.0 - tail.0, tip.1 - tail.1);
         let distance = f32::hypot(dx, dy).max(1.0);
-        let (ux, uy) = (dx / distance, dy / distance);
-        let end = (b.0 - ux * 7.0, b.1 - uy * 7.0);
+        let (unit_x, unit_y) = (dx / distance, dy / distance);
+        let shaft_end = (tip.0 - unit_x * 7.0, tip.1 - unit_y * 7.0);
         let shaft_pen = match is_ack {
             true => Pen::line("electing", 4.0).dashed(8.0, 4.0),
             false => Pen::line("peon", 4.0),
         };
         // Fade arrows that cross a partition wall, so that the sides still look separate.
-        let opacity = if self.layout.separates(mon.id, target.id) { 0.12 } else { 0.26 };
-        Some([Shape::line(shaft_pen.opacity(opacity), a, end), arrowhead(shaft_pen.stroke, a, b)])
+        let opacity = if self.layout.are_separated(mon.id, target.id) { 0.12 } else { 0.26 };
+        Some([Shape::line(shaft_pen.opacity(opacity), tail, shaft_end), arrowhead(shaft_pen.stroke, tail, tip)])
     }
 
     fn draw_monitors(&self) -> Vec<Disc> {
         let (scene, layout) = (self.scene, self.layout);
         let context = Around { scene, usual_epoch: most_common_epoch(scene), lang: self.lang };
-        let draw_monitor = |spot: &Spot| {
-            let mon = scene.mon(spot.id)?;
+        let draw_monitor = |position: &Spot| {
+            let mon = scene.mon(position.id)?;
             let label = label(mon, layout.detail, context);
-            let is_outlined = scene.groups.iter().any(|group| group.contains(&mon.id));
-            let place = if is_outlined { spot.label_parted } else { spot.label };
-            let mut text_shapes = label_shapes(&label, place, layout, scene);
-            text_shapes.extend(gauge_shapes(mon, &label, place, layout.detail, context));
+            let is_in_group = scene.groups.iter().any(|group| group.contains(&mon.id));
+            let label_position = if is_in_group { position.label_parted } else { position.label };
+            let mut text_shapes = label_shapes(&label, label_position, layout, scene);
+            text_shapes.extend(gauge_shapes(mon, &label, label_position, layout.detail, context));
             text_shapes.extend(inner_ring_shapes(mon, layout, context));
             Some(Disc {
                 id: mon.id,
-                at: (spot.x, spot.y),
+                at: (position.x, position.y),
                 r: layout.disc,
-                look: Look::of(mon),
+                look: Look::from_monitor(mon),
                 name: self.accessible_name(mon),
-                shapes: monitor_shapes(mon, (spot.x, spot.y), layout),
+                shapes: monitor_shapes(mon, (position.x, position.y), layout),
                 words: text_shapes,
                 label,
-                place,
+                place: label_position,
             })
         };
         layout.spots.iter().filter_map(draw_monitor).collect()
@@ -252,7 +252,7 @@ impl StagePainter<'_> {
     /// Describes a monitor in one sentence, for screen readers.
     fn accessible_name(&self, mon: &MonScene) -> String {
         let lang = self.lang;
-        let quorum = self.scene.names_of(mon.quorum);
+        let quorum_names = self.scene.names_of(mon.quorum);
         let acked_peer = mon.leader_acked.and_then(|rank| self.monitor_by_rank(rank));
         let omits_epoch = mon.state == Some(StateName::Down) || mon.epoch.is_none();
         let mut phrases = vec![match mon.rank {
@@ -272,8 +272,8 @@ impl StagePainter<'_> {
         }
         let context = Around { scene: self.scene, usual_epoch: 0, lang };
         // Use `Detail::Short` to omit countdowns, which a screen reader would announce on every change.
-        let overlays = overlay_lines(mon, Detail::Short, context).into_iter();
-        let overlays = overlays.map(|(line, _)| Phrase::OverlayInName.with("detail", line.text()).text(lang));
+        let overlay_texts = overlay_lines(mon, Detail::Short, context).into_iter();
+        let overlay_texts = overlay_texts.map(|(line, _)| Phrase::OverlayInName.with("detail", line.text()).text(lang));
         phrases
             .into_iter()
             .map(|phrase| {
@@ -282,26 +282,26 @@ impl StagePainter<'_> {
                     .with("rank", mon.rank.map_or(0, |rank| rank.0.into()))
                     .with("state", state_word(mon, lang))
                     .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
-                    .with("quorum", &quorum)
+                    .with("quorum", &quorum_names)
                     .with("peer", acked_peer.map_or("", |peer| &peer.name))
                     .text(lang)
             })
-            .chain(overlays)
+            .chain(overlay_texts)
             .collect()
     }
 }
 
 /// Draws a monitor's circle, rank numeral, crown and state badge.
 fn monitor_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
-    let (style, radius, is_small) = (Look::of(mon), layout.disc, layout.small());
+    let (style, radius, is_small) = (Look::from_monitor(mon), layout.disc, layout.small());
     let mut shapes = vec![Shape::circle(style.pen(is_small), (x, y), radius)];
     if style == Look::Synchronizing {
         let radius = tenths(radius);
-        let lower_half = ["M-", &radius, " 0A", &radius, " ", &radius, " 0 0 0 ", &radius, " 0Z"].concat();
+        let lower_half_path = ["M-", &radius, " 0A", &radius, " ", &radius, " 0 0 0 ", &radius, " 0Z"].concat();
         let pen = Pen::fill("sync").opacity(0.28);
-        shapes.push(Shape::path(pen, lower_half, [x, y, 0.0, 1.0]));
+        shapes.push(Shape::path(pen, lower_half_path, [x, y, 0.0, 1.0]));
     }
-    let numeral = match mon.rank {
+    let circle_text = match mon.rank {
         _ if style == Look::Unknown => String::from("?"),
         // Show the name instead of the rank: explanations refer to monitors by name, and a large cluster has no room
         // for labels.
@@ -309,18 +309,18 @@ fn monitor_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> 
         Some(rank) => rank.0.to_string(),
         None => String::from("–"),
     };
-    let size = (radius * 0.74).clamp(11.0, 28.0);
-    let font = Type::new(style.hues()[1], size.floor()).weight(700);
+    let font_size = (radius * 0.74).clamp(11.0, 28.0);
+    let font = Type::new(style.hues()[1], font_size.floor()).weight(700);
     let font = font.anchor(Anchor::Middle);
-    let position = (x, y + size * 0.36);
-    shapes.push(Shape::text(Line::plain(numeral), position, font));
+    let position = (x, y + font_size * 0.36);
+    shapes.push(Shape::text(Line::plain(circle_text), position, font));
     if style == Look::Leader {
         let gap = if mon.timer.is_some() && !is_small { 10.0 } else { 4.0 };
-        let position = [x, y - radius - gap, 0.0, (radius / 34.0).clamp(0.55, 1.0)];
+        let crown_transform = [x, y - radius - gap, 0.0, (radius / 34.0).clamp(0.55, 1.0)];
         let pen = Pen::fill("leader").edged("bg", 1.0);
-        shapes.push(Shape::path(pen, glyph::CROWN, position));
+        shapes.push(Shape::path(pen, glyph::CROWN, crown_transform));
     }
-    let (path, edge_color, icon_color) = match mon.down {
+    let (icon_path, edge_color, icon_color) = match mon.down {
         Some(down) if style == Look::Down && down.killed => (glyph::KILLED, "fault", "fault"),
         _ if style == Look::Down => return shapes,
         _ if mon.paused => (glyph::PAUSED, "ink-2", "ink"),
@@ -328,12 +328,18 @@ fn monitor_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> 
         _ => return shapes,
     };
     let (x, y, radius) = (x + radius * 0.74, y - radius * 0.74, (radius * 0.27).clamp(6.5, 9.0));
-    shapes.extend(badge(path, (x, y), radius, Pen::fill("bg").edged(edge_color, 1.25), Pen::line(icon_color, 1.75)));
+    shapes.extend(icon_badge(
+        icon_path,
+        (x, y),
+        radius,
+        Pen::fill("bg").edged(edge_color, 1.25),
+        Pen::line(icon_color, 1.75),
+    ));
     shapes
 }
 
 /// Draws a glyph in a circle.
-pub(super) fn badge(path: &'static str, (x, y): Point, radius: f32, background: Pen, pen: Pen) -> [Shape; 2] {
+pub(super) fn icon_badge(path: &'static str, (x, y): Point, radius: f32, background: Pen, pen: Pen) -> [Shape; 2] {
     [Shape::circle(background, (x, y), radius), Shape::path(pen.round(), path, [x, y, 0.0, radius / 8.0])]
 }
 
@@ -350,5 +356,5 @@ pub(super) fn arrowhead(color: &'static str, from: Point, to: Point) -> Shape {
 fn most_common_epoch(scene: &Scene) -> u32 {
     let epochs = || scene.monitors.iter().filter_map(|mon| mon.epoch);
     let count_in_epoch = |epoch: u32| epochs().filter(|other| *other == epoch).count();
-    epochs().max_by_key(|e| (count_in_epoch(*e), *e)).unwrap_or_default()
+    epochs().max_by_key(|epoch| (count_in_epoch(*epoch), *epoch)).unwrap_or_default()
 }

@@ -7,7 +7,7 @@ use crate::player::Player;
 use crate::player::phases::{Focus, PhaseKind, Phases};
 use crate::view::draw::{Pen, glyph};
 use crate::view::phase_bar::PhaseBar;
-use crate::view::still::{Picture, Still, Window, picture_of_scene};
+use crate::view::still::{Picture, Still, Window, render_scene};
 
 const DIMMED_OPACITY: f32 = 0.28;
 
@@ -20,7 +20,7 @@ pub(in crate::view) enum Emphasis {
 }
 
 impl Emphasis {
-    pub(super) fn of(flight: &FlightScene, focus: &Focus) -> Self {
+    pub(super) fn for_message(flight: &FlightScene, focus: &Focus) -> Self {
         let Some(phase) = focus.phase.filter(|_| flight.due.is_some()) else { return Self::Normal };
         let is_leading_candidate = |mon| focus.candidate == Some(mon) && flight.epoch == Some(focus.epoch);
         let is_relevant = match flight.kind {
@@ -61,7 +61,7 @@ pub fn focused_scene(player: &Player) -> Scene {
 
 /// Renders an image of the current instant. Its time axis is the phase bar, unless `still.window` selects a different
 /// scale or range.
-pub fn phased_picture(player: &Player, phases: &Phases, still: &Still) -> Picture {
-    let bar = (still.window == Window::default()).then(|| PhaseBar::new(player, phases));
-    picture_of_scene(player, &Scene { focus: phases.focus(player), ..gather(player) }, bar.as_ref(), still)
+pub fn picture_with_phases(player: &Player, phases: &Phases, still: &Still) -> Picture {
+    let phase_bar = (still.window == Window::default()).then(|| PhaseBar::new(player, phases));
+    render_scene(player, &Scene { focus: phases.focus(player), ..gather(player) }, phase_bar.as_ref(), still)
 }

@@ -1,6 +1,6 @@
 //! Draws the findings about a real cluster: a badge on the monitor, lines in its label, and an icon on a link.
 
-use super::display::{Disc, Link, badge};
+use super::display::{Disc, Link, icon_badge};
 use super::label::{Around, Detail, Extent, Label};
 use super::layout::Layout;
 use super::scene::Scene;
@@ -13,10 +13,10 @@ use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
 /// The maximum number of findings listed in a label. The last line also shows how many were omitted.
 const MAX_FINDING_LINES: usize = 2;
 
-const CLOCK_HANDS: &str = "M0-4.8V0L3.4 2";
-const DISK: &str = "M-4-2.8A4 1.6 0 0 1 4-2.8A4 1.6 0 0 1-4-2.8V2.8A4 1.6 0 0 0 4 2.8V-2.8";
-const EXCLAMATION_MARK: &str = "M0-4.2V1M0 4V4.1";
-const QUESTION_MARK: &str = "M-2.4-2.2A2.4 2.4 0 1 1 1 0Q0 .5 0 1.5M0 4.3V4.4";
+const CLOCK_ICON_PATH: &str = "M0-4.8V0L3.4 2";
+const DISK_ICON_PATH: &str = "M-4-2.8A4 1.6 0 0 1 4-2.8A4 1.6 0 0 1-4-2.8V2.8A4 1.6 0 0 0 4 2.8V-2.8";
+const EXCLAMATION_ICON_PATH: &str = "M0-4.2V1M0 4V4.1";
+const QUESTION_ICON_PATH: &str = "M-2.4-2.2A2.4 2.4 0 1 1 1 0Q0 .5 0 1.5M0 4.3V4.4";
 
 fn marks_for_monitor(scene: &Scene, id: MonId) -> impl Iterator<Item = &FindingMark> {
     scene.focus.findings.iter().filter(move |mark| mark.monitor == id.0)
@@ -26,7 +26,7 @@ fn marks_for_monitor(scene: &Scene, id: MonId) -> impl Iterator<Item = &FindingM
 fn dedup_by_label<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a FindingMark> {
     let mut unique_marks: Vec<&FindingMark> = Vec::new();
     for mark in marks {
-        if unique_marks.iter().all(|existing| existing.label != mark.label) {
+        if unique_marks.iter().all(|kept_mark| kept_mark.label != mark.label) {
             unique_marks.push(mark);
         }
     }
@@ -48,26 +48,32 @@ fn finding_line(mark: &FindingMark, omitted_count: usize, lang: Lang) -> Line {
 
 /// Enlarges a label's `extent` to fit all of the monitor's findings, even inactive ones, so that the layout stays fixed
 /// during playback.
-pub(super) fn reserve_space(extent: &mut Extent, id: MonId, detail: Detail, context: Around<'_>, scale: f32) {
+pub(super) fn reserve_label_space(
+    extent: &mut Extent,
+    id: MonId,
+    detail: Detail,
+    context: Around<'_>,
+    text_scale: f32,
+) {
     let marks = dedup_by_label(marks_for_monitor(context.scene, id).filter(|_| detail <= Detail::Name));
     let mut label = Label::default();
     for mark in &marks {
-        label.add(false, finding_line(mark, marks.len().saturating_sub(MAX_FINDING_LINES), context.lang));
+        label.add_line(false, finding_line(mark, marks.len().saturating_sub(MAX_FINDING_LINES), context.lang));
         if label.lines.len() <= MAX_FINDING_LINES {
             extent.highest = extent.highest.max(extent.usual + f32::from(label.height));
         }
     }
-    extent.width = extent.width.max(label.width(detail, scale));
+    extent.width = extent.width.max(label.width(detail, text_scale));
 }
 
 /// Adds findings to a monitor's label and accessible name. The badge shows the most serious one.
-pub(super) fn mark_monitor(monitor: &mut Disc, scene: &Scene, layout: &Layout, lang: Lang) {
+pub(super) fn add_monitor_findings(monitor: &mut Disc, scene: &Scene, layout: &Layout, lang: Lang) {
     let marks = dedup_by_label(marks_for_monitor(scene, monitor.id).filter(|mark| mark.is_active));
     for (line_number, mark) in (1..).zip(&marks) {
         let phrase = if mark.is_possible { Strings::MarkPossibleInName } else { Phrase::OverlayInName };
         monitor.name += &phrase.with("detail", &mark.label).text(lang);
         if line_number <= MAX_FINDING_LINES && layout.detail <= Detail::Name {
-            monitor.label.add(
+            monitor.label.add_line(
                 false,
                 finding_line(mark, if line_number == MAX_FINDING_LINES { marks.len() - line_number } else { 0 }, lang),
             );
@@ -78,29 +84,29 @@ pub(super) fn mark_monitor(monitor: &mut Disc, scene: &Scene, layout: &Layout, l
     };
     // Use the upper left, because the state badge occupies the upper right.
     let center = (monitor.at.0 - monitor.r * 0.78, monitor.at.1 - monitor.r * 0.78);
-    monitor.shapes.extend(icon(mark, center, (monitor.r * 0.36).clamp(7.5, 14.0)));
+    monitor.shapes.extend(finding_icon(mark, center, (monitor.r * 0.36).clamp(7.5, 14.0)));
 }
 
 /// Redraws a link as dotted, with a question mark, if it is only suspected to be broken. A confirmed broken link is
 /// already drawn as cut.
-pub(super) fn mark_link(link: &mut Link, scene: &Scene, lang: Lang) {
+pub(super) fn mark_suspected_link(link: &mut Link, scene: &Scene, lang: Lang) {
     let mark =
         marks_for_monitor(scene, link.a).find(|mark| mark.is_active && mark.symbol == MarkSymbol::Link(link.b.0));
     let Some(mark) = mark.filter(|mark| mark.is_possible) else { return };
     let middle = (link.from.0.midpoint(link.to.0), link.from.1.midpoint(link.to.1));
     link.shapes = vec![Shape::line(Pen::line("fault", 1.75).dotted(5.0), link.from, link.to)];
-    link.shapes.extend(icon(mark, middle, 11.0));
+    link.shapes.extend(finding_icon(mark, middle, 11.0));
     let name_of = |id| scene.mon(id).map_or("?", |mon| mon.name.as_str());
     link.name = Strings::MarkPossibleLink.with("mon", name_of(link.a)).with("peer", name_of(link.b)).text(lang);
 }
 
-fn icon(mark: &FindingMark, center: Point, radius: f32) -> [Shape; 2] {
-    let background = Pen::fill("bg").edged("fault", 1.5);
-    let (path, background) = match mark.symbol {
-        _ if mark.is_possible => (QUESTION_MARK, background.dashed(3.0, 3.0)),
-        MarkSymbol::Clock => (CLOCK_HANDS, background),
-        MarkSymbol::Disk => (DISK, background),
-        _ => (EXCLAMATION_MARK, background),
+fn finding_icon(mark: &FindingMark, center: Point, radius: f32) -> [Shape; 2] {
+    let background_pen = Pen::fill("bg").edged("fault", 1.5);
+    let (path, background_pen) = match mark.symbol {
+        _ if mark.is_possible => (QUESTION_ICON_PATH, background_pen.dashed(3.0, 3.0)),
+        MarkSymbol::Clock => (CLOCK_ICON_PATH, background_pen),
+        MarkSymbol::Disk => (DISK_ICON_PATH, background_pen),
+        _ => (EXCLAMATION_ICON_PATH, background_pen),
     };
-    badge(path, center, radius, background, Pen::line("fault", 1.4))
+    icon_badge(path, center, radius, background_pen, Pen::line("fault", 1.4))
 }

@@ -7,10 +7,10 @@ use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
 /// The width of the lease bar in pixels, chosen to be no wider than the text above it.
-const BAR_WIDTH: f32 = 60.0;
+const LEASE_BAR_WIDTH: f32 = 60.0;
 /// The distance between the left edges of adjacent version blocks, in pixels.
-const BLOCK_PITCH: f32 = 19.0;
-const MAX_BLOCKS: u64 = 4;
+const BLOCK_SPACING: f32 = 19.0;
+const MAX_VERSION_BLOCKS: u64 = 4;
 /// The highest version that is printed inside a block, which has room for two digits.
 const MAX_NUMBERED_VERSION: u64 = 99;
 /// The lease time that fills the bar: the default of `mon_lease`.
@@ -31,40 +31,43 @@ impl Gauge {
     }
 
     /// Draws the gauge with its top edge at `position`.
-    pub(super) fn shapes(self, place: Place, now: Time) -> Vec<Shape> {
-        let bar =
-            |pen, width| Shape::new(Form::Boxes(2.0), pen, vec![[place.left_edge(BAR_WIDTH), place.y, width, 5.0]]);
+    pub(super) fn shapes(self, position: Place, now: Time) -> Vec<Shape> {
+        let draw_bar = |pen, width| {
+            Shape::new(Form::Boxes(2.0), pen, vec![[position.left_edge(LEASE_BAR_WIDTH), position.y, width, 5.0]])
+        };
         match self {
             Self::Lease(LeaseStatus::Valid(Some(expiry))) => {
                 let remaining_fraction = (expiry.since(now).0 as f32 / FULL_LEASE_DURATION.0 as f32).min(1.0);
                 vec![
-                    bar(Pen::line("peon", 1.0), BAR_WIDTH),
-                    bar(Pen::fill("peon"), (remaining_fraction * BAR_WIDTH).ceil()),
+                    draw_bar(Pen::line("peon", 1.0), LEASE_BAR_WIDTH),
+                    draw_bar(Pen::fill("peon"), (remaining_fraction * LEASE_BAR_WIDTH).ceil()),
                 ]
             }
-            Self::Lease(LeaseStatus::Expired | LeaseStatus::TimedOut) => vec![bar(Pen::line("fault", 1.0), BAR_WIDTH)],
+            Self::Lease(LeaseStatus::Expired | LeaseStatus::TimedOut) => {
+                vec![draw_bar(Pen::line("fault", 1.0), LEASE_BAR_WIDTH)]
+            }
             Self::Lease(LeaseStatus::Valid(None) | LeaseStatus::None) => Vec::new(),
-            Self::Versions(versions) => version_blocks(versions, place),
+            Self::Versions(versions) => version_blocks(versions, position),
         }
     }
 }
 
 /// Draws the latest Paxos versions as blocks, which are solid if committed and dashed otherwise.
-fn version_blocks(PaxosVersions { committed, accepted }: PaxosVersions, place: Place) -> Vec<Shape> {
+fn version_blocks(PaxosVersions { committed, accepted }: PaxosVersions, position: Place) -> Vec<Shape> {
     let last_version = accepted.unwrap_or(committed);
-    let block_count = last_version.min(MAX_BLOCKS);
-    let (left, width) = (place.left_edge(block_count as f32 * BLOCK_PITCH - 2.0), BLOCK_PITCH - 2.0);
+    let block_count = last_version.min(MAX_VERSION_BLOCKS);
+    let (left, width) = (position.left_edge(block_count as f32 * BLOCK_SPACING - 2.0), BLOCK_SPACING - 2.0);
     let mut shapes = Vec::new();
     for index in 0..block_count {
-        let (version, x) = (last_version - block_count + index + 1, left + index as f32 * BLOCK_PITCH);
+        let (version, x) = (last_version - block_count + index + 1, left + index as f32 * BLOCK_SPACING);
         let (pen, text_color) = match version <= committed {
             true => (Pen::fill("ink-2"), "panel"),
             false => (Pen::line("electing", 1.25).dashed(3.0, 2.0), "electing-ink"),
         };
-        shapes.push(Shape::new(Form::Boxes(2.0), pen, vec![[x, place.y, width, 14.0]]));
+        shapes.push(Shape::new(Form::Boxes(2.0), pen, vec![[x, position.y, width, 14.0]]));
         if last_version <= MAX_NUMBERED_VERSION {
             let font = Type::new(text_color, 11.0).weight(600).anchor(Anchor::Middle);
-            shapes.push(Shape::text(Line::plain(version.to_string()), (x + width / 2.0, place.y + 11.0), font));
+            shapes.push(Shape::text(Line::plain(version.to_string()), (x + width / 2.0, position.y + 11.0), font));
         }
     }
     shapes

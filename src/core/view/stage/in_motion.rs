@@ -19,9 +19,9 @@ pub struct FlyingMessage {
     pub x: f32,
     pub y: f32,
     /// The start of the message's trail, at the sender.
-    tail: Point,
+    path_start: Point,
     /// The end of the message's path, at the receiver.
-    target: Point,
+    path_end: Point,
     pub(in crate::view) label: Option<MessageLabel>,
     pub(in crate::view) emphasis: Emphasis,
     pub(in crate::view) kind: Kind,
@@ -30,7 +30,7 @@ pub struct FlyingMessage {
     /// Whether the message is stuck, because its link is cut or its receiver is paused.
     pub(in crate::view) is_held: bool,
     /// The number of stuck messages on this link, which are drawn as this single message.
-    pub(in crate::view) queue: QueueSize,
+    pub(in crate::view) queue_size: QueueSize,
 }
 
 /// The text beside a message: `propose 5` if it is emphasized, or else only the epoch.
@@ -40,7 +40,7 @@ pub(in crate::view) struct MessageLabel {
     offset: Point,
     kind: Option<Kind>,
     epoch: u32,
-    size: f32,
+    font_size: f32,
 }
 
 impl MessageLabel {
@@ -49,12 +49,13 @@ impl MessageLabel {
     }
 
     fn half_width(self, layout: &Layout) -> f32 {
-        text_width(&self.text(), self.size, true, layout.text_scale) / 2.0
+        text_width(&self.text(), self.font_size, true, layout.text_scale) / 2.0
     }
 
     fn bounds(self, (x, y): Point, layout: &Layout) -> Rect {
-        let (dx, dy) = (self.half_width(layout), self.size / 2.0);
-        Rect { left: x - dx, top: y - dy, right: x + dx, bottom: y + dy }.translated(self.offset.0, self.offset.1)
+        let (half_width, half_height) = (self.half_width(layout), self.font_size / 2.0);
+        Rect { left: x - half_width, top: y - half_height, right: x + half_width, bottom: y + half_height }
+            .translated(self.offset.0, self.offset.1)
     }
 
     /// Draws the label for a message located at `(x, y)`.
@@ -65,9 +66,9 @@ impl MessageLabel {
             Some(_) => "leader-ink",
             None => "ink-2",
         };
-        let instance = [x + self.offset.0, y + self.offset.1 + 4.0, self.size, 0.0];
+        let text_placement = [x + self.offset.0, y + self.offset.1 + 4.0, self.font_size, 0.0];
         let form = Form::Text(Line::plain(self.text()), 600, Anchor::Middle);
-        Shape::new(form, Pen::fill(color).edged("bg", 3.0).round(), vec![instance])
+        Shape::new(form, Pen::fill(color).edged("bg", 3.0).round(), vec![text_placement])
     }
 }
 
@@ -84,8 +85,8 @@ impl QueueSize {
     pub(in crate::view) fn label(self, (x, y): Point, scale: f32) -> Option<Shape> {
         let text = || Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
         let pen = Pen::fill("ink").edged("bg", 4.0).round();
-        let instance = [x + 8.0 * scale, y + 4.0, 11.0, 0.0];
-        (self.length > 1).then(|| Shape::new(Form::Text(text(), 600, Anchor::Start), pen, vec![instance]))
+        let text_placement = [x + 8.0 * scale, y + 4.0, 11.0, 0.0];
+        (self.length > 1).then(|| Shape::new(Form::Text(text(), 600, Anchor::Start), pen, vec![text_placement]))
     }
 }
 
@@ -111,15 +112,15 @@ pub struct Moving {
     /// The scale factor of the message glyphs.
     pub(in crate::view) scale: f32,
     /// One entry per link with stuck messages, sorted by link: `(endpoints, ID of the oldest message, queue size)`.
-    queues: Vec<((MonId, MonId), u32, QueueSize)>,
+    held_queues: Vec<((MonId, MonId), u32, QueueSize)>,
 }
 
 /// Where stuck messages are drawn: their distance from the end of the link, as a fraction of its length. The value
 /// avoids both the monitor and the icon of a cut.
-const QUEUE_POSITION: f32 = 0.26;
+const QUEUE_OFFSET_FRACTION: f32 = 0.26;
 
 /// The largest cluster in which dimmed messages are drawn. In larger ones, they appear only in the legend's totals.
-const MAX_MONITORS_WITH_DIMMED: usize = 15;
+const MAX_MONITORS_WITH_DIMMED_MESSAGES: usize = 15;
 /// The largest cluster in which all emphasized messages are labeled. Larger ones get one label per message kind.
 const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;
 
@@ -127,9 +128,11 @@ const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;
 /// shows their count.
 fn visible_flights<'a>(scene: &'a Scene, layout: &'a Layout) -> impl Iterator<Item = (&'a FlightScene, Emphasis)> {
     let flights =
-        scene.flights.iter().filter(|flight| flight.due.is_some() || !layout.separates(flight.from, flight.to));
-    let flights = flights.map(|flight| (flight, Emphasis::of(flight, &scene.focus)));
-    flights.filter(|(_, emphasis)| *emphasis != Emphasis::Dimmed || layout.spots.len() <= MAX_MONITORS_WITH_DIMMED)
+        scene.flights.iter().filter(|flight| flight.due.is_some() || !layout.are_separated(flight.from, flight.to));
+    let flights = flights.map(|flight| (flight, Emphasis::for_message(flight, &scene.focus)));
+    flights.filter(|(_, emphasis)| {
+        *emphasis != Emphasis::Dimmed || layout.spots.len() <= MAX_MONITORS_WITH_DIMMED_MESSAGES
+    })
 }
 
 fn link_of(flight: &FlightScene) -> (MonId, MonId) {
@@ -141,18 +144,18 @@ impl Moving {
     ///
     /// With `reduced_motion`, messages stay at the midpoint of their path.
     pub fn update(&mut self, scene: &Scene, layout: &Layout, now: Time, reduced_motion: bool) {
-        self.count_queues(scene, layout);
+        self.rebuild_held_queues(scene, layout);
         let message_count =
-            visible_flights(scene, layout).filter(|(flight, _)| flight.due.is_some()).count() + self.queues.len();
+            visible_flights(scene, layout).filter(|(flight, _)| flight.due.is_some()).count() + self.held_queues.len();
         self.trail_style = match message_count {
             ..=20 => Some((2.0, 0.45)),
             21..=150 => Some((1.25, 0.26)),
             _ => None,
         };
         self.scale = match layout.disc {
-            r if message_count > 600 || r < 10.0 => 0.5,
-            r if r < 18.0 => 0.7,
-            r if r < 26.0 => 0.85,
+            radius if message_count > 600 || radius < 10.0 => 0.5,
+            radius if radius < 18.0 => 0.7,
+            radius if radius < 26.0 => 0.85,
             _ => 1.0,
         };
         self.arc_radius = layout.arc();
@@ -164,10 +167,10 @@ impl Moving {
                 None | Some((_, QueueSize { length: 1, .. })) => {
                     self.marks.extend(place_message(flight, emphasis, layout, progress, show_epochs))
                 }
-                Some((id, queue)) if id == flight.id => {
-                    let progress = if progress < 0.5 { QUEUE_POSITION } else { 1.0 - QUEUE_POSITION };
+                Some((id, queue_size)) if id == flight.id => {
+                    let progress = if progress < 0.5 { QUEUE_OFFSET_FRACTION } else { 1.0 - QUEUE_OFFSET_FRACTION };
                     let message = place_message(flight, emphasis, layout, progress, false);
-                    self.marks.extend(message.map(|message| FlyingMessage { queue, ..message }));
+                    self.marks.extend(message.map(|message| FlyingMessage { queue_size, ..message }));
                 }
                 Some(_) => {}
             }
@@ -175,14 +178,14 @@ impl Moving {
         self.omit_overlapping_labels(layout, scene.focus.candidate.and_then(|mon| vote_card_bounds(mon, layout)));
         self.timer_arcs.clear();
         for mon in &scene.monitors {
-            let (Some(timer), Some(spot)) = (mon.timer, layout.spot(mon.id)) else {
+            let (Some(timer), Some(position)) = (mon.timer, layout.spot(mon.id)) else {
                 continue;
             };
             let Some(deadline) = timer.at else { continue };
-            let remaining = deadline.since(now).0 as f32 / timer.length.0.max(1) as f32;
+            let remaining_fraction = deadline.since(now).0 as f32 / timer.length.0.max(1) as f32;
             self.timer_arcs.push(TimerArc {
-                center: (spot.x, spot.y),
-                remaining_fraction: remaining.min(1.0),
+                center: (position.x, position.y),
+                remaining_fraction: remaining_fraction.min(1.0),
                 color: mon.state.map_or("edge", |state| Tone::of(state).name()),
             });
         }
@@ -205,8 +208,8 @@ impl Moving {
                     && bounds.meets_disc((other.x, other.y), 6.0)
             };
             if kept_labels.iter().any(|(kind, other)| other.meets(bounds) || is_crowded && *kind == message.kind)
-                || layout.spots.iter().any(|spot| bounds.meets_disc((spot.x, spot.y), layout.disc))
-                || vote_card_area.is_some_and(|votes| votes.meets(bounds))
+                || layout.spots.iter().any(|position| bounds.meets_disc((position.x, position.y), layout.disc))
+                || vote_card_area.is_some_and(|card| card.meets(bounds))
                 || !is_crowded && self.marks.iter().any(label_covers)
             {
                 self.marks[index].label = None;
@@ -217,29 +220,30 @@ impl Moving {
     }
 
     /// Rebuilds `held_queues` by counting the stuck messages on each link. Only the oldest message of a queue is drawn.
-    fn count_queues(&mut self, scene: &Scene, layout: &Layout) {
-        self.queues.clear();
+    fn rebuild_held_queues(&mut self, scene: &Scene, layout: &Layout) {
+        self.held_queues.clear();
         let flight_groups = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
         for flights in
-            flight_groups.filter(|queue| queue[0].due.is_none() && !layout.separates(queue[0].from, queue[0].to))
+            flight_groups.filter(|queue| queue[0].due.is_none() && !layout.are_separated(queue[0].from, queue[0].to))
         {
             let (link, id) = (link_of(&flights[0]), flights[0].id);
-            let has_more = flights.len() >= MAX_HELD_PER_LINK && scene.more.iter().any(|omitted| *omitted > 0);
+            let has_more =
+                flights.len() >= MAX_HELD_PER_LINK && scene.more.iter().any(|omitted_count| *omitted_count > 0);
             let length = flights.len() as u16;
-            match self.queues.binary_search_by_key(&link, |queue| queue.0) {
+            match self.held_queues.binary_search_by_key(&link, |queue| queue.0) {
                 Ok(index) => {
-                    let (_, oldest_id, queue) = &mut self.queues[index];
+                    let (_, oldest_id, queue) = &mut self.held_queues[index];
                     *oldest_id = id.min(*oldest_id);
                     *queue = QueueSize { length: queue.length + length, has_more: queue.has_more || has_more };
                 }
-                Err(index) => self.queues.insert(index, (link, id, QueueSize { length, has_more })),
+                Err(index) => self.held_queues.insert(index, (link, id, QueueSize { length, has_more })),
             }
         }
     }
 
     fn queue_of(&self, flight: &FlightScene) -> Option<(u32, QueueSize)> {
-        let index = self.queues.binary_search_by_key(&link_of(flight), |queue| queue.0).ok();
-        index.filter(|_| flight.due.is_none()).map(|index| (self.queues[index].1, self.queues[index].2))
+        let index = self.held_queues.binary_search_by_key(&link_of(flight), |queue| queue.0).ok();
+        index.filter(|_| flight.due.is_none()).map(|index| (self.held_queues[index].1, self.held_queues[index].2))
     }
 
     /// Finds the drawn message that represents message `id`, alone or as part of a queue.
@@ -251,9 +255,9 @@ impl Moving {
 
     /// Returns the message nearest to a point, if it is within `tolerance` pixels.
     pub fn hit(&self, x: f32, y: f32, tolerance: f32) -> Option<&FlyingMessage> {
-        let distance = |m: &FlyingMessage| f32::hypot(m.x - x, m.y - y);
-        let nearest = self.marks.iter().min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
-        (distance(nearest) <= tolerance).then_some(nearest)
+        let distance_to = |message: &FlyingMessage| f32::hypot(message.x - x, message.y - y);
+        let nearest = self.marks.iter().min_by(|a, b| distance_to(a).total_cmp(&distance_to(b)))?;
+        (distance_to(nearest) <= tolerance).then_some(nearest)
     }
 
     /// Returns whether two frames look identical, so that a repaint can be skipped. Timer arcs may differ by less than
@@ -273,23 +277,25 @@ impl Moving {
     /// Returns the shapes in drawing order: timer arcs, then messages with their trails, with emphasized messages on
     /// top.
     pub fn shapes(&self) -> Vec<Shape> {
-        let arc = |timer: &TimerArc, fraction| [timer.center.0, timer.center.1, self.arc_radius, fraction];
-        let tracks = self.timer_arcs.iter().map(|timer| arc(timer, 1.0)).collect();
-        let mut shapes = vec![Shape::new(Form::Circles, Pen::line("line", 1.0), tracks)];
+        let arc_geometry = |timer: &TimerArc, fraction| [timer.center.0, timer.center.1, self.arc_radius, fraction];
+        let background_rings = self.timer_arcs.iter().map(|timer| arc_geometry(timer, 1.0)).collect();
+        let mut shapes = vec![Shape::new(Form::Circles, Pen::line("line", 1.0), background_rings)];
         for timer in self.timer_arcs.iter().filter(|timer| timer.remaining_fraction > 0.0) {
-            let instances = vec![arc(timer, timer.remaining_fraction)];
+            let instances = vec![arc_geometry(timer, timer.remaining_fraction)];
             shapes.push(Shape::new(Form::Circles, Pen::line(timer.color, 2.0), instances));
         }
         for emphasis in [Emphasis::Dimmed, Emphasis::Normal, Emphasis::Strong] {
-            self.add_messages(emphasis, &mut shapes);
+            self.add_message_shapes(emphasis, &mut shapes);
         }
         shapes.extend(self.marks.iter().filter_map(|message| Some(message.label?.shape((message.x, message.y)))));
-        shapes.extend(self.marks.iter().filter_map(|message| message.queue.label((message.x, message.y), self.scale)));
+        shapes.extend(
+            self.marks.iter().filter_map(|message| message.queue_size.label((message.x, message.y), self.scale)),
+        );
         shapes.retain(|shape| !shape.at.is_empty());
         shapes
     }
 
-    fn add_messages(&self, emphasis: Emphasis, out: &mut Vec<Shape>) {
+    fn add_message_shapes(&self, emphasis: Emphasis, shapes: &mut Vec<Shape>) {
         let messages: Vec<_> = self.marks.iter().filter(|message| message.emphasis == emphasis).collect();
         let scale = self.scale * emphasis.scale();
         let trail_style = match emphasis {
@@ -302,20 +308,26 @@ impl Moving {
             let glyph = glyph::of(kind);
             for is_held in [false, true] {
                 let batch = messages.iter().filter(|message| (message.kind, message.is_held) == (kind, is_held));
-                let instances: Vec<_> = batch.clone().map(|m| [m.x, m.y, 0.0, scale]).collect();
+                let instances: Vec<_> = batch.clone().map(|message| [message.x, message.y, 0.0, scale]).collect();
                 if instances.is_empty() {
                     continue;
                 }
                 if let Some((width, opacity)) = trail_style.filter(|_| !is_held) {
-                    let instances = batch.clone().map(|m| [m.tail.0, m.tail.1, m.x, m.y]).collect();
-                    out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), instances));
+                    let instances = batch
+                        .clone()
+                        .map(|message| [message.path_start.0, message.path_start.1, message.x, message.y])
+                        .collect();
+                    shapes.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), instances));
                 }
                 if emphasis == Emphasis::Strong {
                     // Draw the rest of the path faintly, to show which monitor will receive the message.
-                    let instances = batch.clone().map(|m| [m.x, m.y, m.target.0, m.target.1]).collect();
-                    out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, 1.5).opacity(0.35), instances));
-                    let heads = batch.map(|m| arrowhead(glyph.hue, m.tail, m.target));
-                    out.extend(heads.map(|head| Shape { pen: head.pen.opacity(0.35), ..head }));
+                    let instances = batch
+                        .clone()
+                        .map(|message| [message.x, message.y, message.path_end.0, message.path_end.1])
+                        .collect();
+                    shapes.push(Shape::new(Form::Lines, Pen::line(glyph.hue, 1.5).opacity(0.35), instances));
+                    let arrowheads = batch.map(|message| arrowhead(glyph.hue, message.path_start, message.path_end));
+                    shapes.extend(arrowheads.map(|head| Shape { pen: head.pen.opacity(0.35), ..head }));
                 }
                 let pen = if is_held { glyph.pen().opacity(0.55) } else { emphasis.pen(kind) };
                 glyphs.push(Shape::new(Form::Path(glyph.path.into()), pen, instances));
@@ -323,10 +335,10 @@ impl Moving {
         }
         if trail_style.is_some() {
             // Draw a background halo, so that trails and links do not show through the message glyphs.
-            let halos = messages.iter().map(|m| [m.x, m.y, 10.5 * scale, 1.0]).collect();
-            out.push(Shape::new(Form::Circles, Pen::fill("bg"), halos));
+            let halos = messages.iter().map(|message| [message.x, message.y, 10.5 * scale, 1.0]).collect();
+            shapes.push(Shape::new(Form::Circles, Pen::fill("bg"), halos));
         }
-        out.append(&mut glyphs);
+        shapes.append(&mut glyphs);
     }
 }
 
@@ -351,36 +363,36 @@ fn place_message(
 ) -> Option<FlyingMessage> {
     let lane_offset = layout.lane();
     let padding = if layout.disc < 18.0 { 9.0 } else { 14.0 };
-    let (a, b) = layout.way(flight.from, flight.to, lane_offset, padding)?;
-    let (tail, target) = layout.way(flight.from, flight.to, lane_offset, 4.0)?;
-    let (dx, dy) = (b.0 - a.0, b.1 - a.1);
+    let (start, end) = layout.way(flight.from, flight.to, lane_offset, padding)?;
+    let (path_start, path_end) = layout.way(flight.from, flight.to, lane_offset, 4.0)?;
+    let (dx, dy) = (end.0 - start.0, end.1 - start.1);
     let distance = f32::hypot(dx, dy).max(1.0);
-    let (x, y) = (a.0 + dx * progress, a.1 + dy * progress);
-    let is_strong = emphasis == Emphasis::Strong;
-    let has_epoch =
+    let (x, y) = (start.0 + dx * progress, start.1 + dy * progress);
+    let is_emphasized = emphasis == Emphasis::Strong;
+    let has_epoch_label =
         emphasis == Emphasis::Normal && show_epochs && shows_epoch(flight.kind) && (0.03..0.93).contains(&progress);
-    let label = flight.epoch.filter(|_| is_strong || has_epoch).map(|epoch| {
-        let (ux, uy) = (dx / distance, dy / distance);
+    let label = flight.epoch.filter(|_| is_emphasized || has_epoch_label).map(|epoch| {
+        let (unit_x, unit_y) = (dx / distance, dy / distance);
         // Put the label to the right of the path, unless that side is outside the ring, near the monitors' labels.
         let (center, _) = layout.ring_of(flight.from);
-        let is_outward = -uy * (x - center.0) + ux * (y - center.1) > lane_offset + 1.0;
-        let is_flipped = is_outward && (is_strong && uy.abs() > 0.3 || layout.detail != Detail::Full);
-        let (nx, ny) = if is_flipped { (uy, -ux) } else { (-uy, ux) };
-        let label = MessageLabel { offset: (nx * 15.0, ny * 15.0), kind: None, epoch, size: 11.0 };
-        if !is_strong {
+        let is_outward = -unit_y * (x - center.0) + unit_x * (y - center.1) > lane_offset + 1.0;
+        let is_flipped = is_outward && (is_emphasized && unit_y.abs() > 0.3 || layout.detail != Detail::Full);
+        let (normal_x, normal_y) = if is_flipped { (unit_y, -unit_x) } else { (-unit_y, unit_x) };
+        let label = MessageLabel { offset: (normal_x * 15.0, normal_y * 15.0), kind: None, epoch, font_size: 11.0 };
+        if !is_emphasized {
             return label;
         }
-        let size = if layout.detail == Detail::Full { 14.0 } else { 12.0 };
-        let label = MessageLabel { kind: Some(flight.kind), size, ..label };
+        let font_size = if layout.detail == Detail::Full { 14.0 } else { 12.0 };
+        let label = MessageLabel { kind: Some(flight.kind), font_size, ..label };
         let half_width = label.half_width(layout);
-        let normal_offset = 12.0 + nx.abs() * half_width + ny.abs() * size / 2.0;
+        let normal_offset = 12.0 + normal_x.abs() * half_width + normal_y.abs() * font_size / 2.0;
         // Near either end of the path, shift the label along the path so that it does not overlap the monitor.
-        let margin = (ux.abs() * half_width).min(distance / 2.0);
+        let margin = (unit_x.abs() * half_width).min(distance / 2.0);
         let tangent_offset = (distance * progress).max(margin).min(distance - margin) - distance * progress;
         MessageLabel {
             offset: (
-                (nx * normal_offset + ux * tangent_offset).round(),
-                (ny * normal_offset + uy * tangent_offset).round(),
+                (normal_x * normal_offset + unit_x * tangent_offset).round(),
+                (normal_y * normal_offset + unit_y * tangent_offset).round(),
             ),
             ..label
         }
@@ -388,13 +400,13 @@ fn place_message(
     Some(FlyingMessage {
         x,
         y,
-        tail,
-        target,
+        path_start,
+        path_end,
         label,
         emphasis,
         kind: flight.kind,
         id: flight.id,
         is_held: flight.due.is_none(),
-        queue: QueueSize::default(),
+        queue_size: QueueSize::default(),
     })
 }

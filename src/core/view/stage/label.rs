@@ -15,7 +15,7 @@ use crate::view::wording::{Lang, Line, Phrase, Role, Tone, thousandths};
 const MAX_QUORUM_CHARS: usize = 20;
 
 /// The gap between a name and its epoch badge, in pixels.
-pub(super) const BADGE_GAP: f32 = 5.0;
+pub(super) const EPOCH_BADGE_GAP: f32 = 5.0;
 
 /// The level of detail of monitor labels, from most to least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,16 +44,20 @@ pub struct LabelLine {
 }
 
 impl LabelLine {
-    pub(super) fn width(&self, detail: Detail, scale: f32) -> f32 {
-        let size = if self.name && detail <= Detail::Short { 14.0 } else { 12.0 };
-        self.line.0.iter().map(|run| text_width(&run.text, size, self.name || run.role != Role::Plain, scale)).sum()
+    pub(super) fn width(&self, detail: Detail, text_scale: f32) -> f32 {
+        let font_size = if self.name && detail <= Detail::Short { 14.0 } else { 12.0 };
+        self.line
+            .0
+            .iter()
+            .map(|span| text_width(&span.text, font_size, self.name || span.role != Role::Plain, text_scale))
+            .sum()
     }
 }
 
 /// Returns the width of the epoch badge. It always fits two digits, so that the name does not move at epoch 10.
-pub(super) fn badge_width(text: &Line, detail: Detail, scale: f32) -> f32 {
-    let width = |text: &str| text_width(text, 12.0, true, scale);
-    width(&text.text()).max(width("epoch 88")) + if detail == Detail::Full { 10.0 } else { 6.0 }
+pub(super) fn badge_width(text: &Line, detail: Detail, text_scale: f32) -> f32 {
+    let width_of = |text: &str| text_width(text, 12.0, true, text_scale);
+    width_of(&text.text()).max(width_of("epoch 88")) + if detail == Detail::Full { 10.0 } else { 6.0 }
 }
 
 /// A row of boxes in a candidate's label, one per monitor, that fill up as votes arrive.
@@ -107,7 +111,7 @@ pub struct Label {
 }
 
 impl Label {
-    pub(super) fn add(&mut self, is_heading: bool, line: Line) {
+    pub(super) fn add_line(&mut self, is_heading: bool, line: Line) {
         if line.is_empty() {
             return;
         }
@@ -116,9 +120,9 @@ impl Label {
     }
 
     /// Adds the epoch badge: beside the name if there is room, or else as the next line.
-    pub(super) fn add_badge(&mut self, line: Line, detail: Detail) {
+    pub(super) fn add_epoch_badge(&mut self, line: Line, detail: Detail) {
         let baseline = match self.lines.first() {
-            Some(name) if detail <= Detail::Short => name.baseline,
+            Some(name_line) if detail <= Detail::Short => name_line.baseline,
             _ => {
                 self.height += 16;
                 self.height - 4
@@ -127,7 +131,7 @@ impl Label {
         self.lines.push(LabelLine { baseline, name: true, line });
     }
 
-    pub(super) fn badge(&self) -> Option<&LabelLine> {
+    pub(super) fn epoch_badge(&self) -> Option<&LabelLine> {
         self.lines.iter().skip(1).find(|line| line.name)
     }
 
@@ -138,14 +142,17 @@ impl Label {
 
     /// Returns the width in CSS pixels, for a font `text_scale` times as wide as
     /// [`text_width`](crate::view::draw::text_width) assumes.
-    pub fn width(&self, detail: Detail, scale: f32) -> f32 {
-        let badge_right = self.badge().zip(self.lines.first()).map(|(badge_right, name)| {
-            let indent =
-                if badge_right.baseline == name.baseline { name.width(detail, scale) + BADGE_GAP } else { 0.0 };
-            indent + badge_width(&badge_right.line, detail, scale)
+    pub fn width(&self, detail: Detail, text_scale: f32) -> f32 {
+        let badge_right = self.epoch_badge().zip(self.lines.first()).map(|(badge, name_line)| {
+            let indent = if badge.baseline == name_line.baseline {
+                name_line.width(detail, text_scale) + EPOCH_BADGE_GAP
+            } else {
+                0.0
+            };
+            indent + badge_width(&badge.line, detail, text_scale)
         });
-        let text_widths = self.text_lines().map(|line| line.width(detail, scale)).chain(badge_right);
-        let ballot_width = self.ballot.iter().map(|b| f32::from(b.width()));
+        let text_widths = self.text_lines().map(|line| line.width(detail, text_scale)).chain(badge_right);
+        let ballot_width = self.ballot.iter().map(|ballot| f32::from(ballot.width()));
         text_widths.chain(ballot_width).fold(0.0, f32::max)
     }
 }
@@ -167,12 +174,12 @@ impl Around<'_> {
 
     /// Returns the number of monitors in the monmap, or 1 if there are none.
     pub fn all(&self) -> usize {
-        self.scene.monitors.iter().filter(|m| m.rank.is_some()).count().max(1)
+        self.scene.monitors.iter().filter(|mon| mon.rank.is_some()).count().max(1)
     }
 
     fn name_of(&self, rank: Rank) -> &str {
-        let mon = self.scene.monitors.iter().find(|m| m.rank == Some(rank));
-        mon.map_or("?", |m| m.name.as_str())
+        let mon = self.scene.monitors.iter().find(|mon| mon.rank == Some(rank));
+        mon.map_or("?", |mon| mon.name.as_str())
     }
 }
 
@@ -186,10 +193,10 @@ pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around
         return label(&MonScene { timer: None, ..mon.clone() }, detail, context);
     }
     let mut label = Label::default();
-    let base = base_label(mon, detail, context);
-    base.text_lines().take(2).for_each(|line| label.add(line.name, line.line.clone()));
-    if let Some(badge) = base.badge() {
-        label.add_badge(badge.line.clone(), detail);
+    let full_label = base_label(mon, detail, context);
+    full_label.text_lines().take(2).for_each(|line| label.add_line(line.name, line.line.clone()));
+    if let Some(badge) = full_label.epoch_badge() {
+        label.add_epoch_badge(badge.line.clone(), detail);
     }
     with_overlays(label, mon, detail, context)
 }
@@ -197,7 +204,7 @@ pub(super) fn label_for_question(mon: &MonScene, detail: Detail, context: Around
 fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     if detail <= Detail::Name {
         for (line, gauge) in overlay_lines(mon, detail, context) {
-            label.add(false, line);
+            label.add_line(false, line);
             label.height += gauge.map_or(0, Gauge::height);
         }
     }
@@ -209,41 +216,41 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
     match detail {
         Detail::Bare => return label,
         Detail::Name | Detail::Radial => {
-            label.add(true, compact_name_line(mon, context));
+            label.add_line(true, compact_name_line(mon, context));
             return label;
         }
         Detail::Full | Detail::Short | Detail::Tiny => {}
     }
     let lang = context.lang;
-    label.add(true, Phrase::Mon.with("mon", &mon.name).line(lang));
+    label.add_line(true, Phrase::Mon.with("mon", &mon.name).line(lang));
     let is_crowded = detail == Detail::Tiny && context.all() > 5;
     if is_crowded && candidate_votes(mon).is_some() {
-        label.add(false, status_line(mon, detail, context));
+        label.add_line(false, status_line(mon, detail, context));
         return label;
     }
-    let is_stacked = detail == Detail::Tiny && !is_crowded;
-    if is_stacked {
+    let has_epoch_below_state = detail == Detail::Tiny && !is_crowded;
+    if has_epoch_below_state {
         // Put the state and the epoch on separate lines, because they do not fit side by side.
         let ack_line = Some(status_line(mon, detail, context)).filter(|line| !line.is_empty() && is_voter(mon));
         // Omit the word "candidate" if an overlay needs its line. The vote boxes already show that state.
         if candidate_votes(mon).is_none() || has_room_for_overlays(context) || mon.overlay == MonitorOverlay::default()
         {
-            label.add(false, ack_line.unwrap_or_else(|| state_only_line(mon, detail, lang)));
+            label.add_line(false, ack_line.unwrap_or_else(|| state_only_line(mon, detail, lang)));
         }
         if shows_epoch(mon) {
-            label.add_badge(epoch_badge(mon, lang), detail);
+            label.add_epoch_badge(epoch_badge_text(mon, lang), detail);
         }
     } else {
         // In a crowded ring, show either the state or the epoch, because only one fits.
-        let has_badge = shows_epoch(mon) && !(is_crowded && mon.state == Some(StateName::Probing));
-        if !(is_crowded && has_badge) {
-            label.add(false, state_only_line(mon, detail, lang));
+        let has_epoch_badge = shows_epoch(mon) && !(is_crowded && mon.state == Some(StateName::Probing));
+        if !(is_crowded && has_epoch_badge) {
+            label.add_line(false, state_only_line(mon, detail, lang));
         }
-        if has_badge {
-            label.add_badge(epoch_badge(mon, lang), detail);
+        if has_epoch_badge {
+            label.add_epoch_badge(epoch_badge_text(mon, lang), detail);
         }
     }
-    let shown_votes = if context.all() > 5 { leading_votes(mon, context) } else { candidate_votes(mon) };
+    let shown_votes = if context.all() > 5 { votes_if_leading(mon, context) } else { candidate_votes(mon) };
     if let Some(votes) = shown_votes.filter(|_| !is_crowded) {
         let (cell_size, height) = match (detail, context.all()) {
             (Detail::Full, _) => (16, 26),
@@ -261,7 +268,7 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
         label.height += height;
     }
     if detail == Detail::Full || (context.all() <= 5 && detail == Detail::Short) {
-        label.add(false, status_line(mon, detail, context));
+        label.add_line(false, status_line(mon, detail, context));
     }
     label
 }
@@ -272,7 +279,7 @@ fn candidate_votes(mon: &MonScene) -> Option<&[Rank]> {
 
 /// Returns a candidate's votes if it is ahead of every rival that it can reach. Unpaused candidates come first, then
 /// those with more votes, then those with a lower rank.
-pub(super) fn leading_votes<'a>(mon: &'a MonScene, context: Around<'_>) -> Option<&'a [Rank]> {
+pub(super) fn votes_if_leading<'a>(mon: &'a MonScene, context: Around<'_>) -> Option<&'a [Rank]> {
     let ranking_key = |mon: &MonScene| Some((!mon.paused, candidate_votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
     let is_ahead =
         |rival: &MonScene| ranking_key(rival) > ranking_key(mon) && !context.scene.cuts.contains(&(mon.id, rival.id));
@@ -308,7 +315,7 @@ fn state_tone(mon: &MonScene) -> Tone {
 }
 
 /// Returns the text of the epoch badge, which is violet during an election and gold in a quorum.
-fn epoch_badge(mon: &MonScene, lang: Lang) -> Line {
+fn epoch_badge_text(mon: &MonScene, lang: Lang) -> Line {
     let role = match mon.state {
         Some(StateName::Electing) => Role::Tone(Tone::Electing),
         Some(StateName::Leader | StateName::Peon) => Role::Tone(Tone::Leader),
@@ -332,13 +339,14 @@ pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
 /// Returns the last line of a label, such as the monitor's votes, quorum or pending timeout.
 fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
     let (lang, is_full_detail) = (context.lang, detail == Detail::Full);
-    let time_left = mon.timer.and_then(|t| Some(lang.span_left(t.at?.since(context.scene.now))));
+    let time_left = mon.timer.and_then(|timer| Some(lang.span_left(timer.at?.since(context.scene.now))));
     let time_left = time_left.as_deref();
     let choose_phrase = |with_timer: Phrase, without_timer: Phrase| {
         if is_full_detail && time_left.is_some() { with_timer } else { without_timer }
     };
     // Measure all names rather than only the quorum's, so that the widest label is known in advance.
-    let lists_names = context.scene.monitors.iter().map(|m| m.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
+    let quorum_names_fit =
+        context.scene.monitors.iter().map(|monitor| monitor.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
     let quorum_names =
         if mon.state == Some(StateName::Leader) { context.scene.names_of(mon.quorum) } else { String::new() };
     let acked_name = mon.leader_acked.map(|rank| context.name_of(rank));
@@ -347,10 +355,10 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
     };
     let phrase = match state {
         _ if mon.paused => Phrase::LabelPaused,
-        StateName::Down => return down_line(mon, is_full_detail, lang),
+        StateName::Down => return down_reason_line(mon, is_full_detail, lang),
         StateName::Synchronizing if detail == Detail::Full => Phrase::LabelCopies,
         StateName::Leader if mon.active && context.scene.leader != Some(mon.id) => Phrase::LabelStale,
-        StateName::Leader if detail != Detail::Tiny && lists_names => Phrase::LabelQuorum,
+        StateName::Leader if detail != Detail::Tiny && quorum_names_fit => Phrase::LabelQuorum,
         StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,
         StateName::Peon if time_left.is_some() && is_full_detail => Phrase::LabelLease,
         StateName::Peon if time_left.is_some() && detail == Detail::Short => Phrase::ShortLease,
@@ -376,7 +384,7 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
         .toned_line(state_tone(mon), lang)
 }
 
-fn down_line(mon: &MonScene, is_full_detail: bool, lang: Lang) -> Line {
+fn down_reason_line(mon: &MonScene, is_full_detail: bool, lang: Lang) -> Line {
     let Some(down) = mon.down.filter(|_| is_full_detail) else {
         return Line::default();
     };
@@ -412,17 +420,17 @@ fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
 }
 
 /// Returns the maximum width of a monitor's label, with its typical and maximum heights.
-pub fn extent(id: MonId, detail: Detail, context: Around<'_>, scale: f32) -> Extent {
+pub fn extent(id: MonId, detail: Detail, context: Around<'_>, text_scale: f32) -> Extent {
     let mut extent = Extent::default();
     for (sample, state) in worst_case_samples(id, context) {
         let label = label(&sample, detail, context);
-        extent.width = extent.width.max(label.width(detail, scale));
+        extent.width = extent.width.max(label.width(detail, text_scale));
         extent.highest = extent.highest.max(f32::from(label.height));
         if state == StateName::Peon {
             extent.usual = f32::from(label.height);
         }
     }
-    findings::reserve_space(&mut extent, id, detail, context, scale);
+    findings::reserve_label_space(&mut extent, id, detail, context, text_scale);
     extent
 }
 
@@ -438,11 +446,11 @@ pub struct Extent {
 
 /// Returns a copy of a monitor in each state, with the values that make its label largest.
 fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateName)> {
-    let Some(mon) = context.scene.monitors.iter().find(|m| m.id == id) else {
+    let Some(mon) = context.scene.monitors.iter().find(|monitor| monitor.id == id) else {
         return Vec::new();
     };
-    let ranks: Vec<Rank> = context.scene.monitors.iter().filter_map(|m| m.rank).collect();
-    let longest_named_mon = context.scene.monitors.iter().max_by_key(|m| m.name.len());
+    let ranks: Vec<Rank> = context.scene.monitors.iter().filter_map(|monitor| monitor.rank).collect();
+    let longest_named_mon = context.scene.monitors.iter().max_by_key(|monitor| monitor.name.len());
     let states = [
         StateName::Down,
         StateName::Probing,
@@ -463,7 +471,7 @@ fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateNam
         sample.acked_me.clone_from(&ranks);
         sample.quorum = ranks.iter().copied().collect();
         sample.outside_quorum = 1;
-        sample.leader_acked = longest_named_mon.and_then(|m| m.rank);
+        sample.leader_acked = longest_named_mon.and_then(|monitor| monitor.rank);
         sample.down = Some(super::scene::DownScene { since: context.scene.now + Span::from_secs(99), killed: true });
         sample.timer = Some(super::scene::TimerScene {
             timer: crate::mon::Timer::Election,

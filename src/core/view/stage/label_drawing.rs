@@ -1,6 +1,6 @@
 //! Draws a monitor's label: its text, its epoch badge and its vote boxes.
 
-use super::label::{BADGE_GAP, Ballot, Detail, Label, LabelLine, badge_width};
+use super::label::{Ballot, Detail, EPOCH_BADGE_GAP, Label, LabelLine, badge_width};
 use super::layout::{Layout, Place};
 use super::scene::Scene;
 use crate::mon::Rank;
@@ -8,36 +8,40 @@ use crate::view::draw::{Anchor, Form, Pen, Shape, Type, unit_vector};
 use crate::view::wording::{Line, Role, Tone};
 
 /// Draws a label at `position`. If the label has an epoch badge, the badge's background is the first shape returned.
-pub(super) fn label_shapes(label: &Label, place: Place, layout: &Layout, scene: &Scene) -> Vec<Shape> {
+pub(super) fn label_shapes(label: &Label, position: Place, layout: &Layout, scene: &Scene) -> Vec<Shape> {
     // Round to whole pixels, to keep the text sharp and exported files small.
-    let place = Place { x: place.x.round(), y: place.y.round(), ..place };
-    let (mut shapes, mut name_place) = (Vec::new(), place);
-    if let (Some(badge), Some(name)) = (label.badge(), label.lines.first()) {
+    let position = Place { x: position.x.round(), y: position.y.round(), ..position };
+    let (mut shapes, mut name_position) = (Vec::new(), position);
+    if let (Some(badge), Some(name_line)) = (label.epoch_badge(), label.lines.first()) {
         let width = badge_width(&badge.line, layout.detail, layout.text_scale).round();
-        let is_inline = badge.baseline == name.baseline;
-        let indent = if is_inline { name.width(layout.detail, layout.text_scale).round() + BADGE_GAP } else { 0.0 };
-        let left = place.left_edge(indent + width);
-        if is_inline && place.side != Anchor::Start {
-            name_place = Place { x: left + indent - BADGE_GAP, side: Anchor::End, ..place };
+        let is_beside_name = badge.baseline == name_line.baseline;
+        let badge_offset = if is_beside_name {
+            name_line.width(layout.detail, layout.text_scale).round() + EPOCH_BADGE_GAP
+        } else {
+            0.0
+        };
+        let left = position.left_edge(badge_offset + width);
+        if is_beside_name && position.side != Anchor::Start {
+            name_position = Place { x: left + badge_offset - EPOCH_BADGE_GAP, side: Anchor::End, ..position };
         }
-        shapes.extend(badge_shapes(badge, left + indent, width, place.y, is_inline));
+        shapes.extend(badge_shapes(badge, left + badge_offset, width, position.y, is_beside_name));
     }
     let lines = label.text_lines();
-    shapes.extend(lines.map(|line| text_shape(line, if line.name { name_place } else { place }, layout.detail)));
-    shapes.extend(label.ballot.iter().flat_map(|ballot| ballot_shapes(ballot, place, scene)));
+    shapes.extend(lines.map(|line| text_shape(line, if line.name { name_position } else { position }, layout.detail)));
+    shapes.extend(label.ballot.iter().flat_map(|ballot| vote_box_shapes(ballot, position, scene)));
     shapes
 }
 
-fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_inline: bool) -> [Shape; 2] {
-    let color = match badge.line.0.first().map(|run| run.role) {
+fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_beside_name: bool) -> [Shape; 2] {
+    let color = match badge.line.0.first().map(|span| span.role) {
         Some(Role::Tone(Tone::Electing)) => "electing",
         Some(Role::Tone(Tone::Leader)) => "leader",
         _ => "edge",
     };
-    let (baseline, height) = (top + f32::from(badge.baseline), if is_inline { 19.0 } else { 15.0 });
-    let frame = [left, baseline - 4.0 - height / 2.0, width, height];
+    let (baseline, height) = (top + f32::from(badge.baseline), if is_beside_name { 19.0 } else { 15.0 });
+    let background_rect = [left, baseline - 4.0 - height / 2.0, width, height];
     [
-        Shape::new(Form::Boxes(height / 2.0), Pen::fill(color).opacity(0.18), vec![frame]),
+        Shape::new(Form::Boxes(height / 2.0), Pen::fill(color).opacity(0.18), vec![background_rect]),
         Shape::text(
             badge.line.clone(),
             (left + width / 2.0, baseline),
@@ -46,31 +50,31 @@ fn badge_shapes(badge: &LabelLine, left: f32, width: f32, top: f32, is_inline: b
     ]
 }
 
-fn text_shape(line: &LabelLine, place: Place, detail: Detail) -> Shape {
+fn text_shape(line: &LabelLine, position: Place, detail: Detail) -> Shape {
     let font = match line.name {
         true if detail > Detail::Short => Type::new("ink", 12.0).weight(600),
         true => Type::new("ink", 14.0).weight(600),
         false => Type::new("ink-2", 12.0),
     };
-    let font = font.anchor(place.side);
-    if place.turn == 0.0 {
-        return Shape::text(line.line.clone(), (place.x, place.y + f32::from(line.baseline)), font);
+    let font = font.anchor(position.side);
+    if position.turn == 0.0 {
+        return Shape::text(line.line.clone(), (position.x, position.y + f32::from(line.baseline)), font);
     }
     // Shift the baseline by 4 px, so that the rotated text is centered on its anchor point.
-    let (x, y) = unit_vector(place.turn / 360.0);
-    let mut text = Shape::text(line.line.clone(), (place.x - 4.0 * x, place.y - 4.0 * y), font);
-    text.at[0][3] = place.turn;
+    let (x, y) = unit_vector(position.turn / 360.0);
+    let mut text = Shape::text(line.line.clone(), (position.x - 4.0 * x, position.y - 4.0 * y), font);
+    text.at[0][3] = position.turn;
     text
 }
 
-fn ballot_shapes(ballot: &Ballot, place: Place, scene: &Scene) -> Vec<Shape> {
+fn vote_box_shapes(ballot: &Ballot, position: Place, scene: &Scene) -> Vec<Shape> {
     let (cell_width, height) = (f32::from(ballot.cell), f32::from(ballot.height()));
-    let left = place.left_edge(f32::from(ballot.width()));
-    let top = place.y + f32::from(ballot.top);
+    let left = position.left_edge(f32::from(ballot.width()));
+    let top = position.y + f32::from(ballot.top);
     let cell_lefts = (0..u16::from(ballot.all)).map(|i| left + f32::from(ballot.left(i)));
-    let draw_boxes = |pen, lefts: Vec<f32>| {
+    let draw_boxes = |pen, left_edges: Vec<f32>| {
         let corner_radius = if ballot.cell > 6 { 2.0 } else { 0.5 };
-        let instances = lefts.into_iter().map(|x| [x, top, cell_width, height]).collect();
+        let instances = left_edges.into_iter().map(|x| [x, top, cell_width, height]).collect();
         Shape::new(Form::Boxes(corner_radius), pen, instances)
     };
     let vote_count = ballot.votes.len();

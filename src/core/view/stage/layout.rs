@@ -5,7 +5,7 @@
 
 use super::label::{Around, Detail, Extent, extent};
 use super::overlay_drawing::FOOTER_ROW_HEIGHT;
-use super::partition_layout::{Side, layout_sides};
+use super::partition_layout::{PartitionSide, layout_sides};
 use super::ring_layout::{Ring, SMALL_NODE_RADIUS, layout_candidates};
 use super::scene::{MonScene, Scene};
 use crate::mon::MonId;
@@ -60,15 +60,15 @@ impl Rect {
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let (mut t_enter, mut t_exit) = (0.0_f32, 1.0_f32);
         let edges = [(-dx, a.0 - self.left), (dx, self.right - a.0), (-dy, a.1 - self.top), (dy, self.bottom - a.1)];
-        for (step, distance) in edges {
-            if step == 0.0 {
+        for (outward_delta, distance) in edges {
+            if outward_delta == 0.0 {
                 if distance < 0.0 {
                     return false;
                 }
-            } else if step < 0.0 {
-                t_enter = t_enter.max(distance / step);
+            } else if outward_delta < 0.0 {
+                t_enter = t_enter.max(distance / outward_delta);
             } else {
-                t_exit = t_exit.min(distance / step);
+                t_exit = t_exit.min(distance / outward_delta);
             }
         }
         t_enter <= t_exit
@@ -151,7 +151,7 @@ pub struct Layout {
     pub spots: Vec<Spot>,
     pub(super) spot_index_by_id: Vec<usize>,
     /// The sides of a partition, if each is drawn as its own ring. Otherwise empty.
-    pub(super) sides: Vec<Side>,
+    pub(super) partition_sides: Vec<PartitionSide>,
     /// The font's relative width, from [`Room::text`].
     pub(super) text_scale: f32,
 }
@@ -161,11 +161,11 @@ impl Layout {
         Self::with_aspect(viewport, scene, lang, 1.0)
     }
 
-    pub(crate) fn with_aspect(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
+    pub(crate) fn with_aspect(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let footer_height = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
-        let above_footer = Room { height: (viewport.height - footer_height).max(0.0), ..viewport.clone() };
-        let layout = layout_sides(&above_footer, scene, lang)
-            .unwrap_or_else(|| Self::best_fit(&above_footer, scene, lang, aspect));
+        let ring_viewport = Room { height: (viewport.height - footer_height).max(0.0), ..viewport.clone() };
+        let layout = layout_sides(&ring_viewport, scene, lang)
+            .unwrap_or_else(|| Self::best_fit(&ring_viewport, scene, lang, aspect_ratio));
         Self { height: viewport.height, ..layout }
     }
 
@@ -173,23 +173,23 @@ impl Layout {
     pub(super) fn sort_spots(&mut self, order: &[MonId]) {
         self.spots = order.iter().filter_map(|id| self.spots.iter().find(|spot| spot.id == *id).copied()).collect();
         let ids = 0..=order.iter().map(|id| id.index()).max().unwrap_or_default();
-        let position = |id| self.spots.iter().position(|spot| spot.id.index() == id).unwrap_or(usize::MAX);
-        self.spot_index_by_id = ids.map(position).collect();
+        let spot_index_of = |id| self.spots.iter().position(|spot| spot.id.index() == id).unwrap_or(usize::MAX);
+        self.spot_index_by_id = ids.map(spot_index_of).collect();
     }
 
     /// Whether two monitors are drawn on different sides of a partition.
-    pub(super) fn separates(&self, a: MonId, b: MonId) -> bool {
-        self.sides.iter().any(|side| side.members.contains(&a) && !side.members.contains(&b))
+    pub(super) fn are_separated(&self, a: MonId, b: MonId) -> bool {
+        self.partition_sides.iter().any(|side| side.members.contains(&a) && !side.members.contains(&b))
     }
 
     /// The center and the radius of the ring that a monitor is on.
     pub(super) fn ring_of(&self, id: MonId) -> (Point, f32) {
-        let side = self.sides.iter().find(|side| side.members.contains(&id));
+        let side = self.partition_sides.iter().find(|side| side.members.contains(&id));
         side.map_or((self.middle, self.radius), |side| (side.center, side.radius))
     }
 
-    fn best_fit(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
-        let centered_layout = Self::fit_centered(viewport, scene, lang, aspect);
+    fn best_fit(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
+        let centered_layout = Self::fit_centered(viewport, scene, lang, aspect_ratio);
         if centered_layout.detail <= Detail::Tiny || viewport.clear.is_empty() || centered_layout.spots.len() > 9 {
             return centered_layout;
         }
@@ -200,37 +200,39 @@ impl Layout {
         let left = left_obstacles.iter().map(|rect| rect.right).fold(0.0, f32::max);
         let right = right_obstacles.iter().map(|rect| rect.left).fold(viewport.width, f32::min);
         let inner_viewport = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*viewport };
-        let mut layout = Self::fit_centered(&inner_viewport, scene, lang, aspect);
-        let is_covered =
+        let mut inner_layout = Self::fit_centered(&inner_viewport, scene, lang, aspect_ratio);
+        let is_under_obstacle =
             |spot: &Spot| viewport.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centered_layout.disc));
-        let avoids_overlap = centered_layout.spots.iter().any(is_covered) && layout.radius > 4.0 * layout.disc;
-        if layout.detail >= centered_layout.detail && !avoids_overlap {
+        let avoids_overlap =
+            centered_layout.spots.iter().any(is_under_obstacle) && inner_layout.radius > 4.0 * inner_layout.disc;
+        if inner_layout.detail >= centered_layout.detail && !avoids_overlap {
             return centered_layout;
         }
-        (layout.width, layout.middle.0) = (viewport.width, layout.middle.0 + left);
-        layout.spots.iter_mut().for_each(|spot| *spot = spot.translated(left, 0.0));
-        layout
+        (inner_layout.width, inner_layout.middle.0) = (viewport.width, inner_layout.middle.0 + left);
+        inner_layout.spots.iter_mut().for_each(|spot| *spot = spot.translated(left, 0.0));
+        inner_layout
     }
 
     /// Returns the most detailed layout that fits, with the ring centered horizontally.
-    fn fit_centered(viewport: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
+    fn fit_centered(viewport: &Room, scene: &Scene, lang: Lang, aspect_ratio: f32) -> Self {
         let order = rank_order(scene);
         let context = Around { scene, usual_epoch: 88, lang };
-        let mut extents: Vec<Extent> = Vec::new();
+        let mut label_sizes: Vec<Extent> = Vec::new();
         let mut measured_detail = None;
-        for (detail, node_radius) in layout_candidates(order.len()) {
+        for (detail, monitor_radius) in layout_candidates(order.len()) {
             if measured_detail != Some(detail) {
-                extents = order.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
+                label_sizes = order.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
                 measured_detail = Some(detail);
             }
-            let ring = Ring { viewport, order: &order, detail, extents: &extents, aspect };
-            if let Some(layout) = ring.largest_layout(node_radius) {
+            let ring = Ring { viewport, clockwise_mons: &order, detail, label_extents: &label_sizes, aspect_ratio };
+            if let Some(layout) = ring.largest_layout(monitor_radius) {
                 return layout;
             }
         }
         // No labeled layout fits, so fall back to small unlabeled circles.
-        let extents = vec![Extent::default(); order.len()];
-        let ring = Ring { viewport, order: &order, detail: Detail::Bare, extents: &extents, aspect };
+        let label_sizes = vec![Extent::default(); order.len()];
+        let ring =
+            Ring { viewport, clockwise_mons: &order, detail: Detail::Bare, label_extents: &label_sizes, aspect_ratio };
         let (half_width, half_height) = (viewport.width / 2.0, viewport.height / 2.0);
         ring.layout_at((half_width.min(half_height) - 18.0).max(0.0), 7.0, (half_width, half_height))
     }
@@ -261,19 +263,19 @@ impl Layout {
 
     /// Returns the ends of the path between two monitors, `padding` pixels outside their circles and `side_offset`
     /// pixels to the right of the center line.
-    pub fn way(&self, from: MonId, to: MonId, lane: f32, pad: f32) -> Option<(Point, Point)> {
+    pub fn way(&self, from: MonId, to: MonId, side_offset: f32, padding: f32) -> Option<(Point, Point)> {
         let (a, b) = (self.spot(from)?, self.spot(to)?);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
         let length = f32::hypot(dx, dy);
         if length < 1.0 {
             return None;
         }
-        let (ux, uy) = (dx / length, dy / length);
-        let pad = self.disc + pad;
-        let offset = (-uy * lane, ux * lane);
+        let (unit_x, unit_y) = (dx / length, dy / length);
+        let end_inset = self.disc + padding;
+        let offset = (-unit_y * side_offset, unit_x * side_offset);
         Some((
-            (a.x + ux * pad + offset.0, a.y + uy * pad + offset.1),
-            (b.x - ux * pad + offset.0, b.y - uy * pad + offset.1),
+            (a.x + unit_x * end_inset + offset.0, a.y + unit_y * end_inset + offset.1),
+            (b.x - unit_x * end_inset + offset.0, b.y - unit_y * end_inset + offset.1),
         ))
     }
 }

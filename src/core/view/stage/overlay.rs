@@ -56,9 +56,9 @@ pub enum LeaseStatus {
 
 impl LeaseStatus {
     /// Returns the status at `now`. Scenes are reused between events, so a lease may expire after its scene was built.
-    pub(super) fn at(self, now: Time) -> Self {
+    pub(super) fn as_of(self, now: Time) -> Self {
         match self {
-            Self::Valid(Some(until)) if until <= now => Self::Expired,
+            Self::Valid(Some(expiry)) if expiry <= now => Self::Expired,
             state => state,
         }
     }
@@ -68,15 +68,15 @@ impl MonitorOverlay {
     pub(super) fn from_monitor(player: &Player, monitor: &Monitor) -> Self {
         let overlays = player.scenario().overlays;
         let store = &monitor.store.paxos;
-        let paxos = || PaxosVersions {
+        let read_versions = || PaxosVersions {
             committed: store.last_committed,
             accepted: store.uncommitted().map(|value| value.version),
         };
         Self {
-            paxos: overlays.contains(Overlay::Paxos).then(paxos),
+            paxos: overlays.contains(Overlay::Paxos).then(read_versions),
             lease: overlays.contains(Overlay::Leases).then(|| lease_status(player, monitor)),
             score: overlays.contains(Overlay::Scores).then(|| total_score(monitor)).flatten(),
-            clock: mons_with_set_clock(player).any(|mon| mon == monitor.id).then_some(monitor.clock),
+            clock: mons_with_clock_action(player).any(|mon| mon == monitor.id).then_some(monitor.clock),
         }
     }
 
@@ -94,22 +94,26 @@ impl MonitorOverlay {
     /// Returns the overlay's state at `now`, with the lease countdown removed.
     #[must_use]
     pub(in crate::view) fn without_countdown(self, now: Time) -> Self {
-        let freeze = |lease: LeaseStatus| match lease.at(now) {
+        let remove_expiry = |lease: LeaseStatus| match lease.as_of(now) {
             LeaseStatus::Valid(_) => LeaseStatus::Valid(None),
             state => state,
         };
-        Self { lease: self.lease.map(freeze), ..self }
+        Self { lease: self.lease.map(remove_expiry), ..self }
     }
 }
 
 impl ClusterOverlay {
     pub(super) fn from_player(player: &Player) -> Self {
         let overlays = player.scenario().overlays;
-        let map = player.world().newest_map().filter(|_| overlays.contains(Overlay::Monmap));
+        let monmap = player.world().newest_map().filter(|_| overlays.contains(Overlay::Monmap));
         Self {
-            monmap: map.map(|map| MonmapSummary { epoch: map.epoch, size: map.len(), majority: map.majority() }),
+            monmap: monmap.map(|monmap| MonmapSummary {
+                epoch: monmap.epoch,
+                size: monmap.len(),
+                majority: monmap.majority(),
+            }),
             link_scores: if overlays.contains(Overlay::Scores) { link_scores(player) } else { Vec::new() },
-            clock_warning: mons_with_set_clock(player)
+            clock_warning: mons_with_clock_action(player)
                 .next()
                 .map(|_| player.world().clock_warning().iter().map(|skew| skew.mon).collect()),
         }
@@ -127,7 +131,7 @@ pub(in crate::view) fn total_score(monitor: &Monitor) -> Option<u32> {
     Some(to_ten_thousandths(monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank).0.billionths()))
 }
 
-fn mons_with_set_clock(player: &Player) -> impl Iterator<Item = MonId> {
+fn mons_with_clock_action(player: &Player) -> impl Iterator<Item = MonId> {
     player.script().iter().filter_map(|entry| match entry.action {
         Action::Clock { mon, .. } => Some(mon),
         _ => None,
@@ -144,10 +148,11 @@ fn lease_status(player: &Player, monitor: &Monitor) -> LeaseStatus {
         };
     }
     let process = world.process(monitor.id);
-    let timeout = process.gave_up_by.and_then(|id| player.event(id));
-    let timeout = timeout.filter(|event| event.timer == Some(Timer::LeaseTimeout) && event.at >= process.since);
-    let is_still_timed_out = timeout.is_some_and(|timeout| {
-        let later_events = player.known_between(timeout.id.get(), world.last_event());
+    let timeout_event = process.gave_up_by.and_then(|id| player.event(id));
+    let timeout_event =
+        timeout_event.filter(|event| event.timer == Some(Timer::LeaseTimeout) && event.at >= process.since);
+    let is_still_timed_out = timeout_event.is_some_and(|timeout_event| {
+        let later_events = player.known_between(timeout_event.id.get(), world.last_event());
         !later_events.iter().any(|event| event.mon == Some(monitor.id) && event.state.in_quorum())
     });
     if is_still_timed_out { LeaseStatus::TimedOut } else { LeaseStatus::None }

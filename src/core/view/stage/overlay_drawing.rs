@@ -28,21 +28,21 @@ pub(super) fn has_room_for_overlays(context: Around<'_>) -> bool {
 pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
     let (overlay, lang) = (mon.overlay, context.lang);
     let is_up = mon.state != Some(StateName::Down);
-    let is_terse = detail >= Detail::Tiny && !has_room_for_overlays(context);
+    let is_abbreviated = detail >= Detail::Tiny && !has_room_for_overlays(context);
     // In a small label, draw a gauge only if at most one is enabled, because two do not fit.
     let has_at_most_one_gauge = overlay.lease.is_none() || overlay.paxos.is_none();
     let has_gauges = detail <= Detail::Short || detail <= Detail::Name && context.all() <= 5 && has_at_most_one_gauge;
-    let choose_phrase = |full: Phrase, terse: Phrase| if is_terse { terse } else { full };
+    let choose_phrase = |full: Phrase, terse: Phrase| if is_abbreviated { terse } else { full };
     let mut lines = Vec::new();
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
         let phrase = choose_phrase(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
         lines.push((phrase.with("offset", lang.signed_clock_offset(offset)).line(lang), None));
     }
     if let Some(lease) = overlay.lease.filter(|_| is_up) {
-        let lease = lease.at(context.scene.now);
+        let lease = lease.as_of(context.scene.now);
         let text = match lease {
-            LeaseStatus::Valid(Some(until)) if detail == Detail::Full => {
-                Phrase::LeaseValidFor.with("left", lang.span_left(until.since(context.scene.now)))
+            LeaseStatus::Valid(Some(expiry)) if detail == Detail::Full => {
+                Phrase::LeaseValidFor.with("left", lang.span_left(expiry.since(context.scene.now)))
             }
             LeaseStatus::Valid(_) => Phrase::LeaseValid.into(),
             LeaseStatus::Expired => choose_phrase(Phrase::LeaseExpired, Phrase::LeaseExpiredTerse).into(),
@@ -54,17 +54,17 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>)
     if let Some(paxos) = overlay.paxos {
         let version_line =
             |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
-        let mut committed =
+        let mut committed_line =
             version_line(choose_phrase(Phrase::PaxosCommitted, Phrase::PaxosCommittedTerse), paxos.committed);
-        let accepted = paxos
+        let accepted_line = paxos
             .accepted
             .map(|version| version_line(choose_phrase(Phrase::PaxosAccepted, Phrase::PaxosAcceptedTerse), version));
-        if is_terse {
-            committed.append(&accepted.unwrap_or_default());
-            lines.push((committed, None));
+        if is_abbreviated {
+            committed_line.append(&accepted_line.unwrap_or_default());
+            lines.push((committed_line, None));
         } else {
-            lines.push((committed, has_gauges.then_some(Gauge::Versions(paxos))));
-            lines.extend(accepted.map(|line| (line, None)));
+            lines.push((committed_line, has_gauges.then_some(Gauge::Versions(paxos))));
+            lines.extend(accepted_line.map(|line| (line, None)));
         }
     }
     if let Some(score) = overlay.score.filter(|_| is_up) {
@@ -78,15 +78,19 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>)
 pub(super) fn gauge_shapes(
     mon: &MonScene,
     label: &Label,
-    place: Place,
+    label_position: Place,
     detail: Detail,
     context: Around<'_>,
 ) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for ((_, gauge), line) in overlay_lines(mon, detail, context).iter().rev().zip(label.lines.iter().rev()) {
         if let Some(gauge) = gauge {
-            let top = Place { x: place.x.round(), y: place.y.round() + f32::from(line.baseline + 4), ..place };
-            shapes.extend(gauge.shapes(top, context.scene.now));
+            let gauge_position = Place {
+                x: label_position.x.round(),
+                y: label_position.y.round() + f32::from(line.baseline + 4),
+                ..label_position
+            };
+            shapes.extend(gauge.shapes(gauge_position, context.scene.now));
         }
     }
     shapes
@@ -114,11 +118,11 @@ fn footer_center(layout: &Layout, row: u8) -> Point {
 }
 
 fn clock_warning_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
-    let skewed = scene.overlay.clock_warning.as_ref().filter(|skewed| !skewed.is_empty())?;
+    let skewed_mons = scene.overlay.clock_warning.as_ref().filter(|skewed_mons| !skewed_mons.is_empty())?;
     // Hide the warning while there is no leader, because Ceph reports health only when it has a quorum.
     scene.leader?;
-    let name = |id| Some(Phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
-    let names: Vec<String> = skewed.iter().copied().filter_map(name).collect();
+    let name_of = |id| Some(Phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
+    let names: Vec<String> = skewed_mons.iter().copied().filter_map(name_of).collect();
     let full_line = Some(Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang))
         .filter(|line| fits_in_footer(line, layout));
     let line = full_line.unwrap_or_else(|| Line::plain("MON_CLOCK_SKEW"));
@@ -131,19 +135,19 @@ fn fits_in_footer(line: &Line, layout: &Layout) -> bool {
 }
 
 fn monmap_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
-    let map = scene.overlay.monmap.as_ref()?;
-    let line = |phrase: Phrase| {
+    let monmap = scene.overlay.monmap.as_ref()?;
+    let format_line = |phrase: Phrase| {
         phrase
-            .with("epoch", u64::from(map.epoch))
-            .with("members", scene.names_of(RankSet::below(map.size)))
-            .with("majority", map.majority as u64)
-            .with("count", map.size as u64)
+            .with("epoch", u64::from(monmap.epoch))
+            .with("members", scene.names_of(RankSet::below(monmap.size)))
+            .with("majority", monmap.majority as u64)
+            .with("count", monmap.size as u64)
             .line(lang)
     };
-    let full_line = Some(line(Phrase::MonmapMembers)).filter(|line| fits_in_footer(line, layout));
+    let full_line = Some(format_line(Phrase::MonmapMembers)).filter(|line| fits_in_footer(line, layout));
     let center = footer_center(layout, 1);
     Some(boxed_text(
-        full_line.unwrap_or_else(|| line(Phrase::MonmapCount)),
+        full_line.unwrap_or_else(|| format_line(Phrase::MonmapCount)),
         center,
         Type::new("ink", FONT_SIZE),
         FOOTER_PADDING,
@@ -151,13 +155,16 @@ fn monmap_box(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> 
 }
 
 /// Returns an upper bound on the width of a line in common fonts.
-fn line_width(line: &Line, size: f32) -> f32 {
-    text_width(&line.text(), size, true, 0.9)
+fn line_width(line: &Line, font_size: f32) -> f32 {
+    text_width(&line.text(), font_size, true, 0.9)
 }
 
 /// Draws text in a box that is centered on a point.
 fn boxed_text(line: Line, (x, y): Point, font: Type, (padding, half_height): Point) -> [Shape; 2] {
     let half_width = line_width(&line, font.size) / 2.0 + padding;
-    let frame = [x - half_width, y - half_height, 2.0 * half_width, 2.0 * half_height];
-    [Shape::new(Form::Boxes(4.0), BOX_PEN, vec![frame]), Shape::text(line, (x, y + 4.0), font.anchor(Anchor::Middle))]
+    let box_rect = [x - half_width, y - half_height, 2.0 * half_width, 2.0 * half_height];
+    [
+        Shape::new(Form::Boxes(4.0), BOX_PEN, vec![box_rect]),
+        Shape::text(line, (x, y + 4.0), font.anchor(Anchor::Middle)),
+    ]
 }

@@ -2,7 +2,7 @@
 //! number of queued messages.
 
 use super::layout::{Layout, Rect, Room};
-use super::partition_layout::{Side, walls};
+use super::partition_layout::{PartitionSide, walls};
 use super::scene::Scene;
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{MonId, State};
@@ -17,7 +17,7 @@ const HATCH_SPACING: f32 = 10.0;
 #[derive(Clone, Debug, PartialEq)]
 pub struct PartitionControls {
     /// The position of the Heal button: the center of the first wall.
-    pub heal: Point,
+    pub heal_position: Point,
     pub sides: Vec<SideControl>,
 }
 
@@ -28,7 +28,7 @@ pub struct SideControl {
     pub member: MonId,
     /// The accessible name: the members and the caption.
     pub name: String,
-    pub caption: Rect,
+    pub caption_bounds: Rect,
     /// Whether the phase bar follows the election on this side.
     pub is_followed: bool,
 }
@@ -37,16 +37,21 @@ impl PartitionControls {
     /// Positions the controls. Returns `None` unless the layout draws the partition as separate rings.
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Self> {
         let wall = walls(layout).next()?;
-        let control = |side: &Side| {
+        let build_control = |side: &PartitionSide| {
             let member = *side.members.first()?;
             let names: Vec<_> = side.members.iter().filter_map(|id| Some(scene.mon(*id)?.name.as_str())).collect();
             let caption = caption_lines(side, scene, lang).map(|line| line.text()).concat();
             let name = Strings::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang);
-            Some(SideControl { member, name, caption: side.caption, is_followed: scene.focus.side.contains(&member) })
+            Some(SideControl {
+                member,
+                name,
+                caption_bounds: side.caption_bounds,
+                is_followed: scene.focus.side.contains(&member),
+            })
         };
         Some(Self {
-            heal: (f32::midpoint(wall.left, wall.right), f32::midpoint(wall.top, wall.bottom)),
-            sides: layout.sides.iter().filter_map(control).collect(),
+            heal_position: (f32::midpoint(wall.left, wall.right), f32::midpoint(wall.top, wall.bottom)),
+            sides: layout.partition_sides.iter().filter_map(build_control).collect(),
         })
     }
 }
@@ -59,18 +64,18 @@ pub(super) const fn caption_font_size(viewport: &Room) -> f32 {
     font_size(viewport.width)
 }
 
-fn count_line(running: usize, total: usize, lang: Lang) -> Line {
-    Strings::SideCount.with("running", running as u64).with("all", total as u64).line(lang)
+fn running_count_line(running_count: usize, member_count: usize, lang: Lang) -> Line {
+    Strings::SideCount.with("running", running_count as u64).with("all", member_count as u64).line(lang)
 }
 
 /// Returns the width and height to reserve for a caption. Captions wrap to two lines if they would together exceed 75%
 /// of the viewport's width.
 pub(super) fn max_caption_size(viewport: &Room, side_count: usize, monitor_count: usize, lang: Lang) -> Point {
     let size = caption_font_size(viewport);
-    let width = |text: &str| text_width(text, size, true, viewport.text);
+    let width_of = |text: &str| text_width(text, size, true, viewport.text);
     let statuses = [Strings::SideQuorum, Strings::SideNoQuorum, Strings::SideNoMajority];
-    let status_width = statuses.map(|status_width| width(lang.say(status_width))).into_iter().fold(0.0, f32::max);
-    let count_width = width(&count_line(monitor_count, monitor_count, lang).text());
+    let status_width = statuses.map(|status| width_of(lang.say(status))).into_iter().fold(0.0, f32::max);
+    let count_width = width_of(&running_count_line(monitor_count, monitor_count, lang).text());
     if (count_width + status_width) * side_count as f32 <= viewport.width * 0.75 {
         (count_width + status_width, size + 4.0)
     } else {
@@ -79,27 +84,28 @@ pub(super) fn max_caption_size(viewport: &Room, side_count: usize, monitor_count
 }
 
 /// Returns a side's caption: its number of running monmap members, and its quorum status.
-fn caption_lines(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
+fn caption_lines(side: &PartitionSide, scene: &Scene, lang: Lang) -> [Line; 2] {
     let members = || scene.monitors.iter().filter(|mon| mon.rank.is_some());
-    let running = members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down)).count();
-    let total = members().count();
+    let running_count =
+        members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down)).count();
+    let member_count = members().count();
     let (status, tone): (Phrase, _) = match scene.leader {
         Some(leader) if side.members.contains(&leader) => (Strings::SideQuorum, Tone::Leader),
-        _ if running > total / 2 => (Strings::SideNoQuorum, Tone::Electing),
+        _ if running_count > member_count / 2 => (Strings::SideNoQuorum, Tone::Electing),
         _ => (Strings::SideNoMajority, Tone::Fault),
     };
     let mut line = Line::default();
     line.push(Role::Tone(tone), lang.say(status));
-    [count_line(running, total, lang), line]
+    [running_count_line(running_count, member_count, lang), line]
 }
 
 /// Draws the walls, captions and queue count. While a question is open, the captions hide each side's quorum status.
 pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question_open: bool, lang: Lang) -> Vec<Shape> {
     let mut shapes: Vec<Shape> = walls(layout).flat_map(wall_shapes).collect();
     let size = font_size(layout.width);
-    for (index, side) in layout.sides.iter().enumerate() {
-        let Rect { left, top, right, bottom } = side.caption;
-        let (x, anchor) = match (layout.sides.len(), index) {
+    for (index, side) in layout.partition_sides.iter().enumerate() {
+        let Rect { left, top, right, bottom } = side.caption_bounds;
+        let (x, anchor) = match (layout.partition_sides.len(), index) {
             (2, 0) => (right, Anchor::End),
             (2, _) => (left, Anchor::Start),
             _ => (f32::midpoint(left, right), Anchor::Middle),
@@ -122,21 +128,21 @@ fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2] {
     let height = bottom - top;
     let stripe_count = ((height - 4.0) / HATCH_SPACING) as u16;
     // Draw all stripes as one path of repeated relative moves, which compresses well in exported animations.
-    let hatching = ["M0 0", &"m12 0l-12 10".repeat(stripe_count.into())].concat();
+    let hatching_path = ["M0 0", &"m12 0l-12 10".repeat(stripe_count.into())].concat();
     let inset = (height - f32::from(stripe_count) * HATCH_SPACING) / 2.0;
     [
         Shape::new(Form::Boxes(3.0), Pen::fill("bg").edged("fault", 1.25), vec![[left, top, right - left, height]]),
-        Shape::path(Pen::line("fault", 2.0), hatching, [left, top + inset, 0.0, 1.0]),
+        Shape::path(Pen::line("fault", 2.0), hatching_path, [left, top + inset, 0.0, 1.0]),
     ]
 }
 
 /// Draws the number of messages that are held until the partition heals.
 pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Shape> {
     let wall = walls(layout).next()?;
-    let (mut count, mut is_exact) = (0, true);
+    let (mut queued_count, mut is_exact) = (0, true);
     for queue in scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due)) {
-        if queue[0].due.is_none() && layout.separates(queue[0].from, queue[0].to) {
-            count += queue.len() as u64;
+        if queue[0].due.is_none() && layout.are_separated(queue[0].from, queue[0].to) {
+            queued_count += queue.len() as u64;
         } else if queue[0].due.is_none() && queue.len() >= MAX_HELD_PER_LINK {
             // Report only a lower bound. This full queue is unrelated to the partition, and may account for some of the
             // omitted messages in `scene.more`.
@@ -144,15 +150,15 @@ pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -
         }
     }
     if is_exact {
-        count += scene.more.iter().copied().map(u64::from).sum::<u64>();
+        queued_count += scene.more.iter().copied().map(u64::from).sum::<u64>();
     }
-    let phrase = match count {
+    let phrase = match queued_count {
         0 => return None,
         _ if !is_exact => Strings::QueuedAtLeast,
         1 => Strings::QueuedOne,
         _ => Strings::QueuedMany,
     };
-    let line = phrase.with("count", count).line(lang);
+    let line = phrase.with("count", queued_count).line(lang);
     let half_width = text_width(&line.text(), 12.0, false, layout.text_scale) / 2.0 + 2.0;
     let x = f32::midpoint(wall.left, wall.right).min(layout.width - half_width).max(half_width);
     Some(Shape::text(line, (x, wall.bottom + 13.0), Type::new("ink-2", 12.0).anchor(Anchor::Middle)))

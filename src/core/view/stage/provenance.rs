@@ -1,7 +1,7 @@
 //! Shows whether each real monitor's state was observed or inferred. An inferred state gets a hatched outline.
 
-use super::display::{DEAD_LINK, Disc, INTACT_LINK, StagePicture};
-use super::findings::{mark_link, mark_monitor};
+use super::display::{DEAD_LINK_PEN, Disc, INTACT_LINK_PEN, StagePicture};
+use super::findings::{add_monitor_findings, mark_suspected_link};
 use super::label::{Detail, Label, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::Layout;
@@ -23,56 +23,59 @@ impl StagePicture {
             if let Some((mon, provenance)) = scene.mon(monitor.id).zip(provenance.get(monitor.id.index())) {
                 let original_label = monitor.label.clone();
                 mark_provenance(monitor, mon, *provenance, layout, lang);
-                mark_monitor(monitor, scene, layout, lang);
+                add_monitor_findings(monitor, scene, layout, lang);
                 if monitor.label != original_label {
                     monitor.words = label_shapes(&monitor.label, monitor.place, layout, scene);
                 }
             }
         }
         for link in picture.links.iter_mut().filter(|link| !is_link_confirmed(scene, link.a, link.b)) {
-            link.shapes.iter_mut().filter(|shape| shape.pen == INTACT_LINK).for_each(|shape| shape.pen = DEAD_LINK);
+            link.shapes
+                .iter_mut()
+                .filter(|shape| shape.pen == INTACT_LINK_PEN)
+                .for_each(|shape| shape.pen = DEAD_LINK_PEN);
         }
-        picture.links.iter_mut().for_each(|link| mark_link(link, scene, lang));
+        picture.links.iter_mut().for_each(|link| mark_suspected_link(link, scene, lang));
         picture
     }
 }
 
 /// Returns the pen for the rim of a monitor whose state is inferred.
-const fn hatching_pen(color: &'static str, width: f32) -> Pen {
+const fn inferred_outline_pen(color: &'static str, width: f32) -> Pen {
     Pen::line(color, width).dashed(2.0, 3.0)
 }
 
 /// Whether the evidence shows that two monitors can reach each other.
 fn is_link_confirmed(scene: &Scene, a: MonId, b: MonId) -> bool {
-    let Some((first, second)) = scene.mon(a).zip(scene.mon(b)) else { return false };
+    let Some((mon_a, mon_b)) = scene.mon(a).zip(scene.mon(b)) else { return false };
     let in_quorum = |mon: &MonScene| mon.state.is_some_and(State::in_quorum);
     let has_acked = |from: &MonScene, to: &MonScene| from.leader_acked.is_some() && from.leader_acked == to.rank;
-    in_quorum(first) && in_quorum(second)
-        || has_acked(first, second)
-        || has_acked(second, first)
+    in_quorum(mon_a) && in_quorum(mon_b)
+        || has_acked(mon_a, mon_b)
+        || has_acked(mon_b, mon_a)
         || scene.groups.iter().any(|group| group.contains(&a) && group.contains(&b))
 }
 
 /// Updates a monitor's circle, label and accessible name to show how certain its state and rank are.
 fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
     if let Some(rank) = mon.rank.filter(|_| !provenance.is_rank_known) {
-        let numeral = rank.0.to_string();
-        monitor.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == numeral));
-        monitor.name = monitor.name.replacen(&Phrase::PageMonitorRank.with("rank", numeral).text(lang), "", 1);
+        let rank_text = rank.0.to_string();
+        monitor.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == rank_text));
+        monitor.name = monitor.name.replacen(&Phrase::PageMonitorRank.with("rank", rank_text).text(lang), "", 1);
     }
     if provenance.known == Known::Concluded {
-        let rim = hatching_pen(monitor.look.hues()[0], if layout.small() { 5.0 } else { 7.0 });
+        let outline_pen = inferred_outline_pen(monitor.look.hues()[0], if layout.small() { 5.0 } else { 7.0 });
         monitor.shapes[0].pen.stroke = "";
-        monitor.shapes.insert(1, Shape::circle(rim, monitor.at, monitor.r));
+        monitor.shapes.insert(1, Shape::circle(outline_pen, monitor.at, monitor.r));
     }
-    let source_label = lang.say(provenance.known.phrase());
-    let partial_state = provenance.partial_state(mon.state);
+    let certainty_label = lang.say(provenance.known.phrase());
+    let partial_state = provenance.partial_state_label(mon.state);
     let state_text = state_word(mon, lang);
     if let (Some(partial_state), Some(start)) = (partial_state, monitor.name.rfind(state_text)) {
         monitor.name.replace_range(start..start + state_text.len(), lang.say(partial_state));
     }
     if mon.state.is_some() {
-        monitor.name = Phrase::RecordedKnownAs.with("what", &monitor.name).with("known", source_label).text(lang);
+        monitor.name = Phrase::RecordedKnownAs.with("what", &monitor.name).with("known", certainty_label).text(lang);
     }
     // Rebuild the label without its status line, whose timers and counts are not available from logs.
     let has_votes = monitor.label.ballot.is_some() || mon.leader_acked.is_some();
@@ -80,7 +83,7 @@ fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, l
         return;
     }
     let is_tiny = layout.detail == Detail::Tiny;
-    let badge = monitor.label.badge().filter(|_| !provenance.is_only_out).map(|badge| badge.line.clone());
+    let badge = monitor.label.epoch_badge().filter(|_| !provenance.is_only_out).map(|badge| badge.line.clone());
     let mut lines: Vec<Line> = monitor.label.text_lines().map(|line| line.line.clone()).collect();
     if !is_tiny {
         lines.truncate(2);
@@ -93,18 +96,18 @@ fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, l
             partial_state
         }));
     }
-    let has_room =
+    let has_room_for_certainty =
         lines.len() == 2 && !(is_tiny && badge.is_some()) && (layout.detail == Detail::Full || layout.spots.len() <= 5);
-    if has_room && mon.state.is_some() {
-        let mut caption = Line::default();
-        caption.push(Role::Dim, source_label);
-        lines.push(caption);
+    if has_room_for_certainty && mon.state.is_some() {
+        let mut certainty_line = Line::default();
+        certainty_line.push(Role::Dim, certainty_label);
+        lines.push(certainty_line);
     }
     monitor.label = Label::default();
     for (index, line) in lines.into_iter().enumerate() {
-        monitor.label.add(index == 0, line);
+        monitor.label.add_line(index == 0, line);
     }
     if let Some(badge) = badge {
-        monitor.label.add_badge(badge, layout.detail);
+        monitor.label.add_epoch_badge(badge, layout.detail);
     }
 }

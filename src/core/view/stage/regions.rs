@@ -18,10 +18,11 @@ pub(super) fn quorum_regions(scene: &Scene, layout: &Layout) -> Vec<Shape> {
         quorums.iter().filter_map(|members| hull_shape(members, layout, padding, QUORUM_FILL)).collect();
     // With many monitors, a region can also cover monitors that are out of quorum. Erase it around each of them with a
     // circle in the background color.
-    let outsiders = layout.spots.iter().filter(|spot| !quorums.iter().any(|members| members.contains(&spot.id)));
-    let holes: Vec<_> = outsiders.map(|spot| [spot.x, spot.y, layout.arc(), 1.0]).collect();
-    if !shapes.is_empty() && !holes.is_empty() && layout.spots.len() > 5 {
-        shapes.push(Shape::new(Form::Circles, Pen::fill("bg"), holes));
+    let out_of_quorum_spots =
+        layout.spots.iter().filter(|spot| !quorums.iter().any(|members| members.contains(&spot.id)));
+    let mask_circles: Vec<_> = out_of_quorum_spots.map(|spot| [spot.x, spot.y, layout.arc(), 1.0]).collect();
+    if !shapes.is_empty() && !mask_circles.is_empty() && layout.spots.len() > 5 {
+        shapes.push(Shape::new(Form::Circles, Pen::fill("bg"), mask_circles));
     }
     shapes
 }
@@ -31,33 +32,33 @@ fn accepted_quorum(leader: &MonScene, scene: &Scene, layout: &Layout) -> Option<
     if leader.state != Some(State::Leader) {
         return None;
     }
-    let accepting_member = |rank| {
+    let find_accepting_member = |rank| {
         let mon = scene.monitors.iter().find(|mon| mon.rank == Some(rank))?;
         let follows_leader = mon.state == Some(State::Peon) && mon.leader == leader.rank && mon.epoch == leader.epoch;
-        (mon.id == leader.id || follows_leader && !layout.separates(mon.id, leader.id)).then_some(mon.id)
+        (mon.id == leader.id || follows_leader && !layout.are_separated(mon.id, leader.id)).then_some(mon.id)
     };
-    leader.quorum.iter().map(accepting_member).collect()
+    leader.quorum.iter().map(find_accepting_member).collect()
 }
 
 /// Outlines each side of a network partition, unless the layout already draws the sides apart.
 pub(super) fn group_outlines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
-    let groups = scene.groups.iter().filter(|_| layout.sides.is_empty());
+    let groups = scene.groups.iter().filter(|_| layout.partition_sides.is_empty());
     groups.filter_map(|group| hull_shape(group, layout, layout.disc + OUTLINE_PADDING, GROUP_OUTLINE)).collect()
 }
 
 /// Draws the rounded convex hull of monitors on one ring. No sorting is needed, because rank order is clockwise.
 fn hull_shape(members: &[MonId], layout: &Layout, padding: f32, pen: Pen) -> Option<Shape> {
     let spots: Vec<&Spot> = layout.spots.iter().filter(|spot| members.contains(&spot.id)).collect();
-    let (count, first) = (spots.len(), spots.first()?);
+    let (count, first_spot) = (spots.len(), spots.first()?);
     if count == 1 {
-        return Some(Shape::circle(pen, (first.x, first.y), padding));
+        return Some(Shape::circle(pen, (first_spot.x, first_spot.y), padding));
     }
     let padded_edge = |index: usize| {
         let (a, b) = (spots[index % count], spots[(index + 1) % count]);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
         let scale = padding / f32::hypot(dx, dy).max(1.0);
-        let (nx, ny) = (dy * scale, -dx * scale);
-        ((a.x + nx, a.y + ny), (b.x + nx, b.y + ny))
+        let (offset_x, offset_y) = (dy * scale, -dx * scale);
+        ((a.x + offset_x, a.y + offset_y), (b.x + offset_x, b.y + offset_y))
     };
     let format_point = |(x, y): Point| [tenths(x), tenths(y)].join(" ");
     let (mut path, radius) = (["M", &format_point(padded_edge(0).0)].concat(), tenths(padding));

@@ -27,7 +27,7 @@ pub(super) fn layout_candidates(monitor_count: usize) -> impl Iterator<Item = (D
     let is_allowed =
         move |(detail, _): &(Detail, &[f32])| *detail >= max_detail && (*detail != Radial || monitor_count >= 10);
     let with_radii = move |(detail, factors): (Detail, &'static [f32])| {
-        factors.iter().map(move |f| (detail, (base_radius * f).round()))
+        factors.iter().map(move |factor| (detail, (base_radius * factor).round()))
     };
     radius_factors.into_iter().filter(is_allowed).flat_map(with_radii)
 }
@@ -46,27 +46,27 @@ pub(in crate::view) const OUTLINE_PADDING: f32 = 11.5;
 /// Returns the (side, top) clearance that a monitor needs, in pixels from its center. The side clearance also applies
 /// below the monitor.
 pub(super) fn node_clearance(node_radius: f32) -> (f32, f32) {
-    let halo = if node_radius < SMALL_NODE_RADIUS { 10.0 } else { HALO_WIDTH };
-    (node_radius + halo, node_radius + CROWN_HEIGHT * (node_radius / 34.0).clamp(0.6, 1.0))
+    let halo_width = if node_radius < SMALL_NODE_RADIUS { 10.0 } else { HALO_WIDTH };
+    (node_radius + halo_width, node_radius + CROWN_HEIGHT * (node_radius / 34.0).clamp(0.6, 1.0))
 }
 
 /// The inputs for laying out one ring of monitors.
 pub(super) struct Ring<'a> {
     pub viewport: &'a Room,
     /// The monitors in clockwise order.
-    pub order: &'a [MonId],
+    pub clockwise_mons: &'a [MonId],
     pub detail: Detail,
     /// The size of each monitor's label, in the same order as the monitors.
-    pub extents: &'a [Extent],
+    pub label_extents: &'a [Extent],
     /// The ratio of the ring's width to its height.
-    pub aspect: f32,
+    pub aspect_ratio: f32,
 }
 
 impl Ring<'_> {
     /// Returns the smallest ring radius that leaves room for messages between the monitors.
     pub(super) fn min_radius(&self, node_radius: f32) -> f32 {
-        let monitor_count = self.order.len();
-        let chord = 2.0 * unit_vector(0.5 / monitor_count.max(2) as f32).0;
+        let monitor_count = self.clockwise_mons.len();
+        let unit_chord_length = 2.0 * unit_vector(0.5 / monitor_count.max(2) as f32).0;
         let gap = match monitor_count {
             ..=5 => f32::max(30.0, 1.6 * node_radius),
             6..=9 => 16.0,
@@ -74,12 +74,12 @@ impl Ring<'_> {
             _ => 2.0,
         };
         let arc_gap = if node_radius < SMALL_NODE_RADIUS { 4.0 } else { 7.0 };
-        if monitor_count < 2 { 0.0 } else { (2.0 * (node_radius + arc_gap) + gap) / chord }
+        if monitor_count < 2 { 0.0 } else { (2.0 * (node_radius + arc_gap) + gap) / unit_chord_length }
     }
 
     /// Returns the largest ring that fits, or `None` if its links would be too short to show messages.
     pub(super) fn largest_layout(&self, node_radius: f32) -> Option<Layout> {
-        let (monitor_count, min_radius) = (self.order.len(), self.min_radius(node_radius));
+        let (monitor_count, min_radius) = (self.clockwise_mons.len(), self.min_radius(node_radius));
         // Require a much larger ring for monitors that are drawn larger than their normal size.
         let is_enlarged = monitor_count <= 9 && node_radius > if monitor_count <= 5 { 37.0 } else { 27.0 };
         let min_radius = if is_enlarged { f32::max(min_radius, 6.3 * node_radius) } else { min_radius };
@@ -89,7 +89,8 @@ impl Ring<'_> {
         let axis_extent = |axis: fn(Point) -> f32| {
             directions().map(axis).fold(0.0, f32::max) - directions().map(axis).fold(0.0, f32::min)
         };
-        let (unit_width, unit_height) = (axis_extent(|point| point.0) * self.aspect, axis_extent(|point| point.1));
+        let (unit_width, unit_height) =
+            (axis_extent(|point| point.0) * self.aspect_ratio, axis_extent(|point| point.1));
         let (side_clearance, top_clearance) = node_clearance(node_radius);
         let (width, height) = (
             self.viewport.width - 2.0 * (MARGIN + side_clearance),
@@ -112,7 +113,7 @@ impl Ring<'_> {
 
     /// Positions the monitors and their labels on a ring around `center`.
     pub(super) fn layout_at(&self, radius: f32, node_radius: f32, center: Point) -> Layout {
-        let monitor_count = self.order.len();
+        let monitor_count = self.clockwise_mons.len();
         let mut layout = Layout {
             width: self.viewport.width,
             height: self.viewport.height,
@@ -122,21 +123,21 @@ impl Ring<'_> {
             detail: self.detail,
             spots: Vec::with_capacity(monitor_count),
             spot_index_by_id: Vec::new(),
-            sides: Vec::new(),
+            partition_sides: Vec::new(),
             text_scale: self.viewport.text,
         };
-        for (i, id) in self.order.iter().enumerate() {
-            let turn = i as f32 / monitor_count as f32;
-            let outward = unit_vector(turn);
+        for (i, id) in self.clockwise_mons.iter().enumerate() {
+            let angle_in_turns = i as f32 / monitor_count as f32;
+            let outward = unit_vector(angle_in_turns);
             if layout.spot_index_by_id.len() <= id.index() {
                 layout.spot_index_by_id.resize(id.index() + 1, usize::MAX);
             }
             layout.spot_index_by_id[id.index()] = i;
             layout.spots.push(Spot {
                 id: *id,
-                x: center.0 + radius * self.aspect * outward.0,
+                x: center.0 + radius * self.aspect_ratio * outward.0,
                 y: center.1 + radius * outward.1,
-                turn,
+                turn: angle_in_turns,
                 away: outward,
                 label: Place::default(),
                 label_parted: Place::default(),
@@ -149,13 +150,13 @@ impl Ring<'_> {
     }
 
     fn place_labels(&self, layout: &mut Layout, is_partitioned: bool) {
-        let mut occupied: Vec<Rect> = Vec::with_capacity(layout.spots.len());
+        let mut placed_labels: Vec<Rect> = Vec::with_capacity(layout.spots.len());
         for i in 0..layout.spots.len() {
             let position = match self.detail {
                 Detail::Radial => place_radially(&layout.spots[i], layout.disc),
-                _ => self.place_beside(layout, i, is_partitioned, &occupied),
+                _ => self.place_beside(layout, i, is_partitioned, &placed_labels),
             };
-            occupied.push(self.label_bounds(position, i));
+            placed_labels.push(self.label_bounds(position, i));
             let spot = &mut layout.spots[i];
             if is_partitioned {
                 spot.label_parted = position;
@@ -178,8 +179,8 @@ impl Ring<'_> {
 
     /// Places a label on the outer side of its monitor, and shifts it vertically until it is clear of monitors, links
     /// and other labels.
-    fn place_beside(&self, layout: &Layout, i: usize, is_partitioned: bool, occupied: &[Rect]) -> Place {
-        let (spot, extent) = (&layout.spots[i], self.extents[i]);
+    fn place_beside(&self, layout: &Layout, i: usize, is_partitioned: bool, placed_labels: &[Rect]) -> Place {
+        let (spot, extent) = (&layout.spots[i], self.label_extents[i]);
         let anchor = if spot.away.0 > -0.02 { Anchor::Start } else { Anchor::End };
         let gap = match self.detail {
             Detail::Full => 18.0,
@@ -194,20 +195,27 @@ impl Ring<'_> {
             side: anchor,
             turn: 0.0,
         };
-        let step = if spot.away.1 > 0.01 { 2.0 } else { -2.0 };
+        let step_y = if spot.away.1 > 0.01 { 2.0 } else { -2.0 };
         for _ in 0..50 {
-            if self.is_area_free(layout, i, self.label_bounds(position, i), is_partitioned, occupied) {
+            if self.is_area_free(layout, i, self.label_bounds(position, i), is_partitioned, placed_labels) {
                 break;
             }
-            position.y += step;
+            position.y += step_y;
         }
         position
     }
 
     /// Whether a label for monitor `i` at `bounds` avoids `placed_labels` and the nearby monitors and links.
-    fn is_area_free(&self, layout: &Layout, i: usize, bounds: Rect, is_partitioned: bool, occupied: &[Rect]) -> bool {
+    fn is_area_free(
+        &self,
+        layout: &Layout,
+        i: usize,
+        bounds: Rect,
+        is_partitioned: bool,
+        placed_labels: &[Rect],
+    ) -> bool {
         let monitor_count = layout.spots.len();
-        if occupied.iter().any(|other| bounds.meets(other.expanded(3.0))) {
+        if placed_labels.iter().any(|other| bounds.meets(other.expanded(3.0))) {
             return false;
         }
         let own_spot = &layout.spots[i];
@@ -215,8 +223,8 @@ impl Ring<'_> {
         for neighbor in [i, previous, next, (i + 2) % monitor_count, (previous + monitor_count - 1) % monitor_count] {
             let spot = &layout.spots[neighbor];
             // A label may be close to its own monitor, but must leave room for other monitors' timer arcs.
-            let halo = if neighbor == i { 9.0 } else { HALO_WIDTH - 2.0 };
-            if bounds.meets_disc((spot.x, spot.y), layout.disc + halo) {
+            let halo_width = if neighbor == i { 9.0 } else { HALO_WIDTH - 2.0 };
+            if bounds.meets_disc((spot.x, spot.y), layout.disc + halo_width) {
                 return false;
             }
         }
@@ -230,9 +238,9 @@ impl Ring<'_> {
 
     /// Returns the bounds of monitor `i`'s label at its maximum size.
     fn label_bounds(&self, position: Place, i: usize) -> Rect {
-        let Extent { width, highest, .. } = self.extents[i];
+        let Extent { width, highest: max_height, .. } = self.label_extents[i];
         if self.detail == Detail::Radial {
-            let outward = unit_vector(i as f32 / self.order.len() as f32);
+            let outward = unit_vector(i as f32 / self.clockwise_mons.len() as f32);
             let (x, y) = (position.x + width * outward.0, position.y + width * outward.1);
             return Rect {
                 left: position.x.min(x),
@@ -244,25 +252,26 @@ impl Ring<'_> {
         }
         let left = position.left_edge(width);
         let right = left + width;
-        Rect { left, right, top: position.y, bottom: position.y + highest }
+        Rect { left, right, top: position.y, bottom: position.y + max_height }
     }
 
     /// Returns the bounding box of each monitor and each label.
     pub(super) fn bounding_boxes(&self, layout: &Layout) -> Vec<Rect> {
         let (side_clearance, top_clearance) = node_clearance(layout.disc);
-        let circles = layout.spots.iter().map(|spot| Rect {
+        let monitor_boxes = layout.spots.iter().map(|spot| Rect {
             left: spot.x - side_clearance,
             right: spot.x + side_clearance,
             top: spot.y - top_clearance,
             bottom: spot.y + side_clearance,
         });
-        let mut boxes: Vec<Rect> = circles.collect();
+        let mut boxes: Vec<Rect> = monitor_boxes.collect();
         if self.detail != Detail::Bare {
             // Partition outlines shift the labels, so small rings also reserve room for the shifted positions.
-            let reserve_partitioned = layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect <= 1.0;
+            let include_shifted_labels =
+                layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect_ratio <= 1.0;
             for (i, spot) in layout.spots.iter().enumerate() {
                 boxes.push(self.label_bounds(spot.label, i));
-                if reserve_partitioned {
+                if include_shifted_labels {
                     boxes.push(self.label_bounds(spot.label_parted, i));
                 }
             }
@@ -284,8 +293,8 @@ impl Ring<'_> {
         (0..=8)
             .map(|step| (min_y + max_y) / 2.0 + (max_y - min_y) / 16.0 * step as f32)
             .find(|y| {
-                let is_obstructed = |b: &Rect| {
-                    self.viewport.clear.iter().any(|obstacle| obstacle.meets(b.translated(x, *y).expanded(2.0)))
+                let is_obstructed = |rect: &Rect| {
+                    self.viewport.clear.iter().any(|obstacle| obstacle.meets(rect.translated(x, *y).expanded(2.0)))
                 };
                 !boxes.iter().any(is_obstructed)
             })
@@ -297,12 +306,12 @@ impl Ring<'_> {
 fn place_radially(spot: &Spot, node_radius: f32) -> Place {
     let label_distance = node_radius + if node_radius < 18.0 { 10.0 } else { 14.0 };
     let is_left = spot.away.0 < -0.001;
-    let rotation = spot.turn * 360.0 - 90.0 + if is_left { 180.0 } else { 0.0 };
+    let rotation_degrees = spot.turn * 360.0 - 90.0 + if is_left { 180.0 } else { 0.0 };
     Place {
         x: spot.x + label_distance * spot.away.0,
         y: spot.y + label_distance * spot.away.1,
         side: if is_left { Anchor::End } else { Anchor::Start },
-        turn: rotation,
+        turn: rotation_degrees,
     }
 }
 
@@ -310,9 +319,9 @@ fn place_radially(spot: &Spot, node_radius: f32) -> Place {
 fn shift_outward(a: Point, b: Point, outward: Point, distance: f32) -> (Point, Point) {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let length = f32::hypot(dx, dy).max(1.0);
-    let (mut nx, mut ny) = (-dy / length, dx / length);
-    if nx * outward.0 + ny * outward.1 < 0.0 {
-        (nx, ny) = (-nx, -ny);
+    let (mut normal_x, mut normal_y) = (-dy / length, dx / length);
+    if normal_x * outward.0 + normal_y * outward.1 < 0.0 {
+        (normal_x, normal_y) = (-normal_x, -normal_y);
     }
-    ((a.0 + nx * distance, a.1 + ny * distance), (b.0 + nx * distance, b.1 + ny * distance))
+    ((a.0 + normal_x * distance, a.1 + normal_y * distance), (b.0 + normal_x * distance, b.1 + normal_y * distance))
 }

@@ -36,13 +36,14 @@ pub struct Scene {
 
 impl Scene {
     pub fn mon(&self, id: MonId) -> Option<&MonScene> {
-        self.monitors.iter().find(|m| m.id == id)
+        self.monitors.iter().find(|monitor| monitor.id == id)
     }
 
     /// Returns the names of the monitors with these ranks, separated by spaces: `b c d e`.
     pub(in crate::view) fn names_of(&self, ranks: RankSet) -> String {
-        let name = |rank| self.monitors.iter().find(|m| m.rank == Some(rank)).map_or("?", |m| m.name.as_str());
-        ranks.iter().map(name).collect::<Vec<_>>().join(" ")
+        let name_of_rank =
+            |rank| self.monitors.iter().find(|mon| mon.rank == Some(rank)).map_or("?", |mon| mon.name.as_str());
+        ranks.iter().map(name_of_rank).collect::<Vec<_>>().join(" ")
     }
 }
 

@@ -16,11 +16,11 @@ pub(super) const MAX_HELD_PER_LINK: usize = 16;
 /// Returns the scene at the player's current time.
 pub fn gather(player: &Player) -> Scene {
     let world = player.world();
-    let action_scene = |(entry, unwritable): (&Scripted, Span)| DeedScene {
+    let to_action_scene = |(entry, outage_duration): (&Scripted, Span)| DeedScene {
         at: entry.at,
         action: entry.action.clone(),
         by: entry.by,
-        unwritable,
+        unwritable: outage_duration,
     };
     let (flights, omitted_counts) = messages_in_flight(world.wire(), world.monitors().len());
     Scene {
@@ -33,9 +33,9 @@ pub fn gather(player: &Player) -> Scene {
         groups: world.partition().to_vec(),
         leader: world.serving(),
         unwritable_since: world.unwritable_since(),
-        because: player.unwritable_because().map(action_scene),
-        splits: reported_splits(player),
-        last_deed: player.last_deed().map(action_scene),
+        because: player.unwritable_because().map(to_action_scene),
+        splits: reported_netsplits(player),
+        last_deed: player.last_deed().map(to_action_scene),
         overlay: ClusterOverlay::from_player(player),
         focus: Focus::default(),
     }
@@ -48,17 +48,17 @@ fn monitor_pairs(monitor_count: usize) -> impl Iterator<Item = (MonId, MonId)> {
 }
 
 fn link_filters(wire: &Wire, monitor_count: usize) -> Vec<(MonId, MonId, u32)> {
-    let filter = |(from, to)| Some((from, to, wire.link(from, to).filter?.0));
-    monitor_pairs(monitor_count).filter_map(filter).collect()
+    let filter_on_link = |(from, to)| Some((from, to, wire.link(from, to).filter?.0));
+    monitor_pairs(monitor_count).filter_map(filter_on_link).collect()
 }
 
 /// Returns the visible messages in flight, and the number of omitted messages of each kind.
 fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [u32; Kind::COUNT]) {
     let mut flights: Vec<FlightScene> = wire.flying().map(flight_scene).collect();
     for (from, to) in monitor_pairs(monitor_count) {
-        let held = wire.held(from, to);
-        let omitted_count = held.len().saturating_sub(MAX_HELD_PER_LINK);
-        flights.extend(held.skip(omitted_count).flatten().map(flight_scene));
+        let held_messages = wire.held(from, to);
+        let omitted_count = held_messages.len().saturating_sub(MAX_HELD_PER_LINK);
+        flights.extend(held_messages.skip(omitted_count).flatten().map(flight_scene));
     }
     let mut omitted_counts = *wire.counts();
     for flight in &flights {
@@ -68,14 +68,14 @@ fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [
 }
 
 /// Returns the pairs of monitors that the current leader reports as unable to reach each other.
-fn reported_splits(player: &Player) -> Vec<(MonId, MonId)> {
+fn reported_netsplits(player: &Player) -> Vec<(MonId, MonId)> {
     let world = player.world();
     let Some(leader) = world.serving().map(|leader| world.monitor(leader)) else {
         return Vec::new();
     };
     let mon_at_rank = |rank| world.owner(leader.monmap.addr(rank)?);
-    let pairs = leader.reported_splits(player.now());
-    pairs.filter_map(|(a, b)| Some((mon_at_rank(a)?, mon_at_rank(b)?))).collect()
+    let rank_pairs = leader.reported_splits(player.now());
+    rank_pairs.filter_map(|(a, b)| Some((mon_at_rank(a)?, mon_at_rank(b)?))).collect()
 }
 
 fn flight_scene(flight: &Flight) -> FlightScene {
@@ -111,7 +111,7 @@ pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene
         active: monitor.paxos.phase == Phase::Active,
         outside_quorum: monitor.outside_quorum.len(),
         down: (!process.up).then_some(DownScene { since: process.since, killed }),
-        timer: deciding_timer(monitor),
+        timer: timer_for_state(monitor),
         overlay: MonitorOverlay::from_monitor(player, monitor),
     }
 }
@@ -121,7 +121,7 @@ fn monitor_name(player: &Player, mon: MonId) -> String {
 }
 
 /// Returns the timer that the monitor is waiting on in its current state, if that timer is armed.
-fn deciding_timer(monitor: &Monitor) -> Option<TimerScene> {
+fn timer_for_state(monitor: &Monitor) -> Option<TimerScene> {
     let timer = match monitor.state {
         State::Electing => Timer::Election,
         State::Probing => Timer::Probe,

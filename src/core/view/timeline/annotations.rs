@@ -8,17 +8,17 @@ use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
 /// The distance between hatch lines, in pixels.
-const HATCH_STEP: f32 = 5.0;
+const HATCH_SPACING: f32 = 5.0;
 const MIN_PERIOD_WIDTH: f32 = 6.0;
-const MIN_TICK_STEP: f32 = 110.0;
-const MIN_NUMBER_GAP: f32 = 6.0;
-const MIN_ELECTION_STEP: f32 = 4.0;
+const MIN_TICK_SPACING: f32 = 110.0;
+const MIN_ELECTION_LABEL_GAP: f32 = 6.0;
+const MIN_ELECTION_SPACING: f32 = 4.0;
 
 /// The extra timeline data for a run that was reconstructed from logs.
 #[derive(Clone, Debug)]
 pub(in crate::view) struct Annotations {
     pub clock: WallClock,
-    pub elections: Vec<Time>,
+    pub election_times: Vec<Time>,
     pub lanes: Vec<LaneAnnotations>,
 }
 
@@ -36,18 +36,18 @@ impl Strip<'_> {
         for (id, lane) in (0..).zip(&annotations.lanes) {
             self.draw_uncertain_periods(lane, self.heights.lane(MonId(id)), out);
         }
-        self.draw_elections(&annotations.elections, out);
+        self.draw_elections(&annotations.election_times, out);
         let radius = (self.heights.pitch / 2.0).clamp(2.0, 4.0);
         for (id, lane) in (0..).zip(&annotations.lanes) {
             let y = self.heights.lane(MonId(id));
-            let cross = |(_, x): (usize, f32)| {
+            let cross_lines_at = |(_, x): (usize, f32)| {
                 [[x - radius, y - radius, x + radius, y + radius], [x + radius, y - radius, x - radius, y + radius]]
             };
-            let stops = self.spaced_positions(&lane.stop_times, radius).flat_map(cross).collect();
-            let starts =
+            let stop_crosses = self.spaced_positions(&lane.stop_times, radius).flat_map(cross_lines_at).collect();
+            let start_dots =
                 self.spaced_positions(&lane.start_times, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
-            out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), stops));
-            out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), starts));
+            out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), stop_crosses));
+            out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), start_dots));
         }
         // Omit the time of day when the recording is compared with a simulation, because their shared axis is in
         // seconds.
@@ -78,15 +78,15 @@ impl Strip<'_> {
     fn draw_uncertain_periods(&self, lane: &LaneAnnotations, y: f32, out: &mut Vec<Shape>) {
         let (from, to) = self.visible_range();
         let periods = &lane.uncertain_periods[lane.uncertain_periods.partition_point(|period| period.1 < from)..];
-        let (mut hatching, mut x) = (Vec::new(), 0.0_f32);
+        let (mut hatch_lines, mut hatch_x) = (Vec::new(), 0.0_f32);
         for (start, end, state) in periods.iter().take_while(|period| period.0 <= to) {
             let (left, right) = self.clip_to_viewport((self.x(*start), self.x(*end)));
             let height = match state {
                 None if right - left >= 2.0 * MIN_PERIOD_WIDTH && self.heights.pitch >= 10.0 => {
                     let font = Type::new("ink-2", 12.0).weight(600).anchor(Anchor::Middle);
-                    let mut mark = Shape::text(Line::plain("?"), ((left + right) / 2.0, y + 4.0), font);
-                    mark.pen = mark.pen.edged("panel", 6.0);
-                    out.push(mark);
+                    let mut question_mark = Shape::text(Line::plain("?"), ((left + right) / 2.0, y + 4.0), font);
+                    question_mark.pen = question_mark.pen.edged("panel", 6.0);
+                    out.push(question_mark);
                     continue;
                 }
                 Some(State::Peon) => self.heights.thin,
@@ -94,26 +94,31 @@ impl Strip<'_> {
                 _ => continue,
             };
             let half_height = height / 2.0 + 1.0;
-            x = x.max((left / HATCH_STEP).ceil() * HATCH_STEP);
-            while x < right {
-                hatching.push([x - half_height / 2.0, y + half_height, x + half_height / 2.0, y - half_height]);
-                x += HATCH_STEP;
+            hatch_x = hatch_x.max((left / HATCH_SPACING).ceil() * HATCH_SPACING);
+            while hatch_x < right {
+                hatch_lines.push([
+                    hatch_x - half_height / 2.0,
+                    y + half_height,
+                    hatch_x + half_height / 2.0,
+                    y - half_height,
+                ]);
+                hatch_x += HATCH_SPACING;
             }
         }
-        out.push(Shape::new(Form::Lines, Pen::line("panel", 1.75), hatching));
+        out.push(Shape::new(Form::Lines, Pen::line("panel", 1.75), hatch_lines));
     }
 
     fn draw_elections(&self, election_times: &[Time], out: &mut Vec<Shape>) {
         let font = Type::new("electing-ink", 12.0).weight(600).anchor(Anchor::Middle);
         let (top, bottom) = (self.heights.top, self.heights.bottom);
         let (mut lines, mut next_free_x) = (Vec::new(), 0.0);
-        for (index, x) in self.spaced_positions(election_times, MIN_ELECTION_STEP) {
+        for (index, x) in self.spaced_positions(election_times, MIN_ELECTION_SPACING) {
             lines.push([x, top - 3.0, x, bottom]);
             let number = (index + 1).to_string();
             let half_width = text_width(&number, 12.0, true, self.viewport.text) / 2.0;
             if x - half_width >= next_free_x && x + half_width <= self.viewport.width {
                 out.push(Shape::text(Line::plain(number), (x, top - 6.0), font));
-                next_free_x = x + half_width + MIN_NUMBER_GAP;
+                next_free_x = x + half_width + MIN_ELECTION_LABEL_GAP;
             }
         }
         out.push(Shape::new(Form::Lines, Pen::line("electing", 1.5), lines));
@@ -122,18 +127,21 @@ impl Strip<'_> {
     fn draw_time_of_day(&self, clock: WallClock, out: &mut Vec<Shape>) {
         let (y, width) = (self.heights.axis(), self.x(self.facts.until).clamp(1.0, self.viewport.width.max(1.0)));
         let mut ticks: Vec<(f32, Time)> = if self.scale.is_squeezed() {
-            let count = ((width / MIN_TICK_STEP / 1.3) as u16).max(1);
-            (0..=count).map(|index| f32::from(index) * width / f32::from(count)).map(|x| (x, self.time(x))).collect()
+            let interval_count = ((width / MIN_TICK_SPACING / 1.3) as u16).max(1);
+            (0..=interval_count)
+                .map(|index| f32::from(index) * width / f32::from(interval_count))
+                .map(|x| (x, self.time(x)))
+                .collect()
         } else {
             let (from, to) = (self.time(0.0), self.time(width));
-            let min_step_us = (to.since(from).0 as f32 * MIN_TICK_STEP / width) as u64;
+            let min_step_us = (to.since(from).0 as f32 * MIN_TICK_SPACING / width) as u64;
             clock.ticks(from, to, min_step_us).map(|at| (self.x(at), at)).collect()
         };
         // Drop ticks with repeated labels, which occur when a nonlinear axis stretches one second over several ticks.
-        ticks.dedup_by_key(|(_, at)| clock.text(*at));
+        ticks.dedup_by_key(|(_, at)| clock.format_time(*at));
         let mut lines = vec![[0.0, y, width, y]];
         for (x, at) in ticks {
-            let text = clock.text(at);
+            let text = clock.format_time(at);
             let half_width = text_width(&text, 11.0, false, self.viewport.text) / 2.0;
             lines.push([x, y, x, y + 4.0]);
             let font = Type::new("ink-2", 11.0).anchor(Anchor::Middle);

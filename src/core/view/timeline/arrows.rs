@@ -34,53 +34,53 @@ impl Arrow {
 }
 
 impl Strip<'_> {
-    pub(super) fn draw_arrows(&self, picture: &mut Picture, from: f32, to: f32) {
-        let left = self.scroll_offset / SUB;
-        let (from_px, to_px) = (left + from as i64, left + to as i64);
+    pub(super) fn draw_arrows(&self, picture: &mut Picture, from_x: f32, to_x: f32) {
+        let scroll_px = self.scroll_offset / SUB;
+        let (from_px, to_px) = (scroll_px + from_x as i64, scroll_px + to_x as i64);
         // Start 30 pixels early, to include arrows that enter from the left. Arrows in dense tiles are short, so that
         // is enough.
         let first_tile = (from_px - 30).max(0) / TILE_WIDTH;
         let first_tile_time = self.time_at_pixel(first_tile * TILE_WIDTH);
-        let (start, end) = (self.time(from - 8.0), self.time(to + 8.0));
+        let (start, end) = (self.time(from_x - 8.0), self.time(to_x + 8.0));
         let is_in_range = |flight: &&Flight| flight.sent <= end && self.facts.visible_until(flight) >= start;
         for flight in self.facts.flights_in(start.min(first_tile_time), first_tile_time) {
-            let tile = self.scale.x(flight.sent) / SUB / TILE_WIDTH;
-            if flight.sent < first_tile_time && is_in_range(&flight) && !self.is_tile_dense(tile) {
+            let tile_index = self.scale.x(flight.sent) / SUB / TILE_WIDTH;
+            if flight.sent < first_tile_time && is_in_range(&flight) && !self.is_tile_dense(tile_index) {
                 self.draw_message(picture, flight);
             }
         }
-        for tile in first_tile..=(to_px.max(0) + 8) / TILE_WIDTH {
-            let (tile_start, tile_end) = (tile * TILE_WIDTH, (tile + 1) * TILE_WIDTH);
-            if !self.is_tile_dense(tile) {
+        for tile_index in first_tile..=(to_px.max(0) + 8) / TILE_WIDTH {
+            let (tile_start, tile_end) = (tile_index * TILE_WIDTH, (tile_index + 1) * TILE_WIDTH);
+            if !self.is_tile_dense(tile_index) {
                 let flights = self.sent_between(tile_start, tile_end).iter();
                 flights.filter(is_in_range).for_each(|flight| self.draw_message(picture, flight));
                 continue;
             }
             let first_column_px = (from_px - 30).max(tile_start) / COLUMN_WIDTH * COLUMN_WIDTH;
             let mut column_start = self.time_at_pixel(first_column_px);
-            for px in (first_column_px..tile_end.min(to_px + 1)).step_by(MAX_ARROWS_PER_COLUMN) {
-                let column_end = self.time_at_pixel(px + COLUMN_WIDTH);
-                self.draw_column(picture, self.facts.sent_in(column_start, column_end), px);
+            for column_px in (first_column_px..tile_end.min(to_px + 1)).step_by(MAX_ARROWS_PER_COLUMN) {
+                let column_end = self.time_at_pixel(column_px + COLUMN_WIDTH);
+                self.draw_column(picture, self.facts.sent_in(column_start, column_end), column_px);
                 column_start = column_end;
             }
         }
     }
 
     /// Whether a tile has too many messages to draw as individual arrows.
-    fn is_tile_dense(&self, tile: i64) -> bool {
-        let (tile_start, tile_end) = (tile * TILE_WIDTH, (tile + 1) * TILE_WIDTH);
+    fn is_tile_dense(&self, tile_index: i64) -> bool {
+        let (tile_start, tile_end) = (tile_index * TILE_WIDTH, (tile_index + 1) * TILE_WIDTH);
         self.sent_between(tile_start, tile_end).len() > MAX_ARROWS_PER_TILE
     }
 
     /// Whether the end of the timeline has too many messages for arrows. When this becomes true, the arrows already
     /// painted there must be repainted as bars.
     pub fn ends_dense(&self) -> bool {
-        self.scale.phases.is_none() && self.is_tile_dense(self.scale.x(self.facts.until) / SUB / TILE_WIDTH)
+        self.scale.phase_axis.is_none() && self.is_tile_dense(self.scale.x(self.facts.until) / SUB / TILE_WIDTH)
     }
 
     /// Returns the messages sent between two positions, given in pixels from time zero.
-    fn sent_between(&self, from: i64, to: i64) -> &[Flight] {
-        self.facts.sent_in(self.time_at_pixel(from), self.time_at_pixel(to))
+    fn sent_between(&self, from_px: i64, to_px: i64) -> &[Flight] {
+        self.facts.sent_in(self.time_at_pixel(from_px), self.time_at_pixel(to_px))
     }
 
     /// Returns the time at `px` pixels from time zero, or the maximum time if that is past the end of the run.
@@ -92,15 +92,15 @@ impl Strip<'_> {
     }
 
     /// Draws a column's messages as arrows, or as a stacked bar if there are too many.
-    fn draw_column(&self, picture: &mut Picture, flights: &[Flight], px: i64) {
+    fn draw_column(&self, picture: &mut Picture, flights: &[Flight], column_px: i64) {
         if flights.len() <= MAX_ARROWS_PER_COLUMN {
             flights.iter().for_each(|flight| self.draw_message(picture, flight));
             return;
         }
-        let x = self.viewport_x(px * SUB);
+        let x = self.viewport_x(column_px * SUB);
         let mut bottom = self.heights.bottom;
         for layer in [Layer::ManyElection, Layer::ManyProbes, Layer::ManyPaxos] {
-            let count = flights.iter().filter(|f| Layer::of_many(f.kind) == layer).count();
+            let count = flights.iter().filter(|flight| Layer::of_many(flight.kind) == layer).count();
             if count > 0 {
                 let max_height = (self.heights.bottom - self.heights.top) / 3.0;
                 let height = (count as f32).sqrt().min(max_height).max(1.0);
@@ -121,26 +121,26 @@ impl Strip<'_> {
     }
 
     pub(super) fn arrow(&self, flight: &Flight) -> Arrow {
-        let (y, target_y) = (self.heights.lane(flight.from), self.heights.lane(flight.to));
-        let y_at = |progress: f32| y + (target_y - y) * progress;
-        let x = self.x(flight.sent);
+        let (sender_y, receiver_y) = (self.heights.lane(flight.from), self.heights.lane(flight.to));
+        let y_at = |progress: f32| sender_y + (receiver_y - sender_y) * progress;
+        let sent_x = self.x(flight.sent);
         let is_held = self.facts.is_held(flight);
         // Draw an interrupted message as a short stub, as wide as a third of the typical latency.
-        let stub_width = (self.x(flight.sent + Span(self.facts.folding().usual().0 / 3)) - x).max(5.0);
+        let stub_width = (self.x(flight.sent + Span(self.facts.folding().usual().0 / 3)) - sent_x).max(5.0);
         if is_held {
-            let stop = (x + stub_width, y_at(0.34));
+            let stub_end = (sent_x + stub_width, y_at(0.34));
             let arrival_x = (flight.fate == Fate::Landed).then(|| self.x(flight.end));
             return Arrow {
-                departure_line: Some(((x, y), stop)),
-                arrival_line: arrival_x.map(|end| ((end - stub_width, y_at(0.66)), (end, target_y))),
-                cross_center: Some(stop),
+                departure_line: Some(((sent_x, sender_y), stub_end)),
+                arrival_line: arrival_x.map(|end_x| ((end_x - stub_width, y_at(0.66)), (end_x, receiver_y))),
+                cross_center: Some(stub_end),
             };
         }
         let (end, has_cross) = match flight.fate {
-            Fate::Unknown => ((x + stub_width, y_at(0.34)), false),
-            Fate::Landed => ((self.x(flight.end), target_y), false),
-            Fate::Lost if flight.end == flight.sent => ((x + stub_width, y_at(0.34)), true),
-            Fate::Lost => ((self.x(flight.end).max(x + stub_width), y_at(0.62)), true),
+            Fate::Unknown => ((sent_x + stub_width, y_at(0.34)), false),
+            Fate::Landed => ((self.x(flight.end), receiver_y), false),
+            Fate::Lost if flight.end == flight.sent => ((sent_x + stub_width, y_at(0.34)), true),
+            Fate::Lost => ((self.x(flight.end).max(sent_x + stub_width), y_at(0.62)), true),
             Fate::Flying => {
                 let now = self.facts.until;
                 let duration_us = flight.end.since(flight.sent).0.max(1);
@@ -148,6 +148,10 @@ impl Strip<'_> {
                 ((self.x(now), y_at(progress.min(0.95))), false)
             }
         };
-        Arrow { departure_line: Some(((x, y), end)), arrival_line: None, cross_center: has_cross.then_some(end) }
+        Arrow {
+            departure_line: Some(((sent_x, sender_y), end)),
+            arrival_line: None,
+            cross_center: has_cross.then_some(end),
+        }
     }
 }

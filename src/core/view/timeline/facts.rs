@@ -88,7 +88,7 @@ pub struct Facts {
     pub(super) waits: Vec<Wait>,
     /// Where to resume updating `waits`: the number of entries from finished outages, and the end of the last such
     /// outage.
-    pub(super) finished_waits: (usize, Time),
+    pub(super) waits_checkpoint: (usize, Time),
     /// The id of the oldest event that the trace retains. Messages sent before it are unavailable.
     pub(super) first_event_id: u32,
     pub(super) last_read_id: u32,
@@ -110,10 +110,10 @@ pub struct Facts {
     /// The limit on `history_len`. Above it, all data is discarded and reread from the trace, to bound memory use.
     pub(super) max_history_len: usize,
     /// The time until which the first election is treated as startup rather than as an outage.
-    pub(super) startup_limit: Time,
+    pub(super) startup_deadline: Time,
     pub(super) annotations: Option<Annotations>,
     /// The monitors that do not exist until they first boot.
-    pub(super) created_later: Vec<MonId>,
+    pub(super) mons_created_later: Vec<MonId>,
     /// The number of trailing entries of `lanes` that are not drawn.
     unused_lane_count: usize,
 }
@@ -127,11 +127,12 @@ impl Facts {
     /// Discards all data read so far, and increments the layout revision.
     pub(super) fn clear(&mut self) {
         let names = std::mem::take(&mut self.names);
-        let (layout_revision, created_later) = (self.layout_revision + 1, std::mem::take(&mut self.created_later));
-        *self = Self { layout_revision, created_later, ..Self::new(names, self.folding.cleared()) };
+        let (layout_revision, mons_created_later) =
+            (self.layout_revision + 1, std::mem::take(&mut self.mons_created_later));
+        *self = Self { layout_revision, mons_created_later, ..Self::new(names, self.folding.cleared()) };
     }
 
-    pub(in crate::view) fn annotate(&mut self, annotations: Annotations) {
+    pub(in crate::view) fn set_annotations(&mut self, annotations: Annotations) {
         self.annotations = Some(annotations);
     }
 
@@ -141,7 +142,7 @@ impl Facts {
 
     /// Returns the time by which all messages of the first election had arrived, if it finished during normal startup.
     pub fn startup_end(&self) -> Option<Time> {
-        let (elected_at, _) = self.writable().get(1).filter(|(at, _)| *at <= self.startup_limit)?;
+        let (elected_at, _) = self.writable().get(1).filter(|(at, _)| *at <= self.startup_deadline)?;
         Some(self.stretches().iter().take_while(|stretch| stretch.from <= *elected_at).last()?.to)
     }
 
@@ -156,18 +157,18 @@ impl Facts {
 
     /// Returns the times at which map updates became possible (`true`) or blocked (`false`).
     pub fn writable(&self) -> &[(Time, bool)] {
-        self.folding.writable()
+        self.folding.outage_boundaries()
     }
 
     pub fn set_writable(&mut self, writable: Vec<(Time, bool)>) {
-        if self.folding.set_writable(writable) {
+        if self.folding.set_outage_boundaries(writable) {
             self.layout_revision += 1;
         }
     }
 
     pub(super) fn set_lane_count(&mut self, count: usize) {
-        let unused = self.lanes.len().saturating_sub(count);
-        self.layout_revision += u32::from(std::mem::replace(&mut self.unused_lane_count, unused) != unused);
+        let unused_count = self.lanes.len().saturating_sub(count);
+        self.layout_revision += u32::from(std::mem::replace(&mut self.unused_lane_count, unused_count) != unused_count);
     }
 
     pub fn waits(&self) -> &[Wait] {
@@ -201,12 +202,12 @@ impl Facts {
     /// Returns the messages in flight at any time from `from` to `to`, in send order. A message that is still blocked
     /// is treated as ending [`Folding::held`] after it was sent.
     pub fn flights_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Flight> {
-        let count = self.flights.partition_point(|flight| flight.sent <= to);
-        let blocks = self.flights[..count].chunks(FLIGHTS_PER_BLOCK).zip(&self.latest_end_by_block);
+        let sent_count = self.flights.partition_point(|flight| flight.sent <= to);
+        let blocks = self.flights[..sent_count].chunks(FLIGHTS_PER_BLOCK).zip(&self.latest_end_by_block);
         blocks
-            .filter(move |(_, latest)| **latest >= from)
+            .filter(move |(_, latest_end)| **latest_end >= from)
             .flat_map(|(block, _)| block)
-            .chain(self.duplicates.iter().filter(move |copy| copy.sent <= to))
+            .chain(self.duplicates.iter().filter(move |duplicate| duplicate.sent <= to))
             .filter(move |flight| self.visible_until(flight) >= from)
     }
 
@@ -226,12 +227,12 @@ impl Facts {
         &self.flights[count_before(from)..count_before(to).max(count_before(from))]
     }
 
-    pub fn flight(&self, send: EventId) -> Option<&Flight> {
-        self.flight_index(send).map(|index| &self.flights[index])
+    pub fn flight(&self, send_id: EventId) -> Option<&Flight> {
+        self.flight_index(send_id).map(|index| &self.flights[index])
     }
 
-    fn flight_index(&self, send: EventId) -> Option<usize> {
-        self.flights.binary_search_by_key(&send, |flight| flight.send).ok()
+    fn flight_index(&self, send_id: EventId) -> Option<usize> {
+        self.flights.binary_search_by_key(&send_id, |flight| flight.send).ok()
     }
 
     /// Whether a message has taken so long that a cut link or a paused monitor must have blocked it.
@@ -246,15 +247,15 @@ impl Facts {
 
     /// Returns the number of stored entries other than messages: state changes, marks, active periods and waits.
     pub(super) fn history_len(&self) -> usize {
-        let steps: usize = self.lanes.iter().map(Vec::len).sum();
-        steps + self.marks.len() + self.stretches().len() + self.waits.len()
+        let state_change_count: usize = self.lanes.iter().map(Vec::len).sum();
+        state_change_count + self.marks.len() + self.stretches().len() + self.waits.len()
     }
 
     /// Sets the end time of each full block whose messages have all ended or are stuck, for example on a cut link. A
     /// stuck message may never arrive, and every query would otherwise have to scan its block.
     pub(super) fn settle_blocks(&mut self) {
-        while let Some(last) = self.flights.get((self.settled_block_count + 1) * FLIGHTS_PER_BLOCK - 1) {
-            if last.fate == Fate::Flying && !self.is_held(last) {
+        while let Some(last_in_block) = self.flights.get((self.settled_block_count + 1) * FLIGHTS_PER_BLOCK - 1) {
+            if last_in_block.fate == Fate::Flying && !self.is_held(last_in_block) {
                 return;
             }
             self.update_latest_end(self.settled_block_count);
@@ -268,15 +269,15 @@ impl Facts {
     /// Recomputes the last time at which any message of a block is visible.
     fn update_latest_end(&mut self, block_index: usize) {
         let flights = self.flights[block_index * FLIGHTS_PER_BLOCK..].iter().take(FLIGHTS_PER_BLOCK);
-        if let Some(latest) = flights.map(|flight| self.visible_until(flight)).max() {
-            self.latest_end_by_block[block_index] = latest;
+        if let Some(latest_end) = flights.map(|flight| self.visible_until(flight)).max() {
+            self.latest_end_by_block[block_index] = latest_end;
         }
     }
 
     /// Discards messages sent before the event `event_id`. To limit copying, this waits until many have accumulated,
     /// and then removes whole blocks.
-    pub(super) fn discard_flights_before(&mut self, event: u32) {
-        let stale_count = self.flights.partition_point(|f| f.send.get() < event);
+    pub(super) fn discard_flights_before(&mut self, event_id: u32) {
+        let stale_count = self.flights.partition_point(|flight| flight.send.get() < event_id);
         if stale_count > self.flights.len() / 8 + FLIGHTS_PER_BLOCK {
             self.discard_oldest_flights(stale_count / FLIGHTS_PER_BLOCK * FLIGHTS_PER_BLOCK);
         }
@@ -287,8 +288,8 @@ impl Facts {
         self.flights.drain(..count);
         self.latest_end_by_block.drain(..count.div_ceil(FLIGHTS_PER_BLOCK));
         self.settled_block_count = self.settled_block_count.saturating_sub(count.div_ceil(FLIGHTS_PER_BLOCK));
-        let first = self.flights.first().map_or(self.last_event_time, |first| first.sent);
-        self.duplicates.retain(|copy| copy.sent >= first);
+        let first_sent_at = self.flights.first().map_or(self.last_event_time, |flight| flight.sent);
+        self.duplicates.retain(|duplicate| duplicate.sent >= first_sent_at);
     }
 
     /// Appends a mark. Marks must be added in time order.
@@ -319,8 +320,8 @@ impl Facts {
         }
         self.flights.push(flight);
         // Make range queries scan this block until the new message is delivered or lost.
-        if let Some(latest) = self.latest_end_by_block.last_mut() {
-            *latest = Time(u64::MAX);
+        if let Some(latest_end) = self.latest_end_by_block.last_mut() {
+            *latest_end = Time(u64::MAX);
         }
         if expands_scale(flight.kind) {
             self.open(flight.sent, flight.sent);
@@ -328,36 +329,36 @@ impl Facts {
     }
 
     /// Sets the expected arrival time of a message in flight.
-    pub(super) fn set_arrival_time(&mut self, send: EventId, due: Time) {
-        if let Some(index) = self.flight_index(send) {
+    pub(super) fn set_arrival_time(&mut self, send_id: EventId, arrival_time: Time) {
+        if let Some(index) = self.flight_index(send_id) {
             let flight = &mut self.flights[index];
             if flight.fate == Fate::Flying {
-                flight.end = due;
+                flight.end = arrival_time;
             }
         }
     }
 
     /// Records that the event `last` delivered or dropped a message.
-    pub fn land(&mut self, send: EventId, fate: Fate, end: Time, last: EventId) {
-        let Some(index) = self.flight_index(send) else {
+    pub fn land(&mut self, send_id: EventId, fate: Fate, end: Time, last: EventId) {
+        let Some(index) = self.flight_index(send_id) else {
             return;
         };
         let flight = &mut self.flights[index];
-        let finished = Flight { end, last, fate, ..*flight };
+        let finished_flight = Flight { end, last, fate, ..*flight };
         if flight.fate != Fate::Flying {
-            return self.duplicates.push(finished);
+            return self.duplicates.push(finished_flight);
         }
-        *flight = finished;
+        *flight = finished_flight;
         self.update_latest_end(index / FLIGHTS_PER_BLOCK);
-        if expands_scale(finished.kind) {
-            let was_held = end.since(finished.sent) > self.folding.held();
-            self.open(if was_held { end } else { finished.sent }, end);
+        if expands_scale(finished_flight.kind) {
+            let was_held = end.since(finished_flight.sent) > self.folding.held();
+            self.open(if was_held { end } else { finished_flight.sent }, end);
         }
     }
 
     /// Marks the period from `from` to `to` as active, so that the timeline does not compress it as idle time.
     pub fn open(&mut self, from: Time, to: Time) {
-        if self.folding.expand(from, to) {
+        if self.folding.mark_active(from, to) {
             self.layout_revision += 1;
         }
     }

@@ -26,7 +26,7 @@ pub fn facts_of(player: &Player) -> Facts {
     let folding = Folding::new(typical_latency, max_latencies.max().unwrap_or(max_latency));
     let names = scenario.monitors.iter().map(|spec| spec.name.clone());
     let mut facts = Facts::new(names.collect(), folding);
-    facts.created_later = (scenario.seats()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
+    facts.mons_created_later = (scenario.seats()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
     facts
 }
 
@@ -47,18 +47,18 @@ impl Facts {
             // Start over, to drop the history that the trace itself no longer retains.
             self.clear();
         }
-        let reigns = player.map(Player::reigns).unwrap_or_default();
-        let to_transition = |reign: &crate::player::Reign| (reign.at, reign.leader.is_some());
-        let writable = self.writable();
-        let outages_changed =
-            writable.len() != reigns.len() || writable.last() != reigns.last().map(to_transition).as_ref();
+        let leader_changes = player.map(Player::reigns).unwrap_or_default();
+        let to_transition = |change: &crate::player::Reign| (change.at, change.leader.is_some());
+        let outage_boundaries = self.writable();
+        let outages_changed = outage_boundaries.len() != leader_changes.len()
+            || outage_boundaries.last() != leader_changes.last().map(to_transition).as_ref();
         if outages_changed {
-            self.set_writable(reigns.iter().map(to_transition).collect());
+            self.set_writable(leader_changes.iter().map(to_transition).collect());
         }
-        let fault =
+        let first_fault =
             player.and_then(|player| player.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_))));
-        self.startup_limit = fault.map_or(STARTUP_DEADLINE, |fault| fault.at.min(STARTUP_DEADLINE));
-        let previous_id = self.last_read_id;
+        self.startup_deadline = first_fault.map_or(STARTUP_DEADLINE, |fault| fault.at.min(STARTUP_DEADLINE));
+        let previously_read_id = self.last_read_id;
         let first_id = events.first().map_or(1, |first| first.id.get());
         if first_id < self.first_event_id || first_id > self.last_read_id + 1 {
             // Discard all messages, because after a seek the trace covers a different part of the run.
@@ -86,8 +86,8 @@ impl Facts {
         self.settle_blocks();
         self.now = player.map_or(self.last_event_time, Player::now);
         self.until = player.map_or(self.last_event_time, Player::known_until);
-        if let Some(player) = player.filter(|_| outages_changed || self.last_read_id != previous_id) {
-            self.find_waits(player);
+        if let Some(player) = player.filter(|_| outages_changed || self.last_read_id != previously_read_id) {
+            self.update_waits(player);
         }
         if self.max_history_len == usize::MAX {
             self.max_history_len = self.history_len() + MARKS_KEPT;
@@ -129,8 +129,8 @@ impl Facts {
                     EventKind::Drop => Fate::Lost,
                     _ => Fate::Landed,
                 };
-                if let Some(send) = event.cause {
-                    self.land(send, fate, event.at, event.id);
+                if let Some(send_id) = event.cause {
+                    self.land(send_id, fate, event.at, event.id);
                 }
             }
             EventKind::User => self.open(event.at, event.at),
@@ -175,12 +175,12 @@ fn quorum_names(player: &Player, event: &Event) -> Option<String> {
     if scenario.is_new() || earlier_entries.any(|entry| changes_monmap(&entry.action)) {
         return None;
     }
-    let by_rank = scenario.by_rank();
-    let name = |rank: Rank| {
-        let mon = by_rank.get(rank.index())?;
+    let mons_by_rank = scenario.by_rank();
+    let name_of_rank = |rank: Rank| {
+        let mon = mons_by_rank.get(rank.index())?;
         Some(scenario.monitors[mon.index()].name.as_str())
     };
-    let names: Option<Vec<&str>> = event.quorum.iter().map(name).collect();
+    let names: Option<Vec<&str>> = event.quorum.iter().map(name_of_rank).collect();
     Some(names?.join(" "))
 }
 
@@ -190,7 +190,7 @@ impl Notes for Player {
             return String::new();
         };
         let monitors = &self.scenario().monitors;
-        let name = |mon: &MonId| {
+        let name_of = |mon: &MonId| {
             let spec = monitors.get(mon.index());
             spec.map_or("?", |spec| spec.name.as_str())
         };
@@ -202,7 +202,7 @@ impl Notes for Player {
                     None => Phrase::StripLeadsMany,
                 };
                 phrase
-                    .with("mon", event.mon.as_ref().map_or("?", name))
+                    .with("mon", event.mon.as_ref().map_or("?", name_of))
                     .with("quorum", names.unwrap_or_default())
                     .with("n", event.quorum.len() as u64)
                     .text(lang)
@@ -215,7 +215,7 @@ impl Notes for Player {
                     By::User => Phrase::WhoYou,
                     By::Author => Phrase::WhoScript,
                 });
-                action(&entry.action, &name, Telling::Past { who: actor }, lang)
+                action(&entry.action, &name_of, Telling::Past { who: actor }, lang)
             }
             MarkKind::Violation => {
                 let property = Property::ALL.get(event.index as usize);

@@ -19,18 +19,18 @@ impl Family {
     pub fn of(player: &Player, id: EventId) -> Self {
         let event_by_id = |id: EventId| player.known_event(id);
         let mut members = Vec::new();
-        let mut next = Some(id);
-        while let Some(event) = next.and_then(event_by_id) {
+        let mut next_cause = Some(id);
+        while let Some(event) = next_cause.and_then(event_by_id) {
             members.push(event.id);
             // Follow only earlier events, which guarantees that the loop ends.
-            next = event.cause.filter(|cause| *cause < event.id);
+            next_cause = event.cause.filter(|cause| *cause < event.id);
         }
         members.reverse();
         for event in player.known_between(id.get(), u32::MAX).iter().take(MAX_EFFECT_SEARCH_EVENTS) {
             // Require `cause >= id`, because `members` also holds the event's causes, whose other effects are
             // unrelated.
             let is_descendant = |cause: &EventId| *cause >= id && members.binary_search(cause).is_ok();
-            if propagates_causality(event) && event.cause.as_ref().is_some_and(is_descendant) {
+            if is_traceable_effect(event) && event.cause.as_ref().is_some_and(is_descendant) {
                 members.push(event.id);
             }
         }
@@ -43,7 +43,7 @@ impl Family {
 }
 
 /// Whether the search for effects includes this event and continues through it.
-fn propagates_causality(event: &Event) -> bool {
+fn is_traceable_effect(event: &Event) -> bool {
     match event.kind {
         EventKind::Timer => event.timer == Some(Timer::Election),
         EventKind::Send | EventKind::Deliver | EventKind::Drop => {

@@ -17,8 +17,8 @@ const MARK_COLUMN_WIDTH: i64 = 8;
 impl Strip<'_> {
     pub(super) fn marks_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Landmark> {
         let marks = self.facts.marks();
-        let first = marks.partition_point(|mark| mark.at < from);
-        marks[first..].iter().take_while(move |mark| mark.at <= to)
+        let first_index = marks.partition_point(|mark| mark.at < from);
+        marks[first_index..].iter().take_while(move |mark| mark.at <= to)
     }
 
     /// Returns a mark's y coordinate: in its monitor's lane, or above all lanes.
@@ -29,28 +29,30 @@ impl Strip<'_> {
         }
     }
 
-    pub(super) fn draw_marks(&self, picture: &mut Picture, from: f32, to: f32) {
-        let (start, end) = (self.time(from - MAX_LABEL_WIDTH), self.time(to + MAX_LABEL_WIDTH));
-        let mut last_columns = [i64::MIN; 2];
+    pub(super) fn draw_marks(&self, picture: &mut Picture, from_x: f32, to_x: f32) {
+        let (start, end) = (self.time(from_x - MAX_LABEL_WIDTH), self.time(to_x + MAX_LABEL_WIDTH));
+        let mut last_drawn_columns = [i64::MIN; 2];
         for mark in self.marks_in(start, end) {
-            let (subpixels, x) = (self.scale.x(mark.at), self.x(mark.at));
+            let (subpixel_x, x) = (self.scale.x(mark.at), self.x(mark.at));
             let y = self.mark_y(mark);
             // Draw one mark per column above the lanes, and one inside them. Violations are always drawn.
-            let last_column = &mut last_columns[usize::from(y > self.heights.top)];
-            let column = subpixels / (MARK_COLUMN_WIDTH * SUB);
+            let last_column = &mut last_drawn_columns[usize::from(y > self.heights.top)];
+            let column = subpixel_x / (MARK_COLUMN_WIDTH * SUB);
             if std::mem::replace(last_column, column) == column && mark.kind != MarkKind::Violation {
                 continue;
             }
             match mark.kind {
                 // Skip victories when the phase bar is visible, because it already shows them.
-                MarkKind::Victory if self.scale.phases.is_some() => {}
+                MarkKind::Victory if self.scale.phase_axis.is_some() => {}
                 MarkKind::Victory => picture.crowns.push((x + 7.0, self.heights.top - 4.0)),
                 MarkKind::Deed if mark.mon.is_none() => {
                     let bottom = self.heights.bottom;
                     picture.add_stroke(Layer::Deed, [x, self.heights.top - 18.0, x, bottom]);
                 }
                 // Draw a tick instead of a cross if the action leaves the monitor running.
-                MarkKind::Deed if !self.ends_process(mark) => picture.add_stroke(Layer::Tick, [x, y - 5.0, x, y + 5.0]),
+                MarkKind::Deed if !self.is_monitor_down_after(mark) => {
+                    picture.add_stroke(Layer::Tick, [x, y - 5.0, x, y + 5.0])
+                }
                 MarkKind::Deed | MarkKind::End => picture.add_cross(Layer::Broken, (x, y), 4.0),
                 MarkKind::Violation => {
                     let (top, bottom) = (self.heights.top, self.heights.bottom);
@@ -71,7 +73,7 @@ impl Strip<'_> {
     }
 
     /// Whether the mark's monitor is down immediately after the marked event.
-    fn ends_process(&self, mark: &Landmark) -> bool {
+    fn is_monitor_down_after(&self, mark: &Landmark) -> bool {
         let lane = mark.mon.map_or(&[][..], |mon| self.facts.lane(mon));
         let step_count = lane.partition_point(|step| step.at <= mark.at);
         lane[..step_count].last().is_some_and(|step| step.state == Some(State::Down))
@@ -83,11 +85,11 @@ impl Strip<'_> {
         let x = self.x(mark.at);
         let row_y = self.label_row_y(mark);
         let in_lane = row_y > self.heights.top;
-        let has_room = if in_lane { self.heights.pitch >= 12.0 } else { self.scale.phases.is_none() };
+        let has_room = if in_lane { self.heights.pitch >= 12.0 } else { self.scale.phase_axis.is_none() };
         if !self.is_visible(x, x) || !has_room {
             return None;
         }
-        let (label, left, right) = self.trailing_label(mark);
+        let (label, left, right) = self.label_right_of(mark);
         if self.is_visible(left, right) {
             return self.is_row_free(mark, right + 6.0).then_some((left, label));
         }
@@ -95,10 +97,10 @@ impl Strip<'_> {
         // Check that the label does not overlap the previous mark in this row, or that mark's label.
         let marks = self.facts.marks();
         let index = marks.partition_point(|other| other.event < mark.event);
-        let nearby = marks[..index].iter().rev();
-        let mut nearby = nearby.take_while(|other| self.x(other.at) > left - MAX_LABEL_WIDTH);
-        let previous_mark = nearby.find(|other| self.occupies_row(other, row_y));
-        let has_gap = previous_mark.is_none_or(|last| self.trailing_label(last).2 + 6.0 <= left);
+        let earlier_marks = marks[..index].iter().rev();
+        let mut earlier_marks = earlier_marks.take_while(|other| self.x(other.at) > left - MAX_LABEL_WIDTH);
+        let previous_mark = earlier_marks.find(|other| self.occupies_row(other, row_y));
+        let has_gap = previous_mark.is_none_or(|previous| self.label_right_of(previous).2 + 6.0 <= left);
         (left >= 0.0 && has_gap && !in_lane).then_some((left, label))
     }
 
@@ -106,10 +108,10 @@ impl Strip<'_> {
     /// empty, or else above all lanes.
     fn label_row_y(&self, mark: &Landmark) -> f32 {
         let is_down = mark.mon.is_some_and(|mon| {
-            let steps = self.facts.lane(mon);
-            let next_index = steps.partition_point(|step| step.at <= mark.at);
-            let last = next_index.checked_sub(1).map(|last| steps[last].state);
-            last.is_none_or(|state| state == Some(State::Down))
+            let state_changes = self.facts.lane(mon);
+            let next_index = state_changes.partition_point(|step| step.at <= mark.at);
+            let last_state = next_index.checked_sub(1).map(|i| state_changes[i].state);
+            last_state.is_none_or(|state| state == Some(State::Down))
         });
         if is_down { self.mark_y(mark) } else { self.heights.top - 9.0 }
     }
@@ -120,7 +122,7 @@ impl Strip<'_> {
     }
 
     /// Returns a mark's label, with its left and right edges when it is placed after the mark.
-    fn trailing_label(&self, mark: &Landmark) -> (String, f32, f32) {
+    fn label_right_of(&self, mark: &Landmark) -> (String, f32, f32) {
         let x = self.x(mark.at);
         let gap = match mark.kind {
             MarkKind::Victory => 19.0,
@@ -128,7 +130,7 @@ impl Strip<'_> {
             MarkKind::Deed | MarkKind::End => 9.0,
             MarkKind::Violation => 5.0,
         };
-        let label = self.notes.note(mark, self.lang);
+        let label = self.mark_labels.note(mark, self.lang);
         let width = text_width(&label, 11.0, false, self.viewport.text);
         (label, x + gap, x + gap + width)
     }

@@ -91,9 +91,9 @@ const COMPACT_HEADER_HEIGHT: f32 = 6.0;
 const COMPACT_FOOTER_HEIGHTS: (f32, f32) = (24.0, 39.0);
 const MIN_HEIGHT_FOR_TWO_LINES: f32 = 72.0;
 /// The space above and below the lanes when the phase bar is the axis.
-const PHASE_MARGINS: (f32, f32) = (6.0, 2.0);
+const MARGINS_WITH_PHASE_BAR: (f32, f32) = (6.0, 2.0);
 /// The space above and below the lanes of a recording.
-const RECORDED_MARGINS: (f32, f32) = (18.0, AXIS_HEIGHT + 2.0);
+const RECORDING_MARGINS: (f32, f32) = (18.0, AXIS_HEIGHT + 2.0);
 
 /// Returns the space below the lanes in a timeline of the given height.
 pub const fn foot(height: f32) -> f32 {
@@ -104,9 +104,9 @@ impl Heights {
     fn new(viewport: Room, style: Style, facts: &Facts, scale: &Scale<'_>) -> Self {
         let (header_height, footer_height) = match style {
             _ if viewport.bare => (2.0, 2.0),
-            _ if scale.phases.is_some() => PHASE_MARGINS,
+            _ if scale.phase_axis.is_some() => MARGINS_WITH_PHASE_BAR,
             Style::Aligned { has_axis } => (2.0, if has_axis { AXIS_HEIGHT + 2.0 } else { 2.0 }),
-            _ if facts.is_recorded() => RECORDED_MARGINS,
+            _ if facts.is_recorded() => RECORDING_MARGINS,
             Style::Full => (HEADER_HEIGHT, foot(viewport.height)),
             _ if viewport.height < MIN_HEIGHT_FOR_TWO_LINES => (COMPACT_HEADER_HEIGHT, COMPACT_FOOTER_HEIGHTS.0),
             _ => (COMPACT_HEADER_HEIGHT, COMPACT_FOOTER_HEIGHTS.1),
@@ -114,7 +114,7 @@ impl Heights {
         let lane_count = if style == Style::Bar { 1 } else { facts.monitors() };
         let pitch = ((viewport.height - header_height - footer_height) / lane_count.max(1) as f32).max(1.0);
         let pitch = if style == Style::Bar { pitch.min(22.0) } else { pitch };
-        let has_tall_lanes = pitch >= if scale.phases.is_some() { 15.0 } else { 19.0 };
+        let has_tall_lanes = pitch >= if scale.phase_axis.is_some() { 15.0 } else { 19.0 };
         Self {
             top: header_height,
             pitch,
@@ -144,7 +144,7 @@ pub trait Notes {
 /// A view of the timeline at one scroll position and scale.
 #[derive(Clone, Copy)]
 pub struct Strip<'a> {
-    notes: &'a dyn Notes,
+    mark_labels: &'a dyn Notes,
     facts: &'a Facts,
     scale: Scale<'a>,
     /// The scroll position of the left edge, in 256ths of a pixel from time zero.
@@ -154,7 +154,7 @@ pub struct Strip<'a> {
     lang: Lang,
     style: Style,
     /// Whether to hide timeouts that have not fired yet.
-    hides_forecast: bool,
+    hides_unfinished_waits: bool,
 }
 
 /// The result of a hit test on the timeline.
@@ -172,7 +172,7 @@ const HIT_TOLERANCE: f32 = 6.0;
 
 impl<'a> Strip<'a> {
     pub fn new(
-        notes: &'a dyn Notes,
+        mark_labels: &'a dyn Notes,
         facts: &'a Facts,
         scale: Scale<'a>,
         scroll_offset: i64,
@@ -180,7 +180,17 @@ impl<'a> Strip<'a> {
         lang: Lang,
     ) -> Self {
         let heights = Heights::new(viewport, Style::Full, facts, &scale);
-        Self { notes, facts, scale, scroll_offset, viewport, heights, lang, style: Style::Full, hides_forecast: false }
+        Self {
+            mark_labels,
+            facts,
+            scale,
+            scroll_offset,
+            viewport,
+            heights,
+            lang,
+            style: Style::Full,
+            hides_unfinished_waits: false,
+        }
     }
 
     #[must_use]
@@ -191,8 +201,8 @@ impl<'a> Strip<'a> {
     /// Sets whether timeouts that have not fired yet are hidden. Their labels would give away the answer when the user
     /// is asked to predict what happens next.
     #[must_use]
-    pub const fn hiding_forecast(self, hides_forecast: bool) -> Self {
-        Self { hides_forecast, ..self }
+    pub const fn hiding_forecast(self, hides_unfinished_waits: bool) -> Self {
+        Self { hides_unfinished_waits, ..self }
     }
 
     /// Whether the timeline shows messages, marks and the time axis.
@@ -208,8 +218,8 @@ impl<'a> Strip<'a> {
         self.viewport_x(self.scale.x(at))
     }
 
-    fn viewport_x(&self, subpixels: i64) -> f32 {
-        (subpixels - self.scroll_offset) as f32 / SUB as f32
+    fn viewport_x(&self, subpixel_x: i64) -> f32 {
+        (subpixel_x - self.scroll_offset) as f32 / SUB as f32
     }
 
     /// Returns the time at `x`, clamped to the known part of the run.
@@ -220,17 +230,17 @@ impl<'a> Strip<'a> {
     /// Returns the leftmost x that may need repainting once the run extends beyond `known_until`: the start of the last
     /// idle period or of the last outage, whichever is earlier.
     pub fn live_from(&self, known_until: Time) -> f32 {
-        let last_stretch = self.facts.stretches().iter().rev().find(|s| s.from <= known_until);
-        let from = last_stretch.map_or(Time::ZERO, |stretch| stretch.to).min(known_until);
+        let last_stretch = self.facts.stretches().iter().rev().find(|stretch| stretch.from <= known_until);
+        let idle_start = last_stretch.map_or(Time::ZERO, |stretch| stretch.to).min(known_until);
         let recent_transitions = self.facts.writable().iter().rev().take(2);
-        let outage = recent_transitions.into_iter().find(|(_, writable)| !writable);
-        self.x(outage.map_or(from, |(at, _)| from.min(*at)))
+        let last_outage = recent_transitions.into_iter().find(|(_, is_writable)| !is_writable);
+        self.x(last_outage.map_or(idle_start, |(at, _)| idle_start.min(*at)))
     }
 
     /// Returns the mark, message or monitor state at a point.
     pub fn hit(&self, x: f32, y: f32) -> Option<Found> {
         let (from, to) = (self.time(x - HIT_TOLERANCE), self.time(x + HIT_TOLERANCE));
-        let make_hit = |event, message| Found { event, message };
+        let make_hit = |event, is_message| Found { event, message: is_message };
         let mark = self.marks_in(from, to).find(|mark| {
             let position = (self.x(mark.at), self.mark_y(mark));
             distance_to_segment((x, y), position, position) <= HIT_TOLERANCE
@@ -238,30 +248,30 @@ impl<'a> Strip<'a> {
         if let Some(mark) = mark {
             return Some(make_hit(mark.event, false));
         }
-        let mut nearest = (HIT_TOLERANCE, None);
+        let mut nearest_arrow = (HIT_TOLERANCE, None);
         if !self.viewport.bare {
-            let is_drawn = |flight: &&Flight| self.scale.phases.is_none_or(|axis| axis.shows_message(flight));
+            let is_drawn = |flight: &&Flight| self.scale.phase_axis.is_none_or(|axis| axis.shows_message(flight));
             for flight in self.facts.flights_in(from, to).filter(is_drawn) {
                 for (a, b) in self.arrow(flight).lines() {
                     let distance = distance_to_segment((x, y), a, b);
-                    if distance < nearest.0 {
-                        nearest = (distance, Some(flight.last));
+                    if distance < nearest_arrow.0 {
+                        nearest_arrow = (distance, Some(flight.last));
                     }
                 }
             }
         }
-        if let Some(event) = nearest.1 {
+        if let Some(event) = nearest_arrow.1 {
             return Some(make_hit(event, true));
         }
-        let lane = (y - self.heights.top) / self.heights.pitch;
-        let is_known = x <= self.x(self.facts.until) + HIT_TOLERANCE;
-        if !is_known || lane < 0.0 || lane >= self.facts.monitors() as f32 {
+        let lane_index = (y - self.heights.top) / self.heights.pitch;
+        let is_within_run = x <= self.x(self.facts.until) + HIT_TOLERANCE;
+        if !is_within_run || lane_index < 0.0 || lane_index >= self.facts.monitors() as f32 {
             return None;
         }
-        let steps = self.facts.lane(MonId(lane as u8));
+        let state_changes = self.facts.lane(MonId(lane_index as u8));
         let at = self.time(x);
-        let index = steps.partition_point(|step| step.at <= at);
-        Some(make_hit(steps[index.checked_sub(1)?].event, false))
+        let index = state_changes.partition_point(|step| step.at <= at);
+        Some(make_hit(state_changes[index.checked_sub(1)?].event, false))
     }
 }
 

@@ -13,7 +13,7 @@ use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
 use crate::view::wording::{Lang, Line};
 
 /// The height of the phase bar in an exported image, in pixels.
-pub(in crate::view) const BAR_HEIGHT: f32 = 28.0;
+pub(in crate::view) const PHASE_BAR_HEIGHT: f32 = 28.0;
 
 /// The distance in pixels beyond the bar's ends at which out-of-range times are placed, to hide their shapes.
 const OFF_SCREEN_OFFSET: i64 = 1_000;
@@ -30,7 +30,7 @@ impl PhaseBar {
     /// Returns the scale for a timeline below this bar that is `width` pixels wide and shows a run up to `end`.
     pub fn scale<'a>(&'a self, folding: &'a Folding, width: f32, end: Time) -> Scale<'a> {
         let mut scale = Scale::new(folding, false, ZOOM_ONE, end);
-        scale.phases = Some(PhaseAxis { bar: self, width: (width * SUB as f32) as i64 });
+        scale.phase_axis = Some(PhaseAxis { bar: self, width: (width * SUB as f32) as i64 });
         scale
     }
 
@@ -39,13 +39,13 @@ impl PhaseBar {
     pub(in crate::view) fn shapes(&self, viewport: Room, lang: Lang) -> Vec<Shape> {
         let (mut shapes, mut left) = (Vec::new(), GUTTER);
         for segment in &self.segments {
-            let width = segment.share * viewport.width;
-            let (pen, text_color) = match segment.index.cmp(&self.current) {
+            let width = segment.width_fraction * viewport.width;
+            let (pen, text_color) = match segment.index.cmp(&self.current_index) {
                 Ordering::Less => (Pen::fill("line").opacity(0.5), "ink"),
                 Ordering::Equal => (Pen::fill("ink"), "panel"),
                 Ordering::Greater => (Pen::line("line", 1.0), "ink-2"),
             };
-            shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, 0.0, (width - 2.0).max(0.0), BAR_HEIGHT]]));
+            shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, 0.0, (width - 2.0).max(0.0), PHASE_BAR_HEIGHT]]));
             let name = lang.owned(phase_name(segment.kind));
             let name_with_duration = self.duration(segment).map(|span| format!("{name} {}", lang.span_fine(span)));
             let fits = |label: &String| text_width(label, 12.0, false, viewport.text) + 7.0 <= width;
@@ -62,13 +62,13 @@ impl<'a> PhaseAxis<'a> {
     /// Returns each segment with its left edge and width, in 256ths of a pixel.
     fn segments(self) -> impl Iterator<Item = (&'a PhaseSegment, i64, i64)> {
         self.bar.segments.iter().scan(0, move |left, segment| {
-            let width = (segment.share * self.width as f32) as i64;
+            let width = (segment.width_fraction * self.width as f32) as i64;
             *left += width;
             Some((segment, *left - width, width))
         })
     }
 
-    pub fn x(self, at: Time) -> i64 {
+    pub fn time_to_x(self, at: Time) -> i64 {
         match self.segments().take_while(|(segment, ..)| segment.start <= at).last() {
             None => -OFF_SCREEN_OFFSET * SUB,
             Some((segment, ..)) if at > segment.end => self.width + OFF_SCREEN_OFFSET * SUB,
@@ -79,18 +79,18 @@ impl<'a> PhaseAxis<'a> {
         }
     }
 
-    pub fn time(self, x: i64) -> Time {
+    pub fn x_to_time(self, x: i64) -> Time {
         let Some((segment, left, width)) = self.segments().take_while(|(_, left, _)| *left <= x).last() else {
             return Time::ZERO;
         };
-        let duration = i128::from(segment.end.since(segment.start).0);
-        segment.start + Span((duration * i128::from((x - left).min(width)) / i128::from(width.max(1))) as u64)
+        let duration_us = i128::from(segment.end.since(segment.start).0);
+        segment.start + Span((duration_us * i128::from((x - left).min(width)) / i128::from(width.max(1))) as u64)
     }
 
     /// Whether a message is drawn. This view shows only victories, proposals from the leading candidate, and acks to
     /// that candidate.
     pub fn shows_message(self, flight: &Flight) -> bool {
-        let is_in_view = (0..=self.width).contains(&self.x(flight.sent));
+        let is_in_view = (0..=self.width).contains(&self.time_to_x(flight.sent));
         // Omit messages to another side of a partition, because they do not arrive.
         is_in_view
             && (self.bar.side.is_empty() || self.bar.side.contains(&flight.to))

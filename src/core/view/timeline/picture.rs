@@ -189,8 +189,8 @@ impl Picture {
         self.strokes[layer as usize].push(coordinates);
     }
 
-    pub(super) fn add_text(&mut self, at: Point, anchor: Anchor, look: TextLook, words: String) {
-        self.texts.push(Text { at, anchor, look, words });
+    pub(super) fn add_text(&mut self, position: Point, anchor: Anchor, style: TextLook, text: String) {
+        self.texts.push(Text { at: position, anchor, look: style, words: text });
     }
 
     pub(super) fn add_cross(&mut self, layer: Layer, (x, y): Point, radius: f32) {
@@ -232,7 +232,7 @@ impl Picture {
 pub const GUTTER: f32 = 80.0;
 
 /// The minimum distance between lanes at which monitor names are drawn, in pixels.
-const MIN_PITCH_FOR_NAMES: f32 = 11.0;
+const MIN_NAMED_LANE_HEIGHT: f32 = 11.0;
 
 impl Strip<'_> {
     /// Returns the display list for the range `from..to`, in pixels.
@@ -249,30 +249,31 @@ impl Strip<'_> {
     pub fn shapes(&self, background: &'static str) -> Vec<Shape> {
         let (viewport, heights) = (self.viewport, self.heights);
         let mut shapes = self.draw(0.0, viewport.width, false);
-        let (x, bottom) = (self.x(self.facts.now), heights.axis().max(heights.bottom));
+        let (playhead_x, bottom) = (self.x(self.facts.now), heights.axis().max(heights.bottom));
         if self.facts.until > self.facts.now && !self.facts.is_recorded() {
             // Fade the part of the run after the playhead.
-            let mut future_mask = Shape::filled_box("panel", [x, 0.0, (viewport.width - x).max(0.0), bottom]);
+            let mut future_mask =
+                Shape::filled_box("panel", [playhead_x, 0.0, (viewport.width - playhead_x).max(0.0), bottom]);
             future_mask.pen.opacity = 0.72;
             shapes.push(future_mask);
         }
         // The playhead stays within the lanes, clear of the labels above and below them.
-        let playhead = ["M-5 -4H5L1 2V", &tenths(heights.bottom - heights.top + 4.0), "H-1V2Z"].concat();
-        shapes.push(Shape::path(Pen::fill("ink"), playhead, [x, heights.top, 0.0, 1.0]));
-        self.with_names(shapes, background)
+        let playhead_path = ["M-5 -4H5L1 2V", &tenths(heights.bottom - heights.top + 4.0), "H-1V2Z"].concat();
+        shapes.push(Shape::path(Pen::fill("ink"), playhead_path, [playhead_x, heights.top, 0.0, 1.0]));
+        self.add_name_column(shapes, background)
     }
 
     /// Adds the column of monitor names to the left of `shapes`, and masks anything that overflows the lanes.
-    pub(crate) fn with_names(&self, mut shapes: Vec<Shape>, background: &'static str) -> Vec<Shape> {
+    pub(crate) fn add_name_column(&self, mut shapes: Vec<Shape>, background: &'static str) -> Vec<Shape> {
         let (viewport, heights) = (self.viewport, self.heights);
         for left in [-GUTTER, viewport.width] {
             shapes.push(Shape::filled_box(background, [left, 0.0, GUTTER, viewport.height]));
         }
         let font = Type::new("ink-2", 12.0).anchor(Anchor::End);
         let monitor_exists =
-            |id| !self.facts.created_later.contains(&MonId(id)) || !self.facts.lane(MonId(id)).is_empty();
+            |id| !self.facts.mons_created_later.contains(&MonId(id)) || !self.facts.lane(MonId(id)).is_empty();
         let names = self.facts.names.iter().zip(0..).filter(|(_, id)| monitor_exists(*id));
-        for (name, id) in names.filter(|_| heights.pitch >= MIN_PITCH_FOR_NAMES) {
+        for (name, id) in names.filter(|_| heights.pitch >= MIN_NAMED_LANE_HEIGHT) {
             let name = Phrase::Mon.with("mon", name).line(self.lang);
             shapes.push(Shape::text(name, (-8.0, heights.lane(MonId(id)) + 4.0), font));
         }

@@ -14,7 +14,7 @@ use crate::mon::{Span, Time};
 pub const SUB: i64 = 256;
 
 /// The width of the typical message latency at zoom 1, in pixels.
-const PX_PER_FLIGHT: u64 = 36;
+const PX_PER_TYPICAL_LATENCY: u64 = 36;
 
 /// The width of a second on the real-time scale at zoom 1, in pixels.
 const PX_PER_SECOND: u64 = 36;
@@ -35,7 +35,7 @@ pub struct Stretch {
     pub from: Time,
     pub to: Time,
     /// The total duration of all earlier active periods.
-    expanded_before: Span,
+    active_time_before: Span,
     /// The total width of all earlier idle periods at zoom 1, in 256ths of a pixel.
     fold_width_before: u64,
 }
@@ -48,7 +48,7 @@ pub struct Folding {
     max_latency: Span,
     stretches: Vec<Stretch>,
     /// The times at which map updates became possible (`true`) or blocked (`false`).
-    writable: Vec<(Time, bool)>,
+    outage_boundaries: Vec<(Time, bool)>,
 }
 
 impl Folding {
@@ -59,7 +59,7 @@ impl Folding {
 
     /// Returns a copy that keeps only the latencies.
     pub(super) fn cleared(&self) -> Self {
-        Self { stretches: Vec::new(), writable: Vec::new(), ..*self }
+        Self { stretches: Vec::new(), outage_boundaries: Vec::new(), ..*self }
     }
 
     /// Returns the typical message latency.
@@ -76,50 +76,50 @@ impl Folding {
         &self.stretches
     }
 
-    pub(super) fn writable(&self) -> &[(Time, bool)] {
-        &self.writable
+    pub(super) fn outage_boundaries(&self) -> &[(Time, bool)] {
+        &self.outage_boundaries
     }
 
     /// Replaces the times at which outages start and end. Returns whether existing content moved as a result.
-    pub(super) fn set_writable(&mut self, writable: Vec<(Time, bool)>) -> bool {
-        let pairs = self.writable.iter().zip(&writable);
+    pub(super) fn set_outage_boundaries(&mut self, boundaries: Vec<(Time, bool)>) -> bool {
+        let pairs = self.outage_boundaries.iter().zip(&boundaries);
         let common_len = pairs.take_while(|(old, new)| old == new).count();
-        let changed_at = [&self.writable, &writable].map(|list| list.get(common_len).map(|(at, _)| *at));
-        self.writable = writable;
+        let changed_at = [&self.outage_boundaries, &boundaries].map(|list| list.get(common_len).map(|(at, _)| *at));
+        self.outage_boundaries = boundaries;
         let Some(changed_at) = changed_at.into_iter().flatten().min() else {
             return false;
         };
         // Skip idle periods that start before the change, because an outage affects the width of only those periods
         // that start during it.
         let first_index = self.stretches.partition_point(|stretch| stretch.to < changed_at) + 1;
-        let old_last = self.stretches.last().copied();
+        let old_last_stretch = self.stretches.last().copied();
         self.update_offsets(first_index.min(self.stretches.len()));
-        self.stretches.last().copied() != old_last
+        self.stretches.last().copied() != old_last_stretch
     }
 
     /// Whether map updates are blocked at the given time.
-    fn is_wait(&self, from: Time) -> bool {
-        let next_index = self.writable.partition_point(|(at, _)| *at <= from);
-        next_index > 0 && !self.writable[next_index - 1].1
+    fn is_during_outage(&self, time: Time) -> bool {
+        let next_index = self.outage_boundaries.partition_point(|(at, _)| *at <= time);
+        next_index > 0 && !self.outage_boundaries[next_index - 1].1
     }
 
     /// Returns the width of the idle period `from..to` at zoom 1, in 256ths of a pixel.
     fn fold_width(&self, from: Time, to: Time) -> u64 {
         let duration = to.since(from);
         let idle_width = idle_fold_width(duration);
-        if !self.is_wait(from) {
+        if !self.is_during_outage(from) {
             return idle_width;
         }
-        let linear_part = duration.min(MAX_LINEAR_WAIT);
-        (WAIT_PX_PER_SECOND * 256 * linear_part.0 / 1_000_000 + idle_width - idle_fold_width(linear_part))
+        let linear_duration = duration.min(MAX_LINEAR_WAIT);
+        (WAIT_PX_PER_SECOND * 256 * linear_duration.0 / 1_000_000 + idle_width - idle_fold_width(linear_duration))
             .max(idle_width)
     }
 
     /// Marks `from..to` as an active period, merging it with nearby ones. Returns whether existing content moved.
-    pub(super) fn expand(&mut self, from: Time, to: Time) -> bool {
-        let pad = Span(self.typical_latency.0 / 3);
+    pub(super) fn mark_active(&mut self, from: Time, to: Time) -> bool {
+        let padding = Span(self.typical_latency.0 / 3);
         let merge_gap = Span(self.typical_latency.0 * 5);
-        let (mut from, mut to) = (Time(from.0.saturating_sub(pad.0)), to + pad);
+        let (mut from, mut to) = (Time(from.0.saturating_sub(padding.0)), to + padding);
         // Fast path: the period nearly always extends the last stretch.
         if let Some(last) = self.stretches.last_mut()
             && last.from <= from
@@ -138,27 +138,27 @@ impl Folding {
         }
         let has_moved = first_index < self.stretches.len();
         self.stretches.drain(first_index..end_index);
-        let merged = Stretch { from, to, expanded_before: Span::ZERO, fold_width_before: 0 };
-        self.stretches.insert(first_index, merged);
+        let merged_stretch = Stretch { from, to, active_time_before: Span::ZERO, fold_width_before: 0 };
+        self.stretches.insert(first_index, merged_stretch);
         self.update_offsets(first_index);
         has_moved
     }
 
     /// Recomputes the cumulative offsets in `stretches`, starting at `first_index`.
-    fn update_offsets(&mut self, first: usize) {
-        let previous = first.checked_sub(1).map(|index| self.stretches[index]);
-        let (mut expanded, mut fold_width, mut previous_end) = previous
-            .map_or((Span::ZERO, 0, Time::ZERO), |stretch| {
-                (stretch.expanded_before + stretch.to.since(stretch.from), stretch.fold_width_before, stretch.to)
+    fn update_offsets(&mut self, first_index: usize) {
+        let previous = first_index.checked_sub(1).map(|index| self.stretches[index]);
+        let (mut active_time, mut fold_width, mut previous_end) =
+            previous.map_or((Span::ZERO, 0, Time::ZERO), |stretch| {
+                (stretch.active_time_before + stretch.to.since(stretch.from), stretch.fold_width_before, stretch.to)
             });
-        for index in first..self.stretches.len() {
+        for index in first_index..self.stretches.len() {
             let Stretch { from, to, .. } = self.stretches[index];
             if from > previous_end {
                 fold_width += self.fold_width(previous_end, from);
             }
             let stretch = &mut self.stretches[index];
-            (stretch.expanded_before, stretch.fold_width_before) = (expanded, fold_width);
-            (expanded, previous_end) = (expanded + to.since(from), to);
+            (stretch.active_time_before, stretch.fold_width_before) = (active_time, fold_width);
+            (active_time, previous_end) = (active_time + to.since(from), to);
         }
     }
 }
@@ -166,14 +166,14 @@ impl Folding {
 /// Returns the width of an idle period outside an outage at zoom 1, in 256ths of a pixel.
 fn idle_fold_width(duration: Span) -> u64 {
     // Approximate log2(1 + seconds) in 256ths, interpolating linearly between powers of two.
-    let value = 1_000_000 + duration.0;
-    let mut unit = 1_000_000_u64;
+    let shifted_us = 1_000_000 + duration.0;
+    let mut lower_bound_us = 1_000_000_u64;
     let mut log2_fixed = 0;
-    while value >= 2 * unit {
-        unit *= 2;
+    while shifted_us >= 2 * lower_bound_us {
+        lower_bound_us *= 2;
         log2_fixed += 256;
     }
-    log2_fixed += (value - unit) * 256 / unit;
+    log2_fixed += (shifted_us - lower_bound_us) * 256 / lower_bound_us;
     MIN_FOLD_PX * 256 + FOLD_PX_PER_DOUBLING * log2_fixed
 }
 
@@ -191,7 +191,7 @@ pub struct Scale<'a> {
     /// The latest time that has been simulated or recorded.
     end: Time,
     /// The phase axis, which replaces the time-based scale if it is set.
-    pub(super) phases: Option<PhaseAxis<'a>>,
+    pub(super) phase_axis: Option<PhaseAxis<'a>>,
 }
 
 /// Zoom 1, the natural size. Zoom factors are in millionths.
@@ -220,20 +220,27 @@ impl Part {
 impl<'a> Scale<'a> {
     /// Creates a scale for the run up to `end`. `zoom` is in millionths.
     pub fn new(folding: &'a Folding, is_compressed: bool, zoom: u64, end: Time) -> Self {
-        let second_width = if is_compressed {
-            PX_PER_FLIGHT * 256 * 1_000_000 / folding.typical_latency.0.max(1)
+        let width_per_second = if is_compressed {
+            PX_PER_TYPICAL_LATENCY * 256 * 1_000_000 / folding.typical_latency.0.max(1)
         } else {
             PX_PER_SECOND * 256
         };
-        Self::with_second_width(folding, is_compressed, second_width, zoom, end)
+        Self::with_width_per_second(folding, is_compressed, width_per_second, zoom, end)
     }
 
     /// Creates a scale on which one uncompressed second is `width_per_second` 256ths of a pixel wide at zoom 1.
-    fn with_second_width(folding: &'a Folding, is_compressed: bool, second_width: u64, zoom: u64, end: Time) -> Self {
+    fn with_width_per_second(
+        folding: &'a Folding,
+        is_compressed: bool,
+        width_per_second: u64,
+        zoom: u64,
+        end: Time,
+    ) -> Self {
         // If a second is narrower than a pixel, as with days of logs, store the width of 1,000 seconds to limit
         // rounding errors.
-        let seconds = if second_width * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
-        let (unit_width, unit_us) = ((second_width * zoom * seconds / ZOOM_ONE).max(1), seconds * 1_000_000);
+        let seconds_per_unit = if width_per_second * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
+        let (unit_width, unit_us) =
+            ((width_per_second * zoom * seconds_per_unit / ZOOM_ONE).max(1), seconds_per_unit * 1_000_000);
         Self {
             folding,
             stretches: &folding.stretches,
@@ -242,7 +249,7 @@ impl<'a> Scale<'a> {
             unit_us,
             fold_zoom: zoom.min(ZOOM_ONE),
             end,
-            phases: None,
+            phase_axis: None,
         }
     }
 
@@ -266,7 +273,7 @@ impl<'a> Scale<'a> {
 
     /// Creates a compressed scale that does not enlarge bursts of messages, so that timeouts take up most of the width.
     pub fn of_waits(folding: &'a Folding, zoom: u64, end: Time) -> Self {
-        Self::with_second_width(folding, true, WAIT_PX_PER_SECOND * 256, zoom, end)
+        Self::with_width_per_second(folding, true, WAIT_PX_PER_SECOND * 256, zoom, end)
     }
 
     pub const fn is_squeezed(&self) -> bool {
@@ -282,7 +289,7 @@ impl<'a> Scale<'a> {
     }
 
     fn stretch_start_x(&self, stretch: &Stretch) -> i64 {
-        self.expanded_width(stretch.expanded_before) + self.zoomed_fold_width(stretch.fold_width_before)
+        self.expanded_width(stretch.active_time_before) + self.zoomed_fold_width(stretch.fold_width_before)
     }
 
     /// Returns the active or idle period that contains `at`, with its start and end positions.
@@ -292,83 +299,83 @@ impl<'a> Scale<'a> {
             let part = Part { from: Time::ZERO, to, folded: false, waits: false };
             return (part, 0, self.expanded_width(Span(to.0)));
         }
-        let next = self.stretches.partition_point(|stretch| stretch.from <= at);
-        match next.checked_sub(1).map(|index| &self.stretches[index]) {
+        let next_index = self.stretches.partition_point(|stretch| stretch.from <= at);
+        match next_index.checked_sub(1).map(|index| &self.stretches[index]) {
             Some(stretch) if at <= stretch.to => self.expanded_part(stretch),
-            _ => self.folded_part(next, at),
+            _ => self.folded_part(next_index, at),
         }
     }
 
     fn expanded_part(&self, stretch: &Stretch) -> (Part, i64, i64) {
-        let x = self.stretch_start_x(stretch);
+        let start_x = self.stretch_start_x(stretch);
         let part = Part { from: stretch.from, to: stretch.to, folded: false, waits: false };
-        (part, x, x + self.expanded_width(stretch.to.since(stretch.from)))
+        (part, start_x, start_x + self.expanded_width(stretch.to.since(stretch.from)))
     }
 
     /// Returns the idle period before `stretches[next_index]`. The final idle period extends to the end of the run, or
     /// to `at` if that is later.
-    fn folded_part(&self, next: usize, at: Time) -> (Part, i64, i64) {
-        let previous = next.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
-        let (from, x) = previous.map_or((Time::ZERO, 0), |(part, _, end)| (part.to, end));
-        let (to, end) = match self.stretches.get(next) {
+    fn folded_part(&self, next_index: usize, at: Time) -> (Part, i64, i64) {
+        let previous = next_index.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
+        let (from, start_x) = previous.map_or((Time::ZERO, 0), |(part, _, end_x)| (part.to, end_x));
+        let (to, end_x) = match self.stretches.get(next_index) {
             Some(stretch) => (stretch.from, self.stretch_start_x(stretch)),
             None => {
                 let to = self.end.max(at).max(from);
-                (to, x + self.zoomed_fold_width(self.folding.fold_width(from, to)))
+                (to, start_x + self.zoomed_fold_width(self.folding.fold_width(from, to)))
             }
         };
-        let part = Part { from, to, folded: true, waits: self.folding.is_wait(from) };
-        (part, x, end)
+        let part = Part { from, to, folded: true, waits: self.folding.is_during_outage(from) };
+        (part, start_x, end_x)
     }
 
     /// Returns the position of `at`, in 256ths of a pixel from time zero.
     pub fn x(&self, at: Time) -> i64 {
-        if let Some(axis) = self.phases {
-            return axis.x(at);
+        if let Some(axis) = self.phase_axis {
+            return axis.time_to_x(at);
         }
-        let (part, x, end) = self.part_at(at);
-        let (elapsed, length) = (at.since(part.from), part.to.since(part.from));
+        let (part, start_x, end_x) = self.part_at(at);
+        let (elapsed, duration) = (at.since(part.from), part.to.since(part.from));
         if part.folded {
             // The product cannot overflow, because folds are at most a few hundred pixels wide.
-            x + (elapsed.0 * (end - x).unsigned_abs() / length.0.max(1)) as i64
+            start_x + (elapsed.0 * (end_x - start_x).unsigned_abs() / duration.0.max(1)) as i64
         } else {
-            x + self.expanded_width(elapsed)
+            start_x + self.expanded_width(elapsed)
         }
     }
 
     /// Returns the time at `x`, given in 256ths of a pixel from time zero, clamped to the known part of the run.
     pub fn time(&self, x: i64) -> Time {
         let x = x.max(0);
-        if let Some(axis) = self.phases {
-            return axis.time(x).min(self.end);
+        if let Some(axis) = self.phase_axis {
+            return axis.x_to_time(x).min(self.end);
         }
-        let (part, start, end) = if self.is_compressed {
-            let next = self.stretches.partition_point(|stretch| self.stretch_start_x(stretch) <= x);
-            let previous = next.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
-            previous.filter(|(_, _, end)| x <= *end).unwrap_or_else(|| self.folded_part(next, self.end))
+        let (part, start_x, end_x) = if self.is_compressed {
+            let next_index = self.stretches.partition_point(|stretch| self.stretch_start_x(stretch) <= x);
+            let previous = next_index.checked_sub(1).map(|index| self.expanded_part(&self.stretches[index]));
+            previous.filter(|(_, _, end_x)| x <= *end_x).unwrap_or_else(|| self.folded_part(next_index, self.end))
         } else {
             self.part_at(self.end)
         };
-        let offset = (x - start).max(0).unsigned_abs();
-        let elapsed = if part.folded {
-            let length = part.to.since(part.from);
-            length.0.saturating_mul(offset) / (end - start).unsigned_abs().max(1)
+        let offset = (x - start_x).max(0).unsigned_abs();
+        let elapsed_us = if part.folded {
+            let duration = part.to.since(part.from);
+            duration.0.saturating_mul(offset) / (end_x - start_x).unsigned_abs().max(1)
         } else {
             offset.saturating_mul(self.unit_us) / self.unit_width
         };
-        (part.from + Span(elapsed)).min(part.to).min(self.end)
+        (part.from + Span(elapsed_us)).min(part.to).min(self.end)
     }
 
     /// Returns the active and idle periods between two times in order, each with its start and end positions.
     pub fn parts(&self, from: Time, to: Time) -> impl Iterator<Item = (Part, i64, i64)> + use<'a> {
         let scale = *self;
-        let mut next = Some(from);
+        let mut next_time = Some(from);
         std::iter::from_fn(move || {
-            let at = next?;
-            let found = scale.part_at(at);
-            let next_start = found.0.to + Span(1);
-            next = (next_start <= to && found.0.to < scale.end).then_some(next_start);
-            Some(found)
+            let at = next_time?;
+            let positioned_part = scale.part_at(at);
+            let next_start = positioned_part.0.to + Span(1);
+            next_time = (next_start <= to && positioned_part.0.to < scale.end).then_some(next_start);
+            Some(positioned_part)
         })
     }
 

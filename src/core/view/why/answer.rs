@@ -8,7 +8,7 @@ use crate::text::Strings;
 use crate::view::gather;
 use crate::view::inspect::fields::Names;
 use crate::view::stage::overlay::{score_text, total_score};
-use crate::view::verdict::{Startup, startup_status};
+use crate::view::verdict::{StartupStatus, startup_status};
 use crate::view::wording::{Lang, Phrase, tenths};
 
 /// A brief explanation of the cluster's current state.
@@ -33,8 +33,8 @@ pub fn answer(player: &Player, lang: Lang) -> InShort {
         }
         None => {
             let phrase = match startup_status(&gather(player), player.now()) {
-                Some(Startup::NotStarted) => Phrase::AnswerNotStarted,
-                Some(Startup::Electing) => Phrase::AnswerStarting,
+                Some(StartupStatus::NotStarted) => Phrase::AnswerNotStarted,
+                Some(StartupStatus::Electing) => Phrase::AnswerStarting,
                 None => Phrase::AnswerNone,
             };
             InShort {
@@ -63,8 +63,8 @@ impl Explainer<'_> {
     }
 
     fn are_connected(&self, a: MonId, b: MonId) -> bool {
-        let is_open = |from, to| self.world.wire().link(from, to).cut_by.is_none();
-        is_open(a, b) && is_open(b, a)
+        let is_link_up = |from, to| self.world.wire().link(from, to).cut_by.is_none();
+        is_link_up(a, b) && is_link_up(b, a)
     }
 
     /// Returns the monitors that have `ranks` in `monitor`'s monmap.
@@ -76,42 +76,47 @@ impl Explainer<'_> {
     fn explain_leader(&self, leader: &Monitor) -> String {
         let monmap = &leader.monmap;
         let lower_ranks = RankSet::below(leader.rank.map_or(0, Rank::index));
-        let lower_ranked = self.resolve_ranks(leader, lower_ranks);
-        let disallowed = monmap.disallowed_leaders();
+        let lower_ranked_mons = self.resolve_ranks(leader, lower_ranks);
+        let disallowed_ranks = monmap.disallowed_leaders();
         let phrase = match () {
             () if monmap.len() == 1 => Phrase::AnswerOnly,
             () if monmap.rules.strategy == Strategy::Connectivity => {
-                return self.explain_leader_by_score(leader, &lower_ranked);
+                return self.explain_leader_by_score(leader, &lower_ranked_mons);
             }
-            () if lower_ranked.is_empty() => Phrase::AnswerLowest,
-            () if lower_ranked.iter().all(|mon| !self.world.process(*mon).up) => Phrase::AnswerAlive,
-            () if lower_ranks.iter().all(|rank| disallowed.contains(rank)) => Phrase::AnswerAllowed,
+            () if lower_ranked_mons.is_empty() => Phrase::AnswerLowest,
+            () if lower_ranked_mons.iter().all(|mon| !self.world.process(*mon).up) => Phrase::AnswerAlive,
+            () if lower_ranks.iter().all(|rank| disallowed_ranks.contains(rank)) => Phrase::AnswerAllowed,
             () => Phrase::AnswerInQuorum,
         };
-        let reasons = lower_ranked.iter().map(|mon| self.explain_not_leader(*mon, leader));
+        let reasons = lower_ranked_mons.iter().map(|mon| self.explain_not_leader(*mon, leader));
         let reasons = self.names.lang.list(&reasons.collect::<Vec<_>>());
-        let mon = self.names.mon(leader.id);
-        phrase.with("mon", &mon).with("why", &reasons).text(self.names.lang)
+        let leader_name = self.names.mon(leader.id);
+        phrase.with("mon", &leader_name).with("why", &reasons).text(self.names.lang)
     }
 
     /// Explains the choice of leader under the connectivity strategy, using the scores shown in the cluster view.
-    fn explain_leader_by_score(&self, leader: &Monitor, lower_ranked: &[MonId]) -> String {
+    fn explain_leader_by_score(&self, leader: &Monitor, lower_ranked_mons: &[MonId]) -> String {
         let lang = self.names.lang;
-        let eligible = self.resolve_ranks(leader, difference(leader.quorum, leader.monmap.disallowed_leaders()));
-        let score = |mon: MonId| total_score(self.world.monitor(mon)).unwrap_or_default();
-        let describe = |mon: &MonId| match eligible.contains(mon) {
-            true => {
-                Strings::AnswerScore.with("mon", self.names.mon(*mon)).with("score", score_text(score(*mon))).text(lang)
-            }
+        let eligible_mons = self.resolve_ranks(leader, difference(leader.quorum, leader.monmap.disallowed_leaders()));
+        let score_of = |mon: MonId| total_score(self.world.monitor(mon)).unwrap_or_default();
+        let describe_rival = |mon: &MonId| match eligible_mons.contains(mon) {
+            true => Strings::AnswerScore
+                .with("mon", self.names.mon(*mon))
+                .with("score", score_text(score_of(*mon)))
+                .text(lang),
             false => self.explain_not_leader(*mon, leader),
         };
-        let leader_score = score(leader.id);
-        let would_win =
-            |mon: &&MonId| score(**mon) > leader_score || score(**mon) == leader_score && lower_ranked.contains(mon);
-        let (phrase, reason) = match eligible.iter().find(would_win) {
-            Some(rival) => (Strings::AnswerOutscored, describe(rival)),
-            None if lower_ranked.is_empty() => (Phrase::AnswerConnected, String::new()),
-            None => (Strings::AnswerConnectedOver, lang.list(&lower_ranked.iter().map(describe).collect::<Vec<_>>())),
+        let leader_score = score_of(leader.id);
+        let would_win = |mon: &&MonId| {
+            score_of(**mon) > leader_score || score_of(**mon) == leader_score && lower_ranked_mons.contains(mon)
+        };
+        let (phrase, reason) = match eligible_mons.iter().find(would_win) {
+            Some(rival) => (Strings::AnswerOutscored, describe_rival(rival)),
+            None if lower_ranked_mons.is_empty() => (Phrase::AnswerConnected, String::new()),
+            None => (
+                Strings::AnswerConnectedOver,
+                lang.list(&lower_ranked_mons.iter().map(describe_rival).collect::<Vec<_>>()),
+            ),
         };
         phrase
             .with("mon", self.names.mon(leader.id))
@@ -138,31 +143,32 @@ impl Explainer<'_> {
 
     fn describe_victory(&self, leader: &Monitor) -> String {
         let player = self.names.player;
-        let last_event = self.world.last_event();
+        let last_event_id = self.world.last_event();
         let is_victory = |mark: &&Event| {
-            mark.kind == EventKind::Victory && mark.mon == Some(leader.id) && mark.id.get() <= last_event
+            mark.kind == EventKind::Victory && mark.mon == Some(leader.id) && mark.id.get() <= last_event_id
         };
         let Some(victory) = player.known_marks().iter().rev().find(is_victory) else {
             return String::new();
         };
-        let reigns = player.reigns();
-        let current_index = reigns.iter().rposition(|reign| reign.at <= player.now());
-        let term_and_previous = current_index
-            .and_then(|current_index| Some((&reigns[current_index], &reigns[current_index.checked_sub(1)?])));
+        let leader_changes = player.reigns();
+        let current_index = leader_changes.iter().rposition(|term| term.at <= player.now());
+        let last_two_terms = current_index.and_then(|current_index| {
+            Some((&leader_changes[current_index], &leader_changes[current_index.checked_sub(1)?]))
+        });
         // Report the preceding outage only if this victory ended it: the outage began before the victory and ended
         // shortly after.
-        let delay = term_and_previous
+        let preceding_outage = last_two_terms
             .filter(|(_, outage)| outage.leader.is_none() && outage.at <= victory.at)
-            .filter(|(reign, _)| reign.at.since(victory.at) < MIN_NOTABLE_WAIT)
-            .map(|(reign, outage)| (outage.at, reign.at.since(outage.at)))
+            .filter(|(term, _)| term.at.since(victory.at) < MIN_NOTABLE_WAIT)
+            .map(|(term, outage)| (outage.at, term.at.since(outage.at)))
             .filter(|(_, span)| *span >= MIN_NOTABLE_WAIT);
-        let at = tenths(victory.at.0);
-        let Some((outage_start, span)) = delay else {
-            return Phrase::AnswerSince.with("at", at).text(self.names.lang);
+        let victory_time = tenths(victory.at.0);
+        let Some((outage_start, span)) = preceding_outage else {
+            return Phrase::AnswerSince.with("at", victory_time).text(self.names.lang);
         };
         let waits = self.names.lang.list(&self.describe_waits(victory, outage_start));
         let span = self.names.lang.span_whole(span);
-        Phrase::AnswerTook.with("at", at).with("span", &span).with("waits", &waits).text(self.names.lang)
+        Phrase::AnswerTook.with("at", victory_time).with("span", &span).with("waits", &waits).text(self.names.lang)
     }
 
     /// Describes the waits between `outage_start` and a victory, in chronological order.
@@ -172,8 +178,8 @@ impl Explainer<'_> {
         let mut event = final_victory;
         loop {
             let cause = event.cause.and_then(|cause| player.known_event(cause));
-            let from = cause.map_or(outage_start, |cause| cause.at.max(outage_start));
-            let (phrase, span) = (wait_phrase(event), event.at.since(from));
+            let wait_start = cause.map_or(outage_start, |cause| cause.at.max(outage_start));
+            let (phrase, span) = (wait_phrase(event), event.at.since(wait_start));
             match waits.iter_mut().find(|(existing, ..)| *existing == phrase) {
                 Some((.., total)) => *total = *total + span,
                 None => waits.push((phrase, event, span)),
@@ -189,8 +195,8 @@ impl Explainer<'_> {
                 let span = self.names.lang.span_whole(*span);
                 let mon = event.mon.map(|mon| self.names.mon(mon));
                 // Look up the victory that ended this wait. With repeated elections, it may not be the final one.
-                let ended_wait = |mark: &&Event| mark.kind == EventKind::Victory && mark.cause == Some(event.id);
-                let victory = player.known_marks().iter().rev().find(ended_wait).unwrap_or(final_victory);
+                let ends_this_wait = |mark: &&Event| mark.kind == EventKind::Victory && mark.cause == Some(event.id);
+                let victory = player.known_marks().iter().rev().find(ends_this_wait).unwrap_or(final_victory);
                 let non_voters = match victory.mon.map(|mon| self.world.monitor(mon)) {
                     Some(monitor) => {
                         self.resolve_ranks(monitor, difference(RankSet::below(monitor.monmap.len()), victory.quorum))
@@ -229,13 +235,13 @@ impl Explainer<'_> {
         };
         let addrs = monmap.members.iter().map(|member| member.addr);
         let members: Vec<MonId> = addrs.filter_map(|addr| self.world.owner(addr)).collect();
-        let running: Vec<MonId> = members.iter().copied().filter(|mon| self.is_running(*mon)).collect();
+        let running_members: Vec<MonId> = members.iter().copied().filter(|mon| self.is_running(*mon)).collect();
         let is_participating = |mon: &MonId| self.world.monitor(*mon).elector.participating();
-        let voters: Vec<MonId> = running.iter().copied().filter(is_participating).collect();
+        let voters: Vec<MonId> = running_members.iter().copied().filter(is_participating).collect();
         let majority = monmap.majority();
         let (phrase, count) = match () {
-            () if running.is_empty() => (Phrase::NoneRuns, 0),
-            () if running.len() < majority => (Phrase::NoneUp, running.len()),
+            () if running_members.is_empty() => (Phrase::NoneRuns, 0),
+            () if running_members.len() < majority => (Phrase::NoneUp, running_members.len()),
             () if voters.len() < majority => (Phrase::NoneVote, voters.len()),
             () if self.largest_component_size(&voters) < majority => (Phrase::NoneReach, 0),
             () => match self.explain_wait(&voters) {
@@ -253,7 +259,7 @@ impl Explainer<'_> {
     /// Returns the size of the largest group of `mons` that are connected, directly or indirectly.
     fn largest_component_size(&self, mons: &[MonId]) -> usize {
         let mut unvisited = mons.to_vec();
-        let mut largest = 0;
+        let mut largest_size = 0;
         while let Some(first) = unvisited.pop() {
             let mut component = vec![first];
             let mut next_index = 0;
@@ -263,9 +269,9 @@ impl Explainer<'_> {
                 unvisited.retain(|other| !is_neighbor(other));
                 next_index += 1;
             }
-            largest = largest.max(component.len());
+            largest_size = largest_size.max(component.len());
         }
-        largest
+        largest_size
     }
 
     /// Explains what a running and connected majority is still waiting for.
@@ -284,17 +290,24 @@ impl Explainer<'_> {
                     Phrase::NoneElecting.with("need", majority).with("all", member_count).text(self.names.lang),
                 );
             }
-            let mon = self.format_names(&leader);
-            let at = tenths(peon.armed(Timer::LeaseTimeout)?.at.0);
+            let leader_name = self.format_names(&leader);
+            let timeout_time = tenths(peon.armed(Timer::LeaseTimeout)?.at.0);
             // Omit the expiry time if the peon has no lease, which happens when a pending write has revoked it.
-            let expiry = peon.lease_end().map_or(0, |end| end.0);
-            let phrase = if expiry == 0 { Phrase::NoneMissed } else { Phrase::NoneMissedLease };
-            return Some(phrase.with("mon", &mon).with("at", at).with("expiry", tenths(expiry)).text(self.names.lang));
+            let lease_expiry_us = peon.lease_end().map_or(0, |end| end.0);
+            let phrase = if lease_expiry_us == 0 { Phrase::NoneMissed } else { Phrase::NoneMissedLease };
+            return Some(
+                phrase
+                    .with("mon", &leader_name)
+                    .with("at", timeout_time)
+                    .with("expiry", tenths(lease_expiry_us))
+                    .text(self.names.lang),
+            );
         }
         let vote_count = |monitor: &&Monitor| monitor.elector.voters().len();
-        let mut electing = monitors().filter(|monitor| monitor.state == State::Electing);
-        let candidate = electing.clone().filter(|monitor| monitor.elector.electing_me()).max_by_key(vote_count);
-        let monitor = candidate.or_else(|| electing.next())?;
+        let mut electing_monitors = monitors().filter(|monitor| monitor.state == State::Electing);
+        let candidate =
+            electing_monitors.clone().filter(|monitor| monitor.elector.electing_me()).max_by_key(vote_count);
+        let monitor = candidate.or_else(|| electing_monitors.next())?;
         let (majority, member_count) = (monitor.monmap.majority(), monitor.monmap.len());
         let mut voters = monitor.elector.voters();
         if let Some(own_rank) = monitor.rank {
@@ -302,7 +315,8 @@ impl Explainer<'_> {
         }
         let timer =
             monitor.armed(Timer::Election).filter(|_| monitor.elector.electing_me() && voters.len() >= majority);
-        let missing = self.format_names(&self.resolve_ranks(monitor, difference(RankSet::below(member_count), voters)));
+        let non_voter_names =
+            self.format_names(&self.resolve_ranks(monitor, difference(RankSet::below(member_count), voters)));
         let phrase = match timer {
             Some(_) => Phrase::NoneWaits,
             None => Phrase::NoneElecting,
@@ -310,7 +324,7 @@ impl Explainer<'_> {
         Some(
             phrase
                 .with("mon", self.names.mon(monitor.id))
-                .with("mons", &missing)
+                .with("mons", &non_voter_names)
                 .with("at", tenths(timer.map_or(0, |timer| timer.at.0)))
                 .with("need", majority as u64)
                 .with("all", member_count as u64)
@@ -323,10 +337,10 @@ impl Explainer<'_> {
         let mut members = self.resolve_ranks(leader, leader.quorum);
         members.retain(|mon| *mon != leader.id);
         let is_unreachable = |mon: &MonId| !self.is_running(*mon) || !self.are_connected(*mon, leader.id);
-        let unreachable: Vec<MonId> = members.into_iter().filter(is_unreachable).collect();
-        let phrase = if unreachable.is_empty() { Phrase::NoneFollow } else { Phrase::NoneLost };
-        let (mon, mons) = (self.names.mon(leader.id), self.format_names(&unreachable));
-        phrase.with("mon", &mon).with("mons", &mons).text(self.names.lang)
+        let unreachable_peons: Vec<MonId> = members.into_iter().filter(is_unreachable).collect();
+        let phrase = if unreachable_peons.is_empty() { Phrase::NoneFollow } else { Phrase::NoneLost };
+        let (leader_name, peon_names) = (self.names.mon(leader.id), self.format_names(&unreachable_peons));
+        phrase.with("mon", &leader_name).with("mons", &peon_names).text(self.names.lang)
     }
 }
 

@@ -39,21 +39,21 @@ pub struct Cause {
 /// Returns the causes of an event, latest first. Repeated events, such as lease renewals, are merged into one entry.
 pub(super) fn trace_causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
     let mut causes: Vec<Cause> = Vec::new();
-    let mut previous: Option<&Event> = None;
+    let mut previous_cause: Option<&Event> = None;
     let mut effect = event;
     for _ in 0..MAX_CAUSES {
-        let Some((cause, is_missing)) = direct_cause(names, effect) else {
+        let Some((cause, prevented_message)) = direct_cause(names, effect) else {
             break;
         };
         match causes.last_mut() {
-            Some(last) if previous.is_some_and(|previous| is_repeated_timer(previous, cause)) => last.times += 1,
-            _ => causes.push(cause_entry(names, cause, is_missing)),
+            Some(last) if previous_cause.is_some_and(|previous| is_repeated_timer(previous, cause)) => last.times += 1,
+            _ => causes.push(cause_entry(names, cause, prevented_message)),
         }
-        (previous, effect) = (Some(cause), cause);
+        (previous_cause, effect) = (Some(cause), cause);
     }
     // If the candidate won when its election timer fired, also list the acks that formed its majority. The chain of
     // causes follows only the timer, so it omits them.
-    for ack in counted_acks(names.player, event) {
+    for ack in winning_acks(names.player, event) {
         let index = causes.partition_point(|cause| cause.event > ack.id);
         if causes.get(index).is_none_or(|cause| cause.event != ack.id) {
             causes.insert(index, cause_entry(names, ack, false));
@@ -69,12 +69,13 @@ pub(super) fn is_timeout_victory(event: &Event) -> bool {
 
 /// Returns the acks that a candidate received while its election timer ran. Empty unless `event` is a victory by
 /// timeout.
-fn counted_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item = &'p Event> {
-    let arm_event = event.cause.filter(|_| is_timeout_victory(event));
-    let events = arm_event.map(|arm_event| player.known_between(arm_event.get(), event.id.get())).unwrap_or_default();
-    events
-        .iter()
-        .filter(|earlier| earlier.mon == event.mon && earlier.branch().is_some_and(|branch| branch.outcome() == VOTE))
+fn winning_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item = &'p Event> {
+    let arming_event = event.cause.filter(|_| is_timeout_victory(event));
+    let events =
+        arming_event.map(|arming_event| player.known_between(arming_event.get(), event.id.get())).unwrap_or_default();
+    events.iter().filter(|earlier_event| {
+        earlier_event.mon == event.mon && earlier_event.branch().is_some_and(|branch| branch.outcome() == VOTE)
+    })
 }
 
 /// Returns the known direct effects of an event in chronological order, followed by the victory that it led to.
@@ -85,35 +86,36 @@ pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
     let names = Names { player, lang };
     let later_events = player.known_between(id.get(), id.get().saturating_add(MAX_SCANNED_EVENTS));
     // List routine traffic, such as lease renewals, only if the selected event is itself routine.
-    let is_relevant = |candidate: &Event| log::is_essential(candidate) || !log::is_essential(event);
+    let is_relevant = |later_event: &Event| log::is_essential(later_event) || !log::is_essential(event);
     let mut effects: Vec<(&Event, Cause)> = Vec::new();
-    let mut is_descendant = vec![true];
+    let mut is_effect_by_offset = vec![true];
     if later_events.first().is_none_or(|next| next.id.get() != id.get() + 1) {
         return Vec::new();
     }
-    for candidate in later_events {
-        let missing_event = candidate.missing.filter(|_| candidate.kind != EventKind::User);
-        let offset = missing_event.or(candidate.cause).and_then(|cause| cause.get().checked_sub(id.get()));
-        let is_effect = offset.is_some_and(|offset| is_descendant.get(offset as usize) == Some(&true));
-        is_descendant.push(is_effect);
+    for later_event in later_events {
+        let blocking_event = later_event.missing.filter(|_| later_event.kind != EventKind::User);
+        let cause_offset = blocking_event.or(later_event.cause).and_then(|cause| cause.get().checked_sub(id.get()));
+        let is_effect = cause_offset.is_some_and(|offset| is_effect_by_offset.get(offset as usize) == Some(&true));
+        is_effect_by_offset.push(is_effect);
         if !is_effect {
             continue;
         }
-        let is_loss = |candidate: &Event| candidate.kind == EventKind::Drop;
-        let is_direct = direct_cause(names, candidate).is_some_and(|(cause, _)| cause.id == id);
-        if candidate.kind == EventKind::Victory && !is_direct {
+        let is_loss = |later_event: &Event| later_event.kind == EventKind::Drop;
+        let is_direct = direct_cause(names, later_event).is_some_and(|(cause, _)| cause.id == id);
+        if later_event.kind == EventKind::Victory && !is_direct {
             effects.truncate(MAX_EFFECTS - 1);
-            effects.push((candidate, cause_entry(names, candidate, false)));
+            effects.push((later_event, cause_entry(names, later_event, false)));
             break;
         }
-        let is_listable = candidate.kind.is_handled() || is_loss(candidate) || candidate.kind == EventKind::Victory;
-        if !is_direct || !is_listable || !is_relevant(candidate) {
+        let is_listable =
+            later_event.kind.is_handled() || is_loss(later_event) || later_event.kind == EventKind::Victory;
+        if !is_direct || !is_listable || !is_relevant(later_event) {
             continue;
         }
-        let can_merge = |other: &Event| is_repeated_timer(candidate, other) || is_loss(candidate) && is_loss(other);
+        let can_merge = |other: &Event| is_repeated_timer(later_event, other) || is_loss(later_event) && is_loss(other);
         match effects.iter_mut().find(|(other, _)| can_merge(other)) {
             Some((_, entry)) => entry.times += 1,
-            None => effects.push((candidate, cause_entry(names, candidate, false))),
+            None => effects.push((later_event, cause_entry(names, later_event, false))),
         }
     }
     effects.truncate(MAX_EFFECTS);
@@ -123,16 +125,16 @@ pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
 /// Returns an event's immediate cause, and whether that cause led to a timeout by preventing an expected message.
 fn direct_cause<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)> {
     let player = names.player;
-    let missing_event = event.missing.filter(|_| event.kind != EventKind::User);
-    let id = missing_event.or(event.cause)?;
-    let origin = player.known_event(id)?;
-    let cause = match origin.kind {
+    let blocking_event = event.missing.filter(|_| event.kind != EventKind::User);
+    let cause_id = blocking_event.or(event.cause)?;
+    let recorded_cause = player.known_event(cause_id)?;
+    let cause = match recorded_cause.kind {
         // A dropped message is listed as a cause itself, with its send as the next cause.
-        EventKind::Drop => origin,
-        _ => subject(player, origin),
+        EventKind::Drop => recorded_cause,
+        _ => subject(player, recorded_cause),
     };
     // Reject a cause that is not earlier than its effect, so that the chain cannot loop.
-    (cause.id < event.id).then_some((cause, missing_event.is_some() && event.kind == EventKind::Timer))
+    (cause.id < event.id).then_some((cause, blocking_event.is_some() && event.kind == EventKind::Timer))
 }
 
 fn is_repeated_timer(a: &Event, b: &Event) -> bool {
@@ -143,42 +145,42 @@ fn is_repeated_timer(a: &Event, b: &Event) -> bool {
         && a.branch() == b.branch()
 }
 
-pub(super) fn cause_entry(names: Names<'_>, event: &Event, is_missing: bool) -> Cause {
+pub(super) fn cause_entry(names: Names<'_>, event: &Event, prevented_message: bool) -> Cause {
     let lang = names.lang;
     Cause {
         event: event.id,
         at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
         icon: log::icon(event),
-        words: describe_cause(names, event, is_missing),
+        words: describe_cause(names, event, prevented_message),
         branch: event.branch(),
-        missing: is_missing,
+        missing: prevented_message,
         by_hand: event.kind == EventKind::User,
         times: 1,
     }
 }
 
-fn describe_cause(names: Names<'_>, event: &Event, is_missing: bool) -> String {
+fn describe_cause(names: Names<'_>, event: &Event, prevented_message: bool) -> String {
     let lang = names.lang;
-    let mon = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
-    let peer = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
+    let mon_name = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
+    let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
     let phrase = match (event.kind, event.timer) {
         (EventKind::User, _) => return names.deed(event),
-        (EventKind::Deliver, _) if is_missing => Phrase::WhyThrewAway,
+        (EventKind::Deliver, _) if prevented_message => Phrase::WhyThrewAway,
         (EventKind::Deliver, _) => Phrase::WhyGot,
         (EventKind::Drop, _) => Phrase::WhyWasLost,
         _ if is_timeout_victory(event) => Phrase::WhyWaitedVotes,
         (EventKind::Timer, Some(Timer::Election)) => Phrase::WhyWaited,
         _ => Phrase::WhyDid,
     };
-    let arm_event = event.cause.and_then(|cause| names.player.known_event(cause));
-    let timer_duration = arm_event.map(|arm_event| lang.span_whole(event.at.since(arm_event.at)));
+    let arming_event = event.cause.and_then(|cause| names.player.known_event(cause));
+    let timer_duration = arming_event.map(|arming_event| lang.span_whole(event.at.since(arming_event.at)));
     let log_text = match phrase {
         Phrase::WhyDid => log::line(names.player, event, lang).words.text(),
         _ => String::new(),
     };
     phrase
-        .with("mon", &mon)
-        .with("peer", &peer)
+        .with("mon", &mon_name)
+        .with("peer", &peer_name)
         .with("message", log::message(lang, event))
         .with("length", timer_duration.unwrap_or_default())
         .with("what", &log_text)

@@ -10,45 +10,53 @@ use crate::view::inspect::fields::Names;
 use crate::view::wording::{Phrase, Said};
 
 /// Returns a sentence or two to append to the event's description, or `None` if clocks had no effect.
-pub(super) fn explain(names: Names<'_>, event: &Event, transition: Option<&Watched>) -> Option<Said> {
+pub(super) fn explain_clock_effect(names: Names<'_>, event: &Event, transition: Option<&Watched>) -> Option<Said> {
     match event.kind {
         EventKind::Timecheck => Some(explain_timecheck(names, event)),
-        EventKind::Timer => explain_jump(names, event),
-        EventKind::Deliver => explain_lease(names, event, transition?),
+        EventKind::Timer => explain_clock_jump(names, event),
+        EventKind::Deliver => explain_lease_skew(names, event, transition?),
         EventKind::Command => {
             let Watched { before, after, .. } = transition?;
-            let is_held = after.state == State::Peon && after.waiting.len() > before.waiting.len();
-            is_held.then(|| Phrase::WhyCommandHeld.with("mon", names.mon(after.id)))
+            let is_command_queued = after.state == State::Peon && after.waiting.len() > before.waiting.len();
+            is_command_queued.then(|| Phrase::WhyCommandHeld.with("mon", names.mon(after.id)))
         }
         _ => None,
     }
 }
 
 fn explain_timecheck(names: Names<'_>, event: &Event) -> Said {
-    let skewed: Vec<String> = event.skewed().map(|mon| names.mon(mon)).collect();
-    let limit = names.player.scenario().options.mon_clock_drift_allowed;
-    let phrase = if skewed.is_empty() { Phrase::WhySkewNone } else { Phrase::WhySkewFound };
-    phrase.with("mons", names.lang.list(&skewed)).with("limit", names.lang.span_fine(limit))
+    let skewed_names: Vec<String> = event.skewed().map(|mon| names.mon(mon)).collect();
+    let allowed_drift = names.player.scenario().options.mon_clock_drift_allowed;
+    let phrase = if skewed_names.is_empty() { Phrase::WhySkewNone } else { Phrase::WhySkewFound };
+    phrase.with("mons", names.lang.list(&skewed_names)).with("limit", names.lang.span_fine(allowed_drift))
 }
 
-fn explain_jump(names: Names<'_>, event: &Event) -> Option<Said> {
+fn explain_clock_jump(names: Names<'_>, event: &Event) -> Option<Said> {
     let cause = names.player.known_event(event.missing?)?;
     let Action::Clock { mon, .. } = names.player.action(cause)?.action else { return None };
     let phrase = if event.mon == Some(mon) { Phrase::WhyJumpForward } else { Phrase::WhyJumpBack };
     Some(phrase.with("mon", names.mon(mon)))
 }
 
-fn explain_lease(names: Names<'_>, event: &Event, transition: &Watched) -> Option<Said> {
-    let Some(Body::Paxos(Paxos { op: PaxosOp::Lease { until, clock }, .. })) = transition.said else { return None };
+fn explain_lease_skew(names: Names<'_>, event: &Event, transition: &Watched) -> Option<Said> {
+    let Some(Body::Paxos(Paxos { op: PaxosOp::Lease { until: lease_end, clock: leader_clock }, .. })) = transition.said
+    else {
+        return None;
+    };
     event.branches().find(|branch| *branch == Branch::HandleLease2)?;
     let peon = &transition.after;
-    let remaining = peon.clock.time_of(clock.reading(until)).since(event.at);
-    let phrase = match peon.clock.cmp(&clock) {
+    let lease_time_left = peon.clock.time_of(leader_clock.reading(lease_end)).since(event.at);
+    let phrase = match peon.clock.cmp(&leader_clock) {
         Ordering::Equal => return None,
         Ordering::Less => Phrase::WhyLeaseLong,
-        Ordering::Greater if remaining.0 == 0 => Phrase::WhyLeaseExpired,
+        Ordering::Greater if lease_time_left.0 == 0 => Phrase::WhyLeaseExpired,
         Ordering::Greater => Phrase::WhyLeaseShort,
     };
-    let span = names.lang.span_fine(peon.clock.distance(clock));
-    Some(phrase.with("mon", names.mon(peon.id)).with("span", span).with("left", names.lang.span_fine(remaining)))
+    let skew_text = names.lang.span_fine(peon.clock.distance(leader_clock));
+    Some(
+        phrase
+            .with("mon", names.mon(peon.id))
+            .with("span", skew_text)
+            .with("left", names.lang.span_fine(lease_time_left)),
+    )
 }

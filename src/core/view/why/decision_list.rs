@@ -6,8 +6,8 @@
 //! - A skipped `else` ([`Shape::Else`]), or a branch under a false condition, was not reached either.
 //! - All remaining branches were tested and did not match.
 
-use super::BranchTexts;
-use super::values::Values;
+use super::BranchTextLookup;
+use super::values::EventValues;
 use crate::mon::Branch;
 use crate::mon::State;
 use crate::mon::branches::{BRANCHES, Level, Procedure, Shape};
@@ -63,14 +63,14 @@ pub struct List {
 
 /// The steps of one call of a procedure.
 #[derive(Debug)]
-struct Call<'a> {
+struct ProcedureCall<'a> {
     procedure: Procedure,
     /// All branches of the procedure, as ordered by [`ids_of`].
     branches: Vec<Branch>,
     steps: Vec<&'a Step>,
 }
 
-impl Call<'_> {
+impl ProcedureCall<'_> {
     /// Whether `branch` can belong to this call. A branch that precedes the last one taken must belong to a new call.
     fn can_continue_with(&self, branch: Branch) -> bool {
         let index_of = |branch: Branch| self.branches.iter().position(|id| *id == branch);
@@ -80,34 +80,34 @@ impl Call<'_> {
 }
 
 /// Returns a decision list for each procedure call that made a decision, or for the first call if none did.
-pub(super) fn build_lists(values: &Values<'_>, branch_texts: BranchTexts<'_>) -> Vec<List> {
+pub(super) fn build_lists(values: &EventValues<'_>, branch_texts: BranchTextLookup<'_>) -> Vec<List> {
     let calls = group_into_calls(&values.transition.steps);
-    let makes_decision = |call: &&Call<'_>| {
+    let makes_decision = |call: &&ProcedureCall<'_>| {
         let mut branches = call.steps.iter().map(|step| step.branch);
         branches.any(|branch| branch.level() == Level::Choice)
     };
-    let mut shown_calls: Vec<&Call<'_>> = calls.iter().filter(makes_decision).collect();
+    let mut shown_calls: Vec<&ProcedureCall<'_>> = calls.iter().filter(makes_decision).collect();
     if shown_calls.is_empty() {
         shown_calls.extend(calls.first());
     }
-    let list = |call: &Call<'_>| List {
+    let build_list = |call: &ProcedureCall<'_>| List {
         procedure: call.procedure,
         rows: ListBuilder::build(values, &|branch| branch_texts(branch), call).rows,
     };
-    shown_calls.into_iter().map(list).collect()
+    shown_calls.into_iter().map(build_list).collect()
 }
 
 /// Groups steps into procedure calls, in order of their first steps. A step that goes back to an earlier branch starts
 /// a new call.
-fn group_into_calls(steps: &[Step]) -> Vec<Call<'_>> {
-    let mut calls: Vec<Call<'_>> = Vec::new();
+fn group_into_calls(steps: &[Step]) -> Vec<ProcedureCall<'_>> {
+    let mut calls: Vec<ProcedureCall<'_>> = Vec::new();
     for step in steps {
         let procedure = step.branch.procedure();
         let latest_call = calls.iter_mut().rev().find(|call| call.procedure == procedure);
         match latest_call {
             // Stay in the same call even if the step repeats the last branch, because that is a loop iteration.
             Some(call) if call.can_continue_with(step.branch) => call.steps.push(step),
-            _ => calls.push(Call { procedure, branches: ids_of(procedure), steps: vec![step] }),
+            _ => calls.push(ProcedureCall { procedure, branches: ids_of(procedure), steps: vec![step] }),
         }
     }
     calls
@@ -116,36 +116,38 @@ fn group_into_calls(steps: &[Step]) -> Vec<Call<'_>> {
 /// Returns a procedure's branches ordered by step number, which can differ from their order in the branch table.
 pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
     let mut branches: Vec<Branch> = BRANCHES.iter().copied().filter(|branch| branch.procedure() == procedure).collect();
-    let prefix = |id: &Branch| ParsedId::parse(id.id()).prefix;
-    for group in branches.chunk_by_mut(|a, b| prefix(a) == prefix(b)) {
-        let key = |id: &Branch| {
-            let ParsedId { number, suffix, .. } = ParsedId::parse(id.id());
+    let prefix_of = |id: &Branch| ParsedBranchId::parse(id.id()).prefix;
+    for group in branches.chunk_by_mut(|a, b| prefix_of(a) == prefix_of(b)) {
+        let sort_key = |id: &Branch| {
+            let ParsedBranchId { number, suffix, .. } = ParsedBranchId::parse(id.id());
             (number, suffix)
         };
-        let unsorted = group.to_vec();
-        group.sort_by_cached_key(|id| unsorted.iter().filter(|other| key(other) < key(id)).count() as u64);
+        let unsorted_group = group.to_vec();
+        group.sort_by_cached_key(|id| {
+            unsorted_group.iter().filter(|other| sort_key(other) < sort_key(id)).count() as u64
+        });
     }
     branches
 }
 
 /// A branch ID split into its parts: `HANDLE-LAST`, 7, `-UNCOMMITTED`.
 #[derive(Clone, Copy, Debug)]
-struct ParsedId<'a> {
+struct ParsedBranchId<'a> {
     prefix: &'a str,
     number: u32,
     suffix: &'a str,
 }
 
-impl<'a> ParsedId<'a> {
+impl<'a> ParsedBranchId<'a> {
     fn parse(id: &'a str) -> Self {
-        let mut hyphens = id.match_indices('-').map(|(offset, _)| offset);
+        let mut hyphen_offsets = id.match_indices('-').map(|(offset, _)| offset);
         let precedes_digit = |offset: &usize| id[offset + 1..].starts_with(|c: char| c.is_ascii_digit());
-        let Some(offset) = hyphens.find(precedes_digit) else {
+        let Some(offset) = hyphen_offsets.find(precedes_digit) else {
             return Self { prefix: id, number: 0, suffix: "" };
         };
         let tail = &id[offset + 1..];
-        let end = tail.find(|c: char| !c.is_ascii_digit()).unwrap_or(tail.len());
-        Self { prefix: &id[..offset], number: tail[..end].parse().unwrap_or(0), suffix: &tail[end..] }
+        let digit_count = tail.find(|c: char| !c.is_ascii_digit()).unwrap_or(tail.len());
+        Self { prefix: &id[..offset], number: tail[..digit_count].parse().unwrap_or(0), suffix: &tail[digit_count..] }
     }
 
     /// Returns the letters and digits that directly follow the number: `b1` for `7b1`.
@@ -156,31 +158,31 @@ impl<'a> ParsedId<'a> {
 
 /// Returns the step number of a branch, such as `7b1`. Empty if its ID has none.
 pub fn label(branch: Branch) -> String {
-    let parsed = ParsedId::parse(branch.id());
-    if parsed.number == 0 && parsed.suffix.is_empty() {
+    let parsed_id = ParsedBranchId::parse(branch.id());
+    if parsed_id.number == 0 && parsed_id.suffix.is_empty() {
         return String::new();
     }
-    let mut label = crate::view::wording::template::decimal(parsed.number.into());
-    label.push_str(parsed.sub_label());
+    let mut label = crate::view::wording::template::decimal(parsed_id.number.into());
+    label.push_str(parsed_id.sub_label());
     label
 }
 
 /// Returns the label of the enclosing condition: `7b` for `7b1`, and `7` for `7a`.
-fn parent(label: &str) -> &str {
-    let last = label.chars().next_back();
-    let is_same_class = |c: char| c.is_ascii_digit() == last.is_some_and(|last| last.is_ascii_digit());
-    label.trim_end_matches(is_same_class)
+fn enclosing_label(label: &str) -> &str {
+    let last_char = label.chars().next_back();
+    let is_in_last_component = |c: char| c.is_ascii_digit() == last_char.is_some_and(|last| last.is_ascii_digit());
+    label.trim_end_matches(is_in_last_component)
 }
 
 /// Whether `label` is nested under `heading`, at any depth.
 fn is_ancestor(heading: &str, label: &str) -> bool {
-    let parent_label = parent(label);
+    let parent_label = enclosing_label(label);
     !parent_label.is_empty() && (parent_label == heading || is_ancestor(heading, parent_label))
 }
 
 /// The outcome of the previous row at one nesting depth, which determines whether an `else` is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum PreviousRow {
+enum PreviousOutcome {
     Absent,
     Unmatched,
     MatchedOrSkipped,
@@ -188,25 +190,25 @@ enum PreviousRow {
 
 /// A condition under which several branches are nested.
 #[derive(Debug)]
-struct Heading {
+struct SharedCondition {
     label: String,
-    is_true: bool,
+    is_met: bool,
 }
 
 struct ListBuilder<'a> {
-    values: &'a Values<'a>,
-    branch_texts: BranchTexts<'a>,
+    values: &'a EventValues<'a>,
+    branch_texts: BranchTextLookup<'a>,
     steps: &'a [&'a Step],
     /// The index of the last branch taken.
     last_taken_index: usize,
-    headings: Vec<Heading>,
+    enclosing_conditions: Vec<SharedCondition>,
     /// The outcome of the latest row at each nesting depth.
-    previous_by_depth: [PreviousRow; 3],
+    last_outcome_by_depth: [PreviousOutcome; 3],
     rows: Vec<Row>,
 }
 
 impl<'a> ListBuilder<'a> {
-    fn build(values: &'a Values<'a>, branch_texts: BranchTexts<'a>, call: &'a Call<'a>) -> Self {
+    fn build(values: &'a EventValues<'a>, branch_texts: BranchTextLookup<'a>, call: &'a ProcedureCall<'a>) -> Self {
         let branches = &call.branches;
         let is_taken = |branch: &Branch| call.steps.iter().any(|step| step.branch == *branch);
         let mut builder = Self {
@@ -214,8 +216,8 @@ impl<'a> ListBuilder<'a> {
             branch_texts,
             steps: &call.steps,
             last_taken_index: branches.iter().rposition(is_taken).unwrap_or(0),
-            headings: Vec::new(),
-            previous_by_depth: [PreviousRow::Absent; 3],
+            enclosing_conditions: Vec::new(),
+            last_outcome_by_depth: [PreviousOutcome::Absent; 3],
             rows: Vec::new(),
         };
         for (index, branch) in branches.iter().enumerate() {
@@ -229,45 +231,47 @@ impl<'a> ListBuilder<'a> {
     }
 
     fn push_branch(&mut self, index: usize, branch: Branch, branches: &[Branch]) {
-        let entry = (self.branch_texts)(branch);
+        let texts = (self.branch_texts)(branch);
         let label = label(branch);
-        let parent_label = parent(&label).to_owned();
-        while self.headings.last().is_some_and(|h| !is_ancestor(&h.label, &label)) {
-            self.headings.pop();
+        let parent_label = enclosing_label(&label).to_owned();
+        while self.enclosing_conditions.last().is_some_and(|condition| !is_ancestor(&condition.label, &label)) {
+            self.enclosing_conditions.pop();
         }
-        if !entry.heading.is_empty() && self.headings.last().is_none_or(|h| h.label != parent_label) {
-            self.push_heading(index, branch, &entry, &parent_label, branches);
+        if !texts.heading.is_empty()
+            && self.enclosing_conditions.last().is_none_or(|condition| condition.label != parent_label)
+        {
+            self.push_shared_condition(index, branch, &texts, &parent_label, branches);
         }
-        if self.headings.iter().any(|heading| !heading.is_true) {
+        if self.enclosing_conditions.iter().any(|condition| !condition.is_met) {
             return;
         }
         // An unnumbered branch is a separate handler, so it is listed only if it was taken.
         if label.is_empty() && self.last_step_for(branch).is_none() {
             return;
         }
-        let depth = self.headings.len().min(2);
+        let depth = self.enclosing_conditions.len().min(2);
         // If this branch opens a shared condition (a heading), its `Else` shape describes that condition, not the
         // branch.
-        let is_else = branch.shape() == Shape::Else && entry.heading.is_empty();
+        let is_else = branch.shape() == Shape::Else && texts.heading.is_empty();
         let step = self.last_step_for(branch);
         let is_reached = self.is_reached(index, depth, is_else);
         let status = match step {
             Some(_) if branch.level() == Level::Choice => Reached::Taken,
             Some(_) => Reached::Tested,
-            None if is_reached && !entry.test.is_empty() => Reached::Tested,
+            None if is_reached && !texts.test.is_empty() => Reached::Tested,
             None => Reached::Never,
         };
         self.record_outcome(depth, status, step.is_some());
-        let row = self.build_row(branch, label, &entry, step, status);
+        let row = self.build_row(branch, label, &texts, step, status);
         self.rows.push(Row { inner: depth > 0, end: index == self.last_taken_index && step.is_some(), ..row });
     }
 
     /// Adds the row for a condition that several branches share.
-    fn push_heading(
+    fn push_shared_condition(
         &mut self,
         index: usize,
         first_branch: Branch,
-        entry: &Entry<'_>,
+        texts: &Entry<'_>,
         label: &str,
         branches: &[Branch],
     ) {
@@ -276,17 +280,17 @@ impl<'a> ListBuilder<'a> {
             branch_label.len() > label.len() && branch_label.starts_with(label)
         };
         // Rows under a false condition are omitted.
-        if self.headings.iter().any(|heading| !heading.is_true) {
+        if self.enclosing_conditions.iter().any(|condition| !condition.is_met) {
             return;
         }
-        let depth = self.headings.len().min(2);
-        let is_true = branches.iter().filter(is_nested).any(|branch| self.last_step_for(*branch).is_some());
-        let is_reached = is_true || self.is_reached(index, depth, first_branch.shape() == Shape::Else);
+        let depth = self.enclosing_conditions.len().min(2);
+        let is_met = branches.iter().filter(is_nested).any(|branch| self.last_step_for(*branch).is_some());
+        let is_reached = is_met || self.is_reached(index, depth, first_branch.shape() == Shape::Else);
         let status = if is_reached { Reached::Tested } else { Reached::Never };
-        self.record_outcome(depth, status, is_true);
+        self.record_outcome(depth, status, is_met);
         let answer = match status {
             Reached::Never => Answer::None,
-            _ if is_true => Answer::Yes,
+            _ if is_met => Answer::Yes,
             _ => Answer::No,
         };
         self.rows.push(Row {
@@ -295,27 +299,31 @@ impl<'a> ListBuilder<'a> {
             inner: depth > 0,
             mark: status,
             answer,
-            text: self.fill_template(entry.heading, None, status),
+            text: self.fill_template(texts.heading, None, status),
             effect: Line::default(),
             end: false,
         });
-        self.headings.push(Heading { label: label.to_owned(), is_true });
+        self.enclosing_conditions.push(SharedCondition { label: label.to_owned(), is_met });
     }
 
     fn is_reached(&self, index: usize, depth: usize, is_else: bool) -> bool {
-        index <= self.last_taken_index && !(is_else && self.previous_by_depth[depth] == PreviousRow::MatchedOrSkipped)
+        index <= self.last_taken_index
+            && !(is_else && self.last_outcome_by_depth[depth] == PreviousOutcome::MatchedOrSkipped)
     }
 
-    fn record_outcome(&mut self, depth: usize, status: Reached, is_true: bool) {
-        self.previous_by_depth[depth] =
-            if status == Reached::Tested && !is_true { PreviousRow::Unmatched } else { PreviousRow::MatchedOrSkipped };
-        if let Some(nested) = self.previous_by_depth.get_mut(depth + 1) {
-            *nested = PreviousRow::Absent;
+    fn record_outcome(&mut self, depth: usize, status: Reached, is_met: bool) {
+        self.last_outcome_by_depth[depth] = if status == Reached::Tested && !is_met {
+            PreviousOutcome::Unmatched
+        } else {
+            PreviousOutcome::MatchedOrSkipped
+        };
+        if let Some(nested_outcome) = self.last_outcome_by_depth.get_mut(depth + 1) {
+            *nested_outcome = PreviousOutcome::Absent;
         }
     }
 
-    fn build_row(&self, branch: Branch, label: String, entry: &Entry<'_>, step: Option<&Step>, status: Reached) -> Row {
-        let has_condition = !entry.test.is_empty();
+    fn build_row(&self, branch: Branch, label: String, texts: &Entry<'_>, step: Option<&Step>, status: Reached) -> Row {
+        let has_condition = !texts.test.is_empty();
         let answer = match (status, step) {
             (Reached::Never, _) => Answer::None,
             _ if !has_condition => Answer::None,
@@ -323,10 +331,10 @@ impl<'a> ListBuilder<'a> {
             (_, Some(step)) if branch.shape() == Shape::Assert && self.has_aborted_at(step) => Answer::Failed,
             _ => Answer::Yes,
         };
-        let (text, effect) = match (has_condition, entry.effect.is_empty()) {
-            (true, _) => (entry.test, entry.effect),
-            (false, false) => (entry.effect, ""),
-            (false, true) => (entry.sentence.trim_end_matches('.'), ""),
+        let (text, effect) = match (has_condition, texts.effect.is_empty()) {
+            (true, _) => (texts.test, texts.effect),
+            (false, false) => (texts.effect, ""),
+            (false, true) => (texts.sentence.trim_end_matches('.'), ""),
         };
         let effect = match step {
             Some(step) => self.values.fill(effect, Some(step), Role::Plain),
@@ -356,8 +364,8 @@ impl<'a> ListBuilder<'a> {
 
     /// Whether the monitor aborted at this step.
     fn has_aborted_at(&self, step: &Step) -> bool {
-        let last = self.values.transition.steps.last();
-        self.values.transition.after.state == State::Down && last.is_some_and(|last| std::ptr::eq(last, step))
+        let last_step = self.values.transition.steps.last();
+        self.values.transition.after.state == State::Down && last_step.is_some_and(|last| std::ptr::eq(last, step))
     }
 }
 
@@ -378,9 +386,9 @@ mod tests {
     #[test]
     fn labels_and_parents_are_derived_from_ids() {
         assert_eq!(label(Branch::AConn7b1), "7b1");
-        assert_eq!(parent("7b1"), "7b");
-        assert_eq!(parent("7b"), "7");
-        assert_eq!(parent("7"), "");
+        assert_eq!(enclosing_label("7b1"), "7b");
+        assert_eq!(enclosing_label("7b"), "7");
+        assert_eq!(enclosing_label("7"), "");
         assert_eq!(label(Branch::LeaseTimeout), "");
     }
 }

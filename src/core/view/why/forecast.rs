@@ -22,10 +22,10 @@ const NO_CHANGE_DISPLAY_TIME: Span = Span::from_secs(8);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ahead {
     /// The time at which the fault is detected, and the phrase to show until then.
-    detection: Option<(Time, Phrase)>,
+    fault_detection: Option<(Time, Phrase)>,
     /// The time at which the forecast is no longer shown.
     expires_at: Time,
-    phrase: Phrase,
+    outcome_phrase: Phrase,
     old_leader: String,
     new_leader: String,
     blocked_reason: String,
@@ -40,25 +40,25 @@ impl Ahead {
         if now.since(action_time) > MAX_ACTION_AGE {
             return None;
         }
-        let mut reigns = player.reigns().iter().rev();
-        let old_leader = reigns.find(|reign| reign.at < action_time)?.leader;
-        let future = player.ahead(now + FORECAST_HORIZON);
+        let mut leader_history = player.reigns().iter().rev();
+        let old_leader = leader_history.find(|term| term.at < action_time)?.leader;
+        let future_run = player.ahead(now + FORECAST_HORIZON);
         let mut current_leader = player.world().serving();
-        let mut leader_changes = future.reigns().iter().filter(|reign| reign.at > now);
-        let takeover = leader_changes.find_map(|reign| {
-            let is_new = std::mem::replace(&mut current_leader, reign.leader) != reign.leader;
-            Some((reign.at, reign.leader.filter(|_| is_new)?))
+        let mut leader_changes = future_run.reigns().iter().filter(|term| term.at > now);
+        let takeover = leader_changes.find_map(|term| {
+            let has_leader_changed = std::mem::replace(&mut current_leader, term.leader) != term.leader;
+            Some((term.at, term.leader.filter(|_| has_leader_changed)?))
         });
-        let final_leader = future.world().serving();
+        let final_leader = future_run.world().serving();
         let is_reelected = takeover.is_some_and(|(_, winner)| old_leader == Some(winner));
-        let (expires_at, phrase) = match takeover {
-            Some((serves_at, winner)) => {
+        let (expires_at, outcome_phrase) = match takeover {
+            Some((quorum_formed_at, winner)) => {
                 // Use the time of the victory, because the cluster view shows the winner as leader from then on, even
                 // before the peons follow it.
-                let mut victories = future.known_marks().iter().filter(|event| event.kind == EventKind::Victory);
-                let won_at = victories.find(|event| event.mon == Some(winner) && event.at <= serves_at)?.at;
-                let has_led = is_reelected || player.world().monitor(winner).state == State::Leader;
-                let phrase = match (has_led, won_at.since(now) < MIN_NOTABLE_WAIT) {
+                let mut victories = future_run.known_marks().iter().filter(|event| event.kind == EventKind::Victory);
+                let won_at = victories.find(|event| event.mon == Some(winner) && event.at <= quorum_formed_at)?.at;
+                let was_already_leader = is_reelected || player.world().monitor(winner).state == State::Leader;
+                let phrase = match (was_already_leader, won_at.since(now) < MIN_NOTABLE_WAIT) {
                     (true, true) => Strings::AheadAgainSoon,
                     (true, false) => Phrase::AheadAgain,
                     (false, true) => Strings::AheadLeadsSoon,
@@ -76,20 +76,20 @@ impl Ahead {
             Timer::LeaseAck | Timer::Accept | Timer::Collect => is_reelected,
             _ => false,
         };
-        let mut timers = future.known().iter().filter(|event| event.kind == EventKind::Timer);
-        let first_timeout = timers.find(|event| event.timer.is_some_and(detects_fault) && event.at < expires_at);
+        let mut timer_events = future_run.known().iter().filter(|event| event.kind == EventKind::Timer);
+        let first_timeout = timer_events.find(|event| event.timer.is_some_and(detects_fault) && event.at < expires_at);
         let detection_phrase = if is_reelected { Phrase::AheadNoticed } else { Phrase::AheadMissed };
         let names = Names { player, lang };
-        let name = |mon: Option<MonId>| mon.map(|mon| names.mon(mon)).unwrap_or_default();
-        let world = future.world();
+        let name_of = |mon: Option<MonId>| mon.map(|mon| names.mon(mon)).unwrap_or_default();
+        let world = future_run.world();
         Some(Self {
-            detection: first_timeout
+            fault_detection: first_timeout
                 .filter(|_| takeover.is_some() && old_leader.is_some())
                 .map(|event| (event.at, detection_phrase)),
             expires_at,
-            phrase,
-            old_leader: name(old_leader),
-            new_leader: name(takeover.map(|(_, winner)| winner).or(final_leader)),
+            outcome_phrase,
+            old_leader: name_of(old_leader),
+            new_leader: name_of(takeover.map(|(_, winner)| winner).or(final_leader)),
             blocked_reason: if final_leader.is_none() {
                 Explainer { names, world }.blocked_reason()
             } else {
@@ -101,8 +101,8 @@ impl Ahead {
     /// Describes the part of the forecast after `now`. The text gives simulated timestamps, because playback speed
     /// varies and a duration would not match how long the user waits.
     pub fn say(&self, now: Time, lang: Lang) -> Option<String> {
-        let detection = self.detection.filter(|(at, _)| *at > now);
-        let (at, phrase) = detection.unwrap_or((self.expires_at, self.phrase));
+        let detection = self.fault_detection.filter(|(at, _)| *at > now);
+        let (at, phrase) = detection.unwrap_or((self.expires_at, self.outcome_phrase));
         (now < self.expires_at).then(|| {
             phrase
                 .with("mon", self.old_leader.as_str())

@@ -38,7 +38,7 @@ use crate::sim::trace::Loss;
 use crate::sim::world::Watched;
 use crate::sim::{Event, EventId, EventKind};
 use crate::text::Strings;
-use values::Values;
+use values::EventValues;
 
 /// The explanation of one event.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -113,33 +113,38 @@ pub fn beside(player: &Player, id: EventId, forwards: bool) -> Option<EventId> {
 
 /// Explains an event, or returns `None` if it does not exist.
 pub fn explain(player: &Player, id: EventId, lang: Lang) -> Option<Why> {
-    explain_with(player, id, &|branch| lang.branch(branch), lang)
+    explain_with_texts(player, id, &|branch| lang.branch(branch), lang)
 }
 
 /// A function that returns the explanatory texts for a branch.
-type BranchTexts<'a> = &'a dyn Fn(Branch) -> Entry<'a>;
+type BranchTextLookup<'a> = &'a dyn Fn(Branch) -> Entry<'a>;
 
-pub(crate) fn explain_with(player: &Player, id: EventId, branch_texts: BranchTexts<'_>, lang: Lang) -> Option<Why> {
+pub(crate) fn explain_with_texts(
+    player: &Player,
+    id: EventId,
+    branch_texts: BranchTextLookup<'_>,
+    lang: Lang,
+) -> Option<Why> {
     let event = subject(player, player.known_event(id)?);
     let names = Names { player, lang };
     let transition = player.look(event.id);
-    let values = transition.as_ref().map(|transition| Values { names, event, transition });
+    let values = transition.as_ref().map(|transition| EventValues { names, event, transition });
     let (lists, steps) = match &values {
         Some(values) => (decision_list::build_lists(values, branch_texts), step_lines(values, branch_texts)),
         None => (Vec::new(), Vec::new()),
     };
-    let mut story = describe_event(names, event, values.as_ref(), branch_texts);
-    if let Some(clock_note) = clocks::explain(names, event, transition.as_ref()) {
-        if story.text().ends_with(|last: char| last.is_ascii()) {
-            story.push(Role::Plain, " ");
+    let mut description = describe_event(names, event, values.as_ref(), branch_texts);
+    if let Some(clock_note) = clocks::explain_clock_effect(names, event, transition.as_ref()) {
+        if description.text().ends_with(|last_char: char| last_char.is_ascii()) {
+            description.push(Role::Plain, " ");
         }
-        story.append(&clock_note.line(lang));
+        description.append(&clock_note.line(lang));
     }
     Some(Why {
         event: event.id,
         head: headline(names, event),
         when: describe_time(names, event),
-        story,
+        story: description,
         lists,
         steps,
         changes: transition.as_ref().map(|transition| describe_changes(names, event, transition)),
@@ -156,7 +161,7 @@ fn message_label(lang: Lang, event: &Event) -> Option<(Glyph, String)> {
 fn headline(names: Names<'_>, event: &Event) -> Head {
     let Names { player, lang } = names;
     let mon_name = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
-    let peer = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
+    let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
     let phrase = match event.kind {
         EventKind::Deliver => Phrase::WhyGot,
         EventKind::Drop => Phrase::WhyLost,
@@ -174,31 +179,36 @@ fn headline(names: Names<'_>, event: &Event) -> Head {
             return Head { before, ..Head::default() };
         }
     };
-    let (before, after) = phrase.with("mon", mon_name).with("peer", peer).text_around("message", lang);
+    let (before, after) = phrase.with("mon", mon_name).with("peer", peer_name).text_around("message", lang);
     Head { before, message: message_label(lang, event), after }
 }
 
 /// Describes an event's time: `at 25.479 s, 36 ms after it was sent`.
 fn describe_time(names: Names<'_>, event: &Event) -> String {
     let lang = names.lang;
-    let with_delay = |phrase: Phrase, cause: &Event| {
-        let span = lang.span_fine(event.at.since(cause.at));
-        phrase.with("at", thousandths(event.at.0)).with("span", &span).text(lang)
+    let format_with_delay = |phrase: Phrase, cause: &Event| {
+        let delay_text = lang.span_fine(event.at.since(cause.at));
+        phrase.with("at", thousandths(event.at.0)).with("span", &delay_text).text(lang)
     };
     let cause = event.cause.and_then(|cause| names.player.known_event(cause));
     match (event.kind, cause) {
-        (EventKind::Deliver, Some(send_event)) => with_delay(Phrase::WhyAfterSent, send_event),
-        (EventKind::Timer, Some(arm_event)) => with_delay(Phrase::WhyAfterSet, arm_event),
+        (EventKind::Deliver, Some(send_event)) => format_with_delay(Phrase::WhyAfterSent, send_event),
+        (EventKind::Timer, Some(arming_event)) => format_with_delay(Phrase::WhyAfterSet, arming_event),
         _ => Phrase::WhyAt.with("at", thousandths(event.at.0)).text(lang),
     }
 }
 
 /// Describes an event by joining the texts of the branches that it took.
-fn describe_event(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, branch_texts: BranchTexts<'_>) -> Line {
+fn describe_event(
+    names: Names<'_>,
+    event: &Event,
+    values: Option<&EventValues<'_>>,
+    branch_texts: BranchTextLookup<'_>,
+) -> Line {
     let Some(values) = values else {
         return describe_loss(names, event);
     };
-    let mut line = Line::default();
+    let mut description = Line::default();
     let mut seen_branches: Vec<Branch> = Vec::new();
     for step in &values.transition.steps {
         let branch = step.branch;
@@ -206,18 +216,18 @@ fn describe_event(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, 
             continue;
         }
         seen_branches.push(branch);
-        let entry = branch_texts(branch);
+        let texts = branch_texts(branch);
         // Add a space only before an ASCII sentence, because Chinese does not separate sentences with spaces.
-        if !line.is_empty() && entry.sentence.is_ascii() {
-            line.push(Role::Plain, " ");
+        if !description.is_empty() && texts.sentence.is_ascii() {
+            description.push(Role::Plain, " ");
         }
-        if entry.story.is_empty() {
-            line.push(Role::Plain, entry.sentence);
+        if texts.story.is_empty() {
+            description.push(Role::Plain, texts.sentence);
         } else {
-            line.append(&values.fill(entry.story, Some(step), Role::Plain));
+            description.append(&values.fill(texts.story, Some(step), Role::Plain));
         }
     }
-    line
+    description
 }
 
 fn describe_loss(names: Names<'_>, event: &Event) -> Line {
@@ -231,17 +241,17 @@ fn describe_loss(names: Names<'_>, event: &Event) -> Line {
         Some(Loss::ByHand) => Phrase::WhyTakenAway,
         None => return Line::default(),
     };
-    let peer = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
-    phrase.with("peer", &peer).line(names.lang)
+    let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
+    phrase.with("peer", &peer_name).line(names.lang)
 }
 
-fn step_lines(values: &Values<'_>, branch_texts: BranchTexts<'_>) -> Vec<StepLine> {
-    let line = |step: &crate::mon::decision::Step| StepLine {
+fn step_lines(values: &EventValues<'_>, branch_texts: BranchTextLookup<'_>) -> Vec<StepLine> {
+    let describe_step = |step: &crate::mon::decision::Step| StepLine {
         branch: step.branch,
         sentence: branch_texts(step.branch).sentence.to_owned(),
         values: values.format_step_values(step),
     };
-    values.transition.steps.iter().map(line).collect()
+    values.transition.steps.iter().map(describe_step).collect()
 }
 
 fn describe_changes(names: Names<'_>, event: &Event, transition: &Watched) -> (String, Vec<Story>) {

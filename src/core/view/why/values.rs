@@ -16,7 +16,7 @@ const DISALLOWED_SCORE: i64 = -1_000_000_000;
 
 /// Resolves template placeholders to their values for one event.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::view) struct Values<'a> {
+pub(in crate::view) struct EventValues<'a> {
     pub(in crate::view) names: Names<'a>,
     pub(in crate::view) event: &'a Event,
     pub(in crate::view) transition: &'a Watched,
@@ -24,16 +24,16 @@ pub(in crate::view) struct Values<'a> {
 
 type TypedValue = (ValueKind, i64);
 
-impl Values<'_> {
+impl EventValues<'_> {
     /// Fills a template. Values are looked up in `step`, then in the monitor and the message, and then in the other
     /// steps.
     pub(in crate::view) fn fill(&self, template: &str, step: Option<&Step>, role: Role) -> Line {
-        let template = expand_conditionals(template, &|name| self.is_set(name, step));
-        template::fill_by(&template, role, &|name| self.resolve(name, step))
+        let template = expand_conditionals(template, &|name| self.has_value(name, step));
+        template::fill_by(&template, role, &|name| self.resolve_placeholder(name, step))
     }
 
     /// Whether a value is known, and is neither negative (unset) nor an empty set.
-    fn is_set(&self, name: &str, step: Option<&Step>) -> bool {
+    fn has_value(&self, name: &str, step: Option<&Step>) -> bool {
         match self.find_value(name, step) {
             Some((ValueKind::Int | ValueKind::Score, value)) => value >= 0,
             Some((ValueKind::Set, value)) => value != 0,
@@ -55,7 +55,7 @@ impl Values<'_> {
         out
     }
 
-    fn resolve(&self, name: &str, step: Option<&Step>) -> Option<String> {
+    fn resolve_placeholder(&self, name: &str, step: Option<&Step>) -> Option<String> {
         if matches!(name, "me" | "peer") {
             return self.resolve_monitor(name);
         }
@@ -64,7 +64,7 @@ impl Values<'_> {
             return Some(self.names.lang.state(state).to_owned());
         }
         if let Some(name) = name.strip_suffix('?') {
-            return self.is_set(name, step).then(|| self.resolve(name, step))?;
+            return self.has_value(name, step).then(|| self.resolve_placeholder(name, step))?;
         }
         if let Some(name) = name.strip_prefix('@') {
             let (_, value) = self.find_value(name, step)?;
@@ -90,42 +90,42 @@ impl Values<'_> {
 
     fn find_value(&self, name: &str, step: Option<&Step>) -> Option<TypedValue> {
         let find_in_step = |step: &Step| {
-            let infos = step.branch.values().iter().zip(step.values);
-            infos
+            let named_values = step.branch.values().iter().zip(step.values);
+            named_values
                 .filter(|(info, _)| info.name == name)
                 .map(|(info, value): (&ValueInfo, i64)| (info.kind, value))
                 .next()
         };
         step.and_then(find_in_step)
-            .or_else(|| self.initial_value(name))
+            .or_else(|| self.value_before_event(name))
             .or_else(|| self.transition.steps.iter().find_map(find_in_step))
     }
 
     /// Looks up a value in the monitor's state before the event, or in the message.
-    fn initial_value(&self, name: &str) -> Option<TypedValue> {
+    fn value_before_event(&self, name: &str) -> Option<TypedValue> {
         let monitor = &self.transition.before;
-        let int = |value: i64| Some((ValueKind::Int, value));
-        let set = |value: RankSet| Some((ValueKind::Set, value.value()));
+        let wrap_int = |value: i64| Some((ValueKind::Int, value));
+        let wrap_set = |value: RankSet| Some((ValueKind::Set, value.value()));
         match name {
-            "message_epoch" if self.event.message_epoch > 0 => int(self.event.message_epoch.into()),
-            "epoch" => int(monitor.elector.epoch().into()),
-            "rank" => int(monitor.rank.value()),
-            "from" => int(self.rank_of_peer(monitor).value()),
-            "leader_acked" => int(monitor.elector.leader_acked().value()),
-            "leader" => int(monitor.leader.value()),
-            "monitors" => int(monitor.monmap.len().value()),
-            "needed" => int(monitor.monmap.majority().value()),
-            "monmap_epoch" => int(monitor.monmap.epoch.into()),
-            "last_committed" => int(monitor.store.paxos.last_committed.value()),
-            "first_committed" => int(monitor.store.paxos.first_committed.value()),
-            "accepted_pn" => int(monitor.paxos.accepted_pn.value()),
-            "num_last" => int(monitor.paxos.num_last.value()),
-            "quorum" => set(monitor.quorum),
-            "acked_me" => set(monitor.elector.voters()),
-            "accepted" => set(monitor.paxos.accepted),
-            "acked_lease" => set(monitor.paxos.acked_lease),
-            "disallowed" => set(monitor.monmap.disallowed_leaders()),
-            _ => self.message_value(name).and_then(|value| int(value.value())),
+            "message_epoch" if self.event.message_epoch > 0 => wrap_int(self.event.message_epoch.into()),
+            "epoch" => wrap_int(monitor.elector.epoch().into()),
+            "rank" => wrap_int(monitor.rank.value()),
+            "from" => wrap_int(self.rank_of_peer(monitor).value()),
+            "leader_acked" => wrap_int(monitor.elector.leader_acked().value()),
+            "leader" => wrap_int(monitor.leader.value()),
+            "monitors" => wrap_int(monitor.monmap.len().value()),
+            "needed" => wrap_int(monitor.monmap.majority().value()),
+            "monmap_epoch" => wrap_int(monitor.monmap.epoch.into()),
+            "last_committed" => wrap_int(monitor.store.paxos.last_committed.value()),
+            "first_committed" => wrap_int(monitor.store.paxos.first_committed.value()),
+            "accepted_pn" => wrap_int(monitor.paxos.accepted_pn.value()),
+            "num_last" => wrap_int(monitor.paxos.num_last.value()),
+            "quorum" => wrap_set(monitor.quorum),
+            "acked_me" => wrap_set(monitor.elector.voters()),
+            "accepted" => wrap_set(monitor.paxos.accepted),
+            "acked_lease" => wrap_set(monitor.paxos.acked_lease),
+            "disallowed" => wrap_set(monitor.monmap.disallowed_leaders()),
+            _ => self.message_value(name).and_then(|value| wrap_int(value.value())),
         }
     }
 
@@ -169,7 +169,7 @@ impl Values<'_> {
                     // Treat the bits as monitor ids instead of ranks, because Ceph tracks `outside_quorum` by name.
                     return self.names.join_short_names(set.iter().map(|bit| Some(MonId(bit.0))));
                 }
-                self.names.ranks(&self.transition.before.monmap, set)
+                self.names.format_ranks(&self.transition.before.monmap, set)
             }
             ValueKind::Score if value == DISALLOWED_SCORE => lang.owned(Phrase::WhyDisallowed),
             ValueKind::Score => format_score(value),
@@ -186,14 +186,14 @@ impl Values<'_> {
 }
 
 /// Expands each `{?name}one{:}other{.}` to `one` if the value is set, and to `other` if it is not.
-fn expand_conditionals(template: &str, is_set: &dyn Fn(&str) -> bool) -> String {
+fn expand_conditionals(template: &str, has_value: &dyn Fn(&str) -> bool) -> String {
     let (mut out, mut rest) = (String::new(), template);
     while let Some((head, tail)) = rest.split_once("{?") {
         out.push_str(head);
         let (name, tail) = tail.split_once('}').unwrap_or(("", tail));
         let (arms, after) = tail.split_once("{.}").unwrap_or((tail, ""));
         let (if_set, if_unset) = arms.split_once("{:}").unwrap_or((arms, ""));
-        out.push_str(if is_set(name) { if_set } else { if_unset });
+        out.push_str(if has_value(name) { if_set } else { if_unset });
         rest = after;
     }
     out.push_str(rest);

@@ -50,16 +50,16 @@ mod tests {
 
     #[test]
     fn every_branch_has_a_sentence() {
-        let missing = BRANCHES.iter().filter(|branch| Lang::En.branch(**branch).sentence.is_empty());
-        let missing: Vec<&str> = missing.map(|branch| branch.id()).collect();
-        assert_eq!(missing, [""; 0], "these ids need a line in en/branches.txt");
+        let undescribed_branches = BRANCHES.iter().filter(|branch| Lang::En.branch(**branch).sentence.is_empty());
+        let missing_ids: Vec<&str> = undescribed_branches.map(|branch| branch.id()).collect();
+        assert_eq!(missing_ids, [""; 0], "these ids need a line in en/branches.txt");
     }
 
     #[test]
     fn sentences_are_short_and_well_formed() {
         for (id, sentence) in parse_catalog(ENGLISH_CATALOG).flatten().filter(|(id, _)| !id.contains('.')) {
-            let first = sentence.chars().next();
-            assert!(first.is_some_and(char::is_uppercase), "{id}");
+            let first_char = sentence.chars().next();
+            assert!(first_char.is_some_and(char::is_uppercase), "{id}");
             assert!(sentence.ends_with(['.', '?']), "{id}");
             assert!(sentence.chars().count() <= 95, "{id}");
         }
@@ -72,8 +72,8 @@ mod tests {
         for line in ENGLISH_CATALOG.lines() {
             let words: Vec<&str> = line.split(|c: char| !c.is_alphanumeric()).collect();
             let is_number = |word: &str| word.starts_with(|c: char| c.is_ascii_digit());
-            let is_time = |pair: &[&str]| is_number(pair[0]) && units.contains(&pair[1]);
-            assert!(!words.windows(2).any(is_time), "{line}");
+            let is_duration = |pair: &[&str]| is_number(pair[0]) && units.contains(&pair[1]);
+            assert!(!words.windows(2).any(is_duration), "{line}");
         }
     }
 

@@ -6,29 +6,29 @@ use crate::mon::branches::BRANCHES;
 use crate::scenario::StateName;
 use crate::scenario::gallery::{Entry, GALLERY};
 use crate::text::glossary::TERMS;
-use crate::text::{PHRASES, Phrase, parse_catalog};
+use crate::text::{PHRASE_TABLES, Phrase, parse_catalog};
 
-pub(super) fn state_id(state: StateName) -> String {
+pub(super) fn state_text_id(state: StateName) -> String {
     format!("state.{}", state.name())
 }
 
-pub(super) fn outcome_id(branch: Branch) -> String {
+pub(super) fn outcome_text_id(branch: Branch) -> String {
     format!("{}.outcome", branch.id())
 }
 
 /// Returns the name of each catalog, with its text ids and English texts. Translations are checked against this list.
 pub fn english_catalogs() -> Vec<(&'static str, Vec<(String, &'static str)>)> {
-    let entry = |phrase: &Phrase| (phrase.id.to_owned(), phrase.english);
-    let phrases = PHRASES.iter().map(|(name, table)| (*name, table.iter().map(entry).collect()));
+    let to_entry = |phrase: &Phrase| (phrase.id.to_owned(), phrase.english);
+    let phrase_catalogs = PHRASE_TABLES.iter().map(|(name, table)| (*name, table.iter().map(to_entry).collect()));
     let branches = parse_catalog(ENGLISH_CATALOG).flatten().map(|(id, text)| (id.to_owned(), text));
     let terms = TERMS.iter().flat_map(|term| [(term.id(), term.name), (term.meaning_id(), term.meaning)]);
-    let states = StateName::ALL.into_iter().map(|state| (state_id(state), state.name()));
-    let outcomes = BRANCHES.iter().map(|branch| (outcome_id(*branch), branch.outcome()));
-    let others = [
+    let states = StateName::ALL.into_iter().map(|state| (state_text_id(state), state.name()));
+    let outcomes = BRANCHES.iter().map(|branch| (outcome_text_id(*branch), branch.outcome()));
+    let other_catalogs = [
         ("branches", branches.collect()),
         ("gallery", GALLERY.iter().flat_map(Entry::translatable_texts).collect()),
         ("glossary", terms.collect()),
         ("outcomes", states.chain(outcomes.filter(|(_, text)| !text.is_empty())).collect()),
     ];
-    phrases.chain(others).collect()
+    phrase_catalogs.chain(other_catalogs).collect()
 }

@@ -43,12 +43,12 @@ impl Lang {
     }
 
     pub fn state(self, state: StateName) -> &'static str {
-        self.translate(&ids::state_id(state), state.name())
+        self.translate(&ids::state_text_id(state), state.name())
     }
 
     /// Returns the translation of [`Branch::outcome`], with its placeholders unfilled.
-    pub(crate) fn outcome(self, branch: Branch) -> &'static str {
-        self.translate(&ids::outcome_id(branch), branch.outcome())
+    pub(crate) fn outcome_template(self, branch: Branch) -> &'static str {
+        self.translate(&ids::outcome_text_id(branch), branch.outcome())
     }
 
     pub const fn timer(self, timer: Timer) -> Phrase {
@@ -88,7 +88,7 @@ impl Lang {
 
     /// Spells out a number from 1 to 9 for the start of a sentence: `Three`. Other numbers use digits.
     pub fn number(self, n: usize) -> String {
-        const WORDS: [Phrase; 9] = [
+        const NUMBER_WORDS: [Phrase; 9] = [
             Phrase::NumberOne,
             Phrase::NumberTwo,
             Phrase::NumberThree,
@@ -99,7 +99,9 @@ impl Lang {
             Phrase::NumberEight,
             Phrase::NumberNine,
         ];
-        n.checked_sub(1).and_then(|index| WORDS.get(index)).map_or_else(|| n.to_string(), |word| self.owned(*word))
+        n.checked_sub(1)
+            .and_then(|index| NUMBER_WORDS.get(index))
+            .map_or_else(|| n.to_string(), |word| self.owned(*word))
     }
 
     /// Joins items into a list: `mon.a, mon.b and mon.c`.
@@ -116,8 +118,8 @@ impl Lang {
 
     /// Formats a duration in seconds: `0.04 s`, `12.5 s`.
     pub fn span(self, span: Span) -> String {
-        let value = if span.0 < 1_000_000 { hundredths(span.0) } else { tenths(span.0) };
-        Phrase::Seconds.with("n", value).text(self)
+        let seconds_text = if span.0 < 1_000_000 { hundredths(span.0) } else { tenths(span.0) };
+        Phrase::Seconds.with("n", seconds_text).text(self)
     }
 
     /// Formats a duration with higher precision: `36 ms`, `5.98 s`.

@@ -16,7 +16,7 @@ impl Lang {
     /// Returns a description of what a setting does.
     pub fn setting_does(self, setting: Setting) -> &'static str {
         self.say(match setting.option() {
-            Some(info) => option_description(info.name),
+            Some(option) => option_description(option.name),
             None => setting_description(setting),
         })
     }
@@ -39,7 +39,7 @@ impl Lang {
 
     /// Returns the error message for an invalid setting.
     pub fn setting_wrong(self, error: &Wrong) -> String {
-        let with_name = |phrase: Phrase, name: &str| phrase.with("name", name).text(self);
+        let format_with_name = |phrase: Phrase, name: &str| phrase.with("name", name).text(self);
         match error {
             Wrong::Number(lowest, highest, decimals) => {
                 let phrase = if *decimals == 0 { Phrase::SetWrongWhole } else { Phrase::SetWrongNumber };
@@ -49,10 +49,10 @@ impl Lang {
             Wrong::LosesNothing => self.say(Phrase::SetWrongLoss).to_owned(),
             Wrong::ComesOnce => self.say(Phrase::SetWrongDuplicate).to_owned(),
             Wrong::Name(name) if name.is_empty() => self.say(Phrase::SetWrongNoName).to_owned(),
-            Wrong::Name(name) => with_name(Phrase::SetWrongName, name),
-            Wrong::Twice(name) => with_name(Phrase::SetWrongTwice, name),
+            Wrong::Name(name) => format_with_name(Phrase::SetWrongName, name),
+            Wrong::Twice(name) => format_with_name(Phrase::SetWrongTwice, name),
             Wrong::TooMany => self.say(Phrase::SetWrongMany).to_owned(),
-            Wrong::Nobody(name) => with_name(Phrase::SetWrongNobody, name),
+            Wrong::Nobody(name) => format_with_name(Phrase::SetWrongNobody, name),
         }
     }
 }

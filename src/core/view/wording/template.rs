@@ -10,7 +10,7 @@ pub use crate::text::{decimal, push_decimal};
 
 use crate::mon::named::named;
 use crate::scenario::StateName;
-use crate::text::{Lang, Piece, Said, parse_template};
+use crate::text::{Lang, Said, TemplatePiece, parse_template};
 
 named! {
     /// A semantic color: a monitor state, or a fault.
@@ -97,22 +97,22 @@ impl Line {
 
 /// Formats microseconds as seconds with one decimal, rounded.
 pub fn tenths(us: u64) -> String {
-    format_fixed(us.saturating_add(50_000) / 100_000, 1)
+    format_fixed_point(us.saturating_add(50_000) / 100_000, 1)
 }
 
 /// Formats microseconds as seconds with two decimals, rounded.
 pub fn hundredths(us: u64) -> String {
-    format_fixed(us.saturating_add(5_000) / 10_000, 2)
+    format_fixed_point(us.saturating_add(5_000) / 10_000, 2)
 }
 
 /// Formats microseconds as seconds with three decimals, truncated.
 pub fn thousandths(us: u64) -> String {
-    format_fixed(us / 1_000, 3)
+    format_fixed_point(us / 1_000, 3)
 }
 
-fn format_fixed(n: u64, digits: u32) -> String {
+fn format_fixed_point(scaled_value: u64, decimal_places: u32) -> String {
     let mut text = String::new();
-    push_fixed(&mut text, n, digits);
+    push_fixed(&mut text, scaled_value, decimal_places);
     text
 }
 
@@ -141,11 +141,11 @@ impl Said {
 }
 
 /// Builds a line from the pieces that `render` emits, switching style at each marker such as `{=strong}`.
-pub(crate) fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Piece<'_>))) -> Line {
+pub(crate) fn collect_styled_line(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(TemplatePiece<'_>))) -> Line {
     let (mut line, mut role) = (Line::default(), Role::Plain);
     render(&mut |piece| match piece {
-        Piece::Text(text) => line.push(role, text),
-        Piece::Name(name) => role = parse_style_mark(name, tone.map(Role::Tone)).unwrap_or(role),
+        TemplatePiece::Text(text) => line.push(role, text),
+        TemplatePiece::Placeholder(name) => role = parse_style_mark(name, tone.map(Role::Tone)).unwrap_or(role),
     });
     line
 }
@@ -161,9 +161,9 @@ pub fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<Strin
     while let Some((head, tail)) = rest.split_once('[') {
         let (optional_section, after) = tail.split_once(']').unwrap_or((tail, ""));
         append_filled(&mut line, head, role, lookup);
-        let mut part = Line::default();
-        if append_filled(&mut part, optional_section, role, lookup) {
-            line.append(&part);
+        let mut filled_section = Line::default();
+        if append_filled(&mut filled_section, optional_section, role, lookup) {
+            line.append(&filled_section);
         }
         rest = after;
     }
@@ -173,24 +173,24 @@ pub fn fill_by(template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<Strin
 
 /// Appends part of a template, and returns whether all its values were found.
 fn append_filled(line: &mut Line, template: &str, role: Role, lookup: &dyn Fn(&str) -> Option<String>) -> bool {
-    let (mut text, mut is_complete) = (String::new(), true);
+    let (mut pending_text, mut found_all_values) = (String::new(), true);
     parse_template(template, &mut |piece| match piece {
-        Piece::Text(literal) => text.push_str(literal),
-        Piece::Name(name) => match lookup(name) {
+        TemplatePiece::Text(literal) => pending_text.push_str(literal),
+        TemplatePiece::Placeholder(name) => match lookup(name) {
             Some(value) => {
-                line.push(Role::Plain, &text);
-                text.clear();
-                let is_monitor = matches!(name, "me" | "peer") || name.starts_with('@');
-                line.push(if is_monitor { Role::Plain } else { role }, &value);
+                line.push(Role::Plain, &pending_text);
+                pending_text.clear();
+                let is_monitor_name = matches!(name, "me" | "peer") || name.starts_with('@');
+                line.push(if is_monitor_name { Role::Plain } else { role }, &value);
             }
             None => {
-                is_complete = false;
-                text.truncate(text.trim_end().len());
+                found_all_values = false;
+                pending_text.truncate(pending_text.trim_end().len());
             }
         },
     });
-    line.push(Role::Plain, &text);
-    is_complete
+    line.push(Role::Plain, &pending_text);
+    found_all_values
 }
 
 fn parse_style_mark(name: &str, tone_role: Option<Role>) -> Option<Role> {
@@ -210,7 +210,7 @@ mod tests {
     use crate::text::Phrase;
 
     #[test]
-    fn values_and_marks_become_runs() {
+    fn template_fills_values_and_applies_styles() {
         let phrase = Phrase::verbatim("{=tone}leader{/} · epoch {epoch}{missing}");
         let line = phrase.with("epoch", 12).toned_line(Tone::Leader, Lang::En);
         assert_eq!(line.text(), "leader · epoch 12");
@@ -230,13 +230,13 @@ mod tests {
 
     #[test]
     fn malformed_template_renders_as_text() {
-        let line = |template| Said::from(Phrase::verbatim(template)).line(Lang::En);
-        assert_eq!(line("at {time").text(), "at time");
-        assert!(line("").is_empty());
+        let render = |template| Said::from(Phrase::verbatim(template)).line(Lang::En);
+        assert_eq!(render("at {time").text(), "at time");
+        assert!(render("").is_empty());
     }
 
     #[test]
-    fn seconds_are_fixed_point() {
+    fn seconds_are_formatted_with_fixed_decimals() {
         assert_eq!(tenths(12_449_999), "12.4");
         assert_eq!(tenths(949_999), "0.9");
         assert_eq!(hundredths(35_000), "0.04");

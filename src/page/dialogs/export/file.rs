@@ -9,29 +9,29 @@ use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, Url, 
 const URL_LIFETIME_MS: i32 = 20_000;
 
 /// Downloads `text` as a file. Returns whether the download was started.
-pub(super) fn save(text: String, media_type: &str, name: &str) -> bool {
+pub(super) fn save_text(text: String, media_type: &str, file_name: &str) -> bool {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
     Blob::new_with_str_sequence_and_options(&Array::of1(&text.into()), &options)
-        .is_ok_and(|blob| save_blob(&blob, name).is_some())
+        .is_ok_and(|blob| save_blob(&blob, file_name).is_some())
 }
 
 /// Downloads the canvas as a PNG. Returns whether the download was started.
-pub(super) async fn save_canvas(canvas: &HtmlCanvasElement, name: &str) -> bool {
+pub(super) async fn save_canvas(canvas: &HtmlCanvasElement, file_name: &str) -> bool {
     let promise = Promise::new(&mut |resolve, _| {
         // If `to_blob` throws, the promise never resolves and no error is shown.
         let _ = canvas.to_blob(&resolve);
     });
     let blob = JsFuture::from(promise).await.ok().and_then(|blob| blob.dyn_into::<Blob>().ok());
-    blob.is_some_and(|blob| save_blob(&blob, name).is_some())
+    blob.is_some_and(|blob| save_blob(&blob, file_name).is_some())
 }
 
-pub(super) fn save_blob(blob: &Blob, name: &str) -> Option<()> {
+pub(super) fn save_blob(blob: &Blob, file_name: &str) -> Option<()> {
     let url = Url::create_object_url_with_blob(blob).ok()?;
     let link = window()?.document()?.create_element("a").ok()?;
     let link: HtmlAnchorElement = link.dyn_into().ok()?;
     link.set_href(&url);
-    link.set_download(name);
+    link.set_download(file_name);
     link.click();
     spawn_local(async move {
         sleep(URL_LIFETIME_MS).await;

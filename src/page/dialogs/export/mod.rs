@@ -5,7 +5,7 @@ mod file;
 mod print;
 mod trace;
 
-use monscope_core::internal::{Draft, SequenceLayout, SequenceOptions, Strings, phased_picture};
+use monscope_core::internal::{Draft, SequenceLayout, SequenceOptions, Strings, picture_with_phases};
 use monscope_core::view::draw::{Palette, svg};
 use monscope_core::view::still::{Picture, Still, Window, picture_of, run_name, title};
 use monscope_core::view::wording::Phrase;
@@ -25,7 +25,7 @@ use trace::ExportOutcome;
 enum ExportAction {
     Svg,
     Png,
-    Sequence,
+    SequenceDiagram,
     Animation,
     Slides,
     Trace,
@@ -37,7 +37,7 @@ enum ExportAction {
 const MENU_ITEMS: [(ExportAction, Phrase); 9] = [
     (ExportAction::Svg, Phrase::ExportSvg),
     (ExportAction::Png, Phrase::ExportPng),
-    (ExportAction::Sequence, Strings::SequenceExport),
+    (ExportAction::SequenceDiagram, Strings::SequenceExport),
     (ExportAction::Animation, Phrase::ExportMoving),
     (ExportAction::Slides, Phrase::ExportSteps),
     (ExportAction::Scenario, Phrase::ExportScenario),
@@ -46,16 +46,16 @@ const MENU_ITEMS: [(ExportAction, Phrase); 9] = [
     (ExportAction::CopyTrace, Phrase::ExportCopyTrace),
 ];
 
-pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
-    let item = |(action, phrase): &(ExportAction, Phrase)| {
+pub fn menu_items(run: &RunHandle, ui: &UiHandle) -> Html {
+    let render_item = |(action, phrase): &(ExportAction, Phrase)| {
         let (run, ui, action) = (run.clone(), ui.clone(), *action);
         let item_class = (action == ExportAction::CopyScenario).then_some("last");
         let label = ui.lang.say(*phrase);
         let onclick = Callback::from(move |event: MouseEvent| {
-            let page = event.target_dyn_into::<Element>();
-            let page = page.and_then(|item| item.closest(".monscope").ok()?);
-            if let Some(page) = page {
-                spawn_local(export(run.clone(), ui.clone(), action, page));
+            let clicked_item = event.target_dyn_into::<Element>();
+            let page_root = clicked_item.and_then(|item| item.closest(".monscope").ok()?);
+            if let Some(page_root) = page_root {
+                spawn_local(export(run.clone(), ui.clone(), action, page_root));
             }
             ui.dispatch(Change::CloseMenu);
         });
@@ -65,35 +65,35 @@ pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
     let is_available = |(action, _): &&(ExportAction, Phrase)| {
         !run.is_recorded() || matches!(action, ExportAction::Svg | ExportAction::Png)
     };
-    MENU_ITEMS.iter().filter(is_available).map(item).collect()
+    MENU_ITEMS.iter().filter(is_available).map(render_item).collect()
 }
 
 /// Runs an export, and reports its outcome in a notification if necessary.
-async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Element) {
+async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page_root: Element) {
     let file_name = |extension| run.with_source(|source| source.file_name(extension, ui.lang));
     let to_result = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
     let result = match action {
         ExportAction::Svg => {
-            let (picture, palette) = current_picture(&run, &ui, &page);
-            let text = svg::file(&picture.shapes, picture.size, &picture.title, &palette);
-            to_result(file::save(text, "image/svg+xml", &file_name("svg")))
+            let (picture, palette) = current_picture(&run, &ui, &page_root);
+            let svg_text = svg::file(&picture.shapes, picture.size, &picture.title, &palette);
+            to_result(file::save_text(svg_text, "image/svg+xml", &file_name("svg")))
         }
         ExportAction::Png => {
-            let (picture, palette) = current_picture(&run, &ui, &page);
+            let (picture, palette) = current_picture(&run, &ui, &page_root);
             match rasterize(&picture.shapes, picture.size, &palette, PNG_PIXEL_RATIO) {
                 Some(canvas) => to_result(file::save_canvas(&canvas, &file_name("png")).await),
                 None => to_result(false),
             }
         }
-        ExportAction::Sequence => save_sequence(&run, &ui, &page).and_then(to_result),
+        ExportAction::SequenceDiagram => save_sequence_diagram(&run, &ui, &page_root).and_then(to_result),
         ExportAction::Animation | ExportAction::Slides => {
             notify(&ui, Phrase::ExportDrawing, false);
-            let is_saved = animation::save(&run, &ui, action == ExportAction::Animation, &page).await.is_some();
+            let is_saved = animation::save(&run, &ui, action == ExportAction::Animation, &page_root).await.is_some();
             ui.dispatch(Change::Notice(None));
             to_result(is_saved)
         }
         ExportAction::Scenario => {
-            to_result(file::save(scenario_text(&PageHandle::new(&run, &ui)), "text/plain", &file_name("txt")))
+            to_result(file::save_text(scenario_text(&PageHandle::new(&run, &ui)), "text/plain", &file_name("txt")))
         }
         ExportAction::CopyScenario => to_result(write_to_clipboard(&scenario_text(&PageHandle::new(&run, &ui))))
             .map(|_| Some(Phrase::ExportCopied)),
@@ -108,7 +108,7 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Elemen
             match outcome {
                 ExportOutcome::Done => Ok(success_message),
                 ExportOutcome::Canceled => Ok(Some(Phrase::ExportStopped)),
-                ExportOutcome::TooLong => Err(Phrase::ExportTooLong),
+                ExportOutcome::TimedOut => Err(Phrase::ExportTooLong),
                 ExportOutcome::Failed => Err(Phrase::ExportFailed),
             }
         }
@@ -119,27 +119,27 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page: Elemen
     }
 }
 
-const SEQUENCE_WIDTH: f32 = 700.0;
+const SEQUENCE_DIAGRAM_WIDTH_PX: f32 = 700.0;
 
 /// Downloads the sequence diagram of the current election. Returns whether the download was started, or an error if the
 /// diagram is empty.
-fn save_sequence(run: &RunHandle, ui: &UiHandle, page: &Element) -> Result<bool, Phrase> {
+fn save_sequence_diagram(run: &RunHandle, ui: &UiHandle, page_root: &Element) -> Result<bool, Phrase> {
     let sequence = current_sequence(run);
     if sequence.is_empty() {
         return Err(Strings::SequenceEmpty);
     }
-    let (palette, lang) = (read_palette(page).unwrap_or_default(), ui.lang);
+    let (palette, lang) = (read_palette(page_root).unwrap_or_default(), ui.lang);
     let options = SequenceOptions {
-        width: SEQUENCE_WIDTH,
+        width: SEQUENCE_DIAGRAM_WIDTH_PX,
         text_scale: measure_text_scale(&palette.font),
         lang,
         is_touch: false,
-        expanded: None,
+        expanded_rows: None,
     };
     let layout = SequenceLayout::new(&sequence, &options);
-    let (text, name) = run
+    let (svg_text, file_stem) = run
         .with_player(|player| (layout.to_svg(title(player.scenario(), lang), lang, &palette), run_name(player, lang)));
-    Ok(file::save(text, "image/svg+xml", &format!("{name}-sequence.svg")))
+    Ok(file::save_text(svg_text, "image/svg+xml", &format!("{file_stem}-sequence.svg")))
 }
 
 fn notify(ui: &UiHandle, phrase: Phrase, is_error: bool) {
@@ -158,14 +158,14 @@ const DEFAULT_WIDTH_PX: f32 = 1280.0;
 const PNG_PIXEL_RATIO: f32 = 2.0;
 
 /// Returns an image of the current instant, and the page's palette.
-fn current_picture(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette) {
-    let palette = read_palette(page).unwrap_or_default();
-    let (window, width) = run.timeline_view().unwrap_or((Window::default(), DEFAULT_WIDTH_PX));
+fn current_picture(run: &RunHandle, ui: &UiHandle, page_root: &Element) -> (Picture, Palette) {
+    let palette = read_palette(page_root).unwrap_or_default();
+    let (timeline_window, width) = run.timeline_view().unwrap_or((Window::default(), DEFAULT_WIDTH_PX));
     let options = Still {
         width,
         height: (width * 0.42).min(720.0).floor(),
         text: measure_text_scale(&palette.font),
-        window,
+        window: timeline_window,
         calm: prefers_reduced_motion(),
         lang: ui.lang,
     };
@@ -176,5 +176,5 @@ fn render_picture(run: &RunHandle, options: &Still) -> Picture {
     if run.is_recorded() {
         return run.with_source(|source| picture_of(source, options));
     }
-    run.phases(|phases, player| phased_picture(player, phases, options))
+    run.phases(|phases, player| picture_with_phases(player, phases, options))
 }

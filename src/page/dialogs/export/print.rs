@@ -27,23 +27,23 @@ pub struct PrintSheetProps {
 pub fn PrintSheet(props: &PrintSheetProps) -> Html {
     let page = &use_page();
     let PrintSheetProps { standalone } = props;
-    let node = use_node_ref();
+    let sheet_ref = use_node_ref();
     let is_printing = use_state(|| false);
     {
         let is_printing = is_printing.setter();
         use_effect_with((), move |()| {
-            let listen = |event: &'static str, value: bool| {
+            let set_printing_on = |event_name: &'static str, value: bool| {
                 let is_printing = is_printing.clone();
                 let window = window()?;
-                Some(EventListener::new(&window, event, move |_| is_printing.set(value)))
+                Some(EventListener::new(&window, event_name, move |_| is_printing.set(value)))
             };
-            let listeners = [listen("beforeprint", true), listen("afterprint", false)];
+            let listeners = [set_printing_on("beforeprint", true), set_printing_on("afterprint", false)];
             move || drop(listeners)
         });
     }
-    let element = node.cast::<Element>().filter(|_| *is_printing);
+    let element = sheet_ref.cast::<Element>().filter(|_| *is_printing);
     html! {
-        <div class="sheet" ref={node}>{ element.map(|element| sheet_content(page, &element, *standalone)) }</div>
+        <div class="sheet" ref={sheet_ref}>{ element.map(|element| sheet_content(page, &element, *standalone)) }</div>
     }
 }
 
@@ -54,8 +54,8 @@ fn sheet_content(page: &PageHandle, element: &Element, standalone: bool) -> Html
             Still { width, height, text: font_scale, window: Window::default(), calm: false, lang: page.lang };
         let picture = super::render_picture(&page.run, &options);
         let (width, height) = picture.size;
-        let shapes: String = picture.shapes.iter().map(svg::element).collect();
-        let svg = ["<svg viewBox='0 0 ", &tenths(width), " ", &tenths(height), "'>", &shapes, "</svg>"].concat();
+        let shapes_markup: String = picture.shapes.iter().map(svg::element).collect();
+        let svg = ["<svg viewBox='0 0 ", &tenths(width), " ", &tenths(height), "'>", &shapes_markup, "</svg>"].concat();
         html! { <div {class}>{ Html::from_html_unchecked(svg.into()) }</div> }
     };
     let (title, _) = page.run.with_source(|source| source.caption(page.lang));

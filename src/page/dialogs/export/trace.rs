@@ -12,7 +12,7 @@ use crate::page::state::RunHandle;
 const MAX_BLOCKING_MS: f64 = 100.0;
 
 /// How long a background export works before it yields to the event loop.
-const SLICE_MS: f64 = 10.0;
+const TIME_SLICE_MS: f64 = 10.0;
 
 /// The time limit for copying a trace. Browsers allow clipboard writes only shortly after a click.
 const CLIPBOARD_TIMEOUT_MS: f64 = 4_000.0;
@@ -22,26 +22,26 @@ pub(super) enum ExportOutcome {
     Done,
     Canceled,
     /// The trace was not ready within the clipboard's time limit.
-    TooLong,
+    TimedOut,
     Failed,
 }
 
 /// Downloads the run's trace as a JSON Lines file.
-pub(super) async fn save(run: &RunHandle, name: &str) -> ExportOutcome {
+pub(super) async fn save(run: &RunHandle, file_name: &str) -> ExportOutcome {
     let options = BlobPropertyBag::new();
     options.set_type("application/jsonl");
-    let parts = Array::new();
+    let chunk_blobs = Array::new();
     // Move each chunk into a blob, which is stored outside the limited wasm memory.
     let write_chunk = |text: String| {
         let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()));
-        blob.map(|blob| parts.push(&blob)).is_ok()
+        blob.map(|blob| chunk_blobs.push(&blob)).is_ok()
     };
     let outcome = stream_trace(run, f64::INFINITY, write_chunk).await;
     if outcome != ExportOutcome::Done {
         return outcome;
     }
-    let file = Blob::new_with_blob_sequence_and_options(&parts, &options);
-    match file.ok().and_then(|blob| save_blob(&blob, name)) {
+    let file = Blob::new_with_blob_sequence_and_options(&chunk_blobs, &options);
+    match file.ok().and_then(|blob| save_blob(&blob, file_name)) {
         Some(()) => ExportOutcome::Done,
         None => ExportOutcome::Failed,
     }
@@ -75,7 +75,7 @@ async fn stream_trace(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl F
         }
         if now > deadline_ms {
             run.set_export_progress(None);
-            return ExportOutcome::TooLong;
+            return ExportOutcome::TimedOut;
         }
         run.set_export_progress(Some(lines.percent()));
         sleep(0).await;
@@ -83,7 +83,7 @@ async fn stream_trace(run: &RunHandle, deadline_ms: f64, mut write_chunk: impl F
         if run.export_progress().is_none() {
             return ExportOutcome::Canceled;
         }
-        slice_end_ms = now_ms() + SLICE_MS;
+        slice_end_ms = now_ms() + TIME_SLICE_MS;
     }
     run.set_export_progress(None);
     ExportOutcome::Done

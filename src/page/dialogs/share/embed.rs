@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
-use super::{ShareProps, folder_url, has_questions, on_focus, share_options, use_copy_button, use_link};
+use super::{ShareProps, folder_url, has_questions, select_on_focus, share_options, use_copy_button, use_link};
 use crate::page::browser::{listen, use_element};
 use crate::page::state::{PageHandle, View, use_page};
 use crate::page::widgets::{Modal, toggle_group};
@@ -42,9 +42,9 @@ pub(super) fn element_options(page: &PageHandle) -> PageOptions {
 /// Returns the options for a `<mon-figure>`. Omits the start time if the election is already over, because a figure
 /// cannot rewind past its start and would never show the election.
 fn figure_options(page: &PageHandle) -> PageOptions {
-    let is_election_over = page
-        .run
-        .phases(|phases, player| phases.all()[phases.current(player)].kind.is_steady() && player.last_deed().is_some());
+    let is_election_over = page.run.phases(|phases, player| {
+        phases.all()[phases.current_index(player)].kind.is_steady() && player.last_deed().is_some()
+    });
     let options = element_options(page);
     PageOptions { at: options.at.filter(|_| !is_election_over), ..options }
 }
@@ -59,10 +59,10 @@ fn use_event_isolation(node: &NodeRef) {
     use_element(node, (), |node: Element| listen(&node, &ELEMENT_EVENTS, Event::stop_propagation));
 }
 
-fn preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
-    let (name, attributes) =
+fn render_preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
+    let (tag_name, attributes) =
         if is_figure { ("mon-figure", figure_attributes(options)) } else { ("mon-scope", options.told()) };
-    let mut tag = VTag::new(name);
+    let mut tag = VTag::new(tag_name);
     tag.add_attribute("lang", lang.tag());
     for (name, value) in attributes {
         tag.add_attribute(name, value);
@@ -93,37 +93,38 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let prefers_figure = use_state(|| true);
     let is_figure = supports_figure && *prefers_figure;
     let element_choices = [(true, lang.say(Strings::EmbedFigure)), (false, lang.say(Strings::EmbedApplication))];
-    let choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
+    let on_choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
     let figure_options = use_memo((), |()| figure_options(page));
     let options = if is_figure { figure_options } else { options };
-    let code = match is_figure {
+    let embed_code = match is_figure {
         true => figure_snippet(*host, &folder_url(), &options, true),
         false => snippet(*host, &folder_url(), &link, &options),
     };
-    let copy_button = use_copy_button(page, &code);
-    let choose_host = {
+    let copy_button = use_copy_button(page, &embed_code);
+    let on_choose_host = {
         let host = host.setter();
-        Callback::from(move |to| host.set(to))
+        Callback::from(move |new_host| host.set(new_host))
     };
     let host_choices = HOSTS.map(|(host, name, _)| (host, lang.say(name)));
     let preview_node = use_node_ref();
     use_event_isolation(&preview_node);
-    let hint = HOSTS.iter().find(|(candidate, ..)| *candidate == *host);
+    let host_entry = HOSTS.iter().find(|(candidate, ..)| *candidate == *host);
     let children = html! {
         <div class="paste embed">
             <div class="embed-choices">
-                { toggle_group(&host_choices, *host, &choose_host) }
+                { toggle_group(&host_choices, *host, &on_choose_host) }
                 if supports_figure {
-                    { toggle_group(&element_choices, is_figure, &choose_element) }
+                    { toggle_group(&element_choices, is_figure, &on_choose_element) }
                     <script type="module" src={folder_url() + "monscope-figure.js"}></script>
                 }
             </div>
-            <p>{ hint.map_or("", |(.., hint)| lang.say(*hint)) }</p>
+            <p>{ host_entry.map_or("", |(.., hint)| lang.say(*hint)) }</p>
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
-                aria-label={lang.say(Phrase::EmbedLines)} value={code} onfocus={Callback::from(on_focus)} />
+                aria-label={lang.say(Phrase::EmbedLines)} value={embed_code}
+                onfocus={Callback::from(select_on_focus)} />
             { copy_button }
             <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={preview_node}>
-                { preview(&options, is_figure, lang) }
+                { render_preview(&options, is_figure, lang) }
             </div>
         </div>
     };

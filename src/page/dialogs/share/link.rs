@@ -36,7 +36,7 @@ pub(super) fn share_options(page: &PageHandle) -> PageOptions {
     }
     page.run.with_player(|player| {
         let is_story = player.steps().len() > 1 && player.by_hand() == 0;
-        let mon = |mon| Named::Rank(player.starting_rank(mon).0);
+        let to_rank = |mon| Named::Rank(player.starting_rank(mon).0);
         PageOptions {
             at: options.at.or(is_story.then(|| player.now())),
             waits_at_notes: is_story.then_some(true),
@@ -46,9 +46,9 @@ pub(super) fn share_options(page: &PageHandle) -> PageOptions {
             show: page.parts.requested.clone(),
             // Omit the first panel from the link, because it opens by default.
             panel: panels::url_panel_for_id(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
-            mon: page.selected_monitor().filter(|_| page.view == View::Run).map(mon),
+            mon: page.selected_monitor().filter(|_| page.view == View::Run).map(to_rank),
             // When two runs are compared, omit an event of the second: links can refer only to the first run.
-            event: page.event.filter(|_| !page.inspected().run.is_second()).map(EventId::get),
+            event: page.selected_event.filter(|_| !page.for_inspected_run().run.is_second()).map(EventId::get),
             theme: page.theme,
             ..options
         }
@@ -60,8 +60,8 @@ pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState)
     let panel = PANELS.iter().find(|(_, panel)| Some(*panel) == options.panel);
     ui.tab = panel.map_or("", |(id, _)| id);
     run.with_player(|player| {
-        let lookup = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
-        match lookup.transpose() {
+        let mon_lookup = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
+        match mon_lookup.transpose() {
             Ok(mon) => ui.selected = mon,
             Err(error) => {
                 let notice = ui.notice.get_or_insert_default();
@@ -70,27 +70,27 @@ pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState)
             }
         }
         let event = options.event.and_then(NonZeroU32::new).map(EventId);
-        ui.event = event.filter(|event| player.event(*event).is_some());
+        ui.selected_event = event.filter(|event| player.event(*event).is_some());
     });
 }
 
 /// Whether the standalone page is deployed beside the element. Bundlers leave it out and rename the other files.
 pub(super) fn has_standalone_page() -> bool {
-    scripts::site_folder().is_some()
+    scripts::asset_base_url().is_some()
 }
 
 /// Returns the URL of the folder that contains the page's files.
 pub(super) fn folder_url() -> String {
-    scripts::site_folder().unwrap_or_default()
+    scripts::asset_base_url().unwrap_or_default()
 }
 
 /// Returns the URL of the standalone page, without query or fragment.
 pub(super) fn base_url(standalone: bool) -> String {
-    let location = window().and_then(|window| window.location().href().ok());
-    match location.filter(|_| standalone) {
+    let current_url = window().and_then(|window| window.location().href().ok());
+    match current_url.filter(|_| standalone) {
         Some(url) => {
-            let end = url.find(['?', '#']).unwrap_or(url.len());
-            url[..end].to_owned()
+            let path_end = url.find(['?', '#']).unwrap_or(url.len());
+            url[..path_end].to_owned()
         }
         None => folder_url() + "index.html",
     }
@@ -115,18 +115,18 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
 /// again with a shorter link when compression finishes.
 #[hook]
 pub(super) fn use_link(options: &PageOptions, standalone: bool) -> String {
-    let compressed = use_state(|| None::<(Option<String>, Vec<u8>)>);
+    let compression_result = use_state(|| None::<(Option<String>, Vec<u8>)>);
     {
-        let compressed = compressed.setter();
+        let compression_result = compression_result.setter();
         use_effect_with(options.text.clone(), move |text| {
             let text = text.clone();
             spawn_local(async move {
                 let bytes = compress::deflate(text.as_deref().unwrap_or_default()).await;
-                compressed.set(bytes.map(|bytes| (text, bytes)));
+                compression_result.set(bytes.map(|bytes| (text, bytes)));
             });
         });
     }
-    let compressed = compressed.as_ref().filter(|(text, _)| *text == options.text);
-    let fragment = options.to_fragment(compressed.map(|(_, bytes)| &bytes[..]));
+    let compression_result = compression_result.as_ref().filter(|(text, _)| *text == options.text);
+    let fragment = options.to_fragment(compression_result.map(|(_, bytes)| &bytes[..]));
     [&base_url(standalone), "#", &fragment].concat()
 }

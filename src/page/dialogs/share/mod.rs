@@ -27,33 +27,33 @@ pub use embed::EmbedDialog;
 /// The Share menu: link, embed, presenter mode and exports.
 pub fn menu(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let item = |label: Phrase, change: Change| menu_item(lang.say(label), page.on_click(change));
-    let is_report = page.view == View::Troubleshoot;
-    let has_run = !is_report || page.case.has_cluster();
+    let render_item = |label: Phrase, change: Change| menu_item(lang.say(label), page.on_click(change));
+    let is_troubleshooting = page.view == View::Troubleshoot;
+    let has_run = !is_troubleshooting || page.case.has_cluster();
     // A real cluster has an equivalent scenario only if it was imported from status output.
-    let has_scenario = !is_report || is_imported(page) && troubleshoot::run_belongs_to_case(page);
+    let has_scenario = !is_troubleshooting || is_imported_from_ceph(page) && troubleshoot::run_belongs_to_case(page);
     let has_link = has_standalone_page() && (has_scenario || !has_run || page.case.example().is_some());
     html! {
         <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
                 if has_link {
-                    { item(Phrase::ShareLinkItem, Change::Dialog(Dialog::Share)) }
-                } else if is_report {
+                    { render_item(Phrase::ShareLinkItem, Change::Dialog(Dialog::Share)) }
+                } else if is_troubleshooting {
                     <span class="reason">{ lang.say(Phrase::ShareNoLink) }</span>
                 }
                 if has_standalone_page() && has_scenario && has_run {
-                    { item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
+                    { render_item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
                 }
-                if !is_report {
-                    { item(Phrase::StoryPresent, Change::Present(true)) }
+                if !is_troubleshooting {
+                    { render_item(Phrase::StoryPresent, Change::SetPresenting(true)) }
                 }
                 if has_run {
                     <div role="group" aria-label={lang.say(Phrase::ExportTitle)}>
                         <span aria-hidden="true">{ lang.say(Phrase::ExportTitle) }</span>
-                        { export::items(&page.run, &page.ui) }
+                        { export::menu_items(&page.run, &page.ui) }
                     </div>
                 }
-                if !is_report {
+                if !is_troubleshooting {
                     { anonymize_button(page, Some("menuitem"), None) }
                 }
             }
@@ -63,7 +63,7 @@ pub fn menu(page: &PageHandle) -> Html {
 
 /// Renders a link that opens the current moment on the standalone page. Shown only if the top bar is hidden.
 pub fn standalone_link(page: &PageHandle) -> Html {
-    if page.parts.has_bar() || !has_standalone_page() {
+    if page.parts.has_top_bar() || !has_standalone_page() {
         return Html::default();
     }
     let (lang, page) = (page.lang, page.clone());
@@ -75,11 +75,12 @@ pub fn standalone_link(page: &PageHandle) -> Html {
 
 /// Whether the scenario contains quiz questions.
 fn has_questions(page: &PageHandle) -> bool {
-    let draft_asks = page.with_draft(|draft| draft.analysis().scenario.iter().any(|parsed| !parsed.asks.is_empty()));
-    draft_asks.unwrap_or_else(|| page.run.story().has_questions())
+    let draft_has_questions =
+        page.with_draft(|draft| draft.analysis().scenario.iter().any(|scenario| !scenario.asks.is_empty()));
+    draft_has_questions.unwrap_or_else(|| page.run.story().has_questions())
 }
 
-fn is_imported(page: &PageHandle) -> bool {
+fn is_imported_from_ceph(page: &PageHandle) -> bool {
     page.run.with_player(|player| matches!(player.scenario().origin, Origin::Ceph { .. }))
 }
 
@@ -90,8 +91,8 @@ fn use_copy_button(page: &PageHandle, text: &str) -> Html {
     let onclick = {
         let (status, text) = (status.clone(), text.to_owned());
         Callback::from(move |_: MouseEvent| {
-            let copied = write_to_clipboard(&text);
-            let phrase = if copied { Phrase::ExportCopied } else { Phrase::ExportFailed };
+            let was_copied = write_to_clipboard(&text);
+            let phrase = if was_copied { Phrase::ExportCopied } else { Phrase::ExportFailed };
             status.set(Some((phrase, text.clone())));
         })
     };
@@ -106,19 +107,19 @@ fn use_copy_button(page: &PageHandle, text: &str) -> Html {
 
 /// Selects all the text in an `input` or `textarea`. Selects backward, so that the start stays visible.
 fn select_all(field: &Element) {
-    let (selection_end, backward) = (u32::MAX, "backward");
+    let (selection_end, direction) = (u32::MAX, "backward");
     // Ignore errors, which occur only for input types that do not support selection.
     let _ = if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
-        input.set_selection_range_with_direction(0, selection_end, backward)
-    } else if let Some(area) = field.dyn_ref::<HtmlTextAreaElement>() {
-        area.set_selection_range_with_direction(0, selection_end, backward)
+        input.set_selection_range_with_direction(0, selection_end, direction)
+    } else if let Some(text_area) = field.dyn_ref::<HtmlTextAreaElement>() {
+        text_area.set_selection_range_with_direction(0, selection_end, direction)
     } else {
         Ok(())
     };
     field.set_scroll_left(0);
 }
 
-fn on_focus(event: FocusEvent) {
+fn select_on_focus(event: FocusEvent) {
     if let Some(field) = event.target_dyn_into::<Element>() {
         select_all(&field);
     }
@@ -147,7 +148,7 @@ fn anonymize(page: &PageHandle, next_dialog: Option<Dialog>) {
 
 /// Renders the button that anonymizes the cluster, if it was imported.
 pub fn anonymize_button(page: &PageHandle, role: Option<&'static str>, next_dialog: Option<Dialog>) -> Html {
-    if !is_imported(page) {
+    if !is_imported_from_ceph(page) {
         return Html::default();
     }
     let on_anonymize = page.callback(move |page, _: MouseEvent| {
@@ -179,18 +180,18 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
         None => link,
     };
     let copy_button = use_copy_button(page, &link);
-    let field = use_node_ref();
-    use_element(&field, link.clone(), |field: Element| select_all(&field));
-    let at = thousandths(options.at.unwrap_or(Time::ZERO).0);
+    let input_ref = use_node_ref();
+    use_element(&input_ref, link.clone(), |field: Element| select_all(&field));
+    let start_time_text = thousandths(options.at.unwrap_or(Time::ZERO).0);
     let children = html! {
         <div class="paste">
             if is_real_cluster {
                 <p>{ lang.say(Phrase::ShareCluster) }</p>
             } else if mode_fragment.is_none() {
-                <p>{ Phrase::ShareWhat.with("time", at).text(lang) }</p>
+                <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
             }
-            <input type="text" readonly=true autofocus=true aria-label={lang.say(Phrase::ShareLink)} ref={field}
-                value={link} onfocus={Callback::from(on_focus)} />
+            <input type="text" readonly=true autofocus=true aria-label={lang.say(Phrase::ShareLink)} ref={input_ref}
+                value={link} onfocus={Callback::from(select_on_focus)} />
             { copy_button }
             if mode_fragment.is_none() {
                 { anonymize_button(page, None, Some(Dialog::Share)) }

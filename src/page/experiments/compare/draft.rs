@@ -39,7 +39,7 @@ impl ChangeKind {
     }
 
     /// Returns the kind of fault that best demonstrates this kind of change.
-    const fn topic(self) -> FaultQuestionKind {
+    const fn default_fault(self) -> FaultQuestionKind {
         match self {
             Self::Strategy => FaultQuestionKind::BrokenLink,
             Self::Monitors => FaultQuestionKind::LostMajority,
@@ -62,12 +62,12 @@ impl ChangeKind {
 pub struct Draft {
     pub kind: ChangeKind,
     /// The kind of fault to add if the scenario has none. Derived from `kind` until the user chooses one.
-    pub topic: Option<FaultQuestionKind>,
-    pub is_topic_chosen: bool,
+    pub fault_kind: Option<FaultQuestionKind>,
+    pub is_fault_chosen: bool,
     /// The index in `OPTIONS` of the Ceph option to change.
     pub option_index: usize,
     /// The action to replace, or `None` to add an action at `time`.
-    pub replaced: Option<Scripted>,
+    pub replaced_action: Option<Scripted>,
     pub time: String,
     /// The second run's value or action.
     pub value: String,
@@ -76,27 +76,34 @@ pub struct Draft {
 impl Draft {
     pub fn new(subject: &Subject) -> Self {
         let kind = ChangeKind::suggest(subject);
-        Self::suggest(kind, Some(kind.topic()), subject)
+        Self::suggest(kind, Some(kind.default_fault()), subject)
     }
 
     pub fn with_kind(&self, kind: ChangeKind, subject: &Subject) -> Self {
-        let topic = if self.is_topic_chosen { self.topic } else { Some(kind.topic()) };
-        Self { is_topic_chosen: self.is_topic_chosen, ..Self::suggest(kind, topic, subject) }
+        let fault_kind = if self.is_fault_chosen { self.fault_kind } else { Some(kind.default_fault()) };
+        Self { is_fault_chosen: self.is_fault_chosen, ..Self::suggest(kind, fault_kind, subject) }
     }
 
-    pub fn with_topic(&self, topic: Option<FaultQuestionKind>, subject: &Subject) -> Self {
+    pub fn with_fault_kind(&self, fault_kind: Option<FaultQuestionKind>, subject: &Subject) -> Self {
         let draft =
-            if self.kind == ChangeKind::Action { Self::suggest(self.kind, topic, subject) } else { self.clone() };
-        Self { topic, is_topic_chosen: true, ..draft }
+            if self.kind == ChangeKind::Action { Self::suggest(self.kind, fault_kind, subject) } else { self.clone() };
+        Self { fault_kind, is_fault_chosen: true, ..draft }
     }
 
     /// Creates a draft with a suggested value for the second run.
-    fn suggest(kind: ChangeKind, topic: Option<FaultQuestionKind>, subject: &Subject) -> Self {
-        let scenario = &subject.scenario(topic).plain();
+    fn suggest(kind: ChangeKind, fault_kind: Option<FaultQuestionKind>, subject: &Subject) -> Self {
+        let scenario = &subject.scenario_with_fault(fault_kind).plain();
         let option_index = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();
         let time = "10s".to_owned();
-        let draft =
-            Self { kind, topic, is_topic_chosen: false, option_index, replaced: None, time, value: String::new() };
+        let draft = Self {
+            kind,
+            fault_kind,
+            is_fault_chosen: false,
+            option_index,
+            replaced_action: None,
+            time,
+            value: String::new(),
+        };
         let value = match kind {
             ChangeKind::Strategy if scenario.strategy == Strategy::Connectivity => Strategy::Classic.name().to_owned(),
             ChangeKind::Strategy => Strategy::Connectivity.name().to_owned(),
@@ -105,21 +112,21 @@ impl Draft {
             ChangeKind::Monitors => (scenario.seats() + 2).to_string(),
             ChangeKind::Option => "2s".to_owned(),
             ChangeKind::Action => {
-                return draft.with_replaced(replaceable_actions(scenario).into_iter().next(), scenario);
+                return draft.with_replaced_action(replaceable_actions(scenario).into_iter().next(), scenario);
             }
         };
         Self { value, ..draft }
     }
 
-    pub fn with_replaced(&self, replaced: Option<Scripted>, scenario: &Scenario) -> Self {
-        let suggestion = match replaced.as_ref().map(|it| &it.action) {
+    pub fn with_replaced_action(&self, replaced_action: Option<Scripted>, scenario: &Scenario) -> Self {
+        let suggestion = match replaced_action.as_ref().map(|scripted| &scripted.action) {
             Some(Action::Kill(mons)) if mons.len() == 1 => Some(("quorum exit", mons[0])),
             Some(Action::QuorumExit(mon)) => Some(("kill", *mon)),
             Some(_) => None,
             None => scenario.by_rank().first().map(|mon| ("kill", *mon)),
         };
         let value = suggestion.map(|(verb, mon)| format!("{verb} mon.{}", scenario.monitors[mon.index()].name));
-        Self { replaced, value: value.unwrap_or_default(), ..self.clone() }
+        Self { replaced_action, value: value.unwrap_or_default(), ..self.clone() }
     }
 
     pub fn with_option(&self, option_index: usize, scenario: &Scenario) -> Self {
@@ -129,22 +136,22 @@ impl Draft {
 
     /// Returns the first run's value of the compared setting, or `None` if the comparison changes an action.
     pub fn first_run_value(&self, scenario: &Scenario) -> Option<String> {
-        let current = match self.kind {
+        let current_setting = match self.kind {
             ChangeKind::Strategy => Change::Strategy(scenario.strategy),
             ChangeKind::Edition => Change::Edition(scenario.edition),
             ChangeKind::Monitors => Change::Monitors(scenario.seats()),
             ChangeKind::Option => Change::Option(self.option_index, OPTIONS[self.option_index].get(&scenario.options)),
             ChangeKind::Action => return None,
         };
-        scenario.change_words(&current).rsplit(' ').next().map(str::to_owned)
+        scenario.change_words(&current_setting).rsplit(' ').next().map(str::to_owned)
     }
 
     /// Returns `scenario` with the second run's changes attached. `scenario` must come from [`Scenario::plain`]. Fails
     /// if the input is invalid or the two runs would be identical.
-    pub fn comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
-        let compare = self.changes(scenario)?;
-        let prepared = scenario.prepared_for(&compare)?;
-        let first_run = Scenario { compare, ..prepared };
+    pub fn build_comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
+        let compare = self.parse_changes(scenario)?;
+        let base_scenario = scenario.prepared_for(&compare)?;
+        let first_run = Scenario { compare, ..base_scenario };
         let has_same_script = first_run.second_run()?.timeline() == first_run.timeline();
         if has_same_script && first_run.compare.iter().all(|change| is_unchanged(change, &first_run)) {
             return Err(Phrase::CompareNoDifference.into());
@@ -152,32 +159,32 @@ impl Draft {
         Ok(first_run)
     }
 
-    fn changes(&self, scenario: &Scenario) -> Result<Vec<Change>, Said> {
-        let read = |line: String| read_change(&line, scenario).map_err(|error| error.said.clone());
+    fn parse_changes(&self, scenario: &Scenario) -> Result<Vec<Change>, Said> {
+        let parse_line = |line: String| read_change(&line, scenario).map_err(|error| error.said.clone());
         let value = self.value.trim();
-        let line = match (self.kind, &self.replaced) {
+        let line = match (self.kind, &self.replaced_action) {
             (ChangeKind::Strategy, _) => format!("strategy {value}"),
             (ChangeKind::Edition, _) => format!("edition {value}"),
             (ChangeKind::Monitors, _) => format!("monitors {value}"),
             (ChangeKind::Option, _) => format!("option {} {}", OPTIONS[self.option_index].name, value.replace(' ', "")),
             (ChangeKind::Action, None) => format!("at {} {value}", self.time.replace(' ', "")),
             (ChangeKind::Action, Some(Scripted { at, action, .. })) => {
-                let replacement = (!value.is_empty()).then(|| read(format!("at {at}s {value}"))).transpose()?;
+                let replacement = (!value.is_empty()).then(|| parse_line(format!("at {at}s {value}"))).transpose()?;
                 return Ok([Change::Without(*at, action.clone())].into_iter().chain(replacement).collect());
             }
         };
-        Ok(vec![read(line)?])
+        Ok(vec![parse_line(line)?])
     }
 }
 
 fn is_unchanged(change: &Change, scenario: &Scenario) -> bool {
-    change.counterpart(scenario).is_none_or(|current| current == *change)
+    change.counterpart(scenario).is_none_or(|current_setting| current_setting == *change)
 }
 
 /// The actions that the form offers to replace.
 pub fn replaceable_actions(scenario: &Scenario) -> Vec<Scripted> {
     /// The maximum number of actions in the drop-down menu, beyond which it would be unusable.
     const MAX_ACTIONS: usize = 200;
-    let actions = scenario.timeline().into_iter().filter(|it| it.action != Action::Boot(Vec::new()));
+    let actions = scenario.timeline().into_iter().filter(|scripted| scripted.action != Action::Boot(Vec::new()));
     actions.take(MAX_ACTIONS).collect()
 }

@@ -18,7 +18,7 @@ use crate::page::widgets::{select, with_code};
 use draft::{ChangeKind, Draft, replaceable_actions};
 
 /// How long after an added fault the comparison opens, in simulated time. The delay lets the two runs diverge.
-const RESULT_DELAY: Span = Span::from_secs(30);
+const OPEN_DELAY_AFTER_FAULT: Span = Span::from_secs(30);
 
 #[derive(PartialEq, Properties)]
 pub struct CompareProps {
@@ -30,7 +30,7 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let draft = use_state(|| Draft::new(subject));
-    let scenario = Rc::new(subject.scenario(draft.topic).plain());
+    let scenario = Rc::new(subject.scenario_with_fault(draft.fault_kind).plain());
     let error = use_state(|| None::<Said>);
     let set_draft = {
         let (draft, error) = (draft.clone(), error.clone());
@@ -41,11 +41,12 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     };
     let onsubmit = {
         let (scenario, draft, error) = (scenario.clone(), draft.clone(), error.clone());
-        let opening_time = subject.question(draft.topic).map(|question| question.fault.at + RESULT_DELAY);
+        let opening_time =
+            subject.question(draft.fault_kind).map(|question| question.fault.at + OPEN_DELAY_AFTER_FAULT);
         page.callback(move |page, event: SubmitEvent| {
             event.prevent_default();
-            match draft.comparison(&scenario) {
-                Ok(comparison) => page.show(comparison, opening_time.unwrap_or_else(|| page.run.now())),
+            match draft.build_comparison(&scenario) {
+                Ok(comparison) => page.open_playing(comparison, opening_time.unwrap_or_else(|| page.run.now())),
                 Err(reason) => error.set(Some(reason)),
             }
         })
@@ -54,7 +55,7 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     html! {
         <>
             <form {onsubmit}>
-                { form.question_field() }
+                { form.fault_field() }
                 { form.kind_field() }
                 if draft.kind == ChangeKind::Action { { form.action_fields() } } else { { form.setting_fields() } }
                 <div class="actions">
@@ -73,20 +74,21 @@ pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
 
 /// Renders the buttons that open one of the compared runs as an ordinary scenario.
 fn open_run_buttons(page: &PageHandle) -> Html {
-    let Some(second_side) = page.second() else {
+    let Some(second_page) = page.for_second_run() else {
         return Html::default();
     };
-    let button = |side: &PageHandle| {
-        let label = Phrase::CompareOpenAlone.with("run", side.run_label().unwrap_or_default()).text(page.lang);
-        let run = side.run.clone();
-        let onclick = page.callback(move |page, _| page.show(run.with_player(Player::as_made).plain(), page.run.now()));
+    let render_button = |run_page: &PageHandle| {
+        let label = Phrase::CompareOpenAlone.with("run", run_page.run_label().unwrap_or_default()).text(page.lang);
+        let run = run_page.run.clone();
+        let onclick =
+            page.callback(move |page, _| page.open_playing(run.with_player(Player::as_made).plain(), page.run.now()));
         html! { <button type="button" class="line" {onclick}>{ label }</button> }
     };
     html! {
         <section>
             <h3>{ page.lang.say(Phrase::CompareCurrent) }</h3>
             <div class="actions">
-                { button(page) }{ (!second_side.run.is_recorded()).then(|| button(&second_side)) }
+                { render_button(page) }{ (!second_page.run.is_recorded()).then(|| render_button(&second_page)) }
             </div>
         </section>
     }
@@ -102,9 +104,9 @@ struct Form<'a> {
 }
 
 impl Form<'_> {
-    fn on_edit<T: 'static>(&self, change: impl Fn(&Draft, &Scenario, T) -> Draft + 'static) -> Callback<T> {
+    fn on_edit<T: 'static>(&self, apply_edit: impl Fn(&Draft, &Scenario, T) -> Draft + 'static) -> Callback<T> {
         let (draft, scenario) = (self.draft.clone(), self.scenario.clone());
-        self.set_draft.reform(move |value| change(&draft, &scenario, value))
+        self.set_draft.reform(move |value| apply_edit(&draft, &scenario, value))
     }
 
     fn select_field(
@@ -125,9 +127,12 @@ impl Form<'_> {
         text_field(self.page.lang.say(label), &self.draft.value, None, set_value)
     }
 
-    fn question_field(&self) -> Html {
+    fn fault_field(&self) -> Html {
         let subject = self.subject.clone();
-        self.subject.view(self.draft.topic, &self.on_edit(move |draft, _, topic| draft.with_topic(topic, &subject)))
+        self.subject.view(
+            self.draft.fault_kind,
+            &self.on_edit(move |draft, _, fault_kind| draft.with_fault_kind(fault_kind, &subject)),
+        )
     }
 
     fn kind_field(&self) -> Html {
@@ -145,10 +150,10 @@ impl Form<'_> {
         } else {
             let selected_index = choices.iter().position(|choice| *choice == draft.value).unwrap_or_default();
             let on_select =
-                self.on_edit(|it, _, index: usize| Draft { value: choices[index].to_owned(), ..it.clone() });
+                self.on_edit(|draft, _, index: usize| Draft { value: choices[index].to_owned(), ..draft.clone() });
             self.select_field(
                 Phrase::CompareSecondValue,
-                choices.iter().map(|it| (*it).to_owned()).collect(),
+                choices.iter().map(|choice| (*choice).to_owned()).collect(),
                 selected_index,
                 on_select,
             )
@@ -160,7 +165,7 @@ impl Form<'_> {
                         Phrase::CompareOptionName,
                         OPTIONS.iter().map(|option| option.name.to_owned()).collect(),
                         draft.option_index,
-                        self.on_edit(|it, scenario, option| it.with_option(option, scenario)),
+                        self.on_edit(|draft, scenario, index| draft.with_option(index, scenario)),
                     ) }
                 }
                 <p>{ Phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
@@ -175,21 +180,23 @@ impl Form<'_> {
     fn action_fields(&self) -> Html {
         let (lang, draft) = (self.page.lang, self.draft);
         let actions = replaceable_actions(self.scenario);
-        let describe =
+        let describe_action =
             |action: &Scripted| format!("{} · {}", lang.span_left(Span(action.at.0)), self.subject.action_text(action));
-        let items = actions.iter().map(describe).chain([lang.owned(Phrase::CompareAddAction)]).collect();
-        let selected_index = actions.iter().position(|it| Some(it) == draft.replaced.as_ref()).unwrap_or(actions.len());
-        let on_select = self
-            .on_edit(move |draft, scenario, index: usize| draft.with_replaced(actions.get(index).cloned(), scenario));
-        let set_time = self.on_edit(|it, _, time| Draft { time, ..it.clone() });
+        let items = actions.iter().map(describe_action).chain([lang.owned(Phrase::CompareAddAction)]).collect();
+        let selected_index =
+            actions.iter().position(|action| Some(action) == draft.replaced_action.as_ref()).unwrap_or(actions.len());
+        let on_select = self.on_edit(move |draft, scenario, index: usize| {
+            draft.with_replaced_action(actions.get(index).cloned(), scenario)
+        });
+        let set_time = self.on_edit(|draft, _, time| Draft { time, ..draft.clone() });
         html! {
             <>
-                <key={draft.topic.map_or(u8::MAX, |topic| topic as u8)}>
+                <key={draft.fault_kind.map_or(u8::MAX, |fault_kind| fault_kind as u8)}>
                     { self.select_field(Phrase::CompareFirstAction, items, selected_index, on_select) }
                 </>
                 <div class="fields">
                     { self.value_field(Phrase::CompareSecondAction) }
-                    if draft.replaced.is_none() {
+                    if draft.replaced_action.is_none() {
                         { text_field(lang.say(Phrase::CompareActionTime), &draft.time, None, set_time) }
                     }
                 </div>

@@ -1,7 +1,7 @@
 //! The charts of a sweep: one histogram per variant, on a shared axis. Each bar is a button that opens a run.
 
 use monscope_core::experiment::{Bin, Distribution, Tally};
-use monscope_core::internal::{Strings, cut_off_runs, marked_quantiles};
+use monscope_core::internal::{Strings, count_cut_off_runs, format_quantiles};
 use monscope_core::mon::{Span, Time};
 use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::histogram::HistogramAxis;
@@ -17,12 +17,12 @@ const MIN_BAR_PERCENT: u64 = 7;
 
 /// The per-run quantity that a histogram shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Measure {
+pub enum Metric {
     BlockedTime,
     ElectionCount,
 }
 
-impl Measure {
+impl Metric {
     const fn title(self) -> Phrase {
         match self {
             Self::BlockedTime => Phrase::SweepChartBlocked,
@@ -51,54 +51,58 @@ impl Measure {
         }
     }
 
-    fn describe_bin(self, from: u64, width: u64) -> Said {
-        let range = |to| Phrase::SweepBarRange.with("from", self.format(from)).with("to", self.format(to));
+    fn describe_bin(self, bin_start: u64, bin_width: u64) -> Said {
+        let format_range_to =
+            |to| Phrase::SweepBarRange.with("from", self.format(bin_start)).with("to", self.format(to));
         match self {
-            Self::BlockedTime => Phrase::SweepBarBlocked.with("range", range(from + width)),
-            Self::ElectionCount if width == 1 => Phrase::SweepBarElections.with("range", from),
-            Self::ElectionCount => Phrase::SweepBarElections.with("range", range(from + width - 1)),
+            Self::BlockedTime => Phrase::SweepBarBlocked.with("range", format_range_to(bin_start + bin_width)),
+            Self::ElectionCount if bin_width == 1 => Phrase::SweepBarElections.with("range", bin_start),
+            Self::ElectionCount => Phrase::SweepBarElections.with("range", format_range_to(bin_start + bin_width - 1)),
         }
     }
 }
 
 /// Renders the histograms. Clicking a bar calls `open_run` with the indices of its variant and of one of its runs.
-pub fn view(measure: Measure, series: &[(String, &Tally)], open_run: &Callback<(usize, u32)>, lang: Lang) -> Html {
-    let distributions = || series.iter().map(|(_, tally)| measure.distribution(tally));
+pub fn view(metric: Metric, series: &[(String, &Tally)], open_run: &Callback<(usize, u32)>, lang: Lang) -> Html {
+    let distributions = || series.iter().map(|(_, tally)| metric.distribution(tally));
     let axis = HistogramAxis::fitting(distributions(), MAX_BINS);
-    let histograms: Vec<Vec<Bin>> = distributions().map(|it| it.histogram(axis.bin_width)).collect();
+    let histograms: Vec<Vec<Bin>> =
+        distributions().map(|distribution| distribution.histogram(axis.bin_width)).collect();
     let bin_starts = || (0..axis.bins).map(|index| index * axis.bin_width);
-    let title = lang.say(measure.title());
+    let title = lang.say(metric.title());
 
     let render_histogram = |(variant_index, bins): (usize, &Vec<Bin>)| {
         let (label, tally) = &series[variant_index];
         // Scale each histogram separately: on a shared scale, one tall peak would flatten the other histograms.
         let max_bin_count = bins.iter().map(|bin| bin.count).max().unwrap_or(1);
-        let quantiles = marked_quantiles(measure.distribution(tally), |value| measure.describe_median(value, lang));
+        let quantiles = format_quantiles(metric.distribution(tally), |value| metric.describe_median(value, lang));
         let caption =
             quantiles.map(|[_, median, ..]| Phrase::SweepChartRow.with("variant", label).with("median", median));
-        let render_bar = |from: u64| {
-            let Some(&Bin { count: runs, run, .. }) = bins.iter().find(|bin| bin.from == from) else {
-                return html! { <span key={from} /> };
+        let render_bar = |bin_start: u64| {
+            let Some(&Bin { count: run_count, run, .. }) = bins.iter().find(|bin| bin.from == bin_start) else {
+                return html! { <span key={bin_start} /> };
             };
-            let cut_off_count = cut_off_runs(measure.distribution(tally), from..from + axis.bin_width);
-            let mut range_text = measure.describe_bin(from, axis.bin_width);
+            let cut_off_count = count_cut_off_runs(metric.distribution(tally), bin_start..bin_start + axis.bin_width);
+            let mut range_text = metric.describe_bin(bin_start, axis.bin_width);
             if cut_off_count > 0 {
                 range_text = Strings::SweepBarCutOff.with("value", range_text).with("n", format_count(cut_off_count));
             }
             let bar_label = Phrase::SweepBar.with("variant", label).with("value", range_text);
             let bar_label =
-                bar_label.with("count", format_count(runs)).with("runs", format_count(tally.runs)).text(lang);
-            let height_percent = (u64::from(runs) * 100 / u64::from(max_bin_count)).max(MIN_BAR_PERCENT);
-            let cut_off_percent = (height_percent * u64::from(cut_off_count) / u64::from(runs)).max(MIN_BAR_PERCENT);
-            let top = format!("{}%", 100 - height_percent);
+                bar_label.with("count", format_count(run_count)).with("runs", format_count(tally.runs)).text(lang);
+            let height_percent = (u64::from(run_count) * 100 / u64::from(max_bin_count)).max(MIN_BAR_PERCENT);
+            let cut_off_percent =
+                (height_percent * u64::from(cut_off_count) / u64::from(run_count)).max(MIN_BAR_PERCENT);
+            let bar_top = format!("{}%", 100 - height_percent);
             html! {
-                <button key={from} type="button" class="bin" aria-label={bar_label.clone()} title={bar_label}
-                    tabindex={if from == bins[0].from { "0" } else { "-1" }}
+                <button key={bin_start} type="button" class="bin" aria-label={bar_label.clone()} title={bar_label}
+                    tabindex={if bin_start == bins[0].from { "0" } else { "-1" }}
                     onclick={open_run.reform(move |_| (variant_index, run))}>
                     <svg aria-hidden="true">
-                        <rect y={top.clone()} width="100%" height={format!("{height_percent}%")} />
+                        <rect y={bar_top.clone()} width="100%" height={format!("{height_percent}%")} />
                         if cut_off_count > 0 {
-                            <rect class="cut-off" x="5%" y={top} width="90%" height={format!("{cut_off_percent}%")} />
+                            <rect class="cut-off" x="5%" y={bar_top} width="90%"
+                                height={format!("{cut_off_percent}%")} />
                         }
                     </svg>
                 </button>
@@ -115,9 +119,9 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open_run: &Callback<(
         }
     };
     let ticks: Vec<u64> = axis.ticks(MAX_TICKS).collect();
-    let render_tick = |from: u64| html! { <span>if ticks.contains(&from) { <i>{ measure.format(from) }</i> }</span> };
+    let render_tick = |from: u64| html! { <span>if ticks.contains(&from) { <i>{ metric.format(from) }</i> }</span> };
     // Center the axis labels if each bar represents a single value. Otherwise, align them with the bars' left edges.
-    let is_discrete = measure == Measure::ElectionCount && axis.bin_width == 1;
+    let is_discrete = metric == Metric::ElectionCount && axis.bin_width == 1;
     html! {
         <div class="histograms">
             <h3>{ title }</h3>

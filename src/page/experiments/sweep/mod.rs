@@ -18,7 +18,7 @@ use crate::page::state::{Change, Experiment};
 use crate::page::widgets::select;
 use results::SweepResults;
 
-type Handle = JobHandle<SweepForm, SweepResults>;
+type SweepHandle = JobHandle<SweepForm, SweepResults>;
 
 /// For each axis, the labels of its setting selector and of its values field.
 const AXIS_LABELS: [(Phrase, Phrase); 2] =
@@ -33,9 +33,9 @@ struct Axis {
 }
 
 pub struct SweepForm {
-    topic: Option<FaultQuestionKind>,
+    fault_kind: Option<FaultQuestionKind>,
     axes: [Axis; 2],
-    runs: String,
+    run_count: String,
     /// The end time, or empty for the scenario's default.
     end_time: String,
     /// The number of times that the preset has filled in the form. Used as a key to recreate each `<select>`, which
@@ -45,8 +45,14 @@ pub struct SweepForm {
 
 impl Default for SweepForm {
     fn default() -> Self {
-        let topic = Some(FaultQuestionKind::LeaderCrash);
-        Self { topic, axes: Default::default(), runs: "1000".to_owned(), end_time: String::new(), preset_fill_count: 0 }
+        let fault_kind = Some(FaultQuestionKind::LeaderCrash);
+        Self {
+            fault_kind,
+            axes: Default::default(),
+            run_count: "1000".to_owned(),
+            end_time: String::new(),
+            preset_fill_count: 0,
+        }
     }
 }
 
@@ -57,7 +63,7 @@ impl SweepForm {
             let (name, values) = varied_settings.next().unwrap_or_default();
             *axis = Axis { name: name.to_owned(), values: values.to_owned() };
         }
-        (self.runs, self.end_time) = (spec.runs.to_string(), spec.until.map(format_seconds).unwrap_or_default());
+        (self.run_count, self.end_time) = (spec.runs.to_string(), spec.until.map(format_seconds).unwrap_or_default());
         self.preset_fill_count += 1;
     }
 
@@ -70,17 +76,17 @@ impl SweepForm {
         let used_axes = self.axes.iter().filter(|axis| !axis.name.is_empty());
         Ok(SweepSpec {
             vary: used_axes.map(|Axis { name, values }| format!("{name}={values}")).collect(),
-            runs: parse_integer(&self.runs, Phrase::SweepRuns)?,
+            runs: parse_integer(&self.run_count, Phrase::SweepRuns)?,
             until: (!self.end_time.trim().is_empty()).then(|| parse_end_time(&self.end_time)).transpose()?,
         })
     }
 }
 
-fn swept_scenario(handle: &Handle) -> Scenario {
-    Subject::from_page(&handle.page).scenario(handle.state().form.topic)
+fn swept_scenario(handle: &SweepHandle) -> Scenario {
+    Subject::from_page(&handle.page).scenario_with_fault(handle.state().form.fault_kind)
 }
 
-fn start_sweep(handle: &Handle) -> Result<(), Said> {
+fn start_sweep(handle: &SweepHandle) -> Result<(), Said> {
     let (scenario, spec) = (swept_scenario(handle), handle.state().form.parse_spec()?);
     let is_preset = {
         let (preset, preset_spec) = shorter_lease(handle.page.lang);
@@ -92,26 +98,26 @@ fn start_sweep(handle: &Handle) -> Result<(), Said> {
 }
 
 /// Starts the preset sweep and loads its scenario, so that the user can sweep it again with other values.
-fn start_preset(handle: &Handle) {
+fn start_preset(handle: &SweepHandle) {
     let (scenario, spec) = shorter_lease(handle.page.lang);
-    let at = opening_time(&scenario);
-    handle.page.show_paused(scenario);
-    handle.page.run.go_to(at);
+    let start_time = opening_time(&scenario);
+    handle.page.open_paused(scenario);
+    handle.page.run.go_to(start_time);
     handle.page.dispatch(Change::Experiment(Some(Experiment::Sweep)));
     handle.update(|state| state.form.fill_from_spec(&spec));
     let _always_ok = start_sweep(handle);
 }
 
-pub fn view(handle: &Handle, subject: &Subject) -> Html {
+pub fn view(handle: &SweepHandle, subject: &Subject) -> Html {
     let (lang, state) = (handle.page.lang, handle.state());
     let form = &state.form;
     let fields = html! {
         <>
-            { subject.view(form.topic, &handle.edit(|form, topic| form.topic = topic)) }
+            { subject.view(form.fault_kind, &handle.edit(|form, kind| form.fault_kind = kind)) }
             <>{ for form.shown_axes().iter().enumerate().map(|(index, axis)| axis_fields(handle, index, axis)) }</>
             <div class="fields">
-                { text_field(lang.say(Phrase::SweepRuns), &form.runs, None,
-                    handle.edit(|form, text| form.runs = text)) }
+                { text_field(lang.say(Phrase::SweepRuns), &form.run_count, None,
+                    handle.edit(|form, text| form.run_count = text)) }
                 { text_field(lang.say(Phrase::ExperimentEnd), &form.end_time, Some(lang.say(Phrase::SweepEndDefault)),
                     handle.edit(|form, text| form.end_time = text)) }
             </div>
@@ -126,14 +132,14 @@ pub fn view(handle: &Handle, subject: &Subject) -> Html {
     JobLayout { fields, start_label: Phrase::SweepStart, start: start_sweep, extra_buttons, results }.view(handle)
 }
 
-fn axis_fields(handle: &Handle, index: usize, axis: &Axis) -> Html {
+fn axis_fields(handle: &SweepHandle, index: usize, axis: &Axis) -> Html {
     let (lang, (setting_label, values_label)) = (handle.page.lang, AXIS_LABELS[index]);
     let setting_names = || [""].into_iter().chain(settings::names());
     let options =
         setting_names().map(|name| if name.is_empty() { lang.owned(Phrase::SweepNothing) } else { name.to_owned() });
     let selected_index = setting_names().position(|name| name == axis.name).unwrap_or_default();
-    let on_select = handle.callback(move |handle, position: usize| {
-        let name = setting_names().nth(position).unwrap_or_default();
+    let on_select = handle.callback(move |handle, setting_index: usize| {
+        let name = setting_names().nth(setting_index).unwrap_or_default();
         let values = settings::example_values(name, &swept_scenario(handle));
         handle.update(|state| state.form.axes[index] = Axis { name: name.to_owned(), values });
     });

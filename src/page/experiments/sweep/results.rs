@@ -2,7 +2,7 @@
 
 use monscope_core::experiment::{Sweep, Tally, Variant};
 use monscope_core::internal::{
-    Strings, lower_bounds, marked_quantiles, omits_second_run, opening_time, result_warnings, sweep_warnings,
+    Strings, format_quantiles, lower_bound_flags, omits_compared_changes, opening_time, result_warnings, sweep_warnings,
 };
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::{Edition, Scenario};
@@ -11,10 +11,10 @@ use monscope_core::view::job::Response;
 use monscope_core::view::wording::tenths;
 use yew::prelude::*;
 
-use super::Handle;
-use super::chart::{self, Measure};
+use super::SweepHandle;
+use super::chart::{self, Metric};
 use crate::page::experiments::form::{format_count, format_seconds};
-use crate::page::experiments::job::{Results, StartedJob};
+use crate::page::experiments::job::{JobResults, StartedJob};
 use crate::page::widgets::with_code;
 
 /// The maximum length of each part of a generated run title. Each title includes the previous one, so repeated sweeps
@@ -32,14 +32,15 @@ impl SweepResults {
     pub fn new(sweep: Sweep, original: &Scenario, is_preset: bool) -> Self {
         let any_variant =
             |predicate: &dyn Fn(&Scenario) -> bool| sweep.variants().iter().any(|variant| predicate(&variant.scenario));
-        let varies_strategy = sweep.variants().iter().flat_map(|it| &it.values).any(|(name, _)| name == "strategy");
+        let varies_strategy =
+            sweep.variants().iter().flat_map(|variant| &variant.values).any(|(name, _)| name == "strategy");
         let notes = [
             (is_preset, Phrase::SweepPresetHint),
             (varies_strategy && original.edition != Edition::Modern, Phrase::SweepUsesModern),
-            (any_variant(&|it| it.network.session != original.network.session), Phrase::SweepUsesMessenger),
-            (!any_variant(&|it| first_fault_time(it).is_some()), Phrase::SweepNoFaults),
+            (any_variant(&|scenario| scenario.network.session != original.network.session), Phrase::SweepUsesMessenger),
+            (!any_variant(&|scenario| first_fault_time(scenario).is_some()), Phrase::SweepNoFaults),
             (sweep.ends_early(), Phrase::SweepEndsEarly),
-            (omits_second_run(&sweep), Strings::SweepFirstRunOnly),
+            (omits_compared_changes(&sweep), Strings::SweepFirstRunOnly),
         ];
         let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| Said::from(note));
         let notes = notes.chain(sweep_warnings(&sweep).iter().cloned()).collect();
@@ -51,7 +52,7 @@ impl SweepResults {
     }
 }
 
-impl Results for SweepResults {
+impl JobResults for SweepResults {
     const CANCELED_MESSAGE: Phrase = Phrase::SweepCanceled;
 
     fn receive(&mut self, response: Response) {
@@ -77,12 +78,12 @@ fn first_fault_time(scenario: &Scenario) -> Option<Time> {
     scenario.script.iter().map(|scripted| scripted.at).find(|at| *at > Time::ZERO)
 }
 
-fn open_run(handle: &Handle, (variant_index, run_index): (usize, u32)) {
+fn open_run(handle: &SweepHandle, (variant_index, run_index): (usize, u32)) {
     let scenario =
         handle.state().job.as_ref().map(|job| scenario_with_run_title(job, variant_index, run_index, handle.page.lang));
     if let Some(scenario) = scenario {
-        let at = opening_time(&scenario);
-        handle.open_result(scenario, at);
+        let start_time = opening_time(&scenario);
+        handle.open_result(scenario, start_time);
     }
 }
 
@@ -115,15 +116,15 @@ fn variant_label(variant: &Variant, separator: &str, lang: Lang) -> String {
     }
 }
 
-pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
+pub fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Option<Html> {
     let (lang, results) = (handle.page.lang, &job.results);
     if results.progress().0 == 0 {
         return None;
     }
     let series: Vec<(String, &Tally)> =
         results.rows().map(|(variant, tally)| (variant_label(variant, " ", lang), tally)).collect();
-    let open = handle.callback(open_run);
-    let blocked_columns =
+    let on_open_run = handle.callback(open_run);
+    let blocked_time_columns =
         [Phrase::SweepColumnMin, Phrase::SweepColumnMedian, Phrase::SweepColumnP95, Phrase::SweepColumnMax];
     let outcome_columns = [Phrase::SweepColumnElections, Phrase::SweepColumnLeader, Phrase::SweepColumnUnrecovered];
     let warnings = result_warnings(&results.sweep, &results.tallies);
@@ -131,16 +132,16 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
     Some(html! {
         <>
             <>{ for notes }</>
-            if results.tallies.iter().any(|tally| lower_bounds(&tally.unwritable_ms).contains(&true)) {
+            if results.tallies.iter().any(|tally| lower_bound_flags(&tally.unwritable_ms).contains(&true)) {
                 <p class="aside">{ lang.say(Strings::SweepLowerBound) }{ " " }{ lang.say(Strings::SweepHollowBars) }</p>
             }
             <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
             <div class="pair">
-                { for [Measure::BlockedTime, Measure::ElectionCount]
-                    .map(|measure| chart::view(measure, &series, &open, lang)) }
+                { for [Metric::BlockedTime, Metric::ElectionCount]
+                    .map(|metric| chart::view(metric, &series, &on_open_run, lang)) }
             </div>
             <div class="pair">
-                { render_table(results, Phrase::SweepChartBlocked, &blocked_columns, blocked_cells, lang) }
+                { render_table(results, Phrase::SweepChartBlocked, &blocked_time_columns, blocked_time_cells, lang) }
                 { render_table(results, Phrase::SweepTableOutcomes, &outcome_columns, outcome_cells, lang) }
             </div>
         </>
@@ -148,34 +149,43 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
 }
 
 /// A function that returns the cells of a variant's row, or `None` if the variant has no runs yet.
-type CellsFn = fn(&Variant, &Tally, Lang) -> Option<Vec<String>>;
+type RowFormatter = fn(&Variant, &Tally, Lang) -> Option<Vec<String>>;
 
-fn blocked_cells(_: &Variant, tally: &Tally, _: Lang) -> Option<Vec<String>> {
-    marked_quantiles(&tally.unwritable_ms, |ms| tenths(ms * 1_000)).map(Vec::from)
+fn blocked_time_cells(_: &Variant, tally: &Tally, _: Lang) -> Option<Vec<String>> {
+    format_quantiles(&tally.unwritable_ms, |ms| tenths(ms * 1_000)).map(Vec::from)
 }
 
 fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<String>> {
-    let elections = tally.elections.quantiles()?;
-    let elections = if elections.min == elections.max {
-        elections.median.to_string()
+    let election_counts = tally.elections.quantiles()?;
+    let elections_text = if election_counts.min == election_counts.max {
+        election_counts.median.to_string()
     } else {
-        format!("{} ({}–{})", elections.median, elections.min, elections.max)
+        format!("{} ({}–{})", election_counts.median, election_counts.min, election_counts.max)
     };
-    let describe_leader = |(mon, runs): (MonId, u32)| {
+    let describe_leader = |(mon, run_count): (MonId, u32)| {
         let name = variant.scenario.monitors.get(mon.index()).map_or("?", |mon| &mon.name);
-        Phrase::SweepLeaderRuns.with("mon", Phrase::Mon.with("mon", name)).with("runs", format_count(runs)).text(lang)
+        Phrase::SweepLeaderRuns
+            .with("mon", Phrase::Mon.with("mon", name))
+            .with("runs", format_count(run_count))
+            .text(lang)
     };
     let leaders: Vec<String> = tally.leaders().map(describe_leader).collect();
-    let leaders = if leaders.is_empty() { lang.owned(Phrase::SweepNothing) } else { leaders.join("\n") };
-    Some(vec![elections, leaders, format_count(tally.unrecovered())])
+    let leaders_text = if leaders.is_empty() { lang.owned(Phrase::SweepNothing) } else { leaders.join("\n") };
+    Some(vec![elections_text, leaders_text, format_count(tally.unrecovered())])
 }
 
-fn render_table(results: &SweepResults, caption: Phrase, columns: &[Phrase], row_cells: CellsFn, lang: Lang) -> Html {
+fn render_table(
+    results: &SweepResults,
+    caption: Phrase,
+    columns: &[Phrase],
+    format_row: RowFormatter,
+    lang: Lang,
+) -> Html {
     let render_row = |(variant, tally): (&Variant, &Tally)| {
         Some(html! {
             <tr>
                 <th scope="row">{ variant_label(variant, "\n", lang) }</th>
-                { for row_cells(variant, tally, lang)?.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
+                { for format_row(variant, tally, lang)?.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
             </tr>
         })
     };

@@ -12,19 +12,21 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 pub fn example_values(name: &str, scenario: &Scenario) -> String {
     match name {
-        "monitors" => monitor_counts(scenario).join(","),
+        "monitors" => example_monitor_counts(scenario).join(","),
         "strategy" => "classic,connectivity".to_owned(),
         "edition" => "luminous,modern".to_owned(),
         "latency" => "1ms,100ms,1s".to_owned(),
         "loss" => "0%,1%,10%".to_owned(),
-        _ => {
-            OPTIONS.iter().find(|it| it.name == name).map(|it| example_option_values(it, scenario)).unwrap_or_default()
-        }
+        _ => OPTIONS
+            .iter()
+            .find(|option| option.name == name)
+            .map(|option| example_option_values(option, scenario))
+            .unwrap_or_default(),
     }
 }
 
 /// Returns the three smallest odd cluster sizes that include every monitor named in the script.
-fn monitor_counts(scenario: &Scenario) -> Vec<String> {
+fn example_monitor_counts(scenario: &Scenario) -> Vec<String> {
     let counts = (3..32).step_by(2).filter(|count| scenario.variant(&[Change::Monitors(*count)]).is_ok());
     counts.take(3).map(|count| count.to_string()).collect()
 }

@@ -24,10 +24,10 @@ use view::SettingsForm;
 const MAX_LISTED_ACTIONS: usize = 3;
 
 /// Edited settings that have not been applied yet. They are kept while the sheet is closed.
-struct Draft {
+struct SettingsDraft {
     /// The run's load count when the draft was created.
     load_count: u32,
-    applied: Settings,
+    applied_settings: Settings,
     settings: Settings,
     /// Whether to replay the user's actions in the new run.
     keeps_actions: bool,
@@ -35,13 +35,13 @@ struct Draft {
     previous_run: Option<Scenario>,
 }
 
-impl Draft {
+impl SettingsDraft {
     fn new(page: &PageHandle, previous_run: Option<Scenario>) -> Self {
-        let applied = page.run.with_player(|player| Settings::of(player.scenario()));
+        let applied_settings = page.run.with_player(|player| Settings::of(player.scenario()));
         Self {
             load_count: page.run.revision().loads,
-            settings: applied.clone(),
-            applied,
+            settings: applied_settings.clone(),
+            applied_settings,
             keeps_actions: true,
             previous_run,
         }
@@ -65,10 +65,10 @@ pub fn SettingsView() -> Html {
     let page = &use_page();
     let (load_count, user_action_count) =
         use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.by_hand())));
-    let draft = use_mut_ref(|| Draft::new(page, None));
+    let draft = use_mut_ref(|| SettingsDraft::new(page, None));
     let rerender = use_force_update();
     if draft.borrow().load_count != load_count {
-        *draft.borrow_mut() = Draft::new(page, None);
+        *draft.borrow_mut() = SettingsDraft::new(page, None);
     }
     if !page.shows_settings {
         return Html::default();
@@ -92,7 +92,7 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
     let onkeydown = page.callback(|page, event: KeyboardEvent| {
         event.stop_propagation();
         if event.key() == "Escape" {
-            page.dispatch(Change::Settings(false));
+            page.dispatch(Change::ShowSettings(false));
         }
     });
     html! {
@@ -105,7 +105,7 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
 #[derive(Clone)]
 struct FormController {
     page: PageHandle,
-    draft: Rc<RefCell<Draft>>,
+    draft: Rc<RefCell<SettingsDraft>>,
     rerender: UseForceUpdateHandle,
 }
 
@@ -115,13 +115,13 @@ impl FormController {
         Callback::from(move |event| handler(&controller, event))
     }
 
-    fn change(&self, change: impl FnOnce(&mut Draft)) {
+    fn update_draft(&self, change: impl FnOnce(&mut SettingsDraft)) {
         change(&mut self.draft.borrow_mut());
         self.rerender.force_update();
     }
 
-    fn change_callback(&self, change: impl Fn(&mut Draft) + 'static) -> Callback<MouseEvent> {
-        self.callback(move |controller, _| controller.change(&change))
+    fn change_callback(&self, change: impl Fn(&mut SettingsDraft) + 'static) -> Callback<MouseEvent> {
+        self.callback(move |controller, _| controller.update_draft(&change))
     }
 
     /// Restarts the run with the draft's settings, or focuses the first invalid field. `target` is the event's target.
@@ -158,22 +158,22 @@ impl FormController {
 
     /// Resets the draft after a restart, and closes the sheet if it covers the stage.
     fn after_restart(&self, previous_run: Scenario, sheet: Option<Element>) {
-        *self.draft.borrow_mut() = Draft::new(&self.page, Some(previous_run));
+        *self.draft.borrow_mut() = SettingsDraft::new(&self.page, Some(previous_run));
         let is_stage_visible = sheet.is_some_and(|sheet| {
             let page = sheet.parent_element();
             page.is_some_and(|page| sheet.client_width() + 8 < page.client_width())
         });
-        self.page.dispatch(Change::Settings(is_stage_visible));
+        self.page.dispatch(Change::ShowSettings(is_stage_visible));
     }
 }
 
 /// Restarts the run with these settings, and reports what had to be left out. Returns false if they are invalid.
 fn apply_settings(page: &PageHandle, settings: &Settings, keeps_actions: bool) -> bool {
     let result = page.run.with_player(|player| player.again(settings, keeps_actions));
-    let Some((scenario, dropped)) = result else {
+    let Some((scenario, dropped_parts)) = result else {
         return false;
     };
-    let lines = describe_dropped(page, &dropped);
+    let lines = describe_dropped(page, &dropped_parts);
     // Skip the notice while editing: the editor drops no lines, and marks the invalid ones itself.
     let notice = (!lines.is_empty() && !page.is_editing()).then_some(Notice { is_error: false, lines });
     restart(page, scenario);
@@ -186,20 +186,20 @@ fn restart(page: &PageHandle, scenario: Scenario) {
         return page.write_settings(&scenario);
     }
     let at = opening_time(&scenario);
-    page.show(scenario, at);
+    page.open_playing(scenario, at);
 }
 
 /// Describes the parts of the scenario that were dropped because of the new settings.
-fn describe_dropped(page: &PageHandle, dropped: &Left) -> Vec<Line> {
+fn describe_dropped(page: &PageHandle, dropped_parts: &Left) -> Vec<Line> {
     let lang = page.lang;
     let mut lines = Vec::new();
-    if !dropped.script.is_empty() {
+    if !dropped_parts.script.is_empty() {
         let scene = page.run.scene();
         let monitor_name = |mon: &MonId| scene.mon(*mon).map_or("?", |mon| mon.name.as_str());
-        let listed_actions = dropped.script.iter().take(MAX_LISTED_ACTIONS);
+        let listed_actions = dropped_parts.script.iter().take(MAX_LISTED_ACTIONS);
         let mut actions: Vec<String> =
             listed_actions.map(|step| describe_action(&step.action, &monitor_name, Telling::Command, lang)).collect();
-        let hidden_count = dropped.script.len() - actions.len();
+        let hidden_count = dropped_parts.script.len() - actions.len();
         if hidden_count > 0 {
             actions.push(Phrase::SetLeftMore.with("n", hidden_count as u64).text(lang));
         }
@@ -207,9 +207,9 @@ fn describe_dropped(page: &PageHandle, dropped: &Left) -> Vec<Line> {
         lines.push(Phrase::SetLeftScript.with("deeds", &actions).line(lang));
     }
     let other_parts = [
-        (dropped.rules, Phrase::SetLeftRules),
-        (dropped.tiebreaker, Phrase::SetLeftTiebreaker),
-        (dropped.story, Phrase::SetLeftStory),
+        (dropped_parts.rules, Phrase::SetLeftRules),
+        (dropped_parts.tiebreaker, Phrase::SetLeftTiebreaker),
+        (dropped_parts.story, Phrase::SetLeftStory),
     ];
     let other_parts = other_parts.into_iter().filter(|(is_dropped, _)| *is_dropped);
     lines.extend(other_parts.map(|(_, phrase)| lang.plain(phrase)));

@@ -8,7 +8,7 @@ use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{Draft, FormController};
+use super::{FormController, SettingsDraft};
 use crate::page::browser::icon;
 use crate::page::state::Change;
 use crate::page::widgets::icon_button;
@@ -20,7 +20,7 @@ fn id(setting: Setting, suffix: &str) -> String {
 
 pub(super) struct SettingsForm<'a> {
     pub(super) lang: Lang,
-    pub(super) draft: &'a Draft,
+    pub(super) draft: &'a SettingsDraft,
     pub(super) controller: &'a FormController,
 }
 
@@ -30,14 +30,14 @@ impl SettingsForm<'_> {
         let lang = self.lang;
         let oninput = self.controller.callback(|controller, event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                controller.change(|draft| draft.read_field(&field));
+                controller.update_draft(|draft| draft.read_field(&field));
             }
         });
         let onsubmit = self.controller.callback(|controller, event: SubmitEvent| {
             event.prevent_default();
             controller.submit(event.target_dyn_into());
         });
-        let on_close = self.controller.page.on_click(Change::Settings(false));
+        let on_close = self.controller.page.on_click(Change::ShowSettings(false));
         html! {
             <form {oninput} {onsubmit} novalidate=true>
                 <div class="head">
@@ -45,7 +45,7 @@ impl SettingsForm<'_> {
                     { self.revert_button() }
                     { icon_button(icon::CROSS, lang.say(Phrase::PageClose), on_close) }
                 </div>
-                <div class="sets">{ for Group::ALL.iter().map(|group| self.group(*group)) }</div>
+                <div class="sets">{ for Group::ALL.iter().map(|group| self.render_group(*group)) }</div>
                 <div class="start">
                     if user_action_count > 0 { { self.keep_actions_checkbox(user_action_count) } }
                     <button class="solid">{ lang.say(Phrase::SetStart) }</button>
@@ -61,8 +61,8 @@ impl SettingsForm<'_> {
 
     /// Renders a button that discards the edits or, if there are none, restores the previous run.
     fn revert_button(&self) -> Html {
-        if self.draft.settings != self.draft.applied {
-            let discard = |draft: &mut Draft| draft.settings = draft.applied.clone();
+        if self.draft.settings != self.draft.applied_settings {
+            let discard = |draft: &mut SettingsDraft| draft.settings = draft.applied_settings.clone();
             self.text_button(Phrase::SetDrop, self.controller.change_callback(discard))
         } else if self.draft.previous_run.is_some() {
             let revert =
@@ -74,11 +74,11 @@ impl SettingsForm<'_> {
     }
 
     fn new_seed_button(&self) -> Html {
-        let mut reseeded = self.draft.settings.clone();
-        reseeded.another_seed();
-        let title = Phrase::SetAnother.with("seed", reseeded.text(Setting::Seed)).text(self.lang);
+        let mut reseeded_settings = self.draft.settings.clone();
+        reseeded_settings.another_seed();
+        let title = Phrase::SetAnother.with("seed", reseeded_settings.text(Setting::Seed)).text(self.lang);
         let onclick = self.controller.callback(|controller, event: MouseEvent| {
-            controller.change(|draft| draft.settings.another_seed());
+            controller.update_draft(|draft| draft.settings.another_seed());
             controller.submit(event.target_dyn_into());
         });
         html! {
@@ -100,21 +100,21 @@ impl SettingsForm<'_> {
     }
 
     /// Renders a collapsible group. The three main groups, and any with non-default values, start expanded.
-    fn group(&self, group: Group) -> Html {
+    fn render_group(&self, group: Group) -> Html {
         let settings = group.settings();
         let count_changed = |settings: &Settings| {
             let is_changed = |setting: &&Setting| {
-                let default = setting.usual();
-                default.is_some_and(|default| default != settings.text(**setting))
+                let default_value = setting.usual();
+                default_value.is_some_and(|default_value| default_value != settings.text(**setting))
             };
             group.settings().iter().filter(is_changed).count()
         };
-        let open = matches!(group, Group::Cluster | Group::Network | Group::Elections)
-            || count_changed(&self.draft.applied) > 0;
+        let is_open = matches!(group, Group::Cluster | Group::Network | Group::Elections)
+            || count_changed(&self.draft.applied_settings) > 0;
         let is_luminous = self.draft.settings.text(Setting::Edition) == Edition::Luminous.name();
         let hint = if group.is_modern() && is_luminous { self.lang.say(Phrase::SetModern) } else { "" };
         html! {
-            <details {open}>
+            <details open={is_open}>
                 <summary>{ self.lang.settings_group(group) }<span>{ hint }</span></summary>
                 { for settings.into_iter().map(|setting| self.setting_row(setting)) }
             </details>
@@ -132,7 +132,7 @@ impl SettingsForm<'_> {
         let label = lang.setting(setting);
         let label = match (setting.option(), setting.kind()) {
             (_, Kind::Flag) => {
-                html! { <label class="flag"><code>{ label }</code>{ self.field(setting) }</label> }
+                html! { <label class="flag"><code>{ label }</code>{ self.render_field(setting) }</label> }
             }
             (Some(_), _) => html! { <label for={id(setting, "")}><code>{ label }</code></label> },
             (_, Kind::Choice(_)) => html! { <span id={id(setting, "")}>{ label }</span> },
@@ -147,10 +147,10 @@ impl SettingsForm<'_> {
             <div {class}>
                 <div>
                     { label }
-                    if setting.kind() != Kind::Flag { { self.field(setting) } }
+                    if setting.kind() != Kind::Flag { { self.render_field(setting) } }
                     if let Some(paired_setting) = paired_setting {
                         <label class="to" for={id(paired_setting, "")}>{ lang.setting(paired_setting) }</label>
-                        { self.field(paired_setting) }
+                        { self.render_field(paired_setting) }
                     }
                 </div>
                 <div>
@@ -171,7 +171,7 @@ impl SettingsForm<'_> {
         }
     }
 
-    fn field(&self, setting: Setting) -> Html {
+    fn render_field(&self, setting: Setting) -> Html {
         let text = self.draft.settings.text(setting).to_owned();
         let name = decimal(setting.place() as u64);
         let is_invalid = self.draft.settings.wrong(setting).is_some();
@@ -216,8 +216,8 @@ impl SettingsForm<'_> {
         let row_settings = [Some(setting), paired_setting];
         let row_settings = || row_settings.into_iter().flatten();
         let reset_value = |setting: Setting| {
-            let current = || self.draft.applied.text(setting).to_owned();
-            setting.usual().unwrap_or_else(current)
+            let current_value = || self.draft.applied_settings.text(setting).to_owned();
+            setting.usual().unwrap_or_else(current_value)
         };
         let is_unchanged = row_settings().all(|setting| reset_value(setting) == self.draft.settings.text(setting));
         let is_number = setting.kind() == Kind::Number && setting.usual().is_some();
@@ -226,7 +226,7 @@ impl SettingsForm<'_> {
         }
         let values: Vec<String> = row_settings().map(reset_value).collect();
         let value = [&values.join("–"), " ", lang.setting_unit(setting)].concat();
-        let label = if setting.usual().is_some_and(|default| !default.is_empty()) {
+        let label = if setting.usual().is_some_and(|default_value| !default_value.is_empty()) {
             Phrase::SetUsual.with("value", value.trim()).text(lang)
         } else {
             lang.owned(Phrase::SetBack)
@@ -246,7 +246,7 @@ impl SettingsForm<'_> {
 
     fn fix_buttons(&self, error: &Wrong) -> Html {
         let session_button = |session: Session, phrase| {
-            let apply = move |draft: &mut Draft| draft.settings.set(Setting::Session, session.name());
+            let apply = move |draft: &mut SettingsDraft| draft.settings.set(Setting::Session, session.name());
             self.text_button(phrase, self.controller.change_callback(apply))
         };
         let lossy_button = || session_button(Session::Lossy, Phrase::SetUseLossy);

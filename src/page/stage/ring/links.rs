@@ -36,8 +36,8 @@ impl LinkLayer {
     }
 
     pub(super) fn update(&mut self, links: Vec<Link>, aria_role: &'static str) {
-        for removed in self.links.drain(links.len().min(self.links.len())..) {
-            removed.element.remove();
+        for removed_link in self.links.drain(links.len().min(self.links.len())..) {
+            removed_link.element.remove();
         }
         for (index, link) in links.into_iter().enumerate() {
             if self.links.len() == index {

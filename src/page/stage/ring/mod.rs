@@ -24,17 +24,17 @@ use yew::Callback;
 use super::canvas::{Canvas, measure_text_scale, read_palette};
 use super::shape_group::{append_svg, set_attr};
 use crate::page::browser::{SizeObserver, css_zoom, prefers_reduced_motion};
-use crate::page::state::{Pace, RunHandle, Subscription};
+use crate::page::state::{RunHandle, Subscription, UpdateRate};
 use links::LinkLayer;
 use monitor::{ClickAction, MonitorElement, MonitorFlags};
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Highlights {
-    pub selected: Option<MonId>,
+    pub selected_mon: Option<MonId>,
     /// The monitor that the current note or hovered link refers to.
-    pub mentioned: Option<MonId>,
+    pub mentioned_mon: Option<MonId>,
     /// The monitors picked for the active tool.
-    pub picked: Vec<MonId>,
+    pub picked_mons: Vec<MonId>,
 }
 
 /// A shared handle to the drawing of a cluster, whose monitors are arranged in a ring.
@@ -61,7 +61,7 @@ struct RingInner {
     state: RefCell<DrawState>,
     size: Cell<(f32, f32)>,
     /// Whether the headline is beside or above the ring, rather than overlapping it.
-    is_unobstructed: Cell<bool>,
+    is_clear_of_headline: Cell<bool>,
     /// Whether the ring belongs to a `<mon-figure>`, where monitors and links are not interactive.
     is_figure: Cell<bool>,
     /// Keeps the repaint and resize callbacks registered for the lifetime of the ring.
@@ -84,18 +84,18 @@ struct DrawState {
     /// The source version, time and redraw count that the SVG layers were last drawn for.
     drawn_version: Option<(u64, Time, u32)>,
     monitors: Vec<(MonId, MonitorElement)>,
-    partition: Option<PartitionControls>,
-    on_partition: Callback<Option<PartitionControls>>,
+    partition_controls: Option<PartitionControls>,
+    on_partition_change: Callback<Option<PartitionControls>>,
 }
 
 /// The inputs of the layout. It is recomputed only when they change.
 #[derive(Clone, PartialEq)]
 struct LayoutKey {
-    room: Room,
+    available_space: Room,
     monitors: Vec<(MonId, Option<Rank>, String, MonitorOverlay)>,
     footer_rows: u8,
     findings: Vec<(u8, String, bool)>,
-    sides: Vec<Vec<MonId>>,
+    partition_sides: Vec<Vec<MonId>>,
     lang: Lang,
 }
 
@@ -122,8 +122,8 @@ impl Ring {
             cached_layout: None,
             drawn_version: None,
             monitors: Vec::new(),
-            partition: None,
-            on_partition: Callback::noop(),
+            partition_controls: None,
+            on_partition_change: Callback::noop(),
         };
         let ring = Self(Rc::new(RingInner {
             run: run.clone(),
@@ -132,7 +132,7 @@ impl Ring {
             monitor_layer,
             state: RefCell::new(state),
             size: Cell::default(),
-            is_unobstructed: Cell::default(),
+            is_clear_of_headline: Cell::default(),
             is_figure: Cell::default(),
             observers: RefCell::new(None),
         }));
@@ -154,8 +154,8 @@ impl Ring {
                 }
             }
         };
-        let subscription = self.0.run.subscribe(Pace::Frame, weak_callback(RingInner::paint));
-        let size_observer = SizeObserver::new(&self.0.element, weak_callback(RingInner::measure));
+        let subscription = self.0.run.subscribe(UpdateRate::Frame, weak_callback(RingInner::paint));
+        let size_observer = SizeObserver::new(&self.0.element, weak_callback(RingInner::update_size));
         *self.0.observers.borrow_mut() = Some((subscription, size_observer));
     }
 
@@ -178,18 +178,18 @@ impl Ring {
 
     /// Registers a callback for the positions of the partition buttons. It is called immediately and after every
     /// change.
-    pub fn on_partition(&self, callback: Callback<Option<PartitionControls>>) {
+    pub fn on_partition_change(&self, callback: Callback<Option<PartitionControls>>) {
         let mut state = self.0.state.borrow_mut();
-        callback.emit(state.partition.clone());
-        state.on_partition = callback;
+        callback.emit(state.partition_controls.clone());
+        state.on_partition_change = callback;
     }
 
     pub fn reload_palette(&self) {
         self.0.reload_palette();
     }
 
-    pub fn measure(&self) {
-        self.0.measure();
+    pub fn update_size(&self) {
+        self.0.update_size();
     }
 
     /// Returns the message nearest to a point, if it is within `radius` pixels.
@@ -220,21 +220,22 @@ impl RingInner {
         set_attr(&self.monitor_layer, "aria-label", lang.say(Phrase::PageStage));
     }
 
-    fn measure(&self) {
+    fn update_size(&self) {
         let element = &self.element;
         let size = (element.client_width() as f32, element.client_height() as f32);
         let ring = element.parent_element();
         let stage = ring.and_then(|ring| ring.parent_element());
-        let is_unobstructed = stage.is_some_and(|stage| {
-            let verdict = stage.query_selector(".verdict").ok().flatten();
+        let is_clear_of_headline = stage.is_some_and(|stage| {
+            let headline = stage.query_selector(".verdict").ok().flatten();
             let top = element.get_bounding_client_rect().top();
             stage.class_name().ends_with("beside")
                 || stage.client_width() > element.client_width()
-                || verdict.is_some_and(|verdict| verdict.get_bounding_client_rect().bottom() <= top + 1.0)
+                || headline.is_some_and(|headline| headline.get_bounding_client_rect().bottom() <= top + 1.0)
         });
-        let metrics = (size, is_unobstructed, css_zoom(element));
+        let metrics = (size, is_clear_of_headline, css_zoom(element));
         let previous_zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, metrics.2);
-        let previous_metrics = (self.size.replace(size), self.is_unobstructed.replace(is_unobstructed), previous_zoom);
+        let previous_metrics =
+            (self.size.replace(size), self.is_clear_of_headline.replace(is_clear_of_headline), previous_zoom);
         if previous_metrics == metrics {
             return;
         }
@@ -307,10 +308,10 @@ impl RingInner {
         }
         let is_recorded = self.run.is_recorded();
         let is_interactive = !is_recorded && !self.run.story().is_question_open();
-        let partition = PartitionControls::new(scene, &layout, state.lang).filter(|_| is_interactive);
-        if state.partition != partition {
-            state.partition.clone_from(&partition);
-            state.on_partition.emit(partition);
+        let partition_controls = PartitionControls::new(scene, &layout, state.lang).filter(|_| is_interactive);
+        if state.partition_controls != partition_controls {
+            state.partition_controls.clone_from(&partition_controls);
+            state.on_partition_change.emit(partition_controls);
         }
         let size = (layout.width, layout.height);
         let mut link_layer = self.link_layer.borrow_mut();
@@ -337,15 +338,15 @@ impl RingInner {
     }
 
     /// Starts the CSS animation that moves the monitors to a new layout.
-    fn start_slide(&self, monitors: &[(MonId, MonitorElement)], layout: &Layout) {
+    fn animate_layout_change(&self, monitors: &[(MonId, MonitorElement)], layout: &Layout) {
         for (id, monitor) in monitors {
             if let Some(position) = layout.spot(*id) {
                 monitor.prepare_slide((position.x, position.y));
             }
         }
         // Alternate between two identical CSS animations, because an animation restarts only when its name changes.
-        let is_odd = self.element.get_attribute("data-slide").is_some_and(|parity| parity == "odd");
-        set_attr(&self.element, "data-slide", if is_odd { "even" } else { "odd" });
+        let uses_odd_animation = self.element.get_attribute("data-slide").is_some_and(|parity| parity == "odd");
+        set_attr(&self.element, "data-slide", if uses_odd_animation { "even" } else { "odd" });
     }
 
     /// Returns the layout, which is cached until its [`LayoutKey`] changes.
@@ -354,11 +355,11 @@ impl RingInner {
         let monitors = scene.monitors.iter().filter(|mon| mon.exists());
         let (width, height) = self.size.get();
         let key = LayoutKey {
-            room: Room {
+            available_space: Room {
                 width,
                 height,
                 text: state.text_scale,
-                clear: if self.is_unobstructed.get() {
+                clear: if self.is_clear_of_headline.get() {
                     Vec::new()
                 } else if self.run.is_recorded() {
                     // A recording has no message legend to leave room for.
@@ -379,16 +380,20 @@ impl RingInner {
                 .iter()
                 .map(|finding| (finding.monitor, finding.label.clone(), finding.is_possible))
                 .collect(),
-            sides: separated_sides(scene),
+            partition_sides: separated_sides(scene),
             lang: state.lang,
         };
         match &state.cached_layout {
             Some((cached_key, layout)) if *cached_key == key => layout.clone(),
             _ => {
                 let compute_layout = if self.is_figure.get() { figure_layout } else { Layout::new };
-                let layout = Rc::new(compute_layout(&key.room, scene, state.lang));
-                if state.cached_layout.as_ref().is_some_and(|(cached_key, _)| cached_key.sides != key.sides) {
-                    self.start_slide(&state.monitors, &layout);
+                let layout = Rc::new(compute_layout(&key.available_space, scene, state.lang));
+                if state
+                    .cached_layout
+                    .as_ref()
+                    .is_some_and(|(cached_key, _)| cached_key.partition_sides != key.partition_sides)
+                {
+                    self.animate_layout_change(&state.monitors, &layout);
                 }
                 (state.cached_layout, state.painted_frame) = (Some((key, layout.clone())), None);
                 layout
@@ -408,15 +413,15 @@ impl DrawState {
         });
         // Only one monitor is a tab stop. The arrow keys reach the others.
         let exists = |id: &MonId| views.iter().any(|view| view.id == *id);
-        let tab_stop = self.highlights.selected.filter(exists);
-        let tab_stop = tab_stop.or_else(|| Some(views.first()?.id)).unwrap_or_default();
+        let tab_stop_mon = self.highlights.selected_mon.filter(exists);
+        let tab_stop_mon = tab_stop_mon.or_else(|| Some(views.first()?.id)).unwrap_or_default();
         for view in views {
             let highlights = &self.highlights;
             let flags = MonitorFlags {
-                is_selected: highlights.selected == Some(view.id),
-                is_mentioned: highlights.mentioned == Some(view.id),
-                is_picked: highlights.picked.contains(&view.id),
-                is_tab_stop: view.id == tab_stop,
+                is_selected: highlights.selected_mon == Some(view.id),
+                is_mentioned: highlights.mentioned_mon == Some(view.id),
+                is_picked: highlights.picked_mons.contains(&view.id),
+                is_tab_stop: view.id == tab_stop_mon,
                 click_action,
             };
             if let Some((_, monitor)) = self.monitors.iter_mut().find(|(id, _)| *id == view.id) {
@@ -425,10 +430,10 @@ impl DrawState {
                     self.canvas.pulse(view.at, view.r, view.look.hues()[0], if is_leader { 320 } else { 240 });
                     self.painted_frame = None;
                 }
-                if let Some((badge_position, hue)) =
+                if let Some((badge_position, color)) =
                     monitor.epoch_change_marker(&view).filter(|_| !prefers_reduced_motion())
                 {
-                    self.canvas.pulse(badge_position, 10.0, hue, 600);
+                    self.canvas.pulse(badge_position, 10.0, color, 600);
                     self.painted_frame = None;
                 }
                 monitor.update(view, flags);

@@ -52,21 +52,21 @@ impl MonitorElement {
     /// Whether `view` has a different state from the one last rendered.
     pub(super) fn has_state_changed(&self, view: &Disc) -> bool {
         let previous = self.last_rendered.as_ref();
-        previous.is_some_and(|(rendered, _)| rendered.look != view.look)
+        previous.is_some_and(|(old_view, _)| old_view.look != view.look)
     }
 
     /// If the epoch has changed, returns the position of the number in the epoch badge, and the badge's color.
     pub(super) fn epoch_change_marker(&self, view: &Disc) -> Option<(Point, &'static str)> {
-        let (previous, current) = (epoch_badge(&self.last_rendered.as_ref()?.0)?, epoch_badge(view)?);
+        let (old_badge, new_badge) = (epoch_badge(&self.last_rendered.as_ref()?.0)?, epoch_badge(view)?);
         let background = view.words.first()?;
         let [left, top, width, height] = *background.at.first()?;
-        (previous.text() != current.text())
+        (old_badge.text() != new_badge.text())
             .then_some(((left + width - height / 2.0, top + height / 2.0), background.pen.fill))
     }
 
     /// Sets the CSS offset from which the monitor slides to its new position `to`.
     pub(super) fn prepare_slide(&self, to: Point) {
-        let from = self.last_rendered.as_ref().map_or(to, |(rendered, _)| rendered.at);
+        let from = self.last_rendered.as_ref().map_or(to, |(old_view, _)| old_view.at);
         let offset = [&tenths(from.0 - to.0), "px ", &tenths(from.1 - to.1), "px"].concat();
         // The cast is safe, because SVG elements have the same `style` property as HTML elements.
         let _ = self.element.unchecked_ref::<HtmlElement>().style().set_property("--slide-from", &offset);
@@ -74,17 +74,17 @@ impl MonitorElement {
 
     pub(super) fn update(&mut self, view: Disc, flags: MonitorFlags) {
         let previous = self.last_rendered.as_ref();
-        if previous.is_some_and(|(rendered, old_flags)| *rendered == view && *old_flags == flags) {
+        if previous.is_some_and(|(old_view, old_flags)| *old_view == view && *old_flags == flags) {
             return;
         }
         // Set only changed attributes: each costs a style recalculation, and usually only a countdown has changed.
         if previous.is_none_or(|(_, old_flags)| *old_flags != flags) {
             self.apply_flags(flags);
         }
-        if previous.is_none_or(|(rendered, _)| rendered.name != view.name) {
+        if previous.is_none_or(|(old_view, _)| old_view.name != view.name) {
             set_attr(&self.button, "aria-label", &view.name);
         }
-        if previous.is_none_or(|(rendered, _)| (rendered.at, rendered.r) != (view.at, view.r)) {
+        if previous.is_none_or(|(old_view, _)| (old_view.at, old_view.r) != (view.at, view.r)) {
             let ((x, y), r): (Point, _) = (view.at, view.r + halo_gap(view.r));
             for circle in &self.outer_circles {
                 for (name, value) in [("cx", x), ("cy", y), ("r", r)] {
@@ -122,8 +122,8 @@ fn epoch_badge(view: &Disc) -> Option<&Line> {
 }
 
 /// Returns the gap between a monitor and its halo, which lies outside the timer arc and inside the labels.
-const fn halo_gap(radius: f32) -> f32 {
-    match radius {
+const fn halo_gap(monitor_radius: f32) -> f32 {
+    match monitor_radius {
         ..18.0 => 8.0,
         ..34.0 => 10.0,
         _ => 13.0,

@@ -27,12 +27,12 @@ pub struct SavedDraft {
 }
 
 impl SavedDraft {
-    fn tab_marker(&self) -> String {
+    fn tab_draft_id(&self) -> String {
         format!("{FORMAT_VERSION} {}", stable_hash(&self.text))
     }
 
     pub(super) fn is_from_this_tab(&self) -> bool {
-        storage(true).and_then(|storage| storage.get_item(TAB_DRAFT_KEY).ok()?) == Some(self.tab_marker())
+        storage(true).and_then(|storage| storage.get_item(TAB_DRAFT_KEY).ok()?) == Some(self.tab_draft_id())
     }
 }
 
@@ -64,16 +64,18 @@ impl Drafts {
     pub fn save(&mut self, draft: &SavedDraft, previous_text: Option<&str>) -> bool {
         let insert_draft = |list: &mut Vec<SavedDraft>| {
             // Another draft can have the same text by chance, so only one is replaced.
-            if let Some(index) = list.iter().position(|saved| saved.text == previous_text.unwrap_or(&draft.text)) {
+            if let Some(index) =
+                list.iter().position(|saved_draft| saved_draft.text == previous_text.unwrap_or(&draft.text))
+            {
                 list.remove(index);
             }
-            list.retain(|saved| !saved.text.is_empty());
+            list.retain(|saved_draft| !saved_draft.text.is_empty());
             list.insert(0, draft.clone());
             list.truncate(MAX_DRAFTS + usize::from(draft.text.is_empty()));
         };
         insert_draft(Rc::make_mut(&mut self.list));
         let write_to_storage = || {
-            storage(true)?.set_item(TAB_DRAFT_KEY, &draft.tab_marker()).ok()?;
+            storage(true)?.set_item(TAB_DRAFT_KEY, &draft.tab_draft_id()).ok()?;
             let storage = storage(draft.is_private)?;
             // Read the list again, because another tab may have saved drafts in the meantime.
             let mut drafts = read_drafts(&storage)?;
@@ -85,8 +87,8 @@ impl Drafts {
     }
 }
 
-pub(super) fn fingerprint(run: &Scenario) -> u32 {
-    stable_hash(&run.to_text())
+pub(super) fn fingerprint(scenario: &Scenario) -> u32 {
+    stable_hash(&scenario.to_text())
 }
 
 fn storage(is_private: bool) -> Option<Storage> {

@@ -39,7 +39,7 @@ impl PartialEq for EditorHandle {
 
 #[derive(Default)]
 struct EditorState {
-    session: RefCell<Option<Session>>,
+    session: RefCell<Option<EditSession>>,
     drafts: RefCell<Drafts>,
     /// The text that a run was last loaded from.
     source_text: RefCell<Option<String>>,
@@ -50,11 +50,11 @@ struct EditorState {
     is_unsaved: Cell<bool>,
     draft_id: Cell<u32>,
     /// The run's load count at the last search for a matching draft.
-    last_search_load_count: Cell<Option<u32>>,
+    last_checked_load_count: Cell<Option<u32>>,
 }
 
 /// The draft being edited. It is kept while the page temporarily shows a story or a report instead.
-struct Session {
+struct EditSession {
     draft: Draft,
     /// The run's load count when this draft was loaded. A different count means that the run was replaced.
     load_count: u32,
@@ -97,13 +97,13 @@ impl EditorHandle {
         self.0.session.borrow().as_ref().is_some_and(|session| session.is_private)
     }
 
-    fn start_session(&self, session: Session) {
+    fn start_session(&self, session: EditSession) {
         self.0.session.replace(Some(session));
         self.0.draft_id.set(self.draft_id() + 1);
         self.0.recent_update_ms.take();
     }
 
-    fn with_session<T>(&self, change: impl FnOnce(&mut Session) -> T) -> Option<T> {
+    fn with_session<T>(&self, change: impl FnOnce(&mut EditSession) -> T) -> Option<T> {
         self.0.session.borrow_mut().as_mut().map(change)
     }
 }
@@ -126,7 +126,7 @@ impl PageHandle {
         self.editor.0.pending_edit.replace(Some((text.into(), timer)));
         let is_expensive = text.len() > MAX_IMMEDIATE_BYTES
             || run.with_player(|player| player.world().last_event()) > MAX_IMMEDIATE_EVENTS
-            || self.editor.0.recent_update_ms.get().iter().all(|ms| *ms > MAX_IMMEDIATE_UPDATE_MS);
+            || self.editor.0.recent_update_ms.get().iter().all(|duration_ms| *duration_ms > MAX_IMMEDIATE_UPDATE_MS);
         if !is_expensive {
             self.finish_typing();
         }
@@ -140,7 +140,7 @@ impl PageHandle {
     }
 
     /// Seeks to a rounded time and returns it, so that a newly inserted line gets a short timestamp.
-    pub fn prepare_new_line(&self) -> Time {
+    pub fn seek_to_rounded_time(&self) -> Time {
         self.finish_typing();
         let run = self.run.first();
         run.go_to(run.with_player(rounded_now));
@@ -198,7 +198,7 @@ impl PageHandle {
             return run.refresh();
         }
         let has_same_monitors = run.with_player(|player| player.scenario().monitors == scenario.monitors);
-        self.dispatch(Change::Edited { has_same_monitors });
+        self.dispatch(Change::DraftApplied { has_same_monitors });
         run.reload(scenario, at.unwrap_or(run.target_moment().0));
         self.editor.with_session(|session| session.load_count = run.revision().loads);
         self.editor.0.recent_update_ms.set([now_ms() - start_ms, self.editor.0.recent_update_ms.get()[0]]);
@@ -206,16 +206,16 @@ impl PageHandle {
 
     fn save_draft(&self) {
         let state = &self.editor.0;
-        self.editor.with_session(|Session { draft, saved_text, is_private, .. }| {
+        self.editor.with_session(|EditSession { draft, saved_text, is_private, .. }| {
             *is_private |= draft.analysis().is_sensitive;
-            let saved = SavedDraft {
+            let saved_draft = SavedDraft {
                 title: title(draft.run(), self.lang).to_owned(),
                 text: draft.text().to_owned(),
                 run: fingerprint(draft.run()),
                 is_private: *is_private,
             };
-            state.is_unsaved.set(!state.drafts.borrow_mut().save(&saved, saved_text.as_deref()));
-            *saved_text = Some(saved.text);
+            state.is_unsaved.set(!state.drafts.borrow_mut().save(&saved_draft, saved_text.as_deref()));
+            *saved_text = Some(saved_draft.text);
         });
     }
 }

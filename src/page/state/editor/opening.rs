@@ -8,21 +8,21 @@ use monscope_core::view::case::cluster_key;
 use wasm_bindgen_futures::spawn_local;
 
 use super::drafts::fingerprint;
-use super::{EDITOR_TAB, SavedDraft, Session};
+use super::{EDITOR_TAB, EditSession, SavedDraft};
 use crate::page::browser::fetch_text;
 use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 
-impl Session {
+impl EditSession {
     fn new(draft: Draft) -> Self {
         Self { draft, load_count: u32::MAX, resume_at: SANDBOX_START, saved_text: None, is_private: false }
     }
 
-    fn from_saved(saved: &SavedDraft, fallback: &Scenario) -> Self {
-        let session = Self::new(Draft::new(&saved.text, fallback));
-        Self { saved_text: Some(saved.text.clone()), is_private: saved.is_private, ..session }
+    fn from_saved(saved_draft: &SavedDraft, fallback_scenario: &Scenario) -> Self {
+        let session = Self::new(Draft::new(&saved_draft.text, fallback_scenario));
+        Self { saved_text: Some(saved_draft.text.clone()), is_private: saved_draft.is_private, ..session }
     }
 
-    fn describes(&self, scenario: &Scenario) -> bool {
+    fn matches_scenario(&self, scenario: &Scenario) -> bool {
         self.draft.run() == scenario || self.draft.analysis().scenario.as_ref() == Some(scenario)
     }
 }
@@ -38,7 +38,8 @@ impl PageHandle {
             self.write_changes_to_draft();
         } else if self.tab == EDITOR_TAB {
             self.edit_run(false);
-        } else if self.editor.0.last_search_load_count.replace(load_count) != load_count && !self.run.story().is_shown()
+        } else if self.editor.0.last_checked_load_count.replace(load_count) != load_count
+            && !self.run.story().is_shown()
         {
             self.link_run_to_draft();
         }
@@ -55,12 +56,12 @@ impl PageHandle {
             }
         } else if prefers_draft && self.resume_editor() {
             return;
-        } else if let Some(latest) = self.editor.drafts().first().filter(|_| prefers_draft) {
-            return self.open_draft(Some(latest));
+        } else if let Some(latest_draft) = self.editor.drafts().first().filter(|_| prefers_draft) {
+            return self.open_draft(Some(latest_draft));
         } else {
             let draft = run.with_player(|player| Draft::from_run(player, state.source_text.borrow().as_deref()));
-            let is_private = self.case.derived_keys.contains(&cluster_key(draft.run()));
-            self.editor.start_session(Session { is_private, ..Session::new(draft) });
+            let is_private = self.case.derived_cluster_keys.contains(&cluster_key(draft.run()));
+            self.editor.start_session(EditSession { is_private, ..EditSession::new(draft) });
         }
         // Save now: the editor's run omits questions, so after a reload only the saved draft can restore them.
         if run.story().has_questions() || run.with_player(Player::by_hand) > 0 {
@@ -70,11 +71,14 @@ impl PageHandle {
     }
 
     /// Opens a saved draft, or else an empty one.
-    pub fn open_draft(&self, saved: Option<&SavedDraft>) {
+    pub fn open_draft(&self, saved_draft: Option<&SavedDraft>) {
         self.finish_typing();
-        let fallback = sandbox_scenario(self.lang);
-        let empty_session = || Session::new(Draft::new("", &fallback));
-        self.editor.start_session(saved.map_or_else(empty_session, |saved| Session::from_saved(saved, &fallback)));
+        let fallback_scenario = sandbox_scenario(self.lang);
+        let empty_session = || EditSession::new(Draft::new("", &fallback_scenario));
+        self.editor.start_session(
+            saved_draft
+                .map_or_else(empty_session, |saved_draft| EditSession::from_saved(saved_draft, &fallback_scenario)),
+        );
         self.save_draft();
         self.show_draft(SANDBOX_START);
     }
@@ -109,7 +113,9 @@ impl PageHandle {
     /// Whether the story that is shown is the open draft.
     pub fn is_previewing_draft(&self) -> bool {
         let session = self.editor.0.session.borrow();
-        session.as_ref().is_some_and(|session| self.run.with_player(|player| session.describes(player.scenario())))
+        session
+            .as_ref()
+            .is_some_and(|session| self.run.with_player(|player| session.matches_scenario(player.scenario())))
     }
 
     /// Opens the saved draft that matches a restored run. If none matches, closes the open draft, unless the run is a
@@ -132,7 +138,7 @@ impl PageHandle {
     fn open_matching_draft(&self) -> bool {
         self.finish_typing();
         let scenario = self.run.first().with_player(|player| player.begun_anew(false));
-        if self.editor.with_session(|session| session.describes(&scenario)) == Some(true) {
+        if self.editor.with_session(|session| session.matches_scenario(&scenario)) == Some(true) {
             return true;
         }
         let (drafts, run_hash) = (self.editor.drafts(), fingerprint(&playable_scenario(&scenario)));
@@ -140,15 +146,15 @@ impl PageHandle {
         // reopened.
         let candidates = drafts.iter().take(if self.is_default_sandbox() { 1 } else { drafts.len() });
         // Prefer a link's own text to another tab's draft of the same run, whose comments or questions may differ.
-        let is_overridden = |saved: &SavedDraft| {
+        let is_overridden_by_link = |saved_draft: &SavedDraft| {
             let source = self.editor.0.source_text.borrow().as_deref().map(|text| Draft::new(text, &scenario));
-            source.is_some_and(|source| fingerprint(source.run()) == run_hash) && !saved.is_from_this_tab()
+            source.is_some_and(|source| fingerprint(source.run()) == run_hash) && !saved_draft.is_from_this_tab()
         };
         let mut sessions = candidates
-            .filter(|saved| saved.run == run_hash && !is_overridden(saved))
-            .map(|saved| Session::from_saved(saved, &scenario));
+            .filter(|saved_draft| saved_draft.run == run_hash && !is_overridden_by_link(saved_draft))
+            .map(|saved_draft| EditSession::from_saved(saved_draft, &scenario));
         sessions
-            .find(|session| session.describes(&scenario))
+            .find(|session| session.matches_scenario(&scenario))
             .map(|session| self.editor.start_session(session))
             .is_some()
     }
@@ -165,7 +171,7 @@ impl PageHandle {
         run.story().set_pauses_at_notes(None);
         run.set_src(None);
         if !run.with_player(|player| player.by_hand() == 0 && *player.scenario() == scenario) {
-            self.dispatch(Change::Edited { has_same_monitors: false });
+            self.dispatch(Change::DraftApplied { has_same_monitors: false });
             run.reload(scenario, at);
         }
         self.editor.with_session(|session| session.load_count = run.revision().loads);

@@ -28,7 +28,7 @@ pub(super) struct SecondRun {
     /// The first run's load count when the comparison was created.
     load_count: u32,
     /// The first run's version and time when the second run was last aligned with it.
-    synced_at: Option<(u64, Time)>,
+    last_synced_position: Option<(u64, Time)>,
 }
 
 impl RunHandle {
@@ -48,9 +48,9 @@ impl RunHandle {
 
     /// Reads the comparison that this run is part of, if it is shown now.
     pub fn comparison<T>(&self, read: impl FnOnce(&Comparison) -> T) -> Option<T> {
-        let first = self.first();
-        let ComparisonRole::First(second) = &first.0.role else { return None };
-        let is_shown = |second: &&SecondRun| !first.is_recorded() && second.comparison.includes(first.now());
+        let first_run = self.first();
+        let ComparisonRole::First(second) = &first_run.0.role else { return None };
+        let is_shown = |second: &&SecondRun| !first_run.is_recorded() && second.comparison.includes(first_run.now());
         second.borrow().as_ref().filter(is_shown).map(|second| read(&second.comparison))
     }
 }
@@ -60,7 +60,7 @@ impl RunState {
     pub(super) fn first(&self) -> Option<Rc<Self>> {
         match &self.role {
             ComparisonRole::First(_) => None,
-            ComparisonRole::Second(first) => first.upgrade(),
+            ComparisonRole::Second(first_run) => first_run.upgrade(),
         }
     }
 
@@ -110,9 +110,9 @@ impl RunState {
                     ComparisonRole::Second(self.weak_self.clone()),
                 ),
             };
-            let recording = compared_real_run(&comparison).map(|real| real_recording(real, player.scenario()));
+            let recording = compared_real_run(&comparison).map(|real_run| real_recording(real_run, player.scenario()));
             run.0.set_recording(recording.map(Rc::new));
-            SecondRun { run, comparison, load_count, synced_at: None }
+            SecondRun { run, comparison, load_count, last_synced_position: None }
         });
     }
 
@@ -122,46 +122,47 @@ impl RunState {
             && !self.try_align_second()
             && let Some(this) = self.weak_self.upgrade()
         {
-            let (now, events) = self.player.borrow().moment();
-            Self::start_background_seek(&this, now, events);
+            let (now, event_count) = self.player.borrow().moment();
+            Self::start_background_seek(&this, now, event_count);
         }
     }
 
     /// Seeks the second run to the first run's time. Returns `false` if that would block for too long.
     fn try_align_second(&self) -> bool {
         let ComparisonRole::First(second) = &self.role else { return true };
-        let (first, mut second) = (self.player.borrow(), second.borrow_mut());
-        let now = first.now();
+        let (first_run, mut second) = (self.player.borrow(), second.borrow_mut());
+        let now = first_run.now();
         let Some(second) = second.as_mut().filter(|second| second.comparison.includes(now)) else { return true };
         second.run.0.replay.borrow_mut().iter_mut().for_each(|replay| replay.seek(now));
-        if second.synced_at.replace((first.version(), now)) == Some((first.version(), now)) {
+        if second.last_synced_position.replace((first_run.version(), now)) == Some((first_run.version(), now)) {
             return true;
         }
-        second.comparison.extend_to(first.known_until());
+        second.comparison.extend_to(first_run.known_until());
         let mut player = second.run.0.player.borrow_mut();
         // Simulate as far ahead as the first run has, time permitting, so that both timelines cover the same range.
-        let known_until = first.known_until().min(second.comparison.end());
+        let known_until = first_run.known_until().min(second.comparison.end());
         if player.known_until().max(now) < known_until {
             seek_blocking(&mut player, known_until);
         }
-        if first.world().last_event() == 0 && now == Time::ZERO {
+        if first_run.world().last_event() == 0 && now == Time::ZERO {
             player.restart();
         }
-        let is_behind = first.world().last_event() > 0 && player.next_at().is_some_and(|next| next <= now);
+        let is_behind =
+            first_run.world().last_event() > 0 && player.next_at().is_some_and(|next_event_at| next_event_at <= now);
         player.now() == now && !is_behind || seek_blocking(&mut player, now)
     }
 
     /// Seeks the first run to `now`, after the user has stepped through the second run's events.
     pub(super) fn follow_second(&self, now: Time) {
-        let mut first = self.player.borrow_mut();
-        first.seek(now);
-        // If a question stopped the first run early, leave `synced_at` stale so that the second run is realigned.
+        let mut first_run = self.player.borrow_mut();
+        first_run.seek(now);
+        // If a question stopped the first run early, skip the update so that the second run is realigned.
         if let ComparisonRole::First(second) = &self.role
-            && let Some(second) = second.borrow_mut().as_mut().filter(|_| first.now() == now)
+            && let Some(second) = second.borrow_mut().as_mut().filter(|_| first_run.now() == now)
         {
-            second.synced_at = Some((first.version(), now));
+            second.last_synced_position = Some((first_run.version(), now));
         }
-        drop(first);
+        drop(first_run);
         self.after_seek();
     }
 }

@@ -31,7 +31,7 @@ use crate::page::browser::prefers_reduced_motion;
 use comparison::ComparisonRole;
 use playback::{Frame, Playback, PlaybackTarget, reschedule_frames};
 use refresh_rate::DueUpdate;
-pub use subscription::{Pace, Subscription, use_run, use_run_at};
+pub use subscription::{Subscription, UpdateRate, use_run, use_run_at};
 
 /// A shared handle to the run that a page shows.
 #[derive(Clone)]
@@ -59,7 +59,7 @@ pub struct Revision {
     /// Counts redraws: one after each command, and several per second during playback.
     pub redraws: u32,
     /// The id of the latest event shown in the Log panel, which can lag behind playback.
-    pub last_logged: u32,
+    pub last_logged_event: u32,
     /// The event to explain if none is selected. Commands update it; playback does not.
     pub explained_event: Option<EventId>,
 }
@@ -105,8 +105,8 @@ pub struct PauseGuard(Weak<RunState>);
 
 impl Drop for PauseGuard {
     fn drop(&mut self) {
-        if let Some(inner) = self.0.upgrade() {
-            RunState::set_pause_guard_count(&inner, inner.playback.pause_guard_count.get() - 1);
+        if let Some(state) = self.0.upgrade() {
+            RunState::set_pause_guard_count(&state, state.playback.pause_guard_count.get() - 1);
         }
     }
 }
@@ -130,7 +130,7 @@ impl RunHandle {
             weak_self: this.clone(),
             role,
             comparison_updater: Cell::new(|_| {}),
-            loop_range: Cell::new(authored_loop(player.scenario())),
+            loop_range: Cell::new(first_scenario_loop(player.scenario())),
             player: RefCell::new(player),
             phases: RefCell::new(None),
             recording: RefCell::new(None),
@@ -160,24 +160,26 @@ impl RunHandle {
     pub fn scene(&self) -> Rc<Scene> {
         self.with_source(|source| match &mut *self.0.cached_scene.borrow_mut() {
             Some((version, scene)) if *version == source.version() => scene.clone(),
-            cached => {
+            cache_slot => {
                 let mut scene = source.scene();
                 if !self.is_recorded() {
                     scene.focus = self.phases(Phases::focus);
                 }
-                cached.insert((source.version(), Rc::new(scene))).1.clone()
+                cache_slot.insert((source.version(), Rc::new(scene))).1.clone()
             }
         })
     }
 
     pub fn revision(&self) -> Revision {
         let own_revision = self.0.revision.get();
-        let Some(first) = self.0.first().map(|first| first.revision.get()) else { return own_revision };
+        let Some(first_revision) = self.0.first().map(|first_run| first_run.revision.get()) else {
+            return own_revision;
+        };
         Revision {
-            loads: first.loads + own_revision.loads,
-            last_logged: own_revision.last_logged,
+            loads: first_revision.loads + own_revision.loads,
+            last_logged_event: own_revision.last_logged_event,
             explained_event: own_revision.explained_event,
-            ..first
+            ..first_revision
         }
     }
 
@@ -197,7 +199,7 @@ impl RunHandle {
 
     pub fn set_export_progress(&self, percent: Option<u8>) {
         if self.0.export_progress.replace(percent) != percent {
-            self.0.notify(Pace::Text);
+            self.0.notify(UpdateRate::Text);
         }
     }
 
@@ -255,9 +257,9 @@ impl RunHandle {
     }
 
     pub fn suspend(&self) -> PauseGuard {
-        let Self(first) = self.first();
-        RunState::set_pause_guard_count(&first, first.playback.pause_guard_count.get() + 1);
-        PauseGuard(Rc::downgrade(&first))
+        let Self(first_run) = self.first();
+        RunState::set_pause_guard_count(&first_run, first_run.playback.pause_guard_count.get() + 1);
+        PauseGuard(Rc::downgrade(&first_run))
     }
 
     /// Records whether the page is on screen. Playback is suspended while it is not.
@@ -359,7 +361,7 @@ impl RunHandle {
     }
 
     fn set_scenario(&self, scenario: Scenario) {
-        self.0.loop_range.set(authored_loop(&scenario));
+        self.0.loop_range.set(first_scenario_loop(&scenario));
         *self.player_mut() = new_player(scenario);
         self.0.src.take();
         self.0.on_story_loaded();
@@ -374,7 +376,7 @@ fn new_player(scenario: Scenario) -> Player {
 }
 
 /// Returns the time range of the first loop that the scenario defines.
-fn authored_loop(scenario: &Scenario) -> Option<(Time, Time)> {
+fn first_scenario_loop(scenario: &Scenario) -> Option<(Time, Time)> {
     let first_loop = scenario.loops.first()?;
     Some((first_loop.from, first_loop.to))
 }
@@ -424,15 +426,15 @@ impl RunState {
 
     fn update_log(&self) {
         let last_event = self.player.borrow().world().last_event();
-        self.update_revision(|revision| revision.last_logged = last_event);
+        self.update_revision(|revision| revision.last_logged_event = last_event);
     }
 
     /// Shows a new event in the cluster view at once. The panels are more expensive and follow on their own schedule.
     fn redraw_cluster(&self) {
         self.for_each_run(|run| drop(run.cached_scene.take()));
         self.drawn_version.set(self.version());
-        self.notify(Pace::Frame);
-        self.notify(Pace::Picture);
+        self.notify(UpdateRate::Frame);
+        self.notify(UpdateRate::ClusterRedraw);
     }
 
     /// Redraws the cluster and the countdowns, and optionally the text around them.
@@ -445,19 +447,19 @@ impl RunState {
         }
         // Notify the timeline first: painting it resolves fonts, which would flush DOM changes made by other
         // subscribers.
-        self.notify(Pace::Countdown);
+        self.notify(UpdateRate::Countdown);
         if with_text {
-            self.notify(Pace::Text);
+            self.notify(UpdateRate::Text);
         }
-        self.notify(Pace::Frame);
-        self.notify(Pace::Picture);
+        self.notify(UpdateRate::Frame);
+        self.notify(UpdateRate::ClusterRedraw);
     }
 
     /// Makes the latest election event the one to explain.
     fn update_explained_event(&self) {
         let player = self.player.borrow();
-        let latest = player.latest_of_interest().map(|event| event.id);
-        self.update_revision(|revision| revision.explained_event = latest);
+        let latest_event_id = player.latest_of_interest().map(|event| event.id);
+        self.update_revision(|revision| revision.explained_event = latest_event_id);
     }
 
     fn set_pause_guard_count(this: &Rc<Self>, count: u32) {
@@ -467,12 +469,12 @@ impl RunState {
     }
 
     /// Plays for `real_us` microseconds of wall-clock time. Returns whether the view needs redrawing.
-    fn play(&self, clock: &mut Clock, real_us: u64, in_steps: bool) -> bool {
+    fn play(&self, clock: &mut Clock, real_us: u64, is_stepped: bool) -> bool {
         if !self.is_recorded() && !self.playback.is_real_time.get() {
-            return self.play_phases(clock, real_us, in_steps);
+            return self.play_phases(clock, real_us, is_stepped);
         }
         match self.second().filter(|_| !self.is_recorded()) {
-            _ if in_steps => return self.with_source_mut(|source| source.advance_in_steps(clock, real_us)),
+            _ if is_stepped => return self.with_source_mut(|source| source.advance_in_steps(clock, real_us)),
             Some(second) => {
                 clock.play_beside(real_us, &mut self.player.borrow_mut(), Some(&mut second.0.player.borrow_mut()));
             }
@@ -496,21 +498,26 @@ impl PlaybackTarget for RunState {
     }
 
     fn advance(&self, frame: Frame) {
-        let (in_steps, is_recorded) = (prefers_reduced_motion(), self.is_recorded());
+        let (is_stepped, is_recorded) = (prefers_reduced_motion(), self.is_recorded());
         let (stop_time, fast_forward) = match self.playback.stop_time.get() {
             _ if is_recorded => (None, false),
             Some(stop_time) => (Some(stop_time), self.prepare_stop(stop_time)),
             None => {
-                let story_stop = self.next_story_stop();
-                let end =
-                    self.real_run_end().filter(|_| story_stop.is_none()).inspect(|end| _ = self.prepare_stop(*end));
-                (story_stop.or(end), story_stop.is_some() && self.player.borrow().step_told() > Some(0))
+                let story_stop_time = self.next_story_stop();
+                let recording_end = self
+                    .real_run_end()
+                    .filter(|_| story_stop_time.is_none())
+                    .inspect(|end| _ = self.prepare_stop(*end));
+                (
+                    story_stop_time.or(recording_end),
+                    story_stop_time.is_some() && self.player.borrow().step_told() > Some(0),
+                )
             }
         };
         let has_moved = {
             let mut clock = self.playback.clock.borrow_mut();
             clock.hurries = fast_forward;
-            self.play(&mut clock, frame.elapsed_us(), in_steps)
+            self.play(&mut clock, frame.elapsed_us(), is_stepped)
         };
         if !has_moved {
             return;
@@ -528,7 +535,7 @@ impl PlaybackTarget for RunState {
             self.with_source_mut(|source| source.seek(from));
             return self.after_seek();
         }
-        if in_steps {
+        if is_stepped {
             // In stepped playback a frame stays on screen for a while, so update all the text to match it.
             return self.after_command();
         }
@@ -538,11 +545,11 @@ impl PlaybackTarget for RunState {
             DueUpdate::Log => {
                 self.for_each_run(Self::update_log);
                 self.update_revision(|revision| revision.redraws += 1);
-                self.notify(Pace::Text);
+                self.notify(UpdateRate::Text);
                 self.redraw_cluster();
             }
             DueUpdate::AnimationOnly if has_new_event => self.redraw_cluster(),
-            DueUpdate::AnimationOnly => self.notify(Pace::Frame),
+            DueUpdate::AnimationOnly => self.notify(UpdateRate::Frame),
         }
     }
 }

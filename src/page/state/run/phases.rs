@@ -32,7 +32,7 @@ impl RunHandle {
 
     /// During a network partition, shows the phases of the side that contains `monitor`.
     pub fn follow_side(&self, monitor: MonId) {
-        self.0.with_phases_mut(|_, phases| phases.follow(Some(monitor)));
+        self.0.with_phases_mut(|_, phases| phases.follow_side_of(Some(monitor)));
         self.0.after_command();
     }
 
@@ -71,20 +71,20 @@ impl RunHandle {
 
 impl RunState {
     /// Makes playback stop at `stop_time`. Returns whether enough of the current phase remains to fast-forward it.
-    pub(super) fn prepare_stop(&self, stop: Time) -> bool {
+    pub(super) fn prepare_stop(&self, stop_time: Time) -> bool {
         self.with_phases_mut(|player, phases| {
-            stop_playback_at(player, stop);
-            let phase_end = phases.all()[phases.current(player)].end.unwrap_or(stop);
-            player.now() + REAL_TIME_LEAD_IN < phase_end.min(stop)
+            stop_playback_at(player, stop_time);
+            let phase_end = phases.all()[phases.current_index(player)].end.unwrap_or(stop_time);
+            player.now() + REAL_TIME_LEAD_IN < phase_end.min(stop_time)
         })
     }
 
     /// Plays for `real_us` microseconds of wall-clock time, paced by phase. Returns whether the view needs redrawing.
-    pub(super) fn play_phases(&self, clock: &Clock, real_us: u64, in_steps: bool) -> bool {
+    pub(super) fn play_phases(&self, clock: &Clock, real_us: u64, is_stepped: bool) -> bool {
         let mut phase_clock = self.playback.phase_clock.borrow_mut();
         phase_clock.fast_forward = clock.hurries;
         let mut play = |player: &mut Player, phases: &mut Phases, second: Option<(&mut Player, &mut Phases)>| {
-            if in_steps {
+            if is_stepped {
                 return phase_clock.play_in_steps(real_us, clock.speed_milli(), (player, phases), second);
             }
             phase_clock.play(real_us, clock.speed_milli(), (player, phases), second);
@@ -93,9 +93,9 @@ impl RunState {
         // `second()` borrows the player, so call it before the mutable borrow below.
         let second = self.second();
         self.with_phases_mut(|player, phases| match second {
-            Some(second) => {
-                second.0.with_phases_mut(|other, other_phases| play(player, phases, Some((other, other_phases))))
-            }
+            Some(second) => second.0.with_phases_mut(|second_player, second_phases| {
+                play(player, phases, Some((second_player, second_phases)))
+            }),
             None => play(player, phases, None),
         })
     }

@@ -47,14 +47,14 @@ impl RunHandle {
 
     /// Reads the scenario that [`Self::restore_previous`] would restore, if there is one.
     pub fn with_previous<T>(&self, read: impl FnOnce(&Scenario) -> T) -> Option<T> {
-        let previous = self.0.previous_runs.borrow();
-        previous.last().map(|saved| read(&saved.scenario))
+        let previous_runs = self.0.previous_runs.borrow();
+        previous_runs.last().map(|previous_run| read(&previous_run.scenario))
     }
 
     /// Restores the most recently replaced run. Returns whether there was one.
     pub fn restore_previous(&self) -> bool {
-        let saved = self.0.previous_runs.borrow_mut().pop();
-        saved.map(|saved| self.restore_run(saved)).is_some()
+        let previous_run = self.0.previous_runs.borrow_mut().pop();
+        previous_run.map(|previous_run| self.restore_run(previous_run)).is_some()
     }
 
     /// Swaps the current run for the latest replaced one that matches. Returns whether there was one.
@@ -78,26 +78,26 @@ impl RunHandle {
         }
     }
 
-    fn restore_run(&self, saved: PreviousRun) {
-        let (at, events) = saved.moment;
+    fn restore_run(&self, previous_run: PreviousRun) {
+        let (at, event_count) = previous_run.moment;
         self.show_recording(None);
-        self.story().set_pauses_at_notes(saved.pauses_at_notes.then_some(Time::ZERO));
-        self.load(saved.scenario);
-        self.story().restore_bookmark(&saved.lesson_bookmark);
-        self.set_src(saved.src);
-        self.0.loop_range.set(saved.loop_range);
+        self.story().set_pauses_at_notes(previous_run.pauses_at_notes.then_some(Time::ZERO));
+        self.load(previous_run.scenario);
+        self.story().restore_bookmark(&previous_run.lesson_bookmark);
+        self.set_src(previous_run.src);
+        self.0.loop_range.set(previous_run.loop_range);
         self.story().skip_questions_before(at);
-        self.go_to_moment(at, events);
-        self.set_playing(saved.was_playing);
+        self.go_to_moment(at, event_count);
+        self.set_playing(previous_run.was_playing);
     }
 }
 
 impl RunState {
     pub(super) fn push_previous_run(&self, run: PreviousRun) {
-        let mut previous = self.previous_runs.borrow_mut();
-        if previous.len() == MAX_PREVIOUS_RUNS {
-            previous.remove(0);
+        let mut previous_runs = self.previous_runs.borrow_mut();
+        if previous_runs.len() == MAX_PREVIOUS_RUNS {
+            previous_runs.remove(0);
         }
-        previous.push(run);
+        previous_runs.push(run);
     }
 }

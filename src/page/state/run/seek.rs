@@ -22,9 +22,9 @@ const PROGRESS_INTERVAL_MS: f64 = 400.0;
 const STEPS_PER_BATCH: usize = 500;
 
 pub(super) struct BackgroundSeek {
-    to: Time,
+    target_time: Time,
     /// The event count of the target, which distinguishes positions at the same time. See [`Player::moment`].
-    events: Option<u32>,
+    event_count: Option<u32>,
     last_progress_ms: f64,
     frame_request: Option<AnimationFrame>,
 }
@@ -40,12 +40,12 @@ impl RunHandle {
     }
 
     /// Seeks to a [`Player::moment`].
-    pub fn go_to_moment(&self, to: Time, events: Option<u32>) {
+    pub fn go_to_moment(&self, to: Time, event_count: Option<u32>) {
         self.0.background_seek.take();
         if self.0.seek_within_budget(to, MAX_BLOCKING_MS) {
-            self.0.player.borrow_mut().go_to_moment(to, events);
+            self.0.player.borrow_mut().go_to_moment(to, event_count);
         } else {
-            RunState::start_background_seek(&self.0, to, events);
+            RunState::start_background_seek(&self.0, to, event_count);
         }
         self.0.after_seek();
     }
@@ -53,14 +53,14 @@ impl RunHandle {
     /// The target of the background seek and its progress in percent, if there is one.
     pub fn seek_progress(&self) -> Option<(Time, u8)> {
         let seek = self.0.background_seek.borrow();
-        let to = seek.as_ref()?.to;
+        let to = seek.as_ref()?.target_time;
         Some((to, (self.with_player(Player::now).0 * 100 / to.0.max(1)).min(99) as u8))
     }
 
     /// The target of the background seek, or else the current [`Player::moment`].
     pub fn target_moment(&self) -> (Time, Option<u32>) {
         let seek = self.0.background_seek.borrow();
-        let target = seek.as_ref().map(|seek| (seek.to, seek.events));
+        let target = seek.as_ref().map(|seek| (seek.target_time, seek.event_count));
         target.unwrap_or_else(|| self.with_player(Player::moment))
     }
 
@@ -82,8 +82,8 @@ impl RunHandle {
 
     /// Completes the background seek synchronously, because API calls expect the state at its target.
     pub(super) fn finish_seek(&self) {
-        if let Some(BackgroundSeek { to, events, .. }) = self.0.background_seek.take() {
-            self.0.player.borrow_mut().go_to_moment(to, events);
+        if let Some(BackgroundSeek { target_time, event_count, .. }) = self.0.background_seek.take() {
+            self.0.player.borrow_mut().go_to_moment(target_time, event_count);
             self.0.after_seek();
             reschedule_frames(&self.0);
         }
@@ -109,9 +109,9 @@ fn repeat_within_budget(budget_ms: f64, mut step: impl FnMut() -> bool) -> bool 
 }
 
 impl RunState {
-    pub(super) fn start_background_seek(this: &Rc<Self>, to: Time, events: Option<u32>) {
+    pub(super) fn start_background_seek(this: &Rc<Self>, target_time: Time, event_count: Option<u32>) {
         *this.background_seek.borrow_mut() =
-            Some(BackgroundSeek { to, events, last_progress_ms: now_ms(), frame_request: None });
+            Some(BackgroundSeek { target_time, event_count, last_progress_ms: now_ms(), frame_request: None });
         // Suspends playback during the seek.
         reschedule_frames(this);
         Self::request_seek_frame(this);
@@ -146,12 +146,12 @@ impl RunState {
     fn request_seek_frame(this: &Rc<Self>) {
         let weak_run = Rc::downgrade(this);
         let frame_request = request_animation_frame(move |now_ms| {
-            if let Some(inner) = weak_run.upgrade() {
-                inner.continue_seek(now_ms);
-                if inner.background_seek.borrow().is_some() {
-                    Self::request_seek_frame(&inner);
+            if let Some(state) = weak_run.upgrade() {
+                state.continue_seek(now_ms);
+                if state.background_seek.borrow().is_some() {
+                    Self::request_seek_frame(&state);
                 } else {
-                    reschedule_frames(&inner);
+                    reschedule_frames(&state);
                 }
             }
         });
@@ -164,9 +164,9 @@ impl RunState {
         let Some(mut seek) = self.background_seek.take() else {
             return;
         };
-        if self.seek_within_budget(seek.to, FRAME_BUDGET_MS) {
+        if self.seek_within_budget(seek.target_time, FRAME_BUDGET_MS) {
             let mut player = self.player.borrow_mut();
-            player.go_to_moment(seek.to, seek.events);
+            player.go_to_moment(seek.target_time, seek.event_count);
             drop(player);
             return self.after_seek();
         }

@@ -15,14 +15,14 @@ impl RunHandle {
             return;
         }
         self.finish_seek();
-        let inner = &self.0;
-        inner.playback.is_playing.set(false);
-        inner.replay_loop_range.take();
-        inner.set_recording(recording);
-        inner.update_revision(|revision| revision.sources += 1);
-        inner.cached_scene.take();
-        inner.after_seek();
-        super::reschedule_frames(inner);
+        let state = &self.0;
+        state.playback.is_playing.set(false);
+        state.replay_loop_range.take();
+        state.set_recording(recording);
+        state.update_revision(|revision| revision.sources += 1);
+        state.cached_scene.take();
+        state.after_seek();
+        super::reschedule_frames(state);
     }
 
     pub fn recording(&self) -> Option<Rc<Recording>> {

@@ -18,9 +18,9 @@ impl RunHandle {
         if self.is_recorded() {
             return self.go_to(Time::ZERO);
         }
-        let first = self.first();
-        first.player_mut().restart();
-        first.0.after_seek();
+        let first_run = self.first();
+        first_run.player_mut().restart();
+        first_run.0.after_seek();
     }
 
     /// Pauses and moves to the next or previous event, election event or mark.
@@ -34,25 +34,25 @@ impl RunHandle {
     }
 
     pub(super) fn pause_for_step(&self) {
-        let Self(first) = self.first();
-        first.abort_seek();
-        first.playback.is_playing.set(false);
-        reschedule_frames(&first);
+        let Self(first_run) = self.first();
+        first_run.abort_seek();
+        first_run.playback.is_playing.set(false);
+        reschedule_frames(&first_run);
     }
 
     /// Restores the run that was discarded when the user rewound and applied a new action.
     pub fn return_to_abandoned_run(&self) {
         self.0.playback.is_playing.set(false);
-        let until = self.player_mut().turn_to_left();
-        if let Some(until) = until {
-            self.go_to(until);
+        let abandoned_end = self.player_mut().turn_to_left();
+        if let Some(abandoned_end) = abandoned_end {
+            self.go_to(abandoned_end);
         }
     }
 
     /// Sets or clears the time range to loop. An empty range clears it.
     pub fn set_loop_range(&self, range: Option<(Time, Time)>) {
-        let Self(first) = self.first();
-        first.current_loop_range().set(range.filter(|(from, to)| from < to));
-        first.after_command();
+        let Self(first_run) = self.first();
+        first_run.current_loop_range().set(range.filter(|(from, to)| from < to));
+        first_run.after_command();
     }
 }

@@ -78,7 +78,7 @@ impl StoryHandle<'_> {
     }
 
     pub fn pauses_at_notes(&self) -> bool {
-        self.run.0.note_pauses_start().is_some()
+        self.run.0.pause_at_notes_after().is_some()
     }
 
     /// Skips the questions before `from`. Call this before seeking to a time that a URL names.
@@ -100,7 +100,7 @@ impl StoryHandle<'_> {
         // In slow motion, the lead-in would keep the reader waiting for the first note.
         let should_play = may_play && self.run.clock().speed_milli() >= 1_000;
         self.run.0.with_lesson_mut(|lesson, _| postpone_first_step(lesson, lead_in));
-        self.run.go_to(if should_play { lead_in.start } else { lead_in.first_step });
+        self.run.go_to(if should_play { lead_in.start } else { lead_in.first_note_at });
         Some(should_play)
     }
 
@@ -117,15 +117,15 @@ impl StoryHandle<'_> {
 
     /// Pauses at a step, or at the first open question before it.
     pub fn go_to_step(&self, step_index: usize) {
-        self.command(Command::GoTo(step_index));
+        self.send(Command::GoTo(step_index));
     }
 
     /// Returns to the story where the user left it. Undo brings their run back.
     pub fn return_to_story(&self) {
-        self.command(Command::Return);
+        self.send(Command::Return);
     }
 
-    pub fn command(&self, command: Command) {
+    pub fn send(&self, command: Command) {
         let is_playing = self.run.is_playing();
         // Save the run for Undo only if it has user actions. Do so first, because the command may end the task.
         let snapshot = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
@@ -209,16 +209,16 @@ impl RunState {
     /// Returns the time range that playback should currently repeat.
     pub(super) fn active_loop(&self) -> Option<(Time, Time)> {
         let (loop_range, player) = (self.loop_range.get(), self.player.borrow());
-        let mut authored_loops = player.scenario().loops.iter().map(|loop_range| (loop_range.from, loop_range.to));
-        let is_authored = authored_loops.clone().any(|range| Some(range) == loop_range);
+        let mut scenario_loops = player.scenario().loops.iter().map(|loop_range| (loop_range.from, loop_range.to));
+        let is_scenario_loop = scenario_loops.clone().any(|range| Some(range) == loop_range);
         if self.has_story() {
-            return self.with_lesson(|lesson, _| lesson.active_loop()).or(loop_range.filter(|_| !is_authored));
+            return self.with_lesson(|lesson, _| lesson.active_loop()).or(loop_range.filter(|_| !is_scenario_loop));
         }
-        if !is_authored {
+        if !is_scenario_loop {
             return loop_range;
         }
         // Use the first of the scenario's loops that has not ended, so that seeking past a loop exits it.
-        let next_loop = authored_loops.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
+        let next_loop = scenario_loops.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
         self.loop_range.set(next_loop.or(loop_range));
         next_loop
     }
@@ -226,8 +226,8 @@ impl RunState {
     /// Makes the player stop at the story's next note or question, and returns that time. Called before each frame.
     pub(super) fn next_story_stop(&self) -> Option<Time> {
         self.story.frame_start.set(self.player.borrow().now());
-        let after = self.note_pauses_start().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));
-        self.with_lesson_mut(|lesson, player| lesson.arm_next_stop(player, after))
+        let pause_after = self.pause_at_notes_after().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));
+        self.with_lesson_mut(|lesson, player| lesson.arm_next_stop(player, pause_after))
     }
 
     fn is_question_open(&self) -> bool {
@@ -236,14 +236,14 @@ impl RunState {
 
     /// Whether the page shows a story, even one that the user has left.
     fn has_story(&self) -> bool {
-        self.has_questions() || self.note_pauses_start().is_some() && self.player.borrow().steps().len() > 1
+        self.has_questions() || self.pause_at_notes_after().is_some() && self.player.borrow().steps().len() > 1
     }
 
     fn is_story_followed(&self) -> bool {
         self.has_story() && !matches!(self.with_lesson(Lesson::phase), Phase::Left | Phase::Task(..))
     }
 
-    fn note_pauses_start(&self) -> Option<Time> {
+    fn pause_at_notes_after(&self) -> Option<Time> {
         if self.has_questions() { Some(Time::ZERO) } else { self.story.pause_at_notes_after.get() }
     }
 

@@ -9,11 +9,11 @@ use super::{RunHandle, RunState};
 
 /// How often a subscriber is called during playback. Every subscriber is also called after each command.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Pace {
+pub enum UpdateRate {
     /// Every frame. The callback should not change the DOM, which would make the frame expensive.
     Frame,
     /// Whenever the cluster is redrawn, after an event or for its countdowns. For text that must match the picture.
-    Picture,
+    ClusterRedraw,
     /// Whenever the countdowns advance.
     Countdown,
     /// Whenever the text around the cluster is due for an update.
@@ -23,31 +23,31 @@ pub enum Pace {
 /// A registered callback. Dropping it ends the subscription.
 pub type Subscription = Rc<dyn Fn()>;
 
-pub(super) type Subscribers = RefCell<Vec<(Pace, Weak<dyn Fn()>)>>;
+pub(super) type Subscribers = RefCell<Vec<(UpdateRate, Weak<dyn Fn()>)>>;
 
 impl RunHandle {
-    pub fn subscribe(&self, pace: Pace, callback: impl Fn() + 'static) -> Subscription {
-        self.0.add_subscriber(pace, Rc::new(callback))
+    pub fn subscribe(&self, rate: UpdateRate, callback: impl Fn() + 'static) -> Subscription {
+        self.0.add_subscriber(rate, Rc::new(callback))
     }
 }
 
 impl RunState {
-    fn add_subscriber(&self, pace: Pace, callback: Subscription) -> Subscription {
+    fn add_subscriber(&self, rate: UpdateRate, callback: Subscription) -> Subscription {
         let mut subscribers = self.subscribers.borrow_mut();
         subscribers.retain(|(_, callback)| callback.strong_count() > 0);
-        subscribers.push((pace, Rc::downgrade(&callback)));
+        subscribers.push((rate, Rc::downgrade(&callback)));
         callback
     }
 
     /// Calls the subscribers of this run and of the second run.
-    pub(super) fn notify(&self, pace: Pace) {
+    pub(super) fn notify(&self, rate: UpdateRate) {
         let subscribers = self.subscribers.borrow();
-        let recipients = subscribers.iter().filter(|(subscribed_pace, _)| *subscribed_pace == pace);
+        let recipients = subscribers.iter().filter(|(subscribed_rate, _)| *subscribed_rate == rate);
         let recipients: Vec<Subscription> = recipients.filter_map(|(_, callback)| callback.upgrade()).collect();
         // Release the borrow first, because a callback may add a subscriber.
         drop(subscribers);
         recipients.iter().for_each(|callback| callback());
-        self.second().iter().for_each(|second| second.0.notify(pace));
+        self.second().iter().for_each(|second| second.0.notify(rate));
     }
 }
 
@@ -58,12 +58,12 @@ pub fn use_run<T>(run: &RunHandle, select: fn(&RunHandle) -> T) -> T
 where
     T: Clone + PartialEq + 'static,
 {
-    use_run_at(Pace::Text, run, select)
+    use_run_at(UpdateRate::Text, run, select)
 }
 
 /// Like [`use_run`], but runs the selector at the given rate.
 #[hook]
-pub fn use_run_at<T, F>(pace: Pace, run: &RunHandle, select: F) -> T
+pub fn use_run_at<T, F>(pace: UpdateRate, run: &RunHandle, select: F) -> T
 where
     F: Fn(&RunHandle) -> T + 'static,
     T: Clone + PartialEq + 'static,
@@ -76,12 +76,12 @@ where
 
 /// The part of [`use_run_at`] that is not generic, so that it is compiled only once.
 #[hook]
-fn use_render_when(pace: Pace, run: &RunHandle, is_outdated: Box<dyn Fn() -> bool>) {
+fn use_render_when(pace: UpdateRate, run: &RunHandle, is_outdated: Box<dyn Fn() -> bool>) {
     let rerender = use_force_update();
     let latest_predicate = use_mut_ref(|| None);
     latest_predicate.replace(Some(is_outdated));
     // Subscribe to the first run: it drives both runs, and keeps notifying after a comparison has ended.
-    use_effect_with((pace, run.first()), move |(pace, run)| {
+    use_effect_with((pace, run.first()), move |(rate, run)| {
         let render_if_outdated = move || {
             if latest_predicate.borrow().as_ref().is_some_and(|is_outdated| is_outdated()) {
                 rerender.force_update();
@@ -89,7 +89,7 @@ fn use_render_when(pace: Pace, run: &RunHandle, is_outdated: Box<dyn Fn() -> boo
         };
         // The run may have changed between the render and this effect.
         render_if_outdated();
-        let subscription = run.subscribe(*pace, render_if_outdated);
+        let subscription = run.subscribe(*rate, render_if_outdated);
         move || drop(subscription)
     });
 }

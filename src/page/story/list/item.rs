@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::thumbnail::Thumbnail;
 use crate::page::browser::icon;
-use crate::page::browser::scripts::site_folder;
+use crate::page::browser::scripts::asset_base_url;
 use crate::page::state::PageHandle;
 use crate::page::story::course;
 use crate::page::widgets::link;
@@ -27,27 +27,32 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry) -> Html {
     let (lang, id) = (page.lang, entry.id());
     let (class, title, url) = match entry {
         LearnEntry::Lesson(lesson) => {
-            let title = lesson.scenario.as_deref().map(|it| course::lesson_title(&lesson.path, Some(it), lang));
+            let title =
+                lesson.scenario.as_deref().map(|scenario| course::lesson_title(&lesson.path, Some(scenario), lang));
             (Some("with-questions"), title.unwrap_or_else(|| "…".to_owned()), course::page_url(&lesson.path, lang))
         }
         LearnEntry::Story(story) => (None, lang.told(story.headline()).to_owned(), story_url.emit(story.slug)),
     };
     let finished_label = entry.is_finished(progress).then(|| Strings::LearnFinished.into());
     let is_finished = finished_label.is_some();
-    let facts = [entry.kind_label()].into_iter().chain(finished_label).chain(entry.scores(progress));
+    let status_labels = [entry.kind_label()].into_iter().chain(finished_label).chain(entry.scores(progress));
     let content = html! {
         <>
             <Thumbnail entry={entry.clone()} />
             <span class="grow">
                 <b>{ title }</b>{ " " }<small>{ entry.summary(lang) }</small>{ " " }
-                <small class="progress">{ for facts.map(|fact| html! { <span>{ fact.text(lang) }</span> }) }</small>
+                <small class="progress">
+                    { for status_labels.map(|label| html! { <span>{ label.text(lang) }</span> }) }
+                </small>
             </span>
             { is_finished.then(|| icon::CHECK.view()) }
         </>
     };
-    let (current, entry) = ((current_id.as_ref() == Some(&id)).then_some("true"), entry.clone());
+    let (aria_current, entry) = ((current_id.as_ref() == Some(&id)).then_some("true"), entry.clone());
     html! {
-        <li key={id} {class}>{ link(url, current, page.callback(move |page, ()| open(page, &entry)), content) }</li>
+        <li key={id} {class}>
+            { link(url, aria_current, page.callback(move |page, ()| open(page, &entry)), content) }
+        </li>
     }
 }
 
@@ -64,7 +69,7 @@ pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
 /// Renders the link to the introductory article. Returns `None` on a site built with a bundler, which lacks it.
 pub(super) fn article_link(lang: Lang) -> Option<Html> {
     let file = if lang == Lang::En { "primer.html".to_owned() } else { format!("primer.{}.html", lang.tag()) };
-    let href = site_folder()? + &file;
+    let href = asset_base_url()? + &file;
     Some(html! {
         <ul><li>
             <a class="button line" {href}>

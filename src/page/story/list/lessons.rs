@@ -45,12 +45,16 @@ async fn load_lessons(
         Ok(paths) => (paths, None),
         Err(error) => (Vec::new(), Some(error)),
     };
-    let topics = match paths.first() {
+    let topics_text = match paths.first() {
         // This file is optional.
         Some(path) => fetch_text(&format!("{}topics.txt", path.course)).await.unwrap_or_default(),
         None => String::new(),
     };
-    state.replace(LessonList { is_loading: false, lessons: ListedLesson::list(paths.clone(), &topics, lang), error });
+    state.replace(LessonList {
+        is_loading: false,
+        lessons: ListedLesson::list(paths.clone(), &topics_text, lang),
+        error,
+    });
     redraw.force_update();
     for (index, path) in paths.into_iter().enumerate() {
         let (state, redraw) = (state.clone(), redraw.clone());
@@ -73,6 +77,6 @@ async fn fetch_paths(open_lesson: Option<LessonPath>, lang: Lang) -> Result<Vec<
     {
         return Ok(lessons);
     }
-    let Some(built_in) = course::built_in_path(lang) else { return Ok(Vec::new()) };
-    course::fetch_index(&built_in).await
+    let Some(built_in_course) = course::built_in_path(lang) else { return Ok(Vec::new()) };
+    course::fetch_index(&built_in_course).await
 }

@@ -36,7 +36,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
     let status =
         topics.is_empty().then_some(if course.is_loading { Phrase::CourseLoading } else { Strings::LearnNone });
 
-    let retry = {
+    let on_retry = {
         let heading = heading.clone();
         move |_| {
             focus(heading.cast());
@@ -63,11 +63,14 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
     });
     let context = item::ItemContext { page, story_url, progress: &progress, current_id: super::course::entry_id(page) };
     let render_topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
-        let finished = entries.iter().filter(|entry| entry.is_finished(&progress)).count();
-        let count = Strings::LearnFinishedCount.with("n", finished as u64).with("all", entries.len() as u64);
+        let finished_count = entries.iter().filter(|entry| entry.is_finished(&progress)).count();
+        let count_label =
+            Strings::LearnFinishedCount.with("n", finished_count as u64).with("all", entries.len() as u64);
         html! {
             <div key={lang.say(*title)}>
-                <h2>{ lang.say(*title) }{ " " }<small>{ (finished > 0).then(|| count.text(lang)) }</small></h2>
+                <h2>
+                    { lang.say(*title) }{ " " }<small>{ (finished_count > 0).then(|| count_label.text(lang)) }</small>
+                </h2>
                 <ul>{ for entries.iter().map(|entry| item::view(&context, entry)) }</ul>
             </div>
         }
@@ -78,7 +81,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
                 <h1 tabindex="-1" ref={heading}>{ lang.say(Phrase::NavLearn) }</h1>
                 <input type="search" ref={search_field} aria-label={lang.say(Phrase::PickSearch)} {oninput}
                     placeholder={lang.say(Strings::LearnSearchHint)} />
-                if page.run.story().has_questions() || !page.parts.has_bar() {
+                if page.run.story().has_questions() || !page.parts.has_top_bar() {
                     <button type="button" class="line" onclick={page.on_click(Change::View(View::Run))}>
                         { lang.say(Phrase::TaskLeave) }
                     </button>
@@ -93,7 +96,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
             if let Some(error) = &course.error {
                 <p>
                     <span role="alert">{ Phrase::CourseFailed.with("error", error).text(lang) }</span>
-                    <button type="button" class="line" onclick={retry}>{ lang.say(Phrase::TaskRetry) }</button>
+                    <button type="button" class="line" onclick={on_retry}>{ lang.say(Phrase::TaskRetry) }</button>
                 </p>
             }
             <p role="status">{ status.map(|status| lang.say(status)) }</p>
@@ -137,11 +140,12 @@ fn use_list_focus(page: &PageHandle, heading: &NodeRef, search_field: &NodeRef) 
 /// Up and Down move between the search field and the entries. Typing anywhere searches.
 fn on_key(event: KeyboardEvent) {
     let Some(target) = event.target_dyn_into::<Element>() else { return };
-    let focusable = target.closest(".learn").ok().flatten().and_then(|it| it.query_selector_all("input, li > *").ok());
-    let Some(focusable) = focusable else { return };
-    let focusable_at = |index: u32| focusable.item(index)?.dyn_into::<Element>().ok();
+    let focusable_nodes =
+        target.closest(".learn").ok().flatten().and_then(|list| list.query_selector_all("input, li > *").ok());
+    let Some(focusable_nodes) = focusable_nodes else { return };
+    let focusable_at = |index: u32| focusable_nodes.item(index)?.dyn_into::<Element>().ok();
     let focused_index =
-        (0..focusable.length()).find(|index| focusable_at(*index).as_ref() == Some(&target)).unwrap_or(0);
+        (0..focusable_nodes.length()).find(|index| focusable_at(*index).as_ref() == Some(&target)).unwrap_or(0);
     match event.key().as_str() {
         key @ ("ArrowDown" | "ArrowUp") => {
             event.prevent_default();

@@ -13,14 +13,14 @@ const PAN_FRACTION: f32 = 0.25;
 impl TimelineController {
     pub(super) fn on_key(&self, event: &KeyboardEvent) {
         let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
-        if !has_modifier && self.key(&event.key(), event.shift_key()) {
+        if !has_modifier && self.handle_key(&event.key(), event.shift_key()) {
             event.prevent_default();
             event.stop_propagation();
         }
     }
 
     /// Performs the action that is bound to `key`. Returns `false` if there is none.
-    fn key(&self, key: &str, has_shift: bool) -> bool {
+    fn handle_key(&self, key: &str, has_shift: bool) -> bool {
         let run = &self.run;
         self.renderer.borrow_mut().follow_playhead();
         let pan =
@@ -34,8 +34,8 @@ impl TimelineController {
             "PageUp" => run.skip(Stride::Election, Direction::Forward),
             "Home" => run.restart(),
             "End" => run.go_to(run.with_source(|source| source.end())),
-            "+" | "=" => self.zoom(1_500),
-            "-" => self.zoom(667),
+            "+" | "=" => self.zoom_at_playhead(1_500),
+            "-" => self.zoom_at_playhead(667),
             "0" => self.change_view(TimelineRenderer::zoom_to_fit),
             "Enter" if !run.is_recorded() => {
                 let last_event = run.with_player(|player| player.events().last().map(|event| event.id));
@@ -47,7 +47,7 @@ impl TimelineController {
         true
     }
 
-    fn zoom(&self, factor_milli: u64) {
+    fn zoom_at_playhead(&self, factor_milli: u64) {
         self.change_view(|renderer, source| {
             let x = renderer.layout(source).x(source.now());
             renderer.zoom(source, x.max(0.0).min(renderer.width()), factor_milli);

@@ -26,7 +26,7 @@ use super::marker::Marker;
 use super::pinch::PinchTracker;
 use crate::page::browser::{SizeObserver, listen, set_position};
 use crate::page::stage::canvas::Canvas;
-use crate::page::state::{Axis, Change, Pace, PageHandle, RunHandle, Subscription, Theme, UiHandle, View};
+use crate::page::state::{Axis, Change, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
 
 /// The distance at which a press becomes a drag instead of a click.
 const DRAG_THRESHOLD_PX: f32 = 4.0;
@@ -82,22 +82,23 @@ impl Drop for TimelineController {
 impl TimelineController {
     /// Attaches a renderer and event listeners to the timeline's elements under `root`.
     pub(super) fn attach(root: &Element, run: RunHandle, ui: UiHandle) -> Option<(Rc<Self>, Observers)> {
-        let query = |selector: &str| -> Option<HtmlElement> { root.query_selector(selector).ok()??.dyn_into().ok() };
-        let canvas = |selector: &str| Canvas::new(query(selector)?.dyn_ref::<HtmlCanvasElement>()?);
-        let marker = |selector: &str| query(selector).map(Marker::new);
+        let find_element =
+            |selector: &str| -> Option<HtmlElement> { root.query_selector(selector).ok()??.dyn_into().ok() };
+        let find_canvas = |selector: &str| Canvas::new(find_element(selector)?.dyn_ref::<HtmlCanvasElement>()?);
+        let find_marker = |selector: &str| find_element(selector).map(Marker::new);
         let renderer = TimelineRenderer::new(
             ui.lang,
             TimelineElements {
-                lanes: canvas(".lanes canvas")?,
-                minimap: canvas(".whole canvas")?,
-                playhead: marker(".playhead")?,
-                loop_range: marker(".section")?,
-                future_shade: marker(".after")?,
-                lane_names: marker(".names")?,
-                cover: marker(".covered")?,
+                lanes: find_canvas(".lanes canvas")?,
+                minimap: find_canvas(".whole canvas")?,
+                playhead: find_marker(".playhead")?,
+                loop_range: find_marker(".section")?,
+                future_shade: find_marker(".after")?,
+                lane_names: find_marker(".names")?,
+                future_cover: find_marker(".covered")?,
                 margins: Marker::new(root.clone().dyn_into().ok()?),
-                event_ring: marker(".spot")?,
-                viewport_outline: marker(".frame")?,
+                event_ring: find_marker(".spot")?,
+                viewport_outline: find_marker(".frame")?,
             },
         );
         let controller = Rc::new(Self {
@@ -111,29 +112,29 @@ impl TimelineController {
             painted_theme: Cell::default(),
             aria_version: Cell::new(0),
 
-            lanes: query(".lanes")?,
-            minimap: query(".whole")?,
-            tooltip: query(".tip")?,
+            lanes: find_element(".lanes")?,
+            minimap: find_element(".whole")?,
+            tooltip: find_element(".tip")?,
         });
         let observers = controller.observe();
         Some((controller, observers))
     }
 
     fn observe(self: &Rc<Self>) -> Observers {
-        let (for_paint, for_resize) = (self.clone(), self.clone());
-        let (for_lanes, for_minimap) = (self.clone(), self.clone());
+        let (paint_controller, resize_controller) = (self.clone(), self.clone());
+        let (lanes_controller, minimap_controller) = (self.clone(), self.clone());
         Observers {
-            _subscription: self.run.subscribe(Pace::Countdown, move || for_paint.paint()),
-            _size_observer: SizeObserver::new(&self.lanes, move || for_resize.measure()),
+            _subscription: self.run.subscribe(UpdateRate::Countdown, move || paint_controller.paint()),
+            _size_observer: SizeObserver::new(&self.lanes, move || resize_controller.update_sizes()),
             _listeners: [
-                listen(&self.lanes, LANE_EVENTS, move |event| for_lanes.on_lane_event(event)),
-                listen(&self.minimap, MINIMAP_EVENTS, move |event| for_minimap.on_minimap_event(event)),
+                listen(&self.lanes, LANE_EVENTS, move |event| lanes_controller.on_lane_event(event)),
+                listen(&self.minimap, MINIMAP_EVENTS, move |event| minimap_controller.on_minimap_event(event)),
             ],
         }
     }
 
     /// Updates the timeline after a render. `headline` summarizes the cluster's state for screen readers.
-    pub(super) fn update(&self, ui: UiHandle, verdict: &str) {
+    pub(super) fn update(&self, ui: UiHandle, headline: &str) {
         let previous_ui = self.ui.replace(ui);
         let ui = self.ui.borrow().clone();
         let theme = (ui.theme, ui.color_revision);
@@ -144,10 +145,10 @@ impl TimelineController {
             self.renderer.borrow_mut().set_to_scale(source, ui.axis == Axis::ToScale);
             // Screen readers announce every change of a focused slider, so update a focused one only while paused.
             let version =
-                if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged.into() };
+                if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged_event.into() };
             let has_changed = self.aria_version.replace(version) != version;
             if !self.run.is_playing() || has_changed && !self.has_focus() {
-                self.update_aria_values(source, ui.lang, verdict);
+                self.update_aria_values(source, ui.lang, headline);
             }
         });
         // During playback, the subscription triggers the repaints.
@@ -160,15 +161,15 @@ impl TimelineController {
         self.lanes.matches(":focus").unwrap_or_default()
     }
 
-    fn update_aria_values(&self, source: &dyn Source, lang: Lang, verdict: &str) {
+    fn update_aria_values(&self, source: &dyn Source, lang: Lang, headline: &str) {
         let format_ms = |at: Time| decimal(at.0 / 1_000);
         set_attr(&self.lanes, "aria-valuemax", &format_ms(source.end()));
         set_attr(&self.lanes, "aria-valuenow", &format_ms(source.now()));
-        let position = match self.run.first().is_recorded() {
+        let value_text = match self.run.first().is_recorded() {
             true => Phrase::RecordedPosition.with("clock", source.clock_text(lang)),
             false => Phrase::StripNow.with("at", thousandths(source.now().0)),
         };
-        set_attr(&self.lanes, "aria-valuetext", &position.with("verdict", verdict).text(lang));
+        set_attr(&self.lanes, "aria-valuetext", &value_text.with("verdict", headline).text(lang));
     }
 
     fn reload_palette(&self) {
@@ -176,9 +177,9 @@ impl TimelineController {
         self.paint();
     }
 
-    fn measure(&self) {
-        let size = |element: &HtmlElement| (element.client_width() as f32, element.client_height() as f32);
-        self.renderer.borrow_mut().set_sizes(size(&self.lanes), size(&self.minimap));
+    fn update_sizes(&self) {
+        let size_of = |element: &HtmlElement| (element.client_width() as f32, element.client_height() as f32);
+        self.renderer.borrow_mut().set_sizes(size_of(&self.lanes), size_of(&self.minimap));
         self.reload_palette();
     }
 
@@ -186,15 +187,15 @@ impl TimelineController {
         let mut renderer = self.renderer.borrow_mut();
         renderer.set_mode(DrawMode {
             is_presenting: self.ui.borrow().is_presenting,
-            in_story: !self.run.is_recorded() && self.run.story().is_followed(),
+            is_in_story: !self.run.is_recorded() && self.run.story().is_followed(),
             is_question_open: self.run.story().is_question_open(),
             is_dragged: matches!(self.gesture.get(), Some(Gesture::Scrubbing(_))),
-            aligned_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
-            is_second: self.run.is_second(),
+            comparison_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
+            is_second_run: self.run.is_second(),
             has_phase_axis: has_phase_axis(&PageHandle::new(&self.run, &self.ui.borrow())),
         });
-        let highlighted = self.hovered_event.get().map(|hit| hit.event).or(self.ui.borrow().event);
-        self.run.with_player(|player| renderer.set_highlight(player, highlighted));
+        let highlighted_event = self.hovered_event.get().map(|hit| hit.event).or(self.ui.borrow().selected_event);
+        self.run.with_player(|player| renderer.set_highlight(player, highlighted_event));
         renderer.update(&self.run);
     }
 
@@ -221,8 +222,8 @@ impl TimelineController {
             return;
         }
         match event.type_().as_str() {
-            "pointerdown" => self.on_down(event, mouse_event, (x, y)),
-            "pointermove" => self.on_move(x, y),
+            "pointerdown" => self.on_pointer_down(event, mouse_event, (x, y)),
+            "pointermove" => self.on_pointer_move(x, y),
             "pointerup" => {
                 if let Some(Gesture::Pressed(_)) = self.gesture.get() {
                     let hit = self.hit_test(x, y);
@@ -267,7 +268,7 @@ impl TimelineController {
         was_pinching || pinch_tracker.is_pinching()
     }
 
-    fn on_down(&self, event: &Event, mouse_event: &MouseEvent, (x, y): (f32, f32)) {
+    fn on_pointer_down(&self, event: &Event, mouse_event: &MouseEvent, (x, y): (f32, f32)) {
         if !matches!(mouse_event.button(), 0 | 1) {
             return;
         }
@@ -288,14 +289,14 @@ impl TimelineController {
             let heights = layout.heights();
             let is_near_playhead = (layout.x(source.now()) - x).abs() < 7.0;
             // Start scrubbing immediately where there is nothing to select.
-            !renderer.has_events() || y > heights.bottom + 2.0 || y < heights.top - 2.0 || is_near_playhead
+            !renderer.has_selectable_events() || y > heights.bottom + 2.0 || y < heights.top - 2.0 || is_near_playhead
         });
         if starts_scrub {
             self.scrub_to(x);
         }
     }
 
-    fn on_move(&self, x: f32, y: f32) {
+    fn on_pointer_move(&self, x: f32, y: f32) {
         match self.gesture.get() {
             None => {
                 let hit = self.hit_test(x, y);
@@ -321,7 +322,7 @@ impl TimelineController {
 
     fn hit_test(&self, x: f32, y: f32) -> Option<Found> {
         let renderer = self.renderer.borrow();
-        self.run.with_source(|source| renderer.layout(source).hit(x, y)).filter(|_| renderer.has_events())
+        self.run.with_source(|source| renderer.layout(source).hit(x, y)).filter(|_| renderer.has_selectable_events())
     }
 
     fn select(&self, hit: Option<Found>) {
@@ -362,8 +363,8 @@ impl TimelineController {
         // Describe a state change by the input that caused it.
         let event = subject(player, player.known_event(hit.event)?);
         let line = log_line(player, event, self.ui.borrow().lang);
-        let mon = line.mon.map_or_else(String::new, |(mon, _)| mon);
-        let parts = [&line.at, " s  ", &mon, "  ", &line.words.text()];
+        let mon_name = line.mon.map_or_else(String::new, |(name, _)| name);
+        let parts = [&line.at, " s  ", &mon_name, "  ", &line.words.text()];
         Some(parts.concat())
     }
 

@@ -18,16 +18,16 @@ use crate::view::{Direction, Recording};
 impl Recording {
     /// Creates a recording from analyzed logs, with event descriptions in `lang`.
     pub fn of_logs(recorded: &Recorded, lang: Lang) -> Self {
-        Self::from_run(&recorded.run, lang)
+        Self::from_log_run(&recorded.log_run, lang)
     }
 }
 
 /// A cluster's history, reconstructed from its logs. Times are measured from the first log line.
 #[derive(Debug)]
 pub struct Recorded {
-    run: Run,
+    log_run: Run,
     /// The monitors' states over time. Events are omitted, because their text depends on the language.
-    states: Recording,
+    state_history: Recording,
     evidence: Evidence,
 }
 
@@ -38,32 +38,32 @@ impl Recorded {
         Self { evidence, ..Self::new(run) }
     }
 
-    pub fn new(run: Run) -> Self {
-        Self { states: Recording::from_run_without_events(&run), run, evidence: Evidence::default() }
+    pub fn new(log_run: Run) -> Self {
+        Self { state_history: Recording::from_log_run_without_events(&log_run), log_run, evidence: Evidence::default() }
     }
 
     pub const fn run(&self) -> &Run {
-        &self.run
+        &self.log_run
     }
 
     pub const fn end(&self) -> Time {
-        self.states.end()
+        self.state_history.end()
     }
 
-    fn time_of(&self, at: Instant) -> Time {
-        self.states.time_of(at)
+    fn time_of(&self, timestamp: Instant) -> Time {
+        self.state_history.time_of(timestamp)
     }
 
     /// Formats `at` as a wall-clock time. See [`Recording::clock`].
     pub fn clock(&self, at: Time) -> String {
-        self.states.clock(at)
+        self.state_history.clock(at)
     }
 
     /// Returns the event log's rows. Each call builds a new [`Recording`]; for repeated use, build one and call
     /// [`Recording::log_rows`].
-    pub fn told(&self, now: Time, mon: Option<usize>, limit: usize, lang: Lang) -> (Vec<Told>, usize) {
+    pub fn told(&self, now: Time, mon: Option<usize>, max_rows: usize, lang: Lang) -> (Vec<Told>, usize) {
         let mon = mon.map(|mon| MonId(mon.try_into().unwrap_or(u8::MAX)));
-        Recording::of_logs(self, lang).log_rows(now, mon, limit)
+        Recording::of_logs(self, lang).log_rows(now, mon, max_rows)
     }
 
     /// Returns the time of the next event, or of the previous one if `forward` is false.

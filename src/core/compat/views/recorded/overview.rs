@@ -112,33 +112,35 @@ impl Words {
 impl Recorded {
     /// Builds the overview. `was_canceled` adds a note that reading was stopped early.
     pub fn overview(&self, was_canceled: bool, lang: Lang) -> Overview {
-        let run = &self.run;
+        let log_run = &self.log_run;
         let file_names: Vec<&str> =
-            run.files.iter().map(|file| file.name.as_str()).filter(|name| !name.is_empty()).collect();
-        let line_count: u64 = run.files.iter().map(|file| file.lines).sum();
-        let sources = Phrase::RecordedRead.with("files", lang.list(&file_names)).with("lines", line_count);
-        let sources = sources.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end()));
+            log_run.files.iter().map(|file| file.name.as_str()).filter(|name| !name.is_empty()).collect();
+        let line_count: u64 = log_run.files.iter().map(|file| file.lines).sum();
+        let input_summary = Phrase::RecordedRead.with("files", lang.list(&file_names)).with("lines", line_count);
+        let input_summary =
+            input_summary.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end()));
         let mut report = diagnosis::diagnose(&self.evidence, &Options::new(&self.evidence, lang));
-        report.add_events(run, lang);
+        report.add_events(log_run, lang);
         let causes = &report.findings;
         // Show the summary, at index 0, and the incidents that no diagnosed cause explains.
-        let is_listed =
-            |index: usize| index == 0 || report.events.get(index).is_none_or(|it| it.explained_by.is_empty());
-        let incidents: Vec<_> = run.findings.iter().enumerate().filter(|it| is_listed(it.0)).map(|it| it.1).collect();
+        let should_show =
+            |index: usize| index == 0 || report.events.get(index).is_none_or(|event| event.explained_by.is_empty());
+        let incidents: Vec<_> =
+            log_run.findings.iter().enumerate().filter(|entry| should_show(entry.0)).map(|entry| entry.1).collect();
         let omitted_count = (causes.len() + incidents.len()).saturating_sub(MAX_FINDINGS + 1) as u64;
         let omitted_note = (omitted_count > 0).then(|| Phrase::RecordedOmitted.with("count", omitted_count).text(lang));
-        let verdict = (!self.evidence.is_empty()).then(|| report.quorum.text.clone());
+        let quorum_status = (!self.evidence.is_empty()).then(|| report.quorum.text.clone());
         let cancel_note = was_canceled.then(|| lang.say(Phrase::RecordedStopped).to_owned());
         let (summary, findings) = incidents.split_first().unzip();
         let summary = summary.map(|summary| summary.text.line(lang)).unwrap_or_default();
         // If the summary has no bold part, all of it is the heading.
         let (headline, detail): (Vec<_>, Vec<_>) =
-            summary.0.iter().cloned().partition(|run| run.role == Role::Strong || summary.0.len() == 1);
+            summary.0.iter().cloned().partition(|span| span.role == Role::Strong || summary.0.len() == 1);
         Overview {
-            read: sources.text(lang),
-            remarks: verdict
+            read: input_summary.text(lang),
+            remarks: quorum_status
                 .into_iter()
-                .chain(run.remarks.iter().map(|remark| remark.text(lang)))
+                .chain(log_run.remarks.iter().map(|remark| remark.text(lang)))
                 .chain(omitted_note)
                 .chain(cancel_note)
                 .collect(),
@@ -148,7 +150,7 @@ impl Recorded {
             findings: causes
                 .iter()
                 .map(|cause| self.format_cause(cause, lang))
-                .chain(findings.unwrap_or_default().iter().map(|finding| self.incident(finding, lang)))
+                .chain(findings.unwrap_or_default().iter().map(|finding| self.describe_incident(finding, lang)))
                 .take(MAX_FINDINGS)
                 .collect(),
             end_ms: self.end().0 / 1_000,
@@ -160,7 +162,7 @@ impl Recorded {
     fn format_cause(&self, finding: &diagnosis::Finding, lang: Lang) -> Found {
         let read_only_step = finding.next.iter().find(|step| !step.changes_cluster && !step.commands.is_empty());
         let command = read_only_step.map(|step| step.commands.join("; "));
-        let to_proof = |quote: &Quote| Proof {
+        let convert_quote = |quote: &Quote| Proof {
             file: quote.file.clone(),
             number: quote.line.unwrap_or(1),
             text: quote.text.clone(),
@@ -175,24 +177,24 @@ impl Recorded {
             next: read_only_step.zip(command.as_ref()).map(|(step, command)| format!("{} `{command}`", step.text)),
             command,
             at_ms: match &finding.when {
-                Some(when) => [when.span.from, when.span.to].map(|at| self.time_of(at).0 / 1_000),
+                Some(when) => [when.span.from, when.span.to].map(|timestamp| self.time_of(timestamp).0 / 1_000),
                 None => [self.end().0 / 1_000; 2],
             },
-            lines: finding.evidence.iter().map(to_proof).collect(),
+            lines: finding.evidence.iter().map(convert_quote).collect(),
         }
     }
 
-    fn incident(&self, incident: &Finding, lang: Lang) -> Found {
+    fn describe_incident(&self, incident: &Finding, lang: Lang) -> Found {
         Found {
             known: incident.is.into(),
             text: incident.text.text(lang),
-            next: incident.next.as_ref().map(|next| next.text(lang)),
-            command: match incident.next.as_ref().and_then(|next| next.value("command")) {
+            next: incident.next.as_ref().map(|step| step.text(lang)),
+            command: match incident.next.as_ref().and_then(|step| step.value("command")) {
                 Some(Arg::Text(command)) => Some(command.clone()),
                 _ => None,
             },
-            at_ms: [incident.when.from, incident.when.to].map(|at| self.time_of(at).0 / 1_000),
-            lines: incident.lines.iter().take(MAX_QUOTED_LINES).map(|line| quote_line(&self.run, *line)).collect(),
+            at_ms: [incident.when.from, incident.when.to].map(|timestamp| self.time_of(timestamp).0 / 1_000),
+            lines: incident.lines.iter().take(MAX_QUOTED_LINES).map(|line| quote_line(&self.log_run, *line)).collect(),
         }
     }
 }

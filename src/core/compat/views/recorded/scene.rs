@@ -33,7 +33,7 @@ pub struct DrawnStage {
 
 impl Recorded {
     pub fn scene(&self, now: Time) -> Scene {
-        self.states.scene(now)
+        self.state_history.scene(now)
     }
 
     /// Renders the cluster view at time `now`, in `width` by `height` pixels. `text_scale` is the ratio of measured to
@@ -41,12 +41,12 @@ impl Recorded {
     pub fn stage(&self, now: Time, (width, height): (f32, f32), text_scale: f32, lang: Lang) -> DrawnStage {
         let scene = self.scene(now);
         let layout = Layout::new(&Room { width, height, text: text_scale, clear: Vec::new() }, &scene, lang);
-        let picture = StagePicture::with_provenance(&scene, &self.states.provenance(now), &layout, lang);
-        let verdict = self.states.verdict(&scene, lang);
-        let links = picture.links.iter().flat_map(|link| &link.shapes);
-        let background = picture.back.iter().chain(links).chain(&picture.follows).map(svg::element).collect();
+        let picture = StagePicture::with_provenance(&scene, &self.state_history.provenance(now), &layout, lang);
+        let verdict = self.state_history.verdict(&scene, lang);
+        let link_shapes = picture.links.iter().flat_map(|link| &link.shapes);
+        let background = picture.back.iter().chain(link_shapes).chain(&picture.follows).map(svg::element).collect();
         let to_svg = |shapes: &[Shape]| shapes.iter().map(svg::element).collect();
-        let mons = picture.discs.into_iter().map(|monitor| DrawnMon {
+        let drawn_monitors = picture.discs.into_iter().map(|monitor| DrawnMon {
             id: monitor.id.0,
             at: monitor.at,
             name: monitor.name,
@@ -58,7 +58,7 @@ impl Recorded {
             line: verdict.line.text(),
             clock: self.clock(now),
             back: background,
-            mons: mons.collect(),
+            mons: drawn_monitors.collect(),
         }
     }
 }

@@ -48,7 +48,7 @@ impl Notes for Recorded {
 impl Recorded {
     /// Renders part of the timeline, as SVG for a page whose style sheet defines the colors.
     pub fn strip(&self, window: &Window, lang: Lang) -> RecordedStrip {
-        let (facts, end) = (self.states.facts(), self.end());
+        let (facts, end) = (self.state_history.timeline_data(), self.end());
         let width = (window.width - GUTTER).max(60.0);
         let viewport = Room { width, height: window.height, text: window.text, bare: false };
         let min_zoom = Scale::filling(facts.folding(), window.squeezed, width, end);
@@ -59,10 +59,10 @@ impl Recorded {
         let scroll_left =
             (scale.x(Time::from_ms(pinned_ms)) - ((pinned_x - GUTTER) * SUB as f32) as i64).clamp(0, max_scroll);
         let timeline = Strip::new(self, &facts, scale, scroll_left, viewport, lang);
-        let offsets = (0..=(width / CLOCK_STEP_PX) as u16).map(|index| f32::from(index) * CLOCK_STEP_PX);
+        let x_offsets = (0..=(width / CLOCK_STEP_PX) as u16).map(|index| f32::from(index) * CLOCK_STEP_PX);
         RecordedStrip {
-            svg: timeline.with_names(timeline.draw(0.0, width, false), "panel").iter().map(svg::element).collect(),
-            clock: offsets.map(|x| (x + GUTTER, timeline.time(x).0 / 1_000)).collect(),
+            svg: timeline.add_name_column(timeline.draw(0.0, width, false), "panel").iter().map(svg::element).collect(),
+            clock: x_offsets.map(|x| (x + GUTTER, timeline.time(x).0 / 1_000)).collect(),
             zoom,
         }
     }

@@ -5,7 +5,7 @@ use crate::mon::{MonId, Release};
 use crate::scenario::{Edition, Led, MonSpec, Origin, RankOrder, Scenario, Session, limits, rank_order};
 use crate::text::Phrase;
 
-pub(super) fn build(mut listing: Listing) -> Scenario {
+pub(super) fn scenario_from_listing(mut listing: Listing) -> Scenario {
     listing.guess_edition();
     listing.assign_placeholders();
     if listing.fsid.take_if(|fsid| fsid.len() > limits::NAME_MAX).is_some() {
@@ -38,8 +38,8 @@ pub(super) fn build(mut listing: Listing) -> Scenario {
         scenario.rank_order = RankOrder::AsListed;
     }
     scenario.tiebreaker = resolve_names(&mut scenario, &listing.tiebreaker).first().copied();
-    scenario.disallowed = resolve_names(&mut scenario, &listing.disallowed);
-    scenario.marked_down = resolve_names(&mut scenario, &listing.marked_down);
+    scenario.disallowed = resolve_names(&mut scenario, &listing.disallowed_leaders);
+    scenario.marked_down = resolve_names(&mut scenario, &listing.marked_down_mons);
     scenario.marked_down.sort();
     if listing.edition == Edition::Modern && listing.min_release > 0 {
         set_min_release(&mut scenario, listing.min_release);
@@ -67,12 +67,12 @@ pub(super) fn resolve_names(scenario: &mut Scenario, names: &str) -> Vec<MonId> 
 }
 
 /// Sets the monmap's minimum release. A release that monscope does not know yet is simulated as the newest known one.
-fn set_min_release(scenario: &mut Scenario, number: u64) {
-    scenario.min_release = Release::find(&number.to_string());
+fn set_min_release(scenario: &mut Scenario, release_number: u64) {
+    scenario.min_release = Release::find(&release_number.to_string());
     let remark = match scenario.min_release {
-        Some(release) if u64::from(release.0) == number => return,
+        Some(release) if u64::from(release.0) == release_number => return,
         Some(release) => Phrase::PrintedNewer.with("known", release.name()),
         None => Phrase::PrintedNoRelease.into(),
     };
-    scenario.import_remarks.push(remark.with("number", number));
+    scenario.import_remarks.push(remark.with("number", release_number));
 }

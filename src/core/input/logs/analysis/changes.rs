@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use super::elections::{MAX_ROUND_US, is_call};
-use super::incidents::{Incident, JOINED, MIN_FAILED_ELECTION_US, NOT_IN_MAP};
+use super::incidents::{Incident, JOINED_MONMAP, MIN_FAILED_ELECTION_US, STARTED_AFTER_REMOVAL};
 use super::merge::{MergedEvent, MergedLog};
 use super::stalls::{self, Stall};
-use super::victories::round;
+use super::victories::started_round;
 use crate::input::logs::parse::commands::MONMAP_COMMANDS;
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Election, Kind, Outage, Sure};
 use crate::input::observation::Period;
-use crate::input::timeline::{Change, ChangeRecord, Setting};
+use crate::input::timeline::{ChangeRecord, ClusterChange, SettingChange};
 
 /// Minimum duration of an election that is reported as an outage. An ordinary failover takes only a round or two.
 const MIN_LONG_ELECTION_US: i64 = 20 * SECOND;
@@ -28,44 +28,48 @@ pub(in crate::input) fn find(
     records.extend(elections.iter().filter_map(|election| past_outage(merged, election, stalls)));
     if let Some(outage) = outages.last().filter(|outage| outage.to.is_none()) {
         // Start after the last victory, because an outage can include quorums that ended before committing anything.
-        let last_victory = elections.iter().rfind(|it| it.is_decided()).map(|it| it.won_at.unwrap_or(it.tried_at));
-        let since = last_victory.map_or(outage.from, |at| at.plus(1).max(outage.from));
-        let events = merged.between(since, Instant(i64::MAX));
+        let last_victory_at = elections
+            .iter()
+            .rfind(|election| election.is_decided())
+            .map(|election| election.won_at.unwrap_or(election.tried_at));
+        let search_start = last_victory_at.map_or(outage.from, |won_at| won_at.plus(1).max(outage.from));
+        let events = merged.between(search_start, Instant(i64::MAX));
         records.extend((0..merged.mons.len()).filter_map(|monitor| ongoing_outage(merged, events, monitor)));
     }
     records
 }
 
 fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
-    if incident.kind != Kind::Monmap || incident.certainty == Sure::Unknown || incident.number == NOT_IN_MAP {
+    if incident.kind != Kind::Monmap || incident.certainty == Sure::Unknown || incident.number == STARTED_AFTER_REMOVAL
+    {
         return None;
     }
     let change = match MONMAP_COMMANDS.get(incident.number as usize).copied().unwrap_or_default() {
-        _ if incident.is_removal() => Change::Removed,
-        _ if incident.number == JOINED => Change::Added,
-        "mon add" => Change::Added,
-        "mon set election_strategy" => Change::Setting(Setting::Strategy),
-        "mon add disallowed_leader" => Change::Setting(Setting::LeaderDisallowed),
-        "mon rm disallowed_leader" => Change::Setting(Setting::LeaderAllowed),
-        "mon enable_stretch_mode" => Change::Setting(Setting::StretchEnabled),
-        "mon disable_stretch_mode" => Change::Setting(Setting::StretchDisabled),
-        "mon set_new_tiebreaker" => Change::Setting(Setting::Tiebreaker),
-        "mon set_location" => Change::Setting(Setting::Location),
+        _ if incident.is_removal() => ClusterChange::Removed,
+        _ if incident.number == JOINED_MONMAP => ClusterChange::Added,
+        "mon add" => ClusterChange::Added,
+        "mon set election_strategy" => ClusterChange::Setting(SettingChange::Strategy),
+        "mon add disallowed_leader" => ClusterChange::Setting(SettingChange::LeaderDisallowed),
+        "mon rm disallowed_leader" => ClusterChange::Setting(SettingChange::LeaderAllowed),
+        "mon enable_stretch_mode" => ClusterChange::Setting(SettingChange::StretchEnabled),
+        "mon disable_stretch_mode" => ClusterChange::Setting(SettingChange::StretchDisabled),
+        "mon set_new_tiebreaker" => ClusterChange::Setting(SettingChange::Tiebreaker),
+        "mon set_location" => ClusterChange::Setting(SettingChange::Location),
         _ => return None,
     };
     let period = Period { first: incident.when.from, last: incident.when.to };
-    Some(ChangeRecord { change, monitors: incident.monitors.clone(), period, line: *incident.lines.first()? })
+    Some(ChangeRecord { change, monitors: incident.monitors.clone(), period, line_index: *incident.lines.first()? })
 }
 
 /// Returns the outage that `election` ended, if the election followed a long period without a quorum or took many
 /// rounds.
 fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
     let decided_at = election.won_at.or(election.is_decided().then_some(election.tried_at))?;
-    let has_no_gap = is_continuous(merged.between(election.at, decided_at), decided_at);
-    let (monitor, period, line) = match stalls::ended_by(stalls, election) {
+    let has_no_gap = are_rounds_continuous(merged.between(election.at, decided_at), decided_at);
+    let (monitor, period, line_index) = match stalls::ended_by(stalls, election) {
         Some(stall) => {
-            let last = if has_no_gap { decided_at } else { election.at };
-            (stall.monitor, Period { first: stall.outage_start(), last }, stall.line)
+            let outage_end = if has_no_gap { decided_at } else { election.at };
+            (stall.monitor, Period { first: stall.outage_start(), last: outage_end }, stall.line)
         }
         None if has_no_gap && election.rounds > 2 && election.won_at?.since(election.at) >= MIN_LONG_ELECTION_US => {
             (*election.called_by.first()?, Period { first: election.at, last: decided_at }, *election.lines.first()?)
@@ -73,24 +77,36 @@ fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Opt
         None => return None,
     };
     if !stalls::rules_out_other_quorum(merged, election, monitor) {
-        return Some(ChangeRecord { change: Change::PastIsolation, monitors: vec![monitor], period, line });
+        return Some(ChangeRecord {
+            change: ClusterChange::PastIsolation,
+            monitors: vec![monitor],
+            period,
+            line_index,
+        });
     }
-    let starts = merged.between(period.first, period.last).iter().filter(|event| event.kind == EventKind::Started);
-    let restarted: BTreeSet<usize> = starts.map(|event| event.mon).collect();
-    Some(ChangeRecord { change: Change::PastOutage, monitors: restarted.into_iter().collect(), period, line })
+    let start_events =
+        merged.between(period.first, period.last).iter().filter(|event| event.kind == EventKind::Started);
+    let restarted_monitors: BTreeSet<usize> = start_events.map(|event| event.mon).collect();
+    Some(ChangeRecord {
+        change: ClusterChange::PastOutage,
+        monitors: restarted_monitors.into_iter().collect(),
+        period,
+        line_index,
+    })
 }
 
 /// Whether election rounds continue without a gap until `end`. A gap may hide a quorum, because peons do not log
 /// victories.
-fn is_continuous(events: &[MergedEvent], end: Instant) -> bool {
-    let times = events.iter().filter(|event| is_call(event)).map(|event| event.at).chain([end]);
-    times.is_sorted_by(|at, next| next.since(*at) <= MAX_ROUND_US)
+fn are_rounds_continuous(events: &[MergedEvent], end: Instant) -> bool {
+    let call_times = events.iter().filter(|event| is_call(event)).map(|event| event.at).chain([end]);
+    call_times.is_sorted_by(|at, next| next.since(*at) <= MAX_ROUND_US)
 }
 
 /// Returns a `NoQuorum` record if the monitor's log ends with a period of only probing or retrying elections.
 fn ongoing_outage(merged: &MergedLog, events: &[MergedEvent], monitor: usize) -> Option<ChangeRecord> {
     let (_, log_end) = merged.mons[monitor].log?;
-    let is_attempt = |event: &&MergedEvent| event.mon == monitor && (event.kind.is_timeout() || round(event).is_some());
+    let is_attempt =
+        |event: &&MergedEvent| event.mon == monitor && (event.kind.is_timeout() || started_round(event).is_some());
     let mut first_attempt: Option<&MergedEvent> = None;
     let mut attempts = events.iter().rev().filter(is_attempt).peekable();
     let last_attempt = **attempts.peek()?;
@@ -107,7 +123,12 @@ fn ongoing_outage(merged: &MergedLog, events: &[MergedEvent], monitor: usize) ->
     }
     let first_attempt = first_attempt?;
     let period = Period { first: first_attempt.at, last: log_end };
-    let record = ChangeRecord { change: Change::NoQuorum, monitors: vec![monitor], period, line: first_attempt.line };
+    let record = ChangeRecord {
+        change: ClusterChange::NoQuorum,
+        monitors: vec![monitor],
+        period,
+        line_index: first_attempt.line,
+    };
     (last_attempt.kind.is_timeout() || last_attempt.at.since(first_attempt.at) >= MIN_FAILED_ELECTION_US)
         .then_some(record)
 }

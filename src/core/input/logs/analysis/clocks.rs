@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::skew;
-use crate::input::logs::analysis::victories::{Victory, round};
+use crate::input::logs::analysis::victories::{Victory, started_round};
 use crate::input::logs::parse::event::{EventKind, Provenance};
 
 /// Two monitors whose clocks are compared.
@@ -45,12 +45,12 @@ impl Clock {
 /// Shifts the timestamps to the clock of a reference monitor. Returns the clock offsets, with the reference first.
 pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
     let skew_us_by_mon = skew::compensate(merged);
-    let offset = |monitor: usize| skew_us_by_mon.get(&monitor).copied().unwrap_or_default();
+    let skew_us_of = |monitor: usize| skew_us_by_mon.get(&monitor).copied().unwrap_or_default();
     let mut clocks = align_by_messages(merged);
-    let reference_offset = clocks.first().map_or(0, |clock| offset(clock.monitor));
-    for clock in clocks.iter_mut().filter(|clock| offset(clock.monitor) != reference_offset) {
-        let ahead = clock.ahead.unwrap_or_default() + offset(clock.monitor) - reference_offset;
-        (clock.ahead, clock.is_exact) = (Some(ahead), false);
+    let reference_skew_us = clocks.first().map_or(0, |clock| skew_us_of(clock.monitor));
+    for clock in clocks.iter_mut().filter(|clock| skew_us_of(clock.monitor) != reference_skew_us) {
+        let ahead_us = clock.ahead.unwrap_or_default() + skew_us_of(clock.monitor) - reference_skew_us;
+        (clock.ahead, clock.is_exact) = (Some(ahead_us), false);
     }
     clocks
 }
@@ -58,24 +58,24 @@ pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
 /// Retimes election calls logged near a victory, so that their order matches their epochs. Returns whether any changed.
 pub(in crate::input) fn order_by_epochs(merged: &mut MergedLog, victories: &[Victory]) -> bool {
     let mut retimed_events = Vec::new();
-    for victory in victories.iter().filter(|victory| victory.is_timed) {
-        let start = merged.events.partition_point(|event| event.at < victory.at);
-        let nearby = merged.between(victory.at, victory.at.plus(MAX_TIMESTAMP_ERROR_US));
-        for (index, event) in (start..).zip(nearby.iter().take(100)) {
-            let Some((round, epoch)) = round(event).zip(victory.epoch) else { continue };
+    for victory in victories.iter().filter(|victory| victory.has_exact_time) {
+        let start_index = merged.events.partition_point(|event| event.at < victory.at);
+        let nearby_events = merged.between(victory.at, victory.at.plus(MAX_TIMESTAMP_ERROR_US));
+        for (index, event) in (start_index..).zip(nearby_events.iter().take(100)) {
+            let Some((round_epoch, victory_epoch)) = started_round(event).zip(victory.epoch) else { continue };
             let shift_us = match event.at == victory.at {
-                true if round > epoch => 1,
-                false if round < epoch && victory.quorum.contains(&event.mon) => -1,
+                true if round_epoch > victory_epoch => 1,
+                false if round_epoch < victory_epoch && victory.quorum.contains(&event.mon) => -1,
                 _ => continue,
             };
-            let call_index = (start..index).rfind(|call_index| merged.events[*call_index].mon == event.mon);
+            let call_index = (start_index..index).rfind(|call_index| merged.events[*call_index].mon == event.mon);
             let call_index = call_index.filter(|call_index| merged.events[*call_index].kind == EventKind::ElectionCall);
             retimed_events
                 .extend(call_index.into_iter().chain([index]).map(|index| (index, victory.at.plus(shift_us))));
         }
     }
-    for (index, at) in &retimed_events {
-        merged.events[*index].at = *at;
+    for (index, new_time) in &retimed_events {
+        merged.events[*index].at = *new_time;
     }
     merged.events.sort_by_key(|event| event.at);
     !retimed_events.is_empty()
@@ -116,15 +116,19 @@ fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
             }
         }
     }
-    let clock = |monitor: usize| {
-        let known = offsets.get(&monitor).copied();
-        Clock { monitor, ahead: known.map(|(offset, _)| offset), is_exact: known.is_some_and(|(_, is_exact)| is_exact) }
+    let to_clock = |monitor: usize| {
+        let known_offset = offsets.get(&monitor).copied();
+        Clock {
+            monitor,
+            ahead: known_offset.map(|(offset, _)| offset),
+            is_exact: known_offset.is_some_and(|(_, is_exact)| is_exact),
+        }
     };
     mons_with_logs.sort_by_key(|mon| (*mon != reference, *mon));
-    let clocks: Vec<Clock> = mons_with_logs.into_iter().map(clock).collect();
+    let clocks: Vec<Clock> = mons_with_logs.into_iter().map(to_clock).collect();
     let is_significant = |clock: &&Clock| {
-        let threshold = if clock.is_exact { MIN_MESSAGE_OFFSET_US } else { MIN_ROUND_OFFSET_US };
-        clock.ahead.is_some_and(|offset| offset.abs() >= threshold)
+        let threshold_us = if clock.is_exact { MIN_MESSAGE_OFFSET_US } else { MIN_ROUND_OFFSET_US };
+        clock.ahead.is_some_and(|offset| offset.abs() >= threshold_us)
     };
     let corrections: BTreeMap<usize, i64> =
         clocks.iter().filter(is_significant).filter_map(|clock| Some((clock.monitor, clock.ahead?))).collect();
@@ -133,8 +137,8 @@ fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
             event.at = event.at.plus(-corrections.get(&event.mon).copied().unwrap_or_default());
         }
         for (mon, offset) in &corrections {
-            if let Some(log) = &mut merged.mons[*mon].log {
-                *log = (log.0.plus(-offset), log.1.plus(-offset));
+            if let Some(log_period) = &mut merged.mons[*mon].log {
+                *log_period = (log_period.0.plus(-offset), log_period.1.plus(-offset));
             }
         }
         merged.events.sort_by_key(|event| event.at);
@@ -145,15 +149,15 @@ fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
 /// Estimates how far the first clock of each pair is ahead of the second, from messages that both monitors logged.
 fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
     // Acks are keyed by (sender, receiver, epoch), and victories by (sender, epoch).
-    let mut acks = BTreeMap::new();
-    let mut victories = BTreeMap::new();
+    let mut ack_send_times = BTreeMap::new();
+    let mut victory_send_times = BTreeMap::new();
     for event in events.iter().filter(|event| event.provenance == Provenance::Own) {
         match (event.kind, event.peer) {
             (EventKind::Deferred, Some(peer)) => {
-                acks.insert((event.mon, peer, event.number), event.at);
+                ack_send_times.insert((event.mon, peer, event.number), event.at);
             }
             (EventKind::WinElection, _) => {
-                victories.insert((event.mon, event.number), event.at);
+                victory_send_times.insert((event.mon, event.number), event.at);
             }
             _ => {}
         }
@@ -162,8 +166,8 @@ fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
     for event in events.iter().filter(|event| event.provenance == Provenance::Own) {
         let Some(peer) = event.peer else { continue };
         let sent_at = match event.kind {
-            EventKind::AckReceived => acks.get(&(peer, event.mon, event.number)),
-            EventKind::LoseElection => victories.get(&(peer, event.number)),
+            EventKind::AckReceived => ack_send_times.get(&(peer, event.mon, event.number)),
+            EventKind::LoseElection => victory_send_times.get(&(peer, event.number)),
             _ => None,
         };
         if let Some(sent_at) = sent_at {
@@ -174,11 +178,11 @@ fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
     }
     let pairs = min_latencies.iter().filter(|((a, b), _)| a < b);
     pairs
-        .filter_map(|((a, b), inbound)| {
-            let outbound = min_latencies.get(&(*b, *a))?;
+        .filter_map(|((a, b), inbound_us)| {
+            let outbound_us = min_latencies.get(&(*b, *a))?;
             // Only a negative latency proves that the clocks differ: a cut link can delay messages for a long time.
-            let clocks_may_agree = *inbound >= 0 && *outbound >= 0;
-            Some(((*a, *b), if clocks_may_agree { 0 } else { (inbound - outbound) / 2 }))
+            let clocks_may_agree = *inbound_us >= 0 && *outbound_us >= 0;
+            Some(((*a, *b), if clocks_may_agree { 0 } else { (inbound_us - outbound_us) / 2 }))
         })
         .collect()
 }
@@ -187,10 +191,11 @@ fn offsets_from_messages(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
 fn offsets_from_rounds(events: &[MergedEvent]) -> BTreeMap<MonitorPair, i64> {
     let mut last_round_by_mon: BTreeMap<usize, &MergedEvent> = BTreeMap::new();
     let mut offsets = BTreeMap::new();
-    for event in events.iter().filter(|event| round(event).is_some()) {
+    for event in events.iter().filter(|event| started_round(event).is_some()) {
         last_round_by_mon.insert(event.mon, event);
-        let is_simultaneous =
-            |other: &&&MergedEvent| round(other) == round(event) && event.at.since(other.at) < MIN_ROUND_OFFSET_US;
+        let is_simultaneous = |other: &&&MergedEvent| {
+            started_round(other) == started_round(event) && event.at.since(other.at) < MIN_ROUND_OFFSET_US
+        };
         for other in last_round_by_mon.values().filter(|other| other.mon != event.mon).filter(is_simultaneous) {
             offsets.insert((event.mon.min(other.mon), event.mon.max(other.mon)), 0);
         }

@@ -1,7 +1,7 @@
 //! Reconstructs each election from the logs: which monitor called it, why, and which monitor won.
 
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
-use crate::input::logs::analysis::victories::{Victory, round};
+use crate::input::logs::analysis::victories::{Victory, started_round};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Reason, Sure};
@@ -18,43 +18,55 @@ const MAX_EPOCH_DELAY_US: i64 = SECOND / 20;
 /// Maximum time before a monitor retries an undecided election.
 pub(super) const MAX_ROUND_US: i64 = 20 * SECOND;
 /// The election epoch after a new cluster's first election.
-const FIRST_EPOCH: u32 = 2;
+const FIRST_VICTORY_EPOCH: u32 = 2;
 /// Maximum delay from a monitor's start to an election call that is attributed to that start.
 const MAX_STARTUP_US: i64 = 600 * SECOND;
 
 /// Whether the event shows a monitor calling an election or starting a new round.
 pub(in crate::input) fn is_call(event: &MergedEvent) -> bool {
-    matches!(event.kind, EventKind::ElectionCall | EventKind::Round | EventKind::RoundBumped | EventKind::FirstBoot)
+    matches!(
+        event.kind,
+        EventKind::ElectionCall | EventKind::RoundStarted | EventKind::RoundBumped | EventKind::FirstBoot
+    )
 }
 
 /// Returns all elections. If `initial_victory` is given, the first entry is the quorum at the start of the logs.
-pub(in crate::input) fn find(merged: &MergedLog, initial: Option<&Victory>, victories: &[Victory]) -> Vec<Election> {
-    let to_election = |initial: &Victory| Election {
-        at: initial.at,
-        won_by: initial.winner,
-        quorum: Some(initial.quorum.clone()),
+pub(in crate::input) fn find(
+    merged: &MergedLog,
+    initial_victory: Option<&Victory>,
+    victories: &[Victory],
+) -> Vec<Election> {
+    let to_election = |initial_victory: &Victory| Election {
+        at: initial_victory.at,
+        won_by: initial_victory.winner,
+        quorum: Some(initial_victory.quorum.clone()),
         ..Election::default()
     };
-    let mut elections: Vec<Election> = initial.map(to_election).into_iter().collect();
-    let mut from = 0;
+    let mut elections: Vec<Election> = initial_victory.map(to_election).into_iter().collect();
+    let mut start_index = 0;
     for (index, victory) in victories.iter().enumerate() {
-        let to = merged.events.partition_point(|event| event.at <= victory.at);
-        let previous = index.checked_sub(1).map(|index| &victories[index]).or(initial);
-        let events =
-            ElectionEvents { merged, events: &merged.events[from..to.max(from)], previous, victory: Some(victory) };
-        elections.push(events.to_election(elections.last()));
-        from = to.max(from);
+        let end_index = merged.events.partition_point(|event| event.at <= victory.at);
+        let previous_victory = index.checked_sub(1).map(|index| &victories[index]).or(initial_victory);
+        let election_events = ElectionEvents {
+            merged,
+            events: &merged.events[start_index..end_index.max(start_index)],
+            previous_victory,
+            victory: Some(victory),
+        };
+        elections.push(election_events.to_election(elections.last()));
+        start_index = end_index.max(start_index);
     }
-    let events = ElectionEvents {
+    let trailing_events = ElectionEvents {
         merged,
-        events: &merged.events[from..],
-        previous: victories.last().or(initial),
+        events: &merged.events[start_index..],
+        previous_victory: victories.last().or(initial_victory),
         victory: None,
     };
     // Report an unfinished election only if a quorum member took part, because the quorum may ignore other calls.
-    let has_started = events.events.iter().any(|event| is_call(event) && events.was_member(event.mon));
+    let has_started =
+        trailing_events.events.iter().any(|event| is_call(event) && trailing_events.was_in_quorum(event.mon));
     if has_started {
-        elections.push(events.to_election(elections.last()));
+        elections.push(trailing_events.to_election(elections.last()));
     }
     elections
 }
@@ -64,28 +76,28 @@ struct ElectionEvents<'a> {
     merged: &'a MergedLog,
     /// The events between the previous victory and this one.
     events: &'a [MergedEvent],
-    previous: Option<&'a Victory>,
+    previous_victory: Option<&'a Victory>,
     /// `None` if the election has no winner yet.
     victory: Option<&'a Victory>,
 }
 
 impl ElectionEvents<'_> {
     /// Whether `mon` was in the previous quorum, or that quorum is unknown.
-    fn was_member(&self, mon: usize) -> bool {
-        self.previous.is_none_or(|previous| previous.quorum.is_empty() || previous.quorum.contains(&mon))
+    fn was_in_quorum(&self, mon: usize) -> bool {
+        self.previous_victory.is_none_or(|previous| previous.quorum.is_empty() || previous.quorum.contains(&mon))
     }
 
-    fn to_election(&self, previous: Option<&Election>) -> Election {
-        let Some(first_call) = self.first_call() else { return self.election_without_call(previous) };
+    fn to_election(&self, previous_election: Option<&Election>) -> Election {
+        let Some(first_call) = self.first_call() else { return self.election_without_call(previous_election) };
         let (reason, certainty) = self.find_reason(first_call);
         let calls = self.events.iter().filter(|event| is_call(event) && event.at >= first_call.at);
         let tried_at = calls.clone().map(|event| event.at).max().unwrap_or(first_call.at);
-        let rounds = calls.clone().filter_map(round);
+        let rounds = calls.clone().filter_map(started_round);
         let last_round = rounds.clone().max();
         let mut distinct_rounds: Vec<u32> = rounds.collect();
         distinct_rounds.sort_unstable();
         distinct_rounds.dedup();
-        let mut called_by = vec![self.proposer(first_call).unwrap_or(first_call.mon)];
+        let mut called_by = vec![self.proposer_without_log(first_call).unwrap_or(first_call.mon)];
         for event in calls.take_while(|event| event.at.since(first_call.at) <= MAX_REACTION_US) {
             if !called_by.contains(&event.mon) && self.find_cause(event).is_some() {
                 called_by.push(event.mon);
@@ -100,7 +112,7 @@ impl ElectionEvents<'_> {
             won_by: victory.and_then(|victory| victory.winner),
             quorum: victory.map(|victory| victory.quorum.clone()).filter(|quorum| !quorum.is_empty()),
             epoch: victory.map_or(last_round, |victory| victory.epoch),
-            won_at: victory.filter(|victory| victory.is_timed).map(|victory| victory.at),
+            won_at: victory.filter(|victory| victory.has_exact_time).map(|victory| victory.at),
             tried_at,
             rounds: distinct_rounds.len().max(1) as u32,
             lines: [Some(first_call.line), victory.and_then(|victory| victory.line)].into_iter().flatten().collect(),
@@ -109,21 +121,21 @@ impl ElectionEvents<'_> {
 
     /// Builds the election for a victory with no logged call: two monitors won with the same votes, or the log begins
     /// during the election.
-    fn election_without_call(&self, previous: Option<&Election>) -> Election {
+    fn election_without_call(&self, previous_election: Option<&Election>) -> Election {
         let Some(victory) = self.victory else { return Election::default() };
-        let concurrent = previous.filter(|previous| {
-            let is_soon = victory.at.since(previous.won_at.unwrap_or(previous.at)) < 10 * SECOND;
-            is_soon && previous.won_by != victory.winner && !previous.called_by.is_empty()
+        let concurrent_election = previous_election.filter(|previous| {
+            let is_recent = victory.at.since(previous.won_at.unwrap_or(previous.at)) < 10 * SECOND;
+            is_recent && previous.won_by != victory.winner && !previous.called_by.is_empty()
         });
         Election {
-            at: concurrent.map_or(victory.at, |concurrent| concurrent.at),
-            called_by: concurrent.map(|concurrent| concurrent.called_by.clone()).unwrap_or_default(),
-            reason: concurrent.map_or(Reason::Unknown, |concurrent| concurrent.reason),
-            reason_is: concurrent.map_or(Sure::Unknown, |concurrent| concurrent.reason_is),
+            at: concurrent_election.map_or(victory.at, |election| election.at),
+            called_by: concurrent_election.map(|election| election.called_by.clone()).unwrap_or_default(),
+            reason: concurrent_election.map_or(Reason::Unknown, |election| election.reason),
+            reason_is: concurrent_election.map_or(Sure::Unknown, |election| election.reason_is),
             won_by: victory.winner,
             quorum: Some(victory.quorum.clone()).filter(|quorum| !quorum.is_empty()),
             epoch: victory.epoch,
-            won_at: victory.is_timed.then_some(victory.at),
+            won_at: victory.has_exact_time.then_some(victory.at),
             tried_at: victory.at,
             rounds: 1,
             lines: victory.line.into_iter().collect(),
@@ -134,7 +146,7 @@ impl ElectionEvents<'_> {
     /// it.
     fn first_call(&self) -> Option<&MergedEvent> {
         let mut calls = self.events.iter().filter(|event| is_call(event));
-        let member_call = calls.clone().find(|event| self.was_member(event.mon));
+        let member_call = calls.clone().find(|event| self.was_in_quorum(event.mon));
         let Some(member_call) = member_call else {
             // The quorum members' logs are missing, so use another monitor's call from shortly before the victory.
             let won_at = self.victory?.at;
@@ -142,15 +154,15 @@ impl ElectionEvents<'_> {
         };
         let first_call = calls.find(|event| member_call.at.since(event.at) <= MAX_REACTION_US)?;
         // Calls can share a timestamp. Prefer one with a logged cause, and then one from outside the quorum.
-        let simultaneous = calls.take_while(|event| event.at == first_call.at).take(100);
+        let simultaneous_calls = calls.take_while(|event| event.at == first_call.at).take(100);
         [first_call]
             .into_iter()
-            .chain(simultaneous)
-            .min_by_key(|event| (self.find_cause(event).is_none(), self.was_member(event.mon)))
+            .chain(simultaneous_calls)
+            .min_by_key(|event| (self.find_cause(event).is_none(), self.was_in_quorum(event.mon)))
     }
 
     /// Returns the peer whose proposal triggered `first_call`, but only if that peer's log is missing.
-    fn proposer(&self, first_call: &MergedEvent) -> Option<usize> {
+    fn proposer_without_log(&self, first_call: &MergedEvent) -> Option<usize> {
         let is_recent = |event: &&MergedEvent| (0..=SECOND / 20).contains(&first_call.at.since(event.at));
         let is_proposal = |event: &&MergedEvent| {
             matches!(event.kind, EventKind::ProposalReceived | EventKind::OldProposal)
@@ -193,48 +205,50 @@ impl ElectionEvents<'_> {
     }
 
     fn find_reason(&self, first_call: &MergedEvent) -> (Reason, Sure) {
-        let in_log = |reason| (reason, Sure::InLog);
+        let logged_reason = |reason| (reason, Sure::InLog);
         if let Some(cause) = self.find_cause(first_call) {
             return match cause.kind {
                 EventKind::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Sure::Concluded),
                 EventKind::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
                     (Reason::PeonLost, Sure::Concluded)
                 }
-                EventKind::LeaseTimeout => in_log(Reason::Lease),
-                EventKind::LeaseAckTimeout => in_log(Reason::PeonLost),
-                EventKind::CollectTimeout => in_log(Reason::CollectTimeout),
-                EventKind::AcceptTimeout => in_log(Reason::AcceptTimeout),
-                EventKind::QuorumExit => in_log(Reason::QuorumExit),
-                EventKind::QuorumEnter => in_log(Reason::QuorumEnter),
-                _ => in_log(Reason::Restart),
+                EventKind::LeaseTimeout => logged_reason(Reason::Lease),
+                EventKind::LeaseAckTimeout => logged_reason(Reason::PeonLost),
+                EventKind::CollectTimeout => logged_reason(Reason::CollectTimeout),
+                EventKind::AcceptTimeout => logged_reason(Reason::AcceptTimeout),
+                EventKind::QuorumExit => logged_reason(Reason::QuorumExit),
+                EventKind::QuorumEnter => logged_reason(Reason::QuorumEnter),
+                _ => logged_reason(Reason::Restart),
             };
         }
         let is_recent = |event: &&MergedEvent| (0..=MAX_CAUSE_DELAY_US).contains(&first_call.at.since(event.at));
-        let mut recent = self.events.iter().filter(is_recent);
-        if recent.clone().any(|event| matches!(event.kind, EventKind::Command | EventKind::Joined | EventKind::Removed))
+        let mut recent_events = self.events.iter().filter(is_recent);
+        if recent_events
+            .clone()
+            .any(|event| matches!(event.kind, EventKind::Command | EventKind::Joined | EventKind::Removed))
         {
-            return in_log(Reason::Monmap);
+            return logged_reason(Reason::Monmap);
         }
         if self.has_monmap_changed() {
             return (Reason::Monmap, Sure::Concluded);
         }
-        if recent.any(|event| event.kind == EventKind::OldProposal && event.mon == first_call.mon)
-            || !self.was_member(first_call.mon)
+        if recent_events.any(|event| event.kind == EventKind::OldProposal && event.mon == first_call.mon)
+            || !self.was_in_quorum(first_call.mon)
         {
-            return in_log(Reason::Outsider);
+            return logged_reason(Reason::Outsider);
         }
         // Check whether the calling monitor logged the round's epoch. If so, its own log is available and shows no
         // timeout, so a timeout cannot be the reason.
-        let following = self
+        let following_events = self
             .events
             .iter()
             .skip_while(|event| event.at < first_call.at)
             .take_while(|event| event.at.since(first_call.at) <= MAX_EPOCH_DELAY_US);
-        match following.filter(|event| event.mon == first_call.mon).find_map(round) {
+        match following_events.filter(|event| event.mon == first_call.mon).find_map(started_round) {
             None => self.reason_from_quorums(first_call),
             // Blame a monmap change: a new cluster's first leader commits the initial monmap, which causes another
             // election.
-            Some(_) if self.previous.is_some_and(|previous| previous.epoch == Some(FIRST_EPOCH)) => {
+            Some(_) if self.previous_victory.is_some_and(|previous| previous.epoch == Some(FIRST_VICTORY_EPOCH)) => {
                 (Reason::Monmap, Sure::Concluded)
             }
             // The calling monitor is retrying the previous election, so it missed that victory and is out of quorum.
@@ -250,22 +264,24 @@ impl ElectionEvents<'_> {
 
     /// Whether the monmap epoch rose by one. Every monmap change causes an election, even if its command is not logged.
     fn has_monmap_changed(&self) -> bool {
-        let epoch = |victory: Option<&Victory>| Some(self.merged.monmap_after(victory?.at)?.number);
-        epoch(self.previous).zip(epoch(self.victory)).is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
+        let monmap_epoch_after = |victory: Option<&Victory>| Some(self.merged.monmap_after(victory?.at)?.number);
+        monmap_epoch_after(self.previous_victory)
+            .zip(monmap_epoch_after(self.victory))
+            .is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
     }
 
     /// Whether the same monitor also called an election shortly before `first_call`.
     fn is_retry(&self, first_call: &MergedEvent) -> bool {
         let events = &self.merged.events;
-        let earlier = events[..events.partition_point(|event| event.at < first_call.at)].iter().rev();
-        let mut earlier = earlier.take_while(|event| first_call.at.since(event.at) <= MAX_ROUND_US);
-        earlier.any(|event| event.mon == first_call.mon && is_call(event))
+        let earlier_events = events[..events.partition_point(|event| event.at < first_call.at)].iter().rev();
+        let mut earlier_events = earlier_events.take_while(|event| first_call.at.since(event.at) <= MAX_ROUND_US);
+        earlier_events.any(|event| event.mon == first_call.mon && is_call(event))
     }
 
     /// Whether the leader won again with `peon` but without another peon. That explains a lease timeout on `peon`,
     /// because a leader sends no leases while it waits for a failed peon.
     fn lost_other_peon(&self, peon: usize) -> bool {
-        let (Some(previous), Some(victory)) = (self.previous, self.victory) else { return false };
+        let (Some(previous), Some(victory)) = (self.previous_victory, self.victory) else { return false };
         previous.winner == victory.winner
             && victory.quorum.contains(&peon)
             && previous.quorum.iter().any(|mon| !victory.quorum.contains(mon))
@@ -278,9 +294,9 @@ impl ElectionEvents<'_> {
         else {
             return false;
         };
-        let leader = self.previous.and_then(|previous| previous.winner).or(victory.quorum.first().copied());
+        let leader = self.previous_victory.and_then(|previous| previous.winner).or(victory.quorum.first().copied());
         let is_reelected =
-            leader == victory.winner && self.previous.is_none_or(|previous| previous.quorum == victory.quorum);
+            leader == victory.winner && self.previous_victory.is_none_or(|previous| previous.quorum == victory.quorum);
         let timeout_count = timeouts.clone().count();
         timeouts.peek().is_some()
             && timeouts.all(|event| event.is_writing)
@@ -290,7 +306,7 @@ impl ElectionEvents<'_> {
 
     /// Infers the election's reason by comparing the old and new quorums, for logs that state no reason.
     fn reason_from_quorums(&self, first_call: &MergedEvent) -> (Reason, Sure) {
-        let (Some(previous), Some(victory)) = (self.previous, self.victory) else { return Default::default() };
+        let (Some(previous), Some(victory)) = (self.previous_victory, self.victory) else { return Default::default() };
         if previous.quorum.is_empty() || victory.quorum.is_empty() {
             return Default::default();
         }

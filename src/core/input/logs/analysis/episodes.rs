@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::clocks::Clock;
-use super::incidents::{Incident, IncidentIndex, JOINED, NOT_IN_MAP, REMOVED};
+use super::incidents::{Incident, IncidentIndex, JOINED_MONMAP, REMOVED_FROM_MONMAP, STARTED_AFTER_REMOVAL};
 use crate::input::logs::parse::commands::MONMAP_COMMANDS;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Election, Kind, Reason, Run, Sure, When};
@@ -13,7 +13,7 @@ const MAX_DRIFT_US: i64 = 50_000;
 const MAX_EVIDENCE_LINES: usize = 50;
 /// How long after maintenance an election is attributed to it. A stop is detected within 13 s, and a starting monitor
 /// can need several elections to join.
-const MAINTENANCE_EFFECT_US: i64 = 30 * SECOND;
+const MAINTENANCE_WINDOW_US: i64 = 30 * SECOND;
 const MAINTENANCE_KINDS: [Kind; 5] = [Kind::Shutdown, Kind::Restart, Kind::QuorumExit, Kind::QuorumEnter, Kind::Monmap];
 
 /// One or more incidents of the same kind on the same monitors.
@@ -31,7 +31,7 @@ pub(crate) struct Episode {
     /// The time between occurrences, if it is regular.
     pub interval_us: Option<i64>,
     /// The time of the last incident. `count` and `detail` describe only that incident.
-    pub latest: When,
+    pub last_occurrence: When,
     /// The number of starts, rounds, elections or commands, depending on the kind.
     pub count: u32,
     pub detail: Option<EpisodeDetail>,
@@ -50,12 +50,12 @@ pub(crate) enum EpisodeDetail {
         /// Whether the sign of `ahead_us` is known.
         has_direction: bool,
         reference: Option<usize>,
-        is_measured: bool,
+        is_reported_by_ceph: bool,
     },
 }
 
 /// An overall verdict on what caused the elections in the logs.
-pub(crate) enum Assessment {
+pub(crate) enum ElectionAssessment {
     /// At least one election followed a timeout, or an outage did not end.
     Abnormal,
     /// No election is known to be abnormal, but the logs show a fault, such as a crash or clock skew.
@@ -63,23 +63,21 @@ pub(crate) enum Assessment {
     /// The logs show no fault, but at least one election did not follow maintenance.
     Unexplained,
     /// Every election followed a start, a stop or a command. The `absent` monitors are not in the last quorum.
-    Maintenance {
-        absent: Vec<usize>,
-    },
+    Maintenance { absent: Vec<usize> },
 }
 
 impl Episode {
     pub(in crate::input) fn new(incident: &Incident) -> Self {
         let detail = match (incident.kind, incident.number) {
-            (Kind::Monmap, JOINED) => Some(EpisodeDetail::Added),
-            (Kind::Monmap, REMOVED) => Some(EpisodeDetail::Removed),
-            (Kind::Monmap, NOT_IN_MAP) => Some(EpisodeDetail::StartedAfterRemoval),
+            (Kind::Monmap, JOINED_MONMAP) => Some(EpisodeDetail::Added),
+            (Kind::Monmap, REMOVED_FROM_MONMAP) => Some(EpisodeDetail::Removed),
+            (Kind::Monmap, STARTED_AFTER_REMOVAL) => Some(EpisodeDetail::StartedAfterRemoval),
             (Kind::Monmap, command) => MONMAP_COMMANDS.get(command as usize).copied().map(EpisodeDetail::Command),
             _ => incident.skew.map(|skew| EpisodeDetail::Skew {
-                ahead_us: skew.micros,
+                ahead_us: skew.offset_us,
                 has_direction: skew.has_direction,
                 reference: skew.reference,
-                is_measured: true,
+                is_reported_by_ceph: true,
             }),
         };
         Self {
@@ -91,7 +89,7 @@ impl Episode {
             line_count: incident.lines.len(),
             occurrences: 1,
             interval_us: None,
-            latest: incident.when,
+            last_occurrence: incident.when,
             count: incident.number,
             detail,
         }
@@ -100,7 +98,10 @@ impl Episode {
     /// Combines chronologically sorted incidents into one episode. Returns `None` if there are none.
     fn from_group(incidents: &[&Incident]) -> Option<Self> {
         Some(Self {
-            when: When { from: incidents.first()?.when.from, to: incidents.iter().map(|it| it.when.to).max()? },
+            when: When {
+                from: incidents.first()?.when.from,
+                to: incidents.iter().map(|incident| incident.when.to).max()?,
+            },
             certainty: incidents.iter().map(|incident| incident.certainty).max()?,
             lines: incidents
                 .iter()
@@ -123,8 +124,8 @@ impl Run {
         let mut groups: BTreeMap<_, Vec<&Incident>> = BTreeMap::new();
         for incident in &self.episodes {
             // Group monmap changes separately for each command, and by whether it succeeded.
-            let change = (incident.kind == Kind::Monmap).then_some((incident.number, incident.certainty));
-            groups.entry((incident.kind, &incident.monitors, change)).or_default().push(incident);
+            let monmap_change = (incident.kind == Kind::Monmap).then_some((incident.number, incident.certainty));
+            groups.entry((incident.kind, &incident.monitors, monmap_change)).or_default().push(incident);
         }
         let mut episodes = vec![Episode {
             count: self.elections.len() as u32,
@@ -155,38 +156,45 @@ impl Run {
         let reference = Some(self.clocks.first()?.monitor);
         Some(Episode {
             count: 1,
-            detail: Some(EpisodeDetail::Skew { ahead_us, has_direction: true, reference, is_measured: false }),
+            detail: Some(EpisodeDetail::Skew { ahead_us, has_direction: true, reference, is_reported_by_ceph: false }),
             ..Episode::new(&Incident::new(Kind::ClockSkew, vec![clock.monitor], self.period(), Sure::Concluded))
         })
     }
 
-    pub(crate) fn assess_elections(&self) -> Assessment {
+    pub(crate) fn assess_elections(&self) -> ElectionAssessment {
         let incidents = &self.episodes;
-        let maintenance = IncidentIndex::new(incidents, |incident| MAINTENANCE_KINDS.contains(&incident.kind));
+        let maintenance_incidents =
+            IncidentIndex::new(incidents, |incident| MAINTENANCE_KINDS.contains(&incident.kind));
         let is_maintenance = |election: &&Election| {
             matches!(election.reason, Reason::Restart | Reason::QuorumExit | Reason::QuorumEnter | Reason::Monmap)
-                || !maintenance.ending_between(election.at.plus(-MAINTENANCE_EFFECT_US), election.at).is_empty()
+                || !maintenance_incidents
+                    .ending_between(election.at.plus(-MAINTENANCE_WINDOW_US), election.at)
+                    .is_empty()
         };
         let is_fault = |incident: &Incident| {
             !MAINTENANCE_KINDS.contains(&incident.kind) && !matches!(incident.kind, Kind::Back | Kind::Writes)
         };
-        let unexplained: Vec<&Election> = self.elections.iter().filter(|election| !is_maintenance(election)).collect();
+        let unexplained_elections: Vec<&Election> =
+            self.elections.iter().filter(|election| !is_maintenance(election)).collect();
         if self.quorum_lost_at().is_some()
-            || unexplained.iter().any(|election| !matches!(election.reason, Reason::Unknown | Reason::Outsider))
+            || unexplained_elections
+                .iter()
+                .any(|election| !matches!(election.reason, Reason::Unknown | Reason::Outsider))
         {
-            return Assessment::Abnormal;
+            return ElectionAssessment::Abnormal;
         }
         if incidents.iter().any(is_fault) {
-            return Assessment::OtherFault;
+            return ElectionAssessment::OtherFault;
         }
-        if !unexplained.is_empty() {
-            return Assessment::Unexplained;
+        if !unexplained_elections.is_empty() {
+            return ElectionAssessment::Unexplained;
         }
 
-        let is_removed = |mon: &usize| incidents.iter().any(|it| it.is_removal() && it.monitors == [*mon]);
-        let is_out = |mon: &usize| self.last_quorum().is_some_and(|(_, quorum)| !quorum.contains(mon));
-        Assessment::Maintenance {
-            absent: self.members().into_iter().filter(|mon| is_out(mon) && !is_removed(mon)).collect(),
+        let is_removed =
+            |mon: &usize| incidents.iter().any(|incident| incident.is_removal() && incident.monitors == [*mon]);
+        let is_out_of_quorum = |mon: &usize| self.last_quorum().is_some_and(|(_, quorum)| !quorum.contains(mon));
+        ElectionAssessment::Maintenance {
+            absent: self.members().into_iter().filter(|mon| is_out_of_quorum(mon) && !is_removed(mon)).collect(),
         }
     }
 }
@@ -196,6 +204,6 @@ fn regular_interval(times: impl Iterator<Item = Instant> + Clone) -> Option<i64>
     let mut intervals: Vec<i64> = times.clone().zip(times.skip(1)).map(|(at, next)| next.since(at)).collect();
     intervals.sort_unstable();
     let median = *intervals.get(intervals.len() / 2)?;
-    let close_count = intervals.iter().filter(|interval| (*interval - median).abs() <= median / 4).count();
-    (intervals.len() >= 2 && median >= SECOND && 5 * close_count >= 4 * intervals.len()).then_some(median)
+    let near_median_count = intervals.iter().filter(|interval| (*interval - median).abs() <= median / 4).count();
+    (intervals.len() >= 2 && median >= SECOND && 5 * near_median_count >= 4 * intervals.len()).then_some(median)
 }

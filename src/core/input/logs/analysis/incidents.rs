@@ -9,7 +9,7 @@ use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::probing;
 use crate::input::logs::analysis::skew::Skew;
 use crate::input::logs::analysis::stalls::{MIN_STALL_US, Stall};
-use crate::input::logs::parse::commands::REMOVAL_COMMANDS;
+use crate::input::logs::parse::commands::REMOVAL_COMMAND_INDEXES;
 use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
@@ -17,15 +17,15 @@ use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 pub(in crate::input) const SECOND: i64 = 1_000_000;
 
 /// The `Incident::number` of a monitor joining the monmap without a logged command.
-pub(in crate::input) const JOINED: u32 = u32::MAX;
+pub(in crate::input) const JOINED_MONMAP: u32 = u32::MAX;
 /// The `Incident::number` of a removal from the monmap without a logged command.
-pub(in crate::input) const REMOVED: u32 = u32::MAX - 1;
+pub(in crate::input) const REMOVED_FROM_MONMAP: u32 = u32::MAX - 1;
 /// The `Incident::number` of a monitor that starts after it was removed from the monmap.
-pub(in crate::input) const NOT_IN_MAP: u32 = u32::MAX - 2;
+pub(in crate::input) const STARTED_AFTER_REMOVAL: u32 = u32::MAX - 2;
 
 /// Minimum number of starts, at most `MAX_CRASH_LOOP_GAP_US` apart, that make a crash loop.
-const MIN_LOOP_STARTS: usize = 4;
-const MAX_LOOP_GAP_US: i64 = 600 * SECOND;
+const MIN_CRASH_LOOP_STARTS: usize = 4;
+const MAX_CRASH_LOOP_GAP_US: i64 = 600 * SECOND;
 /// Maximum time between log lines that are attributed to the same command.
 const MAX_COMMAND_SPREAD_US: i64 = 2 * SECOND;
 /// Maximum delay between systemd starting the unit and the monitor's first log line.
@@ -45,7 +45,7 @@ const MAX_INCIDENT_GAP_US: i64 = 600 * SECOND;
 /// Minimum duration of an undecided election that is reported as failed: about two retries, with a 5 s round timeout.
 pub(super) const MIN_FAILED_ELECTION_US: i64 = 9 * SECOND;
 /// Maximum delay before a changed monmap is logged, which happens after the resulting election.
-const MAP_CHANGE_DELAY_US: i64 = 30 * SECOND;
+const MAX_MONMAP_DELAY_US: i64 = 30 * SECOND;
 
 /// A fault, restart or operator command found in the logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +58,7 @@ pub(in crate::input) struct Incident {
     /// A count, an index into `MONMAP_COMMANDS`, or a marker such as `JOINED_MONMAP`, depending on `kind`.
     pub(in crate::input) number: u32,
     /// When the incident's effect ended.
-    pub(in crate::input) until: Option<Instant>,
+    pub(in crate::input) resolved_at: Option<Instant>,
     pub(in crate::input) skew: Option<Skew>,
 }
 
@@ -67,9 +67,9 @@ pub(in crate::input) struct IncidentIndex<'a>(Vec<&'a Incident>);
 
 impl<'a> IncidentIndex<'a> {
     pub(in crate::input) fn new(incidents: &'a [Incident], filter: impl Fn(&Incident) -> bool) -> Self {
-        let mut selected: Vec<&Incident> = incidents.iter().filter(|incident| filter(incident)).collect();
-        selected.sort_by_key(|incident| incident.when.to);
-        Self(selected)
+        let mut matching_incidents: Vec<&Incident> = incidents.iter().filter(|incident| filter(incident)).collect();
+        matching_incidents.sort_by_key(|incident| incident.when.to);
+        Self(matching_incidents)
     }
 
     /// Returns the incidents that end in `from..=to`.
@@ -79,19 +79,19 @@ impl<'a> IncidentIndex<'a> {
     }
 
     /// Returns up to 200 incidents that end by `at`, newest first. Older ones are unlikely to be still in effect.
-    pub(in crate::input) fn recent(&self, at: Instant) -> impl Iterator<Item = &'a Incident> {
+    pub(in crate::input) fn recently_ended(&self, at: Instant) -> impl Iterator<Item = &'a Incident> {
         self.ending_between(Instant(i64::MIN), at).iter().rev().take(200).copied()
     }
 }
 
 impl Incident {
     pub(in crate::input) fn new(kind: Kind, monitors: Vec<usize>, when: When, certainty: Sure) -> Self {
-        Self { kind, monitors, when, certainty, lines: Vec::new(), number: 0, until: None, skew: None }
+        Self { kind, monitors, when, certainty, lines: Vec::new(), number: 0, resolved_at: None, skew: None }
     }
 
     pub(in crate::input) fn is_removal(&self) -> bool {
-        let is_command = REMOVAL_COMMANDS.contains(&self.number) && self.certainty != Sure::Unknown;
-        self.kind == Kind::Monmap && (is_command || matches!(self.number, REMOVED | NOT_IN_MAP))
+        let is_command = REMOVAL_COMMAND_INDEXES.contains(&self.number) && self.certainty != Sure::Unknown;
+        self.kind == Kind::Monmap && (is_command || matches!(self.number, REMOVED_FROM_MONMAP | STARTED_AFTER_REMOVAL))
     }
 
     fn from_event(kind: Kind, event: &MergedEvent) -> Self {
@@ -103,41 +103,43 @@ impl Incident {
 pub(in crate::input) fn find(
     merged: &MergedLog,
     elections: &[Election],
-    skews: Vec<Incident>,
+    skew_incidents: Vec<Incident>,
     last_stall: Option<&Stall>,
-    end: Instant,
+    logs_end: Instant,
 ) -> Vec<Incident> {
-    let mut incidents = from_lines(merged);
+    let mut incidents = logged_incidents(merged);
     incidents.extend(membership_changes(merged, &incidents));
     // Ignore late leases around a period of clock skew, because skew makes punctual leases look late.
     let starts_near = |a: &Incident, b: &Incident| a.when.from <= b.when.to.plus(MAX_INCIDENT_GAP_US);
-    incidents.retain(|it| {
-        it.kind != Kind::LateLease || !skews.iter().any(|skew| starts_near(it, skew) && starts_near(skew, it))
+    incidents.retain(|incident| {
+        incident.kind != Kind::LateLease
+            || !skew_incidents.iter().any(|skew| starts_near(incident, skew) && starts_near(skew, incident))
     });
-    incidents.extend(skews);
+    incidents.extend(skew_incidents);
     let broken_links = links::find(merged, elections);
-    incidents.extend(losses::find(merged, elections, &broken_links, end));
+    incidents.extend(losses::find(merged, elections, &broken_links, logs_end));
     incidents.extend(broken_links);
     let cause_kinds = [Kind::BrokenLink, Kind::CutOff, Kind::Lost, Kind::Restart, Kind::Freeze];
     let causes = IncidentIndex::new(&incidents, |incident| cause_kinds.contains(&incident.kind));
-    let mut inferred = from_elections(elections);
-    inferred.retain(|incident| {
+    let mut inferred_incidents = infer_from_elections(elections);
+    inferred_incidents.retain(|incident| {
         // Drop a `LeftOut` incident that another fault or a recent restart explains.
-        let explains = |other: &Incident| {
-            let is_over = match other.kind {
-                Kind::Restart => incident.when.from.since(other.when.to) > MAX_CONNECT_DELAY_US,
-                _ => other.until.is_some_and(|until| until < incident.when.from),
+        let explains_incident = |cause: &Incident| {
+            let is_over = match cause.kind {
+                Kind::Restart => incident.when.from.since(cause.when.to) > MAX_CONNECT_DELAY_US,
+                _ => cause.resolved_at.is_some_and(|until| until < incident.when.from),
             };
             // A broken link is relevant to every monitor, because the elections that it causes can exclude healthy
             // ones.
             let is_relevant =
-                other.kind == Kind::BrokenLink || incident.monitors.iter().all(|mon| other.monitors.contains(mon));
-            is_relevant && !is_over && other.when.from <= incident.when.to
+                cause.kind == Kind::BrokenLink || incident.monitors.iter().all(|mon| cause.monitors.contains(mon));
+            is_relevant && !is_over && cause.when.from <= incident.when.to
         };
-        incident.kind != Kind::LeftOut || !causes.recent(incident.when.to.plus(MAX_CONNECT_DELAY_US)).any(explains)
+        incident.kind != Kind::LeftOut
+            || !causes.recently_ended(incident.when.to.plus(MAX_CONNECT_DELAY_US)).any(explains_incident)
     });
-    incidents.extend(inferred);
-    if let Some(stall) = last_stall.filter(|stall| end.since(stall.from) >= MIN_STALL_US) {
+    incidents.extend(inferred_incidents);
+    if let Some(stall) = last_stall.filter(|stall| logs_end.since(stall.from) >= MIN_STALL_US) {
         let incident = Incident::new(Kind::NoMajority, vec![stall.monitor], When::at(stall.from), Sure::Concluded);
         incidents.push(Incident { lines: vec![stall.line], ..incident });
     }
@@ -160,14 +162,21 @@ fn last_monmap(merged: &MergedLog, index: usize) -> Option<&MergedEvent> {
 /// Whether the command at `index` changed the monmap. Ceph logs commands before validating them, so this looks for a
 /// newer monmap or, on a peon, an immediate election call.
 fn changes_monmap(merged: &MergedLog, index: usize) -> bool {
-    let after = &merged.events[index..];
-    let epoch = last_monmap(merged, index).map(|event| event.number);
-    let mut following = after.iter().take_while(|event| event.at.since(after[0].at) <= MAP_CHANGE_DELAY_US).take(1_000);
-    let has_monmap = following.clone().any(|event| event.kind == EventKind::Monmap);
-    following.any(|event| match event.kind {
+    let events_from_command = &merged.events[index..];
+    let previous_epoch = last_monmap(merged, index).map(|event| event.number);
+    let mut following_events = events_from_command
+        .iter()
+        .take_while(|event| event.at.since(events_from_command[0].at) <= MAX_MONMAP_DELAY_US)
+        .take(1_000);
+    let has_monmap = following_events.clone().any(|event| event.kind == EventKind::Monmap);
+    following_events.any(|event| match event.kind {
         EventKind::Removed => true,
-        EventKind::Monmap => Some(event.number) > epoch,
-        EventKind::ElectionCall => !has_monmap && event.mon == after[0].mon && event.at.since(after[0].at) <= SECOND,
+        EventKind::Monmap => Some(event.number) > previous_epoch,
+        EventKind::ElectionCall => {
+            !has_monmap
+                && event.mon == events_from_command[0].mon
+                && event.at.since(events_from_command[0].at) <= SECOND
+        }
         _ => false,
     })
 }
@@ -178,23 +187,28 @@ fn membership_changes(merged: &MergedLog, known_changes: &[Incident]) -> Vec<Inc
         incident.kind == Kind::Monmap && incident.certainty != Sure::Unknown
     });
     // Skip monmaps with `mon_host` placeholders: replacing those by names is not a membership change.
-    let has_names = |event: &&MergedEvent| {
-        !merged.list(event).is_empty()
-            && merged.list(event).iter().all(|mon| !merged.mons[*mon].name.starts_with("noname-"))
+    let has_real_names = |event: &&MergedEvent| {
+        !merged.listed_mons(event).is_empty()
+            && merged.listed_mons(event).iter().all(|mon| !merged.mons[*mon].name.starts_with("noname-"))
     };
     let monmaps =
-        merged.events.iter().filter(|event| event.kind == EventKind::Monmap && event.number > 0).filter(has_names);
+        merged.events.iter().filter(|event| event.kind == EventKind::Monmap && event.number > 0).filter(has_real_names);
     let mut incidents = Vec::new();
     for (old, new) in monmaps.clone().zip(monmaps.skip(1)).filter(|(old, new)| new.number - 1 == old.number) {
-        let logged = known_changes.ending_between(old.at.plus(-MAP_CHANGE_DELAY_US), new.at.plus(MAP_CHANGE_DELAY_US));
-        for (number, superset, subset) in [(JOINED, new, old), (REMOVED, old, new)] {
-            let changed: Vec<usize> =
-                merged.list(superset).iter().copied().filter(|mon| !merged.list(subset).contains(mon)).collect();
+        let logged_changes =
+            known_changes.ending_between(old.at.plus(-MAX_MONMAP_DELAY_US), new.at.plus(MAX_MONMAP_DELAY_US));
+        for (number, superset, subset) in [(JOINED_MONMAP, new, old), (REMOVED_FROM_MONMAP, old, new)] {
+            let changed_mons: Vec<usize> = merged
+                .listed_mons(superset)
+                .iter()
+                .copied()
+                .filter(|mon| !merged.listed_mons(subset).contains(mon))
+                .collect();
             // Accept a difference of exactly one monitor, as one epoch allows. A larger one may come from a truncated
             // line.
-            if changed.len() == 1 && !logged.iter().any(|incident| incident.monitors == changed) {
+            if changed_mons.len() == 1 && !logged_changes.iter().any(|incident| incident.monitors == changed_mons) {
                 let when = When { from: old.at, to: new.at };
-                let incident = Incident::new(Kind::Monmap, changed, when, Sure::Concluded);
+                let incident = Incident::new(Kind::Monmap, changed_mons, when, Sure::Concluded);
                 incidents.push(Incident { number, lines: vec![new.line], ..incident });
             }
         }
@@ -203,7 +217,7 @@ fn membership_changes(merged: &MergedLog, known_changes: &[Incident]) -> Vec<Inc
 }
 
 /// Returns the incidents that log lines report directly.
-fn from_lines(merged: &MergedLog) -> Vec<Incident> {
+fn logged_incidents(merged: &MergedLog) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
     for (index, event) in merged.events.iter().enumerate() {
         let kind = match event.kind {
@@ -215,7 +229,7 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
             EventKind::QuorumEnter => Kind::QuorumEnter,
             // Skip existing members, because the leader also logs a join when one updates its address or location.
             EventKind::Joined
-                if last_monmap(merged, index).is_some_and(|map| merged.list(map).contains(&event.mon)) =>
+                if last_monmap(merged, index).is_some_and(|map| merged.listed_mons(map).contains(&event.mon)) =>
             {
                 continue;
             }
@@ -236,15 +250,15 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
             EventKind::WriteBurst => incident.monitors.clear(),
             EventKind::LateLease => incident.monitors = event.peer.into_iter().collect(),
             EventKind::UnitStarted => incident.number = STARTED_BY_SYSTEMD,
-            EventKind::Joined => incident.number = JOINED,
-            EventKind::Removed => incident.number = REMOVED,
-            EventKind::NotInMap => incident.number = NOT_IN_MAP,
+            EventKind::Joined => incident.number = JOINED_MONMAP,
+            EventKind::Removed => incident.number = REMOVED_FROM_MONMAP,
+            EventKind::NotInMap => incident.number = STARTED_AFTER_REMOVAL,
             _ => {}
         }
         // Merge lines about the same incident: both peon and leader log a forwarded command, and an exit is logged
         // twice.
         let is_recurring = matches!(kind, Kind::LateLease | Kind::OtherCluster);
-        let max_gap = match event.kind {
+        let max_gap_us = match event.kind {
             _ if is_recurring => MAX_INCIDENT_GAP_US,
             // Allow a longer gap, because a container exits some time after its process.
             EventKind::Exited => MAX_EXIT_DELAY_US,
@@ -253,10 +267,11 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
         };
         // Drop systemd's record of an exit if the monitor's own explanation follows it. The two can be out of order,
         // because journal timestamps are in whole seconds.
-        let is_early_exit = |last: &Incident| {
+        let is_misordered_exit = |last: &Incident| {
             last.kind == Kind::Stop && last.monitors == incident.monitors && event.at.since(last.when.to) < 1_000_000
         };
-        if matches!(kind, Kind::Crash | Kind::DiskFull | Kind::Shutdown) && incidents.last().is_some_and(is_early_exit)
+        if matches!(kind, Kind::Crash | Kind::DiskFull | Kind::Shutdown)
+            && incidents.last().is_some_and(is_misordered_exit)
         {
             incidents.pop();
         }
@@ -272,8 +287,9 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
                 _ => has_same_monitors && other.kind == kind && (is_recurring || other.number == incident.number),
             }
         };
-        let mut recent = incidents.iter_mut().rev().take(100).filter(|other| event.at.since(other.when.to) <= max_gap);
-        match recent.find(is_same_incident) {
+        let mut recent_incidents =
+            incidents.iter_mut().rev().take(100).filter(|other| event.at.since(other.when.to) <= max_gap_us);
+        match recent_incidents.find(is_same_incident) {
             Some(other) if kind == Kind::Restart => *other = incident,
             Some(other) => {
                 other.lines.push(event.line);
@@ -287,7 +303,7 @@ fn from_lines(merged: &MergedLog) -> Vec<Incident> {
     incidents
 }
 
-fn from_elections(elections: &[Election]) -> Vec<Incident> {
+fn infer_from_elections(elections: &[Election]) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
     for election in elections {
         let won_at = election.won_at.unwrap_or(election.at);
@@ -297,32 +313,35 @@ fn from_elections(elections: &[Election]) -> Vec<Incident> {
             Reason::SlowStore => (Kind::SlowStore, election.won_by.into_iter().collect()),
             Reason::Outsider => {
                 let quorum = election.quorum.as_deref().unwrap_or_default();
-                let outside = election.called_by.iter().filter(|mon| !quorum.contains(mon));
-                (Kind::LeftOut, outside.copied().collect::<Vec<_>>())
+                let excluded_callers = election.called_by.iter().filter(|mon| !quorum.contains(mon));
+                (Kind::LeftOut, excluded_callers.copied().collect::<Vec<_>>())
             }
             _ => continue,
         };
         if monitors.is_empty() || kind == Kind::LeftOut && election.quorum.is_none() {
             continue;
         }
-        let existing = incidents.iter_mut().rfind(|other| other.kind == kind && other.monitors == monitors);
-        if let Some(existing) = existing.filter(|existing| when.from.since(existing.when.to) <= MAX_INCIDENT_GAP_US) {
-            existing.number += 1;
-            existing.when.to = when.to;
-            existing.lines.extend(&election.lines);
+        let earlier_incident = incidents.iter_mut().rfind(|other| other.kind == kind && other.monitors == monitors);
+        if let Some(earlier_incident) =
+            earlier_incident.filter(|earlier_incident| when.from.since(earlier_incident.when.to) <= MAX_INCIDENT_GAP_US)
+        {
+            earlier_incident.number += 1;
+            earlier_incident.when.to = when.to;
+            earlier_incident.lines.extend(&election.lines);
         } else {
             let lines = election.lines.clone();
             incidents.push(Incident { lines, number: 1, ..Incident::new(kind, monitors, when, Sure::Concluded) });
         }
     }
-    if let Some(last) =
-        elections.last().filter(|last| last.won_by.is_none() && last.quorum.is_none() && !last.has_victory_epoch())
-        && last.rounds > 2
-        && last.tried_at.since(last.at) >= MIN_FAILED_ELECTION_US
+    if let Some(last_election) = elections
+        .last()
+        .filter(|election| election.won_by.is_none() && election.quorum.is_none() && !election.has_victory_epoch())
+        && last_election.rounds > 2
+        && last_election.tried_at.since(last_election.at) >= MIN_FAILED_ELECTION_US
     {
-        let when = When::at(last.at);
-        let incident = Incident::new(Kind::NoMajority, last.called_by.clone(), when, Sure::InLog);
-        incidents.push(Incident { lines: last.lines.clone(), number: last.rounds, ..incident });
+        let when = When::at(last_election.at);
+        let incident = Incident::new(Kind::NoMajority, last_election.called_by.clone(), when, Sure::InLog);
+        incidents.push(Incident { lines: last_election.lines.clone(), number: last_election.rounds, ..incident });
     }
     incidents
 }
@@ -330,28 +349,29 @@ fn from_elections(elections: &[Election]) -> Vec<Incident> {
 /// Replaces each series of rapid restarts by one crash loop incident. `incidents` must be in chronological order.
 fn merge_crash_loops(incidents: &[Incident]) -> Vec<Incident> {
     const LOOP_KINDS: [Kind; 6] = [Kind::Restart, Kind::Stop, Kind::Crash, Kind::Shutdown, Kind::Lost, Kind::Back];
-    let mut starts: BTreeMap<&[usize], Vec<&Incident>> = BTreeMap::new();
+    let mut starts_by_monitor: BTreeMap<&[usize], Vec<&Incident>> = BTreeMap::new();
     for start in incidents.iter().filter(|incident| incident.kind == Kind::Restart) {
-        starts.entry(&start.monitors).or_default().push(start);
+        starts_by_monitor.entry(&start.monitors).or_default().push(start);
     }
-    let mut loops: BTreeMap<(&[usize], Instant), Incident> = BTreeMap::new();
-    for (monitors, starts) in &starts {
-        let runs = starts.chunk_by(|start, next| next.when.from.since(start.when.from) <= MAX_LOOP_GAP_US);
-        for run in runs.filter(|run| run.len() >= MIN_LOOP_STARTS) {
-            let when = When { from: run[0].when.from, to: run[run.len() - 1].when.from };
-            let lines = run.iter().flat_map(|start| start.lines.iter().copied()).collect();
+    let mut crash_loops: BTreeMap<(&[usize], Instant), Incident> = BTreeMap::new();
+    for (monitors, starts) in &starts_by_monitor {
+        let bursts = starts.chunk_by(|start, next| next.when.from.since(start.when.from) <= MAX_CRASH_LOOP_GAP_US);
+        for burst in bursts.filter(|burst| burst.len() >= MIN_CRASH_LOOP_STARTS) {
+            let when = When { from: burst[0].when.from, to: burst[burst.len() - 1].when.from };
+            let lines = burst.iter().flat_map(|start| start.lines.iter().copied()).collect();
             let incident = Incident::new(Kind::CrashLoop, monitors.to_vec(), when, Sure::InLog);
-            loops.insert((monitors, when.to), Incident { lines, number: run.len() as u32, ..incident });
+            crash_loops.insert((monitors, when.to), Incident { lines, number: burst.len() as u32, ..incident });
         }
     }
     let is_in_crash_loop = |incident: &Incident| {
-        let next = loops.range((&incident.monitors[..], incident.when.from)..).next();
+        let next_loop = crash_loops.range((&incident.monitors[..], incident.when.from)..).next();
         LOOP_KINDS.contains(&incident.kind)
-            && next.is_some_and(|(_, next)| {
-                next.monitors == incident.monitors && incident.when.to >= next.when.from.plus(-MAX_LOOP_GAP_US)
+            && next_loop.is_some_and(|(_, crash_loop)| {
+                crash_loop.monitors == incident.monitors
+                    && incident.when.to >= crash_loop.when.from.plus(-MAX_CRASH_LOOP_GAP_US)
             })
     };
-    incidents.iter().filter(|incident| !is_in_crash_loop(incident)).chain(loops.values()).cloned().collect()
+    incidents.iter().filter(|incident| !is_in_crash_loop(incident)).chain(crash_loops.values()).cloned().collect()
 }
 
 /// For each monitor whose log is missing, merges repeated losses and returns into one flapping incident.
@@ -364,18 +384,18 @@ fn merge_flapping(merged: &MergedLog, incidents: &mut Vec<Incident>) {
         if loss_count < 2 {
             continue;
         }
-        let (parts, rest): (Vec<Incident>, Vec<Incident>) = incidents.drain(..).partition(is_loss_or_return);
-        *incidents = rest;
-        let (from, to) = (parts.iter().map(|part| part.when.from).min(), parts.iter().map(|part| part.when.to).max());
+        let (flaps, other_incidents): (Vec<Incident>, Vec<Incident>) = incidents.drain(..).partition(is_loss_or_return);
+        *incidents = other_incidents;
+        let (from, to) = (flaps.iter().map(|flap| flap.when.from).min(), flaps.iter().map(|flap| flap.when.to).max());
         let when = When { from: from.unwrap_or_default(), to: to.unwrap_or_default() };
-        let lines = parts.into_iter().flat_map(|part| part.lines).collect();
+        let lines = flaps.into_iter().flat_map(|flap| flap.lines).collect();
         let incident = Incident::new(Kind::ComesAndGoes, vec![mon], when, Sure::Concluded);
         incidents.push(Incident { lines, number: loss_count as u32, ..incident });
     }
 }
 
 /// Whether the event shows that its monitor is running.
-pub(in crate::input) fn shows_running(event: &MergedEvent) -> bool {
+pub(in crate::input) fn shows_mon_running(event: &MergedEvent) -> bool {
     let indirect_kinds = [
         EventKind::LogGap,
         EventKind::Monmap,

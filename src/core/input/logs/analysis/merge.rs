@@ -20,7 +20,7 @@ const MAX_MONMAP_DELAY_US: i64 = 2_000_000;
 /// An upper bound on the number of monitors in a cluster.
 const MAX_RANKS: u8 = 31;
 /// How many neighboring events are searched for duplicates or for a monmap.
-const MAX_NEIGHBORS: usize = 200;
+const MAX_NEARBY_EVENTS: usize = 200;
 
 /// An event whose monitor references are resolved to indexes.
 #[derive(Clone, Copy, Debug)]
@@ -50,7 +50,7 @@ pub struct Mon {
     /// The first known rank. Ranks can change with the monmap.
     pub(in crate::input) first_rank: Option<u8>,
     /// When a line first shows the monitor with a rank, which proves that it is in the monmap.
-    pub(in crate::input) ranked_at: Option<Instant>,
+    pub(in crate::input) first_ranked_at: Option<Instant>,
     pub address: Option<String>,
     /// The period that the monitor's own log covers, if that log was read.
     pub log: Option<(Instant, Instant)>,
@@ -69,16 +69,16 @@ pub(in crate::input) struct MergedLog {
     pub(in crate::input) mons: Vec<Mon>,
     pub(in crate::input) events: Vec<MergedEvent>,
     /// The distinct lists of monitors, such as quorums and monmaps, that the events refer to.
-    pub(in crate::input) lists: Vec<Vec<usize>>,
+    pub(in crate::input) mon_lists: Vec<Vec<usize>>,
     /// The sorted times of process starts, exits and `quorum exit` commands whose monitor is unknown.
-    anonymous_event_times: Vec<Instant>,
+    unattributed_event_times: Vec<Instant>,
 }
 
 impl MergedLog {
     /// Whether an unidentified monitor started, exited or ran `quorum exit` in `from..=to`.
-    pub(in crate::input) fn has_anonymous_event(&self, from: Instant, to: Instant) -> bool {
-        let next = self.anonymous_event_times.partition_point(|at| *at < from);
-        self.anonymous_event_times.get(next).is_some_and(|at| *at <= to)
+    pub(in crate::input) fn has_unattributed_event(&self, from: Instant, to: Instant) -> bool {
+        let next_index = self.unattributed_event_times.partition_point(|at| *at < from);
+        self.unattributed_event_times.get(next_index).is_some_and(|at| *at <= to)
     }
 
     /// Returns the events in `from..=to`.
@@ -91,13 +91,13 @@ impl MergedLog {
     pub(super) fn monmap_after(&self, won_at: Instant) -> Option<&MergedEvent> {
         self.between(won_at, won_at.plus(MAX_MONMAP_DELAY_US))
             .iter()
-            .take(MAX_NEIGHBORS)
+            .take(MAX_NEARBY_EVENTS)
             .find(|event| event.kind == EventKind::Monmap)
     }
 
     /// Returns the monitors that the event's line lists, such as a quorum or a monmap's members.
-    pub(in crate::input) fn list(&self, event: &MergedEvent) -> &[usize] {
-        &self.lists[event.list_index]
+    pub(in crate::input) fn listed_mons(&self, event: &MergedEvent) -> &[usize] {
+        &self.mon_lists[event.list_index]
     }
 }
 
@@ -105,30 +105,30 @@ impl MergedLog {
 struct MonitorResolver<'a> {
     names: &'a NameInterner,
     mons: Vec<Mon>,
-    indexes: BTreeMap<MonitorRef, usize>,
+    index_by_ref: BTreeMap<MonitorRef, usize>,
     /// The current holder of each rank.
-    ranks: BTreeMap<u8, MonitorRef>,
+    mon_by_rank: BTreeMap<u8, MonitorRef>,
 }
 
 impl MonitorResolver<'_> {
     fn resolve(&mut self, mon_ref: MonitorRef) -> Option<usize> {
         let mon_ref = match mon_ref {
-            MonitorRef::Rank(rank) => self.ranks.get(&rank).copied().unwrap_or(mon_ref),
+            MonitorRef::Rank(rank) => self.mon_by_rank.get(&rank).copied().unwrap_or(mon_ref),
             mon_ref => mon_ref,
         };
         let name = match mon_ref {
-            MonitorRef::Name(name) => self.names.text(name).to_owned(),
+            MonitorRef::Name(name) => self.names.name_at(name).to_owned(),
             MonitorRef::Rank(rank) => rank.to_string(),
-            MonitorRef::Unknown | MonitorRef::Owner => return None,
+            MonitorRef::Unknown | MonitorRef::LogOwner => return None,
         };
-        let index = *self.indexes.entry(mon_ref).or_insert(self.mons.len());
+        let index = *self.index_by_ref.entry(mon_ref).or_insert(self.mons.len());
         if index == self.mons.len() {
             let rank = if let MonitorRef::Rank(rank) = mon_ref { Some(rank) } else { None };
             self.mons.push(Mon {
                 name,
                 rank,
                 first_rank: None,
-                ranked_at: None,
+                first_ranked_at: None,
                 address: self.names.addresses.get(&mon_ref).cloned(),
                 log: None,
             });
@@ -138,14 +138,14 @@ impl MonitorResolver<'_> {
 
     /// Adds placeholders for monitors that no line names. The highest rank, or the total in a health check, shows how
     /// many monitors exist.
-    fn add_unnamed(&mut self, events: &[Event]) {
+    fn add_unnamed_monitors(&mut self, events: &[Event]) {
         let rank_count = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
         let health_checks =
             events.iter().filter(|event| matches!(event.kind, EventKind::MonDownCleared | EventKind::MonDown));
         let member_count = health_checks.map(|event| event.number).max().unwrap_or_default().max(rank_count);
         for rank in 0..MAX_RANKS {
             let known_count = self.mons.iter().filter(|mon| mon.is_member()).count();
-            if known_count < member_count as usize && !self.ranks.contains_key(&rank) {
+            if known_count < member_count as usize && !self.mon_by_rank.contains_key(&rank) {
                 self.resolve(MonitorRef::Rank(rank));
             }
         }
@@ -155,37 +155,37 @@ impl MonitorResolver<'_> {
 pub(in crate::input) fn merge(
     mut events: Vec<Event>,
     names: &NameInterner,
-    logs: &[(MonitorRef, (Instant, Instant))],
+    log_periods: &[(MonitorRef, (Instant, Instant))],
 ) -> MergedLog {
     events.sort_by_key(|event| event.at);
-    let mut ranks: BTreeMap<u8, MonitorRef> = BTreeMap::new();
+    let mut mon_by_rank: BTreeMap<u8, MonitorRef> = BTreeMap::new();
     for event in events.iter().filter(|event| event.kind == EventKind::RankAssigned) {
         if let MonitorRef::Rank(rank) = event.peer {
-            ranks.entry(rank).or_insert(event.mon);
+            mon_by_rank.entry(rank).or_insert(event.mon);
         }
     }
-    guess_ranks(&events, names, &mut ranks);
-    let mut resolver = MonitorResolver { names, mons: Vec::new(), indexes: BTreeMap::new(), ranks };
-    for mon_ref in resolver.ranks.clone().into_values() {
+    guess_ranks(&events, names, &mut mon_by_rank);
+    let mut resolver = MonitorResolver { names, mons: Vec::new(), index_by_ref: BTreeMap::new(), mon_by_rank };
+    for mon_ref in resolver.mon_by_rank.clone().into_values() {
         resolver.resolve(mon_ref);
     }
     let mut merged =
-        MergedLog { lists: vec![Vec::new()], events: Vec::with_capacity(events.len()), ..MergedLog::default() };
+        MergedLog { mon_lists: vec![Vec::new()], events: Vec::with_capacity(events.len()), ..MergedLog::default() };
     let mut list_indexes: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
     for event in &events {
         if let (EventKind::RankAssigned, MonitorRef::Rank(rank)) = (event.kind, event.peer) {
-            resolver.ranks.insert(rank, event.mon);
+            resolver.mon_by_rank.insert(rank, event.mon);
             if let Some(mon) = resolver.resolve(event.mon) {
                 resolver.mons[mon].rank = Some(rank);
                 resolver.mons[mon].first_rank.get_or_insert(rank);
-                resolver.mons[mon].ranked_at.get_or_insert(event.at);
+                resolver.mons[mon].first_ranked_at.get_or_insert(event.at);
             }
             continue;
         }
         if event.mon == MonitorRef::Unknown
             && (event.kind.ends_process() || matches!(event.kind, EventKind::Started | EventKind::QuorumExit))
         {
-            merged.anonymous_event_times.push(event.at);
+            merged.unattributed_event_times.push(event.at);
         }
         let is_cluster_wide = matches!(
             event.kind,
@@ -197,16 +197,16 @@ pub(in crate::input) fn merge(
                 | EventKind::WriteBurst
         );
         let Some(mon) = resolver.resolve(event.mon).or(is_cluster_wide.then_some(usize::MAX)) else { continue };
-        let list: Vec<usize> = match event.kind {
+        let listed_mons: Vec<usize> = match event.kind {
             EventKind::WriteBurst => Vec::new(),
             _ => names.members(event.list).iter().filter_map(|mon_ref| resolver.resolve(*mon_ref)).collect(),
         };
-        let list_index = if list.is_empty() {
+        let list_index = if listed_mons.is_empty() {
             0
         } else {
-            *list_indexes.entry(list).or_insert_with_key(|list| {
-                merged.lists.push(list.clone());
-                merged.lists.len() - 1
+            *list_indexes.entry(listed_mons).or_insert_with_key(|list| {
+                merged.mon_lists.push(list.clone());
+                merged.mon_lists.len() - 1
             })
         };
         merged.events.push(MergedEvent {
@@ -222,14 +222,14 @@ pub(in crate::input) fn merge(
             line: event.line,
         });
     }
-    for (mon_ref, (from, to)) in logs {
+    for (mon_ref, (from, to)) in log_periods {
         if let Some(mon) = resolver.resolve(*mon_ref) {
-            let log = resolver.mons[mon].log.get_or_insert((*from, *to));
-            *log = (log.0.min(*from), log.1.max(*to));
+            let log_period = resolver.mons[mon].log.get_or_insert((*from, *to));
+            *log_period = (log_period.0.min(*from), log_period.1.max(*to));
         }
     }
-    resolver.add_unnamed(&events);
-    for (rank, mon_ref) in resolver.ranks.clone() {
+    resolver.add_unnamed_monitors(&events);
+    for (rank, mon_ref) in resolver.mon_by_rank.clone() {
         if let Some(mon) = resolver.resolve(mon_ref) {
             resolver.mons[mon].rank.get_or_insert(rank);
         }
@@ -243,42 +243,50 @@ pub(in crate::input) fn merge(
 
 /// Pairs the only unnamed rank in `rank_refs` with the only unranked monitor in `name_refs`, if there is exactly one of
 /// each.
-fn match_remaining_rank(list: &[MonitorRef], names: &[MonitorRef], ranks: &mut BTreeMap<u8, MonitorRef>) {
-    let is_unnamed = |mon_ref: &&MonitorRef| matches!(mon_ref, MonitorRef::Rank(rank) if !ranks.contains_key(rank));
-    let is_unranked = |mon_ref: &&MonitorRef| !ranks.values().any(|known| known == *mon_ref);
-    let unnamed_ranks: Vec<MonitorRef> = list.iter().filter(is_unnamed).copied().collect();
-    let names: Vec<MonitorRef> = names.iter().filter(is_unranked).copied().collect();
-    if let ([MonitorRef::Rank(rank)], [name]) = (&unnamed_ranks[..], &names[..]) {
-        ranks.insert(*rank, *name);
+fn match_remaining_rank(
+    rank_refs: &[MonitorRef],
+    name_refs: &[MonitorRef],
+    mon_by_rank: &mut BTreeMap<u8, MonitorRef>,
+) {
+    let is_unnamed =
+        |mon_ref: &&MonitorRef| matches!(mon_ref, MonitorRef::Rank(rank) if !mon_by_rank.contains_key(rank));
+    let is_unranked = |mon_ref: &&MonitorRef| !mon_by_rank.values().any(|ranked_mon| ranked_mon == *mon_ref);
+    let unnamed_ranks: Vec<MonitorRef> = rank_refs.iter().filter(is_unnamed).copied().collect();
+    let unranked_names: Vec<MonitorRef> = name_refs.iter().filter(is_unranked).copied().collect();
+    if let ([MonitorRef::Rank(rank)], [name]) = (&unnamed_ranks[..], &unranked_names[..]) {
+        mon_by_rank.insert(*rank, *name);
     }
 }
 
 /// Infers ranks by matching a quorum's ranks with the monitors found by probing, and from monmaps.
-fn guess_ranks(events: &[Event], names: &NameInterner, ranks: &mut BTreeMap<u8, MonitorRef>) {
-    let (mut outside, mut skewed_mon): (&[MonitorRef], MonitorRef) = (&[], MonitorRef::Unknown);
+fn guess_ranks(events: &[Event], names: &NameInterner, mon_by_rank: &mut BTreeMap<u8, MonitorRef>) {
+    let (mut probed_mons, mut skewed_mon): (&[MonitorRef], MonitorRef) = (&[], MonitorRef::Unknown);
     for event in events {
-        let list = names.members(event.list);
+        let listed_mons = names.members(event.list);
         match event.kind {
-            EventKind::OutsideQuorum => outside = list,
+            EventKind::OutsideQuorum => probed_mons = listed_mons,
             // Pair the rank in a clock skew measurement with the name in the health check that follows it.
-            EventKind::ClockSkew if list.is_empty() => skewed_mon = event.peer,
-            EventKind::ClockSkew if list.len() == 1 => match_remaining_rank(&[skewed_mon], list, ranks),
-            EventKind::NewLeader | EventKind::WinElection if list.len() == outside.len() => {
-                match_remaining_rank(list, outside, ranks)
+            EventKind::ClockSkew if listed_mons.is_empty() => skewed_mon = event.peer,
+            EventKind::ClockSkew if listed_mons.len() == 1 => {
+                match_remaining_rank(&[skewed_mon], listed_mons, mon_by_rank)
+            }
+            EventKind::NewLeader | EventKind::WinElection if listed_mons.len() == probed_mons.len() => {
+                match_remaining_rank(listed_mons, probed_mons, mon_by_rank)
             }
             EventKind::Monmap if names.has_ranks_by_address => {
-                let mut by_address = list.to_vec();
-                by_address.sort_by_cached_key(|mon_ref| names.addresses.get(mon_ref).map(|address| addr_key(address)));
-                for (rank, mon_ref) in (0..MAX_RANKS).zip(by_address) {
-                    if !ranks.values().any(|known| *known == mon_ref) {
-                        ranks.entry(rank).or_insert(mon_ref);
+                let mut mons_by_address = listed_mons.to_vec();
+                mons_by_address
+                    .sort_by_cached_key(|mon_ref| names.addresses.get(mon_ref).map(|address| addr_key(address)));
+                for (rank, mon_ref) in (0..MAX_RANKS).zip(mons_by_address) {
+                    if !mon_by_rank.values().any(|ranked_mon| *ranked_mon == mon_ref) {
+                        mon_by_rank.entry(rank).or_insert(mon_ref);
                     }
                 }
             }
             EventKind::Monmap => {
                 let all_ranks: Vec<MonitorRef> =
-                    (0..list.len().min(MAX_RANKS.into())).map(|rank| MonitorRef::Rank(rank as u8)).collect();
-                match_remaining_rank(&all_ranks, list, ranks);
+                    (0..listed_mons.len().min(MAX_RANKS.into())).map(|rank| MonitorRef::Rank(rank as u8)).collect();
+                match_remaining_rank(&all_ranks, listed_mons, mon_by_rank);
             }
             _ => {}
         }
@@ -287,18 +295,18 @@ fn guess_ranks(events: &[Event], names: &NameInterner, ranks: &mut BTreeMap<u8, 
 
 /// Removes duplicates: an event can be in a monitor's own log and in several copies of the cluster log.
 fn remove_duplicates(events: &mut Vec<MergedEvent>) {
-    let is_same = |a: &MergedEvent, b: &MergedEvent| {
+    let is_same_event = |a: &MergedEvent, b: &MergedEvent| {
         // Comparing list indexes is enough, because names and ranks are already resolved to the same monitors.
         (a.kind, a.mon, a.list_index) == (b.kind, b.mon, b.list_index)
             && (a.kind != EventKind::Command || (a.number, a.peer) == (b.number, b.peer))
     };
     let mut is_duplicate = vec![false; events.len()];
     for (index, event) in events.iter().enumerate() {
-        let earlier = events[..index].iter().enumerate().rev().take(MAX_NEIGHBORS);
+        let earlier_events = events[..index].iter().enumerate().rev().take(MAX_NEARBY_EVENTS);
         // Detect an exact copy of a line, from a second file or from the recent events in a crash report.
-        let same_time = earlier.clone().take_while(|(_, other)| other.at == event.at);
-        is_duplicate[index] = same_time.into_iter().any(|(_, other)| {
-            is_same(event, other)
+        let simultaneous_events = earlier_events.clone().take_while(|(_, other)| other.at == event.at);
+        is_duplicate[index] = simultaneous_events.into_iter().any(|(_, other)| {
+            is_same_event(event, other)
                 && event.provenance == other.provenance
                 && event.number == other.number
                 && event.provenance != Provenance::Late
@@ -306,29 +314,31 @@ fn remove_duplicates(events: &mut Vec<MergedEvent>) {
         if event.provenance == Provenance::Own && event.precision != Precision::Daemon {
             // If a line is in both the journal and the log file, keep the copy with the more precise timestamp.
             let is_near = |other: &&MergedEvent| other.at.since(event.at).abs() <= JOURNAL_TOLERANCE_US;
-            let before = events[..index].iter().rev().take(MAX_NEIGHBORS).take_while(is_near);
-            is_duplicate[index] |=
-                before.chain(events[index + 1..].iter().take(MAX_NEIGHBORS).take_while(is_near)).any(|other| {
+            let preceding_events = events[..index].iter().rev().take(MAX_NEARBY_EVENTS).take_while(is_near);
+            is_duplicate[index] |= preceding_events
+                .chain(events[index + 1..].iter().take(MAX_NEARBY_EVENTS).take_while(is_near))
+                .any(|other| {
                     let is_more_precise = other.provenance == Provenance::Own && other.precision < event.precision;
-                    is_more_precise && is_same(event, other) && event.number == other.number
+                    is_more_precise && is_same_event(event, other) && event.number == other.number
                 });
         }
         if event.provenance == Provenance::Own && event.kind != EventKind::Command {
             continue;
         }
-        let max_lag =
+        let max_lag_us =
             if event.provenance == Provenance::Late { MAX_CLUSTER_LOG_DELAY_US } else { DUPLICATE_TOLERANCE_US };
-        let max_lead =
-            if event.precision == Precision::Seconds { JOURNAL_TOLERANCE_US } else { DUPLICATE_TOLERANCE_US };
-        let is_recent = |(_, other): &(usize, &MergedEvent)| event.at.since(other.at) <= max_lag;
-        let is_own = |(_, other): (usize, &MergedEvent)| other.provenance == Provenance::Own && is_same(event, other);
-        let mut later = events[index + 1..]
+        let max_lead_us =
+            if event.precision == Precision::WholeSeconds { JOURNAL_TOLERANCE_US } else { DUPLICATE_TOLERANCE_US };
+        let is_recent = |(_, other): &(usize, &MergedEvent)| event.at.since(other.at) <= max_lag_us;
+        let is_original =
+            |(_, other): (usize, &MergedEvent)| other.provenance == Provenance::Own && is_same_event(event, other);
+        let mut later_events = events[index + 1..]
             .iter()
             .enumerate()
-            .take(MAX_NEIGHBORS)
-            .take_while(|(_, other)| other.at.since(event.at) <= max_lead);
-        is_duplicate[index] |=
-            earlier.take_while(is_recent).any(is_own) || event.provenance != Provenance::Own && later.any(is_own);
+            .take(MAX_NEARBY_EVENTS)
+            .take_while(|(_, other)| other.at.since(event.at) <= max_lead_us);
+        is_duplicate[index] |= earlier_events.take_while(is_recent).any(is_original)
+            || event.provenance != Provenance::Own && later_events.any(is_original);
     }
     let mut index = 0;
     events.retain(|_| {
@@ -340,24 +350,26 @@ fn remove_duplicates(events: &mut Vec<MergedEvent>) {
 /// Moves late election calls back in time. A call can reach the cluster log after the victory that it led to.
 fn backdate_late_calls(merged: &mut MergedLog) {
     // Track the last two victories that the winners logged, and the time of each election's first call.
-    let (mut victory, mut previous): (Option<MergedEvent>, Option<MergedEvent>) = (None, None);
+    let (mut last_victory, mut previous_victory): (Option<MergedEvent>, Option<MergedEvent>) = (None, None);
     let (mut first_call, mut next_first_call) = (None, None);
     let mut needs_sort = false;
     for index in 0..merged.events.len() {
         let event = merged.events[index];
         match (event.kind, event.provenance) {
             (EventKind::NewLeader, Provenance::Own) => {
-                (previous, victory) = (victory, Some(event));
+                (previous_victory, last_victory) = (last_victory, Some(event));
                 (first_call, next_first_call) = (next_first_call, None);
             }
             (EventKind::ElectionCall, Provenance::Own) => next_first_call = next_first_call.or(Some(event.at)),
             (EventKind::ElectionCall, Provenance::Late) => {
-                let Some(victory) = victory.filter(|victory| event.at.since(victory.at) <= MAX_CLUSTER_LOG_DELAY_US)
+                let Some(victory) =
+                    last_victory.filter(|victory| event.at.since(victory.at) <= MAX_CLUSTER_LOG_DELAY_US)
                 else {
                     continue;
                 };
-                let was_out = previous.is_some_and(|previous| !merged.list(&previous).contains(&event.mon));
-                merged.events[index].at = first_call.filter(|_| was_out).unwrap_or(victory.at);
+                let was_out_of_quorum =
+                    previous_victory.is_some_and(|previous| !merged.listed_mons(&previous).contains(&event.mon));
+                merged.events[index].at = first_call.filter(|_| was_out_of_quorum).unwrap_or(victory.at);
                 needs_sort = true;
             }
             _ => {}

@@ -6,7 +6,7 @@ use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::run::{Kind, Sure, When};
 
 /// Minimum time that a monitor must search for a quorum to be reported. Shorter searches are normal after a start.
-const MIN_SEARCH_US: i64 = 20 * SECOND;
+const MIN_PROBING_US: i64 = 20 * SECOND;
 
 pub(in crate::input) fn find(merged: &MergedLog, known_incidents: &[Incident]) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
@@ -16,17 +16,17 @@ pub(in crate::input) fn find(merged: &MergedLog, known_incidents: &[Incident]) -
             .iter()
             .filter(|event| event.mon == mon && event.provenance == Provenance::Own && event.kind != EventKind::LogGap);
         let own_events: Vec<&MergedEvent> = own_events.collect();
-        let runs = own_events
+        let event_groups = own_events
             .chunk_by(|event, next| event.kind == EventKind::SeekingQuorum && next.kind == EventKind::SeekingQuorum);
-        for run in runs.filter(|run| run[0].kind == EventKind::SeekingQuorum) {
-            let when = When { from: run[0].at, to: run[run.len() - 1].at };
-            let explains = |other: &Incident| {
-                other.monitors.contains(&mon)
-                    && other.when.from <= when.to
-                    && other.until.is_none_or(|until| until >= when.from)
+        for group in event_groups.filter(|group| group[0].kind == EventKind::SeekingQuorum) {
+            let when = When { from: group[0].at, to: group[group.len() - 1].at };
+            let explains_probing = |incident: &Incident| {
+                incident.monitors.contains(&mon)
+                    && incident.when.from <= when.to
+                    && incident.resolved_at.is_none_or(|until| until >= when.from)
             };
-            if when.to.since(when.from) >= MIN_SEARCH_US && !known_incidents.iter().any(explains) {
-                let lines = run.iter().map(|event| event.line).collect();
+            if when.to.since(when.from) >= MIN_PROBING_US && !known_incidents.iter().any(explains_probing) {
+                let lines = group.iter().map(|event| event.line).collect();
                 incidents.push(Incident { lines, ..Incident::new(Kind::Outside, vec![mon], when, Sure::InLog) });
             }
         }

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use super::elections::is_call;
-use super::losses::LEADER_LOSS_DELAY_US;
+use super::losses::LEADER_DETECTION_RANGE_US;
 use super::merge::MergedLog;
-use super::victories::{members, round};
+use super::victories::{monmap_members, started_round};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::Election;
@@ -29,7 +29,7 @@ pub(in crate::input) struct Stall {
 impl Stall {
     /// The latest time at which the outage can have begun. The failure precedes the timeout that detects it.
     pub(super) const fn outage_start(&self) -> Instant {
-        if self.is_cluster_wide { self.from.plus(-LEADER_LOSS_DELAY_US.1) } else { self.from }
+        if self.is_cluster_wide { self.from.plus(-LEADER_DETECTION_RANGE_US.1) } else { self.from }
     }
 }
 
@@ -37,17 +37,17 @@ impl Stall {
 pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<Stall> {
     let election_at = |at: Instant| elections[..elections.partition_point(|election| election.at <= at)].last();
     let was_member = |monitor: usize, at: Instant| {
-        election_at(at).and_then(|last| last.quorum.as_ref()).is_none_or(|quorum| quorum.contains(&monitor))
+        election_at(at).and_then(|election| election.quorum.as_ref()).is_none_or(|quorum| quorum.contains(&monitor))
     };
     let mut stalls = Vec::new();
-    let mut ongoing: Option<Stall> = None;
+    let mut ongoing_stall: Option<Stall> = None;
     for event in &merged.events {
         let shows_quorum = matches!(
             event.kind,
             EventKind::NewLeader | EventKind::LoseElection | EventKind::InQuorum | EventKind::Commit
         );
-        if event.kind.is_timeout() && ongoing.is_none() && was_member(event.mon, event.at) {
-            ongoing = Some(Stall {
+        if event.kind.is_timeout() && ongoing_stall.is_none() && was_member(event.mon, event.at) {
+            ongoing_stall = Some(Stall {
                 monitor: event.mon,
                 from: event.at,
                 until: None,
@@ -55,7 +55,7 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
                 is_cluster_wide: false,
             });
         } else if (shows_quorum || is_call(event))
-            && let Some(stall) = ongoing.take().filter(|stall| event.at.since(stall.from) >= MIN_STALL_US)
+            && let Some(stall) = ongoing_stall.take().filter(|stall| event.at.since(stall.from) >= MIN_STALL_US)
         {
             let next_election = elections.get(elections.partition_point(|election| election.at <= stall.from));
             let is_cluster_wide =
@@ -63,14 +63,14 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
             stalls.push(Stall { until: Some(event.at), is_cluster_wide, ..stall });
         }
     }
-    stalls.extend(ongoing);
+    stalls.extend(ongoing_stall);
     stalls
 }
 
 /// Returns the stall (period of probing) that lasted until `election` began.
 pub(super) fn ended_by<'a>(stalls: &'a [Stall], election: &Election) -> Option<&'a Stall> {
-    let last = stalls[..stalls.partition_point(|stall| stall.from < election.at)].last();
-    last.filter(|stall| stall.until >= Some(election.at))
+    let last_stall = stalls[..stalls.partition_point(|stall| stall.from < election.at)].last();
+    last_stall.filter(|stall| stall.until >= Some(election.at))
 }
 
 /// Whether the logs prove that no quorum formed without `monitor` before this election. Such a quorum would have raised
@@ -79,11 +79,11 @@ pub(super) fn ended_by<'a>(stalls: &'a [Stall], election: &Election) -> Option<&
 pub(super) fn rules_out_other_quorum(merged: &MergedLog, election: &Election, monitor: usize) -> bool {
     let Some(won_at) = election.won_at else { return false };
     let mut first_epoch_by_mon: BTreeMap<usize, u32> = BTreeMap::new();
-    for event in merged.between(election.at, won_at).iter().filter(|event| round(event).is_some()) {
+    for event in merged.between(election.at, won_at).iter().filter(|event| started_round(event).is_some()) {
         first_epoch_by_mon.entry(event.mon).or_insert(event.number);
     }
     // Halve the epochs, so that a quorum's even epoch equals the odd epoch of the election that follows it.
     let Some(own_half_epoch) = first_epoch_by_mon.get(&monitor).map(|epoch| epoch / 2) else { return false };
     2 * first_epoch_by_mon.values().filter(|epoch| *epoch / 2 <= own_half_epoch).count()
-        >= members(merged, won_at).len()
+        >= monmap_members(merged, won_at).len()
 }

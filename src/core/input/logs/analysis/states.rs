@@ -7,7 +7,7 @@ use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, State, Stretch, Sure, When};
 
-const UNKNOWN: (State, Sure) = (State::Unknown, Sure::Unknown);
+const UNKNOWN_STATE: (State, Sure) = (State::Unknown, Sure::Unknown);
 
 /// Returns each monitor's states over `period`. Takes `merged` by value to free its events first, which lowers peak
 /// memory use.
@@ -38,37 +38,40 @@ fn participants(merged: &MergedLog, election: &Election) -> Vec<usize> {
     if election.is_initial_quorum() {
         return Vec::new();
     }
-    let end = election.won_at.unwrap_or(election.tried_at);
-    let start = merged.events.partition_point(|event| event.at < election.at);
-    let election_events = merged.events[start..].iter().take_while(|event| event.at <= end);
+    let election_end = election.won_at.unwrap_or(election.tried_at);
+    let start_index = merged.events.partition_point(|event| event.at < election.at);
+    let election_events = merged.events[start_index..].iter().take_while(|event| event.at <= election_end);
     let events = election_events.filter(|event| {
-        matches!(event.kind, EventKind::ElectionCall | EventKind::Round | EventKind::Deferred | EventKind::AckReceived)
+        matches!(
+            event.kind,
+            EventKind::ElectionCall | EventKind::RoundStarted | EventKind::Deferred | EventKind::AckReceived
+        )
     });
     let active_mons = events
         .flat_map(|event| [Some(event.mon), event.peer.filter(|_| event.kind == EventKind::AckReceived)])
         .flatten();
-    let mut electing: Vec<usize> = active_mons.chain(election.called_by.iter().copied()).collect();
-    electing.extend(election.quorum.iter().flatten());
-    electing.sort_unstable();
-    electing.dedup();
-    electing
+    let mut participant_mons: Vec<usize> = active_mons.chain(election.called_by.iter().copied()).collect();
+    participant_mons.extend(election.quorum.iter().flatten());
+    participant_mons.sort_unstable();
+    participant_mons.dedup();
+    participant_mons
 }
 
 /// Returns the periods in which a monitor was not running, in order.
-fn downtimes(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, Instant)> {
-    let mut changes: Vec<(Instant, bool)> = Vec::new();
+fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<(Instant, Instant)> {
+    let mut starts_and_stops: Vec<(Instant, bool)> = Vec::new();
     for incident in incidents.iter().filter(|incident| incident.monitors.contains(&mon)) {
         match incident.kind {
             Kind::Stop | Kind::Shutdown | Kind::Crash | Kind::DiskFull | Kind::OutOfMemory => {
-                changes.push((incident.when.to, false))
+                starts_and_stops.push((incident.when.to, false))
             }
-            Kind::Restart => changes.push((incident.when.from, true)),
+            Kind::Restart => starts_and_stops.push((incident.when.from, true)),
             _ => {}
         }
     }
-    changes.sort_unstable();
+    starts_and_stops.sort_unstable();
     let (mut periods, mut down_since) = (Vec::new(), None);
-    for (at, is_running) in changes {
+    for (at, is_running) in starts_and_stops {
         match down_since {
             Some(from) if is_running => {
                 periods.push((from, at));
@@ -78,44 +81,44 @@ fn downtimes(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, I
             _ => {}
         }
     }
-    periods.extend(down_since.map(|since| (since, to)));
+    periods.extend(down_since.map(|since| (since, logs_end)));
     periods
 }
 
 /// Returns `states` with every period in `down_periods` overwritten by `State::Down`.
 fn overlay_downtimes(states: Vec<Stretch>, down_periods: &[(Instant, Instant)]) -> Vec<Stretch> {
-    let mut result: Vec<Stretch> = Vec::new();
-    let mut push = |stretch: Stretch| {
-        if stretch.to <= stretch.from {
+    let mut spans: Vec<Stretch> = Vec::new();
+    let mut push_span = |span: Stretch| {
+        if span.to <= span.from {
             return;
         }
-        match result.last_mut().filter(|last| (last.state, last.is) == (stretch.state, stretch.is)) {
-            Some(last) => last.to = stretch.to,
-            None => result.push(stretch),
+        match spans.last_mut().filter(|last| (last.state, last.is) == (span.state, span.is)) {
+            Some(last) => last.to = span.to,
+            None => spans.push(span),
         }
     };
     let mut downtime_index = 0;
-    for mut state in states {
-        let mut from = state.from;
-        while let Some((since, until)) =
-            down_periods.get(downtime_index).copied().filter(|(since, _)| *since < state.to)
+    for mut span in states {
+        let mut from = span.from;
+        while let Some((down_from, down_until)) =
+            down_periods.get(downtime_index).copied().filter(|(down_from, _)| *down_from < span.to)
         {
-            push(Stretch { from, to: since.max(from), ..state });
-            let (begin, end) = (since.max(from), until.clamp(from, state.to));
-            push(Stretch { from: begin, to: end, state: State::Down, is: Sure::Concluded });
+            push_span(Stretch { from, to: down_from.max(from), ..span });
+            let (begin, end) = (down_from.max(from), down_until.clamp(from, span.to));
+            push_span(Stretch { from: begin, to: end, state: State::Down, is: Sure::Concluded });
             from = end.max(begin);
-            if until > state.to {
+            if down_until > span.to {
                 break;
             }
             // Clear the role after a restart, because a new process needs an election to rejoin the quorum.
-            if state.from < until && matches!(state.state, State::Leader | State::Peon) {
-                (state.state, state.is) = (State::Unknown, Sure::Unknown);
+            if span.from < down_until && matches!(span.state, State::Leader | State::Peon) {
+                (span.state, span.is) = (State::Unknown, Sure::Unknown);
             }
             downtime_index += 1;
         }
-        push(Stretch { from, ..state });
+        push_span(Stretch { from, ..span });
     }
-    result
+    spans
 }
 
 /// Returns the states that the elections imply. `election_indexes` lists the elections that the monitor took part in.
@@ -129,17 +132,20 @@ fn infer_roles(
     period: When,
 ) -> Vec<Stretch> {
     let mut states: Vec<Stretch> = Vec::new();
-    let (mut current, mut since) = (UNKNOWN, period.from);
-    let mut enter_state = |next: (State, Sure), at: Instant| {
-        if next != current && at > since {
-            states.push(Stretch { from: since, to: at, state: current.0, is: current.1 });
-            since = at;
+    let (mut current_state, mut entered_at) = (UNKNOWN_STATE, period.from);
+    let mut enter_state = |next_state: (State, Sure), at: Instant| {
+        if next_state != current_state && at > entered_at {
+            states.push(Stretch { from: entered_at, to: at, state: current_state.0, is: current_state.1 });
+            entered_at = at;
         }
-        current = next;
+        current_state = next_state;
     };
-    let stall_state = |stall: &Stall| if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { UNKNOWN };
+    let stall_state =
+        |stall: &Stall| if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { UNKNOWN_STATE };
     for (index, election) in elections.iter().enumerate() {
-        if let Some(stall) = stalls::ended_by(stalls, election).filter(|it| it.is_cluster_wide || it.monitor == mon) {
+        if let Some(stall) =
+            stalls::ended_by(stalls, election).filter(|stall| stall.is_cluster_wide || stall.monitor == mon)
+        {
             enter_state(stall_state(stall), stall.from);
         }
         let quorum = election.quorum.as_deref().unwrap_or_default();
@@ -147,27 +153,27 @@ fn infer_roles(
         if takes_part {
             enter_state((State::Electing, certainty), election.at);
         }
-        let initial_at = election.is_initial_quorum().then_some(election.at);
-        let Some(won_at) = election.won_at.or(initial_at) else { continue };
-        let certainty = if initial_at.is_some() { Sure::Concluded } else { certainty };
+        let initial_quorum_at = election.is_initial_quorum().then_some(election.at);
+        let Some(won_at) = election.won_at.or(initial_quorum_at) else { continue };
+        let certainty = if initial_quorum_at.is_some() { Sure::Concluded } else { certainty };
         let role = match election.won_by {
             Some(winner) if winner == mon => {
-                (State::Leader, if initial_at.is_some() { certainty } else { Sure::InLog })
+                (State::Leader, if initial_quorum_at.is_some() { certainty } else { Sure::InLog })
             }
             _ if quorum.contains(&mon) => (State::Peon, certainty),
             _ if takes_part && !quorum.is_empty() => (State::Outside, certainty),
-            _ => UNKNOWN,
+            _ => UNKNOWN_STATE,
         };
         enter_state(role, won_at);
     }
     if let Some(stall) = stalls.last().filter(|stall| stall.until.is_none()) {
         enter_state(stall_state(stall), stall.from.min(period.to));
     }
-    states.extend((period.to > since).then_some(Stretch {
-        from: since,
+    states.extend((period.to > entered_at).then_some(Stretch {
+        from: entered_at,
         to: period.to,
-        state: current.0,
-        is: current.1,
+        state: current_state.0,
+        is: current_state.1,
     }));
     states
 }

@@ -6,7 +6,7 @@ use super::victories::round_epoch;
 use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Provenance};
 use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::{Instant, MINUTE, SECOND};
-use crate::input::logs::parse::timebase::{LineTime, Timebase, extent};
+use crate::input::logs::parse::timebase::{LineTime, Timebase, enclosing_range};
 
 /// Inferred time zone offsets are rounded to a multiple of this duration.
 const ZONE_STEP_US: i64 = 30 * MINUTE;
@@ -26,58 +26,64 @@ pub(in crate::input) struct TimeCorrections {
     /// How far the local times of a monitor's host are ahead of the other logs.
     pub zone_offsets: BTreeMap<MonitorRef, i64>,
     /// Whether any election call has a timestamp with only whole seconds.
-    pub has_whole_seconds: bool,
+    pub has_coarse_timestamps: bool,
 }
 
 impl TimeCorrections {
     /// Corrects the times of the events, and returns the period that each monitor's own log covers.
     pub fn apply(store: &mut EventStore) -> (Self, Vec<(MonitorRef, Instant, Instant)>) {
-        let mut times = Self { timebase: std::mem::take(&mut store.timebase), ..Self::default() };
+        let mut corrections = Self { timebase: std::mem::take(&mut store.timebase), ..Self::default() };
         for (segment, mon_ref) in store.coverage.keys().filter(|(_, mon_ref)| matches!(mon_ref, MonitorRef::Name(_))) {
-            let owner =
-                times.writer_by_file.entry(times.timebase.segments[*segment as usize].file).or_insert(Some(*mon_ref));
-            *owner = owner.filter(|owner| owner == mon_ref);
+            let file_writer = corrections
+                .writer_by_file
+                .entry(corrections.timebase.segments[*segment as usize].file)
+                .or_insert(Some(*mon_ref));
+            *file_writer = file_writer.filter(|file_writer| file_writer == mon_ref);
         }
-        times.zone_offsets = times.find_zone_offsets(&store.events);
+        corrections.zone_offsets = corrections.find_zone_offsets(&store.events);
         for event in &mut store.events {
-            event.at = times.corrected(event.time(), writer(event));
+            event.at = corrections.corrected(event.time(), writer(event));
         }
         order_simultaneous(&mut store.events);
-        times.has_whole_seconds =
-            store.events.iter().any(|it| it.kind == EventKind::ElectionCall && it.precision == Precision::Seconds);
-        let period = |((segment, mon_ref), range): (&(u32, MonitorRef), &(Instant, Instant))| {
-            let [from, to] = [range.0, range.1].map(|at| times.corrected(LineTime { at, segment: *segment }, *mon_ref));
+        corrections.has_coarse_timestamps = store
+            .events
+            .iter()
+            .any(|event| event.kind == EventKind::ElectionCall && event.precision == Precision::WholeSeconds);
+        let correct_period = |((segment, mon_ref), range): (&(u32, MonitorRef), &(Instant, Instant))| {
+            let [from, to] =
+                [range.0, range.1].map(|at| corrections.corrected(LineTime { at, segment_index: *segment }, *mon_ref));
             (*mon_ref, from.min(to), from.max(to))
         };
-        let logs = store.coverage.iter().map(period).collect();
-        (times, logs)
+        let log_periods = store.coverage.iter().map(correct_period).collect();
+        (corrections, log_periods)
     }
 
     pub fn line_time(&self, file: usize, line: u64, at: Instant) -> Instant {
         self.timebase
-            .segment_of(file, line)
-            .map_or(at, |segment| self.corrected(LineTime { at, segment }, MonitorRef::Unknown))
+            .segment_index_of(file, line)
+            .map_or(at, |segment_index| self.corrected(LineTime { at, segment_index }, MonitorRef::Unknown))
     }
 
     /// The earliest and the latest time in a file.
     pub fn file_period(&self, file: usize) -> Option<(Instant, Instant)> {
         let segments = &self.timebase.segments;
-        let indices = segments.partition_point(|it| it.file < file)..segments.partition_point(|it| it.file <= file);
-        let ends = indices.flat_map(|index| {
+        let indices = segments.partition_point(|segment| segment.file < file)
+            ..segments.partition_point(|segment| segment.file <= file);
+        let segment_bounds = indices.flat_map(|index| {
             let (from, to) = segments[index].range;
-            [from, to].map(|at| self.corrected(LineTime { at, segment: index as u32 }, MonitorRef::Unknown))
+            [from, to].map(|at| self.corrected(LineTime { at, segment_index: index as u32 }, MonitorRef::Unknown))
         });
-        extent(ends.map(|at| (at, at)))
+        enclosing_range(segment_bounds.map(|at| (at, at)))
     }
 
     fn corrected(&self, time: LineTime, writer: MonitorRef) -> Instant {
-        let offset = self.local_host(time, writer).and_then(|host| self.zone_offsets.get(&host));
-        self.timebase.corrected(time).plus(-offset.copied().unwrap_or_default())
+        let offset = self.time_zone_host(time, writer).and_then(|host| self.zone_offsets.get(&host));
+        self.timebase.corrected_time(time).plus(-offset.copied().unwrap_or_default())
     }
 
     /// Returns the monitor whose local time zone applies to `time`, or `None` if the timestamp includes a zone.
-    fn local_host(&self, time: LineTime, writer: MonitorRef) -> Option<MonitorRef> {
-        let segment = self.timebase.segments.get(time.segment as usize).filter(|segment| segment.lacks_zone)?;
+    fn time_zone_host(&self, time: LineTime, writer: MonitorRef) -> Option<MonitorRef> {
+        let segment = self.timebase.segments.get(time.segment_index as usize).filter(|segment| segment.lacks_zone)?;
         Some(self.writer_by_file.get(&segment.file).copied().flatten().unwrap_or(writer))
     }
 
@@ -85,40 +91,50 @@ impl TimeCorrections {
     /// are recognized, never clock skew.
     fn find_zone_offsets(&self, events: &[Event]) -> BTreeMap<MonitorRef, i64> {
         // Keyed by host. All timestamps that include a zone share the key `None`.
-        let mut rounds: BTreeMap<Option<MonitorRef>, AnchorTimes> = BTreeMap::new();
+        let mut rounds_by_host: BTreeMap<Option<MonitorRef>, AnchorTimes> = BTreeMap::new();
         // Keyed by monitor, and by whether the timestamp lacks a zone.
-        let mut by_monitor: BTreeMap<(MonitorRef, bool), AnchorTimes> = BTreeMap::new();
-        let mut just_started: BTreeSet<MonitorRef> = BTreeSet::new();
+        let mut anchors_by_mon: BTreeMap<(MonitorRef, bool), AnchorTimes> = BTreeMap::new();
+        let mut just_started_mons: BTreeSet<MonitorRef> = BTreeSet::new();
         for event in events {
             let round = round_epoch(event.kind, event.number);
             if round.is_none() && event.kind != EventKind::Started {
                 continue;
             }
-            let (host, at) = (self.local_host(event.time(), event.mon), self.timebase.corrected(event.time()));
-            by_monitor.entry((event.mon, host.is_some())).or_default().entry((event.kind, event.number)).or_insert(at);
+            let (host, at) = (self.time_zone_host(event.time(), event.mon), self.timebase.corrected_time(event.time()));
+            anchors_by_mon
+                .entry((event.mon, host.is_some()))
+                .or_default()
+                .entry((event.kind, event.number))
+                .or_insert(at);
             match round {
-                None => _ = just_started.insert(event.mon),
+                None => _ = just_started_mons.insert(event.mon),
                 // Skip the first round after a start, which uses the outdated epoch from before the stop.
-                Some(_) if just_started.remove(&event.mon) => {}
-                Some(round) => _ = rounds.entry(host).or_default().entry((EventKind::Round, round)).or_insert(at),
+                Some(_) if just_started_mons.remove(&event.mon) => {}
+                Some(round) => {
+                    _ = rounds_by_host.entry(host).or_default().entry((EventKind::RoundStarted, round)).or_insert(at)
+                }
             }
         }
         // Use timestamps with a zone as the reference, or else the zone that most hosts share.
         let agreement_count =
-            |anchors| rounds.values().filter(|other| zone_difference(anchors, other) == Some(0)).count();
-        let reference =
-            rounds.get(&None).or_else(|| rounds.values().rev().max_by_key(|anchors| agreement_count(anchors)));
-        let offset = |host: MonitorRef| {
+            |anchors| rounds_by_host.values().filter(|other| zone_difference(anchors, other) == Some(0)).count();
+        let reference = rounds_by_host
+            .get(&None)
+            .or_else(|| rounds_by_host.values().rev().max_by_key(|anchors| agreement_count(anchors)));
+        let zone_offset_of = |host: MonitorRef| {
             // Prefer comparing two copies of the host's own lines, one with a time zone and one without, such as its
             // log file and its journal.
-            let zoned =
-                by_monitor.get(&(host, false)).and_then(|zoned| zone_difference(by_monitor.get(&(host, true))?, zoned));
-            zoned.or_else(|| zone_difference(rounds.get(&Some(host))?, reference?)).filter(|offset| *offset != 0)
+            let offset_from_copies = anchors_by_mon
+                .get(&(host, false))
+                .and_then(|zoned_anchors| zone_difference(anchors_by_mon.get(&(host, true))?, zoned_anchors));
+            offset_from_copies
+                .or_else(|| zone_difference(rounds_by_host.get(&Some(host))?, reference?))
+                .filter(|offset| *offset != 0)
         };
-        by_monitor
+        anchors_by_mon
             .keys()
-            .filter(|(_, is_local)| *is_local)
-            .filter_map(|(host, _)| Some((*host, offset(*host)?)))
+            .filter(|(_, lacks_zone)| *lacks_zone)
+            .filter_map(|(host, _)| Some((*host, zone_offset_of(*host)?)))
             .collect()
     }
 }
@@ -131,7 +147,7 @@ const fn writer(event: &Event) -> MonitorRef {
 /// offset of zero.
 fn zone_difference(anchors: &AnchorTimes, other: &AnchorTimes) -> Option<i64> {
     let mut differences: Vec<i64> =
-        anchors.iter().filter_map(|(round, at)| Some(at.since(*other.get(round)?))).collect();
+        anchors.iter().filter_map(|(anchor, at)| Some(at.since(*other.get(anchor)?))).collect();
     if differences.iter().any(|difference| difference.abs() <= ROUND_TOLERANCE_US) {
         return Some(0);
     }

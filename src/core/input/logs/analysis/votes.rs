@@ -14,7 +14,7 @@ pub struct Vote {
 
 /// Returns all votes in chronological order. A vote appears twice if both sender and receiver logged it.
 pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Vote> {
-    let vote = |event: &super::merge::MergedEvent| {
+    let to_vote = |event: &super::merge::MergedEvent| {
         let (from, to) = match event.kind {
             EventKind::Deferred => (event.mon, event.peer?),
             EventKind::AckReceived => (event.peer?, event.mon),
@@ -22,5 +22,5 @@ pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Vote> {
         };
         Some(Vote { at: event.at, from, to })
     };
-    merged.events.iter().filter_map(vote).collect()
+    merged.events.iter().filter_map(to_vote).collect()
 }

@@ -7,24 +7,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 
 use super::origin::{self, Origin, Source};
-use super::tally::Tally;
+use super::tally::ObservationSet;
 use crate::input::observation::{Fact, Message, Observation};
 
 /// The placeholder in `Observation::monitors` for a monitor whose name is unknown.
-pub(super) const UNNAMED: &str = "";
+pub(super) const UNNAMED_MONITOR: &str = "";
 /// The placeholder in `Observation::monitors` for a daemon that is not known to be a monitor.
 pub(super) const ANY_DAEMON: &str = "?";
 /// Maximum number of monitor names to track. This bounds memory use on damaged input.
 const MAX_WRITERS: usize = 256;
 /// Maximum number of containers with interleaved output to track at once.
-const MAX_TAGS: usize = 32;
+const MAX_SUSPENDED_BLOCKS: usize = 32;
 
 /// Lines from one source, such as a command's output or a container's log.
 #[derive(Default)]
 struct Block {
     source: Source,
     /// The monitor that the block's heading or container tag names.
-    subject: Option<String>,
+    heading_monitor: Option<String>,
     /// The monitor most recently named as a line's writer. Reset when a process starts.
     writer: Option<String>,
     /// The names of all monitors that wrote lines in this block.
@@ -33,12 +33,12 @@ struct Block {
     /// monitor's admin socket.
     is_client_command: bool,
     /// Whether a process has started but has not logged its name yet.
-    is_starting: bool,
+    is_process_starting: bool,
     has_monitor_crash: bool,
     /// Unattributed observations since the last line that named a monitor.
-    pending: Tally,
+    pending: ObservationSet,
     /// Observations whose monitor cannot be determined from the surrounding lines.
-    ambiguous: Tally,
+    ambiguous: ObservationSet,
 }
 
 /// Tracks which monitor wrote each part of a file, and attributes observations to that monitor.
@@ -46,9 +46,9 @@ struct Block {
 pub(super) struct BlockTracker {
     current: Block,
     /// The container name that prefixes the current block's lines, or empty if there is none.
-    tag: String,
+    container_tag: String,
     /// The unfinished blocks of the other containers, by container name.
-    suspended: BTreeMap<String, Block>,
+    suspended_blocks: BTreeMap<String, Block>,
     writers: BTreeSet<String>,
     last_writer: String,
     /// Whether a command used an admin socket, which shows that the shell session is on a monitor's host.
@@ -58,9 +58,9 @@ pub(super) struct BlockTracker {
     /// How often the writer changed while time went backward, as in concatenated logs.
     rewind_count: u64,
     /// Observations from finished blocks that named no monitor, or several.
-    unattributed: Tally,
+    unattributed: ObservationSet,
     /// Observations whose attribution to a monitor is final.
-    pub attributed: Tally,
+    pub attributed: ObservationSet,
 }
 
 impl Block {
@@ -68,7 +68,7 @@ impl Block {
         let Origin { source, monitor } = origin;
         Self {
             source,
-            subject: monitor.map(str::to_owned),
+            heading_monitor: monitor.map(str::to_owned),
             is_client_command: source == Source::Client,
             ..Self::default()
         }
@@ -88,12 +88,12 @@ impl BlockTracker {
         self.current.is_client_command
     }
 
-    pub const fn has_subject(&self) -> bool {
-        self.current.subject.is_some()
+    pub const fn has_heading_monitor(&self) -> bool {
+        self.current.heading_monitor.is_some()
     }
 
-    pub fn tag(&self) -> &str {
-        &self.tag
+    pub fn container_tag(&self) -> &str {
+        &self.container_tag
     }
 
     /// Returns the monitor most recently named as a line's writer, unless a process has started since.
@@ -102,8 +102,8 @@ impl BlockTracker {
     }
 
     /// Returns the monitor that probably wrote the current line, judging by the lines before it.
-    pub fn writer(&self) -> Option<&str> {
-        self.last_named_writer().or(self.current.subject.as_deref()).filter(|_| !self.is_interleaved())
+    pub fn likely_writer(&self) -> Option<&str> {
+        self.last_named_writer().or(self.current.heading_monitor.as_deref()).filter(|_| !self.is_interleaved())
     }
 
     pub fn has_named_writer(&self) -> bool {
@@ -116,22 +116,26 @@ impl BlockTracker {
     }
 
     /// Ends the current block, attributes its remaining observations, and starts a new block.
-    pub fn begin(&mut self, origin: Origin<'_>) {
+    pub fn begin_block(&mut self, origin: Origin<'_>) {
         self.end_process();
         let mut block = mem::replace(&mut self.current, Block::new(origin));
-        self.is_on_monitor_host |= block.is_client_command && block.subject.is_some();
-        block.writers.extend(block.subject);
+        self.is_on_monitor_host |= block.is_client_command && block.heading_monitor.is_some();
+        block.writers.extend(block.heading_monitor);
         // Attribute a systemd unit without a monitor name, such as MicroCeph's, to the monitor on this host.
-        let is_local = self.is_on_monitor_host && block.source == Source::Monitor && block.writers.is_empty();
+        let is_local_unit = self.is_on_monitor_host && block.source == Source::Monitor && block.writers.is_empty();
         for mut observation in block.ambiguous.drain() {
             if block.source == Source::Monitor {
-                observation = with_writer(observation, UNNAMED);
+                observation = with_writer(observation, UNNAMED_MONITOR);
             }
-            match sole_name(if is_local && is_command_reply(&observation) { &self.writers } else { &block.writers }) {
+            match sole_name(if is_local_unit && is_command_reply(&observation) {
+                &self.writers
+            } else {
+                &block.writers
+            }) {
                 Some(name) => self.attributed.add(with_writer(observation, name)),
-                None if self.tag.is_empty() => self.unattributed.add(observation),
+                None if self.container_tag.is_empty() => self.unattributed.add(observation),
                 // Do not fall back to the file's monitor, because a named container runs a different one.
-                None if observation.is_about(UNNAMED) => self.attributed.add(observation),
+                None if observation.is_about(UNNAMED_MONITOR) => self.attributed.add(observation),
                 None => {}
             }
         }
@@ -139,21 +143,21 @@ impl BlockTracker {
     }
 
     /// Suspends the current block, and resumes that of the container `tag`. An empty tag selects the untagged lines.
-    pub fn switch_to(&mut self, tag: &str) {
-        let next = self.suspended.remove(tag).unwrap_or_else(|| Block::new(origin::from_label(tag)));
-        if self.suspended.len() < MAX_TAGS {
-            self.suspended.insert(self.tag.clone(), mem::take(&mut self.current));
+    pub fn switch_container(&mut self, tag: &str) {
+        let resumed_block = self.suspended_blocks.remove(tag).unwrap_or_else(|| Block::new(origin::from_label(tag)));
+        if self.suspended_blocks.len() < MAX_SUSPENDED_BLOCKS {
+            self.suspended_blocks.insert(self.container_tag.clone(), mem::take(&mut self.current));
         } else {
-            self.begin(Origin::default());
+            self.begin_block(Origin::default());
         }
-        (self.current, self.tag) = (next, tag.to_owned());
+        (self.current, self.container_tag) = (resumed_block, tag.to_owned());
         self.last_writer = self.last_named_writer().unwrap_or_default().to_owned();
     }
 
     /// Records the start of a process, whose lines are anonymous until it logs its name.
     pub fn start_process(&mut self) {
         self.end_process();
-        self.current.is_starting = true;
+        self.current.is_process_starting = true;
     }
 
     fn end_process(&mut self) {
@@ -171,11 +175,11 @@ impl BlockTracker {
                 u64::from(!is_rewind && block.writers.contains(name) && block.writers.contains(&self.last_writer));
             name.clone_into(&mut self.last_writer);
         }
-        let is_same_writer = if mem::take(&mut block.is_starting) {
+        let is_same_writer = if mem::take(&mut block.is_process_starting) {
             // A process that has just started cannot be in a quorum, so a line from a quorum member has another writer.
             !is_in_quorum
         } else {
-            block.writer.as_ref().or(block.subject.as_ref()).is_none_or(|known| known == name)
+            block.writer.as_ref().or(block.heading_monitor.as_ref()).is_none_or(|known_name| known_name == name)
         };
         if block.writer.as_deref() != Some(name) {
             block.writer = Some(name.to_owned());
@@ -208,10 +212,10 @@ impl BlockTracker {
             return;
         }
         for mut observation in self.current.pending.drain() {
-            let is_crash = observation.is(Message::Crashed) || observation.is(Message::CrashDetail);
-            if !is_crash || observation.is_about(UNNAMED) && self.writer().is_some() {
+            let is_crash = observation.is_message(Message::Crashed) || observation.is_message(Message::CrashDetail);
+            if !is_crash || observation.is_about(UNNAMED_MONITOR) && self.likely_writer().is_some() {
                 self.current.pending.add(observation);
-            } else if source == Source::Client && observation.is(Message::Crashed) {
+            } else if source == Source::Client && observation.is_message(Message::Crashed) {
                 (observation.fact, observation.monitors) = (Fact::Message(Message::ClientError, None), Vec::new());
                 self.attributed.add(observation);
             }
@@ -220,8 +224,8 @@ impl BlockTracker {
 
     /// Queues an observation until its monitor is known. Its first monitor must be [`UNNAMED_MONITOR`] or
     /// [`ANY_DAEMON`].
-    pub fn defer(&mut self, observation: Observation) {
-        match self.current.subject.as_deref().filter(|_| is_command_reply(&observation)) {
+    pub fn add_unattributed(&mut self, observation: Observation) {
+        match self.current.heading_monitor.as_deref().filter(|_| is_command_reply(&observation)) {
             Some(subject) => self.attributed.add(with_writer(observation, subject)),
             None => self.current.pending.add(observation),
         }
@@ -229,22 +233,22 @@ impl BlockTracker {
 
     /// Attributes the remaining observations, and returns the monitor that wrote the file, if there is exactly one.
     /// Falls back to `name_from_path` if no line names a monitor.
-    pub fn finish(&mut self, named_by_file: Option<&str>) -> Option<String> {
-        self.begin(Origin::default());
-        while let Some(next) = self.suspended.pop_first() {
-            (self.tag, self.current) = next;
-            self.begin(Origin::default());
+    pub fn finish(&mut self, name_from_path: Option<&str>) -> Option<String> {
+        self.begin_block(Origin::default());
+        while let Some(tag_and_block) = self.suspended_blocks.pop_first() {
+            (self.container_tag, self.current) = tag_and_block;
+            self.begin_block(Origin::default());
         }
-        let owner = if self.writers.is_empty() { named_by_file } else { sole_name(&self.writers) };
+        let file_writer = if self.writers.is_empty() { name_from_path } else { sole_name(&self.writers) };
         for observation in self.unattributed.drain() {
             // Do not attribute a command's reply to the log's writer: the command may have queried another monitor.
-            match owner.filter(|_| self.writers.is_empty() || !is_command_reply(&observation)) {
+            match file_writer.filter(|_| self.writers.is_empty() || !is_command_reply(&observation)) {
                 Some(name) => self.attributed.add(with_writer(observation, name)),
-                None if observation.is_about(UNNAMED) => self.attributed.add(observation),
+                None if observation.is_about(UNNAMED_MONITOR) => self.attributed.add(observation),
                 None => {}
             }
         }
-        owner.map(str::to_owned)
+        file_writer.map(str::to_owned)
     }
 }
 
@@ -265,9 +269,9 @@ fn is_command_reply(observation: &Observation) -> bool {
 }
 
 fn with_writer(mut observation: Observation, writer: &str) -> Observation {
-    if let Some(first) = observation.monitors.first_mut() {
-        writer.clone_into(first);
+    if let Some(first_monitor) = observation.monitors.first_mut() {
+        writer.clone_into(first_monitor);
     }
-    observation.reporter = Some(writer.to_owned()).filter(|name| name != UNNAMED);
+    observation.reporter = Some(writer.to_owned()).filter(|name| name != UNNAMED_MONITOR);
     observation
 }

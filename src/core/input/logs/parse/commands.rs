@@ -19,7 +19,7 @@ pub(in crate::input) const MONMAP_COMMANDS: [&str; 14] = [
 ];
 
 /// The indexes in `MONMAP_COMMANDS` of the commands that remove a monitor.
-pub(in crate::input) const REMOVAL_COMMANDS: [u32; 2] = [1, 2];
+pub(in crate::input) const REMOVAL_COMMAND_INDEXES: [u32; 2] = [1, 2];
 
 /// A logged command, such as `{"prefix": "mon remove", "name": "e"}` or `[{prefix=config-key set, key=field/0}]`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -12,7 +12,7 @@ pub(in crate::input) enum MonitorRef {
     Name(u16),
     Rank(u8),
     /// The monitor that wrote this log.
-    Owner,
+    LogOwner,
 }
 
 /// The type of a log event. `peer`, `list` and `number` below refer to the fields of `Event`.
@@ -46,7 +46,7 @@ pub(in crate::input) enum EventKind {
 
     ElectionCall,
     /// The monitor started an election round.
-    Round,
+    RoundStarted,
     /// The monitor started a round while an election was in progress, and so bumped the epoch.
     RoundBumped,
     ProposalReceived,
@@ -130,7 +130,7 @@ pub(in crate::input) enum Precision {
     /// The time at which the journal or the cluster log received the line.
     Relayed,
     /// Like `Relayed`, but in whole seconds.
-    Seconds,
+    WholeSeconds,
 }
 
 /// An event parsed from one log line.
@@ -159,6 +159,6 @@ pub(in crate::input) struct Event {
 
 impl Event {
     pub(in crate::input) const fn time(&self) -> LineTime {
-        LineTime { at: self.at, segment: self.segment }
+        LineTime { at: self.at, segment_index: self.segment }
     }
 }

@@ -24,7 +24,7 @@ pub(in crate::input) struct EventStore {
     /// The first and last timestamp of each monitor's own log, keyed by `timebase` segment index and monitor.
     pub coverage: BTreeMap<(u32, MonitorRef), (Instant, Instant)>,
     /// The time and Ceph version of the most recent monitor start.
-    pub release: Option<(Instant, String)>,
+    pub latest_version: Option<(Instant, String)>,
     pub window: Window,
     /// Events up to this time were dropped to make room.
     pub dropped_until: Option<Instant>,
@@ -32,32 +32,32 @@ pub(in crate::input) struct EventStore {
 
 impl EventStore {
     /// Extends the period that a monitor's own log covers to include the given time.
-    pub fn extend_coverage(&mut self, mon: MonitorRef, LineTime { at, segment }: LineTime) {
+    pub fn extend_coverage(&mut self, mon: MonitorRef, LineTime { at, segment_index }: LineTime) {
         if mon != MonitorRef::Unknown {
-            let (from, to) = self.coverage.entry((segment, mon)).or_insert((at, at));
+            let (from, to) = self.coverage.entry((segment_index, mon)).or_insert((at, at));
             (*from, *to) = (at.min(*from), at.max(*to));
         }
     }
 
     /// Stores an event and its line, unless it is too old or outside the window. Rank assignments are always stored.
     /// Returns whether the event was stored.
-    pub fn push(&mut self, event: Event, file: usize, line_number: u64, text: &[u8]) -> bool {
-        let is_dropped = self.dropped_until.is_some_and(|until| event.at <= until);
-        if event.kind != EventKind::RankAssigned && (is_dropped || self.is_outside_window(&event)) {
+    pub fn push(&mut self, event: Event, file_index: usize, line_number: u64, text: &[u8]) -> bool {
+        let is_too_old = self.dropped_until.is_some_and(|until| event.at <= until);
+        if event.kind != EventKind::RankAssigned && (is_too_old || self.is_outside_window(&event)) {
             return false;
         }
-        let line = self.lines.push(file, line_number, text);
-        self.events.push(Event { line, ..event });
+        let line_index = self.lines.push(file_index, line_number, text);
+        self.events.push(Event { line: line_index, ..event });
         true
     }
 
     /// Whether the event is outside the time window, even allowing for later corrections of its year or zone.
     fn is_outside_window(&self, event: &Event) -> bool {
         let Some(segment) = self.timebase.segments.get(event.segment as usize) else { return false };
-        let margin = if segment.lacks_zone { MAX_ZONE_CORRECTION_US } else { 0 };
+        let margin_us = if segment.lacks_zone { MAX_ZONE_CORRECTION_US } else { 0 };
         !segment.lacks_year
-            && (self.window.since.is_some_and(|since| event.at.plus(margin) < since)
-                || self.window.until.is_some_and(|until| event.at.plus(-margin) > until))
+            && (self.window.since.is_some_and(|since| event.at.plus(margin_us) < since)
+                || self.window.until.is_some_and(|until| event.at.plus(-margin_us) > until))
     }
 
     pub fn is_full(&self) -> bool {
@@ -65,19 +65,19 @@ impl EventStore {
     }
 
     /// Drops the oldest fifth of the events, and updates `event_indices` to match the shortened `events`.
-    pub fn drop_oldest(&mut self, indices: [&mut usize; 2]) {
+    pub fn drop_oldest(&mut self, event_indices: [&mut usize; 2]) {
         let mut times: Vec<Instant> =
-            self.events.iter().filter(|it| it.kind != EventKind::RankAssigned).map(|it| it.at).collect();
+            self.events.iter().filter(|event| event.kind != EventKind::RankAssigned).map(|event| event.at).collect();
         // Keep all rank assignments unless they make up half of the events, which happens only with damaged input.
-        let keeps_ranks = 2 * times.len() > self.events.len();
-        if !keeps_ranks {
+        let keep_rank_events = 2 * times.len() > self.events.len();
+        if !keep_rank_events {
             times = self.events.iter().map(|event| event.at).collect();
         }
         let cutoff_index = times.len() / 5;
         let cutoff = *times.select_nth_unstable(cutoff_index).1;
         self.dropped_until = self.dropped_until.max(Some(cutoff));
-        let is_kept = |event: &Event| event.at > cutoff || keeps_ranks && event.kind == EventKind::RankAssigned;
-        for index in indices {
+        let is_kept = |event: &Event| event.at > cutoff || keep_rank_events && event.kind == EventKind::RankAssigned;
+        for index in event_indices {
             *index = self.events.iter().take(*index).filter(|event| is_kept(event)).count();
         }
         self.events.retain(is_kept);

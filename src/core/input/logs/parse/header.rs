@@ -16,12 +16,12 @@ pub(super) struct Entry<'a> {
     /// The timestamp of the tool that relayed the line: `Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09…`
     pub relay_timestamp: Option<LogTimestamp>,
     /// Whether the line has a thread ID, which shows that a Ceph program formatted it.
-    pub is_native: bool,
+    pub has_thread_id: bool,
     pub level: Option<i8>,
     /// The text after the timestamps, the thread and the level.
     pub message: &'a [u8],
     /// The message split into prefix and text, or `None` if no event pattern can match it.
-    pub body: Option<Body<'a>>,
+    pub body: Option<MessageBody<'a>>,
 }
 
 impl Entry<'_> {
@@ -37,13 +37,13 @@ impl Entry<'_> {
     }
 
     /// Whether the timestamp starts the line, unlike in `Active: failed since Tue 2026-03-01 10:00:00 UTC`.
-    pub fn starts_line(&self) -> bool {
+    pub fn starts_with_timestamp(&self) -> bool {
         self.preamble == b"debug " || !self.preamble.iter().any(u8::is_ascii_alphabetic)
     }
 
     /// Whether the daemon wrote the line, to its log file or to the journal.
     pub fn is_from_daemon(&self) -> bool {
-        self.is_native || journal_prefix(self.message).is_some_and(|journal| journal.program == "ceph-mon")
+        self.has_thread_id || parse_journal_prefix(self.message).is_some_and(|journal| journal.program == "ceph-mon")
     }
 
     /// Whether the line has a `grep` file name prefix, which means that the surrounding log lines are missing.
@@ -51,7 +51,7 @@ impl Entry<'_> {
         self.preamble.ends_with(b":") && !self.preamble.contains(&b' ')
     }
 
-    pub fn thread<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
+    pub fn thread_id<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
         let words = line[..line.len() - self.message.len()].rsplit(|byte| *byte == b' ');
         self.level.and(words.filter(|word| !word.is_empty()).nth(1))
     }
@@ -83,7 +83,7 @@ impl Component {
 /// A log message, split into its text and the fields of its prefix, such as `mon.a@0(leader)`. Missing fields are
 /// empty.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Body<'a> {
+pub(super) struct MessageBody<'a> {
     pub component: Component,
     pub text: &'a [u8],
     pub provenance: Provenance,
@@ -98,7 +98,7 @@ pub(super) struct Body<'a> {
     pub is_writing: bool,
 }
 
-impl<'a> Body<'a> {
+impl<'a> MessageBody<'a> {
     pub const fn new(component: Component, text: &'a [u8]) -> Self {
         let (text, provenance) = (text.trim_ascii_start(), Provenance::Own);
         Self {
@@ -139,19 +139,19 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     if let [b'1' | b'2', ..] = stripped
         && let Some(timestamp) = timestamp::parse(stripped)
         && let Some(rest) = stripped[timestamp.length..].strip_prefix(b" ")
-        && let Some((level, message)) = parse_after_thread(rest)
+        && let Some((level, message)) = parse_after_thread_id(rest)
     {
         return Some(Entry {
             timestamp,
             relay_timestamp: None,
-            body: parse_native(message),
+            body: parse_daemon_message(message),
             preamble: b"",
-            is_native: true,
+            has_thread_id: true,
             level,
             message,
         });
     }
-    let line = strip_quoting(line);
+    let line = strip_email_quoting(line);
     // Skip timestamps that start no entry: the journal's `-- Logs begin at …` banner, and the `"stamp":` field of
     // `ceph log last -f json-pretty`.
     if line.starts_with(b"-- ") || line.starts_with(b"\"stamp\":") {
@@ -160,24 +160,24 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     let (start, mut timestamp) = next_timestamp(line)?;
     let (first_timestamp, mut relay_timestamp) = (timestamp, None);
     let mut rest = &line[start + timestamp.length..];
-    while let Some((offset, inner)) = next_timestamp(rest)
+    while let Some((offset, inner_timestamp)) = next_timestamp(rest)
         && RELAY_SEPARATORS.iter().any(|separator| rest[..offset].ends_with(separator))
-        && !is_journal_prefix(rest[offset + inner.length..].trim_ascii_start())
+        && !is_journal_prefix(rest[offset + inner_timestamp.length..].trim_ascii_start())
     {
-        (timestamp, relay_timestamp) = (inner, Some(first_timestamp));
-        rest = &rest[offset + inner.length..];
+        (timestamp, relay_timestamp) = (inner_timestamp, Some(first_timestamp));
+        rest = &rest[offset + inner_timestamp.length..];
     }
     let rest = rest.trim_ascii_start();
-    let native = parse_after_thread(rest);
-    let (is_native, (level, message)) = (native.is_some(), native.unwrap_or((None, rest)));
-    let body = if is_native {
-        parse_native(message)
+    let level_and_message = parse_after_thread_id(rest);
+    let (has_thread_id, (level, message)) = (level_and_message.is_some(), level_and_message.unwrap_or((None, rest)));
+    let body = if has_thread_id {
+        parse_daemon_message(message)
     } else if rest.starts_with(b"mon") {
         parse_cluster_log(rest)
     } else {
         parse_journal(rest)
     };
-    Some(Entry { timestamp, relay_timestamp, body, preamble: &line[..start], is_native, level, message })
+    Some(Entry { timestamp, relay_timestamp, body, preamble: &line[..start], has_thread_id, level, message })
 }
 
 /// Returns the offset of the second record in a line that holds several because their line breaks were lost.
@@ -194,10 +194,10 @@ pub(super) fn next_record_offset(line: &[u8], entry: &Entry<'_>, message_start: 
     let message = &line[message_start..];
     let starts_record = |(start, timestamp): &(usize, LogTimestamp)| {
         let Some(rest) = message[start + timestamp.length..].strip_prefix(b" ") else { return false };
-        let is_cluster = [b"mon.", b"mgr.", b"osd."].iter().any(|name| rest.starts_with(*name));
-        parse_after_thread(rest).is_some() || is_cluster && !is_debug || is_journal_prefix(rest)
+        let is_cluster_log = [b"mon.", b"mgr.", b"osd."].iter().any(|name| rest.starts_with(*name));
+        parse_after_thread_id(rest).is_some() || is_cluster_log && !is_debug || is_journal_prefix(rest)
     };
-    let (start, _) = timestamps(message, message.len()).find(starts_record)?;
+    let (start, _) = find_timestamps(message, message.len()).find(starts_record)?;
     Some(message_start + start)
 }
 
@@ -208,14 +208,14 @@ fn is_journal_prefix(text: &[u8]) -> bool {
 }
 
 /// Parses the end year from the journal's banner: `-- Logs begin at …, end at Thu 2022-12-08 10:31:00 CET. --`.
-pub(super) fn year_of_journal(line: &[u8]) -> Option<i64> {
-    let line = strip_quoting(line).strip_prefix(b"-- ")?;
-    let end = memmem::find(line, b"end at ").or_else(|| memmem::find(line, b"ends at "))?;
-    Some(next_timestamp(&line[end..])?.1.at.year())
+pub(super) fn parse_journal_end_year(line: &[u8]) -> Option<i64> {
+    let line = strip_email_quoting(line).strip_prefix(b"-- ")?;
+    let end_label_offset = memmem::find(line, b"end at ").or_else(|| memmem::find(line, b"ends at "))?;
+    Some(next_timestamp(&line[end_label_offset..])?.1.at.year())
 }
 
 /// Strips leading whitespace and the `>` markers of quoted email.
-pub(in crate::input::logs) fn strip_quoting(line: &[u8]) -> &[u8] {
+pub(in crate::input::logs) fn strip_email_quoting(line: &[u8]) -> &[u8] {
     let mut line = line.trim_ascii_start();
     while let Some(rest) = line.strip_prefix(b">") {
         line = rest.trim_ascii_start();
@@ -225,21 +225,23 @@ pub(in crate::input::logs) fn strip_quoting(line: &[u8]) -> &[u8] {
 
 /// Returns the offset and value of the first timestamp near the start of a line.
 fn next_timestamp(line: &[u8]) -> Option<(usize, LogTimestamp)> {
-    timestamp::parse_unix(line).map(|timestamp| (0, timestamp)).or_else(|| timestamps(line, MAX_PREAMBLE_BYTES).next())
+    timestamp::parse_unix(line)
+        .map(|timestamp| (0, timestamp))
+        .or_else(|| find_timestamps(line, MAX_PREAMBLE_BYTES).next())
 }
 
 /// Returns the offset and value of each timestamp in the first `max_offset` bytes.
-fn timestamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, LogTimestamp)> {
+fn find_timestamps(line: &[u8], max_offset: usize) -> impl Iterator<Item = (usize, LogTimestamp)> {
     // Find each `:MM:`, then step back to the start of the date: over `2026-11-23T03` (13 bytes), or over ` 23 03` (6
     // bytes) and a month name.
-    memchr_iter(b':', &line[..line.len().min(limit)]).filter_map(|colon| {
-        if line.get(colon + 3) != Some(&b':') {
+    memchr_iter(b':', &line[..line.len().min(max_offset)]).filter_map(|colon_offset| {
+        if line.get(colon_offset + 3) != Some(&b':') {
             return None;
         }
         let parse_at = |start: usize| Some((start, timestamp::parse(&line[start..])?));
-        colon.checked_sub(13).and_then(parse_at).or_else(|| {
-            let month_end = colon.checked_sub(6).filter(|end| line[*end] == b' ')?;
-            (month_end.saturating_sub(timestamp::MAX_MONTH_BYTES)..month_end).find_map(parse_at)
+        colon_offset.checked_sub(13).and_then(parse_at).or_else(|| {
+            let month_end = colon_offset.checked_sub(6).filter(|end| line[*end] == b' ')?;
+            (month_end.saturating_sub(timestamp::MAX_MONTH_NAME_BYTES)..month_end).find_map(parse_at)
         })
     })
 }
@@ -247,13 +249,14 @@ fn timestamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, LogTime
 /// Parses the level and message that follow a thread ID such as `7f99aaffd6c0`. Returns `None` if there is no ID.
 ///
 /// Old logs may have an ID of only eight digits, and Ceph 0.45 and earlier log no level.
-fn parse_after_thread(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
+fn parse_after_thread_id(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
     // Check the usual twelve digits with `&` rather than `all`, because avoiding branches is much faster.
-    let has_usual_length =
-        rest.first_chunk::<12>().is_some_and(|id| id.iter().fold(true, |all, it| all & it.is_ascii_hexdigit()));
+    let has_usual_length = rest
+        .first_chunk::<12>()
+        .is_some_and(|id| id.iter().fold(true, |all_hex, byte| all_hex & byte.is_ascii_hexdigit()));
     let checked_len = if has_usual_length { 12 } else { 0 };
-    let digits = checked_len + rest[checked_len..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
-    let text = rest[digits..].strip_prefix(b" ").filter(|_| (8..=16).contains(&digits))?;
+    let digit_count = checked_len + rest[checked_len..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
+    let text = rest[digit_count..].strip_prefix(b" ").filter(|_| (8..=16).contains(&digit_count))?;
     Some(match text.trim_ascii_start() {
         [b'-', b'0'..=b'9', b' ', text @ ..] => (Some(-1), text),
         [ones @ b'0'..=b'9', b' ', text @ ..] => (Some((ones - b'0') as i8), text),
@@ -264,55 +267,55 @@ fn parse_after_thread(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
     })
 }
 
-pub(super) fn journal_prefix(line: &[u8]) -> Option<JournalPrefix<'_>> {
+pub(super) fn parse_journal_prefix(line: &[u8]) -> Option<JournalPrefix<'_>> {
     let (head, rest) = line.split_at(memchr(b'[', &line[..line.len().min(MAX_PREAMBLE_BYTES)])?);
-    let digits = rest[1..].iter().take_while(|byte| byte.is_ascii_digit()).count();
-    let rest = rest[1 + digits..].strip_prefix(b"]:").filter(|_| digits > 0)?;
+    let digit_count = rest[1..].iter().take_while(|byte| byte.is_ascii_digit()).count();
+    let rest = rest[1 + digit_count..].strip_prefix(b"]:").filter(|_| digit_count > 0)?;
     let mut words = head.rsplit(|byte| *byte == b' ').map(mentions::parse_name);
     let (program, host) = (words.next()??, words.next().flatten());
     Some(JournalPrefix { host: host.and_then(|host| host.split('.').next()), program, rest })
 }
 
 /// Finds a monitor's message in a line whose header is missing or has an unknown format.
-pub(super) fn find_body(line: &[u8]) -> Option<Body<'_>> {
+pub(super) fn find_body(line: &[u8]) -> Option<MessageBody<'_>> {
     const PREFIXES: [&[u8]; 5] = [b"mon.", b"paxos.", b"log_channel(", b"log [", b"ceph version "];
-    let starts =
+    let candidate_offsets =
         (0..line.len().min(MAX_PREAMBLE_BYTES)).filter(|offset| matches!(line[*offset], b'm' | b'p' | b'l' | b'c'));
-    starts
+    candidate_offsets
         .map(|offset| &line[offset..])
-        .filter(|text| PREFIXES.iter().any(|start| text.starts_with(start)))
-        .filter_map(parse_native)
+        .filter(|text| PREFIXES.iter().any(|prefix| text.starts_with(prefix)))
+        .filter_map(parse_daemon_message)
         .find(|body| body.prefix.is_empty() || mentions::parse_prefix(body.prefix).is_some())
 }
 
 /// Parses a message from a monitor's own log.
-fn parse_native(text: &[u8]) -> Option<Body<'_>> {
+fn parse_daemon_message(text: &[u8]) -> Option<MessageBody<'_>> {
     match text.first()? {
-        b'm' => parse_prefixed(text),
+        b'm' => parse_with_monitor_prefix(text),
         b'p' => {
             let (rank, rest) = split_once(text.strip_prefix(b"paxos.")?, b").electionLogic(")?;
             let (epoch, text) = split_once(rest, b") ")?;
-            Some(Body { rank, epoch, ..Body::new(Component::Elector, text) })
+            Some(MessageBody { rank, epoch, ..MessageBody::new(Component::Elector, text) })
         }
         b'l' => {
             let component = if text.starts_with(b"log_channel(audit)") { Component::Audit } else { Component::Cluster };
             text.strip_prefix(b"log")?;
-            Some(Body::new(component, split_once(text, b"] : ")?.1))
+            Some(MessageBody::new(component, split_once(text, b"] : ")?.1))
         }
-        b'c' | b'e' | b'r' | b's' | b'*' => Some(Body::new(Component::Process, text)),
+        b'c' | b'e' | b'r' | b's' | b'*' => Some(MessageBody::new(Component::Process, text)),
         _ => None,
     }
 }
 
 /// Parses a message with a monitor prefix, such as `mon.a@0(electing).elector(57) …`.
-fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
+fn parse_with_monitor_prefix(text: &[u8]) -> Option<MessageBody<'_>> {
     let (name, rest) = split_once(text.strip_prefix(b"mon.")?, b"@")?;
     let (rank, rest) = split_once(rest, b"(")?;
     let (state, rest) = split_once(rest, b")")?;
     let prefix = &text[..text.len() - rest.len()];
     if let Some(rest) = rest.strip_prefix(b".elector(") {
         let (epoch, text) = split_once(rest, b") ").unwrap_or_default();
-        return Some(Body { prefix, name, rank, state, epoch, ..Body::new(Component::Elector, text) });
+        return Some(MessageBody { prefix, name, rank, state, epoch, ..MessageBody::new(Component::Elector, text) });
     }
     let (component, text) = match rest.first().unwrap_or(&b' ') {
         b' ' => (Component::Monitor, rest),
@@ -331,11 +334,11 @@ fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
         text = text[memchr(b' ', text).unwrap_or(text.len())..].trim_ascii_start();
     }
     let is_writing = component == Component::Paxos && rest.starts_with(b".paxos(paxos updating");
-    Some(Body { prefix, name, rank, state, is_writing, ..Body::new(component, text) })
+    Some(MessageBody { prefix, name, rank, state, is_writing, ..MessageBody::new(component, text) })
 }
 
 /// Parses a cluster log entry such as `mon.b (mon.1) 26519 : cluster [INF] …`, or one of its older forms.
-fn parse_cluster_log(line: &[u8]) -> Option<Body<'_>> {
+fn parse_cluster_log(line: &[u8]) -> Option<MessageBody<'_>> {
     let (preamble, text) = split_at_level(line)?;
     let component = if preamble.ends_with(b"audit ") { Component::Audit } else { Component::Cluster };
     let mut words = preamble.split(|byte| *byte == b' ').filter(|word| !word.is_empty());
@@ -350,7 +353,7 @@ fn parse_cluster_log(line: &[u8]) -> Option<Body<'_>> {
         None if second_word.is_empty() && author.iter().all(u8::is_ascii_digit) => (&b""[..], author),
         None => (&b""[..], &b""[..]),
     };
-    Some(Body { provenance: Provenance::Copy, name, rank, ..Body::new(component, text) })
+    Some(MessageBody { provenance: Provenance::Copy, name, rank, ..MessageBody::new(component, text) })
 }
 
 /// Returns the text before and after a cluster log line's severity. The severity is a tag such as `[INF]` or, in Ceph
@@ -371,11 +374,11 @@ fn split_at_level(line: &[u8]) -> Option<(&[u8], &[u8])> {
 
 /// Parses `box7 ceph-mon[29621]: …`. Since Ceph 17, monitors write to the journal directly, without their own
 /// timestamp.
-fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
-    let start = &line[..line.len().min(MAX_PREAMBLE_BYTES)];
-    for writer in [&b"systemd[1]: "[..], b" kernel: "] {
-        if let Some(offset) = memmem::find(start, writer) {
-            return Some(Body::new(Component::Host, &line[offset + writer.len()..]));
+fn parse_journal(line: &[u8]) -> Option<MessageBody<'_>> {
+    let head = &line[..line.len().min(MAX_PREAMBLE_BYTES)];
+    for program_prefix in [&b"systemd[1]: "[..], b" kernel: "] {
+        if let Some(offset) = memmem::find(head, program_prefix) {
+            return Some(MessageBody::new(Component::Host, &line[offset + program_prefix.len()..]));
         }
     }
     let (preamble, text) = split_once(line, b"]: ")?;
@@ -383,7 +386,7 @@ fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
         return None;
     }
     let text = text.strip_prefix(b"debug ").unwrap_or(text);
-    let native_prefixes = [
+    let daemon_prefixes = [
         &b"log_channel("[..],
         b"log [",
         b"paxos.",
@@ -397,10 +400,10 @@ fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
     // Use the state in parentheses to tell the monitor's own log (`mon.a@0(leader) …`) from the cluster log
     // (`mon.a@0 won leader election …`).
     let has_state = || text.iter().take_while(|byte| **byte != b' ').any(|byte| *byte == b'(');
-    if native_prefixes.iter().any(|start| text.starts_with(start)) || text.starts_with(b"mon.") && has_state() {
-        return parse_native(text);
+    if daemon_prefixes.iter().any(|prefix| text.starts_with(prefix)) || text.starts_with(b"mon.") && has_state() {
+        return parse_daemon_message(text);
     }
-    Some(Body { provenance: Provenance::Late, ..Body::new(Component::Cluster, text) })
+    Some(MessageBody { provenance: Provenance::Late, ..MessageBody::new(Component::Cluster, text) })
 }
 
 fn split_once<'a>(text: &'a [u8], separator: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
@@ -418,19 +421,19 @@ mod tests {
     fn describe(line: &str) -> String {
         let Some(entry) = parse(line.as_bytes()) else { return "no entry".to_owned() };
         let Some(body) = entry.body else { return "nothing".to_owned() };
-        let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-        let writer = format!("{}@{}", text(body.name), text(body.rank));
+        let decode = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+        let writer = format!("{}@{}", decode(body.name), decode(body.rank));
         format!(
             "{:?} {:?} {writer} {} | {}",
             body.component,
             body.provenance,
             entry.timestamp.at.time_of_day(),
-            text(body.text)
+            decode(body.text)
         )
     }
 
     #[test]
-    fn the_text_is_found_whatever_surrounds_it() {
+    fn message_is_parsed_after_each_header_format() {
         let expected = "Cluster Own @ 09:31:50 | mon.b calling monitor election";
         for preamble in [
             "2022-04-14T09:31:50.041+0000 7f5994c52700  0 ",

@@ -42,24 +42,24 @@ impl Instant {
     pub fn parse(text: &str, zone_minutes: i64) -> Option<Self> {
         let (date, rest) = text.trim().split_at_checked(10)?;
         let rest = if rest.is_empty() { "00:00" } else { rest.strip_prefix(['T', 't', ' '])? };
-        let (time, zone) = rest.split_at(rest.find(['+', '-', 'Z', 'z', 'U', ' ']).unwrap_or(rest.len()));
-        let zone = match zone.trim_start() {
+        let (time, zone_text) = rest.split_at(rest.find(['+', '-', 'Z', 'z', 'U', ' ']).unwrap_or(rest.len()));
+        let offset_minutes = match zone_text.trim_start() {
             "" => zone_minutes,
             "UTC" | "z" => 0,
             hours if hours.len() == 3 => timestamp::parse_zone(format!("{hours}00").as_bytes())?.0,
             offset => timestamp::parse_zone(offset.as_bytes()).filter(|(_, length)| *length == offset.len())?.0,
         };
-        let local = format!("{date}T{time}{}", if time.len() == 5 { ":00" } else { "" });
-        let timestamp = timestamp::parse(local.as_bytes())
-            .filter(|timestamp| timestamp.has_year && timestamp.length == local.len())?;
-        Some(timestamp.at.plus(zone.saturating_mul(-MINUTE)))
+        let local_text = format!("{date}T{time}{}", if time.len() == 5 { ":00" } else { "" });
+        let timestamp = timestamp::parse(local_text.as_bytes())
+            .filter(|timestamp| timestamp.has_year && timestamp.length == local_text.len())?;
+        Some(timestamp.at.plus(offset_minutes.saturating_mul(-MINUTE)))
     }
 
     /// Formats the time as `2026-12-25 00:28:56 UTC`, or as `2026-12-25 02:28:56 +02:00` for a zone 120 minutes east of
     /// UTC.
     pub fn in_zone(self, zone_minutes: i64) -> String {
-        let local = self.plus(zone_minutes.saturating_mul(MINUTE));
-        format!("{} {} {}", local.utc_datetime().date(), local.time_of_day(), zone_name(zone_minutes))
+        let local_time = self.plus(zone_minutes.saturating_mul(MINUTE));
+        format!("{} {} {}", local_time.utc_datetime().date(), local_time.time_of_day(), format_zone(zone_minutes))
     }
 
     /// Formats the UTC date as `2026-12-25`.
@@ -74,8 +74,8 @@ impl Instant {
 
     /// Returns the date and time in UTC, clamped to the years that jiff supports.
     pub(in crate::input) fn utc_datetime(self) -> DateTime {
-        let limit = if self.0 < 0 { Timestamp::MIN } else { Timestamp::MAX };
-        Offset::UTC.to_datetime(Timestamp::from_microsecond(self.0).unwrap_or(limit))
+        let nearest_valid = if self.0 < 0 { Timestamp::MIN } else { Timestamp::MAX };
+        Offset::UTC.to_datetime(Timestamp::from_microsecond(self.0).unwrap_or(nearest_valid))
     }
 
     /// Returns midnight UTC on the given date, or `None` if the date is invalid.
@@ -85,15 +85,15 @@ impl Instant {
     }
 
     /// The same day and time in another year. 29 February becomes 1 March if that is not a leap year.
-    pub(in crate::input) fn in_year(self, year: i64) -> Self {
+    pub(in crate::input) fn with_year(self, year: i64) -> Self {
         let date = self.utc_datetime().date();
         let offset_in_month_us = i64::from(date.day() - 1) * DAY + self.0.rem_euclid(DAY);
-        Self::from_date(year, date.month().into(), 1).map_or(self, |month| month.plus(offset_in_month_us))
+        Self::from_date(year, date.month().into(), 1).map_or(self, |month_start| month_start.plus(offset_in_month_us))
     }
 }
 
 /// Formats an offset as `UTC` or `+02:00`.
-pub(in crate::input) fn zone_name(minutes: i64) -> String {
+pub(in crate::input) fn format_zone(minutes: i64) -> String {
     let (sign, abs_minutes) = (if minutes < 0 { '-' } else { '+' }, minutes.unsigned_abs());
     if minutes == 0 { "UTC".to_owned() } else { format!("{sign}{:02}:{:02}", abs_minutes / 60, abs_minutes % 60) }
 }

@@ -15,9 +15,9 @@ pub struct Line {
 
 #[derive(Clone, Copy, Debug)]
 struct StoredLine {
-    file: u32,
-    length: u16,
-    number: u32,
+    file_index: u32,
+    text_len: u16,
+    line_number: u32,
     text_offset: u32,
 }
 
@@ -34,36 +34,40 @@ impl LineStore {
 
     /// Keeps only the lines at `indices`, which must be ascending, and updates each index to its line's new position.
     pub(in crate::input) fn retain<'a>(&mut self, indices: impl Iterator<Item = &'a mut u32>) {
-        let (mut kept_lines, mut kept_bytes) = (0, 0);
+        let (mut kept_line_count, mut kept_bytes) = (0, 0);
         for index in indices {
-            let stored = self.lines[*index as usize];
-            let start = stored.text_offset as usize;
-            self.text.copy_within(start..start + usize::from(stored.length), kept_bytes);
-            self.lines[kept_lines] = StoredLine { text_offset: kept_bytes as u32, ..stored };
-            *index = kept_lines as u32;
-            (kept_lines, kept_bytes) = (kept_lines + 1, kept_bytes + usize::from(stored.length));
+            let stored_line = self.lines[*index as usize];
+            let start = stored_line.text_offset as usize;
+            self.text.copy_within(start..start + usize::from(stored_line.text_len), kept_bytes);
+            self.lines[kept_line_count] = StoredLine { text_offset: kept_bytes as u32, ..stored_line };
+            *index = kept_line_count as u32;
+            (kept_line_count, kept_bytes) = (kept_line_count + 1, kept_bytes + usize::from(stored_line.text_len));
         }
-        self.lines.truncate(kept_lines);
+        self.lines.truncate(kept_line_count);
         self.text.truncate(kept_bytes);
     }
 
-    pub(in crate::input) fn push(&mut self, file: usize, number: u64, line: &[u8]) -> u32 {
+    pub(in crate::input) fn push(&mut self, file_index: usize, line_number: u64, line: &[u8]) -> u32 {
         let length = line.len().min(MAX_LINE_BYTES);
-        let stored = StoredLine {
-            file: file as u32,
-            length: length as u16,
-            number: u32::try_from(number).unwrap_or(u32::MAX),
+        let stored_line = StoredLine {
+            file_index: file_index as u32,
+            text_len: length as u16,
+            line_number: u32::try_from(line_number).unwrap_or(u32::MAX),
             text_offset: self.text.len() as u32,
         };
         self.text.extend(&line[..length]);
-        self.lines.push(stored);
+        self.lines.push(stored_line);
         self.lines.len() as u32 - 1
     }
 
     pub(in crate::input) fn line(&self, index: u32) -> Line {
-        let Some(stored) = self.lines.get(index as usize) else { return Line::default() };
-        let start = stored.text_offset as usize;
-        let text = String::from_utf8_lossy(&self.text[start..start + usize::from(stored.length)]);
-        Line { file: stored.file as usize, number: stored.number.into(), text: text.trim().to_owned() }
+        let Some(stored_line) = self.lines.get(index as usize) else { return Line::default() };
+        let start = stored_line.text_offset as usize;
+        let text = String::from_utf8_lossy(&self.text[start..start + usize::from(stored_line.text_len)]);
+        Line {
+            file: stored_line.file_index as usize,
+            number: stored_line.line_number.into(),
+            text: text.trim().to_owned(),
+        }
     }
 }

@@ -11,20 +11,20 @@ use crate::input::observation::{Fact, Message};
 
 /// Maximum number of keyword matches to parse per line. Each match rescans the line, so a very long line would
 /// otherwise take quadratic time.
-const MAX_HITS_PER_LINE: usize = 256;
+const MAX_MATCHES_PER_LINE: usize = 256;
 
-struct Searcher {
+struct KeywordSearcher {
     automaton: AhoCorasick,
     rows: Vec<(&'static str, (Message, Subject))>,
 }
 
-static SEARCHER: LazyLock<Searcher> = LazyLock::new(|| {
+static KEYWORD_SEARCHER: LazyLock<KeywordSearcher> = LazyLock::new(|| {
     let rows: Vec<_> = ROWS.iter().filter_map(|row| Some((row.keywords(), row.message?))).collect();
     let mut builder = AhoCorasick::builder();
     // Use an NFA, because a DFA for this many patterns takes megabytes.
     builder.match_kind(MatchKind::LeftmostLongest).kind(Some(AhoCorasickKind::ContiguousNFA));
     let automaton = builder.build(rows.iter().map(|row| row.0)).expect("the table is within the automaton's limits");
-    Searcher { automaton, rows }
+    KeywordSearcher { automaton, rows }
 });
 
 pub(super) struct MessageMatch {
@@ -39,13 +39,15 @@ pub(super) struct MessageMatch {
 /// whether it was logged as an error.
 pub(super) fn find_messages(line: &str, is_log_entry: bool, is_error: bool) -> Vec<MessageMatch> {
     let mut matches: Vec<MessageMatch> = Vec::new();
-    for hit in SEARCHER.automaton.find_iter(line).take(MAX_HITS_PER_LINE) {
-        let (keywords, (message, subject)) = SEARCHER.rows[hit.pattern()];
+    for hit in KEYWORD_SEARCHER.automaton.find_iter(line).take(MAX_MATCHES_PER_LINE) {
+        let (keywords, (message, subject)) = KEYWORD_SEARCHER.rows[hit.pattern()];
         let parsed = match subject {
-            Subject::Writer => Some(values::without_value(message, values::writer())),
+            Subject::Writer => Some(values::without_value(message, values::writer_only())),
             Subject::Daemon => Some(values::without_value(message, Attribution::VerifiedWriter)),
             // Keep only the first client error, which is usually more specific than those after it.
-            Subject::Client if matches.iter().any(|it| it.attribution == Attribution::Client) => None,
+            Subject::Client if matches.iter().any(|earlier_match| earlier_match.attribution == Attribution::Client) => {
+                None
+            }
             Subject::Client => Some(values::without_value(message, Attribution::Client)),
             Subject::Parsed(parse) => parse(
                 &KeywordMatch { line, before: &line[..hit.start()], after: &line[hit.end()..], is_log_entry },
@@ -67,9 +69,9 @@ pub(super) fn find_messages(line: &str, is_log_entry: bool, is_error: bool) -> V
 }
 
 fn find_generic_error(line: &str, is_error: bool) -> Option<MessageMatch> {
-    let (message, attribution) = match detail::classify(line, is_error) {
-        Some(form) if form.is_from_monitor => (form.message, values::writer()),
-        Some(form) => (form.message, Attribution::VerifiedWriter),
+    let (message, attribution) = match detail::classify_error_line(line, is_error) {
+        Some(error_form) if error_form.is_from_monitor => (error_form.message, values::writer_only()),
+        Some(error_form) => (error_form.message, Attribution::VerifiedWriter),
         None if is_error => (Message::Unrecognized, Attribution::VerifiedWriter),
         None => return None,
     };
@@ -78,7 +80,7 @@ fn find_generic_error(line: &str, is_error: bool) -> Option<MessageMatch> {
 }
 
 /// Reclassifies a fact that was found in a client's output rather than in a daemon's log.
-pub(super) const fn for_client(fact: &Fact) -> Option<Message> {
+pub(super) const fn to_client_message(fact: &Fact) -> Option<Message> {
     match fact {
         Fact::Message(Message::AuthFailed, _) => Some(Message::ClientDenied),
         Fact::Message(Message::CrashDetail, _) => None,

@@ -7,18 +7,18 @@ use crate::shell::is_uuid;
 const MAX_NAME_BYTES: usize = 64;
 
 /// A parsed prefix such as `mon.a@0(leader)`, which begins most lines of a monitor's log.
-pub(super) struct Prefix<'a> {
+pub(super) struct MonitorPrefix<'a> {
     pub name: &'a str,
     pub rank: Option<u8>,
     /// The monitor's state, or `None` while it is starting or shutting down.
     pub state: Option<State>,
 }
 
-pub(super) fn parse_prefix(text: &[u8]) -> Option<Prefix<'_>> {
+pub(super) fn parse_prefix(text: &[u8]) -> Option<MonitorPrefix<'_>> {
     let (name, rest) = str::from_utf8(text).ok()?.strip_prefix("mon.")?.split_once('@')?;
     let (rank, state) = rest.strip_suffix(')')?.split_once('(')?;
-    let state = State::ALL.into_iter().find(|known| known.name() == state && *known != State::Down);
-    Some(Prefix { name: parse_name(name.as_bytes())?, rank: rank.parse::<i8>().ok()?.try_into().ok(), state })
+    let state = State::ALL.into_iter().find(|candidate| candidate.name() == state && *candidate != State::Down);
+    Some(MonitorPrefix { name: parse_name(name.as_bytes())?, rank: rank.parse::<i8>().ok()?.try_into().ok(), state })
 }
 
 /// Returns `text` as a string if all of it is a valid monitor name.
@@ -46,7 +46,7 @@ pub(super) fn prefixed_names(text: &str) -> Vec<String> {
 
 /// Returns the monitor that wrote a cluster log line, such as `mon.a (mon.0) 41 : cluster [WRN] …`. Old releases log
 /// only the rank: `mon.0 [INF] …`.
-pub(super) fn author(line: &str) -> Option<String> {
+pub(super) fn parse_author(line: &str) -> Option<String> {
     let name = leading_name(line.strip_prefix("mon.")?)?;
     let rest = &line[4 + name.len()..];
     let has_level = ["[INF]", "[WRN]", "[ERR]", "[DBG]", " : cluster "].iter().any(|level| rest.contains(level));
@@ -78,7 +78,7 @@ pub(super) fn find_in_line(line: &str) -> Option<&str> {
     let from_data_dir = || {
         Some(
             name_after("/ceph/mon/")
-                .or_else(|| name_after("/mon/").filter(|it| it.starts_with("ceph-")))?
+                .or_else(|| name_after("/mon/").filter(|dir| dir.starts_with("ceph-")))?
                 .split_once('-')?
                 .1,
         )
@@ -97,8 +97,9 @@ pub(super) fn find_in_line(line: &str) -> Option<&str> {
         leading_name(name).filter(|_| before.rsplit("ceph-").next().is_some_and(is_uuid))
     };
     let from_teuthology = || name_after("tasks.ceph.mon.")?.split('.').next();
-    let marked_name = NAME_MARKERS.iter().find_map(|marker| name_after(marker));
-    let name = marked_name.or_else(from_data_dir).or_else(from_pod).or_else(from_store_path).or_else(from_join_message);
+    let name_from_marker = NAME_MARKERS.iter().find_map(|marker| name_after(marker));
+    let name =
+        name_from_marker.or_else(from_data_dir).or_else(from_pod).or_else(from_store_path).or_else(from_join_message);
     let name = name.or_else(from_numbered_pod).or_else(from_container).or_else(from_teuthology)?;
     let name = SUFFIXES.iter().find_map(|suffix| name.split_once(suffix)).map_or(name, |(name, _)| name);
     // Reject bare suffixes: in `ceph-mon.target`, `target` is not a monitor name.
@@ -114,7 +115,8 @@ pub(in crate::input) fn restore_at_sign(line: &str) -> Option<String> {
             let word = before.rsplit(' ').next()?;
             let rest = after.trim_start_matches(|c: char| c == '-' || c.is_ascii_digit());
             let is_rank = rest.len() < after.len() && (rest.starts_with('(') || rest.starts_with(" won"));
-            let is_unit = word.ends_with("ceph-mon") && leading_name(after).is_some_and(|it| it.ends_with(".service"));
+            let is_unit =
+                word.ends_with("ceph-mon") && leading_name(after).is_some_and(|name| name.ends_with(".service"));
             (word.starts_with("mon.") && is_rank || is_unit).then(|| format!("{before}@{after}"))
         },
     )

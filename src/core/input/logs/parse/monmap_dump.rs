@@ -3,7 +3,7 @@
 //! Since Ceph Squid, the leader logs each line of `ceph mon dump` as a separate record.
 
 use super::event::Provenance;
-use super::header::Body;
+use super::header::MessageBody;
 use super::names::parse_number;
 
 const MAX_MEMBERS: usize = 64;
@@ -12,7 +12,7 @@ const MAX_MEMBER_BYTES: usize = 400;
 #[derive(Default)]
 pub(super) struct MonmapDump {
     /// The first line number, log type and monmap epoch of the dump being read, if any.
-    start: Option<(u64, Provenance, u32)>,
+    open_dump: Option<(u64, Provenance, u32)>,
     /// The members read so far, each as `NAME=ADDRESSES`.
     members: Vec<String>,
 }
@@ -22,21 +22,25 @@ impl MonmapDump {
     /// monmap in the one-line format.
     ///
     /// A truncated dump is discarded, so that it is not mistaken for a smaller monmap.
-    pub fn push(&mut self, line_number: u64, body: &Body<'_>) -> Option<(u64, String)> {
+    pub fn push(&mut self, line_number: u64, body: &MessageBody<'_>) -> Option<(u64, String)> {
         if let Some(epoch) = body.text.strip_prefix(b"monmap epoch ") {
-            *self = Self { start: Some((line_number, body.provenance, parse_number(epoch))), members: Vec::new() };
+            *self = Self { open_dump: Some((line_number, body.provenance, parse_number(epoch))), members: Vec::new() };
             return None;
         }
-        let (first_line, _, epoch) = self.start.filter(|(_, provenance, _)| *provenance == body.provenance)?;
+        let (first_line_number, _, epoch) =
+            self.open_dump.filter(|(_, provenance, _)| *provenance == body.provenance)?;
         if body.text.first()?.is_ascii_digit() {
             match parse_member(body.text, self.members.len()).filter(|_| self.members.len() < MAX_MEMBERS) {
                 Some(member) => self.members.push(member),
-                None => self.start = None,
+                None => self.open_dump = None,
             }
             return None;
         }
-        self.start.take_if(|_| !self.members.is_empty())?;
-        Some((first_line, format!("monmap e{epoch}: {} mons at {{{}}}", self.members.len(), self.members.join(","))))
+        self.open_dump.take_if(|_| !self.members.is_empty())?;
+        Some((
+            first_line_number,
+            format!("monmap e{epoch}: {} mons at {{{}}}", self.members.len(), self.members.join(",")),
+        ))
     }
 }
 

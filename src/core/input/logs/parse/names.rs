@@ -36,13 +36,13 @@ impl Default for NameInterner {
 }
 
 impl NameInterner {
-    pub(in crate::input) fn name(&mut self, name: &[u8]) -> MonitorRef {
+    pub(in crate::input) fn intern_name(&mut self, name: &[u8]) -> MonitorRef {
         let name = name.strip_prefix(b"mon.").unwrap_or(name);
         let is_name_byte = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
         if name.is_empty() || name.len() > MAX_NAME_BYTES || !name.iter().all(is_name_byte) {
             return MonitorRef::Unknown;
         }
-        if let Some(index) = self.names.iter().position(|known| known.as_bytes() == name) {
+        if let Some(index) = self.names.iter().position(|known_name| known_name.as_bytes() == name) {
             return MonitorRef::Name(index as u16);
         }
         if self.names.len() >= MAX_NAMES {
@@ -58,10 +58,10 @@ impl NameInterner {
     }
 
     pub(in crate::input) fn has_rank(&self, rank: u8) -> bool {
-        self.ranks.values().any(|known| *known == rank)
+        self.ranks.values().any(|known_rank| *known_rank == rank)
     }
 
-    pub(in crate::input) fn text(&self, index: u16) -> &str {
+    pub(in crate::input) fn name_at(&self, index: u16) -> &str {
         self.names.get(usize::from(index)).map_or("", String::as_str)
     }
 
@@ -75,7 +75,7 @@ impl NameInterner {
         let words = text.split(|byte| matches!(byte, b',' | b' ')).filter(|word| !word.is_empty());
         let mut list: Vec<MonitorRef> = Vec::new();
         for word in words {
-            match if are_ranks { parse_rank(word) } else { self.name(word) } {
+            match if are_ranks { parse_rank(word) } else { self.intern_name(word) } {
                 // The list ends at the first word that is not a name or rank.
                 MonitorRef::Unknown => break,
                 mon if list.contains(&mon) => {}
@@ -104,7 +104,7 @@ impl NameInterner {
         while let Some((name, after)) = rest.split_once('=') {
             let address = &after[..address_length(after)];
             rest = after[address.len()..].trim_start_matches(',');
-            let mon = self.name(name.as_bytes());
+            let mon = self.intern_name(name.as_bytes());
             if mon != MonitorRef::Unknown {
                 names.push(name);
                 self.addresses.insert(mon, primary_address(address).to_owned());
@@ -116,24 +116,24 @@ impl NameInterner {
 
 /// Returns the length of the leading address, which can have commas in brackets: `[v2:[::1]:3300/0,v1:[::1]:6789/0]`.
 fn address_length(text: &str) -> usize {
-    let mut depth = 0_usize;
-    let mut is_end = |c: char| {
+    let mut bracket_depth = 0_usize;
+    let mut ends_address = |c: char| {
         match c {
-            '[' => depth += 1,
-            ']' => depth = depth.saturating_sub(1),
+            '[' => bracket_depth += 1,
+            ']' => bracket_depth = bracket_depth.saturating_sub(1),
             _ => {}
         }
-        c == ',' && depth == 0
+        c == ',' && bracket_depth == 0
     };
-    text.find(&mut is_end).unwrap_or(text.len())
+    text.find(&mut ends_address).unwrap_or(text.len())
 }
 
 /// Returns the v1 address, or else the first one, without its protocol and nonce.
 fn primary_address(address: &str) -> &str {
     let address = if address.starts_with("[v") { address.trim_start_matches('[') } else { address };
-    let entry = address.split(',').find_map(|entry| entry.strip_prefix("v1:"));
-    let entry = entry.unwrap_or_else(|| address.split(',').next().unwrap_or_default());
-    entry.trim_start_matches("v2:").split('/').next().unwrap_or_default()
+    let v1_address = address.split(',').find_map(|entry| entry.strip_prefix("v1:"));
+    let chosen_address = v1_address.unwrap_or_else(|| address.split(',').next().unwrap_or_default());
+    chosen_address.trim_start_matches("v2:").split('/').next().unwrap_or_default()
 }
 
 pub(in crate::input) fn parse_rank(text: &[u8]) -> MonitorRef {
@@ -152,7 +152,7 @@ pub(in crate::input) fn parse_number(text: &[u8]) -> u32 {
 }
 
 /// Parses leading seconds, such as `0.341207`, into milliseconds.
-pub(in crate::input) fn parse_millis(text: &[u8]) -> u32 {
+pub(in crate::input) fn parse_seconds_as_ms(text: &[u8]) -> u32 {
     let length = text.iter().take_while(|byte| matches!(byte, b'0'..=b'9' | b'.' | b'e' | b'+')).count();
     let seconds = str::from_utf8(&text[..length]).ok().and_then(|text| text.parse::<f64>().ok());
     (seconds.unwrap_or_default() * 1_000.0).round() as u32

@@ -16,7 +16,7 @@ pub(super) enum Source {
     Host,
     OtherDaemon,
     /// An offline tool that works on a copy of a store, and prints the same errors as a monitor.
-    Tool,
+    OfflineTool,
 }
 
 /// The program that produced a line, and the monitor involved, if known.
@@ -34,24 +34,24 @@ impl From<Source> for Origin<'_> {
 }
 
 impl Origin<'_> {
-    pub fn or_else(self, other: impl FnOnce() -> Self) -> Self {
-        if self.source == Source::Unknown { other() } else { self }
+    pub fn or_else(self, fallback: impl FnOnce() -> Self) -> Self {
+        if self.source == Source::Unknown { fallback() } else { self }
     }
 }
 
 const OTHER_DAEMONS: [&str; 7] = ["osd", "mgr", "mds", "rgw", "radosgw", "crashcollector", "exporter"];
-const CLIENTS: [&str; 5] = ["ceph", "rados", "rbd", "radosgw-admin", "microceph.ceph"];
-const UTILITIES: &str =
+const CLIENT_PROGRAMS: [&str; 5] = ["ceph", "rados", "rbd", "radosgw-admin", "microceph.ceph"];
+const SHELL_UTILITIES: &str =
     "apt apt-get chmod chown cp dd df dnf du find ip ls mkdir mount mv nc ping ps rm rsync scp ss stat tar touch yum";
 const OFFLINE_TOOLS: &str = "ceph-monstore-tool ceph-kvstore-tool ceph-objectstore-tool";
 /// Commands whose output can come from any source, depending on their arguments.
-const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc \
+const WRAPPER_COMMANDS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc \
     podman pveceph pvesh snap ssh sudo systemctl tail timeout watch";
 /// Maximum length of a command or heading. A longer line probably includes output whose line breaks were lost.
 const MAX_HEADING_BYTES: usize = 400;
 
 fn contains_word(list: &str, word: &str) -> bool {
-    list.split(' ').any(|it| it == word)
+    list.split(' ').any(|item| item == word)
 }
 
 fn contains_any(text: &str, patterns: &[&str]) -> bool {
@@ -69,7 +69,7 @@ pub(super) fn from_mention(text: &str) -> Origin<'_> {
     let mentions_daemon = |daemon: &&str| {
         text.match_indices(daemon).any(|(offset, _)| {
             let (before, after) = (&text[..offset], &text[offset + daemon.len()..]);
-            ["ceph-", "ceph.", "/ceph/", "@"].iter().any(|end| before.ends_with(end))
+            ["ceph-", "ceph.", "/ceph/", "@"].iter().any(|marker| before.ends_with(marker))
                 || before.ends_with('-') && after.starts_with('-')
         })
     };
@@ -103,12 +103,14 @@ pub(super) fn from_program(program: &str) -> Option<Source> {
         // These programs relay a container's output, so the real source is unknown.
         "bash" | "sh" | "podman" | "docker" | "conmon" => Some(Source::Unknown),
         _ if program.contains("crash") || !contains_any(program, &["ceph", "mon", "rados"]) => None,
-        _ => Some(from_label(program).source).filter(|it| *it != Source::Unknown || program.starts_with("ceph")),
+        _ => {
+            Some(from_label(program).source).filter(|source| *source != Source::Unknown || program.starts_with("ceph"))
+        }
     }
 }
 
 /// Infers the origin from the start of a message. `is_ceph_format` is whether the line is in Ceph's own log format.
-pub(super) fn from_content(text: &str, is_native: bool) -> Origin<'_> {
+pub(super) fn from_content(text: &str, is_ceph_format: bool) -> Origin<'_> {
     const CLIENT_MARKERS: [&str; 3] = ["monclient", "librados", "[errno "];
     const OTHER_DAEMON_MARKERS: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];
     if starts_with_any(text, &CLIENT_MARKERS) {
@@ -116,13 +118,14 @@ pub(super) fn from_content(text: &str, is_native: bool) -> Origin<'_> {
     } else if starts_with_any(text, &OTHER_DAEMON_MARKERS) {
         // Status output and the cluster log also have lines that start with `osd.` or similar, so attribute the line to
         // that daemon only if it is in Ceph's own log format.
-        if is_native { Source::OtherDaemon } else { Source::Host }.into()
+        if is_ceph_format { Source::OtherDaemon } else { Source::Host }.into()
     } else if text.starts_with("ceph-mon: ") {
         from_mention(text)
     } else if let Some(name) = text.strip_prefix("\"entity_name\": \"mon.") {
         // This JSON field of `ceph crash info` names the crashed monitor.
         Origin { source: Source::Monitor, monitor: mentions::parse_name(name.trim_end_matches(['"', ',']).as_bytes()) }
-    } else if let Some((_, process)) = text.strip_prefix("ceph version ").and_then(|it| it.split_once(", process ")) {
+    } else if let Some((_, process)) = text.strip_prefix("ceph version ").and_then(|rest| rest.split_once(", process "))
+    {
         from_label(process)
     } else {
         Origin::default()
@@ -132,12 +135,12 @@ pub(super) fn from_content(text: &str, is_native: bool) -> Origin<'_> {
 /// Whether the text is a shell utility's error, such as `cp: cannot stat …`. Excludes `chown`, which a monitor's
 /// container runs on its store at startup.
 pub(super) fn is_utility_error(text: &str) -> bool {
-    text.split_once(": ").is_some_and(|(program, _)| program != "chown" && contains_word(UTILITIES, program))
+    text.split_once(": ").is_some_and(|(program, _)| program != "chown" && contains_word(SHELL_UTILITIES, program))
 }
 
 /// Whether the line is from Rook's operator (`I | op-mon: …`), which quotes the output of the `ceph` commands that it
 /// runs.
-pub(super) fn is_operator_line(text: &str) -> bool {
+pub(super) fn is_rook_operator_line(text: &str) -> bool {
     matches!(text.as_bytes(), [b'A'..=b'Z', b' ', b'|', b' ', ..])
 }
 
@@ -153,7 +156,7 @@ pub(super) fn from_crash(text: &str) -> Source {
         Source::Monitor
     } else if contains_any(text, &OTHER_DAEMON_MARKERS) {
         Source::OtherDaemon
-    } else if text.split_once("thread_name:").is_some_and(|(_, program)| CLIENTS.contains(&program)) {
+    } else if text.split_once("thread_name:").is_some_and(|(_, program)| CLIENT_PROGRAMS.contains(&program)) {
         Source::Client
     } else {
         Source::Unknown
@@ -162,16 +165,16 @@ pub(super) fn from_crash(text: &str) -> Source {
 
 /// Splits off the container's name that `docker compose` (`mon1 | `) or `kubectl logs --prefix` prints on each line.
 #[inline]
-pub(super) fn split_tag(line: &[u8]) -> Option<(&str, &[u8])> {
+pub(super) fn split_container_tag(line: &[u8]) -> Option<(&str, &[u8])> {
     if line.first()?.is_ascii_digit() || line.starts_with(b"debug ") {
         return None;
     }
     let line = line.trim_ascii_start();
     let (tag, rest) = line.split_at(line.iter().take(MAX_HEADING_BYTES).position(|byte| *byte == b' ')?);
-    let is_name = || tag.iter().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(byte));
+    let is_valid_tag = || tag.iter().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(byte));
     let rest = match rest.trim_ascii_start() {
         _ if tag.starts_with(b"[pod/") => rest,
-        [b'|', rest @ ..] if is_name() => rest,
+        [b'|', rest @ ..] if is_valid_tag() => rest,
         _ => return None,
     };
     Some((str::from_utf8(tag).ok()?, rest.trim_ascii_start()))
@@ -196,7 +199,7 @@ pub(super) fn from_heading(text: &str) -> Option<Origin<'_>> {
     }
     let title = text.strip_prefix("x ").unwrap_or(text).trim_start_matches(['●', '○', '×', '*', ' ']);
     let (unit, description) = title.split_once(' ').unwrap_or((title, "-"));
-    let is_unit = [".service", ".target", ".mount"].iter().any(|kind| unit.ends_with(kind));
+    let is_unit = [".service", ".target", ".mount"].iter().any(|suffix| unit.ends_with(suffix));
     let is_title = is_unit && description.starts_with('-');
     is_title.then(|| from_mention(unit).or_else(|| Source::Host.into()))
 }
@@ -214,7 +217,8 @@ pub(in crate::input) fn is_comment(line: &[u8]) -> bool {
     let Some(text) = line.trim_ascii_start().strip_prefix(b"# ") else { return false };
     let text = String::from_utf8_lossy(text);
     let program = program_name(&text);
-    !CLIENTS.contains(&program) && ![UTILITIES, OFFLINE_TOOLS, WRAPPERS].iter().any(|list| contains_word(list, program))
+    !CLIENT_PROGRAMS.contains(&program)
+        && ![SHELL_UTILITIES, OFFLINE_TOOLS, WRAPPER_COMMANDS].iter().any(|list| contains_word(list, program))
 }
 
 fn program_name(command: &str) -> &str {
@@ -223,17 +227,17 @@ fn program_name(command: &str) -> &str {
 }
 
 fn strip_prompt(text: &str) -> Option<&str> {
-    const BARE_COMMANDS: [&str; 8] =
+    const COMMANDS_WITHOUT_PROMPT: [&str; 8] =
         ["sudo ", "ceph daemon ", "ceph tell ", "ceph -s", "systemctl ", "kubectl ", "journalctl ", "docker logs "];
-    let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
-    if first.ends_with(['#', '$', '❯']) {
+    let (first_word, rest) = text.split_once(' ').unwrap_or((text, ""));
+    if first_word.ends_with(['#', '$', '❯']) {
         Some(rest)
     } else if text.starts_with('[') {
         ["]# ", "]$ ", "] # ", "] $ "].iter().find_map(|prompt| Some(text.split_once(prompt)?.1))
-    } else if contains_any(first, &[":~", ":/"]) {
+    } else if contains_any(first_word, &[":~", ":/"]) {
         rest.strip_prefix("# ").or_else(|| rest.strip_prefix("$ "))
     } else {
-        starts_with_any(text, &BARE_COMMANDS).then_some(text)
+        starts_with_any(text, &COMMANDS_WITHOUT_PROMPT).then_some(text)
     }
 }
 
@@ -241,23 +245,24 @@ fn from_command(command: &str) -> Origin<'_> {
     // Ignore everything after a pipe: a `grep` pattern does not identify the output's source.
     let command = command.split('|').next().unwrap_or(command);
     let inner_command = command.rsplit(" -- ").next().unwrap_or(command);
-    let is_prefix =
+    let precedes_program =
         |word: &&str| ["sudo", "timeout"].contains(word) || word.starts_with(|c: char| c == '-' || c.is_numeric());
-    let program = program_name(inner_command.split_whitespace().find(|word| !is_prefix(word)).unwrap_or_default());
-    let target = from_label(command);
-    if CLIENTS.contains(&program) {
-        match (inner_command.contains("daemon "), target.source) {
-            (true, Source::OtherDaemon) => target,
-            (true, _) => Origin { source: Source::Client, ..target },
+    let program =
+        program_name(inner_command.split_whitespace().find(|word| !precedes_program(word)).unwrap_or_default());
+    let named_origin = from_label(command);
+    if CLIENT_PROGRAMS.contains(&program) {
+        match (inner_command.contains("daemon "), named_origin.source) {
+            (true, Source::OtherDaemon) => named_origin,
+            (true, _) => Origin { source: Source::Client, ..named_origin },
             (false, _) => Source::Client.into(),
         }
-    } else if contains_word(OFFLINE_TOOLS, program) && target.monitor.is_none() {
-        Source::Tool.into()
-    } else if contains_word(UTILITIES, program) {
+    } else if contains_word(OFFLINE_TOOLS, program) && named_origin.monitor.is_none() {
+        Source::OfflineTool.into()
+    } else if contains_word(SHELL_UTILITIES, program) {
         Source::Host.into()
     } else if ["ssh", "grep"].contains(&program) {
         from_mention(command)
     } else {
-        target
+        named_origin
     }
 }

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use memchr::memmem::Finder;
 
-use super::header::{Body, Component};
+use super::header::{Component, MessageBody};
 use super::table::{EventSpec, ROWS};
 
 /// The text captured by each `{…}` placeholder of a pattern. Unused placeholders are empty.
@@ -25,7 +25,7 @@ pub(super) struct Captures<'a> {
     /// A list of ranks, from `{ranks}`.
     pub ranks: &'a [u8],
     /// A list of names with addresses, from `{map}`.
-    pub map: &'a [u8],
+    pub monmap: &'a [u8],
     pub text: &'a [u8],
 }
 
@@ -38,25 +38,27 @@ struct Pattern {
     spec: &'static EventSpec,
     prefix: Vec<u8>,
     /// Each placeholder, with the literal text that ends it.
-    fields: Vec<(&'static str, Finder<'static>)>,
+    placeholders: Vec<(&'static str, Finder<'static>)>,
 }
 
 static PATTERNS: LazyLock<[Vec<Pattern>; Component::COUNT]> = LazyLock::new(|| {
     let mut patterns: [Vec<Pattern>; Component::COUNT] = Default::default();
     for (text, spec) in ROWS.iter().filter_map(|row| Some((row.text, row.event.as_ref()?))) {
-        let literal = |text: &str| text.replace('`', "").into_bytes();
+        let strip_backticks = |text: &str| text.replace('`', "").into_bytes();
         let mut parts = text.split('{');
-        let prefix = literal(parts.next().unwrap_or_default());
-        let fields = parts.filter_map(|part| part.split_once('}'));
-        let fields = fields.map(|(name, end)| (name, Finder::new(&literal(end)).into_owned())).collect();
-        patterns[spec.component as usize].push(Pattern { spec, prefix, fields });
+        let prefix = strip_backticks(parts.next().unwrap_or_default());
+        let placeholders = parts.filter_map(|part| part.split_once('}'));
+        let placeholders = placeholders
+            .map(|(name, terminator)| (name, Finder::new(&strip_backticks(terminator)).into_owned()))
+            .collect();
+        patterns[spec.component as usize].push(Pattern { spec, prefix, placeholders });
     }
     patterns
 });
 
 /// Returns the first event pattern that matches the message, with its captures.
 #[inline]
-pub(super) fn find_event<'a>(body: &Body<'a>) -> Option<EventMatch<'a>> {
+pub(super) fn find_event<'a>(body: &MessageBody<'a>) -> Option<EventMatch<'a>> {
     let first_byte = body.text.first()?;
     let patterns = PATTERNS[body.component as usize].iter();
     patterns
@@ -69,7 +71,7 @@ pub(super) fn find_event<'a>(body: &Body<'a>) -> Option<EventMatch<'a>> {
 impl Pattern {
     fn capture<'a>(&self, text: &'a [u8]) -> Option<Captures<'a>> {
         let (mut rest, mut captures) = (&text[self.prefix.len()..], Captures::default());
-        for (name, terminator) in &self.fields {
+        for (name, terminator) in &self.placeholders {
             let length = match (terminator.needle(), *name) {
                 ([], "text" | "map") => rest.len(),
                 ([], _) => list_length(rest),
@@ -83,7 +85,7 @@ impl Pattern {
                 "n" => &mut captures.number,
                 "mons" => &mut captures.mons,
                 "ranks" => &mut captures.ranks,
-                "map" => &mut captures.map,
+                "map" => &mut captures.monmap,
                 _ => &mut captures.text,
             } = &rest[..length];
             rest = &rest[length + terminator.needle().len()..];
@@ -95,7 +97,7 @@ impl Pattern {
 /// Returns the length of the word or comma-separated list at the start of `text`. This excludes any unrelated text that
 /// was appended when wrapped lines were joined.
 fn list_length(text: &[u8]) -> usize {
-    text.windows(2).position(|pair| pair[0] != b',' && pair[1] == b' ').map_or(text.len(), |last| last + 1)
+    text.windows(2).position(|pair| pair[0] != b',' && pair[1] == b' ').map_or(text.len(), |last_index| last_index + 1)
 }
 
 #[cfg(test)]
@@ -106,8 +108,8 @@ mod tests {
     fn every_pattern_matches_its_own_text() {
         for (row, spec) in ROWS.iter().filter_map(|row| Some((row, row.event.as_ref()?))) {
             let text = row.text.replace(['{', '}', '`'], "");
-            let found = find_event(&Body::new(spec.component, text.as_bytes()));
-            assert_eq!(found.map(|found| found.spec.kind), Some(spec.kind), "{text}");
+            let event_match = find_event(&MessageBody::new(spec.component, text.as_bytes()));
+            assert_eq!(event_match.map(|event_match| event_match.spec.kind), Some(spec.kind), "{text}");
             assert!((-1..=20).contains(&spec.level) && spec.releases.contains(".."), "{text}");
             assert!(row.message.is_none() || !row.keywords().contains('}'), "{text}");
         }

@@ -3,32 +3,32 @@
 use super::commands::{self, Command};
 use super::event::{Event, EventKind, MonitorRef, Precision, Provenance};
 use super::event_store::EventStore;
-use super::header::{Body, Component};
+use super::header::{Component, MessageBody};
 use super::instant::{Instant, SECOND};
-use super::names::{parse_millis, parse_number, parse_rank};
+use super::names::{parse_number, parse_rank, parse_seconds_as_ms};
 use super::parser::Record;
 use super::pattern::{Captures, EventMatch};
 use super::timebase::LineTime;
 
 /// Minimum time without log lines that is recorded as a gap, during which the monitor may have been paused.
-const MIN_SILENCE_US: i64 = 4 * SECOND;
+const MIN_LOG_GAP_US: i64 = 4 * SECOND;
 /// Maximum interval between repeated write commands that are merged into one `WriteBurst` event.
 const MAX_BURST_GAP_US: i64 = 2 * SECOND;
 
 /// Records the timeline events of one file. The file is divided into sections: consecutive lines from one process.
 #[derive(Default)]
-pub(super) struct Recorder {
-    file: usize,
+pub(super) struct EventRecorder {
+    file_index: usize,
     line_number: u64,
     /// Whether the file merges several monitors' logs by time.
     pub is_interleaved: bool,
     /// Whether the file lists its newest lines first.
     pub is_reversed: bool,
     /// The monitor that wrote the current section, or `Unknown` until a line names it.
-    owner: MonitorRef,
+    section_writer: MonitorRef,
     /// The writer to assume if no line names one: that of the previous section, or the monitor in the file name.
-    fallback_owner: MonitorRef,
-    has_owner_rank: bool,
+    fallback_writer: MonitorRef,
+    has_writer_rank: bool,
     /// The index of this file's first event.
     first_event_index: usize,
     /// The index of the first event whose writer may still be unknown.
@@ -42,10 +42,10 @@ pub(super) struct Recorder {
     /// Whether the section's writer has called an election, and has not been in a quorum since.
     is_electing: bool,
     /// In a newest-first log, an `InQuorum` event that is held back until the election that led to it is read.
-    later_quorum_entry: Option<Event>,
+    pending_quorum_event: Option<Event>,
     /// Whether to record the next commit. Commits are frequent, so one is recorded only as proof that an election ended
     /// when no winner was logged.
-    awaits_commit: bool,
+    record_next_commit: bool,
     /// The index of the latest `WriteBurst` event, and the time of its last command.
     write_burst: Option<(usize, Instant)>,
     /// The highest debug level of any event in this file.
@@ -54,13 +54,13 @@ pub(super) struct Recorder {
     pub min_release: &'static str,
 }
 
-impl Recorder {
-    pub fn new(file: usize, named_by_file: Option<&str>, store: &mut EventStore) -> Self {
-        let (first_event_index, fallback_owner) =
-            (store.events.len(), store.names.name(named_by_file.unwrap_or_default().as_bytes()));
+impl EventRecorder {
+    pub fn new(file_index: usize, name_from_path: Option<&str>, store: &mut EventStore) -> Self {
+        let (first_event_index, fallback_writer) =
+            (store.events.len(), store.names.intern_name(name_from_path.unwrap_or_default().as_bytes()));
         Self {
-            file,
-            fallback_owner,
+            file_index,
+            fallback_writer,
             first_event_index,
             first_pending_index: first_event_index,
             max_debug_level: i8::MIN,
@@ -69,7 +69,7 @@ impl Recorder {
     }
 
     /// Adds a record's events to `store`. `writer` is the monitor that the line names as its writer, or empty.
-    pub fn record(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
+    pub fn add_record(&mut self, record: &Record<'_>, writer: &[u8], store: &mut EventStore) {
         let Some((entry, time)) = record.header else { return };
         self.line_number = record.line_number;
         if store.is_full() {
@@ -77,26 +77,31 @@ impl Recorder {
             self.write_burst = None;
         }
         let named_writer = self.update_writer(record, writer, store);
-        if record.kind() == Some(EventKind::Started) {
-            self.pending_gap = self.last_line_time.filter(|last| last.at <= time.at).map(|last| (last, time.at));
+        if record.event_kind() == Some(EventKind::Started) {
+            self.pending_gap = self
+                .last_line_time
+                .filter(|previous_time| previous_time.at <= time.at)
+                .map(|previous_time| (previous_time, time.at));
         }
         if entry.is_from_daemon() && !entry.is_grep_output() {
             self.section_start.get_or_insert(time);
-            if let Some(last) =
-                self.last_line_time.replace(time).filter(|last| time.at.since(last.at) >= MIN_SILENCE_US)
+            if let Some(previous_time) = self
+                .last_line_time
+                .replace(time)
+                .filter(|previous_time| time.at.since(previous_time.at) >= MIN_LOG_GAP_US)
             {
-                self.pending_gap = Some((last, time.at));
+                self.pending_gap = Some((previous_time, time.at));
             }
         }
         let Some(body) = record.body else { return };
-        let precision = match (entry.is_native, entry.timestamp.has_fraction) {
+        let precision = match (entry.has_thread_id, entry.timestamp.has_fraction) {
             (true, _) => Precision::Daemon,
             (false, true) => Precision::Relayed,
-            (false, false) => Precision::Seconds,
+            (false, false) => Precision::WholeSeconds,
         };
-        let template = Event {
+        let base_event = Event {
             at: time.at,
-            segment: time.segment,
+            segment: time.segment_index,
             precision,
             named_writer,
             kind: EventKind::Alive,
@@ -108,45 +113,45 @@ impl Recorder {
             list: 0,
             line: 0,
         };
-        self.track_quorum_entry(&template, body, record.line, store);
-        let is_first_prefix = !body.prefix.is_empty() && !std::mem::replace(&mut self.has_owner_rank, true);
-        let event = record.event.filter(|event| event.spec.kind != EventKind::Commit || self.awaits_commit);
+        self.track_quorum_entry(&base_event, body, record.line, store);
+        let is_first_prefix = !body.prefix.is_empty() && !std::mem::replace(&mut self.has_writer_rank, true);
+        let event = record.event.filter(|event| event.spec.kind != EventKind::Commit || self.record_next_commit);
         if is_first_prefix || event.is_some() && body.provenance == Provenance::Own && body.component != Component::Host
         {
-            store.extend_coverage(self.owner, time);
+            store.extend_coverage(self.section_writer, time);
         }
         if let Some(EventMatch { spec, captures }) = event {
             self.max_debug_level = self.max_debug_level.max(spec.level);
             self.min_release = newer_release(spec.first_release(), self.min_release);
             store.names.has_ranks_by_address |= spec.has_ranks_by_address();
-            self.push_event(Event { kind: spec.kind, ..template }, body, captures, record.line, store);
+            self.push_event(Event { kind: spec.kind, ..base_event }, body, captures, record.line, store);
         } else if is_first_prefix || store.events.is_empty() && body.provenance == Provenance::Copy {
-            self.push_rank(&template, body, store);
+            self.push_rank(&base_event, body, store);
         }
     }
 
     /// Records the writer's rank for a line that is not an event.
-    fn push_rank(&mut self, template: &Event, body: &Body<'_>, store: &mut EventStore) {
-        let (mon, peer) = (store.names.name(body.name), parse_rank(body.rank));
+    fn push_rank(&mut self, base_event: &Event, body: &MessageBody<'_>, store: &mut EventStore) {
+        let (mon, peer) = (store.names.intern_name(body.name), parse_rank(body.rank));
         let MonitorRef::Rank(rank) = peer else { return };
         // In merged logs, the writer changes with nearly every line, so record only ranks that have changed.
         if !self.is_interleaved || store.names.update_rank(mon, rank) {
             let mon = if mon == MonitorRef::Unknown { peer } else { mon };
-            self.push(Event { kind: EventKind::RankAssigned, mon, peer, ..*template }, b"", store);
+            self.push(Event { kind: EventKind::RankAssigned, mon, peer, ..*base_event }, b"", store);
         }
     }
 
     /// Records when an electing monitor first appears in a quorum, which ends the election even if no line names the
     /// winner.
-    fn track_quorum_entry(&mut self, template: &Event, body: &Body<'_>, line: &[u8], store: &mut EventStore) {
+    fn track_quorum_entry(&mut self, base_event: &Event, body: &MessageBody<'_>, line: &[u8], store: &mut EventStore) {
         if body.state == b"electing" {
             self.begin_electing(store);
         } else if (self.is_electing || self.is_reversed) && body.is_in_quorum() {
-            let mon = store.names.name(body.name);
+            let mon = store.names.intern_name(body.name);
             let peer = if body.state == b"leader" { mon } else { MonitorRef::Unknown };
-            let event = Event { kind: EventKind::InQuorum, mon, named_writer: mon, peer, ..*template };
+            let event = Event { kind: EventKind::InQuorum, mon, named_writer: mon, peer, ..*base_event };
             if self.is_reversed {
-                self.later_quorum_entry = Some(event);
+                self.pending_quorum_event = Some(event);
             } else {
                 self.push(event, line, store);
             }
@@ -156,88 +161,92 @@ impl Recorder {
 
     fn begin_electing(&mut self, store: &mut EventStore) {
         self.is_electing = true;
-        if let Some(entry_event) = self.later_quorum_entry.take() {
-            self.push(entry_event, b"", store);
+        if let Some(quorum_event) = self.pending_quorum_event.take() {
+            self.push(quorum_event, b"", store);
         }
     }
 
     /// Returns the monitor that wrote the line, and starts a new section if the writer changed. `ElectionLogic` lines
     /// identify their writer only by rank.
     fn update_writer(&mut self, record: &Record<'_>, name: &[u8], store: &mut EventStore) -> MonitorRef {
-        let mon = match (self.owner, record.body) {
+        let mon = match (self.section_writer, record.body) {
             (_, Some(body)) if name.is_empty() && record.event.is_some() && body.provenance == Provenance::Own => {
                 parse_rank(body.rank)
             }
             _ if name.is_empty() => MonitorRef::Unknown,
-            (MonitorRef::Name(owner), _) if store.names.text(owner).as_bytes() == name => self.owner,
-            _ => store.names.name(name),
+            (MonitorRef::Name(name_index), _) if store.names.name_at(name_index).as_bytes() == name => {
+                self.section_writer
+            }
+            _ => store.names.intern_name(name),
         };
-        let is_excerpt = || record.header.is_some_and(|(entry, _)| entry.is_grep_output());
-        let is_owner_rank = matches!((self.owner, mon), (MonitorRef::Name(_), MonitorRef::Rank(_))) && !is_excerpt();
-        if mon != MonitorRef::Unknown && mon != self.owner && !is_owner_rank {
-            if self.owner != MonitorRef::Unknown {
+        let is_grep_output = || record.header.is_some_and(|(entry, _)| entry.is_grep_output());
+        let is_same_writer_by_rank =
+            matches!((self.section_writer, mon), (MonitorRef::Name(_), MonitorRef::Rank(_))) && !is_grep_output();
+        if mon != MonitorRef::Unknown && mon != self.section_writer && !is_same_writer_by_rank {
+            if self.section_writer != MonitorRef::Unknown {
                 self.end_section(None, store);
             }
-            self.owner = mon;
+            self.section_writer = mon;
             self.attribute_pending(mon, store);
         }
         mon
     }
 
-    fn attribute_pending(&mut self, owner: MonitorRef, store: &mut EventStore) {
-        let pending = std::mem::replace(&mut self.first_pending_index, store.events.len());
-        store.events[pending..]
+    fn attribute_pending(&mut self, writer: MonitorRef, store: &mut EventStore) {
+        let first_pending_index = std::mem::replace(&mut self.first_pending_index, store.events.len());
+        store.events[first_pending_index..]
             .iter_mut()
-            .filter(|event| event.mon == MonitorRef::Owner)
-            .for_each(|event| event.mon = owner);
+            .filter(|event| event.mon == MonitorRef::LogOwner)
+            .for_each(|event| event.mon = writer);
     }
 
     /// Ends the section and attributes its pending events. `writer` is used if no record in the section named a
     /// monitor.
     pub fn end_section(&mut self, writer: Option<&str>, store: &mut EventStore) {
-        let writer = store.names.name(writer.unwrap_or_default().as_bytes());
+        let writer = store.names.intern_name(writer.unwrap_or_default().as_bytes());
         let named_writer =
-            [self.owner, writer, self.fallback_owner].into_iter().find(|mon| *mon != MonitorRef::Unknown);
-        let owner = named_writer.unwrap_or_default();
-        self.attribute_pending(owner, store);
-        if let (Some(first), Some(last)) = (self.section_start.take(), self.last_line_time) {
-            store.extend_coverage(owner, first);
-            store.extend_coverage(owner, last);
+            [self.section_writer, writer, self.fallback_writer].into_iter().find(|mon| *mon != MonitorRef::Unknown);
+        let section_writer = named_writer.unwrap_or_default();
+        self.attribute_pending(section_writer, store);
+        if let (Some(start), Some(end)) = (self.section_start.take(), self.last_line_time) {
+            store.extend_coverage(section_writer, start);
+            store.extend_coverage(section_writer, end);
         }
-        self.fallback_owner = owner;
-        (self.owner, self.is_electing, self.has_owner_rank) = (MonitorRef::Unknown, false, false);
+        self.fallback_writer = section_writer;
+        (self.section_writer, self.is_electing, self.has_writer_rank) = (MonitorRef::Unknown, false, false);
     }
 
     /// Fills in `base_event` with the values captured from its line, and stores it.
     fn push_event(
         &mut self,
-        base: Event,
-        body: &Body<'_>,
+        base_event: Event,
+        body: &MessageBody<'_>,
         captures: &Captures<'_>,
         line: &[u8],
         store: &mut EventStore,
     ) {
-        let kind = base.kind;
+        let kind = base_event.kind;
         let names = &mut store.names;
-        let owner = if self.owner == MonitorRef::Unknown { MonitorRef::Owner } else { self.owner };
+        let section_writer =
+            if self.section_writer == MonitorRef::Unknown { MonitorRef::LogOwner } else { self.section_writer };
         let mon = match body.provenance {
-            _ if !captures.mon.is_empty() => names.name(captures.mon),
-            Provenance::Own => owner,
-            Provenance::Copy | Provenance::Late if !body.name.is_empty() => names.name(body.name),
+            _ if !captures.mon.is_empty() => names.intern_name(captures.mon),
+            Provenance::Own => section_writer,
+            Provenance::Copy | Provenance::Late if !body.name.is_empty() => names.intern_name(body.name),
             Provenance::Copy | Provenance::Late => parse_rank(body.rank),
         };
         let mut event = Event {
             mon,
-            named_writer: if captures.mon.is_empty() { base.named_writer } else { mon },
+            named_writer: if captures.mon.is_empty() { base_event.named_writer } else { mon },
             peer: match parse_rank(captures.peer) {
                 // In `mon.1 10.0.0.2:6789/0 clock skew …`, the `1` is a rank rather than a name.
                 rank @ MonitorRef::Rank(_) if kind == EventKind::ClockSkew => rank,
                 _ if captures.peer.is_empty() => parse_rank(captures.peer_rank),
-                _ => names.name(captures.peer),
+                _ => names.intern_name(captures.peer),
             },
             is_writing: body.is_writing,
             number: parse_number(if captures.number.is_empty() { body.epoch } else { captures.number }),
-            ..base
+            ..base_event
         };
         if !captures.mons.is_empty() {
             event.list = names.intern_list(captures.mons, false);
@@ -246,21 +255,21 @@ impl Recorder {
         }
         match kind {
             EventKind::ElectionCall => {
-                self.awaits_commit = true;
+                self.record_next_commit = true;
                 if body.provenance == Provenance::Own {
                     self.begin_electing(store);
                 }
             }
-            EventKind::NewLeader | EventKind::Commit => self.awaits_commit = false,
-            EventKind::ClockSkew | EventKind::FutureMessage => event.number = parse_millis(captures.number),
+            EventKind::NewLeader | EventKind::Commit => self.record_next_commit = false,
+            EventKind::ClockSkew | EventKind::FutureMessage => event.number = parse_seconds_as_ms(captures.number),
             EventKind::Alive if matches!(body.state, b"probing" | b"synchronizing" | b"electing") => {
                 event.kind = EventKind::SeekingQuorum
             }
-            EventKind::Monmap => event.list = names.intern_monmap(captures.map),
+            EventKind::Monmap => event.list = names.intern_monmap(captures.monmap),
             EventKind::Command => match commands::parse(captures.text) {
                 Some(Command::Monmap(index, name)) => {
                     event.number = index as u32;
-                    event.peer = names.name(name);
+                    event.peer = names.intern_name(name);
                 }
                 Some(Command::Write(command)) => {
                     let command: Vec<u8> =
@@ -273,9 +282,10 @@ impl Recorder {
                 }
                 None => return,
             },
-            EventKind::Started if store.release.as_ref().is_none_or(|(at, _)| *at <= event.at) => {
+            EventKind::Started if store.latest_version.as_ref().is_none_or(|(at, _)| *at <= event.at) => {
                 let version = captures.text.split(|byte| *byte == b' ').next().unwrap_or_default();
-                store.release = Some((event.at, String::from_utf8_lossy(&version[..version.len().min(20)]).into()));
+                store.latest_version =
+                    Some((event.at, String::from_utf8_lossy(&version[..version.len().min(20)]).into()));
             }
             _ => {}
         }
@@ -302,28 +312,29 @@ impl Recorder {
     }
 
     /// Records a `RankAssigned` event for each new or changed rank that the line reveals.
-    fn record_ranks(&mut self, event: &Event, body: &Body<'_>, captures: &Captures<'_>, store: &mut EventStore) {
+    fn record_ranks(&mut self, event: &Event, body: &MessageBody<'_>, captures: &Captures<'_>, store: &mut EventStore) {
         let names = &mut store.names;
-        let mut pairs: Vec<(MonitorRef, MonitorRef)> = Vec::new();
+        let mut mon_rank_pairs: Vec<(MonitorRef, MonitorRef)> = Vec::new();
         if !body.name.is_empty() {
-            pairs.push((names.name(body.name), parse_rank(body.rank)));
+            mon_rank_pairs.push((names.intern_name(body.name), parse_rank(body.rank)));
         } else if body.provenance == Provenance::Copy
             && matches!(event.kind, EventKind::ElectionCall | EventKind::NewLeader)
             && captures.mon != body.rank
         {
-            pairs.push((event.mon, parse_rank(body.rank)));
+            mon_rank_pairs.push((event.mon, parse_rank(body.rank)));
         }
         if !captures.peer.is_empty() && !captures.peer_rank.is_empty() {
-            pairs.push((event.peer, parse_rank(captures.peer_rank)));
+            mon_rank_pairs.push((event.peer, parse_rank(captures.peer_rank)));
         }
         if !captures.rank.is_empty() {
-            pairs.push((event.mon, parse_rank(captures.rank)));
+            mon_rank_pairs.push((event.mon, parse_rank(captures.rank)));
         }
         if !captures.mons.is_empty() && !captures.ranks.is_empty() {
-            let ranks = names.intern_list(captures.ranks, true);
-            pairs.extend(names.members(event.list).iter().copied().zip(names.members(ranks).iter().copied()));
+            let rank_list_index = names.intern_list(captures.ranks, true);
+            mon_rank_pairs
+                .extend(names.members(event.list).iter().copied().zip(names.members(rank_list_index).iter().copied()));
         }
-        for (mon, rank) in pairs {
+        for (mon, rank) in mon_rank_pairs {
             let MonitorRef::Rank(rank_number) = rank else { continue };
             if matches!(mon, MonitorRef::Name(_)) && store.names.update_rank(mon, rank_number) {
                 let event = Event { kind: EventKind::RankAssigned, mon, peer: rank, number: 0, list: 0, ..*event };
@@ -336,38 +347,39 @@ impl Recorder {
     fn push(&mut self, event: Event, line: &[u8], store: &mut EventStore) -> bool {
         if event.provenance == Provenance::Own
             && event.kind != EventKind::RankAssigned
-            && let Some((LineTime { at, segment }, until)) = self.pending_gap.take()
+            && let Some((LineTime { at, segment_index }, gap_end)) = self.pending_gap.take()
         {
-            let number = u32::try_from(until.since(at) / 1_000_000).unwrap_or(u32::MAX);
+            let gap_secs = u32::try_from(gap_end.since(at) / 1_000_000).unwrap_or(u32::MAX);
             let (kind, named_writer, peer) = (EventKind::LogGap, MonitorRef::Unknown, MonitorRef::Unknown);
             store.push(
-                Event { at, segment, kind, named_writer, peer, number, list: 0, ..event },
-                self.file,
+                Event { at, segment: segment_index, kind, named_writer, peer, number: gap_secs, list: 0, ..event },
+                self.file_index,
                 self.line_number,
                 b"",
             );
         }
-        store.push(event, self.file, self.line_number, line)
+        store.push(event, self.file_index, self.line_number, line)
     }
 
     /// Discards the writers and log coverage inferred from neighboring lines, which are unreliable in logs merged from
     /// several monitors.
     pub fn forget_inferred_writers(&self, store: &mut EventStore) {
-        let is_own = |event: &&mut Event| event.provenance == Provenance::Own && event.kind != EventKind::RankAssigned;
-        for event in store.events[self.first_event_index..].iter_mut().filter(is_own) {
+        let is_from_own_log =
+            |event: &&mut Event| event.provenance == Provenance::Own && event.kind != EventKind::RankAssigned;
+        for event in store.events[self.first_event_index..].iter_mut().filter(is_from_own_log) {
             if !matches!(event.named_writer, MonitorRef::Rank(rank) if !store.names.has_rank(rank)) {
                 event.mon = event.named_writer;
             }
         }
         let segments = &store.timebase.segments;
-        store.coverage.retain(|(segment, _), _| segments[*segment as usize].file != self.file);
+        store.coverage.retain(|(segment, _), _| segments[*segment as usize].file != self.file_index);
     }
 }
 
 /// Returns the newer of two releases, comparing numerically: `9` is older than `12.2.3`.
 fn newer_release<'a>(a: &'a str, b: &'a str) -> &'a str {
-    let parts = |release: &'a str| release.split('.').map(|part| part.parse::<u32>().unwrap_or_default());
-    if parts(a).ge(parts(b)) { a } else { b }
+    let parse_version = |release: &'a str| release.split('.').map(|part| part.parse::<u32>().unwrap_or_default());
+    if parse_version(a).ge(parse_version(b)) { a } else { b }
 }
 
 #[cfg(test)]

@@ -20,14 +20,14 @@ pub struct LoggedRole {
     pub supports: Option<Rank>,
 }
 
-const NOT_STARTED: LoggedRole = LoggedRole { state: State::Down, epoch: 0, supports: None };
+const INITIAL_ROLE: LoggedRole = LoggedRole { state: State::Down, epoch: 0, supports: None };
 
 pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
-    let (mut changes, mut role, mut own_rank) = (Vec::new(), NOT_STARTED, None);
+    let (mut changes, mut role, mut own_rank) = (Vec::new(), INITIAL_ROLE, None);
     // Skip indented lines, because they are a crash report's copies of earlier entries.
     let lines = log.split(|byte| *byte == b'\n').filter(|line| line.first().is_some_and(u8::is_ascii_digit));
     for (at, body) in lines.filter_map(header::parse).filter_map(|entry| Some((entry.timestamp.at, entry.body?))) {
-        let previous = role;
+        let previous_role = role;
         if let Some(prefix) = mentions::parse_prefix(body.prefix) {
             role.state = prefix.state.unwrap_or(role.state);
             own_rank = prefix.rank.map(Rank);
@@ -41,17 +41,17 @@ pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
         }
         if let Some(event) = pattern::find_event(&body) {
             let epoch = parse_number(event.captures.number);
-            let peer = u8::try_from(parse_number(event.captures.peer_rank)).ok().map(Rank);
+            let peer_rank = u8::try_from(parse_number(event.captures.peer_rank)).ok().map(Rank);
             role = match (event.spec.kind, round_epoch(event.spec.kind, epoch)) {
                 (_, Some(epoch)) => LoggedRole { state: State::Electing, epoch, supports: own_rank },
-                (EventKind::Deferred, _) => LoggedRole { supports: peer, ..role },
+                (EventKind::Deferred, _) => LoggedRole { supports: peer_rank, ..role },
                 (EventKind::WinElection, _) => LoggedRole { state: State::Leader, epoch, supports: own_rank },
-                (EventKind::LoseElection, _) => LoggedRole { state: State::Peon, epoch, supports: peer },
-                (EventKind::Started, _) => NOT_STARTED,
+                (EventKind::LoseElection, _) => LoggedRole { state: State::Peon, epoch, supports: peer_rank },
+                (EventKind::Started, _) => INITIAL_ROLE,
                 _ => role,
             };
         }
-        if role != previous && role.state != State::Down {
+        if role != previous_role && role.state != State::Down {
             changes.push((at, role));
         }
     }

@@ -7,7 +7,7 @@ use super::event::{EventKind, Provenance};
 use super::mentions;
 use super::names::parse_number;
 use super::parser::Record;
-use super::tally::Tally;
+use super::tally::ObservationSet;
 use crate::input::excerpt::excerpt;
 use crate::input::logs::Instant;
 use crate::input::observation::{Fact, Observation, Period, Source};
@@ -20,16 +20,16 @@ const MAX_ELECTION_GAP_US: i64 = 15_000_000;
 const MAX_MONITORS: usize = 256;
 
 #[derive(Clone, Copy)]
-struct Position {
-    line: u64,
+struct LinePosition {
+    line_number: u64,
     at: Option<Instant>,
 }
 
 #[derive(Default)]
 pub(super) struct StateTracker {
-    file: usize,
+    file_index: usize,
     current_states: BTreeMap<String, Observation>,
-    past_states: Tally,
+    past_states: ObservationSet,
     /// When each monitor began synchronizing. The time is kept while it probes, because a failed attempt returns to
     /// probing.
     sync_starts: BTreeMap<String, Instant>,
@@ -41,74 +41,74 @@ pub(super) struct StateTracker {
     /// The monitor prefix of the latest debug line.
     debug_prefix: Vec<u8>,
     /// The position of the latest line that repeated `debug_prefix`.
-    last_repetition: Option<Position>,
+    last_prefix_repeat: Option<LinePosition>,
 }
 
 impl StateTracker {
-    pub fn new(file: usize) -> Self {
-        Self { file, ..Self::default() }
+    pub fn new(file_index: usize) -> Self {
+        Self { file_index, ..Self::default() }
     }
 
     #[inline]
-    pub fn record(&mut self, record: &Record<'_>, blocks: &BlockTracker) {
-        let position = Position { line: record.line_number, at: record.at() };
+    pub fn add_record(&mut self, record: &Record<'_>, blocks: &BlockTracker) {
+        let position = LinePosition { line_number: record.line_number, at: record.at() };
         if let Some((_, time)) = record.header.filter(|(entry, _)| entry.is_from_daemon()) {
             let line_period = Period::at(time.at);
             self.daemon_period = Some(self.daemon_period.map_or(line_period, |period| period.union(line_period)));
         }
         let Some(body) = record.body else { return };
         if !record.header.is_some_and(|(entry, _)| entry.is_debug()) {
-            self.flush_repetition();
-            self.note_prefix(position, body.prefix, record.kind().is_some_and(EventKind::is_timeout));
-            self.note_event(position, record, blocks.writer());
+            self.flush_repeated_prefix();
+            self.record_prefix(position, body.prefix, record.event_kind().is_some_and(EventKind::is_timeout));
+            self.record_event(position, record, blocks.likely_writer());
         } else if !body.prefix.is_empty() {
             // For speed, do not parse a repeated prefix again; only remember its position.
             if body.prefix == self.debug_prefix {
-                self.last_repetition = Some(position);
+                self.last_prefix_repeat = Some(position);
             } else {
-                self.flush_repetition();
+                self.flush_repeated_prefix();
                 self.debug_prefix.extend(body.prefix);
-                self.note_prefix(position, body.prefix, false);
+                self.record_prefix(position, body.prefix, false);
             }
         }
     }
 
-    fn flush_repetition(&mut self) {
+    fn flush_repeated_prefix(&mut self) {
         let mut prefix = std::mem::take(&mut self.debug_prefix);
-        if let Some(position) = self.last_repetition.take() {
-            self.note_prefix(position, &prefix, false);
+        if let Some(position) = self.last_prefix_repeat.take() {
+            self.record_prefix(position, &prefix, false);
         }
         prefix.clear();
         self.debug_prefix = prefix;
     }
 
-    fn note_prefix(&mut self, position: Position, text: &[u8], is_timeout: bool) {
+    fn record_prefix(&mut self, position: LinePosition, text: &[u8], is_timeout: bool) {
         let Some(prefix) = mentions::parse_prefix(text) else { return };
-        self.note_monitor(prefix.name, prefix.rank, position.at);
+        self.record_monitor(prefix.name, prefix.rank, position.at);
         match prefix.state {
             Some(_) if is_timeout => {}
-            Some(state) => self.note_state(position, prefix.name, state, text),
+            Some(state) => self.record_state(position, prefix.name, state, text),
             None => self.end_state(prefix.name),
         }
     }
 
     /// Records the monitor state that an event implies, such as probing after a timeout.
-    fn note_event(&mut self, position: Position, record: &Record<'_>, writer: Option<&str>) {
+    fn record_event(&mut self, position: LinePosition, record: &Record<'_>, writer: Option<&str>) {
         let (Some(body), Some(event)) = (record.body, record.event) else { return };
         let text = record.header.map_or(record.line, |(entry, _)| entry.message);
-        let named = mentions::parse_name(event.captures.mon).or_else(|| mentions::parse_name(body.name));
-        match (event.spec.kind, body.provenance, named.or(writer)) {
-            (kind, _, Some(name)) if kind.is_timeout() => self.note_state(position, name, State::Probing, text),
-            (EventKind::Round | EventKind::RoundBumped, _, Some(name)) => {
+        let name_in_line = mentions::parse_name(event.captures.mon).or_else(|| mentions::parse_name(body.name));
+        match (event.spec.kind, body.provenance, name_in_line.or(writer)) {
+            (kind, _, Some(name)) if kind.is_timeout() => self.record_state(position, name, State::Probing, text),
+            (EventKind::RoundStarted | EventKind::RoundBumped, _, Some(name)) => {
                 // An even epoch means that the previous election had a winner, so start a new electing period.
                 if parse_number(event.captures.number).is_multiple_of(2) {
                     self.end_state(name);
                 }
-                self.note_state(position, name, State::Electing, text);
+                self.record_state(position, name, State::Electing, text);
             }
             (kind @ (EventKind::ElectionCall | EventKind::NewLeader), Provenance::Own, Some(name)) => {
-                self.note_monitor(name, None, position.at);
-                self.note_state(
+                self.record_monitor(name, None, position.at);
+                self.record_state(
                     position,
                     name,
                     if kind == EventKind::NewLeader { State::Leader } else { State::Electing },
@@ -117,15 +117,15 @@ impl StateTracker {
             }
             // Only the leader logs map updates, so the line's author is the leader.
             (EventKind::Commit, Provenance::Copy, _) if !event.captures.number.is_empty() => {
-                if let Some(author) = mentions::author(&String::from_utf8_lossy(text)) {
-                    self.note_state(position, &author, State::Leader, text);
+                if let Some(author) = mentions::parse_author(&String::from_utf8_lossy(text)) {
+                    self.record_state(position, &author, State::Leader, text);
                 }
             }
             _ => {}
         }
     }
 
-    fn note_monitor(&mut self, name: &str, rank: Option<u8>, at: Option<Instant>) {
+    fn record_monitor(&mut self, name: &str, rank: Option<u8>, at: Option<Instant>) {
         if self.ranks.len().max(self.period_by_monitor.len()) >= MAX_MONITORS {
             return;
         }
@@ -139,20 +139,21 @@ impl StateTracker {
         }
     }
 
-    fn note_state(&mut self, Position { line, at }: Position, name: &str, state: State, text: &[u8]) {
-        let file = self.file;
-        let source = || Source { file, line, text: excerpt(&String::from_utf8_lossy(text)), summary: state.name() };
+    fn record_state(&mut self, LinePosition { line_number, at }: LinePosition, name: &str, state: State, text: &[u8]) {
+        let file = self.file_index;
+        let make_source =
+            || Source { file, line: line_number, text: excerpt(&String::from_utf8_lossy(text)), summary: state.name() };
         let is_full = self.current_states.len() >= MAX_MONITORS;
         match self.current_states.get_mut(name) {
             Some(current_state) if current_state.fact == Fact::State(state) && !is_new_election(current_state, at) => {
                 if current_state.at() <= at {
-                    current_state.source = source();
+                    current_state.source = make_source();
                 }
                 current_state.period = current_state.period.into_iter().chain(at.map(Period::at)).reduce(Period::union);
             }
             None if is_full => {}
             _ => {
-                let mut observation = Observation::new(Fact::State(state), vec![name.to_owned()], source());
+                let mut observation = Observation::new(Fact::State(state), vec![name.to_owned()], make_source());
                 observation.period = at.map(Period::at);
                 if let (State::Synchronizing, Some(at)) = (state, at) {
                     let start = *self.sync_starts.entry(name.to_owned()).or_insert(at);
@@ -163,32 +164,33 @@ impl StateTracker {
                 self.current_states
                     .insert(name.to_owned(), observation)
                     .into_iter()
-                    .for_each(|ended| self.past_states.add(ended));
+                    .for_each(|ended_state| self.past_states.add(ended_state));
             }
         }
     }
 
     /// Ends the monitor's current state, so that the next one starts a new period even if it is the same state.
     fn end_state(&mut self, name: &str) {
-        self.current_states.remove(name).into_iter().for_each(|ended| self.past_states.add(ended));
+        self.current_states.remove(name).into_iter().for_each(|ended_state| self.past_states.add(ended_state));
     }
 
     /// Appends each monitor's states and the period that its log covers to `observations`, and returns the last known
     /// ranks. `file_writer` is the monitor that wrote the file, if there is exactly one.
-    pub fn finish(mut self, owner: Option<String>, observations: &mut Vec<Observation>) -> BTreeMap<String, u8> {
-        self.flush_repetition();
+    pub fn finish(mut self, file_writer: Option<String>, observations: &mut Vec<Observation>) -> BTreeMap<String, u8> {
+        self.flush_repeated_prefix();
         self.current_states.into_values().for_each(|observation| self.past_states.add(observation));
         observations.extend(self.past_states.drain());
-        self.period_by_monitor.extend(owner.zip(self.daemon_period));
+        self.period_by_monitor.extend(file_writer.zip(self.daemon_period));
         for (name, period) in self.period_by_monitor {
-            let log = Observation::new(Fact::Log, vec![name], Source { file: self.file, ..Source::default() });
-            observations.push(Observation { period: Some(period), ..log });
+            let log_observation =
+                Observation::new(Fact::Log, vec![name], Source { file: self.file_index, ..Source::default() });
+            observations.push(Observation { period: Some(period), ..log_observation });
         }
         self.ranks
     }
 }
 
 fn is_new_election(current_state: &Observation, at: Option<Instant>) -> bool {
-    let gap = current_state.period.zip(at).map(|(period, at)| at.since(period.last).max(period.first.since(at)));
-    current_state.fact == Fact::State(State::Electing) && gap.is_some_and(|gap| gap > MAX_ELECTION_GAP_US)
+    let gap_us = current_state.period.zip(at).map(|(period, at)| at.since(period.last).max(period.first.since(at)));
+    current_state.fact == Fact::State(State::Electing) && gap_us.is_some_and(|gap_us| gap_us > MAX_ELECTION_GAP_US)
 }

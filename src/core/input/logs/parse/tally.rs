@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 use crate::input::observation::{Fact, Message, Observation};
 
 /// Maximum number of distinct observations. Bounds memory for damaged logs, which can name any number of monitors.
-const MAX_ENTRIES: usize = 2_000;
+const MAX_OBSERVATIONS: usize = 2_000;
 
 /// The identity of an observation. Observations with equal keys are merged as repetitions.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Key {
+struct ObservationKey {
     kind: &'static str,
     message: Option<Message>,
     detail: String,
     monitors: Vec<String>,
 }
 
-impl Key {
+impl ObservationKey {
     fn new(observation: &Observation) -> Self {
         let (kind, message, detail) = match &observation.fact {
             Fact::Message(message @ (Message::Cleared | Message::OtherCheck), code) => {
@@ -29,7 +29,7 @@ impl Key {
             Fact::Message(message, _) => (
                 observation.source.summary,
                 Some(*message),
-                observation.detail.as_ref().map(|it| it.dedup_key()).unwrap_or_default(),
+                observation.detail.as_ref().map(|detail| detail.dedup_key()).unwrap_or_default(),
             ),
             Fact::State(state) => (state.name(), None, String::new()),
             Fact::Monmap(_) => ("monmap", None, String::new()),
@@ -43,12 +43,12 @@ impl Key {
 
 /// A set of observations in which repetitions are merged and counted.
 #[derive(Default)]
-pub(super) struct Tally(BTreeMap<Key, Observation>);
+pub(super) struct ObservationSet(BTreeMap<ObservationKey, Observation>);
 
-impl Tally {
+impl ObservationSet {
     pub fn add(&mut self, mut new: Observation) {
-        let key = Key::new(&new);
-        let is_full = self.0.len() >= MAX_ENTRIES;
+        let key = ObservationKey::new(&new);
+        let is_full = self.0.len() >= MAX_OBSERVATIONS;
         let Some(old) = self.0.get_mut(&key) else {
             if !is_full {
                 self.0.insert(key, new);
@@ -60,10 +60,10 @@ impl Tally {
         if !matches!(new.fact, Fact::State(_)) {
             // A crash report repeats recent lines with their original times. Do not count those copies again.
             let is_lifecycle_event =
-                [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is(*kind));
-            let is_copy =
+                [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is_message(*kind));
+            let is_duplicate =
                 is_lifecycle_event && old.period.zip(new.period).is_some_and(|(old, new)| old.union(new) == old);
-            new.count = if is_copy { old.count.max(new.count) } else { old.count.saturating_add(new.count) };
+            new.count = if is_duplicate { old.count.max(new.count) } else { old.count.saturating_add(new.count) };
             new.period = old.period.into_iter().chain(new.period).reduce(|a, b| a.union(b));
             (old.count, old.period) = (new.count, new.period);
         }

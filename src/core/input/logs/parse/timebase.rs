@@ -20,14 +20,14 @@ const MIN_CLOCK_CHANGE_US: i64 = 5 * MINUTE;
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct LineTime {
     pub at: Instant,
-    pub segment: u32,
+    pub segment_index: u32,
 }
 
 /// Consecutive lines of one file whose times all need the same correction.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Segment {
     pub file: usize,
-    first_line: u64,
+    first_line_number: u64,
     /// The earliest and latest time of the segment's lines, before correction.
     pub range: (Instant, Instant),
     pub lacks_year: bool,
@@ -46,18 +46,18 @@ pub(in crate::input) struct Segment {
 pub(in crate::input) struct Timebase {
     pub segments: Vec<Segment>,
     /// The start of the hour that occurs twice when daylight saving time ends.
-    repeated_hour: Option<Instant>,
+    repeated_hour_start: Option<Instant>,
     /// The time ranges of the segments before and after the end of daylight saving time, in that order.
-    repeated_ranges: [Option<(Instant, Instant)>; 2],
+    ranges_around_dst_end: [Option<(Instant, Instant)>; 2],
 }
 
 /// Tracks the year, time zone and line order of the file that is being read.
 pub(in crate::input) struct FileClock {
     file: usize,
-    first_segment: usize,
+    first_segment_index: usize,
     assumed: Assumed,
     /// The file's zone in minutes east of UTC, inferred from a line with both a local and a zoned timestamp.
-    zone: Option<i64>,
+    zone_minutes: Option<i64>,
     has_year: bool,
     /// The year in which the file ends, if a journal header gives it.
     pub end_year: Option<i64>,
@@ -72,9 +72,9 @@ impl FileClock {
     pub fn new(file: usize, assumed: Assumed, timebase: &Timebase) -> Self {
         Self {
             file,
-            first_segment: timebase.segments.len(),
+            first_segment_index: timebase.segments.len(),
             assumed,
-            zone: None,
+            zone_minutes: None,
             has_year: false,
             end_year: None,
             previous_time: None,
@@ -98,46 +98,49 @@ impl FileClock {
         timebase: &mut Timebase,
     ) -> LineTime {
         if let Some(zone) = outer.and_then(|outer| infer_outer_zone(outer, timestamp))
-            && self.zone.replace(zone).is_none()
+            && self.zone_minutes.replace(zone).is_none()
         {
-            for segment in timebase.segments[self.first_segment..].iter_mut().filter(|segment| segment.lacks_zone) {
+            for segment in timebase.segments[self.first_segment_index..].iter_mut().filter(|segment| segment.lacks_zone)
+            {
                 (segment.correction_us, segment.lacks_zone) = ((self.assumed.zone - zone) * MINUTE, false);
             }
         }
-        let offset = if timestamp.has_zone { 0 } else { self.zone.unwrap_or(self.assumed.zone).saturating_mul(MINUTE) };
-        let at = if timestamp.has_year { timestamp.at } else { self.with_year(timestamp.at, timebase) }.plus(-offset);
+        let zone_offset_us =
+            if timestamp.has_zone { 0 } else { self.zone_minutes.unwrap_or(self.assumed.zone).saturating_mul(MINUTE) };
+        let at = if timestamp.has_year { timestamp.at } else { self.with_inferred_year(timestamp.at, timebase) }
+            .plus(-zone_offset_us);
         if timestamp.has_year && !std::mem::replace(&mut self.has_year, true) {
-            let earlier_segments = &mut timebase.segments[self.first_segment..];
-            let years = self.previous_time.map(|previous| years_towards(previous, (at, at)));
+            let earlier_segments = &mut timebase.segments[self.first_segment_index..];
+            let correction_years = self.previous_time.map(|previous| year_shift_toward(previous, (at, at)));
             earlier_segments
                 .iter_mut()
-                .for_each(|segment| (segment.correction_years, segment.lacks_year) = (years, false));
+                .for_each(|segment| (segment.correction_years, segment.lacks_year) = (correction_years, false));
         }
 
-        let (lacks_year, lacks_zone) = (!self.has_year, !timestamp.has_zone && self.zone.is_none());
-        let is_clock_change = lacks_zone && self.is_dst_end(at, offset);
+        let (lacks_year, lacks_zone) = (!self.has_year, !timestamp.has_zone && self.zone_minutes.is_none());
+        let is_clock_change = lacks_zone && self.is_dst_end(at, zone_offset_us);
         if let Some(previous) = self.previous_time.replace(at) {
             self.forward_steps += u64::from(at > previous);
             self.backward_steps += u64::from(at < previous);
         }
-        let is_full = timebase.segments.len() >= MAX_SEGMENTS;
-        let current = timebase.segments[self.first_segment..].last_mut();
+        let is_at_segment_limit = timebase.segments.len() >= MAX_SEGMENTS;
+        let last_segment = timebase.segments[self.first_segment_index..].last_mut();
         let can_extend = |segment: &Segment| {
             let is_corrected = segment.correction_us != 0 || segment.correction_years.is_some_and(|years| years != 0);
             !is_corrected && (segment.lacks_year, segment.lacks_zone) == (lacks_year, lacks_zone)
         };
-        match current {
-            Some(segment) if is_full || can_extend(segment) && !is_clock_change => {
+        match last_segment {
+            Some(segment) if is_at_segment_limit || can_extend(segment) && !is_clock_change => {
                 segment.range = (segment.range.0.min(at), segment.range.1.max(at));
             }
-            current => {
-                if let Some(previous_segment) = current.filter(|_| is_clock_change) {
+            last_segment => {
+                if let Some(previous_segment) = last_segment.filter(|_| is_clock_change) {
                     previous_segment.is_dst.get_or_insert(true);
-                    timebase.repeated_hour = Some(at.plus(-at.plus(offset).0.rem_euclid(HOUR)));
+                    timebase.repeated_hour_start = Some(at.plus(-at.plus(zone_offset_us).0.rem_euclid(HOUR)));
                 }
                 timebase.segments.push(Segment {
                     file: self.file,
-                    first_line: line_number,
+                    first_line_number: line_number,
                     range: (at, at),
                     lacks_year,
                     lacks_zone,
@@ -147,28 +150,30 @@ impl FileClock {
                 });
             }
         }
-        LineTime { at, segment: timebase.segments.len() as u32 - 1 }
+        LineTime { at, segment_index: timebase.segments.len() as u32 - 1 }
     }
 
     /// Applies `end_year`, if known, to this file's segments that still have no year.
     pub fn finish(&self, timebase: &mut Timebase) {
-        let segments = &mut timebase.segments[self.first_segment..];
-        if let (Some(year), Some((_, end))) = (self.end_year, extent(segments.iter().map(|segment| segment.range))) {
+        let segments = &mut timebase.segments[self.first_segment_index..];
+        if let (Some(year), Some((_, end))) =
+            (self.end_year, enclosing_range(segments.iter().map(|segment| segment.range)))
+        {
             segments.iter_mut().for_each(|segment| _ = segment.correction_years.get_or_insert(year - end.year()));
         }
     }
 
     /// Adds a year to `date`, chosen so that it follows the previous line. For a file's first line, chooses the year
     /// that puts it closest to the files already read.
-    fn with_year(&self, date: Instant, timebase: &Timebase) -> Instant {
+    fn with_inferred_year(&self, date: Instant, timebase: &Timebase) -> Instant {
         if let Some(previous) = self.previous_time {
             let earliest = previous.plus(-MAX_BACKWARD_STEP_US);
-            let at = date.in_year(earliest.year());
-            return if at >= earliest { at } else { date.in_year(earliest.year() + 1) };
+            let at = date.with_year(earliest.year());
+            return if at >= earliest { at } else { date.with_year(earliest.year() + 1) };
         }
-        let at = date.in_year(self.end_year.unwrap_or(self.assumed.year));
-        let known_range = extent(timebase.segments.iter().map(|segment| segment.range));
-        known_range.map_or(at, |known_range| date.in_year(at.year() + years_towards(at, known_range)))
+        let at = date.with_year(self.end_year.unwrap_or(self.assumed.year));
+        let known_range = enclosing_range(timebase.segments.iter().map(|segment| segment.range));
+        known_range.map_or(at, |known_range| date.with_year(at.year() + year_shift_toward(at, known_range)))
     }
 
     /// Whether the step back from the previous line to `at` matches the end of daylight saving time in Europe, North
@@ -177,52 +182,62 @@ impl FileClock {
         let Some(previous) = self.previous_time.filter(|previous| previous.since(at) >= MIN_CLOCK_CHANGE_US) else {
             return false;
         };
-        let (before, now) = (previous.plus(zone_offset_us).utc_datetime(), at.plus(zone_offset_us).utc_datetime());
+        let (previous_local, local) =
+            (previous.plus(zone_offset_us).utc_datetime(), at.plus(zone_offset_us).utc_datetime());
         self.forward_steps > self.backward_steps
-            && (before.date(), before.hour()) == (now.date(), now.hour())
-            && now.weekday() == Weekday::Sunday
-            && matches!((now.month(), now.day(), now.hour()), (10, 25.., 0..=3) | (4 | 11, ..=7, 1..=2))
+            && (previous_local.date(), previous_local.hour()) == (local.date(), local.hour())
+            && local.weekday() == Weekday::Sunday
+            && matches!((local.month(), local.day(), local.hour()), (10, 25.., 0..=3) | (4 | 11, ..=7, 1..=2))
     }
 }
 
 impl Timebase {
     /// Assigns a year to every segment that still lacks one. Call once, after the last file.
     pub fn finish(&mut self, assumed: Assumed) {
-        let (dated, undated): (Vec<&Segment>, Vec<_>) =
-            self.segments.iter().partition(|it| it.correction_years.is_some());
-        let dated_range = extent(dated.iter().map(|it| (it.corrected(it.range.0), it.corrected(it.range.1))));
-        if let Some((_, end)) = extent(undated.iter().map(|segment| segment.range)) {
-            let years = dated_range.map_or(assumed.year.saturating_sub(end.year()), |dated| years_towards(end, dated));
+        let (dated_segments, undated_segments): (Vec<&Segment>, Vec<_>) =
+            self.segments.iter().partition(|segment| segment.correction_years.is_some());
+        let dated_range = enclosing_range(
+            dated_segments
+                .iter()
+                .map(|segment| (segment.corrected_time(segment.range.0), segment.corrected_time(segment.range.1))),
+        );
+        if let Some((_, end)) = enclosing_range(undated_segments.iter().map(|segment| segment.range)) {
+            let years =
+                dated_range.map_or(assumed.year.saturating_sub(end.year()), |range| year_shift_toward(end, range));
             self.segments.iter_mut().for_each(|segment| _ = segment.correction_years.get_or_insert(years));
         }
-        self.repeated_ranges = [true, false].map(|is_dst| {
+        self.ranges_around_dst_end = [true, false].map(|is_dst| {
             let segments = self.segments.iter().filter(|segment| segment.is_dst == Some(is_dst));
-            extent(segments.map(|segment| segment.range))
+            enclosing_range(segments.map(|segment| segment.range))
         });
     }
 
     /// Returns the start of the repeated hour, if local times showed the end of daylight saving time.
     pub const fn dst_end(&self) -> Option<Instant> {
-        self.repeated_hour
+        self.repeated_hour_start
     }
 
     /// Returns a line's time with the year, zone and daylight saving corrections applied.
-    pub fn corrected(&self, LineTime { at, segment }: LineTime) -> Instant {
-        let Some(segment) = self.segments.get(segment as usize) else { return at };
+    pub fn corrected_time(&self, LineTime { at, segment_index }: LineTime) -> Instant {
+        let Some(segment) = self.segments.get(segment_index as usize) else { return at };
         // Subtract an hour from lines logged before daylight saving time ended, because the assumed zone is the one in
         // effect at the end of the logs.
         let is_dst = segment.lacks_zone && self.is_dst(at, segment);
-        segment.corrected(at).plus(if is_dst { -HOUR } else { 0 })
+        segment.corrected_time(at).plus(if is_dst { -HOUR } else { 0 })
     }
 
     /// The index of the segment that contains a line.
-    pub fn segment_of(&self, file: usize, line: u64) -> Option<u32> {
-        let index = self.segments.partition_point(|it| (it.file, it.first_line) <= (file, line)).checked_sub(1)?;
+    pub fn segment_index_of(&self, file: usize, line_number: u64) -> Option<u32> {
+        let index = self
+            .segments
+            .partition_point(|segment| (segment.file, segment.first_line_number) <= (file, line_number))
+            .checked_sub(1)?;
         (self.segments[index].file == file).then_some(index as u32)
     }
 
     fn is_dst(&self, at: Instant, segment: &Segment) -> bool {
-        let (Some(hour_start), [Some(dst_range), Some(standard_range)]) = (self.repeated_hour, self.repeated_ranges)
+        let (Some(hour_start), [Some(dst_range), Some(standard_range)]) =
+            (self.repeated_hour_start, self.ranges_around_dst_end)
         else {
             return false;
         };
@@ -239,15 +254,17 @@ impl Timebase {
 }
 
 impl Segment {
-    fn corrected(&self, at: Instant) -> Instant {
+    fn corrected_time(&self, at: Instant) -> Instant {
         let years = self.correction_years.filter(|years| *years != 0);
-        years.map_or(at, |years| at.in_year(at.year().saturating_add(years))).plus(self.correction_us)
+        years.map_or(at, |years| at.with_year(at.year().saturating_add(years))).plus(self.correction_us)
     }
 }
 
 /// The smallest range that contains all of the ranges.
-pub(in crate::input) fn extent(ranges: impl Iterator<Item = (Instant, Instant)>) -> Option<(Instant, Instant)> {
-    ranges.reduce(|all, range| (all.0.min(range.0), all.1.max(range.1)))
+pub(in crate::input) fn enclosing_range(
+    ranges: impl Iterator<Item = (Instant, Instant)>,
+) -> Option<(Instant, Instant)> {
+    ranges.reduce(|union, range| (union.0.min(range.0), union.1.max(range.1)))
 }
 
 fn distance_to_range_us(at: Instant, (from, to): (Instant, Instant)) -> i64 {
@@ -255,11 +272,11 @@ fn distance_to_range_us(at: Instant, (from, to): (Instant, Instant)) -> i64 {
 }
 
 /// Returns the years to add to `at` to bring it closest to `range`. Ties go to the latest year.
-fn years_towards(at: Instant, range: (Instant, Instant)) -> i64 {
+fn year_shift_toward(at: Instant, range: (Instant, Instant)) -> i64 {
     let end_year = range.1.year();
     let closest_year = [end_year + 1, end_year, end_year - 1]
         .into_iter()
-        .min_by_key(|year| distance_to_range_us(at.in_year(*year), range));
+        .min_by_key(|year| distance_to_range_us(at.with_year(*year), range));
     closest_year.unwrap_or(end_year) - at.year()
 }
 
@@ -270,8 +287,8 @@ fn infer_outer_zone(outer: &LogTimestamp, inner: &LogTimestamp) -> Option<i64> {
     if outer.has_zone || !inner.has_zone {
         return None;
     }
-    let years = if outer.has_year { 0 } else { years_towards(outer.at, (inner.at, inner.at)) };
-    let quarters =
-        (outer.at.in_year(outer.at.year() + years).since(inner.at) + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR);
-    (-48..=56).contains(&quarters).then_some(quarters * 15)
+    let years = if outer.has_year { 0 } else { year_shift_toward(outer.at, (inner.at, inner.at)) };
+    let quarter_hours =
+        (outer.at.with_year(outer.at.year() + years).since(inner.at) + QUARTER_HOUR / 2).div_euclid(QUARTER_HOUR);
+    (-48..=56).contains(&quarter_hours).then_some(quarter_hours * 15)
 }

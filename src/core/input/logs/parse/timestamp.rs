@@ -5,7 +5,7 @@ use std::cell::Cell;
 use super::instant::{Instant, MINUTE, SECOND};
 
 /// Month names as `journalctl` abbreviates them in English, German, French and Spanish.
-const MONTHS: [&[&str]; 12] = [
+const MONTH_NAMES: [&[&str]; 12] = [
     &["jan", "janv", "ene"],
     &["feb", "févr", "fév"],
     &["mar", "mär", "mrz", "mars"],
@@ -19,7 +19,7 @@ const MONTHS: [&[&str]; 12] = [
     &["nov"],
     &["dec", "dez", "déc", "dic"],
 ];
-pub(in crate::input) const MAX_MONTH_BYTES: usize = 6;
+pub(in crate::input) const MAX_MONTH_NAME_BYTES: usize = 6;
 
 /// A timestamp as written in a log, before any correction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ fn parse_two_digits(bytes: &[u8], offset: usize) -> Option<i64> {
 }
 
 /// Parses `23:16:21` into microseconds since midnight.
-fn parse_time(bytes: &[u8], offset: usize) -> Option<i64> {
+fn parse_time_of_day(bytes: &[u8], offset: usize) -> Option<i64> {
     let (hours, minutes, seconds) =
         (parse_two_digits(bytes, offset)?, parse_two_digits(bytes, offset + 3)?, parse_two_digits(bytes, offset + 6)?);
     let is_valid = bytes[offset + 2] == b':' && bytes[offset + 5] == b':' && hours < 24 && minutes < 60 && seconds < 61;
@@ -59,15 +59,15 @@ fn parse_iso(bytes: &[u8]) -> Option<LogTimestamp> {
     let (date_time, rest) = bytes.split_first_chunk()?;
     let whole_second = parse_date_time(date_time)?;
     let (micros, fraction_length) = parse_fraction(rest);
-    let mut at = whole_second.0 + micros;
+    let mut unix_us = whole_second.0 + micros;
     let mut length = 19 + fraction_length;
     let zone = parse_zone(&bytes[length..]);
-    if let Some((minutes, zone_length)) = zone {
-        at -= minutes * MINUTE;
+    if let Some((zone_minutes, zone_length)) = zone {
+        unix_us -= zone_minutes * MINUTE;
         length += zone_length;
     }
     Some(LogTimestamp {
-        at: Instant(at),
+        at: Instant(unix_us),
         has_zone: zone.is_some(),
         has_year: true,
         has_fraction: fraction_length > 0,
@@ -78,8 +78,10 @@ fn parse_iso(bytes: &[u8]) -> Option<LogTimestamp> {
 /// Parses `2026-11-23T03:24:04`. The last result is cached, because a busy log has many lines in each second.
 #[inline]
 fn parse_date_time(text: &[u8; 19]) -> Option<Instant> {
-    thread_local!(static LAST: Cell<([u8; 19], Instant)> = const { Cell::new((*b"1970-01-01T00:00:00", Instant(0))) });
-    let (cached_text, cached_time) = LAST.get();
+    thread_local! {
+        static LAST_DATE: Cell<([u8; 19], Instant)> = const { Cell::new((*b"1970-01-01T00:00:00", Instant(0))) };
+    }
+    let (cached_text, cached_time) = LAST_DATE.get();
     if cached_text == *text {
         return Some(cached_time);
     }
@@ -91,8 +93,8 @@ fn parse_date_time(text: &[u8; 19]) -> Option<Instant> {
         parse_two_digits(text, 5)?,
         parse_two_digits(text, 8)?,
     )?;
-    let at = date.plus(parse_time(text, 11)?);
-    LAST.set((*text, at));
+    let at = date.plus(parse_time_of_day(text, 11)?);
+    LAST_DATE.set((*text, at));
     Some(at)
 }
 
@@ -110,11 +112,11 @@ pub(in crate::input) fn parse_unix(bytes: &[u8]) -> Option<LogTimestamp> {
 /// Parses `.374524`. Returns the microseconds and the bytes consumed.
 fn parse_fraction(bytes: &[u8]) -> (i64, usize) {
     let [b'.' | b',', rest @ ..] = bytes else { return (0, 0) };
-    const SCALES: [i64; 7] = [1_000_000, 100_000, 10_000, 1_000, 100, 10, 1];
+    const SCALE_BY_DIGIT_COUNT: [i64; 7] = [1_000_000, 100_000, 10_000, 1_000, 100, 10, 1];
     let digits = &rest[..rest.iter().take_while(|byte| byte.is_ascii_digit()).count()];
-    let significant = &digits[..digits.len().min(6)];
-    let value = significant.iter().fold(0, |value, digit| value * 10 + i64::from(digit - b'0'));
-    (value * SCALES[significant.len()], 1 + digits.len())
+    let significant_digits = &digits[..digits.len().min(6)];
+    let value = significant_digits.iter().fold(0, |value, digit| value * 10 + i64::from(digit - b'0'));
+    (value * SCALE_BY_DIGIT_COUNT[significant_digits.len()], 1 + digits.len())
 }
 
 /// Parses `+0200`, `-05:00` or `Z`. Returns the minutes east of UTC and the bytes consumed.
@@ -131,17 +133,17 @@ pub(super) fn parse_zone(bytes: &[u8]) -> Option<(i64, usize)> {
 }
 
 fn parse_syslog(bytes: &[u8]) -> Option<LogTimestamp> {
-    let name_length = bytes.iter().take(MAX_MONTH_BYTES + 1).position(|byte| *byte == b' ')?;
-    let (name, rest) = bytes.split_at(name_length);
+    let name_length = bytes.iter().take(MAX_MONTH_NAME_BYTES + 1).position(|byte| *byte == b' ')?;
+    let (month_name, rest) = bytes.split_at(name_length);
     let day = match rest.get(1..4)? {
         [b' ', ones @ b'1'..=b'9', b' '] => i64::from(ones - b'0'),
         [_, _, b' '] => parse_two_digits(rest, 1)?,
         _ => return None,
     };
-    let time = parse_time(rest, 4)?;
+    let time_of_day_us = parse_time_of_day(rest, 4)?;
     let (micros, fraction_length) = parse_fraction(&rest[12..]);
     // Use 2000 as a placeholder year, because a leap year accepts February 29.
-    let at = Instant::from_date(2000, parse_month(name)?, day)?.plus(time + micros);
+    let at = Instant::from_date(2000, parse_month(month_name)?, day)?.plus(time_of_day_us + micros);
     Some(LogTimestamp {
         at,
         has_zone: false,
@@ -157,7 +159,8 @@ fn parse_month(name: &[u8]) -> Option<i64> {
     if let Some(number) = name.strip_suffix('月') {
         return number.parse().ok();
     }
-    let index = MONTHS.iter().position(|names| names.iter().any(|known| known.eq_ignore_ascii_case(name)))?;
+    let index =
+        MONTH_NAMES.iter().position(|names| names.iter().any(|spelling| spelling.eq_ignore_ascii_case(name)))?;
     Some(index as i64 + 1)
 }
 
@@ -192,8 +195,8 @@ mod tests {
     }
 
     #[test]
-    fn a_day_can_be_moved_to_another_year() {
+    fn in_year_sets_the_year_of_a_syslog_timestamp() {
         let timestamp = parse(b"Dec 31 23:59:59").expect("a stamp");
-        assert_eq!(timestamp.at.in_year(2026).to_string(), "2026-12-31T23:59:59.000000Z");
+        assert_eq!(timestamp.at.with_year(2026).to_string(), "2026-12-31T23:59:59.000000Z");
     }
 }

@@ -2,7 +2,7 @@
 
 use super::mentions;
 use super::origin::{self, Source};
-use crate::input::detail::Check;
+use crate::input::detail::FailedCheck;
 use crate::input::observation::{Fact, Message, Quorum, rank_placeholder};
 use crate::input::status;
 
@@ -28,9 +28,7 @@ pub(super) struct ParsedMessage {
 #[derive(PartialEq, Eq)]
 pub(super) enum Attribution {
     /// The monitor that wrote the line, followed by the `peers` that the line names.
-    Writer {
-        peers: Vec<String>,
-    },
+    Writer { peers: Vec<String> },
     /// Like `Writer`, but the line is dropped unless it is known to come from a monitor.
     VerifiedWriter,
     /// The monitor that a command tried to reach.
@@ -55,7 +53,7 @@ fn with_value(message: Message, value: &str, attribution: Attribution) -> Parsed
 }
 
 /// Attributes a message only to the monitor that wrote the line.
-pub(super) const fn writer() -> Attribution {
+pub(super) const fn writer_only() -> Attribution {
     Attribution::Writer { peers: Vec::new() }
 }
 
@@ -80,39 +78,40 @@ pub(super) fn for_cluster(_: &KeywordMatch<'_>, message: Message) -> Option<Pars
 }
 
 /// Uses the first word after the keywords as the message's value.
-pub(super) fn with_next_word(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    Some(with_value(message, first_word(hit.after), writer()))
+pub(super) fn parse_next_word(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    Some(with_value(message, first_word(hit.after), writer_only()))
 }
 
 /// Detects a loopback address in `starting mon.a rank -1 at public addrs [v2:127.0.0.1:3300/0,…]`. Only rank -1 is
 /// checked, because a monitor with a rank takes its address from the monmap.
-pub(super) fn startup_address(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    let address = hit.after.split_once(" rank ")?.1.split(" at bind").next()?;
-    let is_loopback = address.starts_with("-1") && [":127.", " 127.", "[::1]"].iter().any(|ip| address.contains(ip));
-    Some(without_value(if is_loopback { Message::Loopback } else { message }, writer()))
+pub(super) fn parse_startup_address(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let rank_and_addrs = hit.after.split_once(" rank ")?.1.split(" at bind").next()?;
+    let is_loopback =
+        rank_and_addrs.starts_with("-1") && [":127.", " 127.", "[::1]"].iter().any(|ip| rank_and_addrs.contains(ip));
+    Some(without_value(if is_loopback { Message::Loopback } else { message }, writer_only()))
 }
 
 /// Parses `Out of memory: Killed process 2342 (ceph-mon)`.
-pub(super) fn oom_kill(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_oom_kill(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     ["Killed process", "Kill process"]
         .iter()
         .any(|marker| hit.before.contains(marker))
-        .then(|| without_value(message, writer()))
+        .then(|| without_value(message, writer_only()))
 }
 
 /// Accepts a line about a systemd unit or a pod only if the unit or pod belongs to a monitor.
 pub(super) fn parse_unit_line(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    (origin::from_mention(hit.line).source == Source::Monitor).then(|| without_value(message, writer()))
+    (origin::from_mention(hit.line).source == Source::Monitor).then(|| without_value(message, writer_only()))
 }
 
 /// Accepts a row of `docker ps` if it ends with the name of a monitor's container.
-pub(super) fn docker_row(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    (origin::from_label(hit.after).source == Source::Monitor).then(|| without_value(message, writer()))
+pub(super) fn parse_docker_row(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    (origin::from_label(hit.after).source == Source::Monitor).then(|| without_value(message, writer_only()))
 }
 
 /// Parses a container's state or error. A `kubectl get` row is accepted only if it names a monitor's pod. Any other
 /// line must be known to come from a monitor.
-pub(super) fn parse_container(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_container_state(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     // Ignore these errors, which are not startup failures: systemd units try to remove the old container before each
     // start, and `exec` does not start a container.
     const ROUTINE_ERRORS: [&str; 4] = ["o such container", "is not running", "exec failed", "-canary"];
@@ -128,25 +127,25 @@ pub(super) fn parse_container(hit: &KeywordMatch<'_>, message: Message) -> Optio
 }
 
 /// Parses `unable to find container "ceph-FSID-mon-a"`, from `cephadm enter`.
-pub(super) fn missing_container(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_missing_container(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     hit.after
         .contains("-mon")
         .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::CommandTarget })
 }
 
 /// Treats a `kubectl` error about a missing pod or container as a stopped monitor.
-pub(super) fn missing_pod(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_missing_pod(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     (!hit.is_log_entry)
         .then_some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution: Attribution::NamedTarget })
 }
 
 /// Parses the exit status that the collection script prints when `timeout` ends a command.
-pub(super) fn command_timeout(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_command_timeout(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     hit.before.is_empty().then_some(ParsedMessage { fact: Fact::NoAnswer, attribution: Attribution::NamedTarget })
 }
 
 /// Parses `daemon mon.c on host3 is in error state`, from cephadm's health check.
-pub(super) fn failed_daemon(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_failed_daemon(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     // Ignore this message in logs. Recovery is not logged, so the monitor would appear to stay down.
     let attribution = last_named_monitor(hit.before).filter(|_| !hit.is_log_entry)?;
     Some(ParsedMessage { fact: Fact::Process { is_running: false }, attribution })
@@ -154,25 +153,25 @@ pub(super) fn failed_daemon(hit: &KeywordMatch<'_>, _: Message) -> Option<Parsed
 
 /// Parses a row of `snap services`, such as `microceph.mon enabled inactive -`. Ignores a disabled, inactive service,
 /// which means that the host has no monitor.
-pub(super) fn snap_service(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_snap_service(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let mut columns = hit.after.split_whitespace();
     let is_running = match (columns.next()?, columns.next()?) {
         ("enabled" | "disabled", "active") => true,
         ("enabled", "inactive") => false,
         _ => return None,
     };
-    Some(ParsedMessage { fact: Fact::Process { is_running }, attribution: writer() })
+    Some(ParsedMessage { fact: Fact::Process { is_running }, attribution: writer_only() })
 }
 
 /// Parses `unable to find a keyring on /etc/ceph/ceph.client.admin.keyring`. Ignores the same message about a daemon's
 /// keyring.
-pub(super) fn client_keyring(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_keyring_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_daemon_keyring = hit.after.contains("mon.") || origin::from_mention(hit.after).source != Source::Unknown;
     (hit.after.contains("client.") || !is_daemon_keyring).then(|| without_value(message, Attribution::Client))
 }
 
 /// Accepts an exit status in `systemctl status` output only on the `ExecStart=` or `Main PID:` line.
-pub(super) fn main_process(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_main_process_exit(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     ["ExecStart=", "Main PID:"]
         .iter()
         .any(|field| hit.before.contains(field))
@@ -181,7 +180,7 @@ pub(super) fn main_process(hit: &KeywordMatch<'_>, message: Message) -> Option<P
 
 /// Classifies the exit status in `Main process exited, code=killed, status=6/ABRT`. Containers report a signal as 128
 /// plus its number.
-pub(super) fn exit_status(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_exit_status(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let status = hit.after.split_once("status=").map_or("", |(_, status)| status.split('/').next().unwrap_or(status));
     let is_signal = !hit.after.starts_with("exited");
     let message = match (is_signal, status) {
@@ -193,7 +192,7 @@ pub(super) fn exit_status(hit: &KeywordMatch<'_>, message: Message) -> Option<Pa
 }
 
 /// Parses whether a unit is running from the `Active:` line of `systemctl status`.
-pub(super) fn unit_state(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_unit_state(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let is_running = match first_word(hit.after) {
         "active" if hit.after.contains("(running)") => true,
         "failed" | "inactive" => false,
@@ -205,7 +204,7 @@ pub(super) fn unit_state(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMes
 
 /// Classifies an admin socket error. A killed monitor leaves a socket that refuses connections, whereas a clean exit
 /// removes the socket.
-pub(super) fn socket_error(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_socket_error(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let message = match hit.after.split_once("Errno ")?.1.split(']').next()? {
         "111" => Message::SocketRefused,
         "2" => Message::SocketMissing,
@@ -215,39 +214,40 @@ pub(super) fn socket_error(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedM
 }
 
 /// Parses `monitor data directory at '…' does not exist` or `… is empty`.
-pub(super) fn data_directory(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_missing_data_dir(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_missing = ["does not exist", "is empty"].iter().any(|marker| hit.after.contains(marker));
-    is_missing.then(|| without_value(message, writer()))
+    is_missing.then(|| without_value(message, writer_only()))
 }
 
-pub(super) fn store_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_store_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let message = if hit.after.contains("Permission den") { Message::StoreForbidden } else { message };
-    Some(without_value(message, writer()))
+    Some(without_value(message, writer_only()))
 }
 
 /// Parses `error accessing '/var/lib/ceph/mon/ceph-a': (13) Permission denied`.
-pub(super) fn access_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    parse_unit_line(hit, message).and(store_error(hit, message))
+pub(super) fn parse_access_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    parse_unit_line(hit, message).and(parse_store_error(hit, message))
 }
 
 /// Parses the address of a rejected peer from `peer ADDRESS release pacific < …` or
 /// `discarding election message: ADDRESS not in my monmap`.
-pub(super) fn ignored_peer(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    let peer = hit.before.rsplit_once(" peer ").map_or(hit.after, |(_, rest)| rest);
-    let address = Some(status::plain_address(first_word(peer))).filter(|it| it.parse::<std::net::SocketAddr>().is_ok());
+pub(super) fn parse_ignored_peer(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    let peer_text = hit.before.rsplit_once(" peer ").map_or(hit.after, |(_, rest)| rest);
+    let address =
+        Some(status::plain_address(first_word(peer_text))).filter(|addr| addr.parse::<std::net::SocketAddr>().is_ok());
     // Skip `require release` lines, which mean that the logging monitor is too old, not its peer.
     (!hit.before.contains("require release"))
-        .then_some(ParsedMessage { fact: Fact::Message(message, address), attribution: writer() })
+        .then_some(ParsedMessage { fact: Fact::Message(message, address), attribution: writer_only() })
 }
 
 /// Accepts a database error unless it has a relative path such as `db/000123.sst`, which indicates an OSD.
-pub(super) fn database_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_database_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     (!hit.line.contains(" db/")).then(|| without_value(message, Attribution::VerifiedWriter))
 }
 
 /// Classifies a RocksDB or LevelDB error about a file in `store.db`, a directory that only monitors have.
-pub(super) fn store_file_error(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
-    let contains_any = |markers: &[&str]| markers.iter().any(|markers| hit.line.contains(markers));
+pub(super) fn parse_store_file_error(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+    let contains_any = |markers: &[&str]| markers.iter().any(|marker| hit.line.contains(marker));
     let message =
         if hit.after.starts_with("/LOCK") && contains_any(&["temporarily unavailable", "already held", "lock hold"]) {
             Message::StoreLocked
@@ -260,24 +260,24 @@ pub(super) fn store_file_error(hit: &KeywordMatch<'_>, _: Message) -> Option<Par
         } else {
             return None;
         };
-    Some(without_value(message, writer()))
+    Some(without_value(message, writer_only()))
 }
 
 /// Accepts `scrub mismatch` only in a log or on a line of its own. Elsewhere it may be prose.
-pub(super) fn scrub_mismatch(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_scrub_mismatch(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_whole_line = hit.before.trim().is_empty() && hit.after.trim().is_empty();
     for_cluster(hit, message).filter(|_| hit.is_log_entry || is_whole_line || hit.before.contains("[ERR]"))
 }
 
 /// Parses the rank in `mon.2 ScrubResult(keys {…} crc {…})`. After `scrub mismatch`, Ceph logs one such line for the
 /// leader and one for the peon. Ignores `scrub ok on 0,1,2: ScrubResult(…)`.
-pub(super) fn scrub_result(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_scrub_result(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let rank: u8 = last_word(hit.before).strip_prefix("mon.")?.parse().ok()?;
     Some(without_value(message, Attribution::Monitors(vec![rank_placeholder(rank)])))
 }
 
 /// Parses the leader's message `NAME attempted to join from NAME ADDRESSES; but lacks a crush_location …`.
-pub(super) fn rejected_join(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_rejected_join(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let name = last_word(hit.before);
     let is_rejection = name == first_word(hit.after) || hit.after.contains("lacks a crush_location");
     let monitors = mentions::parse_list(name);
@@ -285,7 +285,7 @@ pub(super) fn rejected_join(hit: &KeywordMatch<'_>, message: Message) -> Option<
 }
 
 /// Parses `unable to bind to v2:10.0.0.3:3300/0: (99) Cannot assign requested address`.
-pub(super) fn bind_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_bind_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let message = match hit.after {
         text if text.contains("(99)") || text.contains("Cannot assign") => Message::AddressMissing,
         text if text.contains("(98)") || text.contains("already in use") => Message::AddressInUse,
@@ -293,11 +293,11 @@ pub(super) fn bind_error(hit: &KeywordMatch<'_>, message: Message) -> Option<Par
     };
     let address = status::plain_address(first_word(hit.after).trim_end_matches(':'));
     let is_monitor_port = address.ends_with(":3300") || address.ends_with(":6789");
-    Some(with_value(message, &address, if is_monitor_port { writer() } else { Attribution::VerifiedWriter }))
+    Some(with_value(message, &address, if is_monitor_port { writer_only() } else { Attribution::VerifiedWriter }))
 }
 
 /// Attributes an authentication failure to a monitor or to a client, both of which log the same function name.
-pub(super) fn auth_rejected(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_auth_failure(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_client = hit.before.contains("monclient");
     Some(if is_client {
         without_value(Message::ClientDenied, Attribution::Client)
@@ -308,27 +308,28 @@ pub(super) fn auth_rejected(hit: &KeywordMatch<'_>, message: Message) -> Option<
 
 /// Parses the audit entry for `quorum exit` or `quorum enter` on the admin socket. Every monitor logs the entry, so
 /// only the originating monitor's copy is used.
-pub(super) fn socket_command(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_quorum_command(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let command = hit.after.trim_start_matches('\'').strip_prefix("quorum")?.split(": ").next()?;
     let message = match (command.contains("exit"), command.contains("enter")) {
         (true, false) => Message::QuorumExit,
         (false, true) => Message::QuorumEnter,
         _ => return None,
     };
-    (hit.before.contains("log_channel(") && hit.after.contains("dispatch")).then(|| without_value(message, writer()))
+    (hit.before.contains("log_channel(") && hit.after.contains("dispatch"))
+        .then(|| without_value(message, writer_only()))
 }
 
 /// Parses a monitor's report of its own slow operations, and extracts the timestamp of the oldest: `get_health_metrics
 /// reporting 2 slow ops, oldest is log(1 entries from seq 9 at TIMESTAMP)`.
-pub(super) fn own_slow_ops(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_own_slow_ops(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let oldest_timestamp =
         hit.after.split_once("oldest is log(").and_then(|(_, rest)| rest.split_once(" at ")?.1.split_once(')'));
     let fact = Fact::Message(message, oldest_timestamp.map(|(oldest_timestamp, _)| oldest_timestamp.to_owned()));
-    hit.before.contains("mon.").then_some(ParsedMessage { fact, attribution: writer() })
+    hit.before.contains("mon.").then_some(ParsedMessage { fact, attribution: writer_only() })
 }
 
 /// Parses the monitor names in `mon.a has slow ops` or `daemons [osd.1,mon.a] have slow ops`.
-pub(super) fn slow_daemons(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_slow_daemons(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let monitors = mentions::prefixed_names(hit.after.split(" slow ops").next()?);
     (!monitors.is_empty()).then(|| without_value(message, Attribution::Monitors(monitors)))
 }
@@ -336,30 +337,30 @@ pub(super) fn slow_daemons(hit: &KeywordMatch<'_>, message: Message) -> Option<P
 /// Parses `… due to mon delay (slow election?) of 64.5 seconds`.
 pub(super) fn parse_stall(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let seconds = hit.after.split_once(" of ").and_then(|(_, rest)| leading_number(rest));
-    Some(ParsedMessage { fact: Fact::Message(message, seconds.map(str::to_owned)), attribution: writer() })
+    Some(ParsedMessage { fact: Fact::Message(message, seconds.map(str::to_owned)), attribution: writer_only() })
 }
 
 /// Parses the peer's rank that follows the keywords, and the number of seconds that follows `seconds_prefix`.
-fn parse_peer_seconds(hit: &KeywordMatch<'_>, message: Message, seconds_prefix: &str) -> Option<ParsedMessage> {
+fn parse_peer_and_seconds(hit: &KeywordMatch<'_>, message: Message, seconds_prefix: &str) -> Option<ParsedMessage> {
     let rank: u8 = first_word(hit.after).parse().ok()?;
     let seconds = leading_number(hit.after.split_once(seconds_prefix)?.1)?;
     Some(with_value(message, seconds, Attribution::Writer { peers: vec![rank_placeholder(rank)] }))
 }
 
 /// Parses `lease_expire from mon.0 ADDRESS is 3.004s seconds in the past`.
-pub(super) fn lease_expired(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    parse_peer_seconds(hit, message, " is ")
+pub(super) fn parse_lease_expired(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    parse_peer_and_seconds(hit, message, " is ")
 }
 
 /// Parses `message from mon.2 was stamped 7.98s in the future`.
-pub(super) fn future_timestamp(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_future_timestamp(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let ParsedMessage { fact, attribution: Attribution::Writer { peers } } =
-        parse_peer_seconds(hit, message, " was stamped ")?
+        parse_peer_and_seconds(hit, message, " was stamped ")?
     else {
         return None;
     };
     // Prefer the author named in the line, because a cluster log contains entries from every monitor.
-    let attribution = match mentions::author(hit.line) {
+    let attribution = match mentions::parse_author(hit.line) {
         Some(author) => Attribution::Monitors([vec![author], peers].concat()),
         None if hit.before.contains("log_channel(") || hit.before.starts_with("log ") => Attribution::Writer { peers },
         None => Attribution::Monitors([vec![String::new()], peers].concat()),
@@ -370,16 +371,16 @@ pub(super) fn future_timestamp(hit: &KeywordMatch<'_>, message: Message) -> Opti
 /// Parses the monitors listed after the keywords, as in `clock skew detected on mon.b, mon.c`.
 pub(super) fn parse_mons_after(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let words = hit.after.split(';').next()?.split_whitespace();
-    let list: Vec<&str> = words.take_while(|word| word.starts_with("mon.") || *word == "and").collect();
-    Some(without_value(message, Attribution::Monitors(mentions::prefixed_names(&list.join(" ")))))
+    let name_list: Vec<&str> = words.take_while(|word| word.starts_with("mon.") || *word == "and").collect();
+    Some(without_value(message, Attribution::Monitors(mentions::prefixed_names(&name_list.join(" ")))))
 }
 
 /// Parses the monitors listed before the keywords, as in `mon c is low on …` or `mons a,b are low on …`.
 pub(super) fn parse_mons_before(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let mut words = hit.before.split_whitespace().rev().skip(1);
-    let (list, noun) = (words.next()?, words.next()?);
-    (noun.ends_with("mon") || noun.ends_with("mons"))
-        .then(|| without_value(message, Attribution::Monitors(mentions::parse_list(list))))
+    let (name_list, daemon_type) = (words.next()?, words.next()?);
+    (daemon_type.ends_with("mon") || daemon_type.ends_with("mons"))
+        .then(|| without_value(message, Attribution::Monitors(mentions::parse_list(name_list))))
 }
 
 fn last_named_monitor(text: &str) -> Option<Attribution> {
@@ -392,7 +393,7 @@ pub(super) fn parse_mon_before(hit: &KeywordMatch<'_>, message: Message) -> Opti
 }
 
 /// Parses the percentage of free disk space from `mon.c has 3% avail`.
-pub(super) fn free_space(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_free_space(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let (subject, percent) = hit.before.rsplit_once(" has ")?;
     let is_critical = percent.parse::<u32>().ok()? <= CRITICAL_FREE_PERCENT;
     Some(with_value(if is_critical { Message::DiskCritical } else { message }, percent, last_named_monitor(subject)?))
@@ -400,7 +401,7 @@ pub(super) fn free_space(hit: &KeywordMatch<'_>, message: Message) -> Option<Par
 
 /// Parses `mon.c clock skew 0.2s > max 0.05s`. Logs give a rank instead of a name, as in `2 clock skew …` or
 /// `mon.2 ADDRESS clock skew …`.
-pub(super) fn measured_skew(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_clock_skew(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let seconds = leading_number(hit.after).filter(|_| hit.after.contains("> max"))?;
     let subject = hit.before.rsplit([']', ';']).next()?;
     let subject = if hit.before.contains("addr ") { hit.before } else { subject };
@@ -413,14 +414,16 @@ pub(super) fn measured_skew(hit: &KeywordMatch<'_>, message: Message) -> Option<
 }
 
 /// Parses the quorum from `1/3 mons down, quorum a,b` or, before Luminous, `1 mons down, quorum 0,1 a,b`.
-pub(super) fn monitors_down(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_mons_down(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let counts = hit.before.rsplit(|c: char| !c.is_ascii_digit() && c != '/').next()?;
-    let (down, size) = counts.split_once('/').map_or((counts, None), |(down, size)| (down, size.parse().ok()));
-    let members = mentions::parse_list(hit.after.split_whitespace().nth(usize::from(size.is_none()))?);
-    let total = down.parse::<usize>().ok()?.checked_add(members.len())?;
+    let (down_count, stated_total) = counts
+        .split_once('/')
+        .map_or((counts, None), |(down_count, stated_total)| (down_count, stated_total.parse().ok()));
+    let members = mentions::parse_list(hit.after.split_whitespace().nth(usize::from(stated_total.is_none()))?);
+    let total = down_count.parse::<usize>().ok()?.checked_add(members.len())?;
     let rank_count = first_word(hit.after).split(',').count();
     // Reject a truncated list of members, which would otherwise look like a smaller quorum.
-    let is_complete = size.map_or(rank_count == members.len(), |size: usize| size == total);
+    let is_complete = stated_total.map_or(rank_count == members.len(), |stated_total: usize| stated_total == total);
     let quorum = Quorum { size: Some(total), is_from_health: true, ..Quorum::default() };
     is_complete.then_some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(members) })
 }
@@ -434,26 +437,27 @@ pub(super) fn with_check_code(_: &KeywordMatch<'_>, code: &str) -> Option<Parsed
 }
 
 /// Parses `1 network partition detected`, which is how `ceph status` summarizes the `MON_NETSPLIT` health check.
-pub(super) fn netsplit_summary(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_netsplit_summary(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     with_check_code(hit, "MON_NETSPLIT").filter(|_| hit.after.trim_start_matches('s').starts_with(" detected"))
 }
 
 /// Parses the code of a `MON_*` health check that has no row of its own in the message table.
 pub(super) fn parse_check_code(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
-    const KNOWN_CODES: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];
+    const CODES_WITH_OWN_ROW: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];
     let code = leading_health_code(hit.after);
-    let is_check = hit.before.ends_with("] ") && hit.after[code.len()..].starts_with(':')
+    let is_health_check = hit.before.ends_with("] ") && hit.after[code.len()..].starts_with(':')
         || hit.before.contains("Health check") && hit.before.ends_with('(')
         || code == "NETSPLIT" && hit.before.contains("(muted: ");
-    with_check_code(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN_CODES.contains(&code.as_str()))
+    with_check_code(hit, &format!("MON_{code}"))
+        .filter(|_| is_health_check && !CODES_WITH_OWN_ROW.contains(&code.as_str()))
 }
 
 /// Parses a health check that is not about monitors, such as `Health check failed: 1 osds down (OSD_DOWN)`.
-pub(super) fn cluster_check(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    Check::from_log(hit.line).and(for_cluster(hit, message))
+pub(super) fn parse_cluster_check(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+    FailedCheck::from_log(hit.line).and(for_cluster(hit, message))
 }
 
-pub(super) fn unknown_location(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_unknown_location(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     with_check_code(hit, "NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE")
 }
 
@@ -463,7 +467,7 @@ pub(super) fn parse_cleared_check(hit: &KeywordMatch<'_>, message: Message) -> O
 
 /// Parses a `HEALTH_*` status. As command output, it proves that a quorum exists. In a log, `HEALTH_OK` clears all
 /// earlier checks.
-pub(super) fn health_status(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_health_status(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let status = leading_health_code(hit.after);
     let label = hit.before.trim_matches(|c: char| c.is_whitespace() || "\"':`".contains(c));
     if !hit.is_log_entry
@@ -477,13 +481,13 @@ pub(super) fn health_status(hit: &KeywordMatch<'_>, message: Message) -> Option<
 }
 
 /// Parses `monmap e3: 3 mons at {…}`, which the leader logs after each election.
-pub(super) fn logged_monmap(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_monmap_line(hit: &KeywordMatch<'_>, _: Message) -> Option<ParsedMessage> {
     let monmap = status::parse_logged_monmap(hit.line).filter(|_| hit.is_log_entry)?;
     Some(ParsedMessage { fact: Fact::Monmap(monmap), attribution: Attribution::Monitors(Vec::new()) })
 }
 
 /// Parses Rook's `marking mon "h" out of quorum` or `back in quorum`.
-pub(super) fn rook_quorum_change(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_rook_quorum_change(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let message = match hit.after {
         text if text.contains("back in quorum") => Message::BackInQuorum,
         text if text.contains("out of quorum") => message,
@@ -497,25 +501,25 @@ pub(super) fn rook_quorum_change(hit: &KeywordMatch<'_>, message: Message) -> Op
 }
 
 /// Parses Rook's `mon "h" not found in quorum`.
-pub(super) fn rook_missing(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_rook_missing_mon(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let name = hit.before.rsplit_once(" mon ").filter(|(_, name)| !name.contains(' '))?.1.trim_matches(['"', '\\']);
     Some(without_value(message, Attribution::Monitors(mentions::parse_list(name.trim_start_matches("rook-ceph-mon-")))))
 }
 
 /// Parses `op-mon: removed monitor h` or, since Rook 1.19, `op-mon: [NAMESPACE] removed monitor h`.
-pub(super) fn rook_removed(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_rook_removed_mon(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let monitors = mentions::parse_list(first_word(hit.after).trim_matches(['"', '\\']));
     (hit.before.contains("op-mon:") && !monitors.is_empty())
         .then(|| without_value(message, Attribution::Monitors(monitors)))
 }
 
 /// Parses Proxmox's `command 'ceph -s' failed: got timeout`.
-pub(super) fn proxmox_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_proxmox_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     hit.before.contains("command 'ceph ").then(|| without_value(message, Attribution::Client))
 }
 
 /// Accepts `timed out` on a line of its own, or after `authenticate` or `RADOS`.
-pub(super) fn client_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
+pub(super) fn parse_client_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_whole_line = !hit.is_log_entry && hit.before.trim().is_empty() && hit.after.trim().is_empty();
     let is_client = ["authenticate ", "RADOS "].iter().any(|word| hit.before.ends_with(word));
     (is_whole_line || is_client).then(|| without_value(message, Attribution::Client))

@@ -9,10 +9,10 @@ use crate::input::decode::quoted_printable;
 use crate::input::detail::SlowOps;
 
 /// The line lengths, in bytes, at which mail programs typically wrap.
-const WRAPPED_LENGTHS: RangeInclusive<usize> = 40..=132;
+const WRAPPED_LINE_LENGTHS: RangeInclusive<usize> = 40..=132;
 const MAX_JOINED_BYTES: usize = 2_000;
 /// Prefixes of lines in crash reports and command output. Such a line is never joined to the previous one.
-const LINE_STARTS: [&str; 9] = [
+const RECORD_PREFIXES: [&str; 9] = [
     "[errno ",
     "[exit status ",
     "what():",
@@ -25,26 +25,26 @@ const LINE_STARTS: [&str; 9] = [
 ];
 
 pub(super) fn may_be_wrapped(line: &[u8]) -> bool {
-    WRAPPED_LENGTHS.contains(&line.len())
+    WRAPPED_LINE_LENGTHS.contains(&line.len())
 }
 
 /// Whether a line without a timestamp continues on the next line.
-pub(super) fn is_unfinished(text: &str) -> bool {
-    let is_list = text.ends_with(',') && text.contains(" mon.") && !text.starts_with('"');
-    let is_assertion = text.contains(": FAILED ") && text.matches('(').count() > text.matches(')').count();
-    is_list || is_assertion || SlowOps::is_cut_off(text)
+pub(super) fn continues_on_next_line(text: &str) -> bool {
+    let is_unfinished_list = text.ends_with(',') && text.contains(" mon.") && !text.starts_with('"');
+    let is_unfinished_assertion = text.contains(": FAILED ") && text.matches('(').count() > text.matches(')').count();
+    is_unfinished_list || is_unfinished_assertion || SlowOps::is_truncated(text)
 }
 
 /// Appends `line` to `record` if it is a continuation. Returns whether the line was appended.
 pub(super) fn try_join(record: &mut Vec<u8>, line: &[u8]) -> bool {
-    let text = header::strip_quoting(line);
+    let text = header::strip_email_quoting(line);
     let digit_count = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
     let is_stack_frame = (1..=2).contains(&digit_count) && text[digit_count..].starts_with(b": ");
     let is_assertion = [": FAILED ", ": ceph_abort", ": In function '"]
         .iter()
         .any(|marker| memmem::find(text, marker.as_bytes()).is_some());
     let starts_record =
-        is_stack_frame || is_assertion || LINE_STARTS.iter().any(|start| text.starts_with(start.as_bytes()));
+        is_stack_frame || is_assertion || RECORD_PREFIXES.iter().any(|prefix| text.starts_with(prefix.as_bytes()));
     if text.is_empty() || starts_record || record.len() > MAX_JOINED_BYTES {
         return false;
     }

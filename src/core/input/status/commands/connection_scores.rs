@@ -7,22 +7,22 @@ use crate::scenario::syntax::{Node, Value};
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let own_rank = integer_field(node, "rank");
-    let mut facts = Vec::new();
-    for report in entries(node.get("reports")?.value) {
+    let mut observations = Vec::new();
+    for report in child_values(node.get("reports")?.value) {
         let report = Node::root(report);
         let (Some(rank), Some(peers)) = (integer_field(&report, "rank"), report.get("peer_scores")) else { continue };
-        for peer in entries(peers.value).map(Node::root) {
+        for peer in child_values(peers.value).map(Node::root) {
             let is_alive = peer.get("peer_alive")?.bool().ok()?;
             let fact = Fact::Ping { is_alive, is_firsthand: own_rank == Some(rank) };
             let ping = new_observation(fact, vec![rank_placeholder(integer_field(&peer, "peer_rank")?)]);
-            facts.push(Observation { reporter: Some(rank_placeholder(rank)), ..ping });
+            observations.push(Observation { reporter: Some(rank_placeholder(rank)), ..ping });
         }
     }
-    Some(Ok(ParsedOutput { facts, ..ParsedOutput::default() }))
+    Some(Ok(ParsedOutput { observations, ..ParsedOutput::default() }))
 }
 
 /// Iterates over the values of an object or list. Older releases repeat one key in an object, and newer ones print a
 /// list.
-fn entries(value: &Value) -> impl Iterator<Item = &Value> {
+fn child_values(value: &Value) -> impl Iterator<Item = &Value> {
     value.fields().iter().map(|field| &field.value).chain(value.items())
 }

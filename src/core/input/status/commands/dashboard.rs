@@ -1,12 +1,12 @@
 //! Parses the *In Quorum* and *Not In Quorum* tables, as copied from the Ceph Dashboard. Parsing is word by word,
 //! because some browsers put each cell on its own line.
 
-use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult};
+use super::super::summary::{ListedMon, Summary};
+use super::{LineCursor, ParseResult};
 use crate::input::status::import::Member;
 use crate::scenario::addr_key;
 
-pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 400;
     let is_heading = |line: &str| line.trim().eq_ignore_ascii_case("in quorum");
     if !is_heading(lines.current()) {
@@ -27,7 +27,9 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
             if let Ok(rank) = rank.parse()
                 && addr_key(&Member::new("", word).addr).1 != u128::MAX
             {
-                summary.mons.push(Mon { rank: Some(rank), ..Mon::new(name, Some(is_in_quorum)).with_addr(word) });
+                summary
+                    .mons
+                    .push(ListedMon { rank: Some(rank), ..ListedMon::new(name, Some(is_in_quorum)).with_addr(word) });
             }
             previous_words = [previous_words[1], word];
         }

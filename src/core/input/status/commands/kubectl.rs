@@ -1,8 +1,8 @@
 //! Parses Rook's monitor pods, deployments and services from `kubectl get`.
 
 use super::super::facts::new_observation;
-use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult, ParsedOutput, text_field};
+use super::super::summary::{ListedMon, Summary};
+use super::{LineCursor, ParseResult, ParsedOutput, text_field};
 use crate::input::observation::{Fact, Message};
 use crate::scenario::syntax::Node;
 
@@ -13,33 +13,33 @@ const COMMAND: &str = "kubectl get";
 /// - `rook-ceph-mon-a-6f5c7d8b9-x2x4z  2/2  Running  0  5d`
 /// - `rook-ceph-mon-a  1/1  1  1  5d`
 /// - `rook-ceph-mon-a  ClusterIP  10.96.11.231  <none>  6789/TCP,3300/TCP  5d`
-pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let mons = lines.parse_rows(parse_row)?;
     Summary { command: COMMAND, mons, is_quorum_assumed: true, ..Summary::default() }.finish()
 }
 
-fn parse_row(line: &str) -> Option<Mon> {
+fn parse_row(line: &str) -> Option<ListedMon> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let name_index = words.iter().position(|word| word.contains("rook-ceph-mon-"))?;
     let name = words[name_index].rsplit_once("rook-ceph-mon-")?.1;
-    let rest = &words[name_index + 1..];
-    let ready_or_type = rest.first()?;
-    if let Some((ready, total)) = ready_or_type.split_once('/') {
-        if rest.get(1)?.parse::<u8>().is_ok() {
-            let is_up = ready == total && total != "0";
-            let is_running = (is_up || total == "0").then_some(is_up);
-            return (!name.contains('-')).then(|| Mon { is_running, ..Mon::new(name, Some(is_up)) });
+    let columns = &words[name_index + 1..];
+    let first_column = columns.first()?;
+    if let Some((ready_count, total_count)) = first_column.split_once('/') {
+        if columns.get(1)?.parse::<u8>().is_ok() {
+            let is_up = ready_count == total_count && total_count != "0";
+            let is_running = (is_up || total_count == "0").then_some(is_up);
+            return (!name.contains('-')).then(|| ListedMon { is_running, ..ListedMon::new(name, Some(is_up)) });
         }
-        let is_up = ready == total && rest.get(1) == Some(&"Running");
+        let is_up = ready_count == total_count && columns.get(1) == Some(&"Running");
         let is_addr = |word: &&&str| word.split('.').count() == 4 && word.parse::<std::net::Ipv4Addr>().is_ok();
-        let addr = rest.iter().find(is_addr).copied().unwrap_or_default();
+        let addr = columns.iter().find(is_addr).copied().unwrap_or_default();
         // If the pod is running but not ready, the monitor's state is unknown: the failing container may be a sidecar.
-        let is_running = (is_up || rest.get(1) != Some(&"Running")).then_some(is_up);
-        return Some(Mon { is_running, ..Mon::new(mon_name_from_pod(name)?, Some(is_up)).with_addr(addr) });
+        let is_running = (is_up || columns.get(1) != Some(&"Running")).then_some(is_up);
+        return Some(ListedMon { is_running, ..ListedMon::new(mon_name_from_pod(name)?, Some(is_up)).with_addr(addr) });
     }
-    let port = rest.get(3)?.split(['/', ':', ',']).next()?;
-    let addr = rest.get(1).filter(|_| ready_or_type.ends_with("IP"))?;
-    Some(Mon::new(name, None).with_addr(&format!("{addr}:{port}")))
+    let port = columns.get(3)?.split(['/', ':', ',']).next()?;
+    let addr = columns.get(1).filter(|_| first_column.ends_with("IP"))?;
+    Some(ListedMon::new(name, None).with_addr(&format!("{addr}:{port}")))
 }
 
 /// Extracts the monitor name `a` from `a-6f5c7d8b9-x2x4z`. Returns `None` for a canary pod, which Rook uses only to
@@ -60,16 +60,18 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         let Some(name) = name.strip_prefix("rook-ceph-mon-") else { continue };
         let (spec, status) = (item.get("spec"), item.get("status"));
         if let Some(addr) = spec.as_ref().and_then(|spec| text_field(spec, "clusterIP")) {
-            summary.mons.push(Mon::new(name, None).with_addr(&addr));
+            summary.mons.push(ListedMon::new(name, None).with_addr(&addr));
         } else if let (Some(name), Some(status)) = (mon_name_from_pod(name), status) {
             let (is_running, fault) = container_state(&status);
             let is_up = is_running.unwrap_or_else(|| text_field(&status, "phase").as_deref() == Some("Running"));
-            let mon = Mon::new(name, Some(is_up)).with_addr(&text_field(&status, "podIP").unwrap_or_default());
-            summary.mons.push(Mon { is_running, ..mon });
+            let mon = ListedMon::new(name, Some(is_up)).with_addr(&text_field(&status, "podIP").unwrap_or_default());
+            summary.mons.push(ListedMon { is_running, ..mon });
             faults.extend(fault.map(|fault| new_observation(Fact::Message(fault, None), vec![name.to_owned()])));
         }
     }
-    Some(summary.finish()?.map(|parsed| ParsedOutput { facts: [parsed.facts, faults].concat(), ..parsed }))
+    Some(
+        summary.finish()?.map(|parsed| ParsedOutput { observations: [parsed.observations, faults].concat(), ..parsed }),
+    )
 }
 
 /// Returns whether the `mon` container is running, and its fault. The pod's phase cannot show either, because it stays
@@ -81,11 +83,11 @@ fn container_state(status: &Node<'_>) -> (Option<bool>, Option<Message>) {
     else {
         return (None, None);
     };
-    let reason = |state: &str, kind: &str| text_field(&mon_container.get(state)?.get(kind)?, "reason");
-    let fault = if reason("lastState", "terminated").as_deref() == Some("OOMKilled") {
+    let reason_for = |state: &str, kind: &str| text_field(&mon_container.get(state)?.get(kind)?, "reason");
+    let fault = if reason_for("lastState", "terminated").as_deref() == Some("OOMKilled") {
         Some(Message::OutOfMemory)
     } else {
-        (reason("state", "waiting").as_deref() == Some("CrashLoopBackOff")).then_some(Message::RestartLoop)
+        (reason_for("state", "waiting").as_deref() == Some("CrashLoopBackOff")).then_some(Message::RestartLoop)
     };
     (mon_container.get("state").map(|state| state.get("running").is_some()), fault)
 }

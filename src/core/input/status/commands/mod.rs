@@ -20,7 +20,7 @@ mod status;
 mod time_sync_status;
 
 use super::import::{self, Listing};
-use super::summary::Mon;
+use super::summary::ListedMon;
 use super::views::View;
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Observation, Source};
@@ -30,7 +30,7 @@ use crate::text::Phrase;
 /// The parsed output of one command.
 #[derive(Default)]
 pub(super) struct ParsedOutput {
-    pub(super) facts: Vec<Observation>,
+    pub(super) observations: Vec<Observation>,
     /// The monitors and settings needed to simulate the cluster. `None` if the output does not list all monitors.
     pub(super) listing: Option<Listing>,
     /// What the output shows about individual monitors, such as their state or release.
@@ -42,14 +42,14 @@ pub(super) struct ParsedOutput {
 impl ParsedOutput {
     /// Validates a listing and derives its observations. `locate` adds the position to an error.
     pub(super) fn from_listing(listing: Listing, locate: impl Fn(DocError) -> DocError) -> ParseResult {
-        let located_error = |message| locate(DocError::new(Place::NOWHERE, message));
-        listing.validate().map_err(located_error)?;
-        let import_error = listing.import_error.clone().map(located_error);
-        Ok(Self { facts: listing.facts(), listing: Some(listing), views: Vec::new(), import_error })
+        let make_error = |message| locate(DocError::new(Place::NOWHERE, message));
+        listing.validate().map_err(make_error)?;
+        let import_error = listing.import_error.clone().map(make_error);
+        Ok(Self { observations: listing.observations(), listing: Some(listing), views: Vec::new(), import_error })
     }
 
-    fn without_listing(facts: Vec<Observation>, import_error: DocError) -> Self {
-        Self { facts, import_error: Some(import_error), ..Self::default() }
+    fn without_listing(observations: Vec<Observation>, import_error: DocError) -> Self {
+        Self { observations, import_error: Some(import_error), ..Self::default() }
     }
 }
 
@@ -57,16 +57,16 @@ impl ParsedOutput {
 pub(super) type ParseResult = Result<ParsedOutput, DocError>;
 
 /// How to recognize one output format, and the function that parses it.
-pub(super) enum Format {
+pub(super) enum OutputFormat {
     /// Matches a JSON, YAML or XML object that has these fields, or a list of such objects.
     Object(&'static [&'static str], fn(&Node<'_>) -> Option<ParseResult>),
     /// Matches a line that contains all of these strings.
-    Line(&'static [&'static str], fn(&Lines<'_>) -> Option<ParseResult>),
+    Line(&'static [&'static str], fn(&LineCursor<'_>) -> Option<ParseResult>),
 }
-use Format::{Line, Object};
+use OutputFormat::{Line, Object};
 
 /// The known output formats. The first match wins, so more specific formats come first.
-pub(super) const FORMATS: &[(&str, Format)] = &[
+pub(super) const FORMATS: &[(&str, OutputFormat)] = &[
     ("ceph tell mon.X mon_status", Object(&["monmap", "state", "rank"], mon_status::parse_json)),
     ("ceph report", Object(&["monmap", "monmap_last_committed"], quorum_status::parse_json)),
     ("ceph status", Object(&["monmap", "health", "quorum_names"], status::parse_json)),
@@ -89,7 +89,7 @@ pub(super) const FORMATS: &[(&str, Format)] = &[
     ("ceph mon dump", Line(&["epoch "], mon_dump::parse_text)),
     ("ceph mon dump", Line(&["fsid ", " 0: ", " mon."], mon_dump::parse_single_line)),
     ("ceph mon dump", Line(&["0: ", " mon."], mon_dump::parse_headerless)),
-    ("ceph status", Line(&["{"], mon_stat::parse_in_status)),
+    ("ceph status", Line(&["{"], mon_stat::parse_ceph_status_line)),
     ("ceph mon stat", Line(&["{"], mon_stat::parse_text)),
     ("ceph status", Line(&["mon: ", " daemon"], status::parse_text)),
     ("ceph log last", Line(&[" is new leader, mons "], log::parse_text)),
@@ -107,12 +107,12 @@ pub(super) const FORMATS: &[(&str, Format)] = &[
 ];
 
 /// A cursor over the lines of a text. `index` points to the line that matched an entry of `FORMATS`.
-pub(super) struct Lines<'a> {
+pub(super) struct LineCursor<'a> {
     pub(super) lines: &'a [&'a str],
     pub(super) index: usize,
 }
 
-impl<'a> Lines<'a> {
+impl<'a> LineCursor<'a> {
     pub(super) fn current(&self) -> &'a str {
         self.lines[self.index]
     }
@@ -133,13 +133,16 @@ impl<'a> Lines<'a> {
     }
 
     /// Parses consecutive table rows. Returns `None` unless the current line is the first row.
-    pub(super) fn parse_rows(&self, parse_row: impl Fn(&str) -> Option<Mon>) -> Option<Vec<Mon>> {
+    pub(super) fn parse_rows(&self, parse_row: impl Fn(&str) -> Option<ListedMon>) -> Option<Vec<ListedMon>> {
         const MAX_ROWS: usize = 64;
         let is_first_row = !self.above(1).any(|line| parse_row(line).is_some());
-        let parse_with_source = |(line, text): (u64, &&str)| {
-            parse_row(text).map(|mon| Mon { row: Source { line, text: excerpt(text), ..Source::default() }, ..mon })
+        let parse_with_source = |(row_index, text): (u64, &&str)| {
+            parse_row(text).map(|mon| ListedMon {
+                row: Source { line: row_index, text: excerpt(text), ..Source::default() },
+                ..mon
+            })
         };
-        let rows: Vec<Mon> = (0..).zip(self.ahead(MAX_ROWS)).map_while(parse_with_source).collect();
+        let rows: Vec<ListedMon> = (0..).zip(self.ahead(MAX_ROWS)).map_while(parse_with_source).collect();
         (is_first_row && !rows.is_empty()).then_some(rows)
     }
 

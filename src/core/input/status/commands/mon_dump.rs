@@ -1,13 +1,13 @@
 //! Parses the monmap from `ceph mon dump` and `monmaptool --print`.
 
-use super::{Lines, ParseResult, ParsedOutput, parse_monmap};
+use super::{LineCursor, ParseResult, ParsedOutput, parse_monmap};
 use crate::input::status::import::parse_dump;
 use crate::scenario::format::keywords::STORED_MAP_COMMANDS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Place};
 use crate::text::Phrase;
 
 /// Maximum lines of one dump: enough for the header and every monitor, even if pasting added blank lines.
-const MAX_LINES: usize = 80;
+const MAX_DUMP_LINES: usize = 80;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     // Require one of these fields, because health output also has a `mons` list, which is not a monmap.
@@ -21,11 +21,11 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
 
 /// Parses a bare list of monitors, as printed by `jq .monmap.mons`.
 pub(super) fn parse_list(node: &Node<'_>) -> Option<ParseResult> {
-    let map = Data::Object(vec![Field::new("mons", node.is_list().then(|| node.value.clone())?)]).into();
-    Some(parse_monmap(&Node::root(&map)))
+    let monmap = Data::Object(vec![Field::new("mons", node.is_list().then(|| node.value.clone())?)]).into();
+    Some(parse_monmap(&Node::root(&monmap)))
 }
 
-pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     if !is_epoch_line(lines.current()) || lines.above(8).any(|line| line.contains("monmaptool: monmap file")) {
         return None;
     }
@@ -33,7 +33,7 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
 }
 
 /// Parses `monmaptool --print`, which prints the file name before the monmap.
-pub(super) fn parse_monmaptool(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_monmaptool(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let offset = lines.ahead(8).iter().position(|line| is_epoch_line(line))?;
     let mut result = parse_dump_at(lines, offset)?;
     if let Ok(ParsedOutput { listing: Some(listing), .. }) = &mut result {
@@ -43,25 +43,25 @@ pub(super) fn parse_monmaptool(lines: &Lines<'_>) -> Option<ParseResult> {
 }
 
 /// Parses a dump that was pasted without its header, starting at the line for rank 0.
-pub(super) fn parse_headerless(lines: &Lines<'_>) -> Option<ParseResult> {
-    (is_rank_zero_line(lines.current()) && !lines.above(MAX_LINES).any(is_epoch_line))
+pub(super) fn parse_headerless(lines: &LineCursor<'_>) -> Option<ParseResult> {
+    (is_rank_zero_line(lines.current()) && !lines.above(MAX_DUMP_LINES).any(is_epoch_line))
         .then(|| parse_dump_at(lines, 0))
         .flatten()
 }
 
 /// Parses a dump on a single line, because some web pages remove line breaks.
-pub(super) fn parse_single_line(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_single_line(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let mut multiline_text = String::new();
     let mut words = lines.current().split_whitespace().peekable();
     while let Some(word) = words.next() {
         let is_addr = |next: &&str| next.contains(':');
-        let starts_line = is_rank(word) && words.peek().is_some_and(is_addr) || HEADER_KEYS.contains(&word);
+        let starts_line = is_rank_label(word) && words.peek().is_some_and(is_addr) || HEADER_KEYS.contains(&word);
         multiline_text.push(if starts_line && !multiline_text.ends_with("monmap") { '\n' } else { ' ' });
         multiline_text.push_str(word);
     }
     let split_lines: Vec<&str> = multiline_text.lines().collect();
     let index = split_lines.iter().position(|line| is_epoch_line(line))?;
-    Some(parse_dump_at(&Lines { lines: &split_lines, index }, 0)?.map_err(|error| error.at(lines.position())))
+    Some(parse_dump_at(&LineCursor { lines: &split_lines, index }, 0)?.map_err(|error| error.at(lines.position())))
 }
 
 fn is_rank_zero_line(line: &str) -> bool {
@@ -70,34 +70,35 @@ fn is_rank_zero_line(line: &str) -> bool {
 
 fn is_epoch_line(line: &str) -> bool {
     let mut words = line.split_whitespace().rev();
-    let ends_with_number = words.next().is_some_and(|ends_with_number| ends_with_number.parse::<u64>().is_ok());
+    let ends_with_number = words.next().is_some_and(|word| word.parse::<u64>().is_ok());
     ends_with_number && words.next() == Some("epoch") && words.next() != Some("monmap")
 }
 
 /// Parses the monmap that begins `offset` lines after the current one.
-fn parse_dump_at(lines: &Lines<'_>, offset: usize) -> Option<ParseResult> {
-    let rest = &lines.ahead(offset + MAX_LINES)[offset..];
-    let is_headerless = is_rank_zero_line(rest[0]);
-    let end = rest
+fn parse_dump_at(lines: &LineCursor<'_>, offset: usize) -> Option<ParseResult> {
+    let remaining_lines = &lines.ahead(offset + MAX_DUMP_LINES)[offset..];
+    let is_headerless = is_rank_zero_line(remaining_lines[0]);
+    let end = remaining_lines
         .iter()
         .skip(1)
         .position(|line| is_epoch_line(line) || is_headerless && is_rank_zero_line(line))
-        .map_or(rest.len(), |end| end + 1);
+        .map_or(remaining_lines.len(), |end| end + 1);
     let mut cleaned_lines: Vec<String> = Vec::new();
-    for line in &rest[..end] {
+    for line in &remaining_lines[..end] {
         let words: Vec<&str> = line.split_whitespace().collect();
         // Rejoin a `mon.NAME` that wrapped to the next line after a long address.
         let is_continuation = words.first().is_some_and(|word| word.starts_with("mon."));
         match cleaned_lines.iter_mut().rfind(|line| !line.is_empty()) {
-            Some(previous) if is_continuation && !previous.contains(" mon.") && previous.contains(": ") => {
-                previous.extend([" ", &words.join(" ")]);
+            Some(previous_line)
+                if is_continuation && !previous_line.contains(" mon.") && previous_line.contains(": ") =>
+            {
+                previous_line.extend([" ", &words.join(" ")]);
                 cleaned_lines.push(String::new());
             }
-            _ => cleaned_lines.push(words[content_start(&words)..].join(" ")),
+            _ => cleaned_lines.push(words[content_start_index(&words)..].join(" ")),
         }
     }
-    let first_member_index =
-        cleaned_lines.iter().position(|first_member_index| parse_rank(first_member_index).is_some())?;
+    let first_member_index = cleaned_lines.iter().position(|line| parse_rank(line).is_some())?;
     let position = Place { line: (lines.index + offset + first_member_index) as u32 + 1, column: 1 };
     // Restore rank order and remove duplicates, because pasted lines may be sorted by name or repeated.
     cleaned_lines.sort_by_key(|line| parse_rank(line));
@@ -128,14 +129,14 @@ const HEADER_KEYS: [&str; 9] = [
     "tiebreaker_mon",
 ];
 
-fn is_rank(word: &str) -> bool {
+fn is_rank_label(word: &str) -> bool {
     word.strip_suffix(':').is_some_and(|rank| rank.parse::<u8>().is_ok())
 }
 
 /// Returns the index of the first word of the dump itself, after any log or table prefix.
-fn content_start(words: &[&str]) -> usize {
+fn content_start_index(words: &[&str]) -> usize {
     let is_addr =
         |word: &str| word.starts_with(|c: char| c == '[' || c == 'v' || c.is_ascii_digit()) && word.contains(':');
-    let rank_index = words.windows(2).position(|pair| is_rank(pair[0]) && is_addr(pair[1]));
+    let rank_index = words.windows(2).position(|pair| is_rank_label(pair[0]) && is_addr(pair[1]));
     rank_index.or_else(|| words.iter().position(|word| HEADER_KEYS.contains(word))).unwrap_or_default()
 }

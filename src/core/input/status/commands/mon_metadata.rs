@@ -1,7 +1,7 @@
 //! Parses `ceph mon metadata`: each monitor's address and release. The output does not show which monitors are up.
 
 use super::super::facts::new_observation;
-use super::super::summary::{Mon, Summary};
+use super::super::summary::{ListedMon, Summary};
 use super::super::views::View;
 use super::{ParseResult, ParsedOutput, text_field};
 use crate::input::observation::Fact;
@@ -20,7 +20,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
             return None;
         }
         summary.is_modern |= addr.contains("v1:") || addr.contains("v2:");
-        summary.mons.push(Mon::new(&name, None).with_addr(&addr));
+        summary.mons.push(ListedMon::new(&name, None).with_addr(&addr));
         let version = text_field(&mon, "ceph_version");
         let release = text_field(&mon, "ceph_release").or_else(|| parse_release(&version?));
         views.extend(release.map(|release| View { mon: name, release: Some(release), ..View::default() }));
@@ -28,13 +28,17 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     if node.get("osd_data").is_some() || node.items_or_self().any(|item| item.get("osd_data").is_some()) {
         return None;
     }
-    let release_observation = |view: &View| {
+    let to_observation = |view: &View| {
         let release = Release::find(view.release.as_ref()?)?;
         Some(new_observation(Fact::Release(release.0), vec![view.mon.clone()]))
     };
-    let releases: Vec<_> = views.iter().filter_map(release_observation).collect();
+    let release_observations: Vec<_> = views.iter().filter_map(to_observation).collect();
     let result = if node.is_list() { summary.finish()? } else { Ok(ParsedOutput::default()) };
-    Some(result.map(|parsed| ParsedOutput { views, facts: [parsed.facts, releases].concat(), ..parsed }))
+    Some(result.map(|parsed| ParsedOutput {
+        views,
+        observations: [parsed.observations, release_observations].concat(),
+        ..parsed
+    }))
 }
 
 /// Extracts the release name from `ceph version 16.2.10 (45fa1a0…) pacific (stable)`.

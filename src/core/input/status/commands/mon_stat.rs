@@ -1,18 +1,18 @@
 //! Parses the one-line output of `ceph mon stat`. Older releases include the same line in `ceph status`.
 
-use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult, ParsedOutput, integer_field, text_field};
+use super::super::summary::{ListedMon, Summary};
+use super::{LineCursor, ParseResult, ParsedOutput, integer_field, text_field};
 use crate::input::status::import::{hint, parse_mon_stat};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
-pub(super) fn parse_in_status(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_ceph_status_line(lines: &LineCursor<'_>) -> Option<ParseResult> {
     parse_text(lines).filter(
         |result| matches!(result, Ok(ParsedOutput { listing: Some(listing), .. }) if listing.command == "ceph status"),
     )
 }
 
-pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_HEADER_LINES: usize = 32;
     const UUID_LENGTH: usize = 36;
     Some(
@@ -32,7 +32,7 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let mut summary = Summary { command: "ceph mon stat", is_modern: true, ..Summary::default() };
     for mon in node.get("quorum")?.items().ok()? {
         let rank = integer_field(&mon, "rank").map(|rank| rank as usize);
-        summary.mons.push(Mon { rank, ..Mon::new(&text_field(&mon, "name")?, Some(true)) });
+        summary.mons.push(ListedMon { rank, ..ListedMon::new(&text_field(&mon, "name")?, Some(true)) });
     }
     summary.monmap_epoch = integer_field(node, "epoch");
     summary.leader = text_field(node, "leader").unwrap_or_default();

@@ -9,19 +9,19 @@ use crate::mon::State;
 use crate::scenario::syntax::Node;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
-    let map = node.get("monmap")?;
-    let mons = map.get("mons")?;
-    let outside_names = node.get("outside_quorum");
-    let outside_names = outside_names.iter().flat_map(|outside_names| outside_names.items_or_self());
+    let monmap_node = node.get("monmap")?;
+    let mons = monmap_node.get("mons")?;
+    let outside_quorum = node.get("outside_quorum");
+    let outside_quorum = outside_quorum.iter().flat_map(|node| node.items_or_self());
     let view = View {
         mon: text_field(node, "name")?,
         // A monitor that is not in the monmap prints rank -1, which becomes `None`.
         rank: integer_field(node, "rank").and_then(|rank| u8::try_from(rank).ok()),
         state: text_field(node, "state").unwrap_or_default(),
-        fsid: text_field(&map, "fsid"),
-        monmap_epoch: integer_field(&map, "epoch"),
+        fsid: text_field(&monmap_node, "fsid"),
+        monmap_epoch: integer_field(&monmap_node, "epoch"),
         election_epoch: integer_field(node, "election_epoch"),
-        outside_quorum: outside_names.filter_map(|name| name.as_text().map(str::to_owned)).collect(),
+        outside_quorum: outside_quorum.filter_map(|name| name.as_text().map(str::to_owned)).collect(),
         ..View::default()
     };
     // An empty monmap cannot be simulated, but is kept as evidence because it may be the monitor's problem.
@@ -30,16 +30,20 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     } else {
         Ok(ParsedOutput::default())
     };
-    Some(result.map(|mut parsed| {
+    Some(result.map(|mut output| {
         if let Some(state) = State::ALL.into_iter().find(|state| state.name() == view.state && *state != State::Down) {
             let empty_monmap = || Monmap { epoch: view.monmap_epoch, fsid: view.fsid.clone(), ..Monmap::default() };
-            let monmap = parsed.listing.as_ref().map_or_else(empty_monmap, Listing::monmap);
-            let answer =
-                observation::Answer { state, epoch: view.election_epoch, reached: view.outside_quorum.clone(), monmap };
-            parsed.facts.retain(|observation| state.in_quorum() || observation.fact == Fact::StretchMode);
-            parsed.facts.push(new_observation(Fact::Answer(answer), vec![view.mon.clone()]));
+            let monmap = output.listing.as_ref().map_or_else(empty_monmap, Listing::monmap);
+            let answer = observation::Answer {
+                state,
+                epoch: view.election_epoch,
+                reached_mons: view.outside_quorum.clone(),
+                monmap,
+            };
+            output.observations.retain(|observation| state.in_quorum() || observation.fact == Fact::StretchMode);
+            output.observations.push(new_observation(Fact::Answer(answer), vec![view.mon.clone()]));
         }
-        parsed.facts.iter_mut().for_each(|fact| fact.reporter = Some(view.mon.clone()));
-        ParsedOutput { views: vec![view], ..parsed }
+        output.observations.iter_mut().for_each(|observation| observation.reporter = Some(view.mon.clone()));
+        ParsedOutput { views: vec![view], ..output }
     }))
 }

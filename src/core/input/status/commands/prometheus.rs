@@ -1,13 +1,13 @@
 //! Parses the monitors and their quorum status from Ceph's Prometheus metrics.
 
-use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult};
+use super::super::summary::{ListedMon, Summary};
+use super::{LineCursor, ParseResult};
 
 const METADATA_METRIC: &str = "ceph_mon_metadata{";
 
 /// Parses `ceph_mon_metadata{ceph_daemon="mon.a",hostname="a",public_addr="10.0.0.1",rank="0",…} 1.0` and
 /// `ceph_mon_quorum_status{ceph_daemon="mon.a"} 1.0`.
-pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 200;
     if lines.above(MAX_LINES).any(|line| line.contains(METADATA_METRIC)) {
         return None;
@@ -15,20 +15,20 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
     let mut summary = Summary { command: "ceph_mon_metadata", is_modern: true, ..Summary::default() };
     let quorum_statuses: Vec<(String, bool)> = lines.around(MAX_LINES).filter_map(parse_quorum_status).collect();
     for line in lines.ahead(MAX_LINES).iter().filter(|line| line.contains(METADATA_METRIC)) {
-        let name = mon_name(line)?;
-        let is_up = quorum_statuses.iter().find(|(status_name, _)| *status_name == name).map(|(_, is_up)| *is_up);
-        let mon = Mon::new(&name, is_up).with_addr(label_value(line, "public_addr").unwrap_or_default());
-        summary.mons.push(Mon { rank: label_value(line, "rank").and_then(|rank| rank.parse().ok()), ..mon });
+        let name = parse_mon_name(line)?;
+        let is_up = quorum_statuses.iter().find(|(other_name, _)| *other_name == name).map(|(_, is_up)| *is_up);
+        let mon = ListedMon::new(&name, is_up).with_addr(label_value(line, "public_addr").unwrap_or_default());
+        summary.mons.push(ListedMon { rank: label_value(line, "rank").and_then(|rank| rank.parse().ok()), ..mon });
     }
     summary.finish()
 }
 
 fn parse_quorum_status(line: &str) -> Option<(String, bool)> {
     let (_, value) = line.split_once("ceph_mon_quorum_status{")?.1.rsplit_once('}')?;
-    Some((mon_name(line)?, value.trim().starts_with('1')))
+    Some((parse_mon_name(line)?, value.trim().starts_with('1')))
 }
 
-fn mon_name(line: &str) -> Option<String> {
+fn parse_mon_name(line: &str) -> Option<String> {
     Some(label_value(line, "ceph_daemon")?.trim_start_matches("mon.").to_owned())
 }
 

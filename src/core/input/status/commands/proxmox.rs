@@ -1,7 +1,7 @@
 //! Parses the monitor table of the Proxmox web interface, and `pvesh get /nodes/localhost/ceph/mon`.
 
-use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult, integer_field, text_field};
+use super::super::summary::{ListedMon, Summary};
+use super::{LineCursor, ParseResult, integer_field, text_field};
 use crate::input::status::import::Member;
 use crate::scenario::addr_key;
 use crate::scenario::syntax::Node;
@@ -9,12 +9,12 @@ use crate::scenario::syntax::Node;
 const COMMAND: &str = "pvesh get ceph/mon";
 
 /// Parses rows such as `mon.pve1  pve1  running  10.0.0.1:6789/0  17.2.6  Yes`.
-pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let mons = lines.parse_rows(parse_row)?;
     Summary { command: COMMAND, mons, is_modern: true, ..Summary::default() }.finish()
 }
 
-fn parse_row(line: &str) -> Option<Mon> {
+fn parse_row(line: &str) -> Option<ListedMon> {
     let mut words = line.trim_start().strip_prefix("mon.")?.split_whitespace();
     let name = words.next()?;
     let addr = words.clone().find(|word| addr_key(&Member::new("", word).addr).1 != u128::MAX)?;
@@ -23,11 +23,11 @@ fn parse_row(line: &str) -> Option<Mon> {
         "No" => false,
         _ => return None,
     };
-    Some(Mon::new(name, Some(is_up)).with_addr(addr))
+    Some(ListedMon::new(name, Some(is_up)).with_addr(addr))
 }
 
 /// Parses the table of `pvesh get`. Cells can be empty, so columns are located by their offsets in the header.
-pub(super) fn parse_table(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_table(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 80;
     let header = lines.current();
     let mut columns: Vec<(usize, &str)> = Vec::new();
@@ -46,7 +46,7 @@ pub(super) fn parse_table(lines: &Lines<'_>) -> Option<ParseResult> {
         let (Some(name), Some(addr)) = (read_cell(line, "name"), read_cell(line, "addr")) else { break };
         let rank = read_cell(line, "rank").and_then(|rank| rank.parse().ok());
         let is_up = read_cell(line, "quorum").as_deref() == Some("1");
-        summary.mons.push(Mon { rank, ..Mon::new(&name, Some(is_up)).with_addr(&addr) });
+        summary.mons.push(ListedMon { rank, ..ListedMon::new(&name, Some(is_up)).with_addr(&addr) });
     }
     summary.finish()
 }
@@ -57,7 +57,9 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         let rank = integer_field(&mon, "rank").map(|rank| rank as usize);
         let is_up = integer_field(&mon, "quorum") == Some(1);
         let addr = text_field(&mon, "addr").unwrap_or_default();
-        summary.mons.push(Mon { rank, ..Mon::new(&text_field(&mon, "name")?, Some(is_up)).with_addr(&addr) });
+        summary
+            .mons
+            .push(ListedMon { rank, ..ListedMon::new(&text_field(&mon, "name")?, Some(is_up)).with_addr(&addr) });
     }
     summary.finish()
 }

@@ -1,40 +1,40 @@
 //! Parses monitors from the Rook operator's log and from the `rook-ceph-mon-endpoints` ConfigMap.
 
-use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult};
+use super::super::summary::{ListedMon, Summary};
+use super::{LineCursor, ParseResult};
 
 /// Parses a logged Go struct: `{Quorum:[0 2] MonMap:{Mons:[{Name:a Rank:0 Address:10.0.0.1:6790/0} …]}}`.
-pub(super) fn parse_go_struct(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_go_struct(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let line = lines.current();
     let quorum = line.split_once("Quorum:[").and_then(|(_, rest)| rest.split(']').next())?;
-    let quorum: Vec<usize> = quorum.split(' ').filter_map(|rank| rank.parse().ok()).collect();
+    let quorum_ranks: Vec<usize> = quorum.split(' ').filter_map(|rank| rank.parse().ok()).collect();
     let mut summary = Summary { command: "rook-ceph-operator", ..Summary::default() };
     for entry in line.split("{Name:").skip(1) {
         let (name, rest) = entry.split_once(" Rank:")?;
         let (rank, rest) = rest.split_once(" Address:")?;
         let rank: usize = rank.parse().ok()?;
-        let mon = Mon::new(name, Some(quorum.contains(&rank))).with_addr(rest.split(['}', ' ']).next()?);
-        summary.mons.push(Mon { rank: Some(rank), ..mon });
+        let mon = ListedMon::new(name, Some(quorum_ranks.contains(&rank))).with_addr(rest.split(['}', ' ']).next()?);
+        summary.mons.push(ListedMon { rank: Some(rank), ..mon });
     }
     summary.finish()
 }
 
 /// Parses an endpoint list such as `d=10.96.11.203:6789,a=10.96.11.231:6789`.
-pub(super) fn parse_endpoints(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_endpoints(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let line = lines.current();
     let parse_endpoint = |entry: &str| {
         let (name, addr) = entry.split_once('=')?;
         let (host, port) = addr.rsplit_once(':')?;
         let is_host = host.contains(['.', ':']) && host.chars().all(|c| c.is_ascii_hexdigit() || ".:[]xX*".contains(c));
-        (is_host && port.parse::<u16>().is_ok() && !name.is_empty()).then(|| Mon::new(name, None).with_addr(addr))
+        (is_host && port.parse::<u16>().is_ok() && !name.is_empty()).then(|| ListedMon::new(name, None).with_addr(addr))
     };
     // Outside the ConfigMap's `data:` field, require two endpoints, because a single `name=address` may be unrelated
     // text.
-    let min_count = if line.contains("data:") { 1 } else { 2 };
+    let min_endpoints = if line.contains("data:") { 1 } else { 2 };
     let mons = line.split([' ', '"', '\'']).find_map(|word| {
-        let list = word.strip_prefix("map[data:").or_else(|| word.strip_prefix("data:")).unwrap_or(word);
-        let mons: Option<Vec<Mon>> = list.split(',').map(parse_endpoint).collect();
-        mons.filter(|mons| mons.len() >= min_count)
+        let endpoint_list = word.strip_prefix("map[data:").or_else(|| word.strip_prefix("data:")).unwrap_or(word);
+        let mons: Option<Vec<ListedMon>> = endpoint_list.split(',').map(parse_endpoint).collect();
+        mons.filter(|mons| mons.len() >= min_endpoints)
     });
     let mut mons = mons?;
     // Mark a monitor as down if a later line says `op-mon: mon "c" not found in quorum`.

@@ -1,27 +1,28 @@
 //! Parses `ceph status` (`ceph -s`). Since Luminous, it prints the monitors' names but not their addresses.
 
-use super::super::summary::{Mon, Summary};
-use super::{Lines, ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
+use super::super::summary::{ListedMon, Summary};
+use super::{LineCursor, ParseResult, ParsedOutput, integer_field, parse_monmap, text_field};
 use crate::input::status::import::hint;
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
 /// Parses `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`.
-pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
+pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let start = lines.current().find("mon: ")?;
     // Read the following lines too, because email clients wrap a long list of monitors.
-    const MAX_LINES: usize = 6;
+    const MAX_WRAPPED_LINES: usize = 6;
     let is_continuation =
-        |line: &&&str| !["mgr: ", "osd: ", "mds: ", "rgw: "].iter().any(|part| line.trim_start().starts_with(part));
+        |line: &&&str| !["mgr: ", "osd: ", "mds: ", "rgw: "].iter().any(|label| line.trim_start().starts_with(label));
     let continuations: Vec<&str> =
-        lines.ahead(MAX_LINES).iter().skip(1).take_while(is_continuation).map(|line| line.trim()).collect();
+        lines.ahead(MAX_WRAPPED_LINES).iter().skip(1).take_while(is_continuation).map(|line| line.trim()).collect();
     let first_line = &lines.current()[start..];
-    let daemon_count: Option<usize> =
-        first_line["mon: ".len()..].split(' ').next().and_then(|daemon_count| daemon_count.parse().ok());
+    let daemon_count: Option<usize> = first_line["mon: ".len()..].split(' ').next().and_then(|word| word.parse().ok());
     // If the line breaks inside `, out of quorum`, do not mistake the fragment for a name.
     let split_keyword =
-        [(", o", "ut"), (", ou", "t")].into_iter().find(|(start, _)| first_line.trim_end().ends_with(start));
-    if split_keyword.is_some_and(|(_, rest)| continuations.first().is_none_or(|next| !next.starts_with(rest))) {
+        [(", o", "ut"), (", ou", "t")].into_iter().find(|(first_half, _)| first_line.trim_end().ends_with(first_half));
+    if split_keyword.is_some_and(|(_, second_half)| {
+        continuations.first().is_none_or(|next_line| !next_line.starts_with(second_half))
+    }) {
         return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
     }
     let mut summary = parse_members(&[first_line, &continuations.join(" ")].join(" "));
@@ -30,7 +31,7 @@ pub(super) fn parse_text(lines: &Lines<'_>) -> Option<ParseResult> {
         // truncated.
         let ends_with_keyword = |line: &str| ["quorum", "quorum:", "out", "of"].iter().any(|word| line.ends_with(word));
         let join_wrapped =
-            |line: String, next: &&str| line.clone() + if ends_with_keyword(&line) { " " } else { "" } + next;
+            |line: String, next_line: &&str| line.clone() + if ends_with_keyword(&line) { " " } else { "" } + next_line;
         summary = parse_members(&continuations.iter().fold(first_line.trim_end().to_owned(), join_wrapped));
         if daemon_count != Some(summary.mons.len()) {
             return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
@@ -52,10 +53,10 @@ fn parse_members(line: &str) -> Summary {
         list.split(',').filter(|word| !word.is_empty()).map(str::to_owned).collect()
     };
     let quorum = parse_names(text_after(", quorum ").filter(|list| !list.starts_with("of ")));
-    let quorum = quorum.iter().take_while(|name| *name != "out").map(|name| Mon::new(name, Some(true)));
+    let quorum = quorum.iter().take_while(|name| *name != "out").map(|name| ListedMon::new(name, Some(true)));
     let out_of_quorum = parse_names(text_after("out of quorum: "));
     let mut summary = Summary { command: "ceph status", ..Summary::default() };
-    summary.mons = quorum.chain(out_of_quorum.iter().map(|name| Mon::new(name, Some(false)))).collect();
+    summary.mons = quorum.chain(out_of_quorum.iter().map(|name| ListedMon::new(name, Some(false)))).collect();
     summary.leader = text_after("leader: ").unwrap_or_default().to_owned();
     // Only Nautilus and later releases print the quorum's age.
     summary.is_modern = line.contains("(age ");
@@ -81,8 +82,9 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
     let names = node.get("quorum_names")?;
     let ranks = node.get("quorum")?;
     let ranks = ranks.items().ok()?.map(|rank| rank.as_number()?.as_whole().map(|rank| rank as usize));
-    let parse_member =
-        |(name, rank): (Node<'_>, Option<usize>)| Some(Mon { rank, ..Mon::new(name.as_text()?, Some(true)) });
+    let parse_member = |(name, rank): (Node<'_>, Option<usize>)| {
+        Some(ListedMon { rank, ..ListedMon::new(name.as_text()?, Some(true)) })
+    };
     let mut summary = Summary { command: "ceph status", is_modern: true, ..Summary::default() };
     summary.mons = names.items().ok()?.zip(ranks).filter_map(parse_member).collect();
     summary.fsid = text_field(node, "fsid");

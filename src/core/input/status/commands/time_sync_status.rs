@@ -6,7 +6,7 @@ use crate::input::observation::{Fact, Message, Quorum};
 use crate::scenario::syntax::Node;
 
 pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
-    let mut facts = Vec::new();
+    let mut observations = Vec::new();
     let mut members = Vec::new();
     for field in node.get("time_skew_status")?.fields().ok()? {
         let monitor = Node::root(&field.value);
@@ -14,15 +14,15 @@ pub(super) fn parse_json(node: &Node<'_>) -> Option<ParseResult> {
         // `details` looks like `clock skew 0.2s > max 0.05s`.
         let details = text_field(&monitor, "details").unwrap_or_default();
         if text_field(&monitor, "health").is_some_and(|health| health != "HEALTH_OK") {
-            let seconds = details.strip_prefix("clock skew ").and_then(|rest| rest.split('s').next());
-            let seconds = seconds.filter(|seconds| seconds.parse::<f64>().is_ok_and(f64::is_finite));
-            facts.push(new_observation(
-                Fact::Message(Message::ClockSkew, seconds.map(str::to_owned)),
+            let skew_secs = details.strip_prefix("clock skew ").and_then(|rest| rest.split('s').next());
+            let skew_secs = skew_secs.filter(|skew_secs| skew_secs.parse::<f64>().is_ok_and(f64::is_finite));
+            observations.push(new_observation(
+                Fact::Message(Message::ClockSkew, skew_secs.map(str::to_owned)),
                 vec![field.name.clone()],
             ));
         }
     }
     // Record the listed monitors as the quorum, because the leader measures every member, including itself.
-    facts.push(new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), members));
-    Some(Ok(ParsedOutput { facts, ..ParsedOutput::default() }))
+    observations.push(new_observation(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), members));
+    Some(Ok(ParsedOutput { observations, ..ParsedOutput::default() }))
 }

@@ -30,9 +30,9 @@ pub(crate) fn for_json(doc: &Node<'_>) -> Said {
 
 /// Returns whether `text` is monitor JSON that is cut off, or has parts replaced by an ellipsis.
 pub(crate) fn is_truncated(text: &str) -> bool {
-    let has_field = ["\"monmap\"", "\"election_epoch\"", "\"mons\""].iter().any(|field| text.contains(field));
+    let has_monitor_field = ["\"monmap\"", "\"election_epoch\"", "\"mons\""].iter().any(|field| text.contains(field));
     let count_char = |c: char| text.matches(c).count();
-    has_field
+    has_monitor_field
         && (count_char('{') > count_char('}') || text.lines().any(|line| matches!(line.trim(), "..." | "…" | "[...]")))
 }
 

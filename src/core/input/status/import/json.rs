@@ -1,6 +1,6 @@
 //! Reads the monmap and quorum from Ceph's JSON output, ignoring unrelated fields.
 
-use super::{Listing, Location, Member, hint, strategy_from_number};
+use super::{CrushLocation, Listing, Member, hint, strategy_from_number};
 use crate::mon::{Rank, RankSet};
 use crate::scenario::Edition;
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value};
@@ -19,7 +19,7 @@ pub(crate) fn classify(value: &Value) -> JsonKind {
     let has_field = |name: &str| node.get(name).is_some();
     if has_field("monscope") || has_field("monitors") || has_field("script") {
         JsonKind::Scenario
-    } else if has_field("mons") || node.get("monmap").is_some_and(|map| map.get("mons").is_some()) {
+    } else if has_field("mons") || node.get("monmap").is_some_and(|monmap| monmap.get("mons").is_some()) {
         JsonKind::Monitors
     } else {
         JsonKind::Other
@@ -42,38 +42,38 @@ pub(crate) fn read_listing(doc: &Node<'_>) -> Result<Listing, DocError> {
     } else {
         "ceph status"
     };
-    read_monmap(doc, &doc.require("monmap")?, command)
+    read_monmap(doc, &doc.require_field("monmap")?, command)
 }
 
-fn read_monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<Listing, DocError> {
+fn read_monmap(doc: &Node<'_>, monmap: &Node<'_>, command: &'static str) -> Result<Listing, DocError> {
     let mut listing = Listing { command, ..Listing::default() };
-    listing.monmap_epoch = listing.read_integer(map, "epoch");
+    listing.monmap_epoch = listing.read_integer(monmap, "epoch");
     listing.election_epoch = listing.read_integer(doc, "election_epoch");
-    if let Some(node) = map.get("election_strategy") {
+    if let Some(node) = monmap.get("election_strategy") {
         listing.edition = Edition::Modern;
-        let number = node.integer(Phrase::PrintedStrategy, 0, u64::from(u32::MAX))?;
-        listing.strategy = strategy_from_number(number).map_err(|message| node.error(message))?;
+        let strategy_number = node.read_integer(Phrase::PrintedStrategy, 0, u64::from(u32::MAX))?;
+        listing.strategy = strategy_from_number(strategy_number).map_err(|message| node.error(message))?;
     }
     // Some releases print this key with a trailing colon and space.
-    let disallowed = listing.read_names(map, "disallowed_leaders: ");
-    listing.disallowed = disallowed + &listing.read_names(map, "disallowed_leaders");
-    listing.tiebreaker = listing.read_names(map, "tiebreaker_mon");
-    listing.marked_down = listing.read_names(map, "stretch_marked_down_mons");
-    listing.min_release = listing.read_integer(map, "min_mon_release").unwrap_or_default();
-    listing.is_stretch_mode = match map.get("stretch_mode").map(|node| node.bool()) {
+    let disallowed = listing.read_names(monmap, "disallowed_leaders: ");
+    listing.disallowed_leaders = disallowed + &listing.read_names(monmap, "disallowed_leaders");
+    listing.tiebreaker = listing.read_names(monmap, "tiebreaker_mon");
+    listing.marked_down_mons = listing.read_names(monmap, "stretch_marked_down_mons");
+    listing.min_release = listing.read_integer(monmap, "min_mon_release").unwrap_or_default();
+    listing.is_stretch_mode = match monmap.get("stretch_mode").map(|node| node.bool()) {
         Some(Err(_)) => {
             listing.warn_unparsed("stretch_mode");
             false
         }
         flag => flag.is_some_and(|flag| flag.is_ok_and(|is_enabled| is_enabled)),
     };
-    listing.fsid = listing.read_text(map, "fsid");
+    listing.fsid = listing.read_text(monmap, "fsid");
     listing.as_now = doc.get("as_now").map(|as_now| as_now.bool()).transpose()?;
-    listing.mons = read_members(&map.require("mons")?, &mut listing)?;
+    listing.mons = read_members(&monmap.require_field("mons")?, &mut listing)?;
     if let Some(quorum) = doc.get("quorum") {
         listing.quorum = Some(read_ranks(&quorum, listing.mons.len())?);
     }
-    listing.no_quorum = listing.quorum.is_some_and(RankSet::is_empty);
+    listing.has_no_quorum = listing.quorum.is_some_and(RankSet::is_empty);
     let is_leader = listing.read_text(doc, "state").as_deref() == Some("leader");
     let leader =
         listing.read_text(doc, "quorum_leader_name").or_else(|| listing.read_text(doc, "name").filter(|_| is_leader));
@@ -118,12 +118,12 @@ fn reached_ranks(doc: &Node<'_>, listing: &mut Listing) -> RankSet {
 
 fn read_members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, DocError> {
     let Data::List(list) = &mons.value.data else {
-        return Err(mons.expected_error(Phrase::PrintedMons));
+        return Err(mons.mismatch_error(Phrase::PrintedMons));
     };
     let mut members: Vec<Option<Member>> = vec![None; list.len()];
     for (index, mon) in mons.items()?.enumerate() {
         let rank = match mon.get("rank") {
-            Some(rank) => rank.integer(Phrase::DocRank, 0, list.len() as u64 - 1)? as usize,
+            Some(rank) => rank.read_integer(Phrase::DocRank, 0, list.len() as u64 - 1)? as usize,
             None => index,
         };
         if members[rank].is_some() {
@@ -131,11 +131,11 @@ fn read_members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, D
         }
         let location = mon.get("crush_location");
         members[rank] = Some(Member {
-            location: location.map_or_else(Location::default, |node| Location::from_json(&node)),
+            location: location.map_or_else(CrushLocation::default, |node| CrushLocation::from_json(&node)),
             priority: listing.read_integer(&mon, "priority").unwrap_or_default(),
             weight: listing.read_integer(&mon, "weight").unwrap_or_default(),
             has_versioned_addr: mon.get("public_addrs").is_some(),
-            ..Member::new(mon.require("name")?.text()?, &read_address(&mon)?)
+            ..Member::new(mon.require_field("name")?.text()?, &read_address(&mon)?)
         });
     }
     Ok(members.into_iter().flatten().collect())
@@ -146,7 +146,7 @@ fn read_address(mon: &Node<'_>) -> Result<String, DocError> {
         && let Some(addrvec) = addrs.get("addrvec")
     {
         let text_field =
-            |entry: &Node<'_>, name: &str| entry.get(name).and_then(|text| text.as_text().map(str::to_owned));
+            |entry: &Node<'_>, name: &str| entry.get(name).and_then(|field| field.as_text().map(str::to_owned));
         let mut preferred_addr = None;
         for entry in addrvec.items()? {
             if preferred_addr.is_none() || text_field(&entry, "type").as_deref() == Some("v1") {
@@ -166,7 +166,7 @@ fn read_address(mon: &Node<'_>) -> Result<String, DocError> {
 fn read_ranks(quorum: &Node<'_>, mon_count: usize) -> Result<RankSet, DocError> {
     let mut ranks = RankSet::EMPTY;
     for rank in quorum.items()? {
-        ranks.insert(Rank(rank.integer(Phrase::DocRank, 0, (mon_count as u64).saturating_sub(1))? as u8));
+        ranks.insert(Rank(rank.read_integer(Phrase::DocRank, 0, (mon_count as u64).saturating_sub(1))? as u8));
     }
     Ok(ranks)
 }

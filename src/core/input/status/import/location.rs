@@ -5,19 +5,20 @@ use crate::scenario::syntax::Node;
 
 /// A CRUSH location, as pairs of bucket type and bucket name.
 #[derive(Clone, Default)]
-pub(crate) struct Location {
-    pairs: Vec<(String, String)>,
+pub(crate) struct CrushLocation {
+    buckets: Vec<(String, String)>,
     /// Whether the location was present but in an unrecognized format.
     is_malformed: bool,
 }
 
-impl Location {
+impl CrushLocation {
     /// Parses `{datacenter=dc1,rack=r2}`. Text output uses this format, as does JSON before Ceph 19.2.4 and 20.2.3.
     pub(super) fn from_text(input: &str) -> Self {
-        let inner = input.trim().trim_start_matches('{').trim_end_matches('}');
-        let trim_pair = |(kind, name): (&str, &str)| (kind.trim().to_owned(), name.trim().to_owned());
-        let pairs: Vec<_> = inner.split([',', ' ']).filter_map(|pair| pair.split_once('=').map(trim_pair)).collect();
-        Self { is_malformed: pairs.is_empty() && !inner.trim().is_empty(), pairs }
+        let inside_braces = input.trim().trim_start_matches('{').trim_end_matches('}');
+        let trim_pair = |(bucket_type, name): (&str, &str)| (bucket_type.trim().to_owned(), name.trim().to_owned());
+        let buckets: Vec<_> =
+            inside_braces.split([',', ' ']).filter_map(|pair| pair.split_once('=').map(trim_pair)).collect();
+        Self { is_malformed: buckets.is_empty() && !inside_braces.trim().is_empty(), buckets }
     }
 
     /// Parses either a string in the text format, or a list of `{"key": "datacenter", "val": "dc1"}`.
@@ -27,26 +28,26 @@ impl Location {
         }
         let text_field = |item: &Node<'_>, name: &str| Some(item.get(name)?.as_text()?.to_owned());
         let parse_pair = |item: Node<'_>| text_field(&item, "key").zip(text_field(&item, "val"));
-        let pairs: Option<Vec<_>> = node.items().ok().and_then(|items| items.map(parse_pair).collect());
-        Self { is_malformed: pairs.is_none(), pairs: pairs.unwrap_or_default() }
+        let buckets: Option<Vec<_>> = node.items().ok().and_then(|items| items.map(parse_pair).collect());
+        Self { is_malformed: buckets.is_none(), buckets: buckets.unwrap_or_default() }
     }
 
     /// Returns the name of the monitor's site. Prefers the `datacenter` bucket, by which stretch clusters are usually
     /// divided, and falls back to the first bucket.
     pub(crate) fn site(&self) -> Option<String> {
-        let mut pairs = self.pairs.iter();
-        let datacenter = pairs.find(|(kind, _)| kind == "datacenter");
-        let (kind, name) = datacenter.or_else(|| self.pairs.first())?;
+        let mut buckets = self.buckets.iter();
+        let datacenter = buckets.find(|(bucket_type, _)| bucket_type == "datacenter");
+        let (bucket_type, name) = datacenter.or_else(|| self.buckets.first())?;
         if name.is_empty() {
             return None;
         }
-        let site = if check_location(name).is_ok() { name.clone() } else { [kind, "-", name].concat() };
+        let site = if check_location(name).is_ok() { name.clone() } else { [bucket_type, "-", name].concat() };
         check_location(&site).is_ok().then_some(site)
     }
 
     /// Returns whether a location is present but no site can be derived from it.
     pub(crate) fn is_unusable(&self) -> bool {
-        self.is_malformed || !self.pairs.is_empty() && self.site().is_none()
+        self.is_malformed || !self.buckets.is_empty() && self.site().is_none()
     }
 }
 
@@ -69,14 +70,14 @@ mod tests {
             ("{dc1}", None, true),
             ("{datacenter=a b}", Some("a"), false),
         ] {
-            let location = Location::from_text(input);
+            let location = CrushLocation::from_text(input);
             assert_eq!(location.site().as_deref(), expected_site, "{input}");
             assert_eq!(location.is_unusable(), is_unusable, "{input}");
         }
     }
 
     #[test]
-    fn parses_both_json_formats_and_flags_others() {
+    fn parses_string_and_list_json_and_rejects_other_shapes() {
         for (input, expected_site, is_unusable) in [
             (r#""{datacenter=dc1}""#, Some("dc1"), false),
             (r#"[{"key": "datacenter", "val": "dc1"}]"#, Some("dc1"), false),
@@ -86,7 +87,7 @@ mod tests {
             (r#"["datacenter=dc1"]"#, None, true),
             ("7", None, true),
         ] {
-            let location = Location::from_json(&Node::root(&parse(input).expect("it is JSON")));
+            let location = CrushLocation::from_json(&Node::root(&parse(input).expect("it is JSON")));
             assert_eq!(location.site().as_deref(), expected_site, "{input}");
             assert_eq!(location.is_unusable(), is_unusable, "{input}");
         }

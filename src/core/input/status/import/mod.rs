@@ -8,7 +8,7 @@ mod placeholders;
 mod text;
 
 pub(crate) use json::{JsonKind, classify, no_monitors_error, read_listing};
-use location::Location;
+use location::CrushLocation;
 pub(crate) use mon_stat::parse_mon_stat;
 pub(crate) use text::parse_dump;
 
@@ -26,11 +26,11 @@ pub(crate) struct Listing {
     pub fsid: Option<String>,
     pub edition: Edition,
     pub strategy: Strategy,
-    pub disallowed: String,
+    pub disallowed_leaders: String,
     pub tiebreaker: String,
     pub is_stretch_mode: bool,
     /// The names of the monitors that stretch mode has marked down.
-    pub marked_down: String,
+    pub marked_down_mons: String,
     /// The `min_mon_release` number, or 0 if it is not printed.
     pub min_release: u64,
     pub election_epoch: Option<u64>,
@@ -38,7 +38,7 @@ pub(crate) struct Listing {
     pub quorum: Option<RankSet>,
     pub leader: String,
     /// Whether the output shows that there is no quorum.
-    pub no_quorum: bool,
+    pub has_no_quorum: bool,
     /// The `as_now` field that a user can add to the JSON. If it is false, the simulation also starts the monitors that
     /// are out of quorum.
     pub as_now: Option<bool>,
@@ -46,7 +46,7 @@ pub(crate) struct Listing {
     /// Whether the output omits the election strategy and the ranks of monitors that are out of quorum.
     pub is_summary: bool,
     /// The name of the command, if its output omits any monitor's address.
-    pub addressless_command: Option<&'static str>,
+    pub command_without_addrs: Option<&'static str>,
     /// The reason that the output cannot be simulated, even though it is valid.
     pub import_error: Option<Said>,
     pub mons: Vec<Member>,
@@ -57,14 +57,15 @@ impl Listing {
     /// Returns the names of the monitors that a simulation should start, judging only by this output.
     pub fn running_names(&self) -> Vec<&str> {
         let ranks = self.quorum.filter(|ranks| !ranks.is_empty() && self.as_now != Some(false));
-        let running = (0..).zip(&self.mons).filter(|(rank, _)| ranks.is_none_or(|ranks| ranks.contains(Rank(*rank))));
-        running.map(|(_, mon)| mon.name.as_str()).collect()
+        let running_mons =
+            (0..).zip(&self.mons).filter(|(rank, _)| ranks.is_none_or(|ranks| ranks.contains(Rank(*rank))));
+        running_mons.map(|(_, mon)| mon.name.as_str()).collect()
     }
 
     pub(super) fn validate(&self) -> Result<(), Said> {
-        let count = self.mons.len() as u64;
-        if !(1..=limits::MONS_MAX).contains(&count) {
-            return Err(Phrase::PrintedCount.with("count", count).with("most", limits::MONS_MAX));
+        let mon_count = self.mons.len() as u64;
+        if !(1..=limits::MONS_MAX).contains(&mon_count) {
+            return Err(Phrase::PrintedCount.with("count", mon_count).with("most", limits::MONS_MAX));
         }
         if let Some(epoch) = self.monmap_epoch.max(self.election_epoch).filter(|epoch| *epoch > limits::EPOCH_MAX) {
             return Err(Phrase::PrintedEpoch.with("epoch", epoch));
@@ -107,7 +108,7 @@ pub(crate) struct Member {
     pub(crate) addr: String,
     /// Whether the address has a `v1:` or `v2:` prefix, which Nautilus introduced.
     has_versioned_addr: bool,
-    pub location: Location,
+    pub location: CrushLocation,
     pub priority: u64,
     pub weight: u64,
 }
@@ -136,8 +137,8 @@ pub(crate) fn plain_addr(raw_addr: &str) -> String {
         _ => raw_addr,
     };
     let last_addr = addr_list.rsplit(',').next().unwrap_or(addr_list);
-    let v1 = addr_list.split(',').find_map(|part| part.strip_prefix("v1:"));
-    let preferred_addr = v1.unwrap_or(last_addr.strip_prefix("v2:").unwrap_or(last_addr));
+    let v1_addr = addr_list.split(',').find_map(|part| part.strip_prefix("v1:"));
+    let preferred_addr = v1_addr.unwrap_or(last_addr.strip_prefix("v2:").unwrap_or(last_addr));
     preferred_addr.split('/').next().unwrap_or(preferred_addr).to_owned()
 }
 

@@ -10,11 +10,11 @@ use crate::scenario::{Edition, addr_key, limits};
 use crate::text::{Phrase, Said};
 
 /// Maximum length of the text before the opening brace: enough for `monmap e1000000000: 31 mons at`.
-const MAX_HEAD_CHARS: usize = 32;
+const MAX_HEADER_CHARS: usize = 32;
 /// Maximum length of the joined output: enough for the largest monmap with IPv6 addresses.
-const MAX_BYTES: usize = 16 << 10;
+const MAX_JOINED_BYTES: usize = 16 << 10;
 /// Maximum total length of the labels and numbers that follow the monmap.
-const MAX_FIELD_BYTES: usize = 160;
+const MAX_TRAILER_BYTES: usize = 160;
 
 /// Text with its whitespace removed, and the offsets at which its words ended.
 #[derive(Default)]
@@ -27,14 +27,16 @@ impl JoinedText {
     /// Joins `lines`, which start at the monmap's first member. Stops once the text is long enough to include the
     /// quorum.
     fn new<'a>(lines: impl Iterator<Item = &'a str>) -> Self {
-        let (mut joined, mut byte_limit) = (Self::default(), MAX_BYTES);
-        for word in lines.take(MAX_BYTES).flat_map(|line| strip_quote_markers(line).split_whitespace()) {
+        let (mut joined, mut byte_limit) = (Self::default(), MAX_JOINED_BYTES);
+        for word in lines.take(MAX_JOINED_BYTES).flat_map(|line| strip_quote_markers(line).split_whitespace()) {
             joined.text.push_str(word);
             joined.word_ends.push(joined.text.len());
             if word.contains('}') {
-                byte_limit = byte_limit.min(3 * joined.text.len() + MAX_FIELD_BYTES);
+                byte_limit = byte_limit.min(3 * joined.text.len() + MAX_TRAILER_BYTES);
             }
-            if joined.text.len() > byte_limit || ["monsat", "osdmap"].iter().any(|next| joined.text.ends_with(next)) {
+            if joined.text.len() > byte_limit
+                || ["monsat", "osdmap"].iter().any(|end_marker| joined.text.ends_with(end_marker))
+            {
                 break;
             }
         }
@@ -42,7 +44,7 @@ impl JoinedText {
     }
 
     /// Whether a word ends before `rest`, which is a suffix of the text.
-    fn is_boundary(&self, rest: &str) -> bool {
+    fn is_word_boundary(&self, rest: &str) -> bool {
         rest.starts_with(',') || self.word_ends.binary_search(&(self.text.len() - rest.len())).is_ok()
     }
 
@@ -50,10 +52,12 @@ impl JoinedText {
     fn parse_names(&self, mut rest: &str, count: usize, members: &[Member]) -> Option<Vec<usize>> {
         let mut indices = Vec::new();
         while indices.len() < count {
-            let from_name = if indices.is_empty() { rest } else { rest.strip_prefix(',')? };
-            let matches =
-                members.iter().enumerate().filter_map(|(i, member)| Some((i, from_name.strip_prefix(&member.name)?)));
-            let matches = matches.filter(|(index, after)| self.is_boundary(after) && !indices.contains(index));
+            let remaining_names = if indices.is_empty() { rest } else { rest.strip_prefix(',')? };
+            let matches = members
+                .iter()
+                .enumerate()
+                .filter_map(|(i, member)| Some((i, remaining_names.strip_prefix(&member.name)?)));
+            let matches = matches.filter(|(index, after)| self.is_word_boundary(after) && !indices.contains(index));
             let (index, after) = matches.min_by_key(|(_, after)| after.len())?;
             indices.push(index);
             rest = after;
@@ -65,9 +69,9 @@ impl JoinedText {
     fn parse_ranked_names(&self, rest: &str, members: &[Member]) -> Option<Vec<(usize, usize)>> {
         // A name can begin with digits, so try each possible end of the rank list.
         let max_ranks_length = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b',').count();
-        (1..=max_ranks_length).filter(|end| self.is_boundary(&rest[*end..])).find_map(|end| {
-            let rank = |rank: &str| rank.parse().ok().filter(|rank| *rank < members.len());
-            let ranks: Vec<usize> = rest[..end].split(',').map(rank).collect::<Option<_>>()?;
+        (1..=max_ranks_length).filter(|end| self.is_word_boundary(&rest[*end..])).find_map(|end| {
+            let parse_rank = |text: &str| text.parse().ok().filter(|rank| *rank < members.len());
+            let ranks: Vec<usize> = rest[..end].split(',').map(parse_rank).collect::<Option<_>>()?;
             let indices = self.parse_names(&rest[end..], ranks.len(), members)?;
             ranks.is_sorted_by(|previous, next| previous < next).then(|| ranks.into_iter().zip(indices).collect())
         })
@@ -82,17 +86,19 @@ fn strip_quote_markers(line: &str) -> &str {
 pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<Listing, Said>> {
     let line = lines[index];
     let brace_offset = line.find("mons at {").map(|start| start + "mons at ".len()).or_else(|| line.find('{'))?;
-    let before = lines[index.saturating_sub(MAX_HEAD_CHARS)..index].iter().copied().chain([&line[..brace_offset]]);
-    let before = before.flat_map(|line| strip_quote_markers(line).chars()).filter(|c| !c.is_whitespace());
-    let reversed: String = before.rev().take(MAX_HEAD_CHARS).collect();
-    let head: String = reversed.chars().rev().collect();
-    let head = parse_head(head.strip_suffix("monsat")?);
+    let preceding_lines =
+        lines[index.saturating_sub(MAX_HEADER_CHARS)..index].iter().copied().chain([&line[..brace_offset]]);
+    let preceding_chars =
+        preceding_lines.flat_map(|line| strip_quote_markers(line).chars()).filter(|c| !c.is_whitespace());
+    let reversed_header: String = preceding_chars.rev().take(MAX_HEADER_CHARS).collect();
+    let header: String = reversed_header.chars().rev().collect();
+    let header = parse_header(header.strip_suffix("monsat")?);
 
     let joined = JoinedText::new([&line[brace_offset + 1..]].into_iter().chain(lines[index + 1..].iter().copied()));
     let Some((entries, fields)) = joined.text.split_once('}') else { return Some(Err(Phrase::PrintedCutOff.into())) };
     let mut listing = Listing {
-        command: head.map_or("ceph mon stat", |(command, ..)| command),
-        monmap_epoch: head.map(|(_, epoch, _)| epoch),
+        command: header.map_or("ceph mon stat", |(command, ..)| command),
+        monmap_epoch: header.map(|(_, epoch, _)| epoch),
         is_summary: true,
         ..Listing::default()
     };
@@ -103,37 +109,40 @@ pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<List
         };
         listing.mons.push(Member::new(name, addr));
     }
-    if head.is_some_and(|(.., count)| count > listing.mons.len()) {
+    if header.is_some_and(|(.., count)| count > listing.mons.len()) {
         return Some(Err(Phrase::PrintedCutOff.into()));
     }
     if listing.mons.len() as u64 <= limits::MONS_MAX {
-        parse_fields(&mut listing, &joined, fields);
+        parse_trailing_fields(&mut listing, &joined, fields);
     }
     Some(Ok(listing))
 }
 
 /// Parses the text before `mons at`, such as `monmape1:3`, into the command that printed it, the epoch and the monitor
 /// count.
-fn parse_head(head: &str) -> Option<(&'static str, u64, usize)> {
-    let (before, numbers) = head.rsplit_once('e')?;
-    let (epoch, count) = numbers.split_once(':')?;
+fn parse_header(header: &str) -> Option<(&'static str, u64, usize)> {
+    let (before, epoch_and_count) = header.rsplit_once('e')?;
+    let (epoch, count) = epoch_and_count.split_once(':')?;
     let command = if before.ends_with("monmap") { "ceph status" } else { "ceph mon stat" };
     Some((command, epoch.parse().ok()?, count.parse().ok()?))
 }
 
 /// Parses the quorum, leader and other fields that follow the monmap into `listing`.
-fn parse_fields(listing: &mut Listing, joined: &JoinedText, fields: &str) {
+fn parse_trailing_fields(listing: &mut Listing, joined: &JoinedText, fields: &str) {
     let text_after = |label: &str| fields.split_once(label).map(|(_, rest)| rest);
-    let ranked_field = |label: &str| joined.parse_ranked_names(text_after(label)?, &listing.mons);
-    let (quorum, leader) = (ranked_field(",quorum"), ranked_field(",leader").and_then(|pairs| pairs.first().copied()));
+    let parse_ranked_field = |label: &str| joined.parse_ranked_names(text_after(label)?, &listing.mons);
+    let (quorum, leader) =
+        (parse_ranked_field(",quorum"), parse_ranked_field(",leader").and_then(|pairs| pairs.first().copied()));
     listing.election_epoch = text_after("electionepoch").and_then(|rest| rest.split(',').next()?.parse().ok());
-    listing.disallowed =
+    listing.disallowed_leaders =
         text_after("disallowed_leaders:{").and_then(|rest| rest.split('}').next()).unwrap_or_default().into();
     listing.leader = leader.map(|(_, index)| listing.mons[index].name.clone()).unwrap_or_default();
     listing.quorum = quorum.as_ref().map(|pairs| pairs.iter().map(|(rank, _)| Rank(*rank as u8)).collect::<RankSet>());
     let quorum = quorum.unwrap_or_default();
     sort_by_rank(&mut listing.mons, &quorum);
-    if !listing.disallowed.is_empty() || leader.zip(quorum.first()).is_some_and(|(leader, first)| leader != *first) {
+    if !listing.disallowed_leaders.is_empty()
+        || leader.zip(quorum.first()).is_some_and(|(leader, first)| leader != *first)
+    {
         listing.import_error = Some(with_advice(Phrase::PrintedNotClassic.into()));
     }
     if fields.starts_with("removed_ranks") {
@@ -148,10 +157,11 @@ fn parse_fields(listing: &mut Listing, joined: &JoinedText, fields: &str) {
 /// Reorders the members from Ceph's printed order (by name) to rank order. Members that are out of quorum get the
 /// remaining ranks by address, as in Luminous.
 fn sort_by_rank(members: &mut Vec<Member>, quorum: &[(usize, usize)]) {
-    let mut order: Vec<usize> = (0..members.len()).filter(|i| quorum.iter().all(|(_, index)| index != i)).collect();
-    order.sort_by_cached_key(|index| addr_key(&members[*index].addr));
-    quorum.iter().for_each(|(rank, index)| order.insert(*rank, *index));
-    *members = order.into_iter().map(|index| members[index].clone()).collect();
+    let mut indices_by_rank: Vec<usize> =
+        (0..members.len()).filter(|i| quorum.iter().all(|(_, index)| index != i)).collect();
+    indices_by_rank.sort_by_cached_key(|index| addr_key(&members[*index].addr));
+    quorum.iter().for_each(|(rank, index)| indices_by_rank.insert(*rank, *index));
+    *members = indices_by_rank.into_iter().map(|index| members[index].clone()).collect();
 }
 
 fn split_outside_brackets(text: &str) -> impl Iterator<Item = &str> {

@@ -1,6 +1,6 @@
 //! Parses the text format of `ceph mon dump`.
 
-use super::{Listing, Location, Member, strategy_from_number};
+use super::{CrushLocation, Listing, Member, strategy_from_number};
 use crate::scenario::Edition;
 use crate::text::{Phrase, Said};
 
@@ -10,10 +10,10 @@ type DumpResult = Option<Result<Listing, Said>>;
 /// Parses one dump: its header, and monitor lines such as `0: 10.0.0.1:6789/0 mon.a`.
 pub(crate) fn parse_dump(text: &str) -> DumpResult {
     let mut listing = Listing { command: "ceph mon dump", ..Listing::default() };
-    let mut error = None;
+    let mut strategy_error = None;
     for line in text.lines() {
         let line = line.trim();
-        let value_after = |name: &str| line.strip_prefix(name)?.trim_start_matches(':').trim().split(' ').next();
+        let value_after = |key: &str| line.strip_prefix(key)?.trim_start_matches(':').trim().split(' ').next();
         if let Some((rank, member)) = parse_member_line(line, &mut listing) {
             if rank != listing.mons.len() {
                 let message = Phrase::PrintedRankOrder.with("expected", listing.mons.len() as u64);
@@ -27,24 +27,24 @@ pub(crate) fn parse_dump(text: &str) -> DumpResult {
             listing.edition = Edition::Modern;
             match listing.parse_number("election_strategy", word).map(strategy_from_number) {
                 Some(Ok(strategy)) => listing.strategy = strategy,
-                Some(Err(message)) => error = Some(Err(message)),
+                Some(Err(message)) => strategy_error = Some(Err(message)),
                 None => {}
             }
         } else if let Some(names) = line.strip_prefix("disallowed_leaders ") {
-            names.clone_into(&mut listing.disallowed);
+            names.clone_into(&mut listing.disallowed_leaders);
         } else if let Some(word) = value_after("stretch_mode_enabled ") {
             listing.is_stretch_mode = listing.parse_number("stretch_mode_enabled", word) == Some(1);
         } else if let Some(name) = value_after("tiebreaker_mon ") {
             name.clone_into(&mut listing.tiebreaker);
         } else if let Some(names) = line.strip_prefix("stretch_marked_down_mons ") {
-            names.clone_into(&mut listing.marked_down);
+            names.clone_into(&mut listing.marked_down_mons);
         } else if let Some(word) = value_after("min_mon_release ") {
             listing.min_release = listing.parse_number("min_mon_release", word).unwrap_or_default();
         } else if let Some(fsid) = value_after("fsid ") {
             listing.fsid.get_or_insert_with(|| fsid.to_owned());
         }
     }
-    error.or((!listing.mons.is_empty()).then_some(Ok(listing)))
+    strategy_error.or((!listing.mons.is_empty()).then_some(Ok(listing)))
 }
 
 /// Parses a line such as `0: 10.0.0.1:6789/0 mon.a` into a rank and a member. Adds any warnings to `listing`.
@@ -57,7 +57,7 @@ fn parse_member_line(line: &str, listing: &mut Listing) -> Option<(usize, Member
     for attribute in rest.split(';').skip(1) {
         let mut parse_attribute = |name, word| listing.parse_number(name, word).unwrap_or_default();
         match attribute.trim().split_once(' ') {
-            Some(("crush_location", location)) => member.location = Location::from_text(location),
+            Some(("crush_location", location)) => member.location = CrushLocation::from_text(location),
             Some(("priority", word)) => member.priority = parse_attribute("priority", word),
             Some(("weight", word)) => member.weight = parse_attribute("weight", word),
             _ => {}

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use super::{ElectionLogic, LogicEffect, LogicView, Out as LogicOut, Pings};
 use crate::mon::elector::{
     Arrival, DEFER_EXTRA_TIMEOUT, ElectorEffect, ElectorResult, Out, Surroundings, admit_message, arm_timer,
-    assert_that, cancel_timer, is_stale, lacks_features, nak_old_peer,
+    assert_that, cancel_timer, is_stale_message, lacks_features, reject_incompatible_peer,
 };
 use crate::mon::message::{Election, ElectionOp, Scoring};
 use crate::mon::tracker::ConnectionTracker;
@@ -63,22 +63,22 @@ impl Owner {
 
     /// Starts an election. (`Elector::call_election`)
     pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
-        self.call_logic(view, &mut ElectionLogic::start, out);
+        self.run_election_logic(view, &mut ElectionLogic::start, out);
     }
 
     /// Handles the election timeout. Wins with a majority, and otherwise starts over.
     pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
-        self.call_logic(view, &mut ElectionLogic::end_election_period, out);
+        self.run_election_logic(view, &mut ElectionLogic::end_election_period, out);
     }
 
     /// Makes the only monitor in the monmap the leader. (`Elector::declare_standalone_victory`)
     pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
-        self.call_logic(view, &mut ElectionLogic::declare_standalone_victory, out);
+        self.run_election_logic(view, &mut ElectionLogic::declare_standalone_victory, out);
         if !matches!(out.effects.last(), Some(ElectorEffect::Abort(_))) {
             self.quorum_release = Some(self.release);
-            out.effect(ElectorEffect::Win {
+            out.push_effect(ElectorEffect::Win {
                 epoch: self.logic.epoch,
                 quorum: RankSet::one(view.me),
                 features: view.supported,
@@ -92,14 +92,14 @@ impl Owner {
 
     /// Validates an election message, merges its connectivity scores, and passes it to its handler.
     /// (`Elector::dispatch`)
-    pub fn dispatch(&mut self, view: &Surroundings<'_>, arrival: &Arrival<'_>, out: &mut Out<'_>) {
-        let _aborted = self.try_dispatch(view, arrival, out);
+    pub fn dispatch(&mut self, view: &Surroundings<'_>, message: &Arrival<'_>, out: &mut Out<'_>) {
+        let _result = self.try_dispatch(view, message, out);
     }
 
     // -- Calls into the election logic
 
     /// Runs `logic_call` on the election logic, and translates the effects that it requests.
-    fn call_logic(&mut self, view: &Surroundings<'_>, call: LogicCall<'_>, out: &mut Out<'_>) {
+    fn run_election_logic(&mut self, view: &Surroundings<'_>, logic_call: LogicCall<'_>, out: &mut Out<'_>) {
         let rules = &view.monmap.rules;
         let tiebreaker = rules.tiebreaker;
         let logic_view = LogicView {
@@ -112,7 +112,7 @@ impl Owner {
             marked_down: tiebreaker.map_or(RankSet::EMPTY, |_| view.monmap.ranks_of(rules.marked_down)),
         };
         let mut effects = std::mem::take(&mut self.effect_buffer);
-        call(&mut self.logic, &logic_view, &mut LogicOut { effects: &mut effects, path: out.path });
+        logic_call(&mut self.logic, &logic_view, &mut LogicOut { effects: &mut effects, path: out.path });
         for effect in effects.drain(..) {
             self.translate_effect(view, effect, out);
         }
@@ -122,15 +122,15 @@ impl Owner {
     /// Converts an effect of the election logic into effects for the monitor, such as messages and timers.
     fn translate_effect(&mut self, view: &Surroundings<'_>, effect: LogicEffect, out: &mut Out<'_>) {
         match effect {
-            LogicEffect::PersistEpoch(epoch) => out.effect(ElectorEffect::PersistEpoch(epoch)),
-            LogicEffect::ValidateStore => out.effect(ElectorEffect::ValidateStore),
-            LogicEffect::NotifyBumpEpoch => out.effect(ElectorEffect::JoinElection),
-            LogicEffect::TriggerNewElection => out.effect(ElectorEffect::StartElection),
-            LogicEffect::ResetElection => out.effect(ElectorEffect::Bootstrap),
+            LogicEffect::PersistEpoch(epoch) => out.push_effect(ElectorEffect::PersistEpoch(epoch)),
+            LogicEffect::ValidateStore => out.push_effect(ElectorEffect::ValidateStore),
+            LogicEffect::NotifyBumpEpoch => out.push_effect(ElectorEffect::JoinElection),
+            LogicEffect::TriggerNewElection => out.push_effect(ElectorEffect::StartElection),
+            LogicEffect::ResetElection => out.push_effect(ElectorEffect::Bootstrap),
             LogicEffect::ProposeToPeers { epoch, scores } => {
                 let epoch_and_features = (epoch, view.supported.mon);
-                for to in view.monmap.others(Some(view.me)).iter() {
-                    self.send(self.release, (to, ElectionOp::Propose), epoch_and_features, view, scores.clone(), out);
+                for peer in view.monmap.others(Some(view.me)).iter() {
+                    self.send(self.release, (peer, ElectionOp::Propose), epoch_and_features, view, scores.clone(), out);
                 }
             }
             LogicEffect::Start => {
@@ -144,14 +144,14 @@ impl Owner {
             }
             LogicEffect::MessageVictory { epoch, quorum } => {
                 // Ignore the error, because a failed assertion has already been recorded as an `Abort` effect.
-                let _aborted = self.message_victory(view, epoch, quorum, out);
+                let _result = self.announce_victory(view, epoch, quorum, out);
             }
-            LogicEffect::Abort(branch) => out.effect(ElectorEffect::Abort(branch)),
+            LogicEffect::Abort(branch) => out.push_effect(ElectorEffect::Abort(branch)),
         }
     }
 
     /// Sends a victory message to each peon, and makes this monitor the leader. (`Elector::message_victory`)
-    fn message_victory(
+    fn announce_victory(
         &mut self,
         view: &Surroundings<'_>,
         epoch: u32,
@@ -177,12 +177,12 @@ impl Owner {
         let mut peons = quorum;
         peons.remove(view.me);
         out.path.take1(Branch::B4Send, peons);
-        for to in peons.iter() {
+        for peon in peons.iter() {
             let op = ElectionOp::Victory { quorum, quorum_features: features.con, commands: true };
-            self.send(min_release, (to, op), (epoch, features.mon), view, None, out);
+            self.send(min_release, (peon, op), (epoch, features.mon), view, None, out);
         }
         out.path.take2(Branch::B4Win, epoch, quorum);
-        out.effect(ElectorEffect::Win { epoch, quorum, features });
+        out.push_effect(ElectorEffect::Win { epoch, quorum, features });
         Ok(())
     }
 
@@ -207,7 +207,7 @@ impl Owner {
             monmap: Arc::clone(view.monmap),
             scoring: Some(self.build_scoring(release, frozen_scores, out)),
         };
-        out.effect(ElectorEffect::Send { to, election });
+        out.push_effect(ElectorEffect::Send { to, election });
     }
 
     // -- Message handlers
@@ -230,7 +230,7 @@ impl Owner {
             self.begin_peer_ping(&view.watch, peer, out);
             self.arm_ping_timer(&view.watch, out);
         }
-        if is_stale(message, self.logic.epoch, out) {
+        if is_stale_message(message, self.logic.epoch, out) {
             return Ok(());
         }
         match message.election.op {
@@ -247,7 +247,7 @@ impl Owner {
                 out.path.take1(Branch::HandleNak3, message.from);
                 // Clear the flag without calling `cancel_timer`, because Ceph exits without canceling the timer.
                 self.timer_armed = false;
-                out.effect(ElectorEffect::Exit);
+                out.push_effect(ElectorEffect::Exit);
                 Ok(())
             }
         }
@@ -260,26 +260,26 @@ impl Owner {
         let min_release = view.monmap.rules.min_release;
         if lacks_features(message.con_features, view.required.con) {
             out.path.take2(Branch::B3Con, message.con_features, view.required.con);
-            nak_old_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
+            reject_incompatible_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
             return Ok(());
         }
         let scoring = message.election.scoring.as_ref();
         let peer_release = scoring.map_or(Release::LUMINOUS, |scoring| scoring.release);
         if peer_release < min_release {
             out.path.take2(Branch::B3Release, peer_release.0, min_release.0);
-            nak_old_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
+            reject_incompatible_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
             return Ok(());
         }
         if lacks_features(mon_features, view.required.mon) {
             out.path.take2(Branch::B3Mon, mon_features, view.required.mon);
-            nak_old_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
+            reject_incompatible_peer(view, message, Some(self.build_scoring(min_release, None, out)), out);
             // Ceph lacks a `return` here, so the rejected proposal is still handled below.
         }
-        let scores = scoring.and_then(|scoring| scoring.stable.as_ref());
-        out.path.take1(Branch::B3Logic, scores.is_some());
-        self.call_logic(
+        let proposer_scores = scoring.and_then(|scoring| scoring.stable.as_ref());
+        out.path.take1(Branch::B3Logic, proposer_scores.is_some());
+        self.run_election_logic(
             view,
-            &mut |logic, view, out| logic.receive_propose(view, message.from, epoch, scores, out),
+            &mut |logic, view, out| logic.receive_propose(view, message.from, epoch, proposer_scores, out),
             out,
         );
         Ok(())
@@ -307,7 +307,7 @@ impl Owner {
                 release: message.election.scoring.as_ref().map_or(Release::LUMINOUS, |scoring| scoring.release),
             });
         }
-        self.call_logic(view, &mut |logic, view, out| logic.receive_ack(view, message.from, epoch, out), out);
+        self.run_election_logic(view, &mut |logic, view, out| logic.receive_ack(view, message.from, epoch, out), out);
         Ok(())
     }
 
@@ -321,17 +321,17 @@ impl Owner {
         let receive_claim = &mut |logic: &mut ElectionLogic, view: &LogicView, out: &mut LogicOut<'_>| {
             is_claim_accepted = logic.receive_victory_claim(view, message.from, epoch, out);
         };
-        self.call_logic(view, receive_claim, out);
+        self.run_election_logic(view, receive_claim, out);
         if !is_claim_accepted {
             return Ok(());
         }
         self.quorum_release = message.election.scoring.as_ref().map(|scoring| scoring.release);
         out.path.take2(Branch::B6Lose, message.from, quorum);
-        out.effect(ElectorEffect::Lose { epoch, leader: message.from, quorum, features });
+        out.push_effect(ElectorEffect::Lose { epoch, leader: message.from, quorum, features });
         cancel_timer(&mut self.timer_armed, out);
         out.path.take(Branch::B6Commands);
         assert_that(has_commands, Branch::B6Commands, out)?;
-        out.effect(ElectorEffect::SetLeaderCommands);
+        out.push_effect(ElectorEffect::SetLeaderCommands);
         Ok(())
     }
 }

@@ -6,30 +6,30 @@ use crate::mon::{Branch, Rank};
 
 impl ElectionLogic {
     /// A-CLASSIC: handles a proposal. (`ElectionLogic::propose_classic_handler`)
-    pub(super) fn propose_classic(
+    pub(super) fn handle_classic_proposal(
         &mut self,
         view: &LogicView,
-        from: Rank,
+        proposer: Rank,
         epoch: u32,
         out: &mut Out<'_>,
     ) -> ElectorResult {
-        if self.propose_classic_prefix(view, from, epoch, out)? {
+        if self.handle_proposal_epoch(view, proposer, epoch, out)? {
             return Ok(());
         }
-        let (me, leader_acked) = (view.me, self.leader_acked);
-        if me > from {
-            if leader_acked.is_none_or(|leader| leader >= from) {
-                out.path.take3(Branch::AClassic2a, me, from, leader_acked);
-                return self.defer(from, view, out);
+        let (own_rank, leader_acked) = (view.me, self.leader_acked);
+        if own_rank > proposer {
+            if leader_acked.is_none_or(|acked_rank| acked_rank >= proposer) {
+                out.path.take3(Branch::AClassic2a, own_rank, proposer, leader_acked);
+                return self.defer_to(proposer, view, out);
             }
-            out.path.take3(Branch::AClassic2b, me, from, leader_acked);
-        } else if let Some(leader) = leader_acked {
-            out.path.take3(Branch::AClassic1a, me, from, leader_acked);
-            return out.assert_that(leader < from, Branch::AClassic1a);
+            out.path.take3(Branch::AClassic2b, own_rank, proposer, leader_acked);
+        } else if let Some(acked_rank) = leader_acked {
+            out.path.take3(Branch::AClassic1a, own_rank, proposer, leader_acked);
+            return out.assert_that(acked_rank < proposer, Branch::AClassic1a);
         } else if self.electing_me {
-            out.path.take2(Branch::AClassic1c, me, from);
+            out.path.take2(Branch::AClassic1c, own_rank, proposer);
         } else {
-            out.path.take2(Branch::AClassic1b, me, from);
+            out.path.take2(Branch::AClassic1b, own_rank, proposer);
             return self.trigger_new_election(view, out);
         }
         Ok(())

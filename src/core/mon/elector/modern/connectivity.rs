@@ -1,13 +1,13 @@
 //! The connectivity strategy: the best-connected monitor wins. Each monitor compares candidates using a snapshot of its
 //! connectivity scores (the frozen scores), taken when the election round begins.
 
-use super::{ElectionLogic, LogicView, Out, Scores};
+use super::{ElectionLogic, LogicView, Out, ProposalScores};
 use crate::mon::elector::ElectorResult;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{Branch, Rank};
 
 /// Returns whether a candidate with `score` beats its rival. The lower rank wins a tie.
-fn beats(score: Real, rival_score: Real, has_lower_rank: bool) -> bool {
+fn beats_rival(score: Real, rival_score: Real, has_lower_rank: bool) -> bool {
     score > rival_score || has_lower_rank && score >= rival_score
 }
 
@@ -29,12 +29,12 @@ impl ElectionLogic {
     }
 
     /// A-CONN: handles a proposal. (`ElectionLogic::propose_connectivity_handler`)
-    pub(super) fn propose_connectivity(
+    pub(super) fn handle_connectivity_proposal(
         &mut self,
         view: &LogicView,
         from: Rank,
         epoch: u32,
-        scores: Scores<'_>,
+        scores: ProposalScores<'_>,
         out: &mut Out<'_>,
     ) -> ElectorResult {
         if view.tiebreaker == Some(view.me) && view.marked_down.contains(from) {
@@ -65,20 +65,20 @@ impl ElectionLogic {
         if self.epoch % 2 == 1 || self.last_election_winner == Some(view.me) || view.quorum.contains(from) {
             return false;
         }
-        let (mut best_scorer, mut best_score, mut voted_score) = (Rank(0), Real::ZERO, Real::ZERO);
+        let (mut best_rank, mut best_score, mut last_voted_for_score) = (Rank(0), Real::ZERO, Real::ZERO);
         for rank in (0..).take(view.monitors).map(Rank) {
             let score = self.traced_score(view, Some(rank), out);
             if score > best_score {
-                (best_scorer, best_score) = (rank, score);
+                (best_rank, best_score) = (rank, score);
             }
             if self.last_voted_for == Some(rank) {
-                voted_score = score;
+                last_voted_for_score = score;
             }
         }
-        let margin = best_score - voted_score;
-        let should_ignore = self.last_voted_for == Some(best_scorer) || margin < self.ignore_propose_margin;
+        let score_advantage = best_score - last_voted_for_score;
+        let should_ignore = self.last_voted_for == Some(best_rank) || score_advantage < self.ignore_propose_margin;
         let branch = if should_ignore { Branch::AConn2 } else { Branch::AConn2On };
-        out.path.take3(branch, best_scorer, self.last_voted_for, margin);
+        out.path.take3(branch, best_rank, self.last_voted_for, score_advantage);
         should_ignore
     }
 
@@ -90,10 +90,10 @@ impl ElectionLogic {
         self.bump_epoch(epoch, out)?;
         out.path.take(Branch::ACbump3);
         self.reset_stable_tracker(out);
-        let my_score = self.traced_score(view, Some(view.me), out);
+        let own_score = self.traced_score(view, Some(view.me), out);
         let leader_score = self.traced_score(view, self.leader_acked, out);
-        out.path.take3(Branch::ACbump4, my_score, leader_score, self.leader_acked);
-        if my_score > leader_score {
+        out.path.take3(Branch::ACbump4, own_score, leader_score, self.leader_acked);
+        if own_score > leader_score {
             self.leader_acked = None;
             self.leader_tracker = None;
         }
@@ -101,38 +101,47 @@ impl ElectionLogic {
     }
 
     /// Compares the scores of this monitor, the proposer and the acked candidate, and decides whether to ack.
-    fn compare_scores(&mut self, view: &LogicView, from: Rank, scores: Scores<'_>, out: &mut Out<'_>) -> ElectorResult {
-        let (me, leader_acked) = (view.me, self.leader_acked);
-        let my_score = self.traced_score(view, Some(me), out);
-        let from_score = self.traced_score(view, Some(from), out);
+    fn compare_scores(
+        &mut self,
+        view: &LogicView,
+        from: Rank,
+        scores: ProposalScores<'_>,
+        out: &mut Out<'_>,
+    ) -> ElectorResult {
+        let (own_rank, leader_acked) = (view.me, self.leader_acked);
+        let own_score = self.traced_score(view, Some(own_rank), out);
+        let proposer_score = self.traced_score(view, Some(from), out);
         let leader_score =
             if leader_acked.is_some() { self.traced_score(view, leader_acked, out) } else { Real::DISALLOWED };
-        out.path.take3(Branch::AConn5, my_score, from_score, leader_score);
-        if my_score >= Real::ZERO && beats(my_score, from_score, me < from) {
+        out.path.take3(Branch::AConn5, own_score, proposer_score, leader_score);
+        if own_score >= Real::ZERO && beats_rival(own_score, proposer_score, own_rank < from) {
             // A-CONN-6: this monitor beats the proposer.
             if leader_acked.is_some() {
-                out.path.take3(Branch::AConn6a, leader_acked, leader_score, from_score);
-                return out.assert_that(leader_score >= from_score, Branch::AConn6a);
+                out.path.take3(Branch::AConn6a, leader_acked, leader_score, proposer_score);
+                return out.assert_that(leader_score >= proposer_score, Branch::AConn6a);
             }
             if self.electing_me {
-                out.path.take3(Branch::AConn6c, from, my_score, from_score);
+                out.path.take3(Branch::AConn6c, from, own_score, proposer_score);
                 return Ok(());
             }
-            out.path.take3(Branch::AConn6b, from, my_score, from_score);
+            out.path.take3(Branch::AConn6b, from, own_score, proposer_score);
             return self.trigger_new_election(view, out);
         }
-        let beats_leader = beats(from_score, leader_score, leader_acked.is_some_and(|leader| from <= leader));
-        let proposer_wins = from_score >= Real::ZERO && beats(from_score, my_score, from < me) && beats_leader;
+        let beats_acked_leader =
+            beats_rival(proposer_score, leader_score, leader_acked.is_some_and(|leader| from <= leader));
+        let proposer_wins = proposer_score >= Real::ZERO
+            && beats_rival(proposer_score, own_score, from < own_rank)
+            && beats_acked_leader;
         match leader_acked {
             Some(leader) if leader != from && proposer_wins => {
                 self.consider_vote_switch(view, from, leader, scores, out)
             }
             _ if proposer_wins || leader_acked == Some(from) => {
-                out.path.take3(Branch::AConn7a, from, leader_acked, from_score);
+                out.path.take3(Branch::AConn7a, from, leader_acked, proposer_score);
                 self.defer_with_scores(view, from, scores, Branch::AConn7a, out)
             }
             _ => {
-                out.path.take3(Branch::AConn8, my_score, from_score, leader_score);
+                out.path.take3(Branch::AConn8, own_score, proposer_score, leader_score);
                 Ok(())
             }
         }
@@ -147,26 +156,27 @@ impl ElectionLogic {
         view: &LogicView,
         from: Rank,
         leader: Rank,
-        scores: Scores<'_>,
+        scores: ProposalScores<'_>,
         out: &mut Out<'_>,
     ) -> ElectorResult {
         // Unlike `score`, read the totals directly, without replacing a disallowed leader's score with -1.
-        let total_scores = |tracker: &ConnectionTracker| (tracker.total(Some(from)).0, tracker.total(Some(leader)).0);
-        let Some((from_score, leader_score)) = self.leader_tracker.as_ref().map(total_scores) else {
+        let read_both_scores =
+            |tracker: &ConnectionTracker| (tracker.total(Some(from)).0, tracker.total(Some(leader)).0);
+        let Some((proposer_score, leader_score)) = self.leader_tracker.as_ref().map(read_both_scores) else {
             // Abort, as Ceph would crash here. This should be unreachable: acking a candidate saves its scores.
             return out.assert_that(false, Branch::AConn7b1);
         };
-        if beats(from_score, leader_score, from < leader) {
-            out.path.take3(Branch::AConn7b1, leader, from_score, leader_score);
+        if beats_rival(proposer_score, leader_score, from < leader) {
+            out.path.take3(Branch::AConn7b1, leader, proposer_score, leader_score);
             return self.defer_with_scores(view, from, scores, Branch::AConn7b1, out);
         }
-        let (from_score, leader_score) = total_scores(&self.peer_tracker);
-        if beats(from_score, leader_score, from < leader) {
-            out.path.take3(Branch::AConn7b2, leader, from_score, leader_score);
+        let (proposer_score, leader_score) = read_both_scores(&self.peer_tracker);
+        if beats_rival(proposer_score, leader_score, from < leader) {
+            out.path.take3(Branch::AConn7b2, leader, proposer_score, leader_score);
             self.bump_epoch(self.epoch.wrapping_add(1), out)?;
             return self.try_start(view, out);
         }
-        out.path.take3(Branch::AConn7b3, leader, from_score, leader_score);
+        out.path.take3(Branch::AConn7b3, leader, proposer_score, leader_score);
         Ok(())
     }
 
@@ -176,12 +186,12 @@ impl ElectionLogic {
         &mut self,
         view: &LogicView,
         from: Rank,
-        scores: Scores<'_>,
-        branch: Branch,
+        scores: ProposalScores<'_>,
+        abort_branch: Branch,
         out: &mut Out<'_>,
     ) -> ElectorResult {
-        self.defer(from, view, out)?;
-        out.assert_that(scores.is_some(), branch)?;
+        self.defer_to(from, view, out)?;
+        out.assert_that(scores.is_some(), abort_branch)?;
         self.leader_tracker = scores.cloned();
         Ok(())
     }

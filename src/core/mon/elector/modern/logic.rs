@@ -1,6 +1,6 @@
 //! The election logic that all strategies share: epochs, acks and victories. Mirrors `src/mon/ElectionLogic.cc`.
 
-use super::{LogicEffect, LogicView, Out, Scores};
+use super::{LogicEffect, LogicView, Out, ProposalScores};
 use crate::mon::elector::ElectorResult;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{Branch, Rank, RankSet, Strategy};
@@ -55,7 +55,7 @@ impl ElectionLogic {
         default_tracker: ConnectionTracker,
     ) -> Self {
         let peer_tracker = match &store.scores {
-            Some(stored) => stored.restored(default_tracker.persist_interval),
+            Some(stored_scores) => stored_scores.restored(default_tracker.persist_interval),
             None => default_tracker,
         };
         Self {
@@ -80,7 +80,7 @@ impl ElectionLogic {
     /// A-START: becomes a candidate and proposes to all peers. (`ElectionLogic::start`)
     pub fn start(&mut self, view: &LogicView, out: &mut Out<'_>) {
         // Ignore the error, because a failed assertion has already been recorded as an `Abort` effect.
-        let _aborted = self.try_start(view, out);
+        let _result = self.try_start(view, out);
     }
 
     /// A-END: handles the election timeout. (`ElectionLogic::end_election_period`)
@@ -88,38 +88,45 @@ impl ElectionLogic {
         let (voters, majority) = (self.acked_me, view.monitors / 2 + 1);
         if self.electing_me && voters.len() >= majority {
             out.path.take2(Branch::AEnd1, voters, majority);
-            let _aborted = self.declare_victory(view, out);
+            let _result = self.declare_victory(view, out);
         } else if view.ever_participated {
             out.path.take2(Branch::AEnd2a, voters, majority);
             self.start(view, out);
         } else {
             out.path.take2(Branch::AEnd2b, voters, majority);
-            out.effect(LogicEffect::ResetElection);
+            out.push_effect(LogicEffect::ResetElection);
         }
     }
 
     /// A-PROP: handles a proposal. Only the connectivity strategy uses `scores`. (`ElectionLogic::receive_propose`)
-    pub fn receive_propose(&mut self, view: &LogicView, from: Rank, epoch: u32, scores: Scores<'_>, out: &mut Out<'_>) {
+    pub fn receive_propose(
+        &mut self,
+        view: &LogicView,
+        from: Rank,
+        epoch: u32,
+        scores: ProposalScores<'_>,
+        out: &mut Out<'_>,
+    ) {
         if from == view.me {
             out.path.take2(Branch::AProp0, from, view.me);
             return;
         }
         out.path.take1(Branch::AProp1, self.strategy as u32);
-        let _aborted = match self.strategy {
-            Strategy::Classic => self.propose_classic(view, from, epoch, out),
-            Strategy::Disallow => self.propose_disallow(view, from, epoch, out),
-            Strategy::Connectivity => self.propose_connectivity(view, from, epoch, scores, out),
+        let _result = match self.strategy {
+            Strategy::Classic => self.handle_classic_proposal(view, from, epoch, out),
+            Strategy::Disallow => self.handle_disallow_proposal(view, from, epoch, out),
+            Strategy::Connectivity => self.handle_connectivity_proposal(view, from, epoch, scores, out),
         };
     }
 
     /// A-ACK: handles an ack of this monitor's proposal. (`ElectionLogic::receive_ack`)
     pub fn receive_ack(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) {
-        let _aborted = self.try_receive_ack(view, from, epoch, out);
+        let _result = self.try_receive_ack(view, from, epoch, out);
     }
 
     /// A-CLAIM: handles a victory message, and returns whether it is accepted. (`ElectionLogic::receive_victory_claim`)
     pub fn receive_victory_claim(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> bool {
-        self.try_receive_claim(view, from, epoch, out).unwrap_or(false)
+        self.try_receive_victory_claim(view, from, epoch, out).unwrap_or(false)
     }
 
     /// A-STANDALONE: advances the epoch for the only monitor in the monmap, which leads without an election. Unlike a
@@ -127,8 +134,8 @@ impl ElectionLogic {
     pub fn declare_standalone_victory(&mut self, view: &LogicView, out: &mut Out<'_>) {
         out.path.take2(Branch::AStandalone, view.monitors, view.me);
         if out.assert_that(view.monitors == 1 && view.me == Rank(0), Branch::AStandalone).is_ok() {
-            self.init(out);
-            let _aborted = self.bump_epoch(self.next_epoch(), out);
+            self.load_epoch(out);
+            let _result = self.bump_epoch(self.next_epoch(), out);
         }
     }
 
@@ -147,11 +154,11 @@ impl ElectionLogic {
     fn persist_epoch(&mut self, out: &mut Out<'_>) {
         self.store.epoch = self.epoch;
         self.persist_scores();
-        out.effect(LogicEffect::PersistEpoch(self.epoch));
+        out.push_effect(LogicEffect::PersistEpoch(self.epoch));
     }
 
     /// Loads the stored epoch. An odd epoch means that an election was interrupted, so it is incremented.
-    fn init(&mut self, out: &mut Out<'_>) {
+    fn load_epoch(&mut self, out: &mut Out<'_>) {
         self.epoch = self.store.epoch;
         out.path.take1(Branch::AInit1, self.epoch);
         if self.epoch == 0 {
@@ -185,7 +192,7 @@ impl ElectionLogic {
         self.electing_me = false;
         self.acked_me = RankSet::EMPTY;
         out.path.take(Branch::ABump5);
-        out.effect(LogicEffect::NotifyBumpEpoch);
+        out.push_effect(LogicEffect::NotifyBumpEpoch);
         out.path.take(Branch::ABump6);
         Ok(())
     }
@@ -212,13 +219,13 @@ impl ElectionLogic {
         self.acked_me = RankSet::EMPTY;
         out.path.take(Branch::AStart2);
         out.path.take(Branch::AStart3);
-        self.init(out);
+        self.load_epoch(out);
         if self.epoch.is_multiple_of(2) {
             out.path.take1(Branch::AStart4a, self.next_epoch());
             self.bump_epoch(self.next_epoch(), out)?;
         } else {
             out.path.take1(Branch::AStart4b, self.epoch);
-            out.effect(LogicEffect::ValidateStore);
+            out.push_effect(LogicEffect::ValidateStore);
         }
         self.acked_me.insert(view.me);
         out.path.take1(Branch::AStart5, view.me);
@@ -231,23 +238,23 @@ impl ElectionLogic {
         peers.remove(view.me);
         out.path.take2(Branch::AStart8, self.epoch, peers);
         let uses_scores = self.strategy == Strategy::Connectivity;
-        out.effect(LogicEffect::ProposeToPeers {
+        out.push_effect(LogicEffect::ProposeToPeers {
             epoch: self.epoch,
             scores: uses_scores.then(|| self.peer_tracker.decoded()),
         });
         out.path.take(Branch::AStart9);
-        out.effect(LogicEffect::Start);
+        out.push_effect(LogicEffect::Start);
         Ok(())
     }
 
     /// Asks the monitor to leave its quorum, and starts a new election. (`Monitor::start_election`)
     pub(super) fn trigger_new_election(&mut self, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
-        out.effect(LogicEffect::TriggerNewElection);
+        out.push_effect(LogicEffect::TriggerNewElection);
         self.try_start(view, out)
     }
 
     /// Acks `candidate`, and gives up this monitor's own candidacy.
-    pub(super) fn defer(&mut self, candidate: Rank, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
+    pub(super) fn defer_to(&mut self, candidate: Rank, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         let may_lead = match self.strategy {
             Strategy::Classic => candidate < view.me,
             Strategy::Disallow | Strategy::Connectivity => !view.disallowed.contains(candidate),
@@ -263,7 +270,7 @@ impl ElectionLogic {
         out.path.take1(Branch::ADefer3, candidate);
         let epoch = self.epoch;
         out.path.take2(Branch::ADefer4, candidate, epoch);
-        out.effect(LogicEffect::DeferTo { to: candidate, epoch });
+        out.push_effect(LogicEffect::DeferTo { to: candidate, epoch });
         Ok(())
     }
 
@@ -281,13 +288,13 @@ impl ElectionLogic {
         self.bump_epoch(self.next_epoch(), out)?;
         let epoch = self.epoch;
         out.path.take2(Branch::AVic6, epoch, quorum);
-        out.effect(LogicEffect::MessageVictory { epoch, quorum });
+        out.push_effect(LogicEffect::MessageVictory { epoch, quorum });
         Ok(())
     }
 
     /// A-PREFIX: checks a proposal's epoch for the classic and disallow strategies. Returns true if the proposal is
     /// stale and needs no further handling. (`ElectionLogic::propose_classic_prefix`)
-    pub(super) fn propose_classic_prefix(
+    pub(super) fn handle_proposal_epoch(
         &mut self,
         view: &LogicView,
         from: Rank,
@@ -334,7 +341,7 @@ impl ElectionLogic {
         Ok(())
     }
 
-    fn try_receive_claim(
+    fn try_receive_victory_claim(
         &mut self,
         view: &LogicView,
         from: Rank,

@@ -44,7 +44,7 @@ named! {
 }
 
 /// The connectivity scores in a proposal, or `None` if it has none.
-type Scores<'a> = Option<&'a ConnectionTracker>;
+type ProposalScores<'a> = Option<&'a ConnectionTracker>;
 
 /// The monitor's state as seen by the election logic, fixed for the duration of one call.
 #[derive(Clone, Copy, Debug)]
@@ -86,15 +86,9 @@ pub enum LogicEffect {
     /// Begins a candidacy: records this monitor's features and starts the election timer. (`_start`)
     Start,
     /// Acks a candidate, and restarts the election timer with a longer timeout. (`_defer_to`)
-    DeferTo {
-        to: Rank,
-        epoch: u32,
-    },
+    DeferTo { to: Rank, epoch: u32 },
     /// Announces this monitor's victory to the quorum. (`message_victory`)
-    MessageVictory {
-        epoch: u32,
-        quorum: RankSet,
-    },
+    MessageVictory { epoch: u32, quorum: RankSet },
     /// Aborts the process, because a Ceph assertion failed.
     Abort(Branch),
 }
@@ -107,7 +101,7 @@ pub struct Out<'a> {
 }
 
 impl Out<'_> {
-    fn effect(&mut self, effect: LogicEffect) {
+    fn push_effect(&mut self, effect: LogicEffect) {
         self.effects.push(effect);
     }
 
@@ -116,7 +110,7 @@ impl Out<'_> {
         if condition {
             return Ok(());
         }
-        self.effect(LogicEffect::Abort(branch));
+        self.push_effect(LogicEffect::Abort(branch));
         Err(Aborted)
     }
 }

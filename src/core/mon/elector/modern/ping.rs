@@ -75,7 +75,7 @@ struct ScheduledCheck {
     deadline: Time,
     peer: Rank,
     /// Whether the peer was considered dead when the check was scheduled.
-    is_dead: bool,
+    is_peer_dead: bool,
 }
 
 /// The state of a monitor's pings to its peers.
@@ -87,7 +87,7 @@ pub struct Pings {
     pub dead: RankSet,
     /// The peers to start pinging once this monitor joins a quorum. (`pending_pings`)
     pub pending: RankSet,
-    peers: Vec<PingTimes>,
+    times_by_rank: Vec<PingTimes>,
     /// The pending checks, in the order in which they were scheduled. Each models one of Ceph's per-peer timers.
     checks: Vec<ScheduledCheck>,
     timer_deadline: Option<Time>,
@@ -96,15 +96,15 @@ pub struct Pings {
 }
 
 impl Pings {
-    fn times_mut(&mut self, rank: Rank) -> &mut PingTimes {
-        if self.peers.len() <= rank.index() {
-            self.peers.resize(rank.index() + 1, PingTimes::default());
+    fn peer_times_mut(&mut self, rank: Rank) -> &mut PingTimes {
+        if self.times_by_rank.len() <= rank.index() {
+            self.times_by_rank.resize(rank.index() + 1, PingTimes::default());
         }
-        &mut self.peers[rank.index()]
+        &mut self.times_by_rank[rank.index()]
     }
 
-    fn schedule_check(&mut self, deadline: Time, peer: Rank, is_dead: bool) {
-        self.checks.push(ScheduledCheck { deadline, peer, is_dead });
+    fn schedule_check(&mut self, deadline: Time, peer: Rank, is_peer_dead: bool) {
+        self.checks.push(ScheduledCheck { deadline, peer, is_peer_dead });
     }
 }
 
@@ -149,7 +149,7 @@ impl Owner {
             return;
         }
         self.pings.timer_deadline = earliest_deadline;
-        out.effect(
+        out.push_effect(
             earliest_deadline
                 .map_or(ElectorEffect::CancelPing, |deadline| ElectorEffect::ArmPing(deadline.since(context.now))),
         );
@@ -158,11 +158,11 @@ impl Owner {
     /// Reports to the tracker that the link to `peer` was alive or dead for `duration`.
     fn report_connection(&mut self, peer: Rank, duration: Span, is_alive: bool, out: &mut Out<'_>) {
         let tracker = &mut self.logic.peer_tracker;
-        let duration = Real::seconds(duration);
+        let duration_secs = Real::seconds(duration);
         let should_persist = if is_alive {
-            tracker.report_live(Some(peer), duration)
+            tracker.report_live(Some(peer), duration_secs)
         } else {
-            tracker.report_dead(Some(peer), duration)
+            tracker.report_dead(Some(peer), duration_secs)
         };
         if tracker.rank == Some(peer) {
             out.path.take1(Branch::D2Own, peer);
@@ -183,18 +183,18 @@ impl Owner {
     }
 
     /// Merges another monitor's connectivity scores into this monitor's, keeping the newer version of each report.
-    pub(super) fn merge_scores(&mut self, scores: &ConnectionTracker, out: &mut Out<'_>) -> Merge {
-        let merge = self.logic.peer_tracker.receive_peer_report(scores);
-        if merge == Merge::default() {
+    pub(super) fn merge_scores(&mut self, peer_scores: &ConnectionTracker, out: &mut Out<'_>) -> Merge {
+        let merge_result = self.logic.peer_tracker.receive_peer_report(peer_scores);
+        if merge_result == Merge::default() {
             out.path.take(Branch::D3Keep);
         }
-        if !merge.replaced.is_empty() {
-            out.path.take1(Branch::D3Replace, merge.replaced);
+        if !merge_result.replaced.is_empty() {
+            out.path.take1(Branch::D3Replace, merge_result.replaced);
         }
-        if !merge.created.is_empty() {
-            out.path.take1(Branch::D3Create, merge.created);
+        if !merge_result.created.is_empty() {
+            out.path.take1(Branch::D3Create, merge_result.created);
         }
-        merge
+        merge_result
     }
 
     /// Returns the connectivity scores to put in a message, as they would be after Ceph encodes and decodes them.
@@ -213,18 +213,18 @@ impl Owner {
             out.path.take1(Branch::B9Already, peer);
             return;
         }
-        let features = self.pings.quorum_features;
+        let quorum_features = self.pings.quorum_features;
         // Postpone pinging until this monitor has joined its first quorum.
         //
         // Before 18.2.8, 19.2.4 and 20.2.0, Ceph drops these pings instead, so a new cluster sends none until the next
         // probe. That is not simulated, because a run represents a long-running cluster, which pings all peers (as
         // recorded on 16.2.15).
-        if features == 0 && !context.in_quorum {
+        if quorum_features == 0 && !context.in_quorum {
             out.path.take1(Branch::B9Pending, peer);
             self.pings.pending.insert(peer);
             return;
         }
-        if features & PINGING == 0 {
+        if quorum_features & PINGING == 0 {
             out.path.take1(Branch::B9Unable, peer);
             return;
         }
@@ -235,7 +235,7 @@ impl Owner {
         self.pings.dead.remove(peer);
         // Set `last_acked` just before `last_sent`, as happens in Ceph, which reads the clock twice. If they were
         // equal, `check_live_peer` would treat the first ping as answered.
-        self.pings.times_mut(peer).last_acked = Some(Time(context.now.0.saturating_sub(1)));
+        self.pings.peer_times_mut(peer).last_acked = Some(Time(context.now.0.saturating_sub(1)));
         if self.send_peer_ping(context, peer, out) {
             self.pings.schedule_check(context.now + context.interval, peer, false);
         }
@@ -250,45 +250,45 @@ impl Owner {
         }
         out.path.take1(Branch::B9Send, peer);
         self.send_ping(peer, false, context.now, out);
-        self.pings.times_mut(peer).last_sent = Some(context.now);
+        self.pings.peer_times_mut(peer).last_sent = Some(context.now);
         true
     }
 
     fn send_ping(&self, to: Rank, is_reply: bool, timestamp: Time, out: &mut Out<'_>) {
         let ping = Ping { reply: is_reply, stamp: timestamp, scores: self.outgoing_scores(out) };
-        out.effect(ElectorEffect::Ping { to, ping });
+        out.push_effect(ElectorEffect::Ping { to, ping });
     }
 
     fn run_due_checks(&mut self, context: &Watch, out: &mut Out<'_>) {
         self.pings.timer_deadline = None;
-        let (due_checks, remaining) = std::mem::take(&mut self.pings.checks)
+        let (due_checks, future_checks) = std::mem::take(&mut self.pings.checks)
             .into_iter()
             .partition(|check: &ScheduledCheck| check.deadline <= context.now);
-        self.pings.checks = remaining;
-        for ScheduledCheck { peer, is_dead, .. } in due_checks {
-            if is_dead {
-                self.dead_ping(context, peer, out);
+        self.pings.checks = future_checks;
+        for ScheduledCheck { peer, is_peer_dead, .. } in due_checks {
+            if is_peer_dead {
+                self.check_dead_peer(context, peer, out);
             } else {
-                self.ping_check(context, peer, out);
+                self.check_live_peer(context, peer, out);
             }
         }
     }
 
     /// Marks `peer` as dead if it has timed out, or pings it again if it has replied. (`Elector::ping_check`)
-    fn ping_check(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn check_live_peer(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.live.contains(peer) && !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9CheckStop, peer);
             return;
         }
-        let PingTimes { last_acked, last_sent } = *self.pings.times_mut(peer);
+        let PingTimes { last_acked, last_sent } = *self.pings.peer_times_mut(peer);
         if let Some(last_acked) = last_acked
             && last_acked + context.timeout < context.now
         {
             let time_since_ack = context.now.since(last_acked);
             out.path.take2(Branch::B9CheckDead, peer, time_since_ack.0);
             self.report_connection(peer, time_since_ack, false, out);
-            self.pings.times_mut(peer).last_acked = Some(context.now);
-            self.begin_dead_ping(context, peer, out);
+            self.pings.peer_times_mut(peer).last_acked = Some(context.now);
+            self.mark_peer_dead(context, peer, out);
             return;
         }
         if last_acked == last_sent {
@@ -302,7 +302,7 @@ impl Owner {
     }
 
     /// Stops pinging `peer`, and schedules the check that lowers its score. (`Elector::begin_dead_ping`)
-    fn begin_dead_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn mark_peer_dead(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9StillDead, peer);
             return;
@@ -314,19 +314,19 @@ impl Owner {
     }
 
     /// Lowers a dead peer's score. The peer is not pinged again until a message arrives from it. (`Elector::dead_ping`)
-    fn dead_ping(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
+    fn check_dead_peer(&mut self, context: &Watch, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9DeadStop, peer);
             return;
         }
-        let last_acked = self.pings.times_mut(peer).last_acked.unwrap_or_default();
+        let last_acked = self.pings.peer_times_mut(peer).last_acked.unwrap_or_default();
         let time_since_ack = context.now.since(last_acked);
         out.path.take2(Branch::B9Dead, peer, time_since_ack.0);
         if assert_that(!self.pings.live.contains(peer), Branch::B9Dead, out).is_err() {
             return;
         }
         self.report_connection(peer, time_since_ack, false, out);
-        self.pings.times_mut(peer).last_acked = Some(context.now);
+        self.pings.peer_times_mut(peer).last_acked = Some(context.now);
         self.pings.schedule_check(context.now + context.timeout, peer, true);
     }
 
@@ -343,17 +343,17 @@ impl Owner {
             self.send_ping(from, true, ping.stamp, out);
             return;
         }
-        let PingTimes { last_acked, last_sent } = *self.pings.times_mut(from);
+        let PingTimes { last_acked, last_sent } = *self.pings.peer_times_mut(from);
         if last_sent.is_some_and(|last_sent| ping.stamp > last_sent) {
             out.path.take1(Branch::B9Late, from);
             return;
         }
-        let previous_ack = last_acked.unwrap_or_default();
-        if ping.stamp > previous_ack {
-            let duration = ping.stamp.since(previous_ack);
-            out.path.take2(Branch::B9Live, from, duration.0);
-            self.report_connection(from, duration, true, out);
-            self.pings.times_mut(from).last_acked = Some(ping.stamp);
+        let previous_ack_time = last_acked.unwrap_or_default();
+        if ping.stamp > previous_ack_time {
+            let alive_duration = ping.stamp.since(previous_ack_time);
+            out.path.take2(Branch::B9Live, from, alive_duration.0);
+            self.report_connection(from, alive_duration, true, out);
+            self.pings.peer_times_mut(from).last_acked = Some(ping.stamp);
         } else {
             out.path.take1(Branch::B9Stale, from);
         }
@@ -369,20 +369,20 @@ impl Owner {
     /// ranks above it.
     fn remove_ranks(&mut self, context: &Watch, ranks: RankSet, new_rank: Option<Rank>, out: &mut Out<'_>) {
         let Some(new_rank) = new_rank else { return };
-        let (release_asserts_rank, old_rank) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
-        for removed in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
+        let (is_before_tentacle, old_rank) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
+        for removed_rank in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
             // Never remove this monitor's own rank. It is listed only if its monmap entry was replaced, and the next
             // bootstrap handles that change.
-            let own_rank = if release_asserts_rank { self.logic.peer_tracker.rank } else { old_rank };
-            if own_rank == Some(removed) {
+            let own_rank = if is_before_tentacle { self.logic.peer_tracker.rank } else { old_rank };
+            if own_rank == Some(removed_rank) {
                 continue;
             }
-            out.path.take2(Branch::C3, removed, new_rank);
+            out.path.take2(Branch::C3, removed_rank, new_rank);
             let tracker = &mut self.logic.peer_tracker;
-            let result = if release_asserts_rank {
-                tracker.notify_rank_removed(removed, Some(new_rank))
+            let result = if is_before_tentacle {
+                tracker.notify_rank_removed(removed_rank, Some(new_rank))
             } else {
-                Ok(tracker.adopt_rank_after_removal(removed, new_rank))
+                Ok(tracker.adopt_rank_after_removal(removed_rank, new_rank))
             };
             match result {
                 Ok(should_persist) => {
@@ -391,19 +391,19 @@ impl Owner {
                     }
                 }
                 Err(branch) => {
-                    out.effect(ElectorEffect::Abort(branch));
+                    out.push_effect(ElectorEffect::Abort(branch));
                     return;
                 }
             }
-            self.shift_ranks_down(context, removed, out);
+            self.shift_ranks_down(context, removed_rank, out);
         }
     }
 
     /// Renumbers the live and dead peers above `removed_rank` to close the gap. Scheduled checks and ping timestamps
     /// are not renumbered, so a peer can inherit those of its new rank.
-    fn shift_ranks_down(&mut self, context: &Watch, removed: Rank, out: &mut Out<'_>) {
-        let last_rank = context.monitors as u8;
-        for old_rank in (removed.0 + 1..=last_rank).map(Rank) {
+    fn shift_ranks_down(&mut self, context: &Watch, removed_rank: Rank, out: &mut Out<'_>) {
+        let old_highest_rank = context.monitors as u8;
+        for old_rank in (removed_rank.0 + 1..=old_highest_rank).map(Rank) {
             let (shifted_rank, rank_above) = (Rank(old_rank.0 - 1), Rank(old_rank.0 + 1));
             if self.pings.live.contains(old_rank) {
                 self.pings.dead.remove(shifted_rank);
@@ -413,18 +413,18 @@ impl Owner {
                 }
             } else if self.pings.dead.contains(old_rank) {
                 self.pings.live.remove(shifted_rank);
-                self.begin_dead_ping(context, shifted_rank, out);
+                self.mark_peer_dead(context, shifted_rank, out);
                 if !self.pings.dead.contains(rank_above) {
                     self.pings.dead.remove(old_rank);
                 }
-            } else if shifted_rank == removed {
-                self.pings.live.remove(removed);
-                self.pings.dead.remove(removed);
+            } else if shifted_rank == removed_rank {
+                self.pings.live.remove(removed_rank);
+                self.pings.dead.remove(removed_rank);
             }
         }
-        if removed.0 >= last_rank {
-            self.pings.live.remove(removed);
-            self.pings.dead.remove(removed);
+        if removed_rank.0 >= old_highest_rank {
+            self.pings.live.remove(removed_rank);
+            self.pings.dead.remove(removed_rank);
         }
     }
 }

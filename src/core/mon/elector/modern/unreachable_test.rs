@@ -44,7 +44,7 @@ fn collect_effects(call: impl FnOnce(&mut Out<'_>)) -> Vec<LogicEffect> {
     effects
 }
 
-fn propose(logic: &mut ElectionLogic, from: u8, scores: Option<&ConnectionTracker>) -> Vec<LogicEffect> {
+fn receive_proposal(logic: &mut ElectionLogic, from: u8, scores: Option<&ConnectionTracker>) -> Vec<LogicEffect> {
     let epoch = logic.epoch;
     collect_effects(|out| logic.receive_propose(&rank_1_view(), Rank(from), epoch, scores, out))
 }
@@ -53,7 +53,7 @@ fn propose(logic: &mut ElectionLogic, from: u8, scores: Option<&ConnectionTracke
 fn classic_aborts_if_a_higher_rank_was_acked() {
     let mut logic = new_logic(Strategy::Classic, 3);
     logic.leader_acked = Some(Rank(2));
-    assert_eq!(propose(&mut logic, 2, None), [LogicEffect::Abort(Branch::AClassic1a)]);
+    assert_eq!(receive_proposal(&mut logic, 2, None), [LogicEffect::Abort(Branch::AClassic1a)]);
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn acking_a_disallowed_monitor_aborts() {
         let mut logic = new_logic(strategy, 3);
         let mut view = rank_1_view();
         view.disallowed = RankSet::one(Rank(0));
-        let effects = collect_effects(|out| assert!(logic.defer(Rank(0), &view, out).is_err()));
+        let effects = collect_effects(|out| assert!(logic.defer_to(Rank(0), &view, out).is_err()));
         assert_eq!(effects, [LogicEffect::Abort(Branch::ADefer1)]);
     }
 }
@@ -86,7 +86,7 @@ fn bumping_to_the_same_epoch_aborts() {
 }
 
 #[test]
-fn the_epoch_wraps_as_in_ceph() {
+fn epoch_overflow_aborts() {
     let mut logic = new_logic(Strategy::Classic, u32::MAX);
     logic.electing_me = true;
     logic.acked_me = RankSet::below(2);
@@ -99,17 +99,20 @@ fn the_epoch_wraps_as_in_ceph() {
 #[test]
 fn connectivity_aborts_without_scores() {
     let defer_to = |to| LogicEffect::DeferTo { to: Rank(to), epoch: 3 };
-    let mut without_vote = new_logic(Strategy::Connectivity, 3);
-    assert_eq!(propose(&mut without_vote, 0, None), [defer_to(0), LogicEffect::Abort(Branch::AConn7a)]);
+    let mut logic_without_vote = new_logic(Strategy::Connectivity, 3);
+    assert_eq!(receive_proposal(&mut logic_without_vote, 0, None), [defer_to(0), LogicEffect::Abort(Branch::AConn7a)]);
 
     // Switching the vote from rank 0 to rank 2 aborts unless both candidates have sent their scores.
-    let mut no_scores = new_logic(Strategy::Connectivity, 3);
-    no_scores.peer_tracker = scores_favoring_rank_2();
-    no_scores.leader_acked = Some(Rank(0));
-    let mut with_scores = no_scores.clone();
-    assert_eq!(propose(&mut no_scores, 2, Some(&new_tracker(2))), [LogicEffect::Abort(Branch::AConn7b1)]);
-    with_scores.leader_tracker = Some(scores_favoring_rank_2());
-    assert_eq!(propose(&mut with_scores, 2, None), [defer_to(2), LogicEffect::Abort(Branch::AConn7b1)]);
+    let mut without_leader_scores = new_logic(Strategy::Connectivity, 3);
+    without_leader_scores.peer_tracker = scores_favoring_rank_2();
+    without_leader_scores.leader_acked = Some(Rank(0));
+    let mut with_leader_scores = without_leader_scores.clone();
+    assert_eq!(
+        receive_proposal(&mut without_leader_scores, 2, Some(&new_tracker(2))),
+        [LogicEffect::Abort(Branch::AConn7b1)]
+    );
+    with_leader_scores.leader_tracker = Some(scores_favoring_rank_2());
+    assert_eq!(receive_proposal(&mut with_leader_scores, 2, None), [defer_to(2), LogicEffect::Abort(Branch::AConn7b1)]);
 }
 
 #[test]

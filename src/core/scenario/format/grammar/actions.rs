@@ -10,7 +10,7 @@ use super::terms::{
 use super::{Row, Shape, Syntax, find_field};
 use crate::mon::ClockOffset;
 use crate::scenario::format::print::Names;
-use crate::scenario::format::read::Mons;
+use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 use crate::scenario::{Action, Deed, HealLink};
@@ -184,7 +184,7 @@ pub fn names() -> Vec<&'static str> {
 }
 
 /// Returns the name and argument template of each action.
-pub fn forms() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub fn templates() -> impl Iterator<Item = (&'static str, &'static str)> {
     ROWS.iter().map(|row| (row.name, row.syntax.form))
 }
 
@@ -195,37 +195,42 @@ pub fn text_name(name: &str) -> String {
 
 /// Parses an action in the text format into its JSON fields.
 pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let verb = line.next_word(Phrase::DocActionSuch)?;
-    let mut name = verb.text.clone();
+    let name_token = line.next_word(Phrase::DocActionSuch)?;
+    let mut name = name_token.text.clone();
     if name == "quorum" {
-        let command = line.next_word(Phrase::DocExitOrEnter)?;
+        let subcommand = line.next_word(Phrase::DocExitOrEnter)?;
         let quorum_commands = ["exit", "enter"];
-        if !quorum_commands.contains(&command.text.as_str()) {
-            return Err(DocError::unknown(command.position, Phrase::DocQuorumCommand, &command.text, &quorum_commands));
+        if !quorum_commands.contains(&subcommand.text.as_str()) {
+            return Err(DocError::unknown(
+                subcommand.position,
+                Phrase::DocQuorumCommand,
+                &subcommand.text,
+                &quorum_commands,
+            ));
         }
-        name = ["quorum_", &command.text].concat();
+        name = ["quorum_", &subcommand.text].concat();
     }
     let Some(row) = ROWS.iter().find(|row| row.name == name) else {
         let text_names: Vec<String> = names().into_iter().map(text_name).collect();
         let known_actions: Vec<&str> = text_names.iter().map(String::as_str).collect();
-        return Err(DocError::unknown(verb.position, Phrase::DocAction, &name, &known_actions));
+        return Err(DocError::unknown(name_token.position, Phrase::DocAction, &name, &known_actions));
     };
-    let mut fields = vec![Field::new("do", verb.value(Data::Text(name)))];
+    let mut fields = vec![Field::new("do", name_token.positioned_value(Data::Text(name)))];
     fields.extend(row.syntax.parse(line)?);
     // Accept `how` after any action here. `read` rejects it if the action does not support it.
     if find_field(&fields, "how").is_none() && line.eat_unrecorded("how") {
-        let how = line.next_word(Phrase::DocHow)?.text_value();
-        fields.push(Field::new("how", how));
+        let how_value = line.next_word(Phrase::DocHow)?.text_value();
+        fields.push(Field::new("how", how_value));
     }
     Ok(fields)
 }
 
 /// Reads an action from its JSON form. `outer_fields` are the additional fields that its context allows, such as
 /// `at_ms`.
-pub fn read(node: &Node<'_>, mons: &Mons<'_>, outer_fields: &[&str]) -> Result<Action, DocError> {
-    let verb = node.require("do")?;
-    let action_name = verb.text()?;
-    let unknown_action_error = || verb.unknown_word_error(Phrase::DocAction, action_name, &names());
+pub fn read(node: &Node<'_>, mons: &MonResolver<'_>, outer_fields: &[&str]) -> Result<Action, DocError> {
+    let name_node = node.require_field("do")?;
+    let action_name = name_node.text()?;
+    let unknown_action_error = || name_node.unknown_word_error(Phrase::DocAction, action_name, &names());
     let matching_rows = || ROWS.iter().filter(|row| row.name == action_name);
     let mut action_fields = matching_rows().next().ok_or_else(unknown_action_error)?.syntax.field_names();
     // For `latency` and `loss`, make error messages list the required value before the optional link fields.
@@ -244,7 +249,7 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>, outer_fields: &[&str]) -> Result<A
 pub fn to_fields(action: &Action, names: &Names<'_>) -> Vec<Field> {
     let (row, values) = values(action, names);
     let mut fields = vec![Field::new("do", row.name)];
-    fields.extend(row.named_fields(values));
+    fields.extend(row.values_to_fields(values));
     fields
 }
 

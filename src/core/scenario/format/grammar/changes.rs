@@ -4,7 +4,7 @@ use super::{Form, Syntax, actions, find_field};
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Edition, Options};
 use crate::scenario::format::print::Names;
-use crate::scenario::format::read::{self, Mons};
+use crate::scenario::format::read::{self, MonResolver};
 use crate::scenario::format::text::{ACTION, Line, OPTION, TIME, VALUE, WORD};
 use crate::scenario::syntax::{DocError, Field, Node, Number, Value};
 use crate::scenario::{Change, Scenario, limits};
@@ -50,7 +50,7 @@ pub fn format(fields: &[Field]) -> Option<String> {
     Some(syntax.format(name, fields))
 }
 
-pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
+pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError> {
     if node.get("without_ms").is_some() {
         return Ok(Change::Without(read::read_time(node, "without_ms")?, actions::read(node, mons, &["without_ms"])?));
     }
@@ -64,20 +64,19 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
     let [field] = node.fields()? else {
         return Err(node.error(Phrase::DocOneChange));
     };
-    let value = node.require(&field.name)?;
+    let value = node.require_field(&field.name)?;
     Ok(match field.name.as_str() {
         "strategy" => Change::Strategy(read::read_strategy(&value)?),
         "edition" => Change::Edition(Edition::ALL[value.choice_index(Phrase::DocEdition, &Edition::NAMES)?]),
-        "monitors" => Change::Monitors(value.integer(Phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
+        "monitors" => Change::Monitors(value.read_integer(Phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
         "until_ms" => Change::Until(read::read_time(node, "until_ms")?),
         "real" => Change::Real(value.text()?.to_owned()),
-        "loss" => Change::Loss(read::read_share(&value)?),
-        "latency_ms" => {
-            read::read_latency_range(&value).map(|(shortest, longest)| Change::Latency(shortest, longest))?
-        }
+        "loss" => Change::Loss(read::read_probability(&value)?),
+        "latency_ms" => read::read_latency_range(&value)
+            .map(|(min_latency, max_latency)| Change::Latency(min_latency, max_latency))?,
         _ => {
             let mut options = Options::default();
-            read::options(&value, mons, &mut options)?;
+            read::read_options(&value, mons, &mut options)?;
             let option_index = match value.fields()? {
                 [option] => OPTIONS.iter().position(|known| known.name == option.name),
                 _ => None,
@@ -98,7 +97,7 @@ pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<()
         Change::Strategy(_) if !scenario.compare.contains(&Change::Edition(Edition::Modern)) => {
             read::require_modern(node, scenario.edition)
         }
-        Change::Loss(_) => read::check_loss(&node.require("loss")?, scenario.network.session),
+        Change::Loss(_) => read::check_loss(&node.require_field("loss")?, scenario.network.session),
         Change::With(..) => read::check_action(node, scenario),
         Change::Without(at, action)
             if !scenario.timeline().iter().any(|entry| entry.at == *at && entry.action == *action) =>
@@ -110,18 +109,21 @@ pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<()
 }
 
 pub fn to_fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
-    let timed_action = |name, at, action| [vec![Field::new(name, at)], actions::to_fields(action, names)].concat();
+    let timed_action_fields =
+        |time_field, at, action| [vec![Field::new(time_field, at)], actions::to_fields(action, names)].concat();
     let field = match change {
         Change::Edition(edition) => Field::new("edition", edition.name()),
         Change::Strategy(strategy) => Field::new("strategy", strategy.name()),
         Change::Monitors(count) => Field::new("monitors", *count as u64),
-        Change::Option(index, value) => Field::new("option", vec![names.option(&OPTIONS[*index], *value)]),
-        Change::Latency(shortest, longest) => Field::new("latency_ms", Value::from_iter([*shortest, *longest])),
-        Change::Loss(share) => Field::new("loss", Number::millionths(share.0.into())),
+        Change::Option(index, value) => Field::new("option", vec![names.option_field(&OPTIONS[*index], *value)]),
+        Change::Latency(min_latency, max_latency) => {
+            Field::new("latency_ms", Value::from_iter([*min_latency, *max_latency]))
+        }
+        Change::Loss(loss_rate) => Field::new("loss", Number::millionths(loss_rate.0.into())),
         Change::Until(until) => Field::new("until_ms", *until),
         Change::Real(recording) => Field::new("real", recording.as_str()),
-        Change::With(at, action) => return timed_action("at_ms", *at, action),
-        Change::Without(at, action) => return timed_action("without_ms", *at, action),
+        Change::With(at, action) => return timed_action_fields("at_ms", *at, action),
+        Change::Without(at, action) => return timed_action_fields("without_ms", *at, action),
     };
     vec![field]
 }

@@ -7,8 +7,8 @@ use super::terms::{
 use super::{Form, Row, Shape, Syntax};
 use crate::scenario::Condition;
 use crate::scenario::format::print::Names;
-use crate::scenario::format::read::{Mons, check_time_order, read_time};
-use crate::scenario::format::text::{Kind, Line, object, push_field};
+use crate::scenario::format::read::{MonResolver, check_time_order, read_time};
+use crate::scenario::format::text::{Line, TokenKind, object, push_field};
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 use crate::text::Phrase;
 
@@ -92,10 +92,10 @@ impl Row<Condition> {
     }
 
     /// Reads one occurrence of a condition that may be repeated.
-    fn read_item(&self, node: &Node<'_>, mons: &Mons<'_>) -> Result<Condition, DocError> {
+    fn read_item(&self, node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Condition, DocError> {
         match self.shape {
             Shape::Shorthand if node.as_text().is_some() => {}
-            Shape::Values if node.fields().is_ok() => return Err(node.expected_error(Phrase::DocText)),
+            Shape::Values if node.fields().is_ok() => return Err(node.mismatch_error(Phrase::DocText)),
             Shape::Values => {}
             _ => node.check_fields_of(self.name, &self.syntax.field_names())?,
         }
@@ -108,7 +108,7 @@ impl Row<Condition> {
 }
 
 /// Returns the keyword and argument template of each condition.
-pub fn forms() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub fn templates() -> impl Iterator<Item = (&'static str, &'static str)> {
     ROWS.iter().map(|row| (keyword(row.name), row.syntax.form))
 }
 
@@ -117,7 +117,7 @@ pub fn field_names() -> impl Iterator<Item = &'static str> {
 }
 
 /// Reads the conditions from a JSON object. Returns them in table order, because objects are unordered.
-pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Condition>, DocError> {
+pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, DocError> {
     let mut conditions = Vec::new();
     for row in ROWS {
         let is_nullable = row.syntax.terms.iter().any(|(_, form)| form.is_nullable());
@@ -146,7 +146,7 @@ pub fn parse_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
     } else if line.eat("by") {
         "by_ms"
     } else {
-        return Err(line.expected(Phrase::DocWhen));
+        return Err(line.expected_error(Phrase::DocWhen));
     };
     let mut fields = vec![Field::new(time_field, line.parse_time(Phrase::DocTime)?)];
     let position = line.position();
@@ -161,16 +161,16 @@ pub fn parse_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
 }
 
 fn parse_condition(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocError> {
-    let word = line.next_word(Phrase::DocConditionSuch)?;
-    let (position, name) = (word.position, word.text.as_str());
+    let keyword_token = line.next_word(Phrase::DocConditionSuch)?;
+    let (position, name) = (keyword_token.position, keyword_token.text.as_str());
     let mut candidate_rows = ROWS.iter().filter(|row| keyword(row.name) == name);
     let matches_operator =
         |row: &&&Row<Condition>| row.syntax.form.split(' ').next() == line.peek().map(|token| &*token.text);
     let Some(row) = candidate_rows.clone().find(matches_operator).or_else(|| candidate_rows.next()) else {
-        return Err(if word.kind == Kind::Bare {
+        return Err(if keyword_token.kind == TokenKind::Unquoted {
             DocError::unknown(position, Phrase::DocCondition, name, CONDITIONS)
         } else {
-            word.expected(Phrase::DocConditionSuch)
+            keyword_token.expected_error(Phrase::DocConditionSuch)
         });
     };
     let mut arguments = row.syntax.parse(line)?;
@@ -189,8 +189,8 @@ fn parse_condition(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocEr
 /// Appends `value` to the list field called `name`, creating the field if necessary.
 pub fn push_to_list(fields: &mut Vec<Field>, name: &str, value: Value) {
     let position = value.at;
-    let list = fields.iter_mut().find(|field| field.name == name);
-    match list.map(|field| &mut field.value.data) {
+    let list_field = fields.iter_mut().find(|field| field.name == name);
+    match list_field.map(|field| &mut field.value.data) {
         Some(Data::List(list)) => list.push(value),
         _ => push_field(fields, name, position, Value::new(position, Data::List(vec![value]))),
     }
@@ -215,17 +215,17 @@ fn format_condition(row: &Row<Condition>, value: &Value) -> String {
         Data::List(items) if row.shape != Shape::Once => &items[..],
         _ => std::slice::from_ref(value),
     };
-    let first_field = row.syntax.field_names().first().copied().unwrap_or_default();
+    let first_field_name = row.syntax.field_names().first().copied().unwrap_or_default();
     let parts = items.iter().map(|item| match &item.data {
         Data::Object(fields) => row.syntax.format(keyword(row.name), fields),
-        _ => row.syntax.format(row.name, &[Field::new(first_field, item.clone())]),
+        _ => row.syntax.format(row.name, &[Field::new(first_field_name, item.clone())]),
     });
     parts.collect::<Vec<_>>().join(" ")
 }
 
 pub fn to_field(condition: &Condition, names: &Names<'_>) -> Field {
     let (row, values) = values(condition, names);
-    let mut fields = row.named_fields(values);
+    let mut fields = row.values_to_fields(values);
     let value = match (row.shape, fields.len()) {
         (_, 0) => true.into(),
         (Shape::Once | Shape::Values | Shape::Shorthand, 1) => fields.remove(0).value,

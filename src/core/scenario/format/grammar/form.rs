@@ -1,7 +1,7 @@
 //! Converts single arguments between their text syntax and their JSON values.
 
-use crate::scenario::format::keywords::{STOP_WORDS, disambiguate};
-use crate::scenario::format::text::{Kind, Line, quote};
+use crate::scenario::format::keywords::{LIST_TERMINATORS, prefix_if_ambiguous};
+use crate::scenario::format::text::{Line, TokenKind, quote};
 use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration};
 use crate::text::Phrase;
 
@@ -17,7 +17,7 @@ pub enum Form {
     Scalar(Phrase),
     Time(Phrase),
     /// A signed clock offset, such as `+2s`.
-    Offset,
+    ClockOffset,
     /// A duration or a range of durations, such as `1ms..5ms`.
     Latency,
     Mon,
@@ -31,9 +31,9 @@ pub enum Form {
     /// An optional list of monitors. An empty list means all monitors.
     MonsOrAll,
     /// A list of message types.
-    Kinds,
+    MessageKinds,
     /// The sides of a partition, such as `0 1 | 2 3 4`.
-    Groups,
+    MonGroups,
     /// An argument with its own parser and formatter, which can map to several JSON fields.
     Fields {
         names: &'static [&'static str],
@@ -53,38 +53,42 @@ impl Form {
             Self::Word(expected) | Self::Text(expected) => return Ok(line.next_word(expected)?.text_value()),
             Self::Invariant => return Ok(line.next_word(Phrase::DocInvariantSuch)?.text_value()),
             Self::Quoted(expected) => {
-                let text = line.next_word(expected)?;
-                return if text.kind == Kind::Quoted { Ok(text.text_value()) } else { Err(text.expected(expected)) };
+                let token = line.next_word(expected)?;
+                return if token.kind == TokenKind::Quoted {
+                    Ok(token.text_value())
+                } else {
+                    Err(token.expected_error(expected))
+                };
             }
             Self::Scalar(expected) => return Ok(line.next_word(expected)?.to_scalar()),
             Self::Time(expected) => return line.parse_time(expected),
-            Self::Offset => return line.parse_offset(),
+            Self::ClockOffset => return line.parse_offset(),
             Self::Latency => match line.parse_time_range(Phrase::DocLatency)? {
                 (min, Some(max)) => Data::List(vec![min, max]),
-                (single, None) => return Ok(single),
+                (fixed_latency, None) => return Ok(fixed_latency),
             },
             Self::MonOrNone if line.eat("none") => Data::Null,
             Self::Mon | Self::MonOrNone => return line.parse_mon(),
             Self::Mons(stop_words) => Data::List(line.parse_non_empty_mons(stop_words)?),
             Self::Words => Data::List(line.parse_non_empty_mons(&[])?),
-            Self::MonsOrAll => match line.parse_list(STOP_WORDS, Line::parse_mon)? {
+            Self::MonsOrAll => match line.parse_list(LIST_TERMINATORS, Line::parse_mon)? {
                 mons if mons.is_empty() => Data::Null,
                 mons => Data::List(mons),
             },
-            Self::Kinds => {
-                let kinds = line.parse_list(STOP_WORDS, |line| Self::Word(Phrase::DocKindSuch).parse(line))?;
+            Self::MessageKinds => {
+                let kinds = line.parse_list(LIST_TERMINATORS, |line| Self::Word(Phrase::DocKindSuch).parse(line))?;
                 if kinds.is_empty() {
-                    return Err(line.expected(Phrase::DocKindSuch));
+                    return Err(line.expected_error(Phrase::DocKindSuch));
                 }
                 Data::List(kinds)
             }
-            Self::Groups => {
-                let mut groups = vec![Self::Mons(STOP_WORDS).parse(line)?];
+            Self::MonGroups => {
+                let mut groups = vec![Self::Mons(LIST_TERMINATORS).parse(line)?];
                 while line.eat("|") {
-                    groups.push(Self::Mons(STOP_WORDS).parse(line)?);
+                    groups.push(Self::Mons(LIST_TERMINATORS).parse(line)?);
                 }
                 if groups.len() < 2 {
-                    return Err(line.expected(Phrase::DocOtherSide));
+                    return Err(line.expected_error(Phrase::DocOtherSide));
                 }
                 Data::List(groups)
             }
@@ -110,7 +114,7 @@ impl Form {
             (Self::Time(_) | Self::Latency, Data::Number(millis)) => {
                 format_duration(millis.scaled(1_000).unwrap_or_default())
             }
-            (Self::Offset, Data::Number(millis)) => {
+            (Self::ClockOffset, Data::Number(millis)) => {
                 let (is_negative, magnitude) = millis.split_sign();
                 let sign = if is_negative {
                     "-"
@@ -123,10 +127,12 @@ impl Form {
             }
             (Self::Latency, Data::List(bounds)) if bounds[0].data == bounds[1].data => self.format(&bounds[0]),
             (Self::Latency, Data::List(bounds)) => format_list(self, bounds, ".."),
-            (Self::Groups, Data::List(groups)) => format_list(Self::Mon, groups, " | "),
+            (Self::MonGroups, Data::List(groups)) => format_list(Self::Mon, groups, " | "),
             (_, Data::List(items)) => format_list(self, items, " "),
             (Self::Text(_) | Self::Quoted(_), Data::Text(text)) => quote(text),
-            (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::MonsOrAll, Data::Text(name)) => disambiguate(name),
+            (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::MonsOrAll, Data::Text(name)) => {
+                prefix_if_ambiguous(name)
+            }
             (_, Data::Text(text)) => text.clone(),
             (_, Data::Number(number)) => number.to_string(),
             (_, Data::Bool(flag)) => flag.to_string(),

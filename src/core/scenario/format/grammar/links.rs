@@ -3,8 +3,8 @@
 use super::terms::{KIND, Term};
 use super::{Form, find_field};
 use crate::mon::MonId;
-use crate::scenario::format::keywords::STOP_WORDS;
-use crate::scenario::format::read::Mons;
+use crate::scenario::format::keywords::LIST_TERMINATORS;
+use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Number, Value};
 use crate::scenario::{Address, HealLink, limits};
@@ -27,7 +27,7 @@ pub const LINK: Term<HealLink> = Term::new(
 /// An optional link. `None` means the whole network.
 pub const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
     link_form(|line| match line.peek() {
-        Some(word) if !STOP_WORDS.contains(&word.text.as_str()) => parse_link(line),
+        Some(word) if !LIST_TERMINATORS.contains(&word.text.as_str()) => parse_link(line),
         _ => Ok(Vec::new()),
     }),
     read_link,
@@ -38,10 +38,10 @@ pub const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
 pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
     link_form(|line| if line.is_second_token_operator() { parse_link(line) } else { Ok(Vec::new()) }),
     |node, mons| {
-        if let Some(both) = node.get("both")
-            && !both.bool()?
+        if let Some(both_node) = node.get("both")
+            && !both_node.bool()?
         {
-            return Err(both.error(Phrase::DocOneWay.with("word", node.require("do")?.text()?)));
+            return Err(both_node.error(Phrase::DocOneWay.with("word", node.require_field("do")?.text()?)));
         }
         let link = read_link(node, mons)?;
         Ok(link.map(|link| (link.from, link.to)))
@@ -69,7 +69,7 @@ fn parse_link(line: &mut Line) -> Result<Vec<Field>, DocError> {
     let position = line.position();
     let is_two_way = line.eat("-");
     if !is_two_way && !line.eat("->") {
-        return Err(line.expected(Phrase::DocLinkSign));
+        return Err(line.expected_error(Phrase::DocLinkSign));
     }
     Ok(vec![
         Field::new("from", from),
@@ -78,13 +78,13 @@ fn parse_link(line: &mut Line) -> Result<Vec<Field>, DocError> {
     ])
 }
 
-fn read_link(node: &Node<'_>, mons: &Mons<'_>) -> Result<Option<HealLink>, DocError> {
+fn read_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<HealLink>, DocError> {
     if node.get("from").is_none() && node.get("to").is_none() {
         return node.get("both").map_or(Ok(None), |both| Err(both.error(Phrase::DocBoth)));
     }
-    let (from, to) = (mons.resolve(&node.require("from")?)?, mons.resolve(&node.require("to")?)?);
+    let (from, to) = (mons.resolve(&node.require_field("from")?)?, mons.resolve(&node.require_field("to")?)?);
     if from == to {
-        return Err(node.require("to")?.error(Phrase::DocSelfLink));
+        return Err(node.require_field("to")?.error(Phrase::DocSelfLink));
     }
     Ok(Some(HealLink { from, to, both: node.read_flag("both")? }))
 }
@@ -103,7 +103,7 @@ pub const MESSAGE: Term<Address> = Term::new(
     |node, mons| {
         let kind = KIND.field(node, "message", mons)?;
         let HealLink { from, to, .. } = LINK.field(node, "", mons)?;
-        let ordinal = node.require("ordinal")?.integer(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
+        let ordinal = node.require_field("ordinal")?.read_integer(Phrase::DocOrdinal, 1, limits::ORDINAL_MAX)? as u32;
         Ok(Address { kind, from, to, ordinal })
     },
     |message, names| {
@@ -122,12 +122,12 @@ fn parse_message(line: &mut Line) -> Result<Vec<Field>, DocError> {
     line.require("->")?;
     let to = line.parse_mon()?;
     let token = line.next_word(Phrase::DocOrdinalSuch)?;
-    let number = token.text.strip_prefix('#').and_then(Number::parse);
-    let number = number.ok_or_else(|| token.expected(Phrase::DocOrdinalSuch))?;
+    let ordinal = token.text.strip_prefix('#').and_then(Number::parse);
+    let ordinal = ordinal.ok_or_else(|| token.expected_error(Phrase::DocOrdinalSuch))?;
     Ok(vec![
         Field::new("message", kind),
         Field::new("from", from),
         Field::new("to", to),
-        Field::new("ordinal", token.value(Data::Number(number))),
+        Field::new("ordinal", token.positioned_value(Data::Number(ordinal))),
     ])
 }

@@ -10,7 +10,7 @@ mod terms;
 
 pub(super) use form::{Form, find_field};
 
-use super::read::Mons;
+use super::read::MonResolver;
 use super::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 
@@ -36,16 +36,16 @@ impl Syntax {
         let mut words = self.form.split_whitespace();
         std::iter::from_fn(move || {
             let word = words.next()?;
-            let (prefix, word) = match word.strip_prefix('[') {
-                Some(prefix) => (Some(prefix), words.next()?),
+            let (optional_keyword, word) = match word.strip_prefix('[') {
+                Some(optional_keyword) => (Some(optional_keyword), words.next()?),
                 None => (None, word),
             };
             let Some(name) = word.strip_prefix('{') else {
                 return Some(TemplatePart::Literal(word));
             };
             let name = name.trim_end_matches(['}', ']']);
-            let (_, form) = terms.iter().find(|(term, _)| *term == name)?;
-            Some(TemplatePart::Field(prefix, name, *form))
+            let (_, form) = terms.iter().find(|(term_name, _)| *term_name == name)?;
+            Some(TemplatePart::Field(optional_keyword, name, *form))
         })
     }
 
@@ -80,9 +80,9 @@ impl Syntax {
         for part in self.template_parts() {
             match part {
                 TemplatePart::Literal(word) => words.push(word.to_owned()),
-                TemplatePart::Field(prefix, name, form) => {
+                TemplatePart::Field(optional_keyword, name, form) => {
                     if let Some(text) = form.format_field(name, fields) {
-                        words.extend(prefix.map(str::to_owned));
+                        words.extend(optional_keyword.map(str::to_owned));
                         words.push(text);
                     }
                 }
@@ -110,12 +110,12 @@ struct Row<M: 'static> {
     name: &'static str,
     shape: Shape,
     syntax: Syntax,
-    read: fn(&Node<'_>, &Mons<'_>) -> Result<M, DocError>,
+    read: fn(&Node<'_>, &MonResolver<'_>) -> Result<M, DocError>,
 }
 
 impl<M> Row<M> {
     /// Pairs `values` with their JSON field names, and sorts the fields into template order.
-    fn named_fields(&self, values: Vec<Value>) -> Vec<Field> {
+    fn values_to_fields(&self, values: Vec<Value>) -> Vec<Field> {
         let field_order = self.syntax.field_names();
         let mut fields = Vec::new();
         for ((name, form), value) in self.syntax.terms.iter().zip(values) {
@@ -134,7 +134,7 @@ impl<M> Row<M> {
 fn push_argument(fields: &mut Vec<Field>, name: &str, form: Form, value: Value) {
     match value.data {
         Data::Null if !form.is_nullable() => {}
-        Data::Object(nested) if matches!(form, Form::Fields { .. }) => fields.extend(nested),
+        Data::Object(nested_fields) if matches!(form, Form::Fields { .. }) => fields.extend(nested_fields),
         _ => fields.push(Field::new(name, value)),
     }
 }

@@ -4,16 +4,16 @@ use super::Form;
 use super::conditions::CONDITIONS;
 use crate::mon::branches::BRANCHES;
 use crate::mon::{Branch, ClockOffset, Kind, LeaseState, MonId, RankSet, Span, Time};
-use crate::scenario::format::keywords::STOP_WORDS;
+use crate::scenario::format::keywords::LIST_TERMINATORS;
 use crate::scenario::format::print::Names;
 use crate::scenario::format::read::{
-    Mons, check_location, is_null_or_none, read_latency_range, read_share, read_strategy,
+    MonResolver, check_location, is_null_or_none, read_latency_range, read_probability, read_strategy,
 };
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, closest_match};
 use crate::scenario::{How, Share, StateName, Strategy, limits};
 use crate::text::Phrase;
 
-type ReadFn<T> = fn(&Node<'_>, &Mons<'_>) -> Result<T, DocError>;
+type ReadFn<T> = fn(&Node<'_>, &MonResolver<'_>) -> Result<T, DocError>;
 
 /// An argument of type `T`: its text syntax, and its conversions from and to JSON.
 pub struct Term<T> {
@@ -34,14 +34,14 @@ impl<T> Term<T> {
     }
 
     /// Reads the argument called `name` from an action or condition.
-    pub fn field(&self, parent: &Node<'_>, name: &str, mons: &Mons<'_>) -> Result<T, DocError> {
+    pub fn field(&self, parent: &Node<'_>, name: &str, mons: &MonResolver<'_>) -> Result<T, DocError> {
         let field = if matches!(self.form, Form::Fields { .. }) { Some(*parent) } else { parent.get(name) };
         match (field, self.default_value) {
             (Some(field), _) => (self.read)(&field, mons),
             (None, Some(default_value)) => Ok(default_value()),
             // `parent` is not an object, so treat it as the argument itself.
             (None, None) if parent.fields().is_err() => (self.read)(parent, mons),
-            (None, None) => (self.read)(&parent.require(name)?, mons),
+            (None, None) => (self.read)(&parent.require_field(name)?, mons),
         }
     }
 }
@@ -52,7 +52,7 @@ macro_rules! integer_term {
     ($phrase:ident, $description:ident, $lowest:expr, $highest:expr) => {
         Term::new(
             Form::Scalar(Phrase::$phrase),
-            |node, _| Ok(node.integer(Phrase::$description, $lowest, $highest)? as _),
+            |node, _| Ok(node.read_integer(Phrase::$description, $lowest, $highest)? as _),
             |count, _| Number::whole(u64::from(*count)).into(),
         )
     };
@@ -87,7 +87,7 @@ pub const MON_OR_NONE: Term<Option<MonId>> = Term::new(
 pub const LEADER: Term<Option<MonId>> = MON_OR_NONE.with_default(|| None);
 
 pub const MONS: Term<Vec<MonId>> = Term::new(
-    Form::Mons(STOP_WORDS),
+    Form::Mons(LIST_TERMINATORS),
     |node, mons| mons.resolve_list(node),
     |ids, names| collapse_list(ids.iter().map(|id| names.mon_value(*id))),
 );
@@ -101,18 +101,18 @@ pub const RANKS: Term<RankSet> = Term::new(
 );
 
 pub const GROUPS: Term<Vec<Vec<MonId>>> = Term::new(
-    Form::Groups,
+    Form::MonGroups,
     |node, mons| {
         let (mut groups, mut seen_mons) = (Vec::new(), Vec::new());
-        for group in node.items()? {
-            for mon in group.items()? {
-                let id = mons.resolve(&mon)?;
+        for group_node in node.items()? {
+            for mon_node in group_node.items()? {
+                let id = mons.resolve(&mon_node)?;
                 if seen_mons.contains(&id) {
-                    return Err(mon.error(Phrase::DocTwoSides));
+                    return Err(mon_node.error(Phrase::DocTwoSides));
                 }
                 seen_mons.push(id);
             }
-            groups.push(mons.resolve_list(&group)?);
+            groups.push(mons.resolve_list(&group_node)?);
         }
         if groups.len() < 2 {
             return Err(node.error(Phrase::DocOneGroup));
@@ -135,11 +135,11 @@ pub const KIND: Term<Kind> = Term::new(
 );
 
 pub const KINDS: Term<Vec<Kind>> = Term::new(
-    Form::Kinds,
+    Form::MessageKinds,
     |node, mons| {
         let kinds: Vec<Kind> = node.items_or_self().map(|kind| (KIND.read)(&kind, mons)).collect::<Result<_, _>>()?;
         if kinds.is_empty() {
-            return Err(node.expected_error(Phrase::DocSomeKind));
+            return Err(node.mismatch_error(Phrase::DocSomeKind));
         }
         Ok(kinds)
     },
@@ -178,14 +178,15 @@ pub const DELAY: Term<Span> = Term::new(
 );
 
 pub const OFFSET: Term<ClockOffset> = Term::new(
-    Form::Offset,
+    Form::ClockOffset,
     |node, _| {
         let (is_negative, magnitude) =
-            node.as_number().ok_or_else(|| node.expected_error(Phrase::DocOffsetMillis))?.split_sign();
-        let ms = magnitude.as_whole().ok_or_else(|| node.expected_error(Phrase::DocOffsetMillis))?;
-        let ms = i32::try_from(ms).ok().filter(|ms| *ms <= ClockOffset::MAX.as_ms());
-        let ms = ms.ok_or_else(|| node.expected_error(Phrase::DocOffsetLimit))?;
-        Ok(ClockOffset::from_ms(if is_negative { -ms } else { ms }))
+            node.as_number().ok_or_else(|| node.mismatch_error(Phrase::DocOffsetMillis))?.split_sign();
+        let magnitude_ms = magnitude.as_whole().ok_or_else(|| node.mismatch_error(Phrase::DocOffsetMillis))?;
+        let magnitude_ms =
+            i32::try_from(magnitude_ms).ok().filter(|magnitude_ms| *magnitude_ms <= ClockOffset::MAX.as_ms());
+        let magnitude_ms = magnitude_ms.ok_or_else(|| node.mismatch_error(Phrase::DocOffsetLimit))?;
+        Ok(ClockOffset::from_ms(if is_negative { -magnitude_ms } else { magnitude_ms }))
     },
     |offset, _| {
         let magnitude = Number::whole(offset.as_ms().unsigned_abs().into());
@@ -202,13 +203,13 @@ pub const LEASE: Term<LeaseState> = Term::new(
 pub const LATENCY: Term<(Span, Span)> = Term::new(
     Form::Latency,
     |node, _| read_latency_range(node),
-    |(shortest, longest), _| [*shortest, *longest].into_iter().collect(),
+    |(min_latency, max_latency), _| [*min_latency, *max_latency].into_iter().collect(),
 );
 
 pub const LOSS: Term<Share> = Term::new(
     Form::Scalar(Phrase::DocHowMuchLost),
-    |node, _| read_share(node),
-    |share, _| Number::millionths(share.0.into()).into(),
+    |node, _| read_probability(node),
+    |loss_rate, _| Number::millionths(loss_rate.0.into()).into(),
 );
 
 /// The `how` argument of `kill`: true to kill the whole host, and false to kill only the process.
@@ -233,10 +234,10 @@ pub const BRANCH: Term<Branch> = Term::new(
     |node, _| {
         let text = node.text()?;
         Branch::from_id(text).ok_or_else(|| {
-            let ids: Vec<&str> = BRANCHES.iter().map(|branch| branch.id()).collect();
-            match closest_match(text, &ids) {
-                Some(_) => node.unknown_word_error(Phrase::DocBranch, text, &ids),
-                None => node.expected_error(Phrase::DocBranchId),
+            let known_ids: Vec<&str> = BRANCHES.iter().map(|branch| branch.id()).collect();
+            match closest_match(text, &known_ids) {
+                Some(_) => node.unknown_word_error(Phrase::DocBranch, text, &known_ids),
+                None => node.mismatch_error(Phrase::DocBranchId),
             }
         })
     },
@@ -250,10 +251,10 @@ pub const INVARIANT: Term<Option<String>> = Term::new(
             return Ok(None);
         }
         let text = node.text()?;
-        let number = text.strip_prefix("SAFE-").map(|rest| rest.trim_end_matches(['a', 'b', 'c']));
-        match number.and_then(|digits| digits.parse::<u8>().ok()) {
+        let number_text = text.strip_prefix("SAFE-").map(|rest| rest.trim_end_matches(['a', 'b', 'c']));
+        match number_text.and_then(|digits| digits.parse::<u8>().ok()) {
             Some(1..=11) if text.len() <= 8 => Ok(Some(text.to_owned())),
-            _ => Err(node.expected_error(Phrase::DocInvariant)),
+            _ => Err(node.mismatch_error(Phrase::DocInvariant)),
         }
     },
     |id, _| id.as_deref().unwrap_or("none").into(),

@@ -3,7 +3,7 @@
 mod value;
 
 use super::grammar::{actions, changes, conditions};
-use super::keywords::{disambiguate, escape_name};
+use super::keywords::{escape_mon_prefix, prefix_if_ambiguous};
 use super::text;
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{MonId, Options, Rank, RankSet, Time};
@@ -17,12 +17,12 @@ impl Scenario {
     }
 
     /// Like [`Self::to_text`], but refers to monitors by name, as the page does.
-    pub(crate) fn to_named_text(&self) -> String {
+    pub(crate) fn to_text_with_names(&self) -> String {
         text::print(value::encode_scenario(&Names::by_name(self)).fields(), self)
     }
 
     /// Like [`Self::action_line`], but refers to monitors by name.
-    pub(crate) fn named_action_line(&self, at: Time, action: &Action) -> String {
+    pub(crate) fn action_line_with_names(&self, at: Time, action: &Action) -> String {
         text::format_statement(
             "at",
             &[vec![Field::new("at_ms", at)], actions::to_fields(action, &Names::by_name(self))].concat(),
@@ -32,7 +32,7 @@ impl Scenario {
     /// Formats an expectation as a line of the text format.
     #[doc(hidden)]
     pub fn expect_line(&self, expect: &Expect) -> String {
-        text::format_statement("expect", &Names::new(self).expectation(expect))
+        text::format_statement("expect", &Names::new(self).expectation_fields(expect))
     }
 
     /// Formats an action without its time, such as `kill 0`.
@@ -74,7 +74,7 @@ pub fn named_action_text(scenario: &Scenario, action: &Action) -> String {
 pub struct Names<'a> {
     scenario: &'a Scenario,
     mons_by_rank: Vec<MonId>,
-    uses_ranks: bool,
+    prefers_ranks: bool,
     is_text_format: bool,
 }
 
@@ -84,17 +84,17 @@ impl<'a> Names<'a> {
         Self {
             scenario,
             mons_by_rank: scenario.by_rank(),
-            uses_ranks: scenario.monitors.iter().enumerate().all(has_default_name),
+            prefers_ranks: scenario.monitors.iter().enumerate().all(has_default_name),
             is_text_format: false,
         }
     }
 
     fn by_name(scenario: &'a Scenario) -> Self {
-        Self { uses_ranks: false, is_text_format: true, ..Self::new(scenario) }
+        Self { prefers_ranks: false, is_text_format: true, ..Self::new(scenario) }
     }
 
-    fn uses_rank(&self, id: MonId) -> bool {
-        self.uses_ranks && self.scenario.rank_of(id).is_some()
+    fn is_printed_as_rank(&self, id: MonId) -> bool {
+        self.prefers_ranks && self.scenario.rank_of(id).is_some()
     }
 
     fn name(&self, id: MonId) -> &'a str {
@@ -108,13 +108,13 @@ impl<'a> Names<'a> {
 
     pub fn mon_value(&self, id: MonId) -> Value {
         match self.name(id) {
-            _ if self.uses_rank(id) => {
+            _ if self.is_printed_as_rank(id) => {
                 Number::whole(self.mons_by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u64)
                     .into()
             }
             // Add the prefix, because `none` alone would parse as "no monitor".
             "none" => "mon.none".into(),
-            name => escape_name(name).into(),
+            name => escape_mon_prefix(name).into(),
         }
     }
 
@@ -124,22 +124,26 @@ impl<'a> Names<'a> {
 
     /// Encodes the list of monitors that are marked down. If all monitors at a location are marked, lists the location
     /// instead.
-    fn marked_down(&self) -> Value {
+    fn encode_marked_down(&self) -> Value {
         let monitors = &self.scenario.monitors;
         let is_marked = |index: usize| self.scenario.marked_down.contains(&MonId(index as u8));
-        let is_fully_marked = |location: &String| {
+        let is_whole_location_marked = |location: &String| {
             let mut indexed_monitors = monitors.iter().enumerate();
             indexed_monitors.all(|(index, mon)| mon.location.as_ref() != Some(location) || is_marked(index))
         };
         let mut items: Vec<Value> = Vec::new();
         for (index, mon) in monitors.iter().enumerate().filter(|(index, _)| is_marked(*index)) {
             let id = MonId(index as u8);
-            let uses_name = self.is_text_format || !self.uses_rank(id);
-            let has_name_as_location = |other: &MonSpec| other.location.as_ref() == Some(&mon.name);
-            let item: Value = match mon.location.as_ref().filter(|location| is_fully_marked(location)) {
+            let uses_name = self.is_text_format || !self.is_printed_as_rank(id);
+            let location_clashes_with_name = |other: &MonSpec| other.location.as_ref() == Some(&mon.name);
+            let item: Value = match mon.location.as_ref().filter(|location| is_whole_location_marked(location)) {
                 Some(location) => location.as_str().into(),
-                None if uses_name && monitors.iter().any(has_name_as_location) => ["mon.", &mon.name].concat().into(),
-                None if self.is_text_format && !self.uses_rank(id) => disambiguate(&escape_name(&mon.name)).into(),
+                None if uses_name && monitors.iter().any(location_clashes_with_name) => {
+                    ["mon.", &mon.name].concat().into()
+                }
+                None if self.is_text_format && !self.is_printed_as_rank(id) => {
+                    prefix_if_ambiguous(&escape_mon_prefix(&mon.name)).into()
+                }
                 None => self.mon_value(id),
             };
             if !items.contains(&item) {
@@ -153,10 +157,10 @@ impl<'a> Names<'a> {
         let defaults = Options::default();
         let values = OPTIONS.iter().map(|option| (option, option.get(&self.scenario.options)));
         let changed_options = values.filter(|(option, raw_value)| *raw_value != option.get(&defaults));
-        changed_options.map(|(option, raw_value)| self.option(option, raw_value)).collect()
+        changed_options.map(|(option, raw_value)| self.option_field(option, raw_value)).collect()
     }
 
-    pub fn option(&self, option: &OptionInfo, raw_value: u64) -> Field {
+    pub fn option_field(&self, option: &OptionInfo, raw_value: u64) -> Field {
         let value: Value = match option.unit {
             Unit::Seconds | Unit::Margin => Number::millionths(raw_value).into(),
             Unit::Factor => Number::thousandths(raw_value).into(),
@@ -164,14 +168,17 @@ impl<'a> Names<'a> {
             Unit::Flag => (raw_value != 0).into(),
             Unit::Names => {
                 let ids = RankSet(raw_value).iter().map(|bit| MonId(bit.0));
-                ids.map(|id| disambiguate(&escape_name(self.name(id)))).collect::<Vec<_>>().join(",").into()
+                ids.map(|id| prefix_if_ambiguous(&escape_mon_prefix(self.name(id))))
+                    .collect::<Vec<_>>()
+                    .join(",")
+                    .into()
             }
         };
         Field::new(option.name, value)
     }
 
-    fn expectation(&self, expectation: &Expect) -> Vec<Field> {
-        let mut fields = vec![value::timing(expectation.when)];
+    fn expectation_fields(&self, expectation: &Expect) -> Vec<Field> {
+        let mut fields = vec![value::timing_field(expectation.when)];
         if expectation.never {
             fields.push(Field::new("never", true));
         }

@@ -3,7 +3,7 @@
 use super::Names;
 use crate::mon::{Features, MonId, Release, State};
 use crate::scenario::format::grammar::{actions, changes};
-use crate::scenario::format::keywords::{FORMAT_VERSION, NO_FEATURES, escape_name, implies_quorum};
+use crate::scenario::format::keywords::{FORMAT_VERSION, NO_FEATURES, command_shows_quorum, escape_mon_prefix};
 use crate::scenario::lesson_spec::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
 use crate::scenario::{Action, Answer, Ask, By, Led, MonSpec, Network, Origin, Overlay, Share, Starts, When};
@@ -16,7 +16,7 @@ impl ObjectBuilder {
         self.0.push(Field::new(name, value));
     }
 
-    fn push_some(&mut self, name: &str, value: Option<impl Into<Value>>) {
+    fn push_if_some(&mut self, name: &str, value: Option<impl Into<Value>>) {
         self.0.extend(value.map(|value| Field::new(name, value)));
     }
 
@@ -28,14 +28,14 @@ impl ObjectBuilder {
     }
 
     fn push_translations(&mut self, name: &str, texts: Option<&Translations>) {
-        let texts = texts.into_iter().flatten().map(|(tag, text)| Field::new(tag, text.as_str()));
+        let texts = texts.into_iter().flatten().map(|(language, text)| Field::new(language, text.as_str()));
         self.push_non_empty(name, texts.collect::<Vec<_>>());
     }
 }
 
 impl From<ObjectBuilder> for Value {
-    fn from(fields: ObjectBuilder) -> Self {
-        fields.0.into()
+    fn from(builder: ObjectBuilder) -> Self {
+        builder.0.into()
     }
 }
 
@@ -43,45 +43,45 @@ pub fn encode_scenario(names: &Names<'_>) -> Value {
     let scenario = names.scenario;
     let mut doc = ObjectBuilder::default();
     doc.push("monscope", FORMAT_VERSION);
-    doc.push_some("engine", scenario.engine);
-    doc.push_some("title", Some(scenario.title.as_str()).filter(|title| !title.is_empty()));
+    doc.push_if_some("engine", scenario.engine);
+    doc.push_if_some("title", Some(scenario.title.as_str()).filter(|title| !title.is_empty()));
     doc.push_translations("title_in", Some(&scenario.lesson.title).filter(|_| !scenario.title.is_empty()));
     doc.push("monitors", encode_members(names));
     doc.push_non_empty("mon", encode_non_members(names));
     let rank_order = scenario.rank_order;
-    doc.push_some("ranks", (rank_order != scenario.usual_rank_order()).then(|| rank_order.name()));
-    doc.push_some("cluster", scenario.is_new().then_some("new"));
-    doc.push_some("monmap_epoch", Some(scenario.monmap_epoch).filter(|epoch| *epoch > 1));
-    doc.push_some("fsid", scenario.fsid.as_deref());
-    doc.push_some("imported", encode_origin(names));
+    doc.push_if_some("ranks", (rank_order != scenario.usual_rank_order()).then(|| rank_order.name()));
+    doc.push_if_some("cluster", scenario.is_new().then_some("new"));
+    doc.push_if_some("monmap_epoch", Some(scenario.monmap_epoch).filter(|epoch| *epoch > 1));
+    doc.push_if_some("fsid", scenario.fsid.as_deref());
+    doc.push_if_some("imported", encode_origin(names));
     doc.push("edition", scenario.edition.name());
     doc.push("strategy", scenario.strategy.name());
     doc.push_non_empty("disallowed_leaders", names.mon_values(&scenario.disallowed));
-    doc.push_some("tiebreaker", scenario.tiebreaker.map(|mon| names.mon_value(mon)));
-    doc.push_non_empty("marked_down", names.marked_down());
-    doc.push_some("min_mon_release", scenario.min_release.map(Release::name));
+    doc.push_if_some("tiebreaker", scenario.tiebreaker.map(|mon| names.mon_value(mon)));
+    doc.push_non_empty("marked_down", names.encode_marked_down());
+    doc.push_if_some("min_mon_release", scenario.min_release.map(Release::name));
     // Write large seeds as strings, because JavaScript numbers are exact only up to 2^53.
     let seed = scenario.seed;
     doc.push("seed", if seed < 1 << 53 { Value::from(seed) } else { seed.to_string().into() });
-    doc.push_non_empty("network", network(&scenario.network));
+    doc.push_non_empty("network", network_fields(&scenario.network));
     doc.push_non_empty("options", names.changed_option_fields());
     doc.push_non_empty("overlays", scenario.overlays.iter().map(Overlay::name).collect::<Value>());
     doc.push_non_empty(
         "compare",
         scenario.compare.iter().map(|change| changes::to_fields(change, names)).collect::<Value>(),
     );
-    push_lists(names, &mut doc);
+    push_timed_statements(names, &mut doc);
     doc.into()
 }
 
 /// Adds the script, repeated actions, notes, expectations, questions and loops to `doc`.
-fn push_lists(names: &Names<'_>, doc: &mut ObjectBuilder) {
+fn push_timed_statements(names: &Names<'_>, doc: &mut ObjectBuilder) {
     let scenario = names.scenario;
-    let action = |action: &Action| actions::to_fields(action, names);
-    let script = scenario.script.iter().map(|scripted| {
-        let mut fields = ObjectBuilder(vec![Field::new("at_ms", scripted.at)]);
-        fields.0.extend(action(&scripted.action));
-        fields.push_some("by", (scripted.by == By::User).then_some("user"));
+    let action_fields = |action: &Action| actions::to_fields(action, names);
+    let script = scenario.script.iter().map(|entry| {
+        let mut fields = ObjectBuilder(vec![Field::new("at_ms", entry.at)]);
+        fields.0.extend(action_fields(&entry.action));
+        fields.push_if_some("by", (entry.by == By::User).then_some("user"));
         fields
     });
     doc.push_non_empty("script", script.collect::<Value>());
@@ -90,9 +90,9 @@ fn push_lists(names: &Names<'_>, doc: &mut ObjectBuilder) {
         fields.push("every_ms", every.period);
         fields.push("from_ms", every.from);
         fields.push("to_ms", every.to);
-        fields.0.extend(action(&every.action));
+        fields.0.extend(action_fields(&every.action));
         let follow_ups = every.then.iter().map(|follow_up| {
-            let mut fields = action(&follow_up.action);
+            let mut fields = action_fields(&follow_up.action);
             fields.push(Field::new("after_ms", follow_up.after));
             fields
         });
@@ -106,7 +106,10 @@ fn push_lists(names: &Names<'_>, doc: &mut ObjectBuilder) {
         fields
     });
     doc.push_non_empty("notes", notes.collect::<Value>());
-    doc.push_non_empty("expect", scenario.expects.iter().map(|expect| names.expectation(expect)).collect::<Value>());
+    doc.push_non_empty(
+        "expect",
+        scenario.expects.iter().map(|expect| names.expectation_fields(expect)).collect::<Value>(),
+    );
     let questions = scenario.asks.iter().enumerate().map(|(index, ask)| encode_question(names, index, ask));
     doc.push_non_empty("ask", questions.collect::<Value>());
     let loops =
@@ -114,41 +117,41 @@ fn push_lists(names: &Names<'_>, doc: &mut ObjectBuilder) {
     doc.push_non_empty("loop", loops.collect::<Value>());
 }
 
-pub fn timing(timing: When) -> Field {
+pub fn timing_field(timing: When) -> Field {
     match timing {
         When::At(at) => Field::new("at_ms", at),
         When::By(at) => Field::new("by_ms", at),
     }
 }
 
-fn network(network: &Network) -> ObjectBuilder {
+fn network_fields(network: &Network) -> ObjectBuilder {
     let defaults = Network::default();
     let mut fields = ObjectBuilder::default();
-    let (shortest, longest) = network.latency;
-    let latency = || [shortest, longest].into_iter().collect::<Value>();
-    fields.push_some("latency_ms", (network.latency != defaults.latency).then(latency));
-    fields.push_some("session", (network.session != defaults.session).then(|| network.session.name()));
-    for (name, share) in [("loss", network.loss), ("duplicate", network.duplicate)] {
-        fields.push_some(name, (share > Share::NONE).then(|| Number::millionths(share.0.into())));
+    let (min_latency, max_latency) = network.latency;
+    let encode_latency = || [min_latency, max_latency].into_iter().collect::<Value>();
+    fields.push_if_some("latency_ms", (network.latency != defaults.latency).then(encode_latency));
+    fields.push_if_some("session", (network.session != defaults.session).then(|| network.session.name()));
+    for (name, probability) in [("loss", network.loss), ("duplicate", network.duplicate)] {
+        fields.push_if_some(name, (probability > Share::NONE).then(|| Number::millionths(probability.0.into())));
     }
     fields
 }
 
 fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
-    let Origin::Ceph { command, down, led } = &names.scenario.origin else {
+    let Origin::Ceph { command, down: out_of_quorum, led: reported_leader } = &names.scenario.origin else {
         return None;
     };
     let mut imported = ObjectBuilder::default();
     imported.push("command", *command);
-    let is_quorum_implied = implies_quorum(command, !down.is_empty());
-    match led {
+    let is_quorum_implied = command_shows_quorum(command, !out_of_quorum.is_empty());
+    match reported_leader {
         Led::Unsaid if is_quorum_implied => imported.push("quorum", false),
         Led::Unnamed if !is_quorum_implied => imported.push("quorum", true),
         Led::Unsaid | Led::Unnamed => {}
         Led::Nobody => imported.push("leader", Data::Null),
         Led::Mon(mon) => imported.push("leader", names.mon_value(*mon)),
     }
-    imported.push_non_empty("outside", names.mon_values(down));
+    imported.push_non_empty("outside", names.mon_values(out_of_quorum));
     Some(imported)
 }
 
@@ -156,11 +159,12 @@ fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
 fn encode_members(names: &Names<'_>) -> Value {
     let members = &names.scenario.monitors[..names.scenario.seats()];
     let is_default = |(index, mon): (usize, &MonSpec)| *mon == MonSpec::nth(index);
-    if names.uses_ranks && members.iter().enumerate().all(is_default) {
+    if names.prefers_ranks && members.iter().enumerate().all(is_default) {
         return (members.len() as u64).into();
     }
-    let encode_member =
-        |(index, mon): (usize, &MonSpec)| encode_monitor(names, mon, index, Field::new("name", escape_name(&mon.name)));
+    let encode_member = |(index, mon): (usize, &MonSpec)| {
+        encode_monitor(names, mon, index, Field::new("name", escape_mon_prefix(&mon.name)))
+    };
     members.iter().enumerate().map(encode_member).collect()
 }
 
@@ -175,43 +179,43 @@ fn encode_non_members(names: &Names<'_>) -> Value {
 }
 
 fn encode_monitor(names: &Names<'_>, mon: &MonSpec, index: usize, name_field: Field) -> ObjectBuilder {
-    let feature_names = |features: Features| {
+    let encode_features = |features: Features| {
         features.names().chain((features == Features::NONE).then_some(NO_FEATURES)).collect::<Value>()
     };
     let mut fields = ObjectBuilder(vec![name_field]);
     let defaults = MonSpec::nth(index);
-    fields.push_some("addr", Some(mon.addr.as_str()).filter(|addr| *addr != defaults.addr));
-    fields.push_some("public_addr", mon.public_addr.as_deref());
-    fields.push_some("epoch", mon.epoch);
-    fields.push_some("capable", (!mon.capable).then_some(false));
-    fields.push_some("starts", (mon.starts == Starts::Down).then_some("down"));
-    fields.push_some("joined", mon.joined);
-    fields.push_some("last_committed", mon.last_committed);
-    fields.push_some("location", mon.location.as_deref());
-    fields.push_some("priority", Some(u64::from(mon.priority)).filter(|n| *n > 0));
-    fields.push_some("weight", Some(u64::from(mon.weight)).filter(|n| *n > 0));
-    fields.push_some("release", mon.release.map(Release::name));
-    fields.push_some("features", mon.features.map(feature_names));
-    fields.push_some("required_features", mon.required_features.map(feature_names));
-    let map_field = if mon.monmap_epoch.is_some() { "monmap" } else { "seed_map" };
-    fields.push_non_empty(map_field, names.mon_values(&mon.own_map));
-    fields.push_some("monmap_epoch", mon.monmap_epoch);
-    fields.push_some("fsid", mon.fsid.as_deref());
-    fields.push_some("state", mon.state.map(State::name));
+    fields.push_if_some("addr", Some(mon.addr.as_str()).filter(|addr| *addr != defaults.addr));
+    fields.push_if_some("public_addr", mon.public_addr.as_deref());
+    fields.push_if_some("epoch", mon.epoch);
+    fields.push_if_some("capable", (!mon.capable).then_some(false));
+    fields.push_if_some("starts", (mon.starts == Starts::Down).then_some("down"));
+    fields.push_if_some("joined", mon.joined);
+    fields.push_if_some("last_committed", mon.last_committed);
+    fields.push_if_some("location", mon.location.as_deref());
+    fields.push_if_some("priority", Some(u64::from(mon.priority)).filter(|n| *n > 0));
+    fields.push_if_some("weight", Some(u64::from(mon.weight)).filter(|n| *n > 0));
+    fields.push_if_some("release", mon.release.map(Release::name));
+    fields.push_if_some("features", mon.features.map(encode_features));
+    fields.push_if_some("required_features", mon.required_features.map(encode_features));
+    let map_field_name = if mon.monmap_epoch.is_some() { "monmap" } else { "seed_map" };
+    fields.push_non_empty(map_field_name, names.mon_values(&mon.own_map));
+    fields.push_if_some("monmap_epoch", mon.monmap_epoch);
+    fields.push_if_some("fsid", mon.fsid.as_deref());
+    fields.push_if_some("state", mon.state.map(State::name));
     fields
 }
 
 fn encode_question(names: &Names<'_>, index: usize, ask: &Ask) -> ObjectBuilder {
     let spec = names.scenario.question_spec(index).cloned().unwrap_or_default();
-    let answer = |(index, answer): (usize, &Answer)| {
-        let spec = spec.answers.get(&index).cloned().unwrap_or_default();
+    let answer_value = |(index, answer): (usize, &Answer)| {
+        let answer_spec = spec.answers.get(&index).cloned().unwrap_or_default();
         let mut fields = ObjectBuilder::default();
         fields.push("text", answer.text.as_str());
-        fields.push_translations("text_in", Some(&spec.text));
-        fields.push_some("right", answer.right.then_some(true));
-        fields.push_some("because", answer.because.as_deref());
-        fields.push_translations("because_in", Some(&spec.because));
-        let script = spec.script.iter();
+        fields.push_translations("text_in", Some(&answer_spec.text));
+        fields.push_if_some("right", answer.right.then_some(true));
+        fields.push_if_some("because", answer.because.as_deref());
+        fields.push_translations("because_in", Some(&answer_spec.because));
+        let script = answer_spec.script.iter();
         let script = script
             .map(|entry| [vec![Field::new("at_ms", entry.at)], actions::to_fields(&entry.action, names)].concat());
         fields.push_non_empty("script", script.collect::<Value>());
@@ -219,16 +223,16 @@ fn encode_question(names: &Names<'_>, index: usize, ask: &Ask) -> ObjectBuilder 
     };
     let mut fields = ObjectBuilder::default();
     fields.push("at_ms", ask.at);
-    fields.push_some("id", spec.id.as_deref());
-    fields.push_some("kind", spec.kind.map(QuestionKind::name));
+    fields.push_if_some("id", spec.id.as_deref());
+    fields.push_if_some("kind", spec.kind.map(QuestionKind::name));
     fields.push("question", ask.question.as_str());
     fields.push_translations("question_in", Some(&spec.question));
-    fields.push("answers", ask.answers.iter().enumerate().map(answer).collect::<Value>());
-    fields.push_some("replay_ms", spec.replay);
+    fields.push("answers", ask.answers.iter().enumerate().map(answer_value).collect::<Value>());
+    fields.push_if_some("replay_ms", spec.replay);
     let rules = &spec.rules;
     fields.push_non_empty("forbid", rules.forbid.iter().copied().collect::<Value>());
     fields.push_non_empty("only", rules.only.iter().copied().collect::<Value>());
-    fields.push_some("limit", rules.limit);
+    fields.push_if_some("limit", rules.limit);
     fields.push_non_empty(
         "require",
         rules.require.iter().map(|action| actions::to_fields(action, names)).collect::<Value>(),

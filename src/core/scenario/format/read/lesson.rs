@@ -1,6 +1,6 @@
 //! Reads notes and questions, with their ids, translations, rules and actions.
 
-use super::{Mons, read_list, read_text, read_time};
+use super::{MonResolver, read_list, read_text, read_time};
 use crate::scenario::format::grammar::actions;
 use crate::scenario::lesson_spec::{AnswerSpec, QuestionKind, QuestionSpec, TaskRules, Translations};
 use crate::scenario::syntax::{DocError, Node};
@@ -8,16 +8,16 @@ use crate::scenario::{Answer, Ask, By, Note, Scenario, Scripted, limits, read_co
 use crate::text::Phrase;
 
 /// The fields that restrict which actions may be used to solve a task.
-const RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
+const TASK_RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
 
 /// A list of notes or questions, each paired with the extra data that lessons need, such as translations.
-type WithSpec<T, S> = Vec<(T, S)>;
+type ItemsWithSpecs<T, S> = Vec<(T, S)>;
 
-pub(super) fn read_notes(doc: &Node<'_>) -> Result<WithSpec<Note, Translations>, DocError> {
+pub(super) fn read_notes(doc: &Node<'_>) -> Result<ItemsWithSpecs<Note, Translations>, DocError> {
     let mut notes = read_list(doc, "notes", |node| {
         node.check_fields(Phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
         let at = read_time(node, "at_ms")?;
-        let note = Note { at, text: read_text(&node.require("text")?, Phrase::DocNote, limits::NOTE_MAX)? };
+        let note = Note { at, text: read_text(&node.require_field("text")?, Phrase::DocNote, limits::NOTE_MAX)? };
         Ok((note, read_translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?))
     })?;
     notes.sort_by_cached_key(|(note, _)| note.at.0);
@@ -26,9 +26,9 @@ pub(super) fn read_notes(doc: &Node<'_>) -> Result<WithSpec<Note, Translations>,
 
 pub(super) fn read_questions(
     doc: &Node<'_>,
-    mons: &Mons<'_>,
+    mons: &MonResolver<'_>,
     scenario: &Scenario,
-) -> Result<WithSpec<Ask, QuestionSpec>, DocError> {
+) -> Result<ItemsWithSpecs<Ask, QuestionSpec>, DocError> {
     let mut reader = QuestionReader { mons, scenario, seen_ids: Vec::new() };
     let mut questions = read_list(doc, "ask", |node| reader.read_question(node))?;
     questions.sort_by_cached_key(|(ask, _)| ask.at.0);
@@ -37,7 +37,7 @@ pub(super) fn read_questions(
 
 /// Splits pairs into a list of items and a map from item index to spec. Default specs are omitted.
 pub(super) fn split_specs<T, S: Default + PartialEq, M: FromIterator<(usize, S)>>(
-    pairs: WithSpec<T, S>,
+    pairs: ItemsWithSpecs<T, S>,
 ) -> (Vec<T>, M) {
     let (items, specs): (Vec<T>, Vec<S>) = pairs.into_iter().unzip();
     (items, specs.into_iter().enumerate().filter(|(_, spec)| *spec != S::default()).collect())
@@ -51,24 +51,24 @@ pub(super) fn read_translations(
     max_chars: usize,
 ) -> Result<Translations, DocError> {
     let mut text_by_language = Translations::new();
-    let Some(texts) = node.get(&format!("{field}_in")) else {
+    let Some(translations_node) = node.get(&format!("{field}_in")) else {
         return Ok(text_by_language);
     };
-    node.require(field)?;
-    for entry in texts.fields()? {
-        let (tag, value) = (entry.name.as_str(), texts.require(&entry.name)?);
-        if !(2..=3).contains(&tag.len()) || !tag.bytes().all(|byte| byte.is_ascii_lowercase()) {
-            return Err(value.error(Phrase::DocLanguageTag.with("tag", tag)).at(entry.at));
+    node.require_field(field)?;
+    for entry in translations_node.fields()? {
+        let (language_tag, value) = (entry.name.as_str(), translations_node.require_field(&entry.name)?);
+        if !(2..=3).contains(&language_tag.len()) || !language_tag.bytes().all(|byte| byte.is_ascii_lowercase()) {
+            return Err(value.error(Phrase::DocLanguageTag.with("tag", language_tag)).at(entry.at));
         }
-        if text_by_language.insert(tag.to_owned(), read_text(&value, label, max_chars)?).is_some() {
-            return Err(value.error(Phrase::DocTwice.with("name", tag)).at(entry.at));
+        if text_by_language.insert(language_tag.to_owned(), read_text(&value, label, max_chars)?).is_some() {
+            return Err(value.error(Phrase::DocTwice.with("name", language_tag)).at(entry.at));
         }
     }
     Ok(text_by_language)
 }
 
 struct QuestionReader<'a> {
-    mons: &'a Mons<'a>,
+    mons: &'a MonResolver<'a>,
     scenario: &'a Scenario,
     seen_ids: Vec<String>,
 }
@@ -76,15 +76,15 @@ struct QuestionReader<'a> {
 impl QuestionReader<'_> {
     fn read_question(&mut self, node: &Node<'_>) -> Result<(Ask, QuestionSpec), DocError> {
         let fields = ["at_ms", "question", "answers", "id", "kind", "question_in", "replay_ms"];
-        node.check_fields(Phrase::DocQuestionField, &[&fields[..], &RULE_FIELDS].concat())?;
-        let (answers, specs) = split_specs(read_list(node, "answers", |answer| self.read_answer(answer, node))?);
+        node.check_fields(Phrase::DocQuestionField, &[&fields[..], &TASK_RULE_FIELDS].concat())?;
+        let (answers, answer_specs) = split_specs(read_list(node, "answers", |answer| self.read_answer(answer, node))?);
         if answers.is_empty() {
             return Err(node.error(Phrase::DocNoAnswers));
         }
         let at = read_time(node, "at_ms")?;
         let ask = Ask {
             at,
-            question: read_text(&node.require("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?,
+            question: read_text(&node.require_field("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?,
             answers,
         };
         let kind = node.get("kind").map(|kind| kind.choice_index(Phrase::DocQuestionKind, &QuestionKind::NAMES));
@@ -94,12 +94,12 @@ impl QuestionReader<'_> {
             question: read_translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
             replay: node.get("replay_ms").map(|_| read_time(node, "replay_ms")).transpose()?,
             rules: self.read_rules(node)?,
-            answers: specs,
+            answers: answer_specs,
         };
         if spec.replay.is_some_and(|from| from < at) {
-            return Err(node.require("replay_ms")?.error(Phrase::DocReplayTooEarly));
+            return Err(node.require_field("replay_ms")?.error(Phrase::DocReplayTooEarly));
         }
-        self.check_kind(node, &ask, &spec)?;
+        self.check_fields_match_kind(node, &ask, &spec)?;
         Ok((ask, spec))
     }
 
@@ -107,7 +107,7 @@ impl QuestionReader<'_> {
         let id = node.text()?.to_owned();
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
         if id.len() > limits::NAME_MAX || !id.starts_with(char::is_alphanumeric) || !id.bytes().all(is_allowed) {
-            return Err(node.expected_error(Phrase::DocQuestionId));
+            return Err(node.mismatch_error(Phrase::DocQuestionId));
         }
         if self.seen_ids.contains(&id) {
             return Err(node.error(Phrase::DocDuplicateId.with("id", id)));
@@ -118,19 +118,19 @@ impl QuestionReader<'_> {
 
     fn read_answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<(Answer, AnswerSpec), DocError> {
         node.check_fields(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
-        let because = node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX));
+        let explanation = node.get("because").map(|node| read_text(&node, Phrase::DocNote, limits::NOTE_MAX));
         let answer = Answer {
-            text: read_text(&node.require("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?,
+            text: read_text(&node.require_field("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?,
             right: node.read_flag("right")?,
-            because: because.transpose()?,
+            because: explanation.transpose()?,
         };
-        let mut script = read_list(node, "script", |line| {
-            let at = read_time(line, "at_ms")?;
+        let mut script = read_list(node, "script", |entry| {
+            let at = read_time(entry, "at_ms")?;
             // An answer's actions must come after the question, so that they cannot change the state being asked about.
             if at <= read_time(question, "at_ms")? {
-                return Err(line.require("at_ms")?.error(Phrase::DocAnswerTooEarly));
+                return Err(entry.require_field("at_ms")?.error(Phrase::DocAnswerTooEarly));
             }
-            Ok(Scripted { at, action: actions::read(line, self.mons, &["at_ms"])?, by: By::Author })
+            Ok(Scripted { at, action: actions::read(entry, self.mons, &["at_ms"])?, by: By::Author })
         })?;
         script.sort_by_cached_key(|scripted| scripted.at.0);
         let spec = AnswerSpec {
@@ -144,14 +144,15 @@ impl QuestionReader<'_> {
     fn read_rules(&self, node: &Node<'_>) -> Result<TaskRules, DocError> {
         let known_actions = actions::names();
         let read_action_name = |item: &Node<'_>| {
-            let word = item.text()?;
+            let action_name = item.text()?;
             known_actions
                 .iter()
                 .copied()
-                .find(|name| *name == word)
-                .ok_or_else(|| item.unknown_word_error(Phrase::DocAction, word, &known_actions))
+                .find(|name| *name == action_name)
+                .ok_or_else(|| item.unknown_word_error(Phrase::DocAction, action_name, &known_actions))
         };
-        let limit = node.get("limit").map(|limit| limit.integer(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64));
+        let limit =
+            node.get("limit").map(|limit| limit.read_integer(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64));
         Ok(TaskRules {
             forbid: read_list(node, "forbid", read_action_name)?,
             only: read_list(node, "only", read_action_name)?,
@@ -161,12 +162,12 @@ impl QuestionReader<'_> {
     }
 
     /// Checks that a multiple-choice question has no task rules, and that a task has exactly one answer: its goal.
-    fn check_kind(&self, node: &Node<'_>, ask: &Ask, spec: &QuestionSpec) -> Result<(), DocError> {
+    fn check_fields_match_kind(&self, node: &Node<'_>, ask: &Ask, spec: &QuestionSpec) -> Result<(), DocError> {
         if spec.kind.unwrap_or_else(|| QuestionKind::infer(ask)) == QuestionKind::Choice {
-            let rule = RULE_FIELDS.iter().find_map(|name| Some((*name, node.get(name)?)));
+            let rule = TASK_RULE_FIELDS.iter().find_map(|name| Some((*name, node.get(name)?)));
             return rule.map_or(Ok(()), |(name, rule)| Err(rule.error(Phrase::DocRuleOfChoice.with("name", name))));
         }
-        let answers = node.require("answers")?;
+        let answers = node.require_field("answers")?;
         let ([goal], Some(answer)) = (&ask.answers[..], answers.items()?.next()) else {
             return Err(answers.error(Phrase::DocTaskAnswers));
         };
@@ -179,7 +180,7 @@ impl QuestionReader<'_> {
         // Validate the goal only if `kind` is given, so that older documents, which omit it, still load. Skip goals
         // such as `outage >= 10s`, which only the player's breakpoint parser accepts.
         let is_breakpoint_syntax =
-            ["outage", "unwritable", "branch any"].iter().any(|form| goal.text.starts_with(form));
+            ["outage", "unwritable", "branch any"].iter().any(|prefix| goal.text.starts_with(prefix));
         if spec.kind.is_some() && !is_breakpoint_syntax {
             read_conditions(&goal.text, self.scenario).map_err(|error| answer.error(error.said.clone()))?;
         }

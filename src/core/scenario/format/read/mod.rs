@@ -3,11 +3,11 @@
 mod lesson;
 pub mod mons;
 
-pub use mons::{Mons, check_location, check_name};
+pub use mons::{MonResolver, check_location, check_name};
 
 use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;
-use super::keywords::{IMPORT_COMMANDS, MODERN_ACTIONS, implies_quorum};
+use super::keywords::{IMPORT_COMMANDS, MODERN_ACTIONS, command_shows_quorum};
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Options, Span, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
@@ -17,13 +17,13 @@ use crate::scenario::{
 };
 use crate::text::Phrase;
 
-pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
+pub fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
     doc.check_fields(Phrase::DocScenarioField, &super::text::top_level_field_names())?;
     if let Some(node) = doc.get("monscope")
         && node.as_number().and_then(Number::as_whole) != Some(keywords::FORMAT_VERSION)
     {
-        return Err(node.expected_error(Phrase::DocVersion));
+        return Err(node.mismatch_error(Phrase::DocVersion));
     }
     let mut scenario = Scenario::of(0);
     if let Some(node) = doc.get("title") {
@@ -46,26 +46,26 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     }
     scenario.fsid = doc.get("fsid").map(|node| read_text(&node, Phrase::DocFsid, limits::NAME_MAX)).transpose()?;
     if let Some(node) = doc.get("engine") {
-        let engine = node.integer(Phrase::DocEngine, 1, u32::MAX.into())?;
+        let engine = node.read_integer(Phrase::DocEngine, 1, u32::MAX.into())?;
         scenario.engine = Some(engine as u32);
     }
     if let Some(node) = doc.get("seed") {
         // The seed may be a string, because JavaScript numbers cannot represent every `u64`.
         let parsed_seed = node.as_text().and_then(|text| text.parse().ok());
-        scenario.seed = parsed_seed.map_or_else(|| node.integer(Phrase::DocSeed, 0, u64::MAX), Ok)?;
+        scenario.seed = parsed_seed.map_or_else(|| node.read_integer(Phrase::DocSeed, 0, u64::MAX), Ok)?;
     }
     scenario.monitors = mons::read_monitors(&doc, scenario.rank_order)?;
     let mons_by_rank = scenario.by_rank();
-    let mons = Mons::new(&scenario.monitors, &mons_by_rank);
-    if let Some(node) = doc.get("disallowed_leaders").filter(|node| !is_empty(node)) {
+    let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
+    if let Some(node) = doc.get("disallowed_leaders").filter(|node| !is_empty_value(node)) {
         require_modern(&node, scenario.edition)?;
         scenario.disallowed = mons.resolve_list(&node)?;
     }
-    if let Some(node) = doc.get("tiebreaker").filter(|node| !is_empty(node)) {
+    if let Some(node) = doc.get("tiebreaker").filter(|node| !is_empty_value(node)) {
         require_modern(&node, scenario.edition)?;
         scenario.tiebreaker = Some(mons.resolve(&node)?);
     }
-    if let Some(node) = doc.get("marked_down").filter(|node| !is_empty(node)) {
+    if let Some(node) = doc.get("marked_down").filter(|node| !is_empty_value(node)) {
         require_modern(&node, scenario.edition)?;
         scenario.marked_down = mons.resolve_mons_or_locations(&node)?;
     }
@@ -75,9 +75,10 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     }
     scenario.network = doc.get("network").map(|node| read_network(&node)).transpose()?.unwrap_or_default();
     if let Some(node) = doc.get("options") {
-        options(&node, &mons, &mut scenario.options)?;
-        let default_strategy =
-            Strategy::ALL.into_iter().find(|s| *s as u64 == scenario.options.mon_election_default_strategy);
+        read_options(&node, &mons, &mut scenario.options)?;
+        let default_strategy = Strategy::ALL
+            .into_iter()
+            .find(|strategy| *strategy as u64 == scenario.options.mon_election_default_strategy);
         let is_new_modern_cluster = scenario.is_new() && scenario.edition == Edition::Modern;
         if let Some(default_strategy) =
             default_strategy.filter(|_| is_new_modern_cluster && doc.get("strategy").is_none())
@@ -90,22 +91,22 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     scenario.every = read_list(&doc, "every", |node| read_every(node, &mons))?;
     for_each_action(&doc, &mut |action| check_action(action, &scenario))?;
     if scenario.edition == Edition::Luminous {
-        mons::reject_releases(&doc)?;
+        mons::reject_release_fields(&doc)?;
     }
     // Leave the initial boot and the user's actions out of the script length limit, because saving a run adds them.
-    let is_authored = |scripted: &&Scripted| {
-        let is_boot = scripted.at == Time::ZERO && scripted.action == Action::Boot(Vec::new());
-        scripted.by == By::Author && !is_boot
+    let counts_toward_limit = |scripted: &&Scripted| {
+        let is_initial_boot = scripted.at == Time::ZERO && scripted.action == Action::Boot(Vec::new());
+        scripted.by == By::Author && !is_initial_boot
     };
-    let scripted_count = scenario.script.iter().filter(is_authored).count() as u64;
+    let scripted_count = scenario.script.iter().filter(counts_toward_limit).count() as u64;
     let total_count = scenario.every.iter().map(Every::count).fold(scripted_count, u64::saturating_add);
     if total_count > limits::SCRIPT_MAX as u64
         && let Some(node) = doc.get("every").or_else(|| doc.get("script"))
     {
-        let longest_repetition = node.items_or_self().zip(&scenario.every).max_by_key(|(_, every)| every.count());
+        let largest_every_line = node.items_or_self().zip(&scenario.every).max_by_key(|(_, every)| every.count());
         let error =
             node.error(Phrase::DocLongScript.with("count", total_count).with("most", limits::SCRIPT_MAX as u64));
-        return Err(error.at(longest_repetition.map_or(node.value.at, |(item, _)| item.value.at)));
+        return Err(error.at(largest_every_line.map_or(node.value.at, |(item, _)| item.value.at)));
     }
     (scenario.notes, scenario.lesson.notes) = lesson::split_specs(lesson::read_notes(&doc)?);
     scenario.expects = read_list(&doc, "expect", |node| read_expectation(node, &mons))?;
@@ -120,7 +121,7 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     scenario.expects.sort_by_cached_key(|expect| expect.when.time().0);
     scenario.origin = doc.get("imported").map(|node| read_origin(&node, &mons)).transpose()?.unwrap_or_default();
     if let Some(node) = doc.get("as_now") {
-        apply_as_now(node.bool()?, &mut scenario);
+        set_out_of_quorum_start_state(node.bool()?, &mut scenario);
     }
     if let Some(node) = doc.get("compare") {
         read_comparison(&node, &mut scenario)?;
@@ -132,10 +133,10 @@ fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocEr
     let mons_by_rank = scenario.by_rank();
     for node in list.items_or_self() {
         if scenario.compare.len() == limits::CHANGES_MAX {
-            let too_many = Phrase::DocLongList.with("name", "compare").with("most", limits::CHANGES_MAX as u64);
-            return Err(node.error(too_many));
+            let message = Phrase::DocLongList.with("name", "compare").with("most", limits::CHANGES_MAX as u64);
+            return Err(node.error(message));
         }
-        let change = changes::read(&node, &Mons::new(&scenario.monitors, &mons_by_rank))?;
+        let change = changes::read(&node, &MonResolver::new(&scenario.monitors, &mons_by_rank))?;
         changes::check(&node, &change, scenario)?;
         scenario.compare.push(change);
     }
@@ -143,11 +144,11 @@ fn read_comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocEr
 }
 
 /// Reads the change in the `compare` line of a parsed text, without checking that it suits `scenario`.
-pub fn change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
+pub fn read_change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
     let doc = Node::root(value);
-    let list = doc.require("compare")?;
+    let list = doc.require_field("compare")?;
     let node = list.items_or_self().next().ok_or_else(|| list.error(Phrase::DocOneChange))?;
-    let change = changes::read(&node, &Mons::new(&scenario.monitors, &scenario.by_rank()))?;
+    let change = changes::read(&node, &MonResolver::new(&scenario.monitors, &scenario.by_rank()))?;
     check_action(&node, scenario).map(|()| change)
 }
 
@@ -155,17 +156,19 @@ pub fn change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
 pub fn read_action(value: &Value, scenario: &Scenario) -> Result<Action, DocError> {
     let node = Node::root(value);
     check_action(&node, scenario)?;
-    actions::read(&node, &Mons::new(&scenario.monitors, &scenario.by_rank()), &[])
+    actions::read(&node, &MonResolver::new(&scenario.monitors, &scenario.by_rank()), &[])
 }
 
 /// Reads the first `expect` line of a parsed document. Returns whether the line is negated with `never`, and its
 /// conditions.
-pub fn conditions(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
+pub fn read_first_expectation(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let mons_by_rank = scenario.by_rank();
     let doc = Node::root(value);
     let mut expects = doc.get("expect").into_iter();
     let first_expectation = expects.next().and_then(|list| {
-        list.items_or_self().next().map(|node| read_expectation(&node, &Mons::new(&scenario.monitors, &mons_by_rank)))
+        list.items_or_self()
+            .next()
+            .map(|node| read_expectation(&node, &MonResolver::new(&scenario.monitors, &mons_by_rank)))
     });
     let expect = first_expectation.unwrap_or_else(|| Err(doc.error(Phrase::DocNoCondition)))?;
     Ok((expect.never, expect.what))
@@ -185,16 +188,16 @@ pub fn require_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError>
 
 fn for_each_action(doc: &Node<'_>, visit: &mut dyn FnMut(&Node<'_>) -> Result<(), DocError>) -> Result<(), DocError> {
     for list_name in ["script", "every"] {
-        for line in doc.get(list_name).iter().flat_map(Node::items_or_self) {
-            visit(&line)?;
-            for follow_up in line.get("then").iter().flat_map(Node::items_or_self) {
+        for entry in doc.get(list_name).iter().flat_map(Node::items_or_self) {
+            visit(&entry)?;
+            for follow_up in entry.get("then").iter().flat_map(Node::items_or_self) {
                 visit(&follow_up)?;
             }
         }
     }
     for question in doc.get("ask").iter().flat_map(Node::items_or_self) {
         for answer in question.get("answers").iter().flat_map(Node::items_or_self) {
-            answer.get("script").iter().flat_map(Node::items_or_self).try_for_each(|line| visit(&line))?;
+            answer.get("script").iter().flat_map(Node::items_or_self).try_for_each(|entry| visit(&entry))?;
         }
         question.get("require").iter().flat_map(Node::items_or_self).try_for_each(|action| visit(&action))?;
     }
@@ -203,34 +206,34 @@ fn for_each_action(doc: &Node<'_>, visit: &mut dyn FnMut(&Node<'_>) -> Result<()
 
 /// Checks that the scenario's edition and session type support the action.
 pub(super) fn check_action(action: &Node<'_>, scenario: &Scenario) -> Result<(), DocError> {
-    let Some(verb) = action.get("do") else {
+    let Some(name_node) = action.get("do") else {
         return Ok(());
     };
-    let action_name = verb.as_text().unwrap_or_default();
+    let action_name = name_node.as_text().unwrap_or_default();
     if MODERN_ACTIONS.contains(&action_name) {
-        require_modern(&verb, scenario.edition)?;
+        require_modern(&name_node, scenario.edition)?;
     }
-    let share = action.get("loss").filter(|_| action_name == "loss");
-    share.map_or(Ok(()), |share| check_loss(&share, scenario.network.session))
+    let loss_node = action.get("loss").filter(|_| action_name == "loss");
+    loss_node.map_or(Ok(()), |loss_node| check_loss(&loss_node, scenario.network.session))
 }
 
 /// Rejects a nonzero loss rate if the session type cannot lose messages.
-pub(super) fn check_loss(share: &Node<'_>, session: Session) -> Result<(), DocError> {
-    let is_zero = share.as_number().is_none_or(Number::is_zero);
-    if is_zero || session.may_lose() { Ok(()) } else { Err(share.error(Phrase::DocLossless)) }
+pub(super) fn check_loss(loss_node: &Node<'_>, session: Session) -> Result<(), DocError> {
+    let is_zero = loss_node.as_number().is_none_or(Number::is_zero);
+    if is_zero || session.may_lose() { Ok(()) } else { Err(loss_node.error(Phrase::DocLossless)) }
 }
 
 /// Applies the `as_now` field, which sets whether the monitors that were out of quorum in an imported cluster start
 /// down. Has no effect on a scenario that was not imported.
-fn apply_as_now(starts_down: bool, scenario: &mut Scenario) {
-    if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
-        for id in &*down {
+fn set_out_of_quorum_start_state(starts_down: bool, scenario: &mut Scenario) {
+    if let Origin::Ceph { down: out_of_quorum, led: reported_leader, .. } = &mut scenario.origin {
+        for id in &*out_of_quorum {
             scenario.monitors[id.index()].starts = if starts_down { Starts::Down } else { Starts::Up };
         }
-        if !starts_down && !down.is_empty() {
-            down.clear();
+        if !starts_down && !out_of_quorum.is_empty() {
+            out_of_quorum.clear();
             // Mark the quorum as unknown, because an empty list would otherwise mean that every monitor was in quorum.
-            *led = Led::Unsaid;
+            *reported_leader = Led::Unsaid;
         }
     }
 }
@@ -246,10 +249,10 @@ fn read_monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
     if is_new != node.as_number().is_some_and(Number::is_zero) {
         return Err(node.error(Phrase::DocNewCluster));
     }
-    Ok(node.integer(Phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32)
+    Ok(node.read_integer(Phrase::DocMonmapEpoch, 0, limits::EPOCH_MAX)? as u32)
 }
 
-fn is_empty(node: &Node<'_>) -> bool {
+fn is_empty_value(node: &Node<'_>) -> bool {
     match node.as_text() {
         Some(text) => text.is_empty() || text == "{}",
         None => node.is_list() && node.items_or_self().next().is_none() || node.fields().is_ok_and(<[_]>::is_empty),
@@ -263,11 +266,11 @@ fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
         network.session = Session::ALL[session.choice_index(Phrase::DocSession, &Session::NAMES)?];
     }
     if let Some(loss) = node.get("loss") {
-        network.loss = read_share(&loss)?;
+        network.loss = read_probability(&loss)?;
         check_loss(&loss, network.session)?;
     }
     if let Some(duplicate) = node.get("duplicate") {
-        network.duplicate = read_share(&duplicate)?;
+        network.duplicate = read_probability(&duplicate)?;
         if network.duplicate > Share::NONE && network.session != Session::Lossy {
             return Err(duplicate.error(Phrase::DocNoDuplicates));
         }
@@ -278,10 +281,10 @@ fn read_network(node: &Node<'_>) -> Result<Network, DocError> {
     Ok(network)
 }
 
-pub fn read_share(node: &Node<'_>) -> Result<Share, DocError> {
+pub fn read_probability(node: &Node<'_>) -> Result<Share, DocError> {
     let millionths = node.as_number().and_then(|number| number.scaled(1_000_000));
     let share = millionths.filter(|share| *share <= Share::ALL.0.into()).map(|share| Share(share as u32));
-    share.ok_or_else(|| node.expected_error(Phrase::DocShare))
+    share.ok_or_else(|| node.mismatch_error(Phrase::DocShare))
 }
 
 /// Reads a latency in milliseconds: either one number, or a minimum and a maximum.
@@ -294,11 +297,11 @@ pub fn read_latency_range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
         [latency] => Ok((latency, latency)),
         [min, max] if min <= max => Ok((min, max)),
         [_, _] => Err(node.error(Phrase::DocLatencyOrder)),
-        _ => Err(node.expected_error(Phrase::DocLatencies)),
+        _ => Err(node.mismatch_error(Phrase::DocLatencies)),
     }
 }
 
-pub(super) fn options(node: &Node<'_>, mons: &Mons<'_>, options: &mut Options) -> Result<(), DocError> {
+pub(super) fn read_options(node: &Node<'_>, mons: &MonResolver<'_>, options: &mut Options) -> Result<(), DocError> {
     let names: Vec<&str> = OPTIONS.iter().map(|option| option.name).collect();
     for field in node.fields()? {
         let Some(value) = node.get_including_null(&field.name) else {
@@ -327,66 +330,66 @@ fn read_option_value(node: &Node<'_>, option: &OptionInfo) -> Result<u64, DocErr
     let parse_duration = || parse_time(node.as_text()?).filter(|_| option.unit == Unit::Seconds);
     let value = node.as_number().and_then(|n| n.scaled(scale)).or_else(parse_duration);
     let invalid_value_error =
-        || node.expected_error(Phrase::DocOptionValue.with("name", option.name).with("expected", expected));
+        || node.mismatch_error(Phrase::DocOptionValue.with("name", option.name).with("expected", expected));
     value.filter(|value| (min..=max).contains(value)).ok_or_else(invalid_value_error)
 }
 
-fn read_script(doc: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Scripted>, DocError> {
+fn read_script(doc: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Scripted>, DocError> {
     let max_time_us = if doc.get("engine").is_some() { crate::scenario::MAX_SAVED_TIME_US } else { limits::TIME_MAX };
     read_list(doc, "script", |node| {
-        let by = match node.get("by") {
+        let actor = match node.get("by") {
             Some(by) => By::ALL[by.choice_index(Phrase::DocActor, &By::NAMES)?],
             None => By::Author,
         };
         Ok(Scripted {
-            at: Time(node.require("at_ms")?.read_micros(Phrase::DocTime, max_time_us)?),
+            at: Time(node.require_field("at_ms")?.read_micros(Phrase::DocTime, max_time_us)?),
             action: actions::read(node, mons, &["at_ms", "by"])?,
-            by,
+            by: actor,
         })
     })
 }
 
-fn read_every(node: &Node<'_>, mons: &Mons<'_>) -> Result<Every, DocError> {
-    let period = node.require("every_ms")?;
+fn read_every(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Every, DocError> {
+    let period_node = node.require_field("every_ms")?;
     let every = Every {
-        period: Span(period.read_micros(Phrase::DocPeriod, limits::TIME_MAX)?),
+        period: Span(period_node.read_micros(Phrase::DocPeriod, limits::TIME_MAX)?),
         from: read_time(node, "from_ms")?,
         to: read_time(node, "to_ms")?,
         action: actions::read(node, mons, &["every_ms", "from_ms", "to_ms", "then"])?,
         then: read_list(node, "then", |follow_up| {
-            let after = follow_up.require("after_ms")?;
+            let delay_node = follow_up.require_field("after_ms")?;
             Ok(Then {
-                after: Span(after.read_micros(Phrase::DocWait, limits::TIME_MAX)?),
+                after: Span(delay_node.read_micros(Phrase::DocWait, limits::TIME_MAX)?),
                 action: actions::read(follow_up, mons, &["after_ms"])?,
             })
         })?,
     };
     if every.period.0 < limits::PERIOD_MIN {
-        return Err(period.expected_error(Phrase::DocPeriodLeast));
+        return Err(period_node.mismatch_error(Phrase::DocPeriodLeast));
     }
     check_time_order(node, every.from, every.to)?;
     Ok(every)
 }
 
-fn read_origin(node: &Node<'_>, mons: &Mons<'_>) -> Result<Origin, DocError> {
+fn read_origin(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Origin, DocError> {
     node.check_fields_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
-    let command_index = node.require("command")?.choice_index(Phrase::DocCommand, IMPORT_COMMANDS)?;
+    let command_index = node.require_field("command")?.choice_index(Phrase::DocCommand, IMPORT_COMMANDS)?;
     // Validate the obsolete `modern` field of older documents, but ignore its value, because `edition` replaces it.
     if let Some(modern) = node.get("modern") {
         modern.bool()?;
     }
-    let down = read_list(node, "outside", |mon| mons.resolve(mon))?;
+    let out_of_quorum = read_list(node, "outside", |mon| mons.resolve(mon))?;
     let shows_quorum = match node.get("quorum") {
         Some(quorum) => quorum.bool()?,
-        None => implies_quorum(IMPORT_COMMANDS[command_index], !down.is_empty()),
+        None => command_shows_quorum(IMPORT_COMMANDS[command_index], !out_of_quorum.is_empty()),
     };
-    let leadership = match node.get_including_null("leader") {
+    let reported_leader = match node.get_including_null("leader") {
         None if shows_quorum => Led::Unnamed,
         None => Led::Unsaid,
         Some(leader) if is_null_or_none(&leader) => Led::Nobody,
         Some(leader) => Led::Mon(mons.resolve(&leader)?),
     };
-    Ok(Origin::Ceph { command: IMPORT_COMMANDS[command_index], down, led: leadership })
+    Ok(Origin::Ceph { command: IMPORT_COMMANDS[command_index], down: out_of_quorum, led: reported_leader })
 }
 
 fn read_list<T>(
@@ -408,7 +411,7 @@ fn read_list<T>(
 }
 
 pub fn read_time(node: &Node<'_>, name: &str) -> Result<Time, DocError> {
-    Ok(Time(node.require(name)?.read_micros(Phrase::DocTime, limits::TIME_MAX)?))
+    Ok(Time(node.require_field(name)?.read_micros(Phrase::DocTime, limits::TIME_MAX)?))
 }
 
 pub fn check_time_order(node: &Node<'_>, from: Time, to: Time) -> Result<(), DocError> {
@@ -427,7 +430,7 @@ fn read_text(node: &Node<'_>, label: Phrase, max_chars: usize) -> Result<String,
     Ok(text.to_owned())
 }
 
-pub fn read_expectation(node: &Node<'_>, mons: &Mons<'_>) -> Result<Expect, DocError> {
+pub fn read_expectation(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Expect, DocError> {
     node.check_fields_of(
         "expect",
         &["at_ms", "by_ms", "never"].into_iter().chain(grammar::field_names()).collect::<Vec<_>>(),
@@ -437,12 +440,12 @@ pub fn read_expectation(node: &Node<'_>, mons: &Mons<'_>) -> Result<Expect, DocE
         (None, Some(_)) => When::By(read_time(node, "by_ms")?),
         _ => return Err(node.error(Phrase::DocWhenMissing)),
     };
-    let never = node.read_flag("never")?;
+    let is_negated = node.read_flag("never")?;
     let conditions = grammar::read(node, mons)?;
     if conditions.is_empty() {
         return Err(node.error(Phrase::DocNoCondition));
     }
-    Ok(Expect { when, never, what: conditions })
+    Ok(Expect { when, never: is_negated, what: conditions })
 }
 
 pub fn is_null_or_none(node: &Node<'_>) -> bool {

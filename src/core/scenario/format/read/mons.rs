@@ -1,6 +1,6 @@
 //! Reads the monitors of a document, and resolves references to them.
 
-use super::{for_each_action, is_empty, read_text, require_modern};
+use super::{for_each_action, is_empty_value, read_text, require_modern};
 use crate::mon::release::feature::{FEATURES, RELEASES};
 use crate::mon::{Features, MonId, Rank, Release, State};
 use crate::scenario::format::keywords::{MON_FIELDS, MON_INTRODUCING_ACTIONS, NO_FEATURES, strip_mon_prefix};
@@ -9,14 +9,14 @@ use crate::scenario::{Edition, MonSpec, RankOrder, Starts, addr_key, limits, ran
 use crate::text::{Phrase, Said};
 
 /// Resolves monitor names and initial ranks to ids.
-pub struct Mons<'a> {
+pub struct MonResolver<'a> {
     specs: &'a [MonSpec],
-    by_rank: &'a [MonId],
+    mons_by_rank: &'a [MonId],
 }
 
-impl<'a> Mons<'a> {
-    pub const fn new(specs: &'a [MonSpec], by_rank: &'a [MonId]) -> Self {
-        Self { specs, by_rank }
+impl<'a> MonResolver<'a> {
+    pub const fn new(specs: &'a [MonSpec], mons_by_rank: &'a [MonId]) -> Self {
+        Self { specs, mons_by_rank }
     }
 
     fn names(&self) -> Vec<&'a str> {
@@ -27,13 +27,13 @@ impl<'a> Mons<'a> {
     pub fn resolve(&self, node: &Node<'_>) -> Result<MonId, DocError> {
         if let Some(number) = node.as_number() {
             let rank = number.as_whole().and_then(|n| usize::try_from(n).ok());
-            return rank.and_then(|rank| self.by_rank.get(rank).copied()).ok_or_else(|| {
-                let max_rank = self.by_rank.len().saturating_sub(1);
+            return rank.and_then(|rank| self.mons_by_rank.get(rank).copied()).ok_or_else(|| {
+                let max_rank = self.mons_by_rank.len().saturating_sub(1);
                 node.error(Phrase::DocNoRank.with("found", node.value.describe()).with("highest", max_rank as u64))
             });
         }
         let Some(name) = node.as_text() else {
-            return Err(node.expected_error(Phrase::DocMon));
+            return Err(node.mismatch_error(Phrase::DocMon));
         };
         let name = strip_mon_prefix(name);
         let index = self.specs.iter().position(|mon| mon.name == name);
@@ -43,7 +43,7 @@ impl<'a> Mons<'a> {
     }
 
     pub fn rank(&self, id: MonId) -> Rank {
-        Rank(self.by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u8)
+        Rank(self.mons_by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u8)
     }
 
     /// Resolves a list of monitors and locations to sorted ids. A location selects all of its monitors.
@@ -91,7 +91,7 @@ impl<'a> Mons<'a> {
     pub fn resolve_list(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
         let ids: Vec<MonId> = node.items_or_self().map(|mon| self.resolve(&mon)).collect::<Result<_, _>>()?;
         if ids.is_empty() {
-            return Err(node.expected_error(Phrase::DocSomeMon));
+            return Err(node.mismatch_error(Phrase::DocSomeMon));
         }
         Ok(ids)
     }
@@ -99,16 +99,16 @@ impl<'a> Mons<'a> {
 
 /// Validates a monitor's name, given without the `mon.` prefix.
 pub fn check_name(name: &str) -> Result<(), Said> {
-    check_word(name, Phrase::DocMonName)
+    check_identifier(name, Phrase::DocMonName)
 }
 
-fn check_word(name: &str, label: Phrase) -> Result<(), Said> {
+fn check_identifier(name: &str, label: Phrase) -> Result<(), Said> {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.' | '+');
-    let short_name = shorten(name);
+    let truncated_name = shorten(name);
     if name.is_empty() || !name.chars().all(is_allowed) {
-        Err(Phrase::DocBadName.with("name", short_name).with("what", label))
+        Err(Phrase::DocBadName.with("name", truncated_name).with("what", label))
     } else if name.len() > limits::NAME_MAX {
-        Err(Phrase::DocLongName.with("name", short_name).with("most", limits::NAME_MAX as u64))
+        Err(Phrase::DocLongName.with("name", truncated_name).with("most", limits::NAME_MAX as u64))
     } else {
         Ok(())
     }
@@ -119,7 +119,7 @@ pub fn check_location(location: &str) -> Result<(), Said> {
     if Number::parse(location).is_some() || strip_mon_prefix(location) != location {
         return Err(Phrase::DocMonAsLocation.with("name", shorten(location)));
     }
-    check_word(location, Phrase::DocLocation)
+    check_identifier(location, Phrase::DocLocation)
 }
 
 pub fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
@@ -131,12 +131,12 @@ pub fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
     match (release, node.as_text()) {
         (Some(release), _) => Ok(release),
         (None, Some(word)) => Err(node.unknown_word_error(Phrase::DocRelease, word, RELEASES)),
-        (None, None) => Err(node.expected_error(Phrase::DocReleaseSuch)),
+        (None, None) => Err(node.mismatch_error(Phrase::DocReleaseSuch)),
     }
 }
 
 /// Fails if any monitor has a `release` field, which only the modern edition supports.
-pub fn reject_releases(doc: &Node<'_>) -> Result<(), DocError> {
+pub fn reject_release_fields(doc: &Node<'_>) -> Result<(), DocError> {
     for list in ["monitors", "mon"].into_iter().filter_map(|list| doc.get(list)) {
         for item in list.items_or_self() {
             if let Some(release) = item.get("release") {
@@ -149,7 +149,7 @@ pub fn reject_releases(doc: &Node<'_>) -> Result<(), DocError> {
 
 /// Reads the `monitors` field, adds the monitors that are introduced elsewhere, and applies the overrides in `mon`.
 pub fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocError> {
-    let node = doc.require("monitors")?;
+    let node = doc.require_field("monitors")?;
     let mut specs = Vec::new();
     if node.is_list() {
         for (index, item) in node.items()?.enumerate() {
@@ -166,23 +166,23 @@ pub fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, D
             return Err(node.error(Phrase::DocNoMons));
         }
     } else {
-        let count = node.integer(Phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
+        let count = node.read_integer(Phrase::DocMonsOrList, 1, limits::MONS_MAX)?;
         specs.extend((0..count as usize).map(MonSpec::nth));
     }
     add_non_members(doc, &mut specs)?;
     if let Some(overrides) = doc.get("mon") {
         apply_overrides(&overrides, &mut specs, order)?;
     }
-    read_own_maps(doc, &mut specs, order)?;
+    read_per_monitor_monmaps(doc, &mut specs, order)?;
     let mut addresses: Vec<_> = specs.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
-    let unsorted = addresses.clone();
-    addresses.sort_by_cached_key(|key| unsorted.iter().filter(|other| *other < key).count() as u64);
+    let unsorted_addresses = addresses.clone();
+    addresses.sort_by_cached_key(|key| unsorted_addresses.iter().filter(|other| *other < key).count() as u64);
     if let Some(pair) = addresses.windows(2).find(|pair| pair[0].0 == pair[1].0) {
-        let [first, second] = [pair[0].1, pair[1].1].map(String::as_str);
+        let [first_name, second_name] = [pair[0].1, pair[1].1].map(String::as_str);
         return Err(doc
             .get("mon")
             .unwrap_or(node)
-            .error(Phrase::DocSameAddress.with("one", first).with("other", second)));
+            .error(Phrase::DocSameAddress.with("one", first_name).with("other", second_name)));
     }
     Ok(specs)
 }
@@ -192,20 +192,20 @@ fn add_non_members(doc: &Node<'_>, specs: &mut Vec<MonSpec>) -> Result<(), DocEr
     for_each_action(doc, &mut |action| {
         let verb = action.get("do").and_then(|verb| verb.as_text());
         let mons = action.get("mon").filter(|_| verb.is_some_and(|verb| MON_INTRODUCING_ACTIONS.contains(&verb)));
-        add_if_new(mons, specs)
+        add_unknown_monitors(mons, specs)
     })?;
     for field in ["monitors", "mon"].into_iter().filter_map(|field| doc.get(field)) {
         for entry in field.items_or_self() {
             if let Some(map) = entry.get("monmap") {
-                add_if_new(entry.get("mon"), specs)?;
-                add_if_new(Some(map), specs)?;
+                add_unknown_monitors(entry.get("mon"), specs)?;
+                add_unknown_monitors(Some(map), specs)?;
             }
         }
     }
     Ok(())
 }
 
-fn add_if_new(mons: Option<Node<'_>>, specs: &mut Vec<MonSpec>) -> Result<(), DocError> {
+fn add_unknown_monitors(mons: Option<Node<'_>>, specs: &mut Vec<MonSpec>) -> Result<(), DocError> {
     for mon in mons.iter().flat_map(Node::items_or_self).filter(|mon| mon.as_text().is_some()) {
         let name = read_name(&mon)?;
         if specs.iter().any(|other| other.name == name) {
@@ -229,8 +229,8 @@ fn read_monitor(node: &Node<'_>, index: usize) -> Result<MonSpec, DocError> {
         return Err(node.error(Phrase::DocNumberAsName));
     }
     node.check_fields(Phrase::DocMonField, &allowed_fields("name"))?;
-    monitor.name = read_name(&node.require("name")?)?;
-    read_fields(node, &mut monitor)?;
+    monitor.name = read_name(&node.require_field("name")?)?;
+    read_monitor_fields(node, &mut monitor)?;
     Ok(monitor)
 }
 
@@ -244,11 +244,11 @@ fn allowed_fields(identifying_field: &'static str) -> Vec<&'static str> {
     std::iter::once(identifying_field).chain(MON_FIELDS.iter().copied()).collect()
 }
 
-fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
+fn read_monitor_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
     if let Some(addr) = node.get("addr") {
         let text = addr.text()?;
         if addr_key(text).1 == u128::MAX || text.contains('/') {
-            return Err(addr.expected_error(Phrase::DocAddress));
+            return Err(addr.mismatch_error(Phrase::DocAddress));
         }
         text.clone_into(&mut monitor.addr);
     }
@@ -257,7 +257,7 @@ fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
         ("monmap_epoch", Phrase::DocMonmapEpoch, &mut monitor.monmap_epoch),
     ] {
         if let Some(field) = node.get(name) {
-            *value = Some(field.integer(label, 0, limits::EPOCH_MAX)? as u32);
+            *value = Some(field.read_integer(label, 0, limits::EPOCH_MAX)? as u32);
         }
     }
     for (name, label, value) in
@@ -277,7 +277,7 @@ fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
         monitor.joined = Some(joined.bool()?);
     }
     if let Some(last_committed) = node.get("last_committed") {
-        monitor.last_committed = Some(last_committed.integer(Phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
+        monitor.last_committed = Some(last_committed.read_integer(Phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
     }
     if let Some(names) = node.get("features") {
         monitor.features = read_features(&names)?.or(monitor.features);
@@ -285,9 +285,9 @@ fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
     if let Some(names) = node.get("required_features") {
         monitor.required_features = read_features(&names)?.or(monitor.required_features);
     }
-    if let Some(location) = node.get("location").filter(|field| !is_empty(field)) {
+    if let Some(location) = node.get("location").filter(|field| !is_empty_value(field)) {
         let Some(text) = location.as_text() else {
-            return Err(location.expected_error(Phrase::DocNumberAsLocation));
+            return Err(location.mismatch_error(Phrase::DocNumberAsLocation));
         };
         check_location(text).map_err(|message| location.error(message))?;
         monitor.location = Some(text.to_owned());
@@ -296,7 +296,7 @@ fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
         [("priority", Phrase::DocPriority, &mut monitor.priority), ("weight", Phrase::DocWeight, &mut monitor.weight)]
     {
         if let Some(field) = node.get(name) {
-            *value = field.integer(label, 0, u64::from(u16::MAX))? as u16;
+            *value = field.read_integer(label, 0, u64::from(u16::MAX))? as u16;
         }
     }
     if let Some(state) = node.get("state") {
@@ -310,28 +310,28 @@ fn read_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
 
 /// Reads a list of feature names. Returns `None` if the list is empty, which leaves the features unspecified.
 fn read_features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
-    if is_empty(node) {
+    if is_empty_value(node) {
         return Ok(None);
     }
     let known_names: Vec<&str> = FEATURES.iter().map(|feature| feature.name).chain([NO_FEATURES]).collect();
-    let mut combined = Features::NONE;
+    let mut features = Features::NONE;
     for name in node.items_or_self() {
         if let Some(feature) = FEATURES.get(name.choice_index(Phrase::DocFeature, &known_names)?) {
-            combined = combined.or(feature.bit);
+            features = features.or(feature.bit);
         }
     }
-    Ok(Some(combined))
+    Ok(Some(features))
 }
 
 /// Reads the per-monitor monmaps. They are read last, because they can refer to any monitor.
-fn read_own_maps(doc: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
-    let by_rank = rank_order(specs, order);
+fn read_per_monitor_monmaps(doc: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
+    let mons_by_rank = rank_order(specs, order);
     let mut maps: Vec<(MonId, Vec<MonId>)> = Vec::new();
-    let mons = Mons::new(specs, &by_rank);
+    let mons = MonResolver::new(specs, &mons_by_rank);
     let mut read_map = |owner: MonId, node: &Node<'_>| {
         for name in ["seed_map", "monmap"] {
             if let Some(map) = node.get(name)
-                && !is_empty(&map)
+                && !is_empty_value(&map)
             {
                 maps.push((owner, mons.resolve_list(&map)?));
             }
@@ -345,7 +345,7 @@ fn read_own_maps(doc: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Res
     }
     if let Some(overrides) = doc.get("mon") {
         for node in overrides.items()? {
-            read_map(mons.resolve(&node.require("mon")?)?, &node)?;
+            read_map(mons.resolve(&node.require_field("mon")?)?, &node)?;
         }
     }
     for (owner, map) in maps {
@@ -357,26 +357,26 @@ fn read_own_maps(doc: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Res
 /// Applies the per-monitor fields of `mon` lines. Entries with an address are applied first, because addresses
 /// determine the ranks that the other entries refer to.
 fn apply_overrides(overrides: &Node<'_>, specs: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
-    let list_order: Vec<MonId> = (0..specs.len()).map(|index| MonId(index as u8)).collect();
+    let mons_in_list_order: Vec<MonId> = (0..specs.len()).map(|index| MonId(index as u8)).collect();
     for is_address_pass in [true, false] {
-        let by_rank = if is_address_pass { list_order.clone() } else { rank_order(specs, order) };
+        let mons_by_rank = if is_address_pass { mons_in_list_order.clone() } else { rank_order(specs, order) };
         for item in overrides.items()? {
             item.check_fields(Phrase::DocMonField, &allowed_fields("mon"))?;
             if item.get("addr").is_some() == is_address_pass {
-                let id = Mons::new(specs, &by_rank).resolve(&item.require("mon")?)?;
-                read_fields(&item, &mut specs[id.index()])?;
+                let id = MonResolver::new(specs, &mons_by_rank).resolve(&item.require_field("mon")?)?;
+                read_monitor_fields(&item, &mut specs[id.index()])?;
             }
         }
     }
     // Reject an entry that identifies a monitor by rank if the new addresses give that monitor another rank.
-    let by_rank = rank_order(specs, order);
+    let mons_by_rank = rank_order(specs, order);
     for item in overrides.items()? {
-        let mon = item.require("mon")?;
-        if item.get("addr").is_some() && mon.as_number().is_some() {
-            let id = Mons::new(specs, &list_order).resolve(&mon)?;
-            if by_rank[id.index()] != id {
+        let mon_node = item.require_field("mon")?;
+        if item.get("addr").is_some() && mon_node.as_number().is_some() {
+            let id = MonResolver::new(specs, &mons_in_list_order).resolve(&mon_node)?;
+            if mons_by_rank[id.index()] != id {
                 let name = specs[id.index()].name.as_str();
-                return Err(mon.error(Phrase::DocOtherRank.with("name", name)));
+                return Err(mon_node.error(Phrase::DocOtherRank.with("name", name)));
             }
         }
     }

@@ -6,8 +6,8 @@ use crate::scenario::syntax::{Cursor, Data, DocError, Number, Place, Value, pars
 use crate::text::{Phrase, Said};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    Bare,
+pub enum TokenKind {
+    Unquoted,
     Quoted,
     /// One of `->`, `-`, `|`, `*`, `>=`, `<=` and `==`.
     Operator,
@@ -17,7 +17,7 @@ pub enum Kind {
 pub struct Token {
     pub position: Place,
     pub end_column: u32,
-    pub kind: Kind,
+    pub kind: TokenKind,
     pub text: String,
 }
 
@@ -53,19 +53,19 @@ impl Line {
             let position = cursor.position;
             let (kind, text) = match cursor.peek() {
                 None | Some('\n') => break,
-                Some('#') if starts_ordinal(&tokens, cursor.rest) => {
+                Some('#') if starts_message_number(&tokens, cursor.rest) => {
                     cursor.eat('#');
-                    let (kind, digits) = parse_bare(cursor);
+                    let (kind, digits) = parse_unquoted_word(cursor);
                     (kind, ["#", digits.as_str()].concat())
                 }
                 Some('#') => {
                     cursor.take_while(|c| c != '\n');
                     break;
                 }
-                Some('"') => (Kind::Quoted, parse_quoted(cursor)?),
+                Some('"') => (TokenKind::Quoted, parse_quoted(cursor)?),
                 Some(_) => match OPERATORS.iter().find(|operator| cursor.eat_str(operator)) {
-                    Some(operator) => (Kind::Operator, (*operator).to_owned()),
-                    None => parse_bare(cursor),
+                    Some(operator) => (TokenKind::Operator, (*operator).to_owned()),
+                    None => parse_unquoted_word(cursor),
                 },
             };
             tokens.push(Token { position, end_column: cursor.position.column, kind, text });
@@ -89,7 +89,7 @@ impl Line {
             .map(|(_, expected)| *expected)
     }
 
-    fn record(&mut self, expected: ExpectedToken) {
+    fn record_expected(&mut self, expected: ExpectedToken) {
         if let Some(expected_tokens) = &mut self.expected_tokens {
             expected_tokens.push((self.next_index, expected));
         }
@@ -109,7 +109,7 @@ impl Line {
     }
 
     pub fn is_second_token_operator(&self) -> bool {
-        self.tokens.get(self.next_index + 1).is_some_and(|token| token.kind == Kind::Operator)
+        self.tokens.get(self.next_index + 1).is_some_and(|token| token.kind == TokenKind::Operator)
     }
 
     pub fn at_end(&self) -> bool {
@@ -117,8 +117,8 @@ impl Line {
     }
 
     pub fn next_word(&mut self, expected: Phrase) -> Result<Token, DocError> {
-        self.record(ExpectedToken::Word(expected));
-        self.advance().ok_or_else(|| self.expected(expected))
+        self.record_expected(ExpectedToken::Word(expected));
+        self.advance().ok_or_else(|| self.expected_error(expected))
     }
 
     pub(super) fn advance(&mut self) -> Option<Token> {
@@ -129,29 +129,29 @@ impl Line {
 
     /// Consumes the next token if it is `literal` and is not quoted.
     pub fn eat(&mut self, literal: &'static str) -> bool {
-        self.record(ExpectedToken::Literal(literal));
+        self.record_expected(ExpectedToken::Literal(literal));
         self.eat_unrecorded(literal)
     }
 
     /// Like [`Self::eat`], but does not record `literal` as a candidate for editor completion.
     pub fn eat_unrecorded(&mut self, literal: &str) -> bool {
-        let is_match = self.peek().is_some_and(|token| token.kind != Kind::Quoted && token.text == literal);
+        let is_match = self.peek().is_some_and(|token| token.kind != TokenKind::Quoted && token.text == literal);
         self.next_index += usize::from(is_match);
         is_match
     }
 
     pub fn require(&mut self, literal: &'static str) -> Result<(), DocError> {
-        if self.eat(literal) { Ok(()) } else { Err(self.expected(quoted_word(literal))) }
+        if self.eat(literal) { Ok(()) } else { Err(self.expected_error(quoted_word(literal))) }
     }
 
-    pub fn finish(&self) -> Result<(), DocError> {
-        if self.at_end() { Ok(()) } else { Err(self.expected(Phrase::DocLineEnd)) }
+    pub fn require_end(&self) -> Result<(), DocError> {
+        if self.at_end() { Ok(()) } else { Err(self.expected_error(Phrase::DocLineEnd)) }
     }
 
     /// Returns an error saying that `label` was expected at the current position.
-    pub fn expected(&self, label: impl Into<Said>) -> DocError {
+    pub fn expected_error(&self, label: impl Into<Said>) -> DocError {
         match self.peek() {
-            Some(token) => token.expected(label),
+            Some(token) => token.expected_error(label),
             None => DocError::expected(self.end_position, Phrase::DocLineEnd, label),
         }
     }
@@ -159,7 +159,7 @@ impl Line {
     /// Parses a time into a value in milliseconds.
     pub fn parse_time(&mut self, label: Phrase) -> Result<Value, DocError> {
         let time = self.peek().and_then(|token| token.parse_time(&token.text, 0));
-        let time = time.ok_or_else(|| self.expected(Phrase::DocTimeSuch.with("what", label)))?;
+        let time = time.ok_or_else(|| self.expected_error(Phrase::DocTimeSuch.with("what", label)))?;
         self.next_index += 1;
         Ok(time)
     }
@@ -168,19 +168,19 @@ impl Line {
     pub fn parse_offset(&mut self) -> Result<Value, DocError> {
         let token = self.next_word(Phrase::DocOffsetSuch)?;
         let micros = parse_time(token.text.strip_prefix(['+', '-']).unwrap_or(&token.text));
-        let micros = micros.filter(|_| token.kind == Kind::Bare);
-        let magnitude = Number::thousandths(micros.ok_or_else(|| token.expected(Phrase::DocOffsetSuch))?);
+        let micros = micros.filter(|_| token.kind == TokenKind::Unquoted);
+        let magnitude = Number::thousandths(micros.ok_or_else(|| token.expected_error(Phrase::DocOffsetSuch))?);
         let number = if token.text.starts_with('-') { magnitude.negated() } else { magnitude };
-        Ok(token.value(Data::Number(number)).with_source_text(&token.text))
+        Ok(token.positioned_value(Data::Number(number)).with_source_text(&token.text))
     }
 
     /// Parses a time range (`20ms..60ms`) or a single time into values in milliseconds.
     pub fn parse_time_range(&mut self, label: Phrase) -> Result<(Value, Option<Value>), DocError> {
-        let error = || self.expected(Phrase::DocRangeSuch.with("what", label));
-        let token = self.peek().ok_or_else(error)?;
+        let range_error = || self.expected_error(Phrase::DocRangeSuch.with("what", label));
+        let token = self.peek().ok_or_else(range_error)?;
         let parse_bound = |text: &str, offset: usize| {
             let position = token.position_at(offset);
-            token.parse_time(text, offset).ok_or_else(|| error().at(position))
+            token.parse_time(text, offset).ok_or_else(|| range_error().at(position))
         };
         let bounds = match token.text.split_once("..") {
             Some((from, to)) => {
@@ -202,8 +202,8 @@ impl Line {
     pub fn parse_mon_expecting(&mut self, expected: Phrase) -> Result<Value, DocError> {
         let token = self.next_word(expected)?;
         match token.kind {
-            Kind::Operator => Err(token.expected(expected)),
-            Kind::Bare if Number::parse(&token.text).is_some() => Ok(token.to_scalar()),
+            TokenKind::Operator => Err(token.expected_error(expected)),
+            TokenKind::Unquoted if Number::parse(&token.text).is_some() => Ok(token.to_scalar()),
             _ => Ok(token.text_value()),
         }
     }
@@ -216,10 +216,10 @@ impl Line {
     ) -> Result<Vec<Value>, DocError> {
         let mut items = Vec::new();
         while let Some(token) = self.peek() {
-            let is_stop_word = token.kind == Kind::Bare
+            let is_stop_word = token.kind == TokenKind::Unquoted
                 && stop_words.contains(&token.text.as_str())
                 && !self.monitor_names.contains(&token.text);
-            if token.kind == Kind::Operator || is_stop_word {
+            if token.kind == TokenKind::Operator || is_stop_word {
                 break;
             }
             items.push(parse_item(self)?);
@@ -231,39 +231,41 @@ impl Line {
     pub fn parse_non_empty_mons(&mut self, stop_words: &[&str]) -> Result<Vec<Value>, DocError> {
         let mons = self.parse_list(stop_words, Self::parse_mon)?;
         if mons.is_empty() {
-            return Err(self.expected(Phrase::DocMonSuch));
+            return Err(self.expected_error(Phrase::DocMonSuch));
         }
         Ok(mons)
     }
 }
 
 impl Token {
-    pub fn expected(&self, label: impl Into<Said>) -> DocError {
+    pub fn expected_error(&self, label: impl Into<Said>) -> DocError {
         DocError::expected(self.position, quoted_word(&self.text), label)
     }
 
-    pub const fn value(&self, data: Data) -> Value {
+    pub const fn positioned_value(&self, data: Data) -> Value {
         Value::new(self.position, data)
     }
 
     pub fn text_value(&self) -> Value {
-        self.value(Data::Text(self.text.clone()))
+        self.positioned_value(Data::Text(self.text.clone()))
     }
 
     /// Converts the token to a number, a boolean or a string.
     pub fn to_scalar(&self) -> Value {
         let data = match (self.kind, self.text.as_str()) {
-            (Kind::Bare, "true") => Data::Bool(true),
-            (Kind::Bare, "false") => Data::Bool(false),
-            (Kind::Bare, text) => Number::parse(text).map_or_else(|| Data::Text(text.to_owned()), Data::Number),
+            (TokenKind::Unquoted, "true") => Data::Bool(true),
+            (TokenKind::Unquoted, "false") => Data::Bool(false),
+            (TokenKind::Unquoted, text) => {
+                Number::parse(text).map_or_else(|| Data::Text(text.to_owned()), Data::Number)
+            }
             (_, text) => Data::Text(text.to_owned()),
         };
-        self.value(data)
+        self.positioned_value(data)
     }
 
     /// Parses `part`, which starts `offset` characters into the token, as a time.
     fn parse_time(&self, part: &str, offset: usize) -> Option<Value> {
-        let micros = parse_time(part).filter(|_| self.kind == Kind::Bare)?;
+        let micros = parse_time(part).filter(|_| self.kind == TokenKind::Unquoted)?;
         Some(Value::new(self.position_at(offset), Data::Number(Number::thousandths(micros))).with_source_text(part))
     }
 
@@ -273,7 +275,7 @@ impl Token {
 }
 
 /// Returns whether the `#` at the start of `rest` begins a message number (`drop propose 2 -> 4 #3`), not a comment.
-fn starts_ordinal(tokens: &[Token], rest: &str) -> bool {
+fn starts_message_number(tokens: &[Token], rest: &str) -> bool {
     let [.., verb, _, _, arrow, _] = tokens else {
         return false;
     };
@@ -283,17 +285,17 @@ fn starts_ordinal(tokens: &[Token], rest: &str) -> bool {
 }
 
 /// Consumes an unquoted word, up to whitespace, a quote, a comment or an operator.
-fn parse_bare(cursor: &mut Cursor<'_>) -> (Kind, String) {
+fn parse_unquoted_word(cursor: &mut Cursor<'_>) -> (TokenKind, String) {
     let mut text = String::new();
     while let Some(c) = cursor.peek() {
-        let is_at_operator = OPERATORS.iter().any(|is_at_operator| cursor.rest.starts_with(is_at_operator));
+        let is_at_operator = OPERATORS.iter().any(|operator| cursor.rest.starts_with(operator));
         if c.is_whitespace() || matches!(c, '"' | '#') || is_at_operator {
             break;
         }
         text.push(c);
         cursor.next();
     }
-    let kind = if text == "-" { Kind::Operator } else { Kind::Bare };
+    let kind = if text == "-" { TokenKind::Operator } else { TokenKind::Unquoted };
     (kind, text)
 }
 

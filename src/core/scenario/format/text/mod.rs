@@ -9,10 +9,10 @@ mod print;
 mod recognize;
 mod suggest;
 
-pub use line::{Kind, Line, quote};
+pub use line::{Line, TokenKind, quote};
 pub(super) use parts::OPTION;
 pub use print::{format_statement, print};
-pub(crate) use recognize::{LineKind, Recognizer};
+pub(crate) use recognize::{LineClassifier, LineKind};
 pub(crate) use suggest::{begins_with_action, has_valid_syntax, intended_keyword};
 
 use std::collections::BTreeSet;
@@ -21,7 +21,7 @@ use super::grammar::{Form, Syntax, actions, changes, conditions};
 use super::keywords::NEWER_CONDITIONS;
 use crate::scenario::syntax::{Cursor, Data, DocError, Field, Place, Value};
 use crate::text::Phrase;
-use continuation::Translatable;
+use continuation::TranslationTarget;
 use line::parse_quoted;
 use parts::{ANSWERS, FOLLOW_UPS, MON_FIELDS, MONITORS, TIME_RANGE, TITLE};
 
@@ -166,23 +166,33 @@ pub fn parse(text: &str) -> Result<Value, DocError> {
 
 /// Parses a document, continuing after errors and ignoring the line numbers in `skipped_lines`. Each invalid line is
 /// added to that set along with its continuation lines, which would otherwise attach to the wrong statement.
-pub fn parse_lines(text: &str, skipped_lines: &mut BTreeSet<u32>, max_errors: usize) -> (Value, Vec<DocError>) {
+pub fn parse_skipping_errors(
+    text: &str,
+    skipped_lines: &mut BTreeSet<u32>,
+    max_errors: usize,
+) -> (Value, Vec<DocError>) {
     let (mut parser, mut errors) = (Parser::default(), Vec::new());
-    let (mut is_text_skipped, mut is_question_skipped) = (false, false);
+    let (mut is_last_text_skipped, mut is_last_question_skipped) = (false, false);
     for (line_number, line) in (1..).zip(text.split('\n')) {
-        let Some(word) = line.split_whitespace().next().filter(|word| !word.starts_with('#')) else { continue };
-        let is_orphan = if word == "in" { is_text_skipped } else { is_question_skipped && is_continuation(word) };
-        let is_skipped = is_orphan
+        let Some(first_word) = line.split_whitespace().next().filter(|first_word| !first_word.starts_with('#')) else {
+            continue;
+        };
+        let extends_skipped_line = if first_word == "in" {
+            is_last_text_skipped
+        } else {
+            is_last_question_skipped && is_continuation(first_word)
+        };
+        let is_skipped = extends_skipped_line
             || skipped_lines.contains(&line_number)
             || parser.add_line(line_number, line).map_err(|error| errors.push(error)).is_err();
         if is_skipped {
             skipped_lines.insert(line_number);
         }
-        if word != "in" {
-            is_text_skipped = is_skipped;
+        if first_word != "in" {
+            is_last_text_skipped = is_skipped;
         }
-        if word == "ask" || is_skipped && intended_keyword(line) == Some("ask") {
-            is_question_skipped = is_skipped;
+        if first_word == "ask" || is_skipped && intended_keyword(line) == Some("ask") {
+            is_last_question_skipped = is_skipped;
         }
         if errors.len() > max_errors {
             break;
@@ -194,7 +204,7 @@ pub fn parse_lines(text: &str, skipped_lines: &mut BTreeSet<u32>, max_errors: us
 #[derive(Default)]
 struct Parser {
     document: Vec<Field>,
-    last_translatable: Option<Translatable>,
+    translation_target: Option<TranslationTarget>,
 }
 
 impl Parser {
@@ -206,11 +216,11 @@ impl Parser {
         let title = parse_title(&mut cursor)?;
         let mut line = Line::tokenize(&mut cursor)?;
         if let Some(title) = title {
-            line.finish()?;
+            line.require_end()?;
             push_field(&mut self.document, "title", position, title);
-            self.last_translatable = Some(Translatable::Title);
+            self.translation_target = Some(TranslationTarget::Title);
         } else if !line.at_end() {
-            self.last_translatable = parse_statement(&mut line, &mut self.document, self.last_translatable)?;
+            self.translation_target = parse_statement(&mut line, &mut self.document, self.translation_target)?;
         }
         Ok(())
     }
@@ -229,13 +239,13 @@ fn parse_title(cursor: &mut Cursor<'_>) -> Result<Option<Value>, DocError> {
     cursor.eat_str("title");
     cursor.take_while(|c| c != '\n' && c.is_whitespace());
     let position = cursor.position;
-    let text = if cursor.peek() == Some('"') { parse_quoted(cursor)? } else { parse_unquoted(cursor) };
+    let text = if cursor.peek() == Some('"') { parse_quoted(cursor)? } else { parse_unquoted_title(cursor) };
     Ok(Some(Value::new(position, Data::Text(text))))
 }
 
 /// Consumes the line up to a comment. A `#` starts a comment only after whitespace and not before a digit, so `Rack #4`
 /// is kept intact.
-fn parse_unquoted(cursor: &mut Cursor<'_>) -> String {
+fn parse_unquoted_title(cursor: &mut Cursor<'_>) -> String {
     let mut text = String::new();
     while let Some(c) = cursor.peek().filter(|c| *c != '\n') {
         let follows_space = text.is_empty() || text.ends_with(char::is_whitespace);
@@ -253,38 +263,48 @@ fn parse_unquoted(cursor: &mut Cursor<'_>) -> String {
 fn parse_statement(
     line: &mut Line,
     document: &mut Vec<Field>,
-    last_text: Option<Translatable>,
-) -> Result<Option<Translatable>, DocError> {
-    let word = line.next_word(Phrase::DocStatement)?;
-    if word.kind != Kind::Bare {
-        return Err(word.expected(Phrase::DocStatementSuch));
+    translation_target: Option<TranslationTarget>,
+) -> Result<Option<TranslationTarget>, DocError> {
+    let keyword = line.next_word(Phrase::DocStatement)?;
+    if keyword.kind != TokenKind::Unquoted {
+        return Err(keyword.expected_error(Phrase::DocStatementSuch));
     }
-    let Some(statement) = STATEMENTS.iter().find(|statement| statement.keyword == word.text) else {
-        return Err(suggest::unknown_statement_error(&word, line));
+    let Some(statement) = STATEMENTS.iter().find(|statement| statement.keyword == keyword.text) else {
+        return Err(suggest::unknown_statement_error(&keyword, line));
     };
-    if word.text == "expect" {
+    if keyword.text == "expect" {
         line.set_monitor_names(names_shadowing_conditions(document));
     }
     let mut fields =
         statement.syntax.parse(line).map_err(|error| suggest::misplaced_keyword_error(line).unwrap_or(error))?;
-    line.finish()?;
+    line.require_end()?;
     // Give the fields the keyword's position, so that a "duplicate field" error points at the statement. An option
     // keeps the position of its name.
     if !matches!(statement.target, Target::List(_)) && !["option", "on", "require"].contains(&statement.keyword) {
-        fields.iter_mut().for_each(|field| field.at = word.position);
+        fields.iter_mut().for_each(|field| field.at = keyword.position);
     }
     match statement.target {
         Target::Document => document.extend(fields),
-        Target::Above => return continuation::attach(document, statement.keyword, word.position, fields, last_text),
-        Target::List(list) => conditions::push_to_list(document, list, object(word.position, fields)),
+        Target::Above => {
+            return continuation::attach_to_statement(
+                document,
+                statement.keyword,
+                keyword.position,
+                fields,
+                translation_target,
+            );
+        }
+        Target::List(list) => conditions::push_to_list(document, list, object(keyword.position, fields)),
         Target::Object(name) => match document.iter_mut().find(|field| field.name == name) {
-            Some(Field { value: Value { data: Data::Object(existing), .. }, .. }) => existing.extend(fields),
-            _ => push_field(document, name, word.position, object(word.position, fields)),
+            Some(Field { value: Value { data: Data::Object(existing_fields), .. }, .. }) => {
+                existing_fields.extend(fields)
+            }
+            _ => push_field(document, name, keyword.position, object(keyword.position, fields)),
         },
     }
     Ok(match statement.keyword {
-        "note" => Some(Translatable::Note),
-        "ask" => Some(Translatable::Question),
+        "note" => Some(TranslationTarget::Note),
+        "ask" => Some(TranslationTarget::Question),
         _ => None,
     })
 }
@@ -298,11 +318,11 @@ fn names_shadowing_conditions(document: &[Field]) -> Vec<String> {
     let Some(Data::List(names)) = fields.find(|field| field.name == "monitors").map(|field| &field.value.data) else {
         return Vec::new();
     };
-    let conflicting_name = |value: &Value| match &value.data {
+    let to_conflicting_name = |value: &Value| match &value.data {
         Data::Text(name) if NEWER_CONDITIONS.contains(&name.as_str()) => Some(name.clone()),
         _ => None,
     };
-    names.iter().filter_map(conflicting_name).collect()
+    names.iter().filter_map(to_conflicting_name).collect()
 }
 
 pub fn push_field(fields: &mut Vec<Field>, name: &str, position: Place, value: Value) {

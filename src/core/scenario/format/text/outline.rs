@@ -5,13 +5,13 @@
 use std::ops::Range;
 
 use super::line::ExpectedToken;
-use super::{Kind, Line, STATEMENTS, parse_title, statement_keywords};
+use super::{Line, STATEMENTS, TokenKind, parse_title, statement_keywords};
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Kind as MessageKind, LeaseState};
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{actions, changes};
-use crate::scenario::format::keywords::{MON_FIELDS, disambiguate, escape_name};
+use crate::scenario::format::keywords::{MON_FIELDS, escape_mon_prefix, prefix_if_ambiguous};
 use crate::scenario::lesson_spec::QuestionKind;
 use crate::scenario::syntax::Cursor;
 use crate::scenario::{Edition, Overlay, RankOrder, Scenario, Session, Starts, StateName, Strategy};
@@ -39,15 +39,15 @@ pub(crate) fn highlight_tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
     let indent = text.len() - cursor.rest.len();
     let mut tokens = Vec::new();
     if !matches!(parse_title(&mut cursor), Ok(None)) {
-        let after_keyword = indent + "title".len();
-        tokens.push((indent..after_keyword, TokenRole::Keyword));
-        tokens.push((after_keyword..text.len() - cursor.rest.len(), TokenRole::Text));
+        let keyword_end = indent + "title".len();
+        tokens.push((indent..keyword_end, TokenRole::Keyword));
+        tokens.push((keyword_end..text.len() - cursor.rest.len(), TokenRole::Text));
     } else {
         let line = record_expected_tokens(text);
         let byte_offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
         for (index, token) in line.tokens().iter().enumerate() {
             let role = match line.expected_tokens_at(index).last() {
-                _ if token.kind == Kind::Quoted => TokenRole::Text,
+                _ if token.kind == TokenKind::Quoted => TokenRole::Text,
                 Some(ExpectedToken::Literal(word)) if word == token.text => TokenRole::Keyword,
                 Some(ExpectedToken::Word(Phrase::DocStatement)) => TokenRole::Keyword,
                 Some(ExpectedToken::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
@@ -67,23 +67,23 @@ pub(crate) fn highlight_tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
 }
 
 /// Returns the words that can follow `line_prefix`, for completion.
-pub(crate) fn next_words(line_prefix: &str, scenario: &Scenario) -> Vec<String> {
+pub(crate) fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String> {
     // Parse with and without a trailing dummy word. With it, a list parser looks for another item; without it, the
     // parser moves on to the next argument. Both are valid completions.
-    let (line, extended_line) =
+    let (line, line_with_dummy) =
         (record_expected_tokens(line_prefix), record_expected_tokens(&format!("{line_prefix} x")));
     let index = line.tokens().len();
-    if extended_line.tokens().len() == index {
+    if line_with_dummy.tokens().len() == index {
         // The dummy word added no token, so the cursor is inside a comment or a string. Offer nothing.
         return Vec::new();
     }
     let previous_word = line.tokens().last().map_or("", |token| &token.text);
     let mut words = Vec::new();
-    for expected_token in extended_line.expected_tokens_at(index).chain(line.expected_tokens_at(index)) {
+    for expected_token in line_with_dummy.expected_tokens_at(index).chain(line.expected_tokens_at(index)) {
         let candidates: Vec<String> = match expected_token {
             ExpectedToken::Literal(word) => vec![word.to_owned()],
             ExpectedToken::Word(Phrase::DocMonSuch) => {
-                scenario.monitors.iter().map(|mon| disambiguate(&escape_name(&mon.name))).collect()
+                scenario.monitors.iter().map(|mon| prefix_if_ambiguous(&escape_mon_prefix(&mon.name))).collect()
             }
             ExpectedToken::Word(Phrase::DocActionSuch) => {
                 actions::names().into_iter().map(actions::text_name).collect()

@@ -1,7 +1,7 @@
 //! Statement arguments that have their own parser and formatter.
 
 use super::continuation::format_answer;
-use super::{Kind, Line, object, push_field, quote};
+use super::{Line, TokenKind, object, push_field, quote};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::scenario::default_name;
 use crate::scenario::format::grammar::{Form, actions, find_field};
@@ -18,8 +18,8 @@ pub const TITLE: Form = Form::Fields {
     },
     format: |fields| {
         let title = Form::Words.format(find_field(fields, "title")?);
-        let is_plain = title.trim() == title && !title.contains(['#', '"', '\n']);
-        Some(if is_plain { title } else { quote(&title) })
+        let can_omit_quotes = title.trim() == title && !title.contains(['#', '"', '\n']);
+        Some(if can_omit_quotes { title } else { quote(&title) })
     },
 };
 
@@ -39,14 +39,14 @@ pub const MONITORS: Form = Form::Fields {
         while names.is_empty() || !line.at_end() {
             names.push(line.parse_mon_expecting(Phrase::DocMonsOrNames)?);
         }
-        let first = names[0].clone();
-        let value = match &first.data {
-            Data::Number(_) if names.len() == 1 => first,
+        let first_value = names[0].clone();
+        let value = match &first_value.data {
+            Data::Number(_) if names.len() == 1 => first_value,
             // Treat digits that overflow `Number` as an invalid count, not as a name.
             Data::Text(text) if names.len() == 1 && text.bytes().all(|b| b.is_ascii_digit()) => {
-                Value::new(first.at, Data::Digits(text.clone()))
+                Value::new(first_value.at, Data::Digits(text.clone()))
             }
-            _ => Value::new(first.at, Data::List(names)),
+            _ => Value::new(first_value.at, Data::List(names)),
         };
         Ok(vec![Field::new("monitors", value)])
     },
@@ -54,10 +54,10 @@ pub const MONITORS: Form = Form::Fields {
         let monitors = find_field(fields, "monitors")?;
         let names = monitors.items().iter().filter_map(|mon| find_field(mon.fields(), "name"));
         let names: Vec<String> = names.map(|name| Form::Mon.format(name)).collect();
-        let is_default = |(index, name): (usize, &String)| *name == default_name(index);
+        let is_default_name = |(index, name): (usize, &String)| *name == default_name(index);
         Some(if names.is_empty() {
             Form::Mon.format(monitors)
-        } else if names.iter().enumerate().all(is_default) {
+        } else if names.iter().enumerate().all(is_default_name) {
             names.len().to_string()
         } else {
             names.join(" ")
@@ -71,15 +71,15 @@ pub const MON_FIELDS: Form = Form::Fields {
     parse: |line| {
         let mut fields = Vec::new();
         while fields.is_empty() || !line.at_end() {
-            let name = line.next_word(Phrase::DocMonFieldSuch)?;
-            let value = match name.text.as_str() {
+            let name_token = line.next_word(Phrase::DocMonFieldSuch)?;
+            let value = match name_token.text.as_str() {
                 "monmap" => Form::Mons(keywords::MON_FIELDS).parse(line)?,
                 "seed_map" | "features" | "required_features" => {
-                    Form::Mons(&keywords::MON_FIELDS[..keywords::LEGACY_FIELD_COUNT]).parse(line)?
+                    Form::Mons(&keywords::MON_FIELDS[..keywords::RESERVED_MON_FIELD_COUNT]).parse(line)?
                 }
                 _ => line.next_word(Phrase::DocItsValue)?.to_scalar(),
             };
-            push_field(&mut fields, &name.text, name.position, value);
+            push_field(&mut fields, &name_token.text, name_token.position, value);
         }
         Ok(fields)
     },
@@ -100,10 +100,10 @@ pub const MON_FIELDS: Form = Form::Fields {
 pub const OPTION: Form = Form::Fields {
     names: &[],
     parse: |line| {
-        let name = line.next_word(Phrase::DocOptionSuch)?;
+        let name_token = line.next_word(Phrase::DocOptionSuch)?;
         let value = line.next_word(Phrase::DocOptionValueSuch)?.to_scalar();
         let mut fields = Vec::new();
-        push_field(&mut fields, &name.text, name.position, value);
+        push_field(&mut fields, &name_token.text, name_token.position, value);
         Ok(fields)
     },
     format: |fields| {
@@ -125,10 +125,10 @@ pub const FOLLOW_UPS: Form = Form::Fields {
         let mut follow_ups = Vec::new();
         while line.eat("then") {
             let start = line.position();
-            let mut action = actions::parse(line)?;
+            let mut action_fields = actions::parse(line)?;
             line.require("after")?;
-            action.push(Field::new("after_ms", line.parse_time(Phrase::DocWait)?));
-            follow_ups.push(object(start, action));
+            action_fields.push(Field::new("after_ms", line.parse_time(Phrase::DocWait)?));
+            follow_ups.push(object(start, action_fields));
         }
         Ok((!follow_ups.is_empty())
             .then(|| Field::new("then", Value::new(position, Data::List(follow_ups))))
@@ -169,8 +169,8 @@ pub const ANSWERS: Form = Form::Fields {
 
 fn parse_answer(line: &mut Line) -> Result<Value, DocError> {
     let answer = line.next_word(Phrase::DocAnswer)?;
-    if answer.kind == Kind::Operator {
-        return Err(answer.expected(Phrase::DocAnswer));
+    if answer.kind == TokenKind::Operator {
+        return Err(answer.expected_error(Phrase::DocAnswer));
     }
     let mut fields = vec![Field::new("text", answer.text_value())];
     let star_position = line.position();

@@ -10,7 +10,7 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
     // The sort key puts settings first, then timed statements by time, then `every` and `loop`.
     let mut lines: Vec<((u8, u64), String)> = Vec::new();
     for statement in STATEMENTS {
-        let mut emit = |fields: &[Field]| {
+        let mut emit_statement = |fields: &[Field]| {
             let time = find_field(fields, "at_ms").or_else(|| find_field(fields, "by_ms"));
             let sort_key = match (time.map(|time| &time.data), statement.target) {
                 (_, Target::List("compare")) => (0, 0),
@@ -26,22 +26,25 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
             Target::List("mon") => {
                 let lists = ["monitors", "mon"].into_iter().filter_map(|list| find_field(document, list));
                 for mon in lists.flat_map(|list| list.items()) {
-                    split_mon_lines(mon.fields()).iter().for_each(|fields| emit(fields));
+                    split_mon_lines(mon.fields()).iter().for_each(|fields| emit_statement(fields));
                 }
             }
             Target::List(name) => {
                 find_field(document, name)
                     .map_or(&[][..], |list| list.items())
                     .iter()
-                    .for_each(|item| emit(item.fields()));
+                    .for_each(|item| emit_statement(item.fields()));
             }
             Target::Object("options") => {
-                find_field(document, "options").map_or(&[][..], |object| object.fields()).chunks(1).for_each(emit);
+                find_field(document, "options")
+                    .map_or(&[][..], |object| object.fields())
+                    .chunks(1)
+                    .for_each(emit_statement);
             }
             Target::Object(name) => {
                 let fields = find_field(document, name).map_or(&[][..], |object| object.fields());
                 if find_field(fields, statement.syntax.terms[0].0).is_some() {
-                    emit(fields);
+                    emit_statement(fields);
                 }
             }
             // Continuation lines are printed together with the statement that they extend.
@@ -50,7 +53,7 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
                 if find_field(document, statement.syntax.terms[0].0).is_some()
                     && !has_default_value(statement.keyword, scenario)
                 {
-                    emit(document);
+                    emit_statement(document);
                 }
             }
         }
@@ -74,7 +77,7 @@ fn has_default_value(keyword: &str, scenario: &Scenario) -> bool {
         "edition" => scenario.edition == Edition::default(),
         "strategy" => {
             let default_strategy = match scenario.options.mon_election_default_strategy {
-                number if scenario.is_new() && scenario.edition == Edition::Modern => number,
+                strategy_code if scenario.is_new() && scenario.edition == Edition::Modern => strategy_code,
                 _ => Strategy::default() as u64,
             };
             scenario.strategy as u64 == default_strategy
@@ -86,12 +89,12 @@ fn has_default_value(keyword: &str, scenario: &Scenario) -> bool {
 
 /// Splits a monitor's fields into `mon` lines: one for all scalars, and one for each list.
 fn split_mon_lines(fields: &[Field]) -> Vec<Vec<Field>> {
-    let Some((name, fields)) = fields.split_first() else {
+    let Some((name_field, fields)) = fields.split_first() else {
         return Vec::new();
     };
-    let name = Field { name: "mon".to_owned(), ..name.clone() };
-    let (lists, scalars): (Vec<Field>, Vec<Field>) =
+    let name_field = Field { name: "mon".to_owned(), ..name_field.clone() };
+    let (list_fields, scalar_fields): (Vec<Field>, Vec<Field>) =
         fields.iter().cloned().partition(|field| matches!(field.value.data, Data::List(_)));
-    let lines = std::iter::once(scalars).chain(lists.into_iter().map(|list| vec![list]));
-    lines.filter(|fields| !fields.is_empty()).map(|fields| [vec![name.clone()], fields].concat()).collect()
+    let lines = std::iter::once(scalar_fields).chain(list_fields.into_iter().map(|list| vec![list]));
+    lines.filter(|fields| !fields.is_empty()).map(|fields| [vec![name_field.clone()], fields].concat()).collect()
 }

@@ -3,8 +3,8 @@
 //! A line counts as a statement if it consists of keywords and values, even if it has an error, which the parser
 //! reports later. Checking only the first word is not enough, because many keywords can also begin a sentence.
 
-use super::suggest::{has_valid_syntax, is_action, is_time, similar_action};
-use super::{Kind, Line, STATEMENTS, is_continuation, statement_keywords};
+use super::suggest::{closest_action_name, has_valid_syntax, is_time, starts_with_action_name};
+use super::{Line, STATEMENTS, TokenKind, is_continuation, statement_keywords};
 use crate::mon::Kind as MessageKind;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
@@ -27,7 +27,7 @@ pub(crate) enum LineKind {
     Prose,
     /// A line that could be either. It counts as an invalid statement if it is between statements, and otherwise as
     /// prose.
-    Unclear,
+    Ambiguous,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -35,14 +35,14 @@ enum WordClass {
     /// A number, a time, a monitor, an operator or a quoted text.
     Value,
     /// A word of the grammar, or an identifier such as `dc1`.
-    Term,
+    GrammarWord,
     /// A word that occurs only in sentences.
     Prose,
-    Other,
+    Unrecognized,
 }
 
 /// Classifies each line of a text as a statement or as prose.
-pub(crate) struct Recognizer {
+pub(crate) struct LineClassifier {
     keywords: Vec<&'static str>,
     grammar_words: Vec<&'static str>,
     /// The names in the text's `monitors` line.
@@ -55,27 +55,27 @@ pub(crate) struct Recognizer {
 struct LineFeatures {
     words: Vec<String>,
     /// The class of each word after the first.
-    classes: Vec<WordClass>,
-    first_class: WordClass,
+    argument_classes: Vec<WordClass>,
+    first_word_class: WordClass,
     is_capitalized: bool,
     /// Whether a colon follows the first word, as in `Monitors: 5`.
-    is_labeled: bool,
+    has_label_colon: bool,
     has_final_punctuation: bool,
     is_sentence: bool,
 }
 
 impl LineFeatures {
     fn unknown_word_count(&self) -> usize {
-        count_unknown(&self.classes)
+        count_unknown(&self.argument_classes)
     }
 
     /// Returns whether the first argument other than a grammar word is a value, as `35s` is in `expect by 35s …`.
     fn begins_with_value(&self) -> bool {
-        self.classes.iter().find(|class| **class != WordClass::Term) == Some(&WordClass::Value)
+        self.argument_classes.iter().find(|class| **class != WordClass::GrammarWord) == Some(&WordClass::Value)
     }
 
     fn has_only_known_words(&self) -> bool {
-        !self.classes.is_empty() && self.unknown_word_count() == 0
+        !self.argument_classes.is_empty() && self.unknown_word_count() == 0
     }
 
     /// Returns whether the line would parse if `keyword` replaced its first word.
@@ -85,16 +85,16 @@ impl LineFeatures {
 }
 
 fn count_unknown(classes: &[WordClass]) -> usize {
-    classes.iter().filter(|class| matches!(class, WordClass::Prose | WordClass::Other)).count()
+    classes.iter().filter(|class| matches!(class, WordClass::Prose | WordClass::Unrecognized)).count()
 }
 
-impl Recognizer {
+impl LineClassifier {
     /// Creates a classifier for a text. `lines` holds the text's lines that begin with a keyword, each in raw and
     /// normalized form.
     pub fn new(lines: &[(&str, String)]) -> Self {
-        let mut grammar_words = keywords::words();
+        let mut grammar_words = keywords::all_keywords();
         grammar_words.extend(OPTIONS.iter().map(|option| option.name));
-        let names: [&[&str]; 10] = [
+        let value_name_lists: [&[&str]; 10] = [
             &Edition::NAMES,
             &How::NAMES,
             &MessageKind::NAMES,
@@ -106,56 +106,56 @@ impl Recognizer {
             RELEASES,
             &["existing", "true", "false"],
         ];
-        grammar_words.extend(names.into_iter().flatten());
-        let mut recognizer =
+        grammar_words.extend(value_name_lists.into_iter().flatten());
+        let mut classifier =
             Self { keywords: statement_keywords(), grammar_words, monitor_names: Vec::new(), has_question: false };
         let lines: Vec<LineFeatures> =
-            lines.iter().filter_map(|(raw, line)| recognizer.extract_features(raw, line)).collect();
-        recognizer.has_question =
+            lines.iter().filter_map(|(raw, line)| classifier.extract_features(raw, line)).collect();
+        classifier.has_question =
             lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
         // Any word can be a monitor name, so use a line such as "Monitors keep flapping" as the monitor list only if
         // there is no more plausible one.
         let monitors_lines = lines.into_iter().filter(|line| line.words[0] == "monitors" && !line.is_sentence);
         let likeliest_line = monitors_lines.min_by_key(|line| line.is_capitalized && line.unknown_word_count() > 0);
-        recognizer.monitor_names = likeliest_line.map(|mut line| line.words.split_off(1)).unwrap_or_default();
-        recognizer
+        classifier.monitor_names = likeliest_line.map(|mut line| line.words.split_off(1)).unwrap_or_default();
+        classifier
     }
 
     /// Classifies a line, given its `raw` text and its `normalized` spelling.
     pub fn classify(&self, raw: &str, normalized: &str) -> LineKind {
         let Some(line) = self.extract_features(raw, normalized) else { return LineKind::Prose };
         let first_word = line.words[0].as_str();
-        let is_command = self.keywords.contains(&first_word) || is_action(&line.words);
+        let starts_with_keyword = self.keywords.contains(&first_word) || starts_with_action_name(&line.words);
         let is_statement = if strsim::osa_distance(first_word, "title") <= 1 {
             // Any text can follow `title`, so only a complete sentence such as "Title says it all." is prose.
             let continues_lowercase =
                 raw.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
-            !(line.is_capitalized && !line.is_labeled && continues_lowercase && line.has_final_punctuation)
-        } else if is_command {
-            has_timed_action(&line) || self.has_arguments(&line)
+            !(line.is_capitalized && !line.has_label_colon && continues_lowercase && line.has_final_punctuation)
+        } else if starts_with_keyword {
+            has_timed_action(&line) || self.has_plausible_arguments(&line)
         } else {
             has_timed_action(&line)
                 || !line.has_final_punctuation && ends_with_action(&line, 1)
-                || !line.is_sentence && (self.is_misspelled(&line) || lacks_keyword(&line))
+                || !line.is_sentence && (self.has_misspelled_keyword(&line) || is_statement_without_keyword(&line))
         };
         let has_prose_style = line.is_capitalized || line.has_final_punctuation;
         let is_prose = if line.is_sentence {
-            has_prose_style || !is_command
-        } else if is_command && !self.is_orphan_keyword(first_word) {
+            has_prose_style || !starts_with_keyword
+        } else if starts_with_keyword && !self.extends_missing_question(first_word) {
             false
         } else {
-            has_prose_style && (line.unknown_word_count() > 0 || !line.classes.contains(&WordClass::Value))
+            has_prose_style && (line.unknown_word_count() > 0 || !line.argument_classes.contains(&WordClass::Value))
         };
         match (is_statement, is_prose) {
             (true, _) => LineKind::Statement,
             (false, true) => LineKind::Prose,
-            (false, false) => LineKind::Unclear,
+            (false, false) => LineKind::Ambiguous,
         }
     }
 
     /// Returns whether `word` is a keyword that extends a question (`on`, `only`, `because`), although the text has no
     /// question.
-    fn is_orphan_keyword(&self, word: &str) -> bool {
+    fn extends_missing_question(&self, word: &str) -> bool {
         !self.has_question && is_continuation(word)
     }
 
@@ -167,27 +167,28 @@ impl Recognizer {
         let is_intro_or_question = raw.ends_with([':', '?', '：', '？']);
         let has_final_punctuation = is_intro_or_question || raw.ends_with(['.', '!', ',', '。', '！', '，']);
         let has_sentence_form = is_capitalized && has_final_punctuation;
-        let mut classes: Vec<WordClass> = words.iter().map(|word| self.classify_word(word)).collect();
+        let mut argument_classes: Vec<WordClass> = words.iter().map(|word| self.classify_word(word)).collect();
         for (index, pair) in words.windows(2).enumerate() {
             // Treat `a` before a noun as an article rather than a monitor name, as in "Expect a delay."
-            let is_noun =
-                classes[index + 1] == WordClass::Other || has_sentence_form && classes[index + 1] != WordClass::Value;
-            if pair[0] == "a" && is_noun && (is_capitalized || has_final_punctuation) {
-                classes[index] = WordClass::Prose;
+            let is_next_word_noun = argument_classes[index + 1] == WordClass::Unrecognized
+                || has_sentence_form && argument_classes[index + 1] != WordClass::Value;
+            if pair[0] == "a" && is_next_word_noun && (is_capitalized || has_final_punctuation) {
+                argument_classes[index] = WordClass::Prose;
             }
         }
-        let has_prose_word = classes.contains(&WordClass::Prose);
-        let first_class = *classes.first()?;
-        classes.remove(0);
+        let has_prose_word = argument_classes.contains(&WordClass::Prose);
+        let first_word_class = *argument_classes.first()?;
+        argument_classes.remove(0);
         // Do not take `Monitors: alpha, beta, gamma.` for a sentence, because its unknown words are monitor names.
-        let is_labeled = first_word.contains([':', '：']);
-        let has_several_unknown = count_unknown(&classes) >= 2 && !(is_labeled && words[0] == "monitors");
+        let has_label_colon = first_word.contains([':', '：']);
+        let has_several_unknown_words =
+            count_unknown(&argument_classes) >= 2 && !(has_label_colon && words[0] == "monitors");
         Some(LineFeatures {
-            is_sentence: has_prose_word || is_intro_or_question || has_sentence_form && has_several_unknown,
-            is_labeled,
+            is_sentence: has_prose_word || is_intro_or_question || has_sentence_form && has_several_unknown_words,
+            has_label_colon,
             words,
-            classes,
-            first_class,
+            argument_classes,
+            first_word_class,
             is_capitalized,
             has_final_punctuation,
         })
@@ -203,57 +204,58 @@ impl Recognizer {
         } else if is_prose_word(word) {
             WordClass::Prose
         } else if self.grammar_words.contains(&word) || word.contains(|c: char| c.is_ascii_digit() || c == '_') {
-            WordClass::Term
+            WordClass::GrammarWord
         } else {
-            WordClass::Other
+            WordClass::Unrecognized
         }
     }
 
     /// Whether the words after a keyword or action look like its arguments.
-    fn has_arguments(&self, line: &LineFeatures) -> bool {
+    fn has_plausible_arguments(&self, line: &LineFeatures) -> bool {
         let first_word = line.words[0].as_str();
         let statement = STATEMENTS.iter().find(|statement| statement.keyword == first_word);
-        if self.is_orphan_keyword(first_word) {
-            let has_text = line.words.iter().any(|word| word.starts_with('"'));
-            return !line.is_sentence && (has_text || line.has_only_known_words());
+        if self.extends_missing_question(first_word) {
+            let has_quoted_text = line.words.iter().any(|word| word.starts_with('"'));
+            return !line.is_sentence && (has_quoted_text || line.has_only_known_words());
         }
         // A note with missing quotes looks like a sentence, so accept any text after the keyword and time.
-        let takes_text = statement.is_some_and(|it| it.syntax.terms.iter().any(|it| matches!(it.1, Form::Quoted(_))));
-        if takes_text && line.words.get(1).is_some_and(|word| is_time(word)) {
+        let takes_quoted_text = statement
+            .is_some_and(|statement| statement.syntax.terms.iter().any(|term| matches!(term.1, Form::Quoted(_))));
+        if takes_quoted_text && line.words.get(1).is_some_and(|word| is_time(word)) {
             return true;
         }
-        let has_code_style = !line.is_capitalized && !line.has_final_punctuation;
+        let looks_like_code = !line.is_capitalized && !line.has_final_punctuation;
         if line.is_sentence {
-            return has_code_style && line.begins_with_value();
+            return looks_like_code && line.begins_with_value();
         }
-        let is_complete = match statement {
+        let is_complete_statement = match statement {
             Some(_) if first_word == "monitors" && line.is_capitalized => false,
-            Some(_) => line.parses_with_keyword(first_word) && (line.is_labeled || !line.has_final_punctuation),
-            None => line.classes.is_empty(),
+            Some(_) => line.parses_with_keyword(first_word) && (line.has_label_colon || !line.has_final_punctuation),
+            None => line.argument_classes.is_empty(),
         };
-        is_complete
+        is_complete_statement
             || line.begins_with_value()
             || line.has_only_known_words()
-            || has_code_style && line.unknown_word_count() <= 1
+            || looks_like_code && line.unknown_word_count() <= 1
     }
 
     /// Whether the first word is a mistyped keyword or action: `sede 42`, `monitors5`, `kil 0`, `kill(0)`.
-    fn is_misspelled(&self, line: &LineFeatures) -> bool {
+    fn has_misspelled_keyword(&self, line: &LineFeatures) -> bool {
         let first_word = line.words[0].as_str();
         let stem = first_word.split(|c: char| c.is_ascii_digit() || c == '(').next().unwrap_or(first_word);
-        if stem != first_word && (self.keywords.contains(&stem) || is_action(&[stem.to_owned()])) {
+        if stem != first_word && (self.keywords.contains(&stem) || starts_with_action_name(&[stem.to_owned()])) {
             return line.unknown_word_count() == 0;
         }
         if first_word.starts_with("mon.") {
             return line.has_only_known_words();
         }
         let keyword = closest_match(first_word, &self.keywords).map(str::to_owned);
-        let action = similar_action(first_word).map(|action| format!("at 1s {action}"));
-        keyword.iter().chain(&action).any(|start| {
+        let action = closest_action_name(first_word).map(|action| format!("at 1s {action}"));
+        keyword.iter().chain(&action).any(|corrected_start| {
             if line.is_capitalized || line.has_final_punctuation {
-                line.has_only_known_words() && line.parses_with_keyword(start)
+                line.has_only_known_words() && line.parses_with_keyword(corrected_start)
             } else {
-                line.has_only_known_words() || line.parses_with_keyword(start)
+                line.has_only_known_words() || line.parses_with_keyword(corrected_start)
             }
         })
     }
@@ -264,40 +266,42 @@ impl Recognizer {
 fn has_timed_action(line: &LineFeatures) -> bool {
     let Some(time_index) = line.words.iter().take(3).position(|word| is_time(word)) else { return false };
     let action_words = &line.words[time_index + 1..];
-    if line.classes.get(time_index + 1) == Some(&WordClass::Value) {
-        is_action(action_words) || similar_action(&action_words[0]).is_some()
+    if line.argument_classes.get(time_index + 1) == Some(&WordClass::Value) {
+        starts_with_action_name(action_words) || closest_action_name(&action_words[0]).is_some()
     } else {
-        is_action(action_words) && (!line.is_sentence || time_index == 0 || line.words[0] == "at")
+        starts_with_action_name(action_words) && (!line.is_sentence || time_index == 0 || line.words[0] == "at")
     }
 }
 
 /// Whether the line looks like a statement without its keyword: `Step 2: kill 0`, `leader 1`, `mon_lease 2s`, `stop 0`,
 /// or the rest of a wrapped line such as `3 4`.
-fn lacks_keyword(line: &LineFeatures) -> bool {
+fn is_statement_without_keyword(line: &LineFeatures) -> bool {
     let first_word = line.words[0].as_str();
     let is_rank = |word: &String| word.parse::<u64>().is_ok_and(|number| number < limits::MONS_MAX);
-    let may_be_keyword = match line.first_class {
+    let may_start_statement = match line.first_word_class {
         WordClass::Value => is_time(first_word) || is_rank(&line.words[0]) && line.words.last().is_some_and(is_rank),
-        WordClass::Term => first_word.starts_with(|c: char| c.is_ascii_alphabetic()),
-        WordClass::Other => !line.is_capitalized && !line.is_labeled,
+        WordClass::GrammarWord => first_word.starts_with(|c: char| c.is_ascii_alphabetic()),
+        WordClass::Unrecognized => !line.is_capitalized && !line.has_label_colon,
         WordClass::Prose => false,
     };
-    may_be_keyword && line.has_only_known_words() && line.classes.contains(&WordClass::Value)
+    may_start_statement && line.has_only_known_words() && line.argument_classes.contains(&WordClass::Value)
         || (1..line.words.len()).any(|start| ends_with_action(line, start))
-        || line.classes.is_empty() && !line.is_capitalized && CONDITIONS.contains(&first_word)
+        || line.argument_classes.is_empty() && !line.is_capitalized && CONDITIONS.contains(&first_word)
 }
 
 /// Whether the words from `start` on are an action and its arguments.
 fn ends_with_action(line: &LineFeatures, start: usize) -> bool {
-    let arguments = line.classes.get(start..).unwrap_or_default();
-    arguments.first() == Some(&WordClass::Value) && is_action(&line.words[start..]) && count_unknown(arguments) == 0
+    let arguments = line.argument_classes.get(start..).unwrap_or_default();
+    arguments.first() == Some(&WordClass::Value)
+        && starts_with_action_name(&line.words[start..])
+        && count_unknown(arguments) == 0
 }
 
 /// Whether `word` occurs only in prose. This includes unquoted Chinese and Japanese, which the grammar never uses.
 pub(super) fn is_prose_word(word: &str) -> bool {
     let stem = word.split(['\'', '’']).next().unwrap_or(word);
     word.contains(|c| ('\u{3040}'..='\u{9fff}').contains(&c)) && !word.starts_with('"')
-        || PROSE_WORDS.split(' ').any(|known| known == stem)
+        || PROSE_WORDS.split(' ').any(|prose_word| prose_word == stem)
 }
 
 /// Returns up to `MAX_WORDS` words of a line, in lowercase. A quoted string becomes `""`, even if it is not closed.
@@ -308,7 +312,7 @@ fn split_words(line: &str) -> Vec<String> {
         return split_words(before_quote).into_iter().chain(["\"\"".to_owned()]).collect();
     };
     let normalize_token = |token: super::line::Token| match token.kind {
-        Kind::Quoted => "\"\"".to_owned(),
+        TokenKind::Quoted => "\"\"".to_owned(),
         _ => token.text.trim_matches(['(', ')', '`', ',', ':', '!', '?']).to_lowercase(),
     };
     std::iter::from_fn(|| tokens.advance())

@@ -2,7 +2,7 @@
 
 use super::line::Token;
 use super::recognize::is_prose_word;
-use super::{Kind, Line, STATEMENTS, quote, statement_keywords};
+use super::{Line, STATEMENTS, TokenKind, quote, statement_keywords};
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::format::grammar::actions;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
@@ -10,7 +10,8 @@ use crate::scenario::syntax::{Cursor, DocError, closest_match, parse_time, short
 use crate::text::{Phrase, Said, Strings};
 
 fn source_words(line: &Line) -> Vec<String> {
-    let to_source = |token: &Token| if token.kind == Kind::Quoted { quote(&token.text) } else { token.text.clone() };
+    let to_source =
+        |token: &Token| if token.kind == TokenKind::Quoted { quote(&token.text) } else { token.text.clone() };
     line.tokens().iter().map(to_source).collect()
 }
 
@@ -29,8 +30,8 @@ pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
 /// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
 pub(super) fn misplaced_keyword_error(line: &Line) -> Option<DocError> {
     let words = source_words(line);
-    let [at, time, keyword, rest @ ..] = &words[..] else { return None };
-    let corrected_prefix = match (at.as_str(), keyword.as_str()) {
+    let [first_word, time, keyword, rest @ ..] = &words[..] else { return None };
+    let corrected_prefix = match (first_word.as_str(), keyword.as_str()) {
         ("at", "note" | "ask") => keyword,
         ("at", "expect") => "expect at",
         _ => return None,
@@ -42,54 +43,59 @@ pub(super) fn misplaced_keyword_error(line: &Line) -> Option<DocError> {
 }
 
 /// Returns the error for a line whose first token is not a keyword.
-pub(super) fn unknown_statement_error(first: &Token, line: &Line) -> DocError {
+pub(super) fn unknown_statement_error(first_token: &Token, line: &Line) -> DocError {
     let message = match find_suggestion(&source_words(line)) {
         Some((phrase, replacement)) => suggestion_message(phrase, replacement),
         None => Strings::DocNoStatement.into(),
     };
-    DocError::new(first.position, message.with("word", shorten(&first.text)).with("kind", Phrase::DocStatement))
+    DocError::new(
+        first_token.position,
+        message.with("word", shorten(&first_token.text)).with("kind", Phrase::DocStatement),
+    )
 }
 
 fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
     let (first_word, line) = (words[0].as_str(), words.join(" "));
-    let replace_with = |statement: String| Some((Phrase::DocUnknownNear, statement));
+    let suggest = |statement: String| Some((Phrase::DocUnknownNear, statement));
     if let Some(time) = extract_time(first_word) {
         let keyword = if words.get(1).is_some_and(|word| word.starts_with('"')) { "note" } else { "at" };
-        return replace_with([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
+        return suggest([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
     }
-    if is_action(words) {
+    if starts_with_action_name(words) {
         return Some((Strings::DocNeedsTime, format_at_statement(words, 0)));
     }
     if CONDITIONS.contains(&first_word) {
         return Some((Strings::DocNeedsExpect, format!("expect by 30s {line}")));
     }
     if OPTIONS.iter().any(|option| option.name == first_word) {
-        return replace_with(format!("option {line}"));
+        return suggest(format!("option {line}"));
     }
     if has_valid_syntax(&format!("expect {line}")) {
-        return replace_with(format!("expect {line}"));
+        return suggest(format!("expect {line}"));
     }
     if let Some(keyword) =
         closest_match(first_word, &statement_keywords()).filter(|_| !is_prose_word(&first_word.to_lowercase()))
     {
-        return replace_with(keyword.to_owned());
+        return suggest(keyword.to_owned());
     }
-    if let Some(start) = (1..words.len().min(8)).find(|start| is_action(&words[*start..])) {
-        return replace_with(format_at_statement(words, start));
+    if let Some(action_index) =
+        (1..words.len().min(8)).find(|action_index| starts_with_action_name(&words[*action_index..]))
+    {
+        return suggest(format_at_statement(words, action_index));
     }
-    let action = similar_action(first_word)?;
+    let action = closest_action_name(first_word)?;
     // Split off a rank that was typed without a space, as in `kill0`.
     let attached_rank = first_word.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
     let words = [action].into_iter().chain(attached_rank).map(str::to_owned).chain(words[1..].iter().cloned());
-    replace_with(format_at_statement(&words.collect::<Vec<_>>(), 0))
+    suggest(format_at_statement(&words.collect::<Vec<_>>(), 0))
 }
 
 /// Builds an `at` statement for the action that begins at `words[action_index]`. Uses the time in `words` if there is
 /// one, and otherwise `10s`.
-fn format_at_statement(words: &[String], start: usize) -> String {
-    let (time, action) = match &words[start..] {
+fn format_at_statement(words: &[String], action_index: usize) -> String {
+    let (time, action) = match &words[action_index..] {
         [action @ .., at, time] if at == "at" && is_time(time) => (extract_time(time), action),
-        action => (words[..start].iter().find_map(|word| extract_time(word)), action),
+        action => (words[..action_index].iter().find_map(|word| extract_time(word)), action),
     };
     format!("at {} {}", time.unwrap_or("10s"), action.join(" "))
 }
@@ -106,17 +112,18 @@ pub(super) fn is_time(word: &str) -> bool {
 }
 
 /// Whether the words begin with the name of an action.
-pub(super) fn is_action(words: &[String]) -> bool {
-    let is_name = |name: &str| actions::names().contains(&name);
+pub(super) fn starts_with_action_name(words: &[String]) -> bool {
+    let is_action_name = |name: &str| actions::names().contains(&name);
     // An action's name can span two words, as in `quorum exit`.
-    words.first().is_some_and(|word| is_name(word)) || words.get(..2).is_some_and(|pair| is_name(&pair.join("_")))
+    words.first().is_some_and(|word| is_action_name(word))
+        || words.get(..2).is_some_and(|pair| is_action_name(&pair.join("_")))
 }
 
 pub(crate) fn begins_with_action(line: &str) -> bool {
-    is_action(&line.split_whitespace().take(2).map(str::to_lowercase).collect::<Vec<_>>())
+    starts_with_action_name(&line.split_whitespace().take(2).map(str::to_lowercase).collect::<Vec<_>>())
 }
 
-pub(super) fn similar_action(word: &str) -> Option<&'static str> {
+pub(super) fn closest_action_name(word: &str) -> Option<&'static str> {
     closest_match(word, &actions::names())
 }
 

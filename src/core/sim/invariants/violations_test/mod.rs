@@ -24,13 +24,13 @@ use crate::mon::{
 };
 use crate::sim::{Action, Cluster, Event, EventId, EventKind, How, Property, Trace, World};
 
-const A: MonId = MonId(0);
-const B: MonId = MonId(1);
-const C: MonId = MonId(2);
+const MON_A: MonId = MonId(0);
+const MON_B: MonId = MonId(1);
+const MON_C: MonId = MonId(2);
 
 /// A test cluster with a fixed latency of 20 ms, and its script.
 #[derive(Clone, Copy)]
-struct Setup<'a> {
+struct ClusterSetup<'a> {
     monitor_count: usize,
     /// The monitors to boot at time zero, or empty for all of them.
     boot_mons: &'a [u8],
@@ -41,18 +41,18 @@ struct Setup<'a> {
 }
 
 /// A stable quorum of three, led by mon.a.
-const STABLE_QUORUM: Setup<'_> = setup_with(3, &[]);
+const STABLE_QUORUM: ClusterSetup<'_> = cluster_setup(3, &[]);
 /// An election in which mon.a has three of five votes and is waiting for its election timer.
-const WAITING_CANDIDATE: Setup<'_> = setup_with(5, &[0, 1, 2]);
+const WAITING_CANDIDATE: ClusterSetup<'_> = cluster_setup(5, &[0, 1, 2]);
 /// An election in which mon.c has voted for mon.b, which is waiting for mon.a's vote.
-const VOTED_FOR_B: Setup<'_> = setup_with(3, &[1, 2]);
-const CONNECTIVITY: Setup<'_> = STABLE_QUORUM.with_strategy(Strategy::Connectivity);
+const VOTED_FOR_B: ClusterSetup<'_> = cluster_setup(3, &[1, 2]);
+const CONNECTIVITY_QUORUM: ClusterSetup<'_> = STABLE_QUORUM.with_strategy(Strategy::Connectivity);
 
-const fn setup_with(monitor_count: usize, boot_mons: &[u8]) -> Setup<'_> {
-    Setup { monitor_count, boot_mons, rules: None, actions: &[] }
+const fn cluster_setup(monitor_count: usize, boot_mons: &[u8]) -> ClusterSetup<'_> {
+    ClusterSetup { monitor_count, boot_mons, rules: None, actions: &[] }
 }
 
-impl<'a> Setup<'a> {
+impl<'a> ClusterSetup<'a> {
     const fn with_strategy(self, strategy: Strategy) -> Self {
         let rules = Some(Rules {
             strategy,
@@ -80,21 +80,21 @@ struct Run {
 }
 
 /// Simulates `setup` until `until_ms`, and copies the monitor `mon` for the test to corrupt.
-fn run(setup: Setup<'_>, until_ms: u64, mon: MonId) -> Run {
+fn run(setup: ClusterSetup<'_>, until_ms: u64, mon: MonId) -> Run {
     let (world, trace) = simulate(setup, until_ms);
     assert_eq!(world.violations(), []);
     let next_id = NonZeroU32::new(world.last_event() + 1).expect("more than none");
-    let draft = world.draft_event(EventKind::Timer, Some(mon));
+    let draft_event = world.draft_event(EventKind::Timer, Some(mon));
     Run {
         monitor: world.monitor(mon).clone(),
-        event: Event { id: EventId(next_id), ..draft },
+        event: Event { id: EventId(next_id), ..draft_event },
         outcome: Outcome::default(),
         world,
         trace,
     }
 }
 
-fn simulate(setup: Setup<'_>, until_ms: u64) -> (World, Trace) {
+fn simulate(setup: ClusterSetup<'_>, until_ms: u64) -> (World, Trace) {
     let mut cluster =
         Cluster::with_monitors(setup.monitor_count, setup.rules.map_or(Edition::Luminous, |_| Edition::Modern));
     cluster.rules = setup.rules.unwrap_or(cluster.rules);
@@ -140,13 +140,13 @@ impl Run {
 
     /// Returns the latest event that matches `predicate`. Panics if there is none.
     fn last_event(&self, predicate: impl Fn(&Event) -> bool) -> Option<EventId> {
-        let found = self.trace.events().iter().rev().find(|event| predicate(event));
-        assert!(found.is_some(), "there is such an event");
-        found.map(|event| event.id)
+        let matching_event = self.trace.events().iter().rev().find(|event| predicate(event));
+        assert!(matching_event.is_some(), "there is such an event");
+        matching_event.map(|event| event.id)
     }
 
     fn last_epoch_change(&self, mon: MonId) -> Option<EventId> {
-        self.last_event(|e| e.mon == Some(mon) && e.kind.is_handled() && e.epoch != e.epoch_before)
+        self.last_event(|event| event.mon == Some(mon) && event.kind.is_handled() && event.epoch != event.epoch_before)
     }
 
     fn violations(&mut self) -> Vec<Broken> {
@@ -159,12 +159,12 @@ impl Run {
         violations
     }
 
-    fn assert_violation(&mut self, property: Property, against: Option<EventId>) {
+    fn assert_violation(&mut self, property: Property, conflicting_event: Option<EventId>) {
         let violations = self.violations();
         assert!(!violations.is_empty(), "{} is not seen", property.id());
         assert!(
-            violations.iter().all(|violation| *violation == Broken { property, against }),
-            "{} against {against:?} is what is broken, not {violations:?}",
+            violations.iter().all(|violation| *violation == Broken { property, against: conflicting_event }),
+            "{} against {conflicting_event:?} is what is broken, not {violations:?}",
             property.id()
         );
     }
@@ -177,9 +177,9 @@ impl Run {
 #[test]
 fn normal_runs_have_no_violations() {
     for (setup, until_ms) in
-        [(STABLE_QUORUM, 9_000), (WAITING_CANDIDATE, 2_000), (VOTED_FOR_B, 2_000), (CONNECTIVITY, 9_000)]
+        [(STABLE_QUORUM, 9_000), (WAITING_CANDIDATE, 2_000), (VOTED_FOR_B, 2_000), (CONNECTIVITY_QUORUM, 9_000)]
     {
-        for mon in [A, B, C] {
+        for mon in [MON_A, MON_B, MON_C] {
             run(setup, until_ms, mon).assert_no_violations();
         }
     }
@@ -187,7 +187,7 @@ fn normal_runs_have_no_violations() {
 
 #[test]
 fn an_unexpected_abort_is_a_violation() {
-    let mut run = run(STABLE_QUORUM, 9_000, C);
+    let mut run = run(STABLE_QUORUM, 9_000, MON_C);
     run.elector().epoch -= 1;
     run.effect(Effect::Abort(Branch::Bump1));
     let violations = run.violations();
@@ -196,7 +196,7 @@ fn an_unexpected_abort_is_a_violation() {
     let violations = run.violations();
     let is_assertion = |violation: &Broken| violation.property == Property::Assertion;
     assert!(!violations.iter().any(is_assertion), "a message may be doubled");
-    run = self::run(STABLE_QUORUM, 9_000, C);
+    run = self::run(STABLE_QUORUM, 9_000, MON_C);
     run.effect(Effect::Abort(Branch::C3));
     run.assert_no_violations();
 }
@@ -205,13 +205,17 @@ fn an_unexpected_abort_is_a_violation() {
 fn a_violation_event_links_the_conflicting_events() {
     let (mut world, mut trace) = simulate(STABLE_QUORUM, 9_000);
     world.monitors[2].leader = Some(Rank(1));
-    let input_event =
-        world.handle_input(C, Input::Timer(Timer::Ping), world.draft_event(EventKind::Timer, Some(C)), &mut trace);
+    let input_event = world.handle_input(
+        MON_C,
+        Input::Timer(Timer::Ping),
+        world.draft_event(EventKind::Timer, Some(MON_C)),
+        &mut trace,
+    );
     let [(event, Property::OneLeaderFollowed)] = *world.violations() else {
         panic!("one is broken: {:?}", world.violations());
     };
     let event = trace.get(event).expect("it is recorded");
-    assert_eq!((event.kind, event.mon, event.cause), (EventKind::Violation, Some(C), Some(input_event)));
+    assert_eq!((event.kind, event.mon, event.cause), (EventKind::Violation, Some(MON_C), Some(input_event)));
     let conflicting_event = event.missing.and_then(|id| trace.get(id)).expect("it names the other one");
-    assert_eq!((conflicting_event.mon, conflicting_event.message), (Some(C), Some(Kind::Victory)));
+    assert_eq!((conflicting_event.mon, conflicting_event.message), (Some(MON_C), Some(Kind::Victory)));
 }

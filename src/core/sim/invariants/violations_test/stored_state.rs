@@ -13,30 +13,33 @@ fn push_commit(run: &mut Run, version: u64, value: Value) {
 fn safe_8_detects_unaccepted_changed_and_lost_commits() {
     let actions = [(5, COMMIT)];
     let setup = STABLE_QUORUM.actions(&actions);
-    let mut unaccepted_run = run(setup, 9_000, A);
+    let mut unaccepted_run = run(setup, 9_000, MON_A);
     let last_committed = unaccepted_run.monitor.store.paxos.last_committed;
-    let last_commit = |run: &Run, mon| {
-        run.last_event(|e| e.mon == Some(mon) && e.message == Some(Kind::Commit) && e.kind == EventKind::Deliver)
+    let find_last_commit = |run: &Run, mon| {
+        run.last_event(|event| {
+            event.mon == Some(mon) && event.message == Some(Kind::Commit) && event.kind == EventKind::Deliver
+        })
     };
-    let (commit_b, commit_c) = (last_commit(&unaccepted_run, B), last_commit(&unaccepted_run, C));
+    let (commit_on_b, commit_on_c) =
+        (find_last_commit(&unaccepted_run, MON_B), find_last_commit(&unaccepted_run, MON_C));
     push_commit(&mut unaccepted_run, last_committed + 1, Value::Plain(7));
-    let against = |against| Broken { property: Property::Committed, against };
-    assert_eq!(unaccepted_run.violations(), [against(commit_b), against(commit_c)]);
-    let mut changed_run = run(setup, 9_000, A);
-    let original_commit = changed_run.last_event(|e| e.kind == EventKind::Write);
-    push_commit(&mut changed_run, last_committed, Value::Plain(7));
-    changed_run.assert_violation(Property::Committed, original_commit);
-    let mut rollback_run = run(setup, 9_000, C);
+    let violation_against = |against| Broken { property: Property::Committed, against };
+    assert_eq!(unaccepted_run.violations(), [violation_against(commit_on_b), violation_against(commit_on_c)]);
+    let mut changed_value_run = run(setup, 9_000, MON_A);
+    let original_commit = changed_value_run.last_event(|event| event.kind == EventKind::Write);
+    push_commit(&mut changed_value_run, last_committed, Value::Plain(7));
+    changed_value_run.assert_violation(Property::Committed, original_commit);
+    let mut rollback_run = run(setup, 9_000, MON_C);
     rollback_run.monitor.store.paxos.last_committed -= 1;
-    rollback_run.assert_violation(Property::Committed, commit_c);
+    rollback_run.assert_violation(Property::Committed, commit_on_c);
     rollback_run.monitor.store.sync.in_sync = true;
     rollback_run.assert_no_violations();
 }
 
 #[test]
 fn safe_8_detects_diverging_monmaps() {
-    let mut run = run(setup_with(4, &[]).actions(&[(5, Action::Remove(MonId(3))), (20, COMMIT)]), 30_000, C);
-    let commit_event = run.trace.events().iter().find(|e| e.kind == EventKind::Write).map(|e| e.id);
+    let mut run = run(cluster_setup(4, &[]).actions(&[(5, Action::Remove(MonId(3))), (20, COMMIT)]), 30_000, MON_C);
+    let commit_event = run.trace.events().iter().find(|event| event.kind == EventKind::Write).map(|event| event.id);
     let paxos = &mut run.monitor.store.paxos;
     let (_, map) = paxos.maps.last_mut().expect("a map was committed");
     *map = Arc::new(MonMap { fsid: 9, ..MonMap::clone(map) });
@@ -46,19 +49,20 @@ fn safe_8_detects_diverging_monmaps() {
 
 #[test]
 fn safe_9_detects_invalid_proposal_numbers() {
-    let mut leader_run = run(STABLE_QUORUM, 9_000, A);
-    let pn_event = leader_run.last_event(|e| e.mon == Some(A) && e.kind.is_handled() && e.epoch != e.epoch_before);
+    let mut leader_run = run(STABLE_QUORUM, 9_000, MON_A);
+    let pn_event = leader_run
+        .last_event(|event| event.mon == Some(MON_A) && event.kind.is_handled() && event.epoch != event.epoch_before);
     leader_run.monitor.store.paxos.last_pn -= 100;
     leader_run.assert_violation(Property::ProposalNumbers, pn_event);
-    let mut peon_run = run(STABLE_QUORUM, 9_000, C);
+    let mut peon_run = run(STABLE_QUORUM, 9_000, MON_C);
     peon_run.monitor.store.paxos.accepted_pn -= 100;
     peon_run.assert_violation(Property::ProposalNumbers, None);
     for increment in [1, 100] {
-        let mut proposer_run = run(STABLE_QUORUM, 9_000, A);
-        let (old_pn, pn) =
+        let mut proposer_run = run(STABLE_QUORUM, 9_000, MON_A);
+        let (old_pn, new_pn) =
             (proposer_run.monitor.store.paxos.last_pn, proposer_run.monitor.store.paxos.last_pn + increment);
-        proposer_run.monitor.store.paxos.last_pn = pn;
-        proposer_run.effect(Effect::Persist(Write::LastPn(if increment == 100 { old_pn } else { pn })));
+        proposer_run.monitor.store.paxos.last_pn = new_pn;
+        proposer_run.effect(Effect::Persist(Write::LastPn(if increment == 100 { old_pn } else { new_pn })));
         proposer_run.assert_violation(Property::ProposalNumbers, pn_event);
     }
 }
@@ -66,14 +70,18 @@ fn safe_9_detects_invalid_proposal_numbers() {
 #[test]
 fn safe_10_detects_disjoint_quorums() {
     let mut run = run(WAITING_CANDIDATE, 9_000, MonId(3));
-    let first_victory = run.last_event(|e| e.kind == EventKind::Victory);
-    let cause = first_victory.and_then(|id| run.trace.get(id)).and_then(|e| e.cause);
+    let first_victory = run.last_event(|event| event.kind == EventKind::Victory);
+    let cause = first_victory.and_then(|id| run.trace.get(id)).and_then(|event| event.cause);
     run.push_victory(run.monitor.elector.epoch() + 1, &[3, 4]);
     assert!(run.violations().contains(&Broken { property: Property::QuorumsMeet, against: cause }));
 }
 
 /// Returns a copy of the tracker with `change` applied to the report for `rank`.
-fn with_report(tracker: &ConnectionTracker, rank: u8, change: impl Fn(&mut ConnectionReport)) -> ConnectionTracker {
+fn with_modified_report(
+    tracker: &ConnectionTracker,
+    rank: u8,
+    change: impl Fn(&mut ConnectionReport),
+) -> ConnectionTracker {
     let mut state: Held = (**tracker).clone();
     let mut report = ConnectionReport::clone(state.peer_reports.get(Rank(rank)).expect("it is known"));
     change(&mut report);
@@ -95,23 +103,25 @@ fn safe_11_detects_stale_and_overwritten_reports() {
         }),
     ];
     for (rank, change) in changes {
-        let mut run = run(CONNECTIVITY, 9_000, A);
+        let mut run = run(CONNECTIVITY_QUORUM, 9_000, MON_A);
         run.event.message = Some(Kind::Ping);
         run.assert_no_violations();
-        let last_ping = run.last_event(|e| {
-            e.mon == Some(A) && e.kind.is_handled() && (e.message == Some(Kind::Ping) || e.timer == Some(Timer::Ping))
+        let last_ping = run.last_event(|event| {
+            event.mon == Some(MON_A)
+                && event.kind.is_handled()
+                && (event.message == Some(Kind::Ping) || event.timer == Some(Timer::Ping))
         });
-        run.logic().peer_tracker = with_report(&run.logic().peer_tracker, rank, change);
+        run.logic().peer_tracker = with_modified_report(&run.logic().peer_tracker, rank, change);
         run.assert_violation(Property::Scores, last_ping);
     }
 }
 
 #[test]
 fn safe_11_detects_a_total_out_of_range() {
-    for (total, is_violation) in [(2.0, false), (-1.0, false), (2.5, true), (-0.5, true)] {
-        let mut run = run(CONNECTIVITY, 9_000, A);
+    for (total_score, is_violation) in [(2.0, false), (-1.0, false), (2.5, true), (-0.5, true)] {
+        let mut run = run(CONNECTIVITY_QUORUM, 9_000, MON_A);
         run.outcome.path = Path::default();
-        run.outcome.path.take3(Branch::AScore, Rank(1), Real::of(total), 1_u32);
+        run.outcome.path.take3(Branch::AScore, Rank(1), Real::of(total_score), 1_u32);
         if is_violation {
             run.assert_violation(Property::Scores, None);
         } else {

@@ -4,32 +4,32 @@ use super::*;
 
 #[test]
 fn safe_1_detects_a_decreasing_epoch() {
-    let mut live_epoch_run = run(STABLE_QUORUM, 9_000, C);
-    let epoch_event = live_epoch_run.last_epoch_change(C);
+    let mut live_epoch_run = run(STABLE_QUORUM, 9_000, MON_C);
+    let epoch_event = live_epoch_run.last_epoch_change(MON_C);
     live_epoch_run.elector().epoch -= 2;
     live_epoch_run.assert_violation(Property::EpochMonotone, epoch_event);
-    let mut stored_epoch_run = run(STABLE_QUORUM, 9_000, C);
+    let mut stored_epoch_run = run(STABLE_QUORUM, 9_000, MON_C);
     stored_epoch_run.monitor.store.election_epoch -= 2;
     stored_epoch_run.assert_violation(Property::EpochMonotone, epoch_event);
 }
 
 #[test]
 fn safe_2_detects_the_wrong_parity() {
-    let mut leader_run = run(STABLE_QUORUM, 9_000, A);
-    let epoch_event = leader_run.last_epoch_change(A);
+    let mut leader_run = run(STABLE_QUORUM, 9_000, MON_A);
+    let epoch_event = leader_run.last_epoch_change(MON_A);
     leader_run.elector().epoch += 1;
     leader_run.assert_violation(Property::Parity, epoch_event);
-    let mut electing_run = run(STABLE_QUORUM, 9_000, A);
+    let mut electing_run = run(STABLE_QUORUM, 9_000, MON_A);
     electing_run.monitor.state = State::Electing;
     electing_run.assert_violation(Property::Parity, epoch_event);
     electing_run.elector().participating = false;
     electing_run.assert_no_violations();
     for (op, use_even_epoch) in [(ElectionOp::Propose, true), (ElectionOp::Ack, true), (victory_op(), false)] {
-        let mut sender_run = run(STABLE_QUORUM, 9_000, A);
+        let mut sender_run = run(STABLE_QUORUM, 9_000, MON_A);
         sender_run.push_election_message(op, sender_run.monitor.elector.epoch() + u32::from(!use_even_epoch));
         sender_run.assert_violation(Property::Parity, epoch_event);
     }
-    let mut fallthrough_run = run(STABLE_QUORUM, 9_000, A);
+    let mut fallthrough_run = run(STABLE_QUORUM, 9_000, MON_A);
     fallthrough_run.push_election_message(ElectionOp::Ack, fallthrough_run.monitor.elector.epoch());
     fallthrough_run.outcome.path.take(Branch::Propose3);
     fallthrough_run.assert_no_violations();
@@ -38,7 +38,7 @@ fn safe_2_detects_the_wrong_parity() {
 #[test]
 fn safe_2_detects_a_victory_in_the_wrong_round() {
     let mut run = declare_victory(2, &[0, 1, 2]);
-    let epoch_event = run.last_epoch_change(A);
+    let epoch_event = run.last_epoch_change(MON_A);
     let violations = run.violations();
     assert!(violations.contains(&Broken { property: Property::Parity, against: epoch_event }), "{violations:?}");
 }
@@ -49,7 +49,7 @@ fn victory_op() -> ElectionOp {
 
 /// Makes mon.a, which has three of five acks, declare victory with `quorum` when its timer fires.
 fn declare_victory(skipped_epochs: u32, quorum: &[u8]) -> Run {
-    let mut run = run(WAITING_CANDIDATE, 2_000, A);
+    let mut run = run(WAITING_CANDIDATE, 2_000, MON_A);
     assert_eq!(run.elector().voters(), RankSet::below(3));
     let epoch = run.elector().epoch + 1 + skipped_epochs;
     let elector = run.elector();
@@ -69,12 +69,12 @@ fn safe_3_detects_a_quorum_that_differs_from_the_voters() {
     // Each quorum is too small and omits a voter; the last two also omit the winner.
     for quorum in [&[0, 1][..], &[1, 2], &[1]] {
         let mut run = declare_victory(0, quorum);
-        run.assert_violation(Property::Majority, run.last_epoch_change(A));
+        run.assert_violation(Property::Majority, run.last_epoch_change(MON_A));
     }
-    let mut early_run = declare_victory(0, &[0, 1, 2]);
-    let epoch_event = early_run.last_epoch_change(A);
-    early_run.event.timer = None;
-    early_run.assert_violation(Property::Majority, epoch_event);
+    let mut before_timeout_run = declare_victory(0, &[0, 1, 2]);
+    let epoch_event = before_timeout_run.last_epoch_change(MON_A);
+    before_timeout_run.event.timer = None;
+    before_timeout_run.assert_violation(Property::Majority, epoch_event);
     // Including a monitor that never acked also violates SAFE-4.
     let violations = declare_victory(0, &[0, 1, 2, 3]).violations();
     let properties: Vec<_> = violations.iter().map(|violation| violation.property).collect();
@@ -83,20 +83,22 @@ fn safe_3_detects_a_quorum_that_differs_from_the_voters() {
 
 #[test]
 fn safe_4_detects_a_vote_without_an_ack() {
-    let mut missing_ack = run(WAITING_CANDIDATE, 2_000, A);
-    let features = missing_ack.monitor.supported;
-    missing_ack.elector().acked_me.push((Rank(3), features));
-    missing_ack.assert_violation(Property::AcksOfTheRound, None);
-    let mut stale_ack = run(setup_with(3, &[0, 1]), 2_000, A);
-    let ack = stale_ack.last_event(|e| e.kind == EventKind::Deliver && e.message == Some(Kind::Ack));
-    stale_ack.elector().epoch += 2;
-    stale_ack.assert_violation(Property::AcksOfTheRound, ack);
+    let mut missing_ack_run = run(WAITING_CANDIDATE, 2_000, MON_A);
+    let features = missing_ack_run.monitor.supported;
+    missing_ack_run.elector().acked_me.push((Rank(3), features));
+    missing_ack_run.assert_violation(Property::AcksOfTheRound, None);
+    let mut stale_ack_run = run(cluster_setup(3, &[0, 1]), 2_000, MON_A);
+    let ack_event =
+        stale_ack_run.last_event(|event| event.kind == EventKind::Deliver && event.message == Some(Kind::Ack));
+    stale_ack_run.elector().epoch += 2;
+    stale_ack_run.assert_violation(Property::AcksOfTheRound, ack_event);
 }
 
 #[test]
 fn safe_5_detects_a_candidate_that_acked_a_peer() {
-    let mut run = run(VOTED_FOR_B, 2_000, C);
-    let vote_event = run.last_event(|e| e.kind == EventKind::Deliver && e.branches().any(|b| b == Branch::Propose7a));
+    let mut run = run(VOTED_FOR_B, 2_000, MON_C);
+    let vote_event =
+        run.last_event(|event| event.kind == EventKind::Deliver && event.branches().any(|b| b == Branch::Propose7a));
     let features = run.monitor.supported;
     run.elector().electing_me = true;
     run.elector().acked_me.push((Rank(2), features));
@@ -110,11 +112,12 @@ fn safe_5_detects_a_candidate_that_acked_a_peer() {
 
 #[test]
 fn safe_5_detects_a_switch_to_a_worse_candidate() {
-    let find_vote_event =
-        |run: &Run, branch| run.last_event(|e| e.kind == EventKind::Deliver && e.branches().any(|b| b == branch));
-    let mut minority_run = run(setup_with(4, &[1, 3]), 1_000, MonId(3));
+    let find_vote_event = |run: &Run, branch| {
+        run.last_event(|event| event.kind == EventKind::Deliver && event.branches().any(|b| b == branch))
+    };
+    let mut minority_run = run(cluster_setup(4, &[1, 3]), 1_000, MonId(3));
     assert_eq!(minority_run.elector().leader_acked, None, "two of four are no majority");
-    let mut classic_run = run(setup_with(4, &[1, 2, 3]), 2_000, MonId(3));
+    let mut classic_run = run(cluster_setup(4, &[1, 2, 3]), 2_000, MonId(3));
     assert_eq!(classic_run.elector().leader_acked, Some(Rank(1)));
     let vote_event = find_vote_event(&classic_run, Branch::Propose7a);
     classic_run.elector().leader_acked = Some(Rank(0));
@@ -122,7 +125,7 @@ fn safe_5_detects_a_switch_to_a_worse_candidate() {
     classic_run.elector().leader_acked = Some(Rank(2));
     classic_run.assert_violation(Property::OneVote, vote_event);
     minority_run.assert_no_violations();
-    let mut setup = setup_with(4, &[1, 2, 3]).with_strategy(Strategy::Disallow);
+    let mut setup = cluster_setup(4, &[1, 2, 3]).with_strategy(Strategy::Disallow);
     if let Some(rules) = &mut setup.rules {
         rules.disallowed.insert(Name(0));
     }
@@ -136,10 +139,12 @@ fn safe_5_detects_a_switch_to_a_worse_candidate() {
 /// Under the connectivity strategy, mon.d voted for mon.b, so mon.b's scores decide where the vote may move.
 #[test]
 fn safe_5_uses_the_scores_of_the_acked_candidate() {
-    let mut run = run(setup_with(4, &[1, 2, 3]).with_strategy(Strategy::Connectivity), 2_000, MonId(3));
+    let mut run = run(cluster_setup(4, &[1, 2, 3]).with_strategy(Strategy::Connectivity), 2_000, MonId(3));
     assert_eq!(run.logic().leader_acked, Some(Rank(1)));
-    let vote_event = run.last_event(|e| {
-        e.kind == EventKind::Deliver && e.branches().any(|b| b == Branch::AConn7a) && e.mon == Some(MonId(3))
+    let vote_event = run.last_event(|event| {
+        event.kind == EventKind::Deliver
+            && event.branches().any(|b| b == Branch::AConn7a)
+            && event.mon == Some(MonId(3))
     });
     // Switching the vote to mon.a is valid, because mon.a has the same score as mon.b and a lower rank.
     run.logic().leader_acked = Some(Rank(0));
@@ -150,18 +155,23 @@ fn safe_5_uses_the_scores_of_the_acked_candidate() {
 
 #[test]
 fn safe_6a_detects_following_a_second_leader() {
-    let mut run = run(STABLE_QUORUM, 9_000, C);
-    let victory_event =
-        run.last_event(|e| e.mon == Some(C) && e.kind == EventKind::Deliver && e.message == Some(Kind::Victory));
+    let mut run = run(STABLE_QUORUM, 9_000, MON_C);
+    let victory_event = run.last_event(|event| {
+        event.mon == Some(MON_C) && event.kind == EventKind::Deliver && event.message == Some(Kind::Victory)
+    });
     run.monitor.leader = Some(Rank(1));
     run.assert_violation(Property::OneLeaderFollowed, victory_event);
 }
 
 #[test]
 fn safe_6b_detects_a_second_active_leader() {
-    let mut run = run(STABLE_QUORUM, 9_000, B);
-    let activation_event = run.trace.events().iter().find(|e| e.mon == Some(A) && e.active && e.state == State::Leader);
-    let activation_event = activation_event.map(|e| e.id);
+    let mut run = run(STABLE_QUORUM, 9_000, MON_B);
+    let activation_event = run
+        .trace
+        .events()
+        .iter()
+        .find(|event| event.mon == Some(MON_A) && event.active && event.state == State::Leader);
+    let activation_event = activation_event.map(|event| event.id);
     run.monitor.state = State::Leader;
     run.monitor.leader = run.monitor.rank;
     run.monitor.paxos.phase = Phase::Active;
@@ -170,10 +180,13 @@ fn safe_6b_detects_a_second_active_leader() {
 
 #[test]
 fn safe_6c_detects_two_victories_on_a_healthy_network() {
-    let mut run = run(STABLE_QUORUM, 9_000, B);
+    let mut run = run(STABLE_QUORUM, 9_000, MON_B);
     let epoch = run.monitor.elector.epoch();
-    let first_victory = run.last_event(|e| {
-        e.kind.is_handled() && e.mon == Some(A) && e.state == State::Leader && e.epoch_before < e.epoch
+    let first_victory = run.last_event(|event| {
+        event.kind.is_handled()
+            && event.mon == Some(MON_A)
+            && event.state == State::Leader
+            && event.epoch_before < event.epoch
     });
     run.push_victory(epoch, &[1, 2]);
     let expected_violation = Broken { property: Property::OneVictory, against: first_victory };
@@ -188,13 +201,13 @@ fn safe_6c_detects_two_victories_on_a_healthy_network() {
 
 #[test]
 fn safe_6c_applies_only_without_faults() {
-    let is_fault_free = |actions: &[_]| simulate(STABLE_QUORUM.actions(actions), 9_000).0.is_fault_free(A);
+    let is_fault_free = |actions: &[_]| simulate(STABLE_QUORUM.actions(actions), 9_000).0.is_fault_free(MON_A);
     assert!(is_fault_free(&[]));
     for fault in [
-        Action::Cut { from: A, to: C, both: false, how: How::Drop },
-        Action::Pause(vec![B]),
-        Action::Kill(vec![C]),
-        Action::QuorumExit(C),
+        Action::Cut { from: MON_A, to: MON_C, both: false, how: How::Drop },
+        Action::Pause(vec![MON_B]),
+        Action::Kill(vec![MON_C]),
+        Action::QuorumExit(MON_C),
         Action::Latency { link: None, range: (Span::from_secs(6), Span::from_secs(6)) },
     ] {
         assert!(!is_fault_free(&[(5, fault.clone())]), "{fault:?}");
@@ -203,7 +216,7 @@ fn safe_6c_applies_only_without_faults() {
 
 #[test]
 fn safe_7_detects_an_outranked_or_disallowed_leader() {
-    let mut outranked_run = run(STABLE_QUORUM, 9_000, B);
+    let mut outranked_run = run(STABLE_QUORUM, 9_000, MON_B);
     outranked_run.elector().epoch += 2;
     outranked_run.monitor.leader = Some(Rank(2));
     outranked_run.assert_violation(Property::RankOrder, None);
@@ -221,12 +234,12 @@ fn safe_7_detects_an_outranked_or_disallowed_leader() {
                 rules.disallowed.insert(Name(0));
             }
         }
-        let mut peon_run = run(setup, 9_000, C);
+        let mut peon_run = run(setup, 9_000, MON_C);
         assert_eq!(peon_run.monitor.leader, Some(Rank(1)));
         peon_run.logic().epoch += 2;
         peon_run.monitor.leader = Some(Rank(0));
         peon_run.assert_violation(Property::RankOrder, None);
-        let mut leader_run = run(setup, 9_000, A);
+        let mut leader_run = run(setup, 9_000, MON_A);
         leader_run.logic().epoch += 2;
         leader_run.monitor.state = State::Leader;
         leader_run.monitor.leader = Some(Rank(0));

@@ -66,14 +66,14 @@ impl SavedRun {
     /// Loads the run that the user had modified at this URL, if the page was just reloaded or reached with Back or
     /// Forward.
     pub fn load_after_reload() -> Option<Self> {
-        Self::load_unloaded().filter(Self::matches_reloaded_page)
+        Self::load_from_last_unload().filter(Self::matches_reloaded_page)
     }
 
     /// Returns the options that open this run, with the appearance settings of `base_options`.
-    pub fn page_options(&self, base: &PageOptions) -> PageOptions {
+    pub fn page_options(&self, base_options: &PageOptions) -> PageOptions {
         let PageOptions { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
         let text = Some(self.scenario.to_text());
-        let waits_at_notes = waits_at_notes.or(base.waits_at_notes);
+        let waits_at_notes = waits_at_notes.or(base_options.waits_at_notes);
         PageOptions {
             scenario: None,
             seed: None,
@@ -83,7 +83,7 @@ impl SavedRun {
             autoplay,
             speed_milli,
             waits_at_notes,
-            ..base.clone()
+            ..base_options.clone()
         }
     }
 
@@ -92,10 +92,8 @@ impl SavedRun {
         if self.view != View::Run || Mode::from_params(&Params::parse(&self.url)) != Some(Mode::Troubleshoot) {
             return Vec::new();
         }
-        let simulate_change = self
-            .simulation_label
-            .clone()
-            .map(|simulate_change| CaseChange::Simulate(simulate_change, run.revision().loads));
+        let simulate_change =
+            self.simulation_label.clone().map(|label| CaseChange::SimulationStarted(label, run.revision().loads));
         [CaseChange::MarkDerived(cluster_key(&self.scenario))].into_iter().chain(simulate_change).collect()
     }
 
@@ -106,7 +104,7 @@ impl SavedRun {
     /// Lets Undo bring back a run that the user changed before opening another URL in this tab.
     pub fn offer_previous_for_undo(run: &RunHandle) {
         if let Some(Self { scenario, position, .. }) =
-            Self::load_unloaded().filter(|saved| saved.is_changed && !saved.matches_reloaded_page())
+            Self::load_from_last_unload().filter(|saved_run| saved_run.is_changed && !saved_run.matches_reloaded_page())
         {
             run.push_previous(
                 scenario,
@@ -122,7 +120,7 @@ impl SavedRun {
 
     pub(super) fn load_entry(entry_index: u32) -> Option<Self> {
         Self::load(session_storage(), &entry_key(entry_index))
-            .filter(|saved| Some(&saved.url) == query_and_fragment().as_ref())
+            .filter(|saved_run| Some(&saved_run.url) == query_and_fragment().as_ref())
     }
 
     pub(super) fn save_entry(&self, entry_index: u32) {
@@ -137,7 +135,7 @@ impl SavedRun {
         store_or_remove(window().and_then(|window| window.local_storage().ok()?), LAST_CHANGED_RUN_KEY, Some(self));
     }
 
-    fn load_unloaded() -> Option<Self> {
+    fn load_from_last_unload() -> Option<Self> {
         Self::load(session_storage(), UNLOADED_RUN_KEY)
     }
 
