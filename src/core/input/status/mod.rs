@@ -1,8 +1,7 @@
 //! Parses the output of Ceph's commands, even when it is embedded in an email, a ticket or another tool's log.
 //!
-//! ```text
-//! text --surroundings--> bare text --gather, commands/--> outputs: observations and listings
-//! ```
+//! `surroundings` strips the enclosing text. `gather` then finds the output of each command, and `commands` parses it
+//! into observations and lists of monitors.
 
 mod commands;
 pub(super) mod facts;

@@ -109,6 +109,7 @@ impl Elector {
     // -- Election steps
 
     /// INIT: loads the stored epoch. An odd epoch means that an election was interrupted, so it is incremented.
+    /// (`Elector::init`)
     fn load_epoch(&mut self, out: &mut Out<'_>) {
         self.epoch = self.stored_epoch;
         out.path.take1(Branch::Init1, self.stored_epoch);
@@ -178,7 +179,7 @@ impl Elector {
         Ok(())
     }
 
-    /// DEFER: acks `candidate`, and gives up this monitor's own candidacy.
+    /// DEFER: acks `candidate`, and gives up this monitor's own candidacy. (`Elector::defer`)
     fn defer_to(&mut self, candidate: Rank, view: &Surroundings<'_>, out: &mut Out<'_>) {
         if self.electing_me {
             out.path.take1(Branch::Defer1, self.voters());
@@ -193,7 +194,7 @@ impl Elector {
         arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_EXTRA_TIMEOUT, out);
     }
 
-    /// VICTORY: becomes the leader of the monitors that acked, in the next (even) epoch.
+    /// VICTORY: becomes the leader of the monitors that acked, in the next (even) epoch. (`Elector::victory`)
     fn declare_victory(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> ElectorResult {
         self.leader_acked = None;
         self.electing_me = false;

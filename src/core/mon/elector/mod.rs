@@ -198,7 +198,7 @@ fn cancel_timer(timer_armed: &mut bool, out: &mut Out<'_>) {
     }
 }
 
-/// NAK-OLD-PEER: rejects a proposal, and tells its sender which features are required.
+/// NAK-OLD-PEER: rejects a proposal, and tells its sender which features are required. (`Elector::nak_old_peer`)
 fn reject_incompatible_peer(
     view: &Surroundings<'_>,
     message: &Arrival<'_>,

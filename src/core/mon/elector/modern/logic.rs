@@ -158,6 +158,7 @@ impl ElectionLogic {
     }
 
     /// Loads the stored epoch. An odd epoch means that an election was interrupted, so it is incremented.
+    /// (`ElectionLogic::init`)
     fn load_epoch(&mut self, out: &mut Out<'_>) {
         self.epoch = self.store.epoch;
         out.path.take1(Branch::AInit1, self.epoch);
@@ -253,7 +254,7 @@ impl ElectionLogic {
         self.try_start(view, out)
     }
 
-    /// Acks `candidate`, and gives up this monitor's own candidacy.
+    /// Acks `candidate`, and gives up this monitor's own candidacy. (`ElectionLogic::defer`)
     pub(super) fn defer_to(&mut self, candidate: Rank, view: &LogicView, out: &mut Out<'_>) -> ElectorResult {
         let may_lead = match self.strategy {
             Strategy::Classic => candidate < view.me,
