@@ -5,9 +5,9 @@
 	test-api test-sphinx test-released test-page test-page-long test-browsers test-ceph examples-all branches bench \
 	test-released-rust test-exhaustive bench-page bench-smoke shots book figures links clean
 
-# Every recipe that needs tools starts with this: one place says which they are.
+# Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 env := . .ci/env &&
-# What is linted; `tests/e2e/tsconfig.json` says whose types are checked.
+# The files to lint. `tests/e2e/tsconfig.json` lists the files to type-check.
 scripts := www .ci benches examples/embed tests/e2e tests/released/run tests/released/rust
 python := www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx tests/ceph
 wasm := --package monscope-page --target wasm32-unknown-unknown --features web
@@ -15,7 +15,7 @@ native_benches := --bench core --bench calls --bench logs --bench sweep
 # Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.
 optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-page monscope-test-support)
 
-# Those of the page's tests that find most mistakes; the others take long together.
+# The end-to-end tests that catch the most bugs. `make test-page-long` runs the rest.
 quick_page := $(patsubst %,./%.test.mjs,address cluster compare editor figure keyboard layout lesson navigation \
 	page story troubleshoot weight why)
 long_page = $(filter-out $(quick_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
@@ -144,7 +144,7 @@ bench-smoke: tests/e2e/node_modules/.complete ## run each benchmark once at a ti
 shots: tests/e2e/node_modules/.complete ## save screenshots of the built page to target/shots
 	$(env) node tests/e2e/shots.mjs target/shots
 
-# The stamp is written last: what an interrupted `npm ci` left is installed anew.
+# The stamp is written last: an interrupted `npm ci` is then repeated.
 tests/e2e/node_modules/.complete: tests/e2e/package-lock.json
 	$(env) cd tests/e2e && npm ci --no-audit --no-fund
 	@touch $@

@@ -56,21 +56,21 @@ fn every_event_is_printed() {
     let (mut player, mut out) = (long_scenario_player(), Vec::new());
     let until = Time::from_ms(30_000_000);
     let outcome = json::write(&mut player, &Default::default(), until, Lang::En, &Progress::hidden(), &mut out)
-        .expect("memory takes all");
+        .expect("writing to memory succeeds");
     assert!(!outcome.passed(), "mon.b never leads");
     let text = String::from_utf8(out).expect("JSON is UTF-8");
     let event_count = player.world().last_event() as usize;
     assert!(player.events().len() < event_count, "not all are kept");
     let mut lines = text.lines();
     for id in 1..=event_count {
-        let line = lines.next().expect("a line an event");
+        let line = lines.next().expect("one line per event");
         assert!(line.starts_with(&format!("{{\"id\":{id},")), "{line}");
     }
     let trailing_lines: Vec<&str> = lines.collect();
     assert_eq!(trailing_lines.len(), 2, "what was expected, and the snapshot");
     assert_eq!(trailing_lines[0], r#"{"expect":"expect at 9s leader 1","met":false}"#);
     // `Player::lines`, which the web UI uses for its export, must format events in the same way.
-    let last_chunk = player.lines().last().expect("the last piece");
+    let last_chunk = player.lines().last().expect("the last chunk");
     let last_line = last_chunk.lines().last().expect("the last event");
     assert!(text.contains(last_line), "{last_line}");
 }

@@ -115,7 +115,7 @@ fn completion_follows_the_grammar() {
 #[test]
 fn settings_change_only_their_own_lines() {
     let mut draft = draft("# Demo\nmonitors  5 # odd\nseed 7\nlatency 0.02s\n\nat 5s kill 0\n");
-    draft.set_settings(&parse("monitors 3\nlatency 20ms\noption mon_lease 2s").expect("valid"));
+    draft.set_settings(&parse("monitors 3\nlatency 20ms\noption mon_lease 2s").expect("a valid scenario"));
     assert_eq!(draft.text, "# Demo\nmonitors 3 # odd\nlatency 0.02s\noption mon_lease 2s\n\nat 5s kill 0\n");
 }
 

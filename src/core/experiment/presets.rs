@@ -16,7 +16,7 @@ at 30s kill 0
 /// Returns a sweep that shows the trade-off of a shorter lease: faster failover, but needless elections when a monitor
 /// stalls.
 pub fn shorter_lease(lang: Lang) -> (Scenario, SweepSpec) {
-    let Ok(scenario) = parse(STALL_THEN_CRASH) else { unreachable!("a test runs the preset") };
+    let Ok(scenario) = parse(STALL_THEN_CRASH) else { unreachable!("the preset is valid") };
     let scenario = Scenario { title: lang.say(Phrase::SweepPresetTitle).to_owned(), ..scenario };
     let until = Some(Time::from_ms(90_000));
     (scenario, SweepSpec { vary: vec!["mon_lease=2s,5s,10s".to_owned()], runs: 1_000, until })

@@ -113,14 +113,14 @@ mod tests {
     /// Returns the status of each `expect` line in a run whose leader dies at 12 s.
     fn evaluate_expectations(expect_lines: &str) -> Vec<Met> {
         let document = format!("monitors 5\nat 12s kill 0\n{expect_lines}");
-        let mut player = Player::new(read(&document).expect("a document without mistakes"));
+        let mut player = Player::new(read(&document).expect("a valid scenario"));
         player.advance_to(Time::from_ms(31_000));
         player.score().rows().iter().map(|(_, status)| *status).collect()
     }
 
     #[test]
     fn messages_in_a_period_are_counted() {
-        let mut player = Player::new(read("monitors 5\nat 12s kill 0").expect("no mistakes"));
+        let mut player = Player::new(read("monitors 5\nat 12s kill 0").expect("a valid scenario"));
         player.advance_to(Time::from_ms(31_000));
         let period = Time::from_ms(12_000)..=Time::from_ms(30_000);
         let is_counted = |event: &&crate::sim::Event| {
@@ -144,7 +144,7 @@ mod tests {
         let text = "monitors 5\n\
             expect at 50000s never messages propose <= 3 from 0s to 9s elections == 1 from 0s to 9s\n\
             expect at 50000s elections == 1 from 0s to 9s\n";
-        let mut player = Player::new(read(text).expect("no mistakes"));
+        let mut player = Player::new(read(text).expect("a valid scenario"));
         player.advance_to(Time::from_ms(50_000_000));
         assert!(player.events()[0].at > Time::from_ms(9_000), "long enough");
         assert_eq!(player.score().rows().iter().map(|(_, status)| *status).collect::<Vec<Met>>(), [Met::Yes, Met::Yes]);

@@ -399,7 +399,7 @@ mod tests {
         assert!(result.is_ok());
         player.advance_to(Time::from_ms(30_000));
         let replay = read(&player.document().to_text()).map(Player::new);
-        let mut replay = replay.expect("what is printed can be read");
+        let mut replay = replay.expect("the output can be parsed");
         replay.advance_to(Time::from_ms(30_000));
         assert_eq!(replay.lines().collect::<String>(), player.lines().collect::<String>());
     }

@@ -7,8 +7,8 @@ use crate::{capture, monscope};
 #[test]
 fn sphinx_writes_the_extension_and_prints_conf_py_setup() {
     let project = tempfile::tempdir().expect("a temporary folder");
-    fs::create_dir(project.path().join("docs")).expect("it is writable");
-    fs::write(project.path().join("docs/conf.py"), "").expect("it is writable");
+    fs::create_dir(project.path().join("docs")).expect("a writable folder");
+    fs::write(project.path().join("docs/conf.py"), "").expect("a writable folder");
 
     let output = capture(monscope("embed --sphinx docs/_ext").current_dir(&project));
     assert_eq!((output.status, output.stdout.as_str()), (0, "docs/_ext/sphinx_monscope\n"), "{}", output.stderr);
@@ -49,7 +49,7 @@ fn figures_update_their_own_folder_but_do_not_overwrite_the_application() {
     assert!(dist_dir.join("monscope-figure.js").is_file() && !dist_dir.join("package.json").exists());
 
     for name in ["monscope-element.js", "site.js"] {
-        fs::write(dist_dir.join(name), "// application").expect("it is writable");
+        fs::write(dist_dir.join(name), "// application").expect("a writable folder");
     }
     let output = run_embed();
     assert_eq!(output.status, 2);

@@ -29,7 +29,7 @@ impl LabFixture {
 
     /// Returns the `ps` state letter of each process whose working directory is in the lab's folder.
     fn process_states(&self) -> Vec<char> {
-        let processes = fs::read_dir("/proc").expect("Linux").flatten().map(|entry| entry.path());
+        let processes = fs::read_dir("/proc").expect("/proc exists").flatten().map(|entry| entry.path());
         let lab_processes = processes
             .filter(|proc_dir| fs::read_link(proc_dir.join("cwd")).is_ok_and(|cwd| cwd.starts_with(self.0.path())));
         lab_processes
@@ -52,10 +52,10 @@ fn wait_until(is_done: impl Fn() -> bool) {
 fn no_process_or_folder_outlives_a_signal() {
     for (signal, exit_code) in [(Signal::INT, Some(130)), (Signal::TERM, None), (Signal::KILL, None)] {
         let lab = LabFixture::new();
-        let mut child = lab.command("lab/paused.txt --until 5m").stderr(Stdio::null()).spawn().expect("it starts");
+        let mut child = lab.command("lab/paused.txt --until 5m").stderr(Stdio::null()).spawn().expect("a process");
         wait_until(|| lab.process_states().contains(&'T'));
-        kill_process(Pid::from_child(&child), signal).expect("it is running");
-        assert_eq!(child.wait().expect("it ends").code(), exit_code);
+        kill_process(Pid::from_child(&child), signal).expect("the lab is running");
+        assert_eq!(child.wait().expect("the lab exits").code(), exit_code);
         lab.wait_until_clean();
     }
 }

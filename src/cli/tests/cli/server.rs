@@ -15,7 +15,7 @@ struct ServerProcess {
 
 impl ServerProcess {
     fn start(args: &[&str]) -> Self {
-        let mut child = monscope("--no-browser --port 0").args(args).stdout(Stdio::piped()).spawn().expect("it starts");
+        let mut child = monscope("--no-browser --port 0").args(args).stdout(Stdio::piped()).spawn().expect("a process");
         let mut line = String::new();
         BufReader::new(child.stdout.take().expect("a pipe")).read_line(&mut line).expect("a line");
         let url = line.split(' ').find_map(|word| word.strip_prefix("http://127.0.0.1:")?.split_once('/'));
@@ -25,9 +25,9 @@ impl ServerProcess {
 
     /// Sends a request and returns the status, headers and body. Uses HTTP/1.0 to avoid chunked encoding.
     fn request(&self, method: &str, path: &str, host: &str) -> (u16, String, String) {
-        let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it is listening");
-        write!(stream, "{method} {path} HTTP/1.0\r\nHost: {host}\r\n\r\n").expect("it reads");
-        let response = io::read_to_string(stream).expect("it responds");
+        let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("the server is listening");
+        write!(stream, "{method} {path} HTTP/1.0\r\nHost: {host}\r\n\r\n").expect("the request is sent");
+        let response = io::read_to_string(stream).expect("a response");
         let (headers, body) = response.split_once("\r\n\r\n").expect("headers");
         (headers[9..12].parse().expect("a status"), headers.to_owned(), body.to_owned())
     }

@@ -51,8 +51,8 @@ fn decode_checked(bytes: &[u8]) -> String {
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
-    encoder.write_all(bytes).expect("memory");
-    encoder.finish().expect("memory")
+    encoder.write_all(bytes).expect("writing to memory succeeds");
+    encoder.finish().expect("writing to memory succeeds")
 }
 
 fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
@@ -61,9 +61,9 @@ fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
         let mut header = Header::new_gnu();
         header.set_size(bytes.len() as u64);
         header.set_entry_type(if path.ends_with('/') { EntryType::Directory } else { EntryType::Regular });
-        builder.append_data(&mut header, path, *bytes).expect("memory");
+        builder.append_data(&mut header, path, *bytes).expect("writing to memory succeeds");
     }
-    builder.into_inner().expect("memory")
+    builder.into_inner().expect("writing to memory succeeds")
 }
 
 /// Returns text that compresses poorly and is longer than the format detection buffer.
@@ -148,7 +148,7 @@ fn archives_yield_their_files() {
 #[test]
 fn pax_attributes_name_the_next_file() {
     let mut builder = Builder::new(Vec::new());
-    builder.append_pax_extensions([("path", &b"./long/\x1bname"[..])]).expect("memory");
+    builder.append_pax_extensions([("path", &b"./long/\x1bname"[..])]).expect("writing to memory succeeds");
     let bytes = [builder.get_ref().clone(), tar(&[("short", b"one\n"), ("next", b"")])].concat();
     assert_eq!(decode_checked(&bytes), "<f/long/?name>one|;<f/next>;");
 }

@@ -30,7 +30,7 @@ macro_rules! branches {
 
         pub const BRANCHES: &[Branch] = &[ $($( Branch::$variant, )+)+ ];
 
-        #[allow(clippy::needless_update, reason = "few rows say all there is")]
+        #[allow(clippy::needless_update, reason = "only a few rows set every field")]
         pub(super) static ROWS: &[Row] = &[ $($(
             Row {
                 id: $id,

@@ -248,22 +248,22 @@ mod tests {
     #[test]
     fn calls_step_seek_and_export_a_reproducible_run() {
         let mut player = Player::new(gallery::first());
-        let step_result = invoke(&mut player, "step", "{}").expect("something happens");
+        let step_result = invoke(&mut player, "step", "{}").expect("`step` succeeds");
         assert!(step_result.starts_with(r#"{"id":1,"at_ms":0.0,"kind":"user""#), "{step_result}");
         let previous_event_count = player.events().len();
-        let run_result = invoke(&mut player, "runUntil", r#"{"at_ms": 12000.5}"#).expect("it runs");
+        let run_result = invoke(&mut player, "runUntil", r#"{"at_ms": 12000.5}"#).expect("`runUntil` succeeds");
         assert!(run_result.starts_with(&format!(r#"[[{{"id":{},"#, previous_event_count + 1)), "{run_result}");
         assert!(run_result.ends_with("],false]"), "{run_result}");
         let kill_result = invoke(&mut player, "apply", r#"{"do": "kill", "mon": "b"}"#).expect("mon.b dies");
         assert!(kill_result.contains(r#""do":"kill","action":"kill 1""#), "{kill_result}");
-        let snapshot = invoke(&mut player, "snapshot", "{}").expect("it is seen");
+        let snapshot = invoke(&mut player, "snapshot", "{}").expect("a snapshot");
         assert_eq!(invoke(&mut player, "seek", r#"{"at_ms": 3}"#).as_deref(), Ok("null"));
-        invoke(&mut player, "seek", r#"{"at_ms": 12000.5}"#).expect("back again");
+        invoke(&mut player, "seek", r#"{"at_ms": 12000.5}"#).expect("`seek` succeeds");
         assert_eq!(invoke(&mut player, "snapshot", "{}"), Ok(snapshot.clone()));
 
-        let document = invoke(&mut player, "scenario", "{}").expect("it has a document");
+        let document = invoke(&mut player, "scenario", "{}").expect("a document");
         assert!(document.contains(r#""mon":1,"by":"user"}"#), "{document}");
-        let mut restored_player = Player::new(parse_object(&document).expect("which can be read"));
+        let mut restored_player = Player::new(parse_object(&document).expect("a valid document"));
         restored_player.advance_to(player.now());
         assert_eq!(invoke(&mut restored_player, "snapshot", "{}"), Ok(snapshot));
     }
@@ -340,8 +340,7 @@ mod tests {
         player.advance_to(Time::from_ms(11_000));
         let notifications = player.news((0, player.events().len() as u32));
         assert_eq!(notifications[0].name(), "monscope-events");
-        let detail_json =
-            line(notifications.iter().find(|item| item.name() == "monscope-victory").expect("somebody wins"));
+        let detail_json = line(notifications.iter().find(|item| item.name() == "monscope-victory").expect("a victory"));
         assert!(detail_json.contains(r#""leader":0,"leader_mon":0,"quorum":[0,1,2,3,4]"#), "{detail_json}");
         assert!(player.news((7, 7)).is_empty());
     }
@@ -351,7 +350,7 @@ mod tests {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));
         // No scenario causes a violation, so insert one into the trace.
-        let last_event = *player.events().last().expect("something has happened");
+        let last_event = *player.events().last().expect("at least one event");
         let id = EventId(last_event.id.0.saturating_add(1));
         player.trace.record(Event { id, kind: EventKind::Violation, index: 0, ..last_event });
         let notifications = player.news((last_event.id.get(), id.get()));

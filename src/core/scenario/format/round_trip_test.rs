@@ -511,13 +511,13 @@ proptest! {
 fn newer_condition_keywords_are_valid_monitor_names() {
     for name in keywords::NEWER_CONDITIONS {
         let legacy_text = format!("monitors a {name} c\nexpect by 60s leader a quorum a {name} epoch 8\n");
-        let scenario = read(&legacy_text).expect("a document without mistakes");
+        let scenario = read(&legacy_text).expect("a valid scenario");
         let expected = [Condition::Leader(Some(MonId(0))), Condition::Quorum(RankSet(0b11)), Condition::Epoch(8)];
         assert_eq!(scenario.expects[0].what, expected, "{name}");
         assert_eq!(read(&scenario.to_text()), Ok(scenario));
     }
     let current_text = "monitors a mon.serving c\nexpect by 60s quorum a mon.serving serving\n";
-    let scenario = read(current_text).expect("a document without mistakes");
+    let scenario = read(current_text).expect("a valid scenario");
     assert_eq!(scenario.expects[0].what, [Condition::Quorum(RankSet(0b11)), Condition::Serving]);
     assert_eq!(scenario.to_text(), current_text);
 }

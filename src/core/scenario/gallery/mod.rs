@@ -56,7 +56,7 @@ impl Entry {
 
     pub fn scenario(&self) -> Scenario {
         // Avoid `expect`, which would add the error's `Debug` formatting code to the wasm module.
-        let Ok(scenario) = super::parse(self.text) else { unreachable!("a test reads every entry") };
+        let Ok(scenario) = super::parse(self.text) else { unreachable!("built-in scenarios are valid") };
         scenario
     }
 
@@ -85,7 +85,7 @@ impl Group {
 }
 
 macro_rules! gallery {
-    ($($group:ident { $($slug:literal at $moment:literal then $one:literal $other:literal: $line:literal,)+ })+) => {
+    ($($group:ident { $($slug:literal at $moment:literal then $next1:literal $next2:literal: $line:literal,)+ })+) => {
         /// All built-in scenarios by group, from the most common situations to the rarest.
         pub const GALLERY: &[Entry] = &[
             $($(Entry {
@@ -93,7 +93,7 @@ macro_rules! gallery {
                 slug: $slug,
                 line: $line,
                 moment: Time::from_ms($moment),
-                next: [$one, $other],
+                next: [$next1, $next2],
                 text: include_str!(concat!($slug, ".txt")),
             },)+)+
         ];
@@ -172,7 +172,7 @@ gallery! {
 }
 
 pub fn first() -> Scenario {
-    find(FIRST).expect("it is one of them").scenario()
+    find(FIRST).expect("`FIRST` is a built-in scenario").scenario()
 }
 
 pub fn find(slug: &str) -> Option<&'static Entry> {

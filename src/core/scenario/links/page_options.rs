@@ -361,7 +361,7 @@ mod tests {
         let resolve = |query| {
             let (options, errors) = read_url(query, "");
             assert_eq!(errors, [], "{query}");
-            options.mon.expect("it is named").find(&scenario).map_err(|error| error.to_string())
+            options.mon.expect("the URL names a monitor").find(&scenario).map_err(|error| error.to_string())
         };
         for query in ["?mon=1", "?mon=b", "?mon=mon.b"] {
             assert_eq!(resolve(query), Ok(MonId(1)), "{query}");

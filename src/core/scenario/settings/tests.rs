@@ -10,7 +10,7 @@ use proptest::prelude::{
 use proptest::sample::{Index, select};
 
 fn option_setting(name: &str) -> Setting {
-    Setting::named(name).expect("it is in the table")
+    Setting::named(name).expect("a known setting")
 }
 
 fn parse_scenario(document: &str) -> Scenario {
@@ -127,8 +127,10 @@ fn monitor_keeps_state_when_membership_changes() {
 #[test]
 fn luminous_drops_unsupported_settings() {
     let two_sites_entry = GALLERY.iter().find(|entry| entry.slug == "two-sites");
-    let (scenario, dropped) =
-        apply_changes(&parse_scenario(two_sites_entry.expect("it is there").text), &[(Setting::Edition, "luminous")]);
+    let (scenario, dropped) = apply_changes(
+        &parse_scenario(two_sites_entry.expect("a built-in scenario").text),
+        &[(Setting::Edition, "luminous")],
+    );
     assert_eq!((scenario.strategy, scenario.tiebreaker), (Strategy::Classic, None));
     assert!(dropped.tiebreaker && !dropped.rules);
     let scenario_with_disallowed =

@@ -332,11 +332,21 @@ const fn discards_message(branch: Branch) -> bool {
 
 /// Returns whether the branch discards an election message or rejects the proposal or vote that it carries.
 const fn rejects_election_message(branch: Branch) -> bool {
-    use Branch as B;
-    let is_discarded =
-        matches!(branch, B::Gate2 | B::Gate3 | B::Dispatch1 | B::Dispatch2 | B::Dispatch3 | B::Dispatch5);
-    let is_monmap_mismatch = matches!(branch, B::Dispatch6 | B::Dispatch7 | B::B2Strategy);
-    let is_incompatible =
-        matches!(branch, B::Propose2 | B::Propose3 | B::Hack4 | B::Hack5 | B::B3Con | B::B3Mon | B::B5Con | B::B5Mon);
+    let is_discarded = matches!(
+        branch,
+        Branch::Gate2 | Branch::Gate3 | Branch::Dispatch1 | Branch::Dispatch2 | Branch::Dispatch3 | Branch::Dispatch5
+    );
+    let is_monmap_mismatch = matches!(branch, Branch::Dispatch6 | Branch::Dispatch7 | Branch::B2Strategy);
+    let is_incompatible = matches!(
+        branch,
+        Branch::Propose2
+            | Branch::Propose3
+            | Branch::Hack4
+            | Branch::Hack5
+            | Branch::B3Con
+            | Branch::B3Mon
+            | Branch::B5Con
+            | Branch::B5Mon
+    );
     is_discarded || is_monmap_mismatch || is_incompatible
 }

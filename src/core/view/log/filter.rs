@@ -129,41 +129,40 @@ pub fn is_essential(event: &Event) -> bool {
 
 /// Whether a message was lost or discarded by its receiver.
 fn is_dropped(event: &Event) -> bool {
-    use Branch as B;
     event.kind == EventKind::Drop
         || event.branch().is_some_and(|branch| {
             matches!(
                 branch,
-                B::Gate2
-                    | B::Gate3
-                    | B::Dispatch1
-                    | B::Dispatch2
-                    | B::Dispatch3
-                    | B::Dispatch5
-                    | B::Dispatch9
-                    | B::Propose5b
-                    | B::Hack4
-                    | B::Hack5
-                    | B::Hack7
-                    | B::B2Strategy
-                    | B::B5Con
-                    | B::B5Mon
-                    | B::AProp0
-                    | B::APrefix2b
-                    | B::AConn1
-                    | B::AConn2
-                    | B::AConn4b
-                    | B::AAck4
-                    | B::ProbeFsid
-                    | B::PaxosGate2
-                    | B::PaxosGate3
-                    | B::PaxosGate5
-                    | B::HandleLast1
-                    | B::HandleBegin1
-                    | B::HandleAccept1
-                    | B::HandleAccept2
-                    | B::HandleLease1
-                    | B::HandleLeaseAck1
+                Branch::Gate2
+                    | Branch::Gate3
+                    | Branch::Dispatch1
+                    | Branch::Dispatch2
+                    | Branch::Dispatch3
+                    | Branch::Dispatch5
+                    | Branch::Dispatch9
+                    | Branch::Propose5b
+                    | Branch::Hack4
+                    | Branch::Hack5
+                    | Branch::Hack7
+                    | Branch::B2Strategy
+                    | Branch::B5Con
+                    | Branch::B5Mon
+                    | Branch::AProp0
+                    | Branch::APrefix2b
+                    | Branch::AConn1
+                    | Branch::AConn2
+                    | Branch::AConn4b
+                    | Branch::AAck4
+                    | Branch::ProbeFsid
+                    | Branch::PaxosGate2
+                    | Branch::PaxosGate3
+                    | Branch::PaxosGate5
+                    | Branch::HandleLast1
+                    | Branch::HandleBegin1
+                    | Branch::HandleAccept1
+                    | Branch::HandleAccept2
+                    | Branch::HandleLease1
+                    | Branch::HandleLeaseAck1
             )
         })
 }

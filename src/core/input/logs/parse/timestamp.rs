@@ -196,7 +196,7 @@ mod tests {
 
     #[test]
     fn in_year_sets_the_year_of_a_syslog_timestamp() {
-        let timestamp = parse(b"Dec 31 23:59:59").expect("a stamp");
+        let timestamp = parse(b"Dec 31 23:59:59").expect("a timestamp");
         assert_eq!(timestamp.at.with_year(2026).to_string(), "2026-12-31T23:59:59.000000Z");
     }
 }

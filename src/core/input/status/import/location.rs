@@ -87,7 +87,7 @@ mod tests {
             (r#"["datacenter=dc1"]"#, None, true),
             ("7", None, true),
         ] {
-            let location = CrushLocation::from_json(&Node::root(&parse(input).expect("it is JSON")));
+            let location = CrushLocation::from_json(&Node::root(&parse(input).expect("valid JSON")));
             assert_eq!(location.site().as_deref(), expected_site, "{input}");
             assert_eq!(location.is_unusable(), is_unusable, "{input}");
         }

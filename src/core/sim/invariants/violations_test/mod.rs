@@ -83,7 +83,7 @@ struct Run {
 fn run(setup: ClusterSetup<'_>, until_ms: u64, mon: MonId) -> Run {
     let (world, trace) = simulate(setup, until_ms);
     assert_eq!(world.violations(), []);
-    let next_id = NonZeroU32::new(world.last_event() + 1).expect("more than none");
+    let next_id = NonZeroU32::new(world.last_event() + 1).expect("a nonzero id");
     let draft_event = world.draft_event(EventKind::Timer, Some(mon));
     Run {
         monitor: world.monitor(mon).clone(),
@@ -104,7 +104,7 @@ fn simulate(setup: ClusterSetup<'_>, until_ms: u64) -> (World, Trace) {
     for ((at_secs, action), index) in [(0, boot)].iter().chain(setup.actions).zip(0..) {
         world.run_until(Time::from_ms(at_secs * 1_000), &mut trace);
         let result = world.act(action, index, &mut trace);
-        result.expect("what is written can be done");
+        result.expect("a valid action");
     }
     world.run_until(Time::from_ms(until_ms), &mut trace);
     (world, trace)
@@ -212,10 +212,10 @@ fn a_violation_event_links_the_conflicting_events() {
         &mut trace,
     );
     let [(event, Property::OneLeaderFollowed)] = *world.violations() else {
-        panic!("one is broken: {:?}", world.violations());
+        panic!("expected one violation: {:?}", world.violations());
     };
-    let event = trace.get(event).expect("it is recorded");
+    let event = trace.get(event).expect("the event is in the trace");
     assert_eq!((event.kind, event.mon, event.cause), (EventKind::Violation, Some(MON_C), Some(input_event)));
-    let conflicting_event = event.missing.and_then(|id| trace.get(id)).expect("it names the other one");
+    let conflicting_event = event.missing.and_then(|id| trace.get(id)).expect("a conflicting event");
     assert_eq!((conflicting_event.mon, conflicting_event.message), (Some(MON_C), Some(Kind::Victory)));
 }

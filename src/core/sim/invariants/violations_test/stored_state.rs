@@ -83,7 +83,7 @@ fn with_modified_report(
     change: impl Fn(&mut ConnectionReport),
 ) -> ConnectionTracker {
     let mut state: Held = (**tracker).clone();
-    let mut report = ConnectionReport::clone(state.peer_reports.get(Rank(rank)).expect("it is known"));
+    let mut report = ConnectionReport::clone(state.peer_reports.get(Rank(rank)).expect("a report"));
     change(&mut report);
     state.peer_reports.insert(Rank(rank), Arc::new(report));
     state.into()
