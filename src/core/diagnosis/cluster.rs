@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_check_cleared, latest};
-use super::quorum::{self, QuorumClaim, QuorumState, Verdict, VerdictInputs};
-use crate::input::cluster::{choose_monmap, is_unrelated};
+use super::quorum::{self, QuorumState, Verdict, VerdictInputs};
+use crate::input::cluster::{QuorumClaim, choose_monmap, is_unrelated};
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation, parse_rank_placeholder};
 

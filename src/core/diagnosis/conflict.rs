@@ -4,8 +4,8 @@
 //! epochs. Otherwise either may be newer, so healthy output beside a failure does not prove that there is a quorum.
 
 use super::monitor::Monitor;
-use super::quorum::QuorumClaim;
 use super::wording::name;
+use crate::input::cluster::QuorumClaim;
 use crate::input::observation::{Answer, Fact, Message, Observation};
 use crate::text::{Phrase, Said, Strings};
 

@@ -4,8 +4,7 @@ use serde::Serialize;
 
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_check_cleared, latest};
-pub(super) use crate::input::cluster::QuorumClaim;
-use crate::input::cluster::{StatusClaims, is_stray_solo_monmap};
+use crate::input::cluster::{QuorumClaim, StatusClaims, is_stray_solo_monmap};
 use crate::input::logs::Instant;
 use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Period};
 use crate::input::timeline::ClusterChange;

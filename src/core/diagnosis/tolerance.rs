@@ -2,10 +2,10 @@
 //! majority.
 
 use super::cluster::Cluster;
-use super::quorum::QuorumClaim;
 use super::rules::RuleMatch;
 use super::wording::{join_names, name, names};
 use crate::diagnosis::Cause;
+use crate::input::cluster::QuorumClaim;
 use crate::input::observation::Fact;
 use crate::text::{Phrase, Said, Strings};
 

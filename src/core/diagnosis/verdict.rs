@@ -4,9 +4,10 @@ use serde::Serialize;
 
 use super::cluster::Cluster;
 use super::finding::FindingWriter;
-use super::quorum::{QuorumClaim, QuorumState};
+use super::quorum::QuorumState;
 use super::tolerance::Tolerance;
 use super::wording::{format_duration, join_names, name, names};
+use crate::input::cluster::QuorumClaim;
 use crate::input::observation::Observation;
 use crate::mon::State;
 use crate::text::{Phrase, Said, Strings};

@@ -13,7 +13,7 @@ use super::observation::{Evidence, Fact, Observation, Period, Source, parse_rank
 use super::own_report::ReportFilter;
 use super::reader::{Progress, Reading};
 use super::status::refusal::with_next_step;
-use super::status::{Outputs, facts};
+use super::status::{Outputs, scenario_evidence};
 use super::status_text::StatusText;
 use super::{clusters, detail, install, timeline};
 use crate::scenario::{DocError, Place, Scenario};
@@ -164,7 +164,7 @@ impl Sink for Collector {
                     error = Some(unusable_input_error(Strings::InputLongText))
                 }
                 Ok(FoundScenario::Written(scenario)) => {
-                    observations = facts::scenario_observations(&scenario);
+                    observations = scenario_evidence::scenario_observations(&scenario);
                     observations.iter_mut().for_each(|observation| observation.source.file = file_index);
                     error = Some(unusable_input_error(Phrase::InputScenario));
                     self.scenario.get_or_insert(scenario);

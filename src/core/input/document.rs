@@ -1,8 +1,9 @@
 //! Parses a single document: a scenario, or status output with any surrounding text.
 
 use super::decode::{encoding, keys, strip_colors, whitespace};
+use super::prose;
 use super::status::import::{self, hint};
-use super::status::{self, FILE_MAX, Outputs, prose, refusal, surroundings};
+use super::status::{self, FILE_MAX, Outputs, refusal, surroundings};
 use crate::scenario::syntax::{Cursor, Value, json};
 use crate::scenario::{self, DocError, Place, Scenario, format, limits};
 use crate::text::Phrase;

@@ -2,7 +2,7 @@
 
 use super::decode::{encoding, strip_colors, whitespace};
 use super::document::mask_secret_keys;
-use super::status::prose;
+use super::prose;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Value, json};
 use crate::scenario::{self, DocError};

@@ -1,7 +1,7 @@
 //! Breakpoints, which stop playback when a condition in `expect` syntax becomes true.
 
 use super::Player;
-use super::expectations::holds;
+use super::conditions::holds;
 use super::history::seek::Target;
 use crate::mon::{Branch, Time};
 use crate::scenario::{Condition, DocError, Place, Scenario, read_conditions};

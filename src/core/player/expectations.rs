@@ -1,9 +1,7 @@
 //! Evaluates a scenario's `expect` lines during a run.
 
-use super::conditions::all_conditions_hold;
 pub use super::conditions::holds;
-pub(super) use super::conditions::quorum_starting_ranks;
-pub(crate) use super::conditions::{event_filter, needs_full_period};
+use super::conditions::{all_conditions_hold, needs_full_period};
 use crate::mon::Time;
 use crate::scenario::{Condition, Expect, When};
 use crate::sim::{Trace, World};

@@ -14,7 +14,7 @@
 pub mod api;
 pub mod breakpoints;
 pub mod clock;
-mod conditions;
+pub(crate) mod conditions;
 pub mod expectations;
 pub mod history;
 pub(crate) mod lead_in;
@@ -78,7 +78,7 @@ impl Player {
     pub fn new(scenario: Scenario) -> Self {
         let mut world = World::new(&scenario.cluster());
         let conditions = scenario.expects.iter().flat_map(|expect| &expect.what);
-        conditions.filter_map(expectations::event_filter).for_each(|filter| world.count(filter));
+        conditions.filter_map(conditions::event_filter).for_each(|filter| world.count(filter));
         let timeline = Timeline::new(&scenario);
         let expectations = Score::new(&scenario.expects);
         let history = History::new(&world, &expectations);

@@ -8,8 +8,8 @@ use monscope_core::text::Lang;
 use web_sys::{HtmlElement, window};
 
 use crate::page::browser::scripts;
-use crate::page::navigation::{Mode, Params, sandbox_scenario};
-use crate::page::state::View;
+use crate::page::navigation::{Mode, Params};
+use crate::page::state::{View, sandbox_scenario};
 
 /// The attribute that marks the standalone page's element, which reads its options from the URL.
 const STANDALONE_ATTRIBUTE: &str = "from-address";

@@ -20,10 +20,10 @@ use super::root::Root;
 use crate::page::app::{App, InitialState};
 use crate::page::browser::prefers_reduced_motion;
 use crate::page::dialogs::share;
-use crate::page::navigation::{EntryState, SANDBOX_START, SavedRun, example_change_from_url};
+use crate::page::navigation::{EntryState, SavedRun, example_change_from_url};
 use crate::page::stage::ring::Ring;
 use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, EditorHandle, Notice, RunHandle, UiState, View, VisibleParts};
+use crate::page::state::{Change, EditorHandle, Notice, RunHandle, SANDBOX_START, UiState, View, VisibleParts};
 use crate::page::troubleshoot::{opens_report, prepare_document};
 
 /// The application running in one `<mon-scope>` element.

@@ -18,8 +18,8 @@ use yew::prelude::*;
 use super::entry_state::{EntryState, top_level_history};
 use super::saved_run::SavedRun;
 use super::url::{Params, query_and_fragment};
-use super::{Mode, requests_editor, restore_saved_run, sandbox_scenario, shown_example, with_mode, with_step};
-use crate::page::state::{EDITOR_TAB, PageHandle, View};
+use super::{Mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
+use crate::page::state::{EDITOR_TAB, PageHandle, View, sandbox_scenario};
 
 /// Identifies a page from the user's point of view. A change of route adds a history entry.
 #[derive(PartialEq)]

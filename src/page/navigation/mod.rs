@@ -16,8 +16,7 @@ use web_sys::window;
 
 use super::browser::prefers_reduced_motion;
 use super::state::case::{CaseChange, CaseState, Submission, SubmissionCause};
-use super::state::{Change, EDITOR_TAB, PageHandle, View};
-pub use super::state::{SANDBOX_START, sandbox_scenario};
+use super::state::{Change, EDITOR_TAB, PageHandle, SANDBOX_START, View, sandbox_scenario};
 use super::{story, troubleshoot};
 pub use entry_state::EntryState;
 pub use history::use_history;

@@ -244,7 +244,7 @@ fn links_from_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
         .last_quorum
         .as_ref()
         .filter(|quorum| spans_election(cluster) && quorum.age_secs.is_some_and(is_short));
-    let detect = |quorum: &crate::diagnosis::quorum::QuorumClaim<'a>| {
+    let detect = |quorum: &crate::input::cluster::QuorumClaim<'a>| {
         let mut excluded_monitors =
             cluster.monitors.iter().filter(|monitor| !quorum.contains(monitor.name) && !monitor.is_stopped());
         let monitor = excluded_monitors.next().filter(|_| excluded_monitors.next().is_none())?;

@@ -4,7 +4,7 @@ use super::SearchSpec;
 use crate::experiment::simulation::Simulation;
 use crate::mon::Time;
 use crate::player::breakpoints::rewrite_as_upper_bound;
-use crate::player::expectations::{event_filter, holds, needs_full_period};
+use crate::player::conditions::{event_filter, holds, needs_full_period};
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
 use crate::text::{Phrase, Said, Strings};

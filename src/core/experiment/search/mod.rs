@@ -13,7 +13,7 @@ pub use faults::FaultKind;
 use super::limits::{self, MAX_FAULTS};
 use super::simulation::Simulation;
 use crate::mon::{Span, Time};
-use crate::player::expectations::holds;
+use crate::player::conditions::holds;
 use crate::scenario::syntax::error::shorten;
 use crate::scenario::{Condition, Scenario, Scripted};
 use crate::sim::Trace;

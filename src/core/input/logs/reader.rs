@@ -1,10 +1,11 @@
 //! Reads log files line by line, and collects their events and observations.
 
 use crate::input::decode::Problem;
+use crate::input::logs::model::{File, Trouble};
 use crate::input::logs::parse::event_store::EventStore;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
-use crate::input::logs::run::{File, Run, Trouble};
+use crate::input::logs::run::Run;
 use crate::text::Said;
 
 /// Defaults for timestamps that omit the year or the time zone.

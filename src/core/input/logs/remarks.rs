@@ -1,7 +1,8 @@
 //! Builds the remarks about assumed years and time zones, and about unreadable log files.
 
+use super::model::Trouble;
 use super::parse::instant::{HOUR, format_zone};
-use super::run::{Run, Trouble};
+use super::run::Run;
 use crate::text::{Phrase, Said, Strings};
 
 /// The information that `build_remarks` needs in addition to the `Run`.

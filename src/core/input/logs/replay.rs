@@ -1,8 +1,9 @@
 //! Builds a scenario that follows the timing of the logs, for testing fixes.
 
 use super::analysis::incidents::Incident;
+use crate::input::logs::model::{Kind, When};
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Kind, Run, When};
+use crate::input::logs::run::Run;
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{

@@ -8,7 +8,7 @@ use super::analysis::merge::{self, Mon};
 use super::analysis::times::TimeCorrections;
 use super::analysis::votes::{self, Vote};
 use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
-pub use super::model::{Election, File, Finding, Kind, Outage, Reason, State, Stretch, Sure, Trouble, When};
+use super::model::{Election, File, Finding, Kind, Outage, Stretch, When};
 use super::parse::event::{EventKind, MonitorRef};
 use super::parse::event_store::EventStore;
 use super::parse::instant::Instant;

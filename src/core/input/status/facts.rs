@@ -3,7 +3,6 @@
 use std::net::SocketAddr;
 
 use super::import::Listing;
-pub(in crate::input) use super::scenario_evidence::scenario_observations;
 use crate::input::observation::{Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::Rank;
 use crate::scenario::Strategy;

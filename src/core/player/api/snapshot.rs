@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::mon::{MonId, Rank, RankSet, State, Time, Timer};
 use crate::player::Player;
-use crate::player::expectations::quorum_starting_ranks;
+use crate::player::conditions::quorum_starting_ranks;
 use crate::sim::network::{Flight, LinkState, all_links};
 use crate::sim::{Event, EventId, EventKind, Property};
 use crate::text::Lang;

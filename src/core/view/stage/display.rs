@@ -6,7 +6,7 @@ use super::in_motion::Moving;
 use super::label::{Around, Detail, Label, label, label_for_question, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::{Layout, Place, Spot};
-pub(super) use super::links::{DEAD_LINK_PEN, INTACT_LINK_PEN};
+use super::links::INTACT_LINK_PEN;
 use super::overlay_drawing::{footer_shapes, gauge_shapes, overlay_lines};
 use super::partition::partition_shapes;
 use super::regions::{group_outlines, quorum_regions};

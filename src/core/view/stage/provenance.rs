@@ -1,10 +1,11 @@
 //! Shows whether each real monitor's state was observed or inferred. An inferred state gets a hatched outline.
 
-use super::display::{DEAD_LINK_PEN, Disc, INTACT_LINK_PEN, StagePicture};
+use super::display::{Disc, StagePicture};
 use super::findings::{add_monitor_findings, mark_suspected_link};
 use super::label::{Detail, Label, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::Layout;
+use super::links::{DEAD_LINK_PEN, INTACT_LINK_PEN};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
 use crate::view::draw::{Form, Pen, Shape};

@@ -2,7 +2,6 @@
 
 use super::Notes;
 use super::facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
-pub use super::family::Family;
 use super::scale::Folding;
 use crate::mon::{MonId, Rank, Span, State};
 use crate::player::{Player, is_mark};

@@ -20,7 +20,8 @@ mod wall_clock;
 
 pub(super) use annotations::{Annotations, LaneAnnotations};
 pub use facts::{Facts, Flight, Landmark, MarkKind};
-pub use facts_of_player::{Family, facts_of};
+pub use facts_of_player::facts_of;
+pub use family::Family;
 pub use picture::Picture;
 pub use scale::{Folding, Scale};
 pub(super) use wall_clock::WallClock;

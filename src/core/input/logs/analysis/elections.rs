@@ -2,9 +2,9 @@
 
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories::{Victory, started_round};
+use crate::input::logs::model::{Election, Reason, Sure};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Election, Reason, Sure};
 
 const SECOND: i64 = 1_000_000;
 

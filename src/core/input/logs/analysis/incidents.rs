@@ -3,16 +3,14 @@
 use std::collections::BTreeMap;
 
 use crate::input::logs::analysis::elections::is_call;
-use crate::input::logs::analysis::links;
-use crate::input::logs::analysis::losses;
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
-use crate::input::logs::analysis::probing;
 use crate::input::logs::analysis::skew::Skew;
 use crate::input::logs::analysis::stalls::{MIN_STALL_US, Stall};
+use crate::input::logs::analysis::{links, losses, probing};
+use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
 use crate::input::logs::parse::commands::REMOVAL_COMMAND_INDEXES;
 use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 pub(in crate::input) const SECOND: i64 = 1_000_000;
 

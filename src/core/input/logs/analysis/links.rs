@@ -3,9 +3,9 @@
 use crate::input::logs::analysis::incidents::{Incident, SECOND, shows_mon_running};
 use crate::input::logs::analysis::merge::MergedLog;
 use crate::input::logs::analysis::victories::started_round;
+use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 /// Maximum time between the victories of two monitors that alternate as leader.
 const MAX_LEADER_SWAP_US: i64 = 30 * SECOND;

@@ -6,10 +6,10 @@ use crate::input::logs::analysis::elections::is_call;
 use crate::input::logs::analysis::incidents::{Incident, IncidentIndex, SECOND, shows_mon_running};
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
 use crate::input::logs::analysis::victories;
+use crate::input::logs::model::{Election, Kind, Reason, Sure, When};
 use crate::input::logs::parse::commands::REMOVAL_COMMAND_INDEXES;
 use crate::input::logs::parse::event::{EventKind, Provenance};
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 /// The longest and shortest time from a leader's failure to a peon's timeout, which fires 10 s after the last lease.
 /// Includes a margin for busy hosts.

@@ -2,8 +2,8 @@
 
 use super::incidents::{Incident, IncidentIndex};
 use super::stalls::{self, Stall};
+use crate::input::logs::model::{Election, Kind, Outage, Reason};
 use crate::input::logs::parse::instant::{Instant, SECOND};
-use crate::input::logs::run::{Election, Kind, Outage, Reason};
 
 const ACCEPT_TIMEOUT_US: i64 = 10 * SECOND;
 const LEASE_TIMEOUT_US: i64 = 10 * SECOND;

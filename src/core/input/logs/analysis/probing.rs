@@ -2,8 +2,8 @@
 
 use crate::input::logs::analysis::incidents::{Incident, SECOND};
 use crate::input::logs::analysis::merge::{MergedEvent, MergedLog};
+use crate::input::logs::model::{Kind, Sure, When};
 use crate::input::logs::parse::event::{EventKind, Provenance};
-use crate::input::logs::run::{Kind, Sure, When};
 
 /// Minimum time that a monitor must search for a quorum to be reported. Shorter searches are normal after a start.
 const MIN_PROBING_US: i64 = 20 * SECOND;

@@ -3,9 +3,9 @@
 use super::incidents::Incident;
 use super::merge::{MergedLog, Mon};
 use super::stalls::{self, Stall};
+use crate::input::logs::model::{Election, Kind, State, Stretch, Sure, When};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Election, Kind, State, Stretch, Sure, When};
 
 const UNKNOWN_STATE: (State, Sure) = (State::Unknown, Sure::Unknown);
 

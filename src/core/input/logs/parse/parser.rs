@@ -20,8 +20,8 @@ use super::{mentions, wrapping};
 use crate::input::detail::{Detail, SystemError};
 use crate::input::excerpt::excerpt_at;
 use crate::input::file_names;
+use crate::input::logs::model::File;
 use crate::input::logs::reader::{Assumed, LogLine};
-use crate::input::logs::run::File;
 use crate::input::observation::{self, Fact, Message, Observation, Period};
 
 /// Maximum length of a record's timestamps and prefixes.

@@ -1,6 +1,8 @@
 //! Extracts a scenario from an email, ticket or Markdown document, preserving line numbers for error messages.
 
-use super::normalize::{first_word, normalize};
+mod normalize;
+
+use self::normalize::{first_word, normalize};
 use crate::scenario::format::keywords::all_keywords;
 use crate::scenario::format::text::{LineClassifier, LineKind, begins_with_action, statement_keywords};
 use crate::scenario::{self, DocError, Place, Scenario};
@@ -74,13 +76,13 @@ impl<'a> MixedText<'a> {
 }
 
 /// Parses the scenario in a text, and adds a remark that lists the lines of prose. `None` if there is no scenario.
-pub(in crate::input) fn parse_scenario(text: &str) -> Option<Result<Scenario, DocError>> {
+pub(super) fn parse_scenario(text: &str) -> Option<Result<Scenario, DocError>> {
     let (document, skipped_lines) = extract_statements(text)?;
     Some(scenario::parse(&document).map(|scenario| with_skipped_lines_remark(scenario, &skipped_lines)))
 }
 
 /// Returns the normalized statements of a text, each on its original line, and the numbers of the prose lines.
-pub(in crate::input) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
+pub(super) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
     let text = Some(MixedText::new(text)).filter(MixedText::is_scenario)?;
     let classified_lines: Vec<_> = text.lines.iter().map(|line| text.classify(line)).collect();
     // For each section between code fences, the range of line indexes from its first statement to its last.
@@ -106,7 +108,7 @@ pub(in crate::input) fn extract_statements(text: &str) -> Option<(String, Vec<us
 }
 
 /// Rejects statements in the `text` around a JSON scenario, and adds a remark that lists the skipped prose lines.
-pub(in crate::input) fn check_text_around_json(scenario: Scenario, text: &str) -> Result<Scenario, DocError> {
+pub(super) fn check_text_around_json(scenario: Scenario, text: &str) -> Result<Scenario, DocError> {
     let text = MixedText::new(text);
     let mut skipped_lines = Vec::new();
     for (line_number, line) in (1..).zip(&text.lines) {
