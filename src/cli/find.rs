@@ -118,11 +118,11 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let progress = Progress::start("Shrinking", None);
     let shrink_result = workers.run(move || search.shrink(matching_run_index, lang));
     drop(progress);
-    let Some(found) = shrink_result else {
+    let Some(found_run) = shrink_result else {
         output::warn(Phrase::CliFindUnshrunk.with("run", u64::from(scan.runs)).text(lang));
         return Ok(ExitCode::from(INTERRUPTED_EXIT_STATUS));
     };
-    let found = found.ok_or_else(|| Error::new(format!("cannot reproduce run {}; this is a bug", scan.runs)))?;
+    let found = found_run.ok_or_else(|| Error::new(format!("cannot reproduce run {}; this is a bug", scan.runs)))?;
     output::print_raw(output::escape_lines(&found.scenario.to_text()).as_bytes())?;
     output::note(summarize(&found, scan).text(lang));
     Ok(ExitCode::SUCCESS)

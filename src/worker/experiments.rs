@@ -78,11 +78,11 @@ pub async fn find(scenario_text: &str, spec: &SearchSpec, host: &Host, lang: Lan
             break;
         }
     }
-    let found = scan.hit.and_then(|run_index| search.shrink(run_index, lang));
+    let found_run = scan.hit.and_then(|run_index| search.shrink(run_index, lang));
     Ok(Response::Searched(SearchReport {
         runs: scan.runs,
         ignored_actions: search.ignored_actions(),
-        found: found.map(|found| describe_found_run(&found, lang)).ok_or_else(|| search.not_found(scan, lang)),
+        found: found_run.map(|found| describe_found_run(&found, lang)).ok_or_else(|| search.not_found(scan, lang)),
     }))
 }
 

@@ -93,13 +93,13 @@ pub(super) fn real_victories(real_run: &RealRun) -> Vec<Victory> {
 
 pub(super) fn compare(plan: &Plan, trial: &Trial) -> Vec<StepComparison> {
     let simulated_runs: Vec<_> = (0..RUNS).into_par_iter().map(|seed| simulate(plan, trial, seed)).collect();
-    let real_runs = [(real_victories(&trial.real), Span::ZERO)];
+    let real_runs = [(real_victories(&trial.real_run), Span::ZERO)];
     let summarize = |runs: &[(Vec<Victory>, Span)], step_index: usize| {
         let mut summary = VictorySummary::default();
         for (victories, step_delay) in runs {
             let step_start = |step_index: usize| {
                 let step = trial.steps.get(step_index)?;
-                Some(step.started_at + if step.due > plan.boot_time { *step_delay } else { Span::ZERO })
+                Some(step.started_at + if step.scheduled_at > plan.boot_time { *step_delay } else { Span::ZERO })
             };
             let first_victory_index = |step_index| {
                 victories.partition_point(|victory| step_start(step_index).is_none_or(|start| victory.at < start))
@@ -162,9 +162,12 @@ fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
     // heal (`Lossless`), and real monitors reconnect (`Messenger`).
     cluster.network.session = if seed.is_multiple_of(2) { Session::Lossless } else { Session::Messenger };
 
-    let script = script_from_real_run(&trial.real, &mut rng);
-    let boot_end =
-        trial.steps.iter().find(|step| step.due > plan.boot_time).map_or(trial.real.end, |step| step.started_at);
+    let script = script_from_real_run(&trial.real_run, &mut rng);
+    let boot_end = trial
+        .steps
+        .iter()
+        .find(|step| step.scheduled_at > plan.boot_time)
+        .map_or(trial.real_run.end, |step| step.started_at);
     let (boot_actions, later_actions) = script.split_at(script.partition_point(|scripted| scripted.at < boot_end));
     let (mut simulation, mut victories) = (Simulation::new(&cluster, boot_actions.to_vec()), Vec::new());
     let mut now = boot_end;
@@ -178,7 +181,7 @@ fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
         now += rng.span(Span::ZERO, cluster.options.mon_lease);
     }
     let step_delay = now.since(boot_end);
-    let end = trial.real.end + step_delay;
+    let end = trial.real_run.end + step_delay;
     let mut script: Vec<_> =
         later_actions.iter().map(|scripted| Scripted { at: scripted.at + step_delay, ..scripted.clone() }).collect();
     let should_add_commits = rng.below(2) == 0;

@@ -22,17 +22,17 @@ pub(super) enum Status {
 pub(super) struct CheckResult {
     pub status: Status,
     /// The time of the expectation in the real run.
-    pub due: Time,
+    pub scheduled_at: Time,
     /// The start and end of a period in which all conditions held: the period that determines `status`, or else the one
-    /// nearest to `due`.
+    /// nearest to `scheduled_at`.
     pub held_period: Option<(Time, Time)>,
 }
 
 pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> CheckResult {
-    let (real_run, evaluator) = (&trial.real, ConditionEvaluator { plan, trial });
-    let due = evaluator.real_time(expect.when.time());
+    let (real_run, evaluator) = (&trial.real_run, ConditionEvaluator { plan, trial });
+    let scheduled_at = evaluator.real_time(expect.when.time());
     if expect.what.iter().any(|condition| evaluator.holds(condition, Time::ZERO, &RealState::default()).is_none()) {
-        return CheckResult { status: Status::Undecidable, due, held_period: None };
+        return CheckResult { status: Status::Undecidable, scheduled_at, held_period: None };
     }
     let all_hold =
         |at, state: &RealState| expect.what.iter().all(|condition| evaluator.holds(condition, at, state) == Some(true));
@@ -42,25 +42,29 @@ pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> CheckResult 
         matches!(condition, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Elections { .. })
     };
     let held_periods: Vec<(Time, Time)> = match expect.what.iter().any(is_upper_limit) {
-        true => Vec::from_iter((due <= real_run.end && all_hold(due, &real_run.state_at(due))).then_some((due, due))),
+        true => Vec::from_iter(
+            (scheduled_at <= real_run.end && all_hold(scheduled_at, &real_run.state_at(scheduled_at)))
+                .then_some((scheduled_at, scheduled_at)),
+        ),
         false => real_run.periods(all_hold).into_iter().map(|(from, to)| (from, to.unwrap_or(real_run.end))).collect(),
     };
     let (held_period, held_in_time) = match expect.when {
         When::By(_) => {
-            let last_before_due = held_periods.iter().rfind(|(from, _)| *from <= due);
+            let last_before_due = held_periods.iter().rfind(|(from, _)| *from <= scheduled_at);
             (last_before_due.or(held_periods.first()), last_before_due.is_some())
         }
         When::At(_) => {
-            let nearest_period = held_periods.iter().min_by_key(|(from, to)| from.since(due).max(due.since(*to)));
-            (nearest_period, due <= real_run.end && all_hold(due, &real_run.state_at(due)))
+            let nearest_period =
+                held_periods.iter().min_by_key(|(from, to)| from.since(scheduled_at).max(scheduled_at.since(*to)));
+            (nearest_period, scheduled_at <= real_run.end && all_hold(scheduled_at, &real_run.state_at(scheduled_at)))
         }
     };
     let status = match held_in_time {
-        false if due > real_run.end => Status::NotDue,
+        false if scheduled_at > real_run.end => Status::NotDue,
         _ if held_in_time == expect.never => Status::NotMet,
         _ => Status::Met,
     };
-    CheckResult { status, due, held_period: held_period.copied() }
+    CheckResult { status, scheduled_at, held_period: held_period.copied() }
 }
 
 struct ConditionEvaluator<'a> {
@@ -78,12 +82,12 @@ impl ConditionEvaluator<'_> {
     /// which they finished.
     fn real_time(&self, at: Time) -> Time {
         let at = self.shift_time(at);
-        self.trial.steps.iter().rfind(|step| step.due <= at).map_or(at, |step| step.finished_at.max(at))
+        self.trial.steps.iter().rfind(|step| step.scheduled_at <= at).map_or(at, |step| step.finished_at.max(at))
     }
 
     /// Returns whether `condition` holds, or `None` if the logs cannot decide this kind of condition.
     fn holds(&self, condition: &Condition, at: Time, state: &RealState) -> Option<bool> {
-        let real_run = &self.trial.real;
+        let real_run = &self.trial.real_run;
         let quorum = state.leader().map_or(&[][..], |leader| state.quorum_of(leader));
         let members = || self.plan.members().into_iter().chain(state.ever_in_quorum.iter().copied());
         let count_elections = |from, to| {

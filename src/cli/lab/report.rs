@@ -33,7 +33,7 @@ impl LabReport {
     }
 
     pub fn to_text(&self) -> Report {
-        let (mut report, Trial { real, shift, .. }) = (Report::default(), &self.trial);
+        let (mut report, Trial { real_run: real, shift, .. }) = (Report::default(), &self.trial);
         let Scenario { title, monitors, strategy, .. } = &self.plan.scenario;
         if !title.is_empty() {
             report.line(BOLD, title);
@@ -56,9 +56,9 @@ impl LabReport {
         if !self.plan.expectations.is_empty() {
             report.newline().line(BOLD, "Expectations in the real run (they do not affect the exit status)");
         }
-        for (expect, mut expect_line, CheckResult { status, due, held_period }) in self.check_expectations() {
+        for (expect, mut expect_line, CheckResult { status, scheduled_at, held_period }) in self.check_expectations() {
             if *shift > Span::ZERO {
-                expect_line += &format!(" (due at {} s)", format_seconds(due.0));
+                expect_line += &format!(" (due at {} s)", format_seconds(scheduled_at.0));
             }
             let detail = match (status, held_period) {
                 (Status::Undecidable, _) => "the logs cannot decide it".to_owned(),
@@ -120,7 +120,7 @@ impl LabReport {
     }
 
     pub fn to_json(&self) -> Value {
-        let Trial { real, shift, failure, .. } = &self.trial;
+        let Trial { real_run: real, shift, failure, .. } = &self.trial;
         let victory_json = |victory: Victory| {
             let (leader, quorum) = (self.plan.name(victory.leader), self.monitor_names(&victory.quorum));
             json!({ "at_ms": victory.at.0 / 1_000, "epoch": victory.epoch, "leader": leader, "quorum": quorum })
@@ -131,10 +131,10 @@ impl LabReport {
                 "real": self.summary_json(&result.real), "simulated": self.summary_json(&result.simulated),
             })
         };
-        let check_json = |(_, line, CheckResult { status, due, held_period }): (_, String, CheckResult)| {
+        let check_json = |(_, line, CheckResult { status, scheduled_at, held_period }): (_, String, CheckResult)| {
             let held_ms = held_period.map(|(from, to)| [from.0 / 1_000, to.0 / 1_000]);
             let status = status_name(status).replace(' ', "_");
-            json!({ "expect": line, "status": status, "due_ms": due.0 / 1_000, "held_ms": held_ms })
+            json!({ "expect": line, "status": status, "due_ms": scheduled_at.0 / 1_000, "held_ms": held_ms })
         };
         let mut simulated_victories = Vec::new();
         compare::record_victories(
@@ -176,9 +176,9 @@ impl LabReport {
     /// Returns a scenario that plays the real run beside one simulated run. The seed is not tuned to make the two
     /// match.
     pub fn replay_scenario(&self) -> Scenario {
-        let Trial { real, steps, .. } = &self.trial;
+        let Trial { real_run: real, steps, .. } = &self.trial;
         let script = steps.iter().flat_map(|step| {
-            step.actions.iter().map(|action| Scripted { at: step.due, action: action.clone(), by: By::Author })
+            step.actions.iter().map(|action| Scripted { at: step.scheduled_at, action: action.clone(), by: By::Author })
         });
         let mut scenario = Scenario { script: script.collect(), engine: Some(ENGINE), ..self.plan.scenario.clone() };
         let recording = RealRun { scenario_hash: RealRun::fingerprint(&scenario), ..real.clone() };
@@ -189,10 +189,10 @@ impl LabReport {
     /// Returns the notes at which the replay pauses. Every victory gets a note, so that playback does not skip over two
     /// leaders that coexist for only milliseconds.
     fn replay_notes(&self) -> Vec<Note> {
-        let Trial { real, steps, .. } = &self.trial;
+        let Trial { real_run: real, steps, .. } = &self.trial;
         let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \
             actions, and the states and votes in the logs. It shows no messages or timers.";
-        let later_steps = steps.iter().filter(|step| step.due > Time::ZERO);
+        let later_steps = steps.iter().filter(|step| step.scheduled_at > Time::ZERO);
         let action_notes =
             later_steps.map(|step| (step.finished_at, format!("Scenario action: {}.", self.describe_step(step))));
         let victories = compare::real_victories(real);

@@ -19,7 +19,7 @@ pub(super) const SETTLE_TIME: Span = Span::from_secs(2);
 /// A group of scenario actions that are scheduled for the same time.
 pub(super) struct Step {
     /// The time at which the step was scheduled, including any delay from waiting for the first quorum.
-    pub due: Time,
+    pub scheduled_at: Time,
     pub started_at: Time,
     pub finished_at: Time,
     pub actions: Vec<Action>,
@@ -28,7 +28,7 @@ pub(super) struct Step {
 /// The record of running a scenario once on real monitors.
 #[derive(Default)]
 pub(super) struct Trial {
-    pub real: RealRun,
+    pub real_run: RealRun,
     pub steps: Vec<Step>,
     /// How far the steps after the boot were postponed while the lab waited for a stable first quorum.
     pub shift: Span,
@@ -42,13 +42,13 @@ pub(super) fn run(ceph: &Ceph, plan: &Plan, out_dir: Option<&Path>) -> Result<Tr
     cluster.reset(plan.scenario.options, out_dir)?;
     let mut trial = Trial::default();
     let failure = run_script(&mut cluster, plan, &mut trial).err().map(|error| error.to_string());
-    let real = cluster.observe()?;
-    if plan.scenario.strategy == Strategy::Connectivity && skips_first_pings(&real.version) {
+    let real_run = cluster.observe()?;
+    if plan.scenario.strategy == Strategy::Connectivity && skips_first_pings(&real_run.version) {
         let warning = "unlike the simulator, this version of Ceph may not detect a failed link until it has held a \
             second election after booting; see \"Accuracy\" in the manual";
         cluster.warnings.push(warning.to_owned());
     }
-    Ok(Trial { real, failure, warnings: cluster.warnings, ..trial })
+    Ok(Trial { real_run, failure, warnings: cluster.warnings, ..trial })
 }
 
 /// Creates the cluster and, unless the scenario says `cluster new`, lets it form a quorum once before the run.
@@ -87,15 +87,15 @@ fn run_script(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Resu
             wait_for_quorum(cluster, &plan.first_quorum, quorum_timeout(plan))?;
             trial.shift = Span::from_ms(cluster.clock.now().since(scenario_time).0.div_ceil(1_000));
         }
-        let due = scenario_time + trial.shift;
-        cluster.wait_until(due, |cluster| {
+        let scheduled_at = scenario_time + trial.shift;
+        cluster.wait_until(scheduled_at, |cluster| {
             progress.advance_to(cluster.clock.now().0.saturating_sub(trial.shift.0));
             Ok(false)
         })?;
         if !actions.is_empty() {
             let started_at = cluster.clock.now();
             let result = actions.iter().try_for_each(|action| cluster.apply(action));
-            trial.steps.push(Step { due, started_at, finished_at: cluster.clock.now(), actions });
+            trial.steps.push(Step { scheduled_at, started_at, finished_at: cluster.clock.now(), actions });
             result?;
         }
     }

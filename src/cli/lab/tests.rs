@@ -36,15 +36,15 @@ fn mon_ids(ids: &[u8]) -> Vec<MonId> {
 }
 
 /// Wraps a recording in a `Trial` in which every action was applied exactly at its scheduled time.
-fn on_time_trial(plan: &Plan, real: RealRun) -> Trial {
+fn on_time_trial(plan: &Plan, real_run: RealRun) -> Trial {
     let steps = plan.scenario.script.iter();
     let steps = steps.map(|scripted| Step {
-        due: scripted.at,
+        scheduled_at: scripted.at,
         started_at: scripted.at,
         finished_at: scripted.at,
         actions: vec![scripted.action.clone()],
     });
-    Trial { real, steps: steps.collect(), ..Trial::default() }
+    Trial { real_run, steps: steps.collect(), ..Trial::default() }
 }
 
 #[test]
@@ -188,13 +188,13 @@ fn cut_link_trial(expectations: &str) -> (Plan, Trial) {
 #[test]
 fn real_logs_show_two_leaders_in_one_epoch() {
     let (plan, trial) = cut_link_trial("");
-    let victories = compare::real_victories(&trial.real);
+    let victories = compare::real_victories(&trial.real_run);
     let victory_summaries: Vec<_> =
         victories.iter().map(|victory| (victory.at.0 / 1_000_000, victory.epoch, plan.name(victory.leader))).collect();
     assert_eq!(victory_summaries[..4], [(0, 8, "a"), (23, 10, "b"), (26, 10, "a"), (31, 14, "a")]);
     assert_eq!([&victories[1].quorum, &victories[2].quorum], [&mon_ids(&[1, 2, 3, 4]), &mon_ids(&[0, 2, 3, 4])]);
 
-    let recording = real_recording(&trial.real, &plan.scenario);
+    let recording = real_recording(&trial.real_run, &plan.scenario);
     // Each candidate has four votes: its own, and those of the three monitors that voted for both.
     assert!(recording.scene(Time::from_ms(23_000)).monitors[..2].iter().all(|mon| mon.acked_me.len() == 4));
     let scene = recording.scene(victories[2].at);
@@ -248,7 +248,7 @@ fn recorded_election_storm_matches_the_simulation_and_can_be_replayed() {
     let untimed_events = |real: &RealRun| -> Vec<(MonId, RealEvent)> {
         real.events.iter().map(|event| (event.1, event.2.clone())).collect()
     };
-    assert_eq!(compared_real_run(&comparison).map(untimed_events), Some(untimed_events(&report.trial.real)));
+    assert_eq!(compared_real_run(&comparison).map(untimed_events), Some(untimed_events(&report.trial.real_run)));
     assert_eq!(comparison_warnings(&comparison), []);
 
     report.trial.failure = Some("mon.a exited unexpectedly".to_owned());

@@ -24,7 +24,7 @@ pub fn colour(name: &str, is_dark: bool) -> &'static str {
 /// Returns the colors and font of the light or dark theme.
 pub fn palette(is_dark: bool) -> Palette {
     Palette {
-        colours: HUES.map(|hue| colour(hue, is_dark).to_owned()).to_vec(),
+        colours: HUES.map(|color_name| colour(color_name, is_dark).to_owned()).to_vec(),
         font: default_value("font").split_whitespace().collect::<Vec<_>>().join(" "),
     }
 }

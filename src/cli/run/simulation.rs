@@ -53,8 +53,9 @@ pub(super) fn play<E>(
         player.advance_to(until);
     }
     let results = player.score().rows().iter();
-    let expectations = results
-        .map(|(expect, met)| (player.scenario().expect_line(expect), expectation_status(player, expect, *met, until)));
+    let expectations = results.map(|(expect, status)| {
+        (player.scenario().expect_line(expect), expectation_status(player, expect, *status, until))
+    });
     let warnings = limit_warning(player, lang).into_iter().collect();
     Ok(Outcome { expectations: expectations.collect(), end: player.now(), warnings })
 }

@@ -110,8 +110,9 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn address(&self, name: &str) -> Option<&'a str> {
-        let is_current =
-            |monmap: &&Monmap| self.monmap.is_some_and(|chosen| chosen.epoch.is_none() || chosen.epoch == monmap.epoch);
+        let is_current = |monmap: &&Monmap| {
+            self.monmap.is_some_and(|chosen_map| chosen_map.epoch.is_none() || chosen_map.epoch == monmap.epoch)
+        };
         let mut monmaps =
             self.monmap.into_iter().chain(self.observations.iter().filter_map(Observation::monmap).filter(is_current));
         monmaps.find_map(|monmap| monmap.member(name)?.address.as_deref())

@@ -143,7 +143,7 @@ pub(super) fn monitor_status(monitor: &Monitor<'_>, writer: &FindingWriter<'_>, 
 
 /// Describes a monitor's state, and returns the observation that shows it.
 fn describe_state<'a>(
-    observed: &ObservedMonitor,
+    observed_monitor: &ObservedMonitor,
     monitor: &Monitor<'a>,
     writer: &FindingWriter<'a>,
 ) -> (Said, Option<&'a Observation>) {
@@ -151,13 +151,16 @@ fn describe_state<'a>(
     if is_disputed(monitor, writer.cluster) {
         return (Strings::StatusConflict.into(), None);
     }
-    if observed.state == Some(State::Down) {
+    if observed_monitor.state == Some(State::Down) {
         return (Phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
     }
-    let is_in_reported_quorum = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_from_log());
-    let self_reported_state = monitor.state().filter(|_| observed.has_answered || !is_in_reported_quorum);
-    if let Some((state_evidence, state)) = self_reported_state.filter(|(_, state)| observed.state == Some(*state)) {
-        let text = match state_evidence.period.filter(|_| !observed.has_answered) {
+    let is_in_reported_quorum =
+        observed_monitor.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_from_log());
+    let self_reported_state = monitor.state().filter(|_| observed_monitor.has_answered || !is_in_reported_quorum);
+    if let Some((state_evidence, state)) =
+        self_reported_state.filter(|(_, state)| observed_monitor.state == Some(*state))
+    {
+        let text = match state_evidence.period.filter(|_| !observed_monitor.has_answered) {
             Some(period) if monitor.stuck_state().is_some() => {
                 Phrase::StatusSince.with("time", period.first.in_zone(zone))
             }
@@ -166,17 +169,19 @@ fn describe_state<'a>(
         };
         return (text.with("state", state.name()), Some(state_evidence));
     }
-    if let Some(no_answer) = monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| observed.state.is_none()) {
+    if let Some(no_answer) =
+        monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| observed_monitor.state.is_none())
+    {
         return (Phrase::StatusSilent.into(), Some(no_answer));
     }
-    let phrase = match observed.in_quorum {
-        _ if !observed.is_member => Phrase::StatusNoMember,
+    let phrase = match observed_monitor.in_quorum {
+        _ if !observed_monitor.is_member => Phrase::StatusNoMember,
         Some(true) => Phrase::StatusInQuorum,
         Some(false) => Phrase::StatusOutOfQuorum,
-        None if observed.is_running => Phrase::StatusRunning,
+        None if observed_monitor.is_running => Phrase::StatusRunning,
         None => Phrase::StatusUnknown,
     };
-    if let Some((state_evidence, state)) = self_reported_state.filter(|_| observed.state.is_none())
+    if let Some((state_evidence, state)) = self_reported_state.filter(|_| observed_monitor.state.is_none())
         && let Some(at) = state_evidence.at()
     {
         let text = Strings::StatusWas.with("status", phrase).with("state", state.name());

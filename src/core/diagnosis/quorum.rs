@@ -72,8 +72,8 @@ pub(super) struct VerdictInputs<'a, 'b> {
 pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflicts: Vec<Conflict<'a>>) -> Verdict<'a> {
     let logged_claim = inputs.logged_claim();
     let is_outdated = |status: &QuorumClaim<'_>| {
-        logged_claim.as_ref().is_some_and(|logged| {
-            logged.epoch.zip(status.epoch).is_some_and(|(log_epoch, status_epoch)| log_epoch > status_epoch)
+        logged_claim.as_ref().is_some_and(|claim| {
+            claim.epoch.zip(status.epoch).is_some_and(|(log_epoch, status_epoch)| log_epoch > status_epoch)
         })
     };
     let status_claim = inputs.status_claims().newest().filter(|status_claim| !is_outdated(status_claim));
@@ -169,7 +169,7 @@ pub(super) fn own_cluster_evidence<'a>(name: &str, observations: &'a [Observatio
             Some(_) => observations
                 .iter()
                 .filter(has_larger_monmap)
-                .any(|larger| larger.period.is_some() && observation.is_after(larger)),
+                .any(|larger_quorum| larger_quorum.period.is_some() && observation.is_after(larger_quorum)),
             None => observation.monitors == [name],
         }
     };

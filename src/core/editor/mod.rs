@@ -55,8 +55,8 @@ impl Draft {
         let Scenario { seed, overlays, .. } = scenario;
         let describes_run = |text: &&str| {
             let partial_parse = parse_with_recovery(text);
-            let parsed = partial_parse.scenario.filter(|_| partial_parse.tree.is_some());
-            parsed.is_some_and(|parsed| Scenario { seed, overlays, ..parsed } == scenario)
+            let parsed_scenario = partial_parse.scenario.filter(|_| partial_parse.tree.is_some());
+            parsed_scenario.is_some_and(|parsed| Scenario { seed, overlays, ..parsed } == scenario)
         };
         let built_in_text = Player::new(scenario.clone()).built_in().map(|entry| entry.text);
         let text =

@@ -5,10 +5,12 @@ use crate::view::{Layout, Rect, Room, Scene};
 
 /// Positions the monitors, keeping the upper corners free for the figure's clock and link. In a wide, short area, a
 /// small cluster is drawn as an ellipse instead of a circle, to leave more room for messages.
-pub fn figure_layout(room: &Room, scene: &Scene, lang: Lang) -> Layout {
+pub fn figure_layout(viewport: &Room, scene: &Scene, lang: Lang) -> Layout {
     let top_corner_rect = |left, right| Rect { left, right, top: 0.0, bottom: 22.0 };
-    let room =
-        Room { clear: vec![top_corner_rect(0.0, 96.0), top_corner_rect(room.width - 28.0, room.width)], ..*room };
+    let room = Room {
+        clear: vec![top_corner_rect(0.0, 96.0), top_corner_rect(viewport.width - 28.0, viewport.width)],
+        ..*viewport
+    };
     let is_wide = room.width > 1.9 * room.height && scene.monitors.len() <= 7;
     Layout::with_aspect(&room, scene, lang, if is_wide { 1.4 } else { 1.0 })
 }

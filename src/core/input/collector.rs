@@ -236,8 +236,8 @@ impl Sink for Collector {
 }
 
 impl Collector {
-    pub fn new(assumed: Assumed, time_window: Window) -> Self {
-        Self { log_reader: LogReader::new(assumed, time_window), time_window, ..Self::default() }
+    pub fn new(time_defaults: Assumed, time_window: Window) -> Self {
+        Self { log_reader: LogReader::new(time_defaults, time_window), time_window, ..Self::default() }
     }
 
     pub fn finish(mut self) -> Reading {

@@ -51,8 +51,8 @@ pub struct Reader {
 }
 
 impl Reader {
-    pub fn new(assumed: Assumed, window: Window) -> Self {
-        Self { decoder: None, collector: Collector::new(assumed, window) }
+    pub fn new(time_defaults: Assumed, window: Window) -> Self {
+        Self { decoder: None, collector: Collector::new(time_defaults, window) }
     }
 
     /// Starts the next file. Its name may identify a monitor.

@@ -17,8 +17,8 @@ pub struct Progress(BTreeMap<String, bool>);
 impl Progress {
     /// Reads a stored JSON object, and ignores any part of it that is damaged.
     pub fn parse(json: &str) -> Self {
-        let Ok(serde_json::Value::Object(stored)) = serde_json::from_str(json) else { return Self::default() };
-        Self(stored.into_iter().filter_map(|(key, value)| Some((key, value.as_bool()?))).collect())
+        let Ok(serde_json::Value::Object(stored_entries)) = serde_json::from_str(json) else { return Self::default() };
+        Self(stored_entries.into_iter().filter_map(|(key, value)| Some((key, value.as_bool()?))).collect())
     }
 
     pub fn to_json(&self) -> String {

@@ -229,11 +229,11 @@ impl Scenario {
     fn apply_setting(&mut self, setting: Setting, text: &str) -> Result<(), Said> {
         let mut settings = Settings::of(self);
         settings.set(setting, text);
-        let (updated_scenario, dropped) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
-        if dropped.tiebreaker && setting == Setting::Monitors {
+        let (updated_scenario, dropped_parts) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
+        if dropped_parts.tiebreaker && setting == Setting::Monitors {
             return Err(Phrase::VariantNoTiebreaker.into());
         }
-        if dropped.rules || dropped.tiebreaker || !dropped.script.is_empty() {
+        if dropped_parts.rules || dropped_parts.tiebreaker || !dropped_parts.script.is_empty() {
             return Err(Phrase::VariantNeedsModern.into());
         }
         *self = updated_scenario;

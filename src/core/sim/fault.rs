@@ -203,7 +203,7 @@ impl World {
         // all timers first: a real daemon fires its timers before it reads its sockets, even if a pending message would
         // have canceled them.
         let timers_first = self.wire.session() == Session::Messenger;
-        let sort_group = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
+        let sort_group = |event: &Due| u64::from(timers_first && matches!(event, Due::Arrival { .. }));
         deferred_entries.sort_by_cached_key(|(due_at, due)| sort_group(due) << 63 | due_at.0);
         let terminated_by = process.terminated_by.take();
         for (due_at, due) in deferred_entries {

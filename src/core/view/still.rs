@@ -120,8 +120,8 @@ const BODY_STYLE: Type = Type::new("ink-2", 13.0);
 const SMALL_STYLE: Type = Type::new("ink-2", 12.0);
 
 /// Renders a simulation at the player's current time.
-pub fn picture(player: &Player, still: &Still) -> Picture {
-    picture_with_phases(player, &Phases::new(player), still)
+pub fn picture(player: &Player, image_options: &Still) -> Picture {
+    picture_with_phases(player, &Phases::new(player), image_options)
 }
 
 /// Renders a simulated or recorded run at its current time, without a phase bar.

@@ -63,7 +63,7 @@ impl PartialEq for InitialState {
 
 #[derive(PartialEq, Properties)]
 pub struct AppProps {
-    pub initial: Rc<InitialState>,
+    pub initial_state: Rc<InitialState>,
 }
 
 /// The content of the text column, which determines the layout.
@@ -122,7 +122,7 @@ impl ColumnContent {
 
 #[component]
 pub fn App(props: &AppProps) -> Html {
-    let initial = &props.initial;
+    let initial = &props.initial_state;
     let standalone = initial.standalone;
     let ui = use_reducer(|| initial.ui.clone());
     initial.dispatcher.get_or_init(|| ui.dispatcher());

@@ -114,9 +114,11 @@ fn mode_links(page: &PageHandle, standalone: bool) -> Html {
     let current_mode = Mode::from_page(page);
     let render_link = |mode: Mode| {
         let url = share::page_url(standalone, &format!("mode={}", mode.name()));
-        let open = page.callback(move |page, ()| mode.open(page));
+        let on_open = page.callback(move |page, ()| mode.open(page));
         let label = page.lang.say(mode.label()).into();
-        html! { <li data-mode={mode.name()}>{ link(url, (mode == current_mode).then_some("page"), open, label) }</li> }
+        html! {
+            <li data-mode={mode.name()}>{ link(url, (mode == current_mode).then_some("page"), on_open, label) }</li>
+        }
     };
     let items = html! { <ul class="modes">{ for Mode::ALL.map(render_link) }</ul> };
     // Use `<nav>` only on the standalone page: an embedded element must not add a landmark to its host page.

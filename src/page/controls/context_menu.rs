@@ -45,7 +45,7 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
         // Show no menu for monitors that no longer exist. This can happen if a comparison ends while a menu of its
         // second run is open.
         Menu::Link(a, b, _) if any_missing(&[a, b]) => None,
-        Menu::Selection(..) if any_missing(&page.picked) => None,
+        Menu::Selection(..) if any_missing(&page.picked_mons) => None,
         Menu::Monitor(id) | Menu::MonitorMore(id) => {
             let mut menu = menu::monitor(player, id, lang)?;
             menu.groups.retain_mut(|group| {
@@ -56,7 +56,7 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
         }
         Menu::Link(a, b, _) => Some(menu::link(player, a, b, lang)),
         Menu::Message(id) => menu::message(player, id, lang),
-        Menu::Selection(..) => Some(menu::several(player, &page.picked, lang)),
+        Menu::Selection(..) => Some(menu::several(player, &page.picked_mons, lang)),
         Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
     })
 }

@@ -139,7 +139,7 @@ fn undo_description(page: &PageHandle) -> Option<String> {
 /// Renders the instructions for the active tool.
 fn render_hint(page: &PageHandle) -> Html {
     let (lang, tool) = (page.lang, page.tool);
-    let picked_names: Vec<String> = page.picked.iter().map(|id| page.for_inspected_run().full_name(*id)).collect();
+    let picked_names: Vec<String> = page.picked_mons.iter().map(|id| page.for_inspected_run().full_name(*id)).collect();
     let fill_names = |phrase: Phrase| phrase.with("mons", lang.list(&picked_names)).line(lang);
     let text = match tool {
         Tool::Cut if !picked_names.is_empty() => fill_names(Phrase::HintCutSecond),
@@ -153,7 +153,7 @@ fn render_hint(page: &PageHandle) -> Html {
             <span role="status">{ svg::line(&text) }</span>
             if can_partition {
                 <button type="button" class="solid"
-                    onclick={page.callback(|page, _| page.for_inspected_run().partition(&page.picked))}>
+                    onclick={page.callback(|page, _| page.for_inspected_run().partition(&page.picked_mons))}>
                     { lang.say(Phrase::HintPartitionDo) }</button>
             }
             if tool != Tool::Select {

@@ -149,7 +149,7 @@ impl Page {
         let (standalone, dispatcher) = (config.standalone, OnceCell::new());
         let initial_state =
             Rc::new(InitialState { run, ring, ui, autoplay, standalone, is_restored, last_run, dispatcher });
-        let root = Root::acquire(container, html! { <App initial={&initial_state} /> })
+        let root = Root::acquire(container, html! { <App initial_state={&initial_state} /> })
             .ok_or_else(|| cannot_render_error(lang))?;
         let ring = initial_state.ring.clone();
         // Measure the cluster view right after yew's first render, because the resize observer does not fire until the

@@ -117,9 +117,9 @@ impl ProseLinks {
             for (name, value) in [("data-state", state.name()), ("data-rank", &rank), ("title", title)] {
                 let _ = link.set_attribute(name, value);
             }
-            for (name, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_colors(monitor)) {
+            for (name, color) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_colors(monitor)) {
                 let color =
-                    HUES.iter().position(|candidate| *candidate == hue).and_then(|index| palette_colors.get(index));
+                    HUES.iter().position(|candidate| *candidate == color).and_then(|index| palette_colors.get(index));
                 let _ = link.style().set_property(name, color.map_or("", String::as_str));
             }
         }

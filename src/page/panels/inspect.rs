@@ -36,10 +36,10 @@ fn InspectView() -> Html {
     let is_copied = use_state(|| false);
     let event = explained_event(page);
     let mon = page.run.with_player(|player| {
-        let selected = page.selected_monitor();
+        let selected_mon = page.selected_monitor();
         let event_mon = event.and_then(|event| player.known_event(event)?.mon);
         let event_mon = event_mon.filter(|mon| player.world().process(*mon).up);
-        selected.or(event_mon).unwrap_or_else(|| first(player))
+        selected_mon.or(event_mon).unwrap_or_else(|| first(player))
     });
     let latest_event = page.run.with_player(|player| latest(player, mon));
     let previous_state = {

@@ -186,10 +186,10 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
 /// Renders a selector for which of two compared runs the panel describes. Beside a story or a recording, renders only
 /// the run's name.
 fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
-    let Some(second) = page.for_second_run() else {
+    let Some(second_page) = page.for_second_run() else {
         return Html::default();
     };
-    if in_story || second.run.is_recorded() {
+    if in_story || second_page.run.is_recorded() {
         let text = Phrase::CompareInspectedIs.with("run", page.run_label().unwrap_or_default()).text(page.lang);
         return html! { <p class="inspected-run">{ text }</p> };
     }
@@ -203,7 +203,7 @@ fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
     html! {
         <p class="inspected-run">
             <span class="choice" role="group" aria-label={page.lang.say(Phrase::CompareInspected)}>
-                { render_button(PageHandle::new(&page.run.first(), &page.ui)) }{ render_button(second) }
+                { render_button(PageHandle::new(&page.run.first(), &page.ui)) }{ render_button(second_page) }
             </span>
         </p>
     }

@@ -19,9 +19,9 @@ use crate::page::widgets::with_code;
 
 /// Returns the cluster view of the second run, which exists only while a comparison is shown.
 #[hook]
-pub fn use_second_ring(second: Option<&PageHandle>, first: &Ring) -> Option<Ring> {
-    let (document, lang) = (first.element().owner_document(), second.map(|page| page.lang));
-    let ring = use_memo(second.map(|page| page.run.clone()), move |run| {
+pub fn use_second_ring(second_page: Option<&PageHandle>, first_ring: &Ring) -> Option<Ring> {
+    let (document, lang) = (first_ring.element().owner_document(), second_page.map(|page| page.lang));
+    let ring = use_memo(second_page.map(|page| page.run.clone()), move |run| {
         // A temporary parent: `Stage` moves the ring into the page when it renders.
         let parent = document?.create_element("div").ok()?;
         Ring::new(&parent, run.as_ref()?, lang?)

@@ -48,7 +48,7 @@ pub fn Stage(props: &StageProps) -> Html {
         let highlights = Highlights {
             selected_mon: ui.selected,
             mentioned_mon: prose::step_monitor(run),
-            picked_mons: ui.picked.clone(),
+            picked_mons: ui.picked_mons.clone(),
         };
         use_effect(move || ring.set_highlights(highlights, lang));
     }

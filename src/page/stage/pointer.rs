@@ -133,7 +133,7 @@ impl PointerHandler {
         self.draw_lasso(outline);
         let enclosed_mons = self.enclosed_monitors(outline);
         drop(gesture);
-        if enclosed_mons != self.ui.picked {
+        if enclosed_mons != self.ui.picked_mons {
             self.ui.dispatch(Change::PickAll(enclosed_mons));
         }
     }

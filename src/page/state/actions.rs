@@ -75,7 +75,7 @@ impl PageHandle {
                 return true;
             }
             Tool::Cut => {
-                match self.picked.first() {
+                match self.picked_mons.first() {
                     Some(first_picked) if *first_picked != id => {
                         // Open the link's menu, which is a keyboard user's only way to choose the direction of the cut.
                         self.dispatch(Change::OpenMenu(Menu::Link(*first_picked, id, None)));

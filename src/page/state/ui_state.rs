@@ -94,23 +94,23 @@ const THEMES: [(Theme, &str); 3] = [(Theme::Auto, "auto"), (Theme::Light, "light
 #[derive(Clone, Default, PartialEq)]
 pub struct VisibleParts {
     /// The parts listed in the `show` option, or `None` for all.
-    pub requested: Option<Vec<Panel>>,
+    pub requested_panels: Option<Vec<Panel>>,
     hides_top_bar: bool,
 }
 
 impl VisibleParts {
     /// Derives the parts from the options. An embedded element that selects only some parts has no top bar.
     pub fn from_options(options: &PageOptions, is_standalone: bool) -> Self {
-        let requested = options.show.clone();
-        Self { hides_top_bar: options.embed || !is_standalone && requested.is_some(), requested }
+        let requested_panels = options.show.clone();
+        Self { hides_top_bar: options.embed || !is_standalone && requested_panels.is_some(), requested_panels }
     }
 
     pub const fn has_all(&self) -> bool {
-        self.requested.is_none()
+        self.requested_panels.is_none()
     }
 
     pub fn has(&self, part: Panel) -> bool {
-        let requested = self.requested.as_ref();
+        let requested = self.requested_panels.as_ref();
         requested.is_none_or(|requested| requested.contains(&part))
     }
 
@@ -124,7 +124,7 @@ pub struct UiState {
     pub lang: Lang,
     pub tool: Tool,
     /// The monitors picked for the active tool: one end of a link, or one side of a partition.
-    pub picked: Vec<MonId>,
+    pub picked_mons: Vec<MonId>,
     pub selected: Option<MonId>,
     pub selected_event: Option<EventId>,
     /// Whether the panels and menus describe the second run of a comparison.
@@ -228,22 +228,22 @@ impl Reducible for UiState {
         match change {
             Change::Tool(tool) => {
                 ui.tool = if ui.tool == tool { Tool::Select } else { tool };
-                ui.picked.clear();
+                ui.picked_mons.clear();
                 ui.menu = None;
             }
-            Change::Pick(mon) => match ui.picked.iter().position(|picked| *picked == mon) {
+            Change::Pick(mon) => match ui.picked_mons.iter().position(|picked| *picked == mon) {
                 Some(index) => {
-                    ui.picked.remove(index);
+                    ui.picked_mons.remove(index);
                 }
-                None => ui.picked.push(mon),
+                None => ui.picked_mons.push(mon),
             },
-            Change::PickAll(mons) => ui.picked = mons,
+            Change::PickAll(mons) => ui.picked_mons = mons,
             Change::Select(mon) => ui.selected = mon,
             Change::SelectEvent(event) => ui.selected_event = event,
             Change::InspectSecond(is_second) if is_second == ui.inspects_second => {}
             // Clear the selections, because event, message and monitor ids differ between the runs.
             Change::InspectSecond(is_second) => {
-                (ui.inspects_second, ui.selected_event, ui.menu, ui.picked) = (is_second, None, None, Vec::new());
+                (ui.inspects_second, ui.selected_event, ui.menu, ui.picked_mons) = (is_second, None, None, Vec::new());
             }
             Change::Axis(axis) => ui.axis = axis,
             Change::ShowBreakpoints(is_shown) => ui.shows_breakpoints = is_shown,
@@ -302,7 +302,7 @@ impl Reducible for UiState {
                     shows_all_tools: false,
                     experiment: None,
                     tool: Tool::Select,
-                    picked: Vec::new(),
+                    picked_mons: Vec::new(),
                     ..ui
                 }
             }
@@ -311,7 +311,7 @@ impl Reducible for UiState {
             Change::DraftApplied { has_same_monitors } => {
                 (ui.selected_event, ui.menu) = (None, None);
                 if !has_same_monitors {
-                    (ui.selected, ui.picked, ui.failed_mons) = (None, Vec::new(), Vec::new());
+                    (ui.selected, ui.picked_mons, ui.failed_mons) = (None, Vec::new(), Vec::new());
                 }
             }
             Change::RunLoaded => {
@@ -362,7 +362,7 @@ impl UiState {
     fn close_menu(&mut self) -> bool {
         let closed_menu = self.menu.take();
         if let Some(Menu::Selection(..)) = closed_menu {
-            self.picked.clear();
+            self.picked_mons.clear();
         }
         closed_menu.is_some()
     }
@@ -380,7 +380,7 @@ impl UiState {
         }
         if self.tool != Tool::Select {
             self.tool = Tool::Select;
-            self.picked.clear();
+            self.picked_mons.clear();
         } else if self.open_sheet_name().is_some() {
             (self.shows_settings, self.experiment) = (false, None);
         } else if self.view == View::Lessons || self.view != View::Run && !self.parts.has_top_bar() {

@@ -208,8 +208,8 @@ impl TimelineRenderer {
     pub(super) fn layout<'a>(&'a self, source: &'a dyn Source) -> Strip<'a> {
         let (width, height) = self.elements.lanes.size;
         let bounds = Room { width, height, text: self.text_scale, bare: self.is_lanes_only() };
-        let left = if self.phase_bar.is_some() { 0 } else { self.viewport.scroll_x };
-        let layout = Strip::new(source, &self.data, self.scale(source), left, bounds, self.lang);
+        let scroll_x = if self.phase_bar.is_some() { 0 } else { self.viewport.scroll_x };
+        let layout = Strip::new(source, &self.data, self.scale(source), scroll_x, bounds, self.lang);
         layout.styled(self.style()).hiding_forecast(self.mode.is_question_open)
     }
 

@@ -23,14 +23,14 @@ pub(crate) fn describe(log_run: &Run, episode: &Episode) -> Said {
         Some(EpisodeDetail::Removed) => fill_phrase(Phrase::LogsRemoved),
         Some(EpisodeDetail::StartedAfterRemoval) => fill_phrase(Phrase::LogsNotInMap),
         Some(EpisodeDetail::Command(command)) => fill_phrase(episode_phrase(episode)).with("command", command),
-        Some(EpisodeDetail::Skew { ahead_us, has_direction, reference, is_reported_by_ceph }) => {
+        Some(EpisodeDetail::Skew { ahead_us, has_direction, reference_mon, is_reported_by_ceph }) => {
             let phrase = match ahead_us {
                 _ if !has_direction => Phrase::LogsClockDiffers,
                 1.. => Phrase::LogsClockAhead,
                 _ => Phrase::LogsClockBehind,
             };
             let reference_name =
-                reference.map_or(Phrase::LogsOtherMonitors.into(), |monitor| log_run.names(&[monitor]));
+                reference_mon.map_or(Phrase::LogsOtherMonitors.into(), |monitor| log_run.names(&[monitor]));
             let skew_text =
                 fill_phrase(phrase).with("span", format_duration_us(ahead_us.abs())).with("other", reference_name);
             if is_reported_by_ceph { fill_phrase(Phrase::LogsMeasured).with("skew", skew_text) } else { skew_text }
@@ -128,8 +128,10 @@ fn describe_assessment(log_run: &Run) -> Said {
         ElectionAssessment::Abnormal => Phrase::LogsNotNormal.into(),
         ElectionAssessment::OtherFault => Phrase::LogsFaults.into(),
         ElectionAssessment::Unexplained => Phrase::LogsMaybeNormal.into(),
-        ElectionAssessment::Maintenance { absent } if absent.is_empty() => Phrase::LogsNormal.into(),
-        ElectionAssessment::Maintenance { absent } => Phrase::LogsStillOut.with("mons", log_run.names(&absent)),
+        ElectionAssessment::Maintenance { absent_mons } if absent_mons.is_empty() => Phrase::LogsNormal.into(),
+        ElectionAssessment::Maintenance { absent_mons } => {
+            Phrase::LogsStillOut.with("mons", log_run.names(&absent_mons))
+        }
     }
 }
 
@@ -177,8 +179,8 @@ fn format_duration_us(micros: i64) -> Said {
 }
 
 /// Formats a time or an interval: `between 2026-11-23 03:24:42 and 03:24:47 UTC`.
-pub(super) fn format_time_range(when: When, zone: i64) -> Said {
-    let (from, to) = (when.from.in_zone(zone), when.to.in_zone(zone));
+pub(super) fn format_time_range(time_range: When, zone: i64) -> Said {
+    let (from, to) = (time_range.from.in_zone(zone), time_range.to.in_zone(zone));
     if from == to {
         return Phrase::LogsAt.with("at", from);
     }

@@ -21,21 +21,21 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Cluster(detect_setup_errors),
         &[RETRY_CLIENT_COMMAND],
     )
-    .likely(Strings::ClientSetupLikely),
+    .with_likely_cause(Strings::ClientSetupLikely),
     Rule::warning(
         Cause::ClientTimeout,
         Phrase::ClientTimeout,
         Detector::Cluster(detect_timeout),
         &[QUERY_EACH_MONITOR],
     )
-    .likely(Phrase::ClientTimeoutLikely),
+    .with_likely_cause(Phrase::ClientTimeoutLikely),
     Rule::warning(
         Cause::ClientDenied,
         Phrase::ClientDenied,
         Detector::Cluster(detect_access_denied),
         &[RETRY_CLIENT_COMMAND],
     )
-    .likely(Phrase::ClientDeniedLikely),
+    .with_likely_cause(Phrase::ClientDeniedLikely),
     Rule::warning(
         Cause::ClientError,
         Strings::ClientError,

@@ -27,13 +27,13 @@ pub(super) const CAUSES: &[Cause] = &[Cause::LeaderClockSkew, Cause::ClockSkew, 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(Cause::LeaderClockSkew, Phrase::LeaderSkew, Detector::Cluster(detect_leader_skew), &[CHECK_CLOCK])
         .explains(&[Kind::ClockSkew, Kind::LateLease])
-        .likely(Phrase::LeaderSkewLikely)
+        .with_likely_cause(Phrase::LeaderSkewLikely)
         .learn_more(STORY_ID, LESSON_FOLDER)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new(Cause::ClockSkew, Phrase::Skew, Detector::Cluster(detect_peon_skew), &[CHECK_CLOCK])
         .explains(&[Kind::ClockSkew, Kind::LateLease])
-        .likely(Phrase::SkewLikely)
+        .with_likely_cause(Phrase::SkewLikely)
         .learn_more(STORY_ID, LESSON_FOLDER)
         .severity(Warning)
         .role(HealthCheck),
@@ -44,7 +44,7 @@ pub(super) const RULES: &[Rule] = &[
         &[CHECK_CLOCK, CHECK_LOAD],
     )
     .explains(&[Kind::LateLease])
-    .likely(Phrase::ExpiredLeasesLikely)
+    .with_likely_cause(Phrase::ExpiredLeasesLikely)
     .learn_more(STORY_ID, LESSON_FOLDER)
     .severity(Warning)
     .role(super::FindingRole::Remark),
@@ -103,11 +103,11 @@ fn current_warnings<'a>(cluster: &Cluster<'a>, kind: Message) -> impl Iterator<I
 /// logs show both or neither.
 fn is_clock_ahead(cluster: &Cluster<'_>, monitor_name: &str) -> Option<bool> {
     let future_timestamps = || current_warnings(cluster, Message::FutureStamp);
-    let (ahead, behind) = (
+    let (is_ahead, is_behind) = (
         future_timestamps().any(|warning| warning.monitors[1] == monitor_name),
         future_timestamps().any(|warning| warning.monitors[0] == monitor_name),
     );
-    (ahead != behind).then_some(ahead)
+    (is_ahead != is_behind).then_some(is_ahead)
 }
 
 fn describe_offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text::Said {

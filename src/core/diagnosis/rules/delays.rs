@@ -34,7 +34,7 @@ pub(super) const RULES: &[Rule] =
     &[Rule::warning(Cause::Slow, Phrase::Slow, Detector::Monitor(detect_slowness), &[LIST_OPERATIONS, CHECK_LOAD])
         .explains(&[Kind::SlowStore])
         .plural_title(Phrase::SlowPlural)
-        .likely(Phrase::SlowLikely)];
+        .with_likely_cause(Phrase::SlowLikely)];
 
 fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;

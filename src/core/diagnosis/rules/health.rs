@@ -24,11 +24,11 @@ const DEFAULT_DISK_WARNING_PERCENT: u32 = 30;
 pub(super) const RULES: &[Rule] = &[
     Rule::new(Cause::DiskCritical, Phrase::DiskCritical, Detector::Monitor(detect_disk_critical), &[CHECK_DISK_SPACE])
         .plural_title(Phrase::DiskCriticalPlural)
-        .likely(Phrase::DiskCriticalLikely)
+        .with_likely_cause(Phrase::DiskCriticalLikely)
         .role(HealthCheck),
     Rule::new(Cause::DiskLow, Phrase::DiskLow, Detector::Monitor(detect_disk_low), &[CHECK_DISK_SPACE])
         .plural_title(Phrase::DiskLowPlural)
-        .likely(Phrase::DiskLowLikely)
+        .with_likely_cause(Phrase::DiskLowLikely)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new(
@@ -41,7 +41,7 @@ pub(super) const RULES: &[Rule] = &[
         ],
     )
     .plural_title(Phrase::StoreLargePlural)
-    .likely(Phrase::StoreLargeLikely)
+    .with_likely_cause(Phrase::StoreLargeLikely)
     .severity(Warning)
     .role(HealthCheck),
     Rule::new(Cause::Netsplit, Phrase::Netsplit, Detector::Cluster(detect_netsplit), &[TEST_LINK])

@@ -24,7 +24,7 @@ pub(super) const RULES: &[Rule] = &[
     .explains(&[Kind::Stop, Kind::Lost]),
     Rule::warning(Cause::Flapping, Phrase::Flapping, Detector::Monitor(detect_flapping), &[READ_LOG, CHECK_LOAD])
         .explains(&[Kind::ComesAndGoes, Kind::Stop, Kind::Lost])
-        .likely(Phrase::FlappingLikely),
+        .with_likely_cause(Phrase::FlappingLikely),
     Rule::warning(
         Cause::Interruption,
         Phrase::Interruption,
@@ -49,7 +49,7 @@ pub(super) fn incidents<'a>(monitor: &Monitor<'a>, kinds: &[Kind]) -> Vec<&'a Ob
 
 fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let to_detection = |outage: &'a Observation| {
-        let (title, likely) = match outage.fact {
+        let (title, likely_cause) = match outage.fact {
             Fact::Change(ClusterChange::PastOutage) if outage.monitors.is_empty() => {
                 (Strings::EarlierOutage, Strings::EarlierOutageLikely)
             }
@@ -61,7 +61,7 @@ fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         let span = format_duration(outage.period?.duration_us() as f64 / 1e6);
         let duration_text = duration_text.with("span", span).with("count", u64::from(outage.count));
         let detection = Detection::new(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);
-        Some(detection.with_title(title).with_likely_cause(likely).with("length", duration_text))
+        Some(detection.with_title(title).with_likely_cause(likely_cause).with("length", duration_text))
     };
     context.cluster.observations.iter().filter_map(to_detection).collect()
 }

@@ -39,7 +39,7 @@ pub(super) const RULES: &[Rule] = &[
             step(Strings::StepTiebreaker, &[SetTiebreaker]),
         ],
     )
-    .likely(Strings::NoLocationLikely),
+    .with_likely_cause(Strings::NoLocationLikely),
     Rule::new(
         Cause::WrongFsid,
         Phrase::WrongFsid,
@@ -47,14 +47,14 @@ pub(super) const RULES: &[Rule] = &[
         &[step(Phrase::StepFsid, &[MonStatus, MonDump]), KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
     .explains(&[Kind::OtherCluster])
-    .likely(Phrase::WrongFsidLikely),
+    .with_likely_cause(Phrase::WrongFsidLikely),
     Rule::new(
         Cause::OwnCluster,
         Phrase::OwnCluster,
         Detector::Monitor(detect_own_cluster),
         &[QUERY_STATUS, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
-    .likely(Phrase::OwnClusterLikely),
+    .with_likely_cause(Phrase::OwnClusterLikely),
     Rule::new(
         Cause::WrongKey,
         Phrase::WrongKey,
@@ -66,7 +66,7 @@ pub(super) const RULES: &[Rule] = &[
         ],
     )
     .explains(&[Kind::CutOff, Kind::Outside])
-    .likely(Phrase::WrongKeyLikely),
+    .with_likely_cause(Phrase::WrongKeyLikely),
     Rule::new(
         Cause::Loopback,
         Phrase::Loopback,
@@ -85,21 +85,21 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Monitor(detect_not_in_monmap),
         &[step(Phrase::StepMonmap, &[MonDump]), CONFIRM_QUORUM],
     )
-    .likely(Phrase::RemovedLikely),
+    .with_likely_cause(Phrase::RemovedLikely),
     Rule::new(
         Cause::EndlessSync,
         Phrase::EndlessSync,
         Detector::Monitor(detect_endless_sync),
         &[READ_LOG, CHECK_LOAD, step(Phrase::StepMtu, &[TestMtu])],
     )
-    .likely(Phrase::EndlessSyncLikely),
+    .with_likely_cause(Phrase::EndlessSyncLikely),
     Rule::new(
         Cause::Synchronizing,
         Phrase::Synchronizing,
         Detector::Monitor(detect_synchronizing),
         &[step(Phrase::StepWait, &[MonStatus])],
     )
-    .likely(Phrase::SynchronizingLikely)
+    .with_likely_cause(Phrase::SynchronizingLikely)
     .severity(Warning),
     Rule::new(
         Cause::Joining,
@@ -107,7 +107,7 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Monitor(detect_joining),
         &[QUERY_PEERS, step(Phrase::StepPeerPorts, &[TestPorts]).with_scope(StepScope::Peers)],
     )
-    .likely(Phrase::JoiningLikely)
+    .with_likely_cause(Phrase::JoiningLikely)
     .severity(Warning),
     Rule::new(
         Cause::QuorumExit,
@@ -139,7 +139,7 @@ struct MismatchDetector {
     pair_title: Phrase,
     /// The title if a monitor disagrees with an unidentified peer.
     unknown_peer_title: Phrase,
-    likely: Phrase,
+    likely_cause: Phrase,
 }
 
 const KEY_MISMATCH: MismatchDetector = MismatchDetector {
@@ -147,7 +147,7 @@ const KEY_MISMATCH: MismatchDetector = MismatchDetector {
     suspected_title: Phrase::WrongKeySuspected,
     pair_title: Strings::KeysDiffer,
     unknown_peer_title: Strings::KeysDifferFromPeer,
-    likely: Strings::KeysDifferLikely,
+    likely_cause: Strings::KeysDifferLikely,
 };
 
 const FSID_MISMATCH: MismatchDetector = MismatchDetector {
@@ -155,7 +155,7 @@ const FSID_MISMATCH: MismatchDetector = MismatchDetector {
     suspected_title: Phrase::WrongFsidSuspected,
     pair_title: Strings::FsidsDiffer,
     unknown_peer_title: Strings::FsidsDifferFromPeer,
-    likely: Strings::FsidsDifferLikely,
+    likely_cause: Strings::FsidsDifferLikely,
 };
 
 impl MismatchDetector {
@@ -216,7 +216,7 @@ impl MismatchDetector {
             Detection::new(names, confidence, primary_evidence)
                 .with_evidence(other_evidence)
                 .with_title(title)
-                .with_likely_cause(self.likely),
+                .with_likely_cause(self.likely_cause),
         )
     }
 }
@@ -278,7 +278,7 @@ fn detect_wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         return vec![
             Detection::new(names, Observed, evidence)
                 .with_title(FSID_MISMATCH.pair_title)
-                .with_likely_cause(FSID_MISMATCH.likely),
+                .with_likely_cause(FSID_MISMATCH.likely_cause),
         ];
     }
     if has_fsid_split || cluster.quorum().is_some() {

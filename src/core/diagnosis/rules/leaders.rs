@@ -13,7 +13,7 @@ pub(super) const RULES: &[Rule] = &[Rule::new(
     Detector::Cluster(detect_one_eligible_leader),
     &[step(Strings::StepOneLeader, &[MonDump])],
 )
-.likely(Strings::OneLeaderLikely)
+.with_likely_cause(Strings::OneLeaderLikely)
 .severity(Severity::Warning)
 .role(FindingRole::Remark)];
 

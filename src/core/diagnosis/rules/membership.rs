@@ -27,7 +27,7 @@ pub(super) const RULES: &[Rule] = &[
 const fn monmap_change_rule(cause: Cause, title: Phrase, detector: Detector) -> Rule {
     Rule::warning(cause, title, detector, &[SHOW_MONMAP])
         .explains(&[Kind::Monmap])
-        .likely(Strings::MonmapChangeLikely)
+        .with_likely_cause(Strings::MonmapChangeLikely)
         .severity(Note)
 }
 

@@ -157,7 +157,7 @@ impl Rule {
         Self::new(cause, title, detector, steps).severity(Severity::Warning).role(FindingRole::Remark)
     }
 
-    const fn likely(self, likely_cause: Phrase) -> Self {
+    const fn with_likely_cause(self, likely_cause: Phrase) -> Self {
         Self { likely_cause: Some(likely_cause), ..self }
     }
 

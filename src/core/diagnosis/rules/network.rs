@@ -36,23 +36,23 @@ pub(super) const RULES: &[Rule] = &[
         ],
     )
     .explains(&[Kind::BrokenLink, Kind::LeftOut])
-    .likely(Phrase::BrokenLinkLikely),
+    .with_likely_cause(Phrase::BrokenLinkLikely),
     Rule::new(Cause::Mtu, Phrase::Mtu, Detector::Monitor(detect_mtu), &[TEST_MTU, TEST_PORTS])
         .explains(&[Kind::CutOff, Kind::Outside, Kind::LeftOut])
-        .likely(Phrase::MtuLikely),
+        .with_likely_cause(Phrase::MtuLikely),
     Rule::new(
         Cause::LeftElection,
         Phrase::LeftElection,
         Detector::Monitor(detect_left_election),
         &[step(Phrase::StepNotParticipating, READ_LOG.commands), step(Phrase::StepQuorumEnter, &[QuorumEnter])],
     )
-    .likely(Phrase::LeftElectionLikely),
+    .with_likely_cause(Phrase::LeftElectionLikely),
     Rule::new(Cause::StaleMonmap, Phrase::StaleMonmap, Detector::Monitor(detect_stale_monmap), &[READ_LOG, TEST_PORTS])
-        .likely(Phrase::StaleMonmapLikely),
+        .with_likely_cause(Phrase::StaleMonmapLikely),
     Rule::new(Cause::Partition, Phrase::Partition, Detector::Monitor(detect_partition), &[TEST_PORTS, TEST_MTU])
         .explains(&[Kind::CutOff, Kind::Outside])
         .plural_title(Phrase::PartitionPlural)
-        .likely(Phrase::PartitionLikely),
+        .with_likely_cause(Phrase::PartitionLikely),
     Rule::new(
         Cause::Unreachable,
         Phrase::Unreachable,
@@ -75,7 +75,7 @@ pub(super) const RULES: &[Rule] = &[
         &[DUMP_SCORES, QUERY_STATUS, CHECK_LOAD],
     )
     .explains(&[Kind::Elections])
-    .likely(Phrase::RepeatedElectionsLikely)
+    .with_likely_cause(Phrase::RepeatedElectionsLikely)
     .role(FindingRole::Remark),
 ];
 

@@ -23,7 +23,7 @@ pub(super) const FAILED_HOST_RULES: &[Rule] = &[
         Detector::Cluster(detect_site_down),
         &[step(Strings::StepSite, &[]), step(Strings::StepWhichSite, &[OsdsDown])],
     )
-    .likely(Strings::SiteDownLikely)
+    .with_likely_cause(Strings::SiteDownLikely)
     .explains(&[Kind::Lost, Kind::Stop]),
     Rule::new(Cause::HostDown, Strings::HostDown, Detector::Cluster(detect_host_down), &[step(Strings::StepHost, &[])])
         .plural_title(Strings::HostDownPlural)

@@ -42,7 +42,7 @@ pub(super) const DOWN_RULES: &[Rule] = &[
     )
     .explains(&[Kind::Lost, Kind::Freeze])
     .plural_title(Phrase::HungPlural)
-    .likely(Phrase::HungLikely),
+    .with_likely_cause(Phrase::HungLikely),
 ];
 
 pub(super) const FALLBACK_RULES: &[Rule] = &[
@@ -57,7 +57,7 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
         ],
     )
     .explains(&[Kind::NoMajority, Kind::Outside])
-    .likely(Phrase::IsolatedLikely),
+    .with_likely_cause(Phrase::IsolatedLikely),
     Rule::new(
         Cause::Absent,
         Phrase::Absent,

@@ -51,7 +51,7 @@ pub(super) const RULES: &[Rule] = &[
             step(Strings::StepRebuildMinority, &[]),
         ],
     )
-    .likely(Strings::StoreMismatchLikely)
+    .with_likely_cause(Strings::StoreMismatchLikely)
     .role(Remark),
     Rule::warning(
         Cause::IgnoredPeer,
@@ -60,7 +60,7 @@ pub(super) const RULES: &[Rule] = &[
         &[step(Phrase::StepMonmap, &[MonDump])],
     )
     .plural_title(Strings::PeerUnknown)
-    .likely(Strings::PeerUnknownLikely),
+    .with_likely_cause(Strings::PeerUnknownLikely),
     Rule::warning(Cause::CatchingUp, Strings::CatchingUp, Detector::Monitor(detect_catching_up), &[])
         .plural_title(Strings::CatchingUp)
         .severity(Severity::Note),

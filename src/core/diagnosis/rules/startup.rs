@@ -35,7 +35,7 @@ pub(super) const RULES: &[Rule] = &[
         ],
     )
     .explains(&[Kind::Monmap])
-    .likely(Phrase::RemovedLikely)
+    .with_likely_cause(Phrase::RemovedLikely)
     .severity(Severity::Warning),
     Rule::new(
         Cause::NotAMember,
@@ -43,11 +43,11 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Monitor(detect_non_member),
         &[step(Phrase::StepMonmap, &[MonDump])],
     )
-    .likely(Phrase::NotAMemberLikely)
+    .with_likely_cause(Phrase::NotAMemberLikely)
     .severity(Severity::Warning),
     Rule::new(Cause::DiskFull, Phrase::DiskFull, Detector::Messages(&[DiskFull]), &[CHECK_DISK_SPACE, START_MONITOR])
         .explains(&[Kind::DiskFull])
-        .likely(Phrase::DiskFullLikely)
+        .with_likely_cause(Phrase::DiskFullLikely)
         .independent(),
     Rule::new(
         Cause::StoreLocked,
@@ -61,10 +61,10 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Monitor(|_, monitor| detect_store_error(monitor, StoreForbidden)),
         &[step(Phrase::StepOwner, &[ListStore, DiskSpace]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
     )
-    .likely(Phrase::StoreForbiddenLikely)
+    .with_likely_cause(Phrase::StoreForbiddenLikely)
     .independent(),
     Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detector::Messages(&[StoreCorrupt]), REBUILD_STORE_STEPS)
-        .likely(Phrase::StoreCorruptLikely)
+        .with_likely_cause(Phrase::StoreCorruptLikely)
         .independent(),
     Rule::new(
         Cause::StoreBackend,
@@ -72,7 +72,7 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Messages(&[StoreBackend]),
         &[CHECK_VERSIONS, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
-    .likely(Strings::StoreBackendLikely),
+    .with_likely_cause(Strings::StoreBackendLikely),
     Rule::new(
         Cause::StoreFsid,
         Strings::StoreFsid,
@@ -92,21 +92,21 @@ pub(super) const RULES: &[Rule] = &[
         &[step(Strings::StepBadOption, &[]), START_MONITOR],
     ),
     Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detector::Messages(&[StoreMissing]), REBUILD_STORE_STEPS)
-        .likely(Phrase::StoreMissingLikely),
+        .with_likely_cause(Phrase::StoreMissingLikely),
     Rule::new(
         Cause::StoreUnreadable,
         Phrase::StoreUnreadable,
         Detector::Monitor(|_, monitor| detect_store_error(monitor, StoreUnreadable)),
         REBUILD_STORE_STEPS,
     )
-    .likely(Phrase::StoreUnreadableLikely),
+    .with_likely_cause(Phrase::StoreUnreadableLikely),
     Rule::new(
         Cause::AddressMissing,
         Phrase::AddressMissing,
         Detector::Monitor(detect_address_missing),
         &[CHECK_ADDRESSES, step(Phrase::StepRestoreAddress, &[Start])],
     )
-    .likely(Phrase::AddressMissingLikely)
+    .with_likely_cause(Phrase::AddressMissingLikely)
     .independent(),
     Rule::new(
         Cause::AddressInUse,
@@ -120,7 +120,7 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Messages(&[BindFailed]),
         &[CHECK_ADDRESSES, step(Phrase::StepListener, &[ListeningPorts]), START_MONITOR],
     )
-    .likely(Phrase::BindFailedLikely),
+    .with_likely_cause(Phrase::BindFailedLikely),
     Rule::new(
         Cause::NoAddress,
         Phrase::NoAddress,
@@ -134,9 +134,9 @@ pub(super) const RULES: &[Rule] = &[
         &[step(Phrase::StepMonHost, &[]), START_MONITOR],
     ),
     Rule::new(Cause::UpgradeTooFar, Phrase::UpgradeTooFar, Detector::Messages(&[UpgradeTooFar]), UPGRADE_STEPS)
-        .likely(Phrase::UpgradeTooFarLikely),
+        .with_likely_cause(Phrase::UpgradeTooFarLikely),
     Rule::new(Cause::TooOld, Phrase::TooOld, Detector::Monitor(detect_too_old), UPGRADE_STEPS)
-        .likely(Phrase::TooOldLikely),
+        .with_likely_cause(Phrase::TooOldLikely),
     Rule::new(
         Cause::ContainerFailed,
         Strings::ContainerFailed,

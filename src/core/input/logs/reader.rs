@@ -56,7 +56,7 @@ pub(in crate::input) struct LogLine<'a> {
 /// Parses a series of log files and combines them into one `Run`.
 #[derive(Default)]
 pub(in crate::input) struct LogReader {
-    assumed: Assumed,
+    time_defaults: Assumed,
     store: EventStore,
     files: Vec<File>,
     /// Indices of the files that have their newest line first.
@@ -67,14 +67,14 @@ pub(in crate::input) struct LogReader {
 }
 
 impl LogReader {
-    pub fn new(assumed: Assumed, window: Window) -> Self {
-        Self { assumed, store: EventStore { window, ..EventStore::default() }, ..Self::default() }
+    pub fn new(time_defaults: Assumed, window: Window) -> Self {
+        Self { time_defaults, store: EventStore { window, ..EventStore::default() }, ..Self::default() }
     }
 
     /// Starts the next file. Its name may identify the monitor that wrote it.
     pub fn begin_file(&mut self, name: &str) {
         self.end_file(None);
-        self.parser = Some(FileParser::new(self.files.len(), name, self.assumed, &mut self.store));
+        self.parser = Some(FileParser::new(self.files.len(), name, self.time_defaults, &mut self.store));
         self.files.push(File { name: name.to_owned(), ..File::default() });
     }
 
@@ -107,7 +107,7 @@ impl LogReader {
     pub fn finish(mut self) -> Run {
         self.end_file(None);
         let EventStore { events, timebase, .. } = &mut self.store;
-        timebase.finish(self.assumed);
+        timebase.finish(self.time_defaults);
         let file_index_of = |segment: u32| timebase.segments[segment as usize].file;
         for events in events.chunk_by_mut(|event, next| file_index_of(event.segment) == file_index_of(next.segment)) {
             if self.reversed_files.contains(&file_index_of(events[0].segment)) {
@@ -118,7 +118,7 @@ impl LogReader {
             self.files[segment.file].lacks_year |= segment.lacks_year;
             self.files[segment.file].lacks_zone |= segment.lacks_zone;
         }
-        Run::new(self.store, self.files, self.unsupported_files, self.assumed.zone)
+        Run::new(self.store, self.files, self.unsupported_files, self.time_defaults.zone)
     }
 }
 

@@ -187,6 +187,6 @@ impl ScriptBuilder<'_> {
     }
 }
 
-fn midpoint(when: When) -> Instant {
-    when.from.plus(when.to.since(when.from) / 2)
+fn midpoint(time_range: When) -> Instant {
+    time_range.from.plus(time_range.to.since(time_range.from) / 2)
 }

@@ -86,8 +86,8 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
 
 /// Returns the monitors that may not lead, or `None` if the imported command does not show them.
 fn barred_leaders(scenario: &Scenario, command: &str) -> Option<Vec<String>> {
-    let barred = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
-    let barred = barred.filter(|_| scenario.strategy != Strategy::Classic);
+    let disallowed_leaders = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
+    let barred = disallowed_leaders.filter(|_| scenario.strategy != Strategy::Classic);
     let barred: Vec<String> = barred.map(|id| scenario.monitors[id.index()].name.clone()).collect();
     (MONMAP_COMMANDS.contains(&command) || !barred.is_empty()).then_some(barred)
 }

@@ -197,7 +197,7 @@ impl Monitor {
             out.path.take(Branch::Chunk1);
             return Ok(());
         };
-        out.path.take1(Branch::Chunk2, share.as_ref().map_or(0, |share| share.to));
+        out.path.take1(Branch::Chunk2, share.as_ref().map_or(0, |versions| versions.to));
         if session.extent == Extent::Full {
             session.content = content.clone().or(session.content.take());
             match (&mut session.beside, share) {

@@ -39,7 +39,7 @@ impl Settings {
             return None;
         }
         let remapping = MonitorRemapping::new(original, &self.names());
-        let mut dropped = Left::default();
+        let mut dropped_parts = Left::default();
         let mut scenario = Scenario {
             monitors: remapping.monitors.clone(),
             seed: self.stored_value(Setting::Seed)?,
@@ -49,7 +49,7 @@ impl Settings {
             ..original.clone()
         };
         scenario.marked_down.sort_by_cached_key(|mon| u64::from(mon.0));
-        dropped.tiebreaker = scenario.tiebreaker != original.tiebreaker && scenario.tiebreaker.is_none();
+        dropped_parts.tiebreaker = scenario.tiebreaker != original.tiebreaker && scenario.tiebreaker.is_none();
         if let Origin::Ceph { down: down_mons, led: imported_leader, .. } = &mut scenario.origin {
             *down_mons = remapping.remap_all(down_mons);
             if let Led::Mon(mon) = *imported_leader {
@@ -61,7 +61,7 @@ impl Settings {
                 *imported_leader = Led::Unsaid;
             }
         }
-        self.apply_strategy_and_edition(&mut scenario, &mut dropped);
+        self.apply_strategy_and_edition(&mut scenario, &mut dropped_parts);
         let parse_duration = |setting| self.stored_value(setting).map(Span);
         let parse_fraction = |setting| Some(Share(self.stored_value(setting)? as u32));
         scenario.network.latency = (parse_duration(Setting::Shortest)?, parse_duration(Setting::Longest)?);
@@ -77,11 +77,11 @@ impl Settings {
             };
             option.set(&mut scenario.options, stored_value);
         }
-        adapt_script(&mut scenario, &remapping, &mut dropped);
+        adapt_script(&mut scenario, &remapping, &mut dropped_parts);
         boot_added_monitors(&mut scenario, &remapping);
-        adapt_story(&mut scenario, &remapping, &mut dropped);
+        adapt_story(&mut scenario, &remapping, &mut dropped_parts);
         adapt_comparison(&mut scenario, &remapping);
-        Some((scenario, dropped))
+        Some((scenario, dropped_parts))
     }
 
     /// Sets the election strategy and the edition. For Luminous, also drops the settings that it does not support.
@@ -169,11 +169,11 @@ fn adapt_repeated_action(
             });
             continue;
         };
-        let after = std::mem::take(&mut delay_since_kept_step);
+        let delay = std::mem::take(&mut delay_since_kept_step);
         match &mut adapted_repetition {
-            Some(adapted_repetition) => adapted_repetition.then.push(Then { after, action }),
+            Some(adapted_repetition) => adapted_repetition.then.push(Then { after: delay, action }),
             None => {
-                let postpone = |time: Time| Time((time + after).0.min(limits::TIME_MAX));
+                let postpone = |time: Time| Time((time + delay).0.min(limits::TIME_MAX));
                 adapted_repetition = Some(Every {
                     period: repeated_action.period,
                     from: postpone(repeated_action.from),

@@ -29,7 +29,7 @@ fn apply_changes(scenario: &Scenario, changes: &[(Setting, &str)]) -> (Scenario,
 #[test]
 fn applies_several_settings_together() {
     let original = parse_scenario("monitors 5\nseed 42\nat 12s kill 0");
-    let (scenario, dropped) = apply_changes(
+    let (scenario, dropped_parts) = apply_changes(
         &original,
         &[
             (Setting::Monitors, "7"),
@@ -42,7 +42,7 @@ fn applies_several_settings_together() {
             (Setting::Seed, "7"),
         ],
     );
-    assert!(dropped.is_nothing());
+    assert!(dropped_parts.is_nothing());
     let expected = "monitors 7\nedition modern\nstrategy connectivity\nseed 7\nlatency 20ms..60ms\n\
         session messenger\nloss 0.02\noption mon_lease 10s\nat 12s kill 0";
     assert_eq!(scenario, parse_scenario(expected));

@@ -30,13 +30,13 @@ impl Wire {
         self.tamper_with_message(now, *slots.first()?, request.deed, queue)
     }
 
-    /// Applies the saved tamper requests for the message that was just sent, unless `loss` shows that it is already
+    /// Applies the saved tamper requests for the message that was just sent, unless `loss_reason` shows it is already
     /// lost. Returns the reason for the loss, if any.
     pub(super) fn apply_pending_tamper_requests(
         &mut self,
         now: Time,
         slot: u32,
-        loss: LostAtOnce,
+        loss_reason: LostAtOnce,
         queue: &mut Queue,
     ) -> LostAtOnce {
         let mut ready_requests = Vec::new();
@@ -51,8 +51,8 @@ impl Wire {
                 self.pending_tamper_requests.push(request);
             }
         }
-        if loss.is_some() {
-            return loss;
+        if loss_reason.is_some() {
+            return loss_reason;
         }
         for request in ready_requests {
             if self.tamper_with_message(now, slot, request.deed, queue).is_some() {

@@ -67,7 +67,10 @@ pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> V
         simulations.push(Simulation::new(SimulationKind::Monitor, replay, caveat));
     }
     let member_losses = suggested_runs.member_losses.into_iter();
-    simulations.extend(member_losses.map(|loss| Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text))));
+    simulations.extend(
+        member_losses
+            .map(|member_loss| Simulation::new(SimulationKind::Monitor, member_loss.show, Some(member_loss.text))),
+    );
     let mut observed_scenario = scenario.clone();
     let start_time = as_printed(&mut observed_scenario).map_or(NO_LEADER_AT, |(start_time, _)| start_time);
     let replay = Show {

@@ -406,7 +406,7 @@ impl<'a> StatusPrinter<'a> {
         let rules = &map.rules;
         // Reproduce a Ceph quirk: before Reef, these two JSON keys end in a colon and a space.
         let is_before_reef = self.release < Release::REEF;
-        let select_key = |plain, with_colon| if is_before_reef { with_colon } else { plain };
+        let select_key = |plain_key, with_colon| if is_before_reef { with_colon } else { plain_key };
         let disallowed_key = select_key("disallowed_leaders", "disallowed_leaders: ");
         let removed_key = select_key("removed_ranks", "removed_ranks: ");
         let tiebreaker = rules.tiebreaker.map(|entry| name(self.player, MonId(entry.0)));

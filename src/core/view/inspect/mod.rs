@@ -300,9 +300,9 @@ impl Inspector<'_> {
 
     fn timer_countdowns(&self) -> Vec<Countdown> {
         let build_countdown = |timer: &Timer| {
-            let armed = self.monitor.armed(*timer);
-            let remaining = armed.map(|armed| armed.at.since(self.now()));
-            let text = match (armed, remaining) {
+            let armed_timer = self.monitor.armed(*timer);
+            let remaining = armed_timer.map(|armed| armed.at.since(self.now()));
+            let text = match (armed_timer, remaining) {
                 (Some(armed), Some(remaining)) => {
                     let duration_text = self.lang.span_whole(armed.length);
                     Phrase::InspectLeft
@@ -315,7 +315,7 @@ impl Inspector<'_> {
             let to_permille = |remaining: Span, length: Span| (remaining.0 * 1_000 / length.0.max(1)).min(1_000);
             Countdown {
                 name: timer_name(*timer),
-                left: armed.zip(remaining).map(|(armed, remaining)| to_permille(remaining, armed.length) as u16),
+                left: armed_timer.zip(remaining).map(|(armed, remaining)| to_permille(remaining, armed.length) as u16),
                 words: text,
             }
         };

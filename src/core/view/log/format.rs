@@ -105,7 +105,7 @@ pub fn message(lang: Lang, event: &Event) -> String {
 }
 
 pub fn icon(event: &Event) -> Option<Glyph> {
-    let new_glyph = |path, paint, hue| Glyph { path, paint, hue };
+    let new_glyph = |path, paint, color| Glyph { path, paint, hue: color };
     match event.kind {
         EventKind::Deliver | EventKind::Send | EventKind::Drop => event.message.map(glyph::of),
         EventKind::Victory => Some(glyph::of(Kind::Victory)),

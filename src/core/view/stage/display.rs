@@ -155,11 +155,11 @@ impl StagePicture {
     }
 
     /// Returns the static and the moving shapes in drawing order.
-    pub fn shapes(self, moving: &Moving) -> Vec<Shape> {
+    pub fn shapes(self, animation: &Moving) -> Vec<Shape> {
         let mut shapes = self.back;
         shapes.extend(self.links.into_iter().flat_map(|link| link.shapes));
         shapes.extend(self.follows);
-        shapes.extend(moving.shapes());
+        shapes.extend(animation.shapes());
         for monitor in self.discs {
             shapes.extend(monitor.shapes);
             shapes.extend(monitor.words);

@@ -59,9 +59,9 @@ pub fn focused_scene(player: &Player) -> Scene {
     Scene { focus: Phases::new(player).focus(player), ..gather(player) }
 }
 
-/// Renders an image of the current instant. Its time axis is the phase bar, unless `still.window` selects a different
+/// Renders an image of the current instant. Its time axis is the phase bar, unless the options select a different
 /// scale or range.
-pub fn picture_with_phases(player: &Player, phases: &Phases, still: &Still) -> Picture {
-    let phase_bar = (still.window == Window::default()).then(|| PhaseBar::new(player, phases));
-    render_scene(player, &Scene { focus: phases.focus(player), ..gather(player) }, phase_bar.as_ref(), still)
+pub fn picture_with_phases(player: &Player, phases: &Phases, image_options: &Still) -> Picture {
+    let phase_bar = (image_options.window == Window::default()).then(|| PhaseBar::new(player, phases));
+    render_scene(player, &Scene { focus: phases.focus(player), ..gather(player) }, phase_bar.as_ref(), image_options)
 }

@@ -345,12 +345,12 @@ impl Moving {
 /// Returns the fraction of its path that a message has traveled.
 fn flight_progress(flight: &FlightScene, now: Time, reduced_motion: bool) -> f32 {
     let held_fraction = f32::from(flight.held_at) / 1000.0;
-    let Some(due) = flight.due else { return held_fraction };
+    let Some(arrives_at) = flight.due else { return held_fraction };
     if reduced_motion {
         return 0.5;
     }
     // Start from `held_fraction`, so that a message resumes from where it was stuck once its link is healed.
-    let elapsed_fraction = now.since(flight.sent).0 as f32 / due.since(flight.sent).0.max(1) as f32;
+    let elapsed_fraction = now.since(flight.sent).0 as f32 / arrives_at.since(flight.sent).0.max(1) as f32;
     held_fraction + (1.0 - held_fraction) * elapsed_fraction.min(1.0)
 }
 

@@ -385,15 +385,15 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
 }
 
 fn down_reason_line(mon: &MonScene, is_full_detail: bool, lang: Lang) -> Line {
-    let Some(down) = mon.down.filter(|_| is_full_detail) else {
+    let Some(down_info) = mon.down.filter(|_| is_full_detail) else {
         return Line::default();
     };
-    let phrase = match down {
+    let phrase = match down_info {
         down if down.killed => Phrase::LabelKilled,
         down if down.since.0 == 0 => Phrase::LabelNotBooted,
         _ => Phrase::LabelStopped,
     };
-    phrase.with("at", thousandths(down.since.0)).line(lang)
+    phrase.with("at", thousandths(down_info.since.0)).line(lang)
 }
 
 fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {

@@ -36,7 +36,7 @@ pub struct SideControl {
 impl PartitionControls {
     /// Positions the controls. Returns `None` unless the layout draws the partition as separate rings.
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Self> {
-        let wall = walls(layout).next()?;
+        let divider = walls(layout).next()?;
         let build_control = |side: &PartitionSide| {
             let member = *side.members.first()?;
             let names: Vec<_> = side.members.iter().filter_map(|id| Some(scene.mon(*id)?.name.as_str())).collect();
@@ -50,7 +50,7 @@ impl PartitionControls {
             })
         };
         Some(Self {
-            heal_position: (f32::midpoint(wall.left, wall.right), f32::midpoint(wall.top, wall.bottom)),
+            heal_position: (f32::midpoint(divider.left, divider.right), f32::midpoint(divider.top, divider.bottom)),
             sides: layout.partition_sides.iter().filter_map(build_control).collect(),
         })
     }

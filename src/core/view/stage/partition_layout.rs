@@ -187,7 +187,7 @@ impl RingRow<'_> {
             }
             layout.middle = (self.viewport.width / 2.0, top + height / 2.0);
             let is_wall_obstructed =
-                walls(&layout).any(|wall| self.viewport.clear.iter().any(|obstacle| obstacle.meets(wall)));
+                walls(&layout).any(|divider| self.viewport.clear.iter().any(|obstacle| obstacle.meets(divider)));
             (!is_wall_obstructed).then_some(layout)
         })
     }

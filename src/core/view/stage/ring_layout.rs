@@ -128,17 +128,17 @@ impl Ring<'_> {
         };
         for (i, id) in self.clockwise_mons.iter().enumerate() {
             let angle_in_turns = i as f32 / monitor_count as f32;
-            let outward = unit_vector(angle_in_turns);
+            let outward_direction = unit_vector(angle_in_turns);
             if layout.spot_index_by_id.len() <= id.index() {
                 layout.spot_index_by_id.resize(id.index() + 1, usize::MAX);
             }
             layout.spot_index_by_id[id.index()] = i;
             layout.spots.push(Spot {
                 id: *id,
-                x: center.0 + radius * self.aspect_ratio * outward.0,
-                y: center.1 + radius * outward.1,
+                x: center.0 + radius * self.aspect_ratio * outward_direction.0,
+                y: center.1 + radius * outward_direction.1,
                 turn: angle_in_turns,
-                away: outward,
+                away: outward_direction,
                 label: Place::default(),
                 label_parted: Place::default(),
             });

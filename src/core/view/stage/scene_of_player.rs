@@ -93,7 +93,8 @@ fn flight_scene(flight: &Flight) -> FlightScene {
 
 pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene {
     let process = player.world().process(monitor.id);
-    let killed = process.ended_by.and_then(|id| player.event(id)).is_some_and(|event| event.kind == EventKind::User);
+    let was_killed =
+        process.ended_by.and_then(|id| player.event(id)).is_some_and(|event| event.kind == EventKind::User);
     MonScene {
         id: monitor.id,
         name: monitor_name(player, monitor.id),
@@ -110,7 +111,7 @@ pub(in crate::view) fn mon_scene(player: &Player, monitor: &Monitor) -> MonScene
         paused: process.paused_by.is_some(),
         active: monitor.paxos.phase == Phase::Active,
         outside_quorum: monitor.outside_quorum.len(),
-        down: (!process.up).then_some(DownScene { since: process.since, killed }),
+        down: (!process.up).then_some(DownScene { since: process.since, killed: was_killed }),
         timer: timer_for_state(monitor),
         overlay: MonitorOverlay::from_monitor(player, monitor),
     }

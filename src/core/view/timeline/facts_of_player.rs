@@ -78,8 +78,8 @@ impl Facts {
         }
         self.read_marks(marks, u32::MAX);
         for flight in player.iter().flat_map(|player| player.world().wire().flying()) {
-            if let Some(due) = flight.due {
-                self.set_arrival_time(flight.sent_by, due);
+            if let Some(arrives_at) = flight.due {
+                self.set_arrival_time(flight.sent_by, arrives_at);
             }
         }
         self.settle_blocks();
@@ -124,12 +124,12 @@ impl Facts {
                 }
             }
             EventKind::Deliver | EventKind::Drop => {
-                let fate = match event.kind {
+                let outcome = match event.kind {
                     EventKind::Drop => Fate::Lost,
                     _ => Fate::Landed,
                 };
                 if let Some(send_id) = event.cause {
-                    self.land(send_id, fate, event.at, event.id);
+                    self.land(send_id, outcome, event.at, event.id);
                 }
             }
             EventKind::User => self.open(event.at, event.at),

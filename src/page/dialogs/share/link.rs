@@ -43,7 +43,7 @@ pub(super) fn share_options(page: &PageHandle) -> PageOptions {
             // Open the link paused, unless the run is a story, which pauses by itself at each note.
             autoplay: (!is_story).then_some(false),
             speed_milli: page.run.real_time_speed(),
-            show: page.parts.requested.clone(),
+            show: page.parts.requested_panels.clone(),
             // Omit the first panel from the link, because it opens by default.
             panel: panels::url_panel_for_id(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
             mon: page.selected_monitor().filter(|_| page.view == View::Run).map(to_rank),

@@ -27,7 +27,7 @@ pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, scenario: &mut 
     let Some(InitialState { source_command, election_epoch, running_names, leader_status }) = initial_state else {
         return;
     };
-    let mut down = Vec::new();
+    let mut down_mons = Vec::new();
     for (index, mon) in scenario.monitors.iter_mut().enumerate() {
         let answer = cluster.mon_status(&mon.name);
         let epoch =
@@ -45,10 +45,10 @@ pub(super) fn apply_initial_state(cluster: &ObservedCluster<'_>, scenario: &mut 
         };
         if !is_running {
             mon.starts = Starts::Down;
-            down.push(MonId(index as u8));
+            down_mons.push(MonId(index as u8));
         }
     }
-    scenario.origin = Origin::Ceph { command: source_command, down, led: leader_status };
+    scenario.origin = Origin::Ceph { command: source_command, down: down_mons, led: leader_status };
 }
 
 fn state_from_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &mut Scenario) -> Option<InitialState<'a>> {

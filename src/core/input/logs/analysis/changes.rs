@@ -18,14 +18,14 @@ use crate::input::timeline::{ChangeRecord, ClusterChange, SettingChange};
 const MIN_LONG_ELECTION_US: i64 = 20 * SECOND;
 
 pub(in crate::input) fn find(
-    merged: &MergedLog,
+    merged_log: &MergedLog,
     elections: &[Election],
     incidents: &[Incident],
     stalls: &[Stall],
     outages: &[Outage],
 ) -> Vec<ChangeRecord> {
     let mut records: Vec<ChangeRecord> = incidents.iter().filter_map(monmap_change).collect();
-    records.extend(elections.iter().filter_map(|election| past_outage(merged, election, stalls)));
+    records.extend(elections.iter().filter_map(|election| past_outage(merged_log, election, stalls)));
     if let Some(outage) = outages.last().filter(|outage| outage.to.is_none()) {
         // Start after the last victory, because an outage can include quorums that ended before committing anything.
         let last_victory_at = elections
@@ -33,8 +33,8 @@ pub(in crate::input) fn find(
             .rfind(|election| election.is_decided())
             .map(|election| election.won_at.unwrap_or(election.tried_at));
         let search_start = last_victory_at.map_or(outage.from, |won_at| won_at.plus(1).max(outage.from));
-        let events = merged.between(search_start, Instant(i64::MAX));
-        records.extend((0..merged.mons.len()).filter_map(|monitor| ongoing_outage(merged, events, monitor)));
+        let events = merged_log.between(search_start, Instant(i64::MAX));
+        records.extend((0..merged_log.mons.len()).filter_map(|monitor| ongoing_outage(merged_log, events, monitor)));
     }
     records
 }
@@ -63,9 +63,9 @@ fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
 
 /// Returns the outage that `election` ended, if the election followed a long period without a quorum or took many
 /// rounds.
-fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
+fn past_outage(merged_log: &MergedLog, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
     let decided_at = election.won_at.or(election.is_decided().then_some(election.tried_at))?;
-    let has_no_gap = are_rounds_continuous(merged.between(election.at, decided_at), decided_at);
+    let has_no_gap = are_rounds_continuous(merged_log.between(election.at, decided_at), decided_at);
     let (monitor, period, line_index) = match stalls::ended_by(stalls, election) {
         Some(stall) => {
             let outage_end = if has_no_gap { decided_at } else { election.at };
@@ -76,7 +76,7 @@ fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Opt
         }
         None => return None,
     };
-    if !stalls::rules_out_other_quorum(merged, election, monitor) {
+    if !stalls::rules_out_other_quorum(merged_log, election, monitor) {
         return Some(ChangeRecord {
             change: ClusterChange::PastIsolation,
             monitors: vec![monitor],
@@ -85,7 +85,7 @@ fn past_outage(merged: &MergedLog, election: &Election, stalls: &[Stall]) -> Opt
         });
     }
     let start_events =
-        merged.between(period.first, period.last).iter().filter(|event| event.kind == EventKind::Started);
+        merged_log.between(period.first, period.last).iter().filter(|event| event.kind == EventKind::Started);
     let restarted_monitors: BTreeSet<usize> = start_events.map(|event| event.mon).collect();
     Some(ChangeRecord {
         change: ClusterChange::PastOutage,
@@ -103,8 +103,8 @@ fn are_rounds_continuous(events: &[MergedEvent], end: Instant) -> bool {
 }
 
 /// Returns a `NoQuorum` record if the monitor's log ends with a period of only probing or retrying elections.
-fn ongoing_outage(merged: &MergedLog, events: &[MergedEvent], monitor: usize) -> Option<ChangeRecord> {
-    let (_, log_end) = merged.mons[monitor].log?;
+fn ongoing_outage(merged_log: &MergedLog, events: &[MergedEvent], monitor: usize) -> Option<ChangeRecord> {
+    let (_, log_end) = merged_log.mons[monitor].log?;
     let is_attempt =
         |event: &&MergedEvent| event.mon == monitor && (event.kind.is_timeout() || started_round(event).is_some());
     let mut first_attempt: Option<&MergedEvent> = None;

@@ -43,10 +43,10 @@ impl Clock {
 }
 
 /// Shifts the timestamps to the clock of a reference monitor. Returns the clock offsets, with the reference first.
-pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
-    let skew_us_by_mon = skew::compensate(merged);
+pub(in crate::input) fn align(merged_log: &mut MergedLog) -> Vec<Clock> {
+    let skew_us_by_mon = skew::compensate(merged_log);
     let skew_us_of = |monitor: usize| skew_us_by_mon.get(&monitor).copied().unwrap_or_default();
-    let mut clocks = align_by_messages(merged);
+    let mut clocks = align_by_messages(merged_log);
     let reference_skew_us = clocks.first().map_or(0, |clock| skew_us_of(clock.monitor));
     for clock in clocks.iter_mut().filter(|clock| skew_us_of(clock.monitor) != reference_skew_us) {
         let ahead_us = clock.ahead.unwrap_or_default() + skew_us_of(clock.monitor) - reference_skew_us;
@@ -56,11 +56,11 @@ pub(in crate::input) fn align(merged: &mut MergedLog) -> Vec<Clock> {
 }
 
 /// Retimes election calls logged near a victory, so that their order matches their epochs. Returns whether any changed.
-pub(in crate::input) fn order_by_epochs(merged: &mut MergedLog, victories: &[Victory]) -> bool {
+pub(in crate::input) fn order_by_epochs(merged_log: &mut MergedLog, victories: &[Victory]) -> bool {
     let mut retimed_events = Vec::new();
     for victory in victories.iter().filter(|victory| victory.has_exact_time) {
-        let start_index = merged.events.partition_point(|event| event.at < victory.at);
-        let nearby_events = merged.between(victory.at, victory.at.plus(MAX_TIMESTAMP_ERROR_US));
+        let start_index = merged_log.events.partition_point(|event| event.at < victory.at);
+        let nearby_events = merged_log.between(victory.at, victory.at.plus(MAX_TIMESTAMP_ERROR_US));
         for (index, event) in (start_index..).zip(nearby_events.iter().take(100)) {
             let Some((round_epoch, victory_epoch)) = started_round(event).zip(victory.epoch) else { continue };
             let shift_us = match event.at == victory.at {
@@ -68,36 +68,38 @@ pub(in crate::input) fn order_by_epochs(merged: &mut MergedLog, victories: &[Vic
                 false if round_epoch < victory_epoch && victory.quorum.contains(&event.mon) => -1,
                 _ => continue,
             };
-            let call_index = (start_index..index).rfind(|call_index| merged.events[*call_index].mon == event.mon);
-            let call_index = call_index.filter(|call_index| merged.events[*call_index].kind == EventKind::ElectionCall);
+            let call_index = (start_index..index).rfind(|call_index| merged_log.events[*call_index].mon == event.mon);
+            let call_index =
+                call_index.filter(|call_index| merged_log.events[*call_index].kind == EventKind::ElectionCall);
             retimed_events
                 .extend(call_index.into_iter().chain([index]).map(|index| (index, victory.at.plus(shift_us))));
         }
     }
     for (index, new_time) in &retimed_events {
-        merged.events[*index].at = *new_time;
+        merged_log.events[*index].at = *new_time;
     }
-    merged.events.sort_by_key(|event| event.at);
+    merged_log.events.sort_by_key(|event| event.at);
     !retimed_events.is_empty()
 }
 
-fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
+fn align_by_messages(merged_log: &mut MergedLog) -> Vec<Clock> {
     let mut mons_with_logs: Vec<usize> = Vec::new();
-    for event in merged.events.iter().filter(|event| event.provenance == Provenance::Own && event.mon != usize::MAX) {
+    for event in merged_log.events.iter().filter(|event| event.provenance == Provenance::Own && event.mon != usize::MAX)
+    {
         if !mons_with_logs.contains(&event.mon) {
             mons_with_logs.push(event.mon);
         }
     }
     mons_with_logs.sort_unstable();
-    let exact_offsets = offsets_from_messages(&merged.events);
-    let rough_offsets = offsets_from_rounds(&merged.events);
+    let exact_offsets = offsets_from_messages(&merged_log.events);
+    let rough_offsets = offsets_from_rounds(&merged_log.events);
     // The reference is the monitor that can be compared with the most others.
     let comparison_count = |mon: &&usize| {
         let pairs = exact_offsets.keys().chain(rough_offsets.keys());
         (pairs.filter(|(a, b)| a == *mon || b == *mon).count(), Reverse(**mon))
     };
-    let reference = mons_with_logs.iter().max_by_key(comparison_count).copied();
-    let Some(reference) = reference.filter(|_| mons_with_logs.len() > 1) else { return Vec::new() };
+    let reference_mon = mons_with_logs.iter().max_by_key(comparison_count).copied();
+    let Some(reference) = reference_mon.filter(|_| mons_with_logs.len() > 1) else { return Vec::new() };
     let mut offsets: BTreeMap<usize, (i64, bool)> = BTreeMap::from([(reference, (0, true))]);
     // Propagate offsets from monitors with a known offset to their peers.
     for (pair_offsets, is_exact) in [(&exact_offsets, true), (&rough_offsets, false)] {
@@ -133,15 +135,15 @@ fn align_by_messages(merged: &mut MergedLog) -> Vec<Clock> {
     let corrections: BTreeMap<usize, i64> =
         clocks.iter().filter(is_significant).filter_map(|clock| Some((clock.monitor, clock.ahead?))).collect();
     if !corrections.is_empty() {
-        for event in &mut merged.events {
+        for event in &mut merged_log.events {
             event.at = event.at.plus(-corrections.get(&event.mon).copied().unwrap_or_default());
         }
         for (mon, offset) in &corrections {
-            if let Some(log_period) = &mut merged.mons[*mon].log {
+            if let Some(log_period) = &mut merged_log.mons[*mon].log {
                 *log_period = (log_period.0.plus(-offset), log_period.1.plus(-offset));
             }
         }
-        merged.events.sort_by_key(|event| event.at);
+        merged_log.events.sort_by_key(|event| event.at);
     }
     clocks
 }

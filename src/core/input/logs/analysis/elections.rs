@@ -32,7 +32,7 @@ pub(in crate::input) fn is_call(event: &MergedEvent) -> bool {
 
 /// Returns all elections. If `initial_victory` is given, the first entry is the quorum at the start of the logs.
 pub(in crate::input) fn find(
-    merged: &MergedLog,
+    merged_log: &MergedLog,
     initial_victory: Option<&Victory>,
     victories: &[Victory],
 ) -> Vec<Election> {
@@ -45,11 +45,11 @@ pub(in crate::input) fn find(
     let mut elections: Vec<Election> = initial_victory.map(to_election).into_iter().collect();
     let mut start_index = 0;
     for (index, victory) in victories.iter().enumerate() {
-        let end_index = merged.events.partition_point(|event| event.at <= victory.at);
+        let end_index = merged_log.events.partition_point(|event| event.at <= victory.at);
         let previous_victory = index.checked_sub(1).map(|index| &victories[index]).or(initial_victory);
         let election_events = ElectionEvents {
-            merged,
-            events: &merged.events[start_index..end_index.max(start_index)],
+            merged_log,
+            events: &merged_log.events[start_index..end_index.max(start_index)],
             previous_victory,
             victory: Some(victory),
         };
@@ -57,8 +57,8 @@ pub(in crate::input) fn find(
         start_index = end_index.max(start_index);
     }
     let trailing_events = ElectionEvents {
-        merged,
-        events: &merged.events[start_index..],
+        merged_log,
+        events: &merged_log.events[start_index..],
         previous_victory: victories.last().or(initial_victory),
         victory: None,
     };
@@ -73,7 +73,7 @@ pub(in crate::input) fn find(
 
 /// The events of one election.
 struct ElectionEvents<'a> {
-    merged: &'a MergedLog,
+    merged_log: &'a MergedLog,
     /// The events between the previous victory and this one.
     events: &'a [MergedEvent],
     previous_victory: Option<&'a Victory>,
@@ -177,7 +177,7 @@ impl ElectionEvents<'_> {
             .take_while(is_recent)
             .find(is_proposal)?
             .peer?;
-        self.merged.mons[peer].log.is_none().then_some(peer).filter(|peer| {
+        self.merged_log.mons[peer].log.is_none().then_some(peer).filter(|peer| {
             // Skip a peer whose calls appear in the cluster log, because `first_call` has already considered those.
             !self.events.iter().any(|event| is_call(event) && event.mon == *peer && event.at <= first_call.at)
         })
@@ -264,7 +264,7 @@ impl ElectionEvents<'_> {
 
     /// Whether the monmap epoch rose by one. Every monmap change causes an election, even if its command is not logged.
     fn has_monmap_changed(&self) -> bool {
-        let monmap_epoch_after = |victory: Option<&Victory>| Some(self.merged.monmap_after(victory?.at)?.number);
+        let monmap_epoch_after = |victory: Option<&Victory>| Some(self.merged_log.monmap_after(victory?.at)?.number);
         monmap_epoch_after(self.previous_victory)
             .zip(monmap_epoch_after(self.victory))
             .is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
@@ -272,7 +272,7 @@ impl ElectionEvents<'_> {
 
     /// Whether the same monitor also called an election shortly before `first_call`.
     fn is_retry(&self, first_call: &MergedEvent) -> bool {
-        let events = &self.merged.events;
+        let events = &self.merged_log.events;
         let earlier_events = events[..events.partition_point(|event| event.at < first_call.at)].iter().rev();
         let mut earlier_events = earlier_events.take_while(|event| first_call.at.since(event.at) <= MAX_ROUND_US);
         earlier_events.any(|event| event.mon == first_call.mon && is_call(event))
@@ -313,7 +313,7 @@ impl ElectionEvents<'_> {
         let has_left_quorum = |mon: &usize| !victory.quorum.contains(mon);
         let has_new_member = victory.quorum.iter().any(|mon| !previous.quorum.contains(mon));
         // Do not treat a peon as lost if it joined the election at once, because it was still responding.
-        let first_events = self.merged.between(first_call.at, first_call.at.plus(MAX_REACTION_US));
+        let first_events = self.merged_log.between(first_call.at, first_call.at.plus(MAX_REACTION_US));
         let is_lost =
             |mon: &usize| has_left_quorum(mon) && !first_events.iter().any(|event| event.mon == *mon && is_call(event));
         match previous.winner {

@@ -45,12 +45,12 @@ pub(crate) enum EpisodeDetail {
     Removed,
     StartedAfterRemoval,
     Command(&'static str),
-    /// Clock skew relative to the monitor `reference`, or to all other monitors if that is `None`.
+    /// Clock skew relative to the monitor `reference_mon`, or to all other monitors if that is `None`.
     Skew {
         ahead_us: i64,
         /// Whether the sign of `ahead_us` is known.
         has_direction: bool,
-        reference: Option<usize>,
+        reference_mon: Option<usize>,
         is_reported_by_ceph: bool,
     },
 }
@@ -63,8 +63,8 @@ pub(crate) enum ElectionAssessment {
     OtherFault,
     /// The logs show no fault, but at least one election did not follow maintenance.
     Unexplained,
-    /// Every election followed a start, a stop or a command. The `absent` monitors are not in the last quorum.
-    Maintenance { absent: Vec<usize> },
+    /// Every election followed a start, a stop or a command. `absent_mons` are not in the last quorum.
+    Maintenance { absent_mons: Vec<usize> },
 }
 
 impl Episode {
@@ -77,7 +77,7 @@ impl Episode {
             _ => incident.skew.map(|skew| EpisodeDetail::Skew {
                 ahead_us: skew.offset_us,
                 has_direction: skew.has_direction,
-                reference: skew.reference,
+                reference_mon: skew.reference,
                 is_reported_by_ceph: true,
             }),
         };
@@ -154,10 +154,15 @@ impl Run {
     /// received before it was sent.
     fn unreported_skew(&self, clock: &Clock) -> Option<Episode> {
         let ahead_us = clock.ahead.filter(|ahead| clock.is_exact && ahead.abs() > MAX_DRIFT_US)?;
-        let reference = Some(self.clocks.first()?.monitor);
+        let reference_mon = Some(self.clocks.first()?.monitor);
         Some(Episode {
             count: 1,
-            detail: Some(EpisodeDetail::Skew { ahead_us, has_direction: true, reference, is_reported_by_ceph: false }),
+            detail: Some(EpisodeDetail::Skew {
+                ahead_us,
+                has_direction: true,
+                reference_mon,
+                is_reported_by_ceph: false,
+            }),
             ..Episode::new(&Incident::new(Kind::ClockSkew, vec![clock.monitor], self.period(), Sure::Concluded))
         })
     }
@@ -195,7 +200,7 @@ impl Run {
             |mon: &usize| incidents.iter().any(|incident| incident.is_removal() && incident.monitors == [*mon]);
         let is_out_of_quorum = |mon: &usize| self.last_quorum().is_some_and(|(_, quorum)| !quorum.contains(mon));
         ElectionAssessment::Maintenance {
-            absent: self.members().into_iter().filter(|mon| is_out_of_quorum(mon) && !is_removed(mon)).collect(),
+            absent_mons: self.members().into_iter().filter(|mon| is_out_of_quorum(mon) && !is_removed(mon)).collect(),
         }
     }
 }

@@ -99,14 +99,14 @@ impl Incident {
 }
 
 pub(in crate::input) fn find(
-    merged: &MergedLog,
+    merged_log: &MergedLog,
     elections: &[Election],
     skew_incidents: Vec<Incident>,
     last_stall: Option<&Stall>,
     logs_end: Instant,
 ) -> Vec<Incident> {
-    let mut incidents = logged_incidents(merged);
-    incidents.extend(membership_changes(merged, &incidents));
+    let mut incidents = logged_incidents(merged_log);
+    incidents.extend(membership_changes(merged_log, &incidents));
     // Ignore late leases around a period of clock skew, because skew makes punctual leases look late.
     let starts_near = |a: &Incident, b: &Incident| a.when.from <= b.when.to.plus(MAX_INCIDENT_GAP_US);
     incidents.retain(|incident| {
@@ -114,8 +114,8 @@ pub(in crate::input) fn find(
             || !skew_incidents.iter().any(|skew| starts_near(incident, skew) && starts_near(skew, incident))
     });
     incidents.extend(skew_incidents);
-    let broken_links = links::find(merged, elections);
-    incidents.extend(losses::find(merged, elections, &broken_links, logs_end));
+    let broken_links = links::find(merged_log, elections);
+    incidents.extend(losses::find(merged_log, elections, &broken_links, logs_end));
     incidents.extend(broken_links);
     let cause_kinds = [Kind::BrokenLink, Kind::CutOff, Kind::Lost, Kind::Restart, Kind::Freeze];
     let causes = IncidentIndex::new(&incidents, |incident| cause_kinds.contains(&incident.kind));
@@ -141,27 +141,27 @@ pub(in crate::input) fn find(
         let incident = Incident::new(Kind::NoMajority, vec![stall.monitor], When::at(stall.from), Sure::Concluded);
         incidents.push(Incident { lines: vec![stall.line], ..incident });
     }
-    incidents.extend(probing::find(merged, &incidents));
+    incidents.extend(probing::find(merged_log, &incidents));
     incidents
 }
 
 /// Merges the incidents that make up a crash loop, or a monitor's flapping, into a single incident.
-pub(in crate::input) fn summarize(merged: &MergedLog, incidents: &[Incident]) -> Vec<Incident> {
+pub(in crate::input) fn summarize(merged_log: &MergedLog, incidents: &[Incident]) -> Vec<Incident> {
     let mut summarized = merge_crash_loops(incidents);
-    merge_flapping(merged, &mut summarized);
+    merge_flapping(merged_log, &mut summarized);
     summarized.sort_by_key(|incident| incident.when.from);
     summarized
 }
 
-fn last_monmap(merged: &MergedLog, index: usize) -> Option<&MergedEvent> {
-    merged.events[..index].iter().rev().take(1_000).find(|event| event.kind == EventKind::Monmap)
+fn last_monmap(merged_log: &MergedLog, index: usize) -> Option<&MergedEvent> {
+    merged_log.events[..index].iter().rev().take(1_000).find(|event| event.kind == EventKind::Monmap)
 }
 
 /// Whether the command at `index` changed the monmap. Ceph logs commands before validating them, so this looks for a
 /// newer monmap or, on a peon, an immediate election call.
-fn changes_monmap(merged: &MergedLog, index: usize) -> bool {
-    let events_from_command = &merged.events[index..];
-    let previous_epoch = last_monmap(merged, index).map(|event| event.number);
+fn changes_monmap(merged_log: &MergedLog, index: usize) -> bool {
+    let events_from_command = &merged_log.events[index..];
+    let previous_epoch = last_monmap(merged_log, index).map(|event| event.number);
     let mut following_events = events_from_command
         .iter()
         .take_while(|event| event.at.since(events_from_command[0].at) <= MAX_MONMAP_DELAY_US)
@@ -180,27 +180,30 @@ fn changes_monmap(merged: &MergedLog, index: usize) -> bool {
 }
 
 /// Infers unlogged additions and removals of monitors by comparing consecutive monmaps.
-fn membership_changes(merged: &MergedLog, known_changes: &[Incident]) -> Vec<Incident> {
+fn membership_changes(merged_log: &MergedLog, known_changes: &[Incident]) -> Vec<Incident> {
     let known_changes = IncidentIndex::new(known_changes, |incident| {
         incident.kind == Kind::Monmap && incident.certainty != Sure::Unknown
     });
     // Skip monmaps with `mon_host` placeholders: replacing those by names is not a membership change.
     let has_real_names = |event: &&MergedEvent| {
-        !merged.listed_mons(event).is_empty()
-            && merged.listed_mons(event).iter().all(|mon| !merged.mons[*mon].name.starts_with("noname-"))
+        !merged_log.listed_mons(event).is_empty()
+            && merged_log.listed_mons(event).iter().all(|mon| !merged_log.mons[*mon].name.starts_with("noname-"))
     };
-    let monmaps =
-        merged.events.iter().filter(|event| event.kind == EventKind::Monmap && event.number > 0).filter(has_real_names);
+    let monmaps = merged_log
+        .events
+        .iter()
+        .filter(|event| event.kind == EventKind::Monmap && event.number > 0)
+        .filter(has_real_names);
     let mut incidents = Vec::new();
     for (old, new) in monmaps.clone().zip(monmaps.skip(1)).filter(|(old, new)| new.number - 1 == old.number) {
         let logged_changes =
             known_changes.ending_between(old.at.plus(-MAX_MONMAP_DELAY_US), new.at.plus(MAX_MONMAP_DELAY_US));
         for (number, superset, subset) in [(JOINED_MONMAP, new, old), (REMOVED_FROM_MONMAP, old, new)] {
-            let changed_mons: Vec<usize> = merged
+            let changed_mons: Vec<usize> = merged_log
                 .listed_mons(superset)
                 .iter()
                 .copied()
-                .filter(|mon| !merged.listed_mons(subset).contains(mon))
+                .filter(|mon| !merged_log.listed_mons(subset).contains(mon))
                 .collect();
             // Accept a difference of exactly one monitor, as one epoch allows. A larger one may come from a truncated
             // line.
@@ -215,9 +218,9 @@ fn membership_changes(merged: &MergedLog, known_changes: &[Incident]) -> Vec<Inc
 }
 
 /// Returns the incidents that log lines report directly.
-fn logged_incidents(merged: &MergedLog) -> Vec<Incident> {
+fn logged_incidents(merged_log: &MergedLog) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
-    for (index, event) in merged.events.iter().enumerate() {
+    for (index, event) in merged_log.events.iter().enumerate() {
         let kind = match event.kind {
             EventKind::Started | EventKind::UnitStarted => Kind::Restart,
             EventKind::Terminated => Kind::Shutdown,
@@ -227,7 +230,8 @@ fn logged_incidents(merged: &MergedLog) -> Vec<Incident> {
             EventKind::QuorumEnter => Kind::QuorumEnter,
             // Skip existing members, because the leader also logs a join when one updates its address or location.
             EventKind::Joined
-                if last_monmap(merged, index).is_some_and(|map| merged.listed_mons(map).contains(&event.mon)) =>
+                if last_monmap(merged_log, index)
+                    .is_some_and(|map| merged_log.listed_mons(map).contains(&event.mon)) =>
             {
                 continue;
             }
@@ -243,7 +247,7 @@ fn logged_incidents(merged: &MergedLog) -> Vec<Incident> {
         match event.kind {
             EventKind::Command => {
                 incident.monitors = event.peer.into_iter().collect();
-                incident.certainty = if changes_monmap(merged, index) { Sure::InLog } else { Sure::Unknown };
+                incident.certainty = if changes_monmap(merged_log, index) { Sure::InLog } else { Sure::Unknown };
             }
             EventKind::WriteBurst => incident.monitors.clear(),
             EventKind::LateLease => incident.monitors = event.peer.into_iter().collect(),
@@ -373,8 +377,8 @@ fn merge_crash_loops(incidents: &[Incident]) -> Vec<Incident> {
 }
 
 /// For each monitor whose log is missing, merges repeated losses and returns into one flapping incident.
-fn merge_flapping(merged: &MergedLog, incidents: &mut Vec<Incident>) {
-    for mon in (0..merged.mons.len()).filter(|mon| merged.mons[*mon].log.is_none()) {
+fn merge_flapping(merged_log: &MergedLog, incidents: &mut Vec<Incident>) {
+    for mon in (0..merged_log.mons.len()).filter(|mon| merged_log.mons[*mon].log.is_none()) {
         let is_loss_or_return =
             |incident: &Incident| incident.monitors == [mon] && matches!(incident.kind, Kind::Lost | Kind::Back);
         let loss_count =

@@ -14,18 +14,18 @@ const DETECTION_RANGE_US: (i64, i64) = (13_700_000, 6_300_000);
 /// Maximum time for a monitor to react to a proposal, including clock skew.
 const MAX_REACTION_US: i64 = 100_000;
 
-pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<Incident> {
+pub(in crate::input) fn find(merged_log: &MergedLog, elections: &[Election]) -> Vec<Incident> {
     let mut incidents: Vec<Incident> = Vec::new();
     let decided_elections: Vec<&Election> = elections.iter().filter(|election| election.quorum.is_some()).collect();
     for (index, pair) in decided_elections.windows(2).enumerate() {
         let (previous, election) = (pair[0], pair[1]);
-        let endpoints =
-            alternating_leaders(merged, previous, election).or_else(|| single_peon_timeout(merged, previous, election));
-        let find_outsider_link = || outsider_link(merged, &decided_elections[index.saturating_sub(1)..index + 2]);
+        let endpoints = alternating_leaders(merged_log, previous, election)
+            .or_else(|| single_peon_timeout(merged_log, previous, election));
+        let find_outsider_link = || outsider_link(merged_log, &decided_elections[index.saturating_sub(1)..index + 2]);
         let is_election_storm = endpoints.is_none();
         let Some(mut endpoints) = endpoints
             .or_else(find_outsider_link)
-            .filter(|endpoints| !is_starting(merged, endpoints, previous, election))
+            .filter(|endpoints| !is_starting(merged_log, endpoints, previous, election))
         else {
             continue;
         };
@@ -60,22 +60,22 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
         } else {
             election
         };
-        let detected_at = first_timeout(merged, first_affected).unwrap_or(first_affected.at);
+        let detected_at = first_timeout(merged_log, first_affected).unwrap_or(first_affected.at);
         let recovery_election = decided_elections[index + 2..].iter().find(|later| {
             let quorum = later.quorum.as_deref().unwrap_or_default();
             endpoints.iter().all(|mon| quorum.contains(mon))
         });
         // Without a timeout, the link may have worked until the election began.
         let min_detection_delay_us = if is_after_timeout(first_affected) { DETECTION_RANGE_US.1 } else { 0 };
-        let when =
+        let time_range =
             When { from: detected_at.plus(-DETECTION_RANGE_US.0), to: detected_at.plus(-min_detection_delay_us) };
         let resolved_at = recovery_election.map(|later| later.won_at.unwrap_or(later.at));
         let lines = previous.lines.iter().chain(&election.lines).copied().collect();
-        let incident = Incident::new(Kind::BrokenLink, endpoints.clone(), when, Sure::Concluded);
+        let incident = Incident::new(Kind::BrokenLink, endpoints.clone(), time_range, Sure::Concluded);
         incidents.push(Incident { lines, number: 1, resolved_at, ..incident });
         if let Some(recovery) = recovery_election {
             let recovered_at = recovery.won_at.unwrap_or(recovery.at);
-            let when = When { from: recovered_at.plus(-75 * SECOND).max(when.to), to: recovered_at };
+            let when = When { from: recovered_at.plus(-75 * SECOND).max(time_range.to), to: recovered_at };
             let recovery_incident = Incident::new(Kind::Back, endpoints, when, Sure::Concluded);
             incidents.push(Incident { lines: recovery.lines.clone(), ..recovery_incident });
         }
@@ -84,10 +84,10 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
 }
 
 /// Whether one of `endpoints` just started. Peers may refuse a new process for a while, which is not a broken link.
-fn is_starting(merged: &MergedLog, endpoints: &[usize], previous: &Election, election: &Election) -> bool {
-    let start_index = merged.events.partition_point(|event| event.at < previous.at.plus(-MAX_LEADER_SWAP_US));
+fn is_starting(merged_log: &MergedLog, endpoints: &[usize], previous: &Election, election: &Election) -> bool {
+    let start_index = merged_log.events.partition_point(|event| event.at < previous.at.plus(-MAX_LEADER_SWAP_US));
     let mut events =
-        merged.events[start_index..].iter().take_while(|event| event.at <= election.won_at.unwrap_or(election.at));
+        merged_log.events[start_index..].iter().take_while(|event| event.at <= election.won_at.unwrap_or(election.at));
     events.any(|event| event.kind == EventKind::Started && endpoints.contains(&event.mon))
 }
 
@@ -96,9 +96,10 @@ fn is_after_timeout(election: &Election) -> bool {
     matches!(election.reason, Reason::Lease | Reason::PeonLost | Reason::CollectTimeout | Reason::AcceptTimeout)
 }
 
-fn first_timeout(merged: &MergedLog, election: &Election) -> Option<Instant> {
-    let end_index = merged.events.partition_point(|event| event.at <= election.at);
-    let events = merged.events[..end_index].iter().rev().take_while(|event| election.at.since(event.at) <= 3 * SECOND);
+fn first_timeout(merged_log: &MergedLog, election: &Election) -> Option<Instant> {
+    let end_index = merged_log.events.partition_point(|event| event.at <= election.at);
+    let events =
+        merged_log.events[..end_index].iter().rev().take_while(|event| election.at.since(event.at) <= 3 * SECOND);
     let is_timeout = |event: &&crate::input::logs::analysis::merge::MergedEvent| {
         matches!(event.kind, EventKind::LeaseTimeout | EventKind::LeaseAckTimeout)
     };
@@ -106,7 +107,7 @@ fn first_timeout(merged: &MergedLog, election: &Election) -> Option<Instant> {
 }
 
 /// Returns two running monitors that each won a quorum without the other.
-fn alternating_leaders(merged: &MergedLog, previous: &Election, election: &Election) -> Option<Vec<usize>> {
+fn alternating_leaders(merged_log: &MergedLog, previous: &Election, election: &Election) -> Option<Vec<usize>> {
     let (old_leader, new_leader) = (previous.won_by?, election.won_by?);
     let new_leader_won_at = election.won_at?;
     let are_disconnected = old_leader != new_leader
@@ -114,17 +115,18 @@ fn alternating_leaders(merged: &MergedLog, previous: &Election, election: &Elect
         && !election.quorum.as_ref()?.contains(&old_leader)
         && new_leader_won_at.since(previous.won_at?) <= MAX_LEADER_SWAP_US;
     // Require that the new leader was running when the old one won. Otherwise it was simply down.
-    let start_index = merged.events.partition_point(|event| event.at < previous.at.plus(-SECOND));
-    let mut previous_events = merged.events[start_index..]
+    let start_index = merged_log.events.partition_point(|event| event.at < previous.at.plus(-SECOND));
+    let mut previous_events = merged_log.events[start_index..]
         .iter()
         .take_while(|event| previous.won_at.is_some_and(|won_at| event.at <= won_at));
     if !are_disconnected || !previous_events.any(|event| event.mon == new_leader && shows_mon_running(event)) {
         return None;
     }
     // Require that the old leader is still running and has not restarted. Otherwise this is an ordinary failover.
-    let next_index = merged.events.partition_point(|event| event.at <= new_leader_won_at);
-    let later_events =
-        merged.events[next_index..].iter().take_while(|event| event.at.since(new_leader_won_at) <= MAX_LEADER_SWAP_US);
+    let next_index = merged_log.events.partition_point(|event| event.at <= new_leader_won_at);
+    let later_events = merged_log.events[next_index..]
+        .iter()
+        .take_while(|event| event.at.since(new_leader_won_at) <= MAX_LEADER_SWAP_US);
     let old_leader_event = later_events
         .filter(|event| event.mon == old_leader)
         .find(|event| shows_mon_running(event) || event.kind == EventKind::Started);
@@ -133,7 +135,7 @@ fn alternating_leaders(merged: &MergedLog, previous: &Election, election: &Elect
 
 /// Returns the leader and an out-of-quorum monitor that cannot reach it. That monitor keeps starting elections with
 /// current epochs, so it reaches the peons, but the leader always wins without its vote.
-fn outsider_link(merged: &MergedLog, elections: &[&Election]) -> Option<Vec<usize>> {
+fn outsider_link(merged_log: &MergedLog, elections: &[&Election]) -> Option<Vec<usize>> {
     let [first, second, third] = elections else { return None };
     let leader = first.won_by.filter(|_| first.won_by == second.won_by && first.won_by == third.won_by)?;
     let outsider = *third.called_by.first()?;
@@ -146,10 +148,11 @@ fn outsider_link(merged: &MergedLog, elections: &[&Election]) -> Option<Vec<usiz
     }
     // Finds the round with which the outsider opened an election, provided that another monitor reacted to it.
     let find_outsider_round = |election: &Election| {
-        let start_index = merged.events.partition_point(|event| event.at < election.at);
+        let start_index = merged_log.events.partition_point(|event| event.at < election.at);
         let round_events = || {
-            let events =
-                merged.events[start_index..].iter().take_while(|event| event.at.since(election.at) <= MAX_REACTION_US);
+            let events = merged_log.events[start_index..]
+                .iter()
+                .take_while(|event| event.at.since(election.at) <= MAX_REACTION_US);
             events.filter(|event| started_round(event).is_some())
         };
         round_events().find(|event| event.mon != outsider)?;
@@ -160,16 +163,16 @@ fn outsider_link(merged: &MergedLog, elections: &[&Election]) -> Option<Vec<usiz
 }
 
 /// Returns the leader and a peon, if only that peon's lease timed out and the leader is still in the quorum.
-fn single_peon_timeout(merged: &MergedLog, previous: &Election, election: &Election) -> Option<Vec<usize>> {
+fn single_peon_timeout(merged_log: &MergedLog, previous: &Election, election: &Election) -> Option<Vec<usize>> {
     let leader = previous.won_by?;
     let (previous_quorum, quorum) = (previous.quorum.as_ref()?, election.quorum.as_ref()?);
     if election.reason != Reason::Lease || !quorum.contains(&leader) || previous_quorum.len() < 3 {
         return None;
     }
-    let start_index = merged.events.partition_point(|event| event.at <= previous.won_at.unwrap_or(previous.at));
-    let end_index = merged.events.partition_point(|event| event.at <= election.won_at.unwrap_or(election.at));
+    let start_index = merged_log.events.partition_point(|event| event.at <= previous.won_at.unwrap_or(previous.at));
+    let end_index = merged_log.events.partition_point(|event| event.at <= election.won_at.unwrap_or(election.at));
     let mut timed_out_peons: Vec<usize> = Vec::new();
-    for event in merged.events[start_index..end_index.max(start_index)]
+    for event in merged_log.events[start_index..end_index.max(start_index)]
         .iter()
         .filter(|event| event.kind == EventKind::LeaseTimeout)
     {
@@ -178,7 +181,7 @@ fn single_peon_timeout(merged: &MergedLog, previous: &Election, election: &Elect
         }
     }
     // Require the other peons' logs, because nothing else can show that those peons did not time out.
-    let has_log = |mon: &usize| merged.mons[*mon].log.is_some();
+    let has_log = |mon: &usize| merged_log.mons[*mon].log.is_some();
     let [peon] = timed_out_peons[..] else { return None };
     if !previous_quorum.contains(&peon) {
         return None;

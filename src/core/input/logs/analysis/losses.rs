@@ -37,19 +37,19 @@ struct Absence {
 }
 
 pub(in crate::input) fn find(
-    merged: &MergedLog,
+    merged_log: &MergedLog,
     elections: &[Election],
     broken_links: &[Incident],
     logs_end: Instant,
 ) -> Vec<Incident> {
-    let are_rounds_logged = merged
+    let are_rounds_logged = merged_log
         .events
         .iter()
         .any(|event| matches!(event.kind, EventKind::RoundStarted | EventKind::RoundBumped | EventKind::FirstBoot));
-    let event_indexes_by_mon = vec![Vec::new(); merged.mons.len()];
+    let event_indexes_by_mon = vec![Vec::new(); merged_log.mons.len()];
     let mut tracker =
-        AbsenceTracker { merged, event_indexes_by_mon, are_rounds_logged, logs_end, incidents: Vec::new() };
-    for (index, event) in merged.events.iter().enumerate().filter(|(_, event)| event.mon < merged.mons.len()) {
+        AbsenceTracker { merged_log, event_indexes_by_mon, are_rounds_logged, logs_end, incidents: Vec::new() };
+    for (index, event) in merged_log.events.iter().enumerate().filter(|(_, event)| event.mon < merged_log.mons.len()) {
         tracker.event_indexes_by_mon[event.mon].push(index);
     }
     let decided_elections: Vec<&Election> = elections.iter().filter(|election| election.quorum.is_some()).collect();
@@ -91,7 +91,7 @@ pub(in crate::input) fn find(
 
 /// Converts monitors' absences from the quorum into incidents.
 struct AbsenceTracker<'a> {
-    merged: &'a MergedLog,
+    merged_log: &'a MergedLog,
     event_indexes_by_mon: Vec<Vec<usize>>,
     /// Whether the logs include election rounds, rather than only calls and victories.
     are_rounds_logged: bool,
@@ -103,7 +103,7 @@ impl AbsenceTracker<'_> {
     /// Returns the events of `mon` in `from..=to`.
     fn events_of(&self, mon: usize, from: Instant, to: Instant) -> impl DoubleEndedIterator<Item = &MergedEvent> {
         let indices = &self.event_indexes_by_mon[mon];
-        let events = &self.merged.events;
+        let events = &self.merged_log.events;
         let start = indices.partition_point(|index| events[*index].at < from);
         let end = indices.partition_point(|index| events[*index].at <= to).max(start);
         indices[start..end].iter().map(|index| &events[*index])
@@ -114,7 +114,7 @@ impl AbsenceTracker<'_> {
         let may_follow_failure =
             matches!(election.reason, Reason::Unknown | Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout);
         let election_end = election.won_at.unwrap_or(election.at);
-        let monmap = self.merged.monmap_after(election_end).map(|monmap| self.merged.listed_mons(monmap));
+        let monmap = self.merged_log.monmap_after(election_end).map(|monmap| self.merged_log.listed_mons(monmap));
         let is_removed =
             |mon: &usize| election.reason == Reason::Monmap && monmap.is_some_and(|members| !members.contains(mon));
         let is_missing =
@@ -135,7 +135,8 @@ impl AbsenceTracker<'_> {
             // The previous quorum is unknown, so assume that it included every member of the monmap.
             None if may_follow_failure => {
                 let has_started = |mon: &usize| self.find_start(*mon, Instant(i64::MIN), election_end).is_some();
-                let absent_mons = victories::monmap_members(self.merged, election_end).into_iter().filter(is_missing);
+                let absent_mons =
+                    victories::monmap_members(self.merged_log, election_end).into_iter().filter(is_missing);
                 absent_mons
                     .filter(|mon| {
                         !has_started(mon) && (monmap.is_some() || !self.may_be_added_after(*mon, election_end))
@@ -149,8 +150,8 @@ impl AbsenceTracker<'_> {
     /// Whether `mon` may have joined the monmap after `at`. A new monitor gets the highest rank, so this holds if its
     /// rank and all higher ones first appear later.
     fn may_be_added_after(&self, mon: usize, at: Instant) -> bool {
-        let monitor = &self.merged.mons[mon];
-        let mut mons_from_rank = self.merged.mons.iter().filter(|other| other.first_rank >= monitor.first_rank);
+        let monitor = &self.merged_log.mons[mon];
+        let mut mons_from_rank = self.merged_log.mons.iter().filter(|other| other.first_rank >= monitor.first_rank);
         mons_from_rank.all(|other| other.first_ranked_at > Some(at))
     }
 
@@ -160,7 +161,7 @@ impl AbsenceTracker<'_> {
         if last_election.is_some_and(|election| election.quorum.is_none()) {
             return None;
         }
-        let events = &self.merged.events;
+        let events = &self.merged_log.events;
         let mut later_events = events[events.partition_point(|event| event.at <= won_at)..].iter();
         let timeout = later_events.find(|event| event.kind == EventKind::LeaseTimeout && event.mon != leader)?;
         let failure_window = When {
@@ -179,7 +180,7 @@ impl AbsenceTracker<'_> {
     fn infer_absence(&self, mon: usize, previous: Option<&Election>, election: &Election) -> Absence {
         let previous_won_at = previous.and_then(|previous| previous.won_at).unwrap_or(Instant(i64::MIN));
         let election_end = election.won_at.unwrap_or(election.at);
-        let events = &self.merged.events;
+        let events = &self.merged_log.events;
         let events = &events[events.partition_point(|event| event.at <= previous_won_at)
             ..events.partition_point(|event| event.at <= election_end)];
         let was_leader = match previous {
@@ -193,7 +194,7 @@ impl AbsenceTracker<'_> {
         };
         let timeout = events.iter().find(|event| timeout_kinds.contains(&event.kind) && event.mon != mon);
         let detected_at = timeout.map_or(election.at, |timeout| timeout.at);
-        let rank_of = |mon: usize| self.merged.mons[mon].rank.unwrap_or(u8::MAX);
+        let rank_of = |mon: usize| self.merged_log.mons[mon].rank.unwrap_or(u8::MAX);
         let may_have_led =
             was_leader || previous.is_none() && election.won_by.is_some_and(|winner| rank_of(mon) < rank_of(winner));
         // Without a logged timeout, a peon may have been running until the election began.
@@ -212,7 +213,7 @@ impl AbsenceTracker<'_> {
         };
         let lines = timeout.map(|timeout| timeout.line).into_iter().chain(election.lines.iter().copied()).collect();
         // With only the cluster log, assume that a timeout fired, because that log never records timeouts.
-        let is_cluster_log_only = || !self.merged.mons.iter().any(|mon| mon.log.is_some());
+        let is_cluster_log_only = || !self.merged_log.mons.iter().any(|mon| mon.log.is_some());
         let is_timeout_implied = was_leader || election.reason == Reason::PeonLost || is_cluster_log_only();
         // Assume no timeout if the two victories are less than a second apart, because no timeout fires that fast.
         let is_failure_detected =
@@ -224,11 +225,11 @@ impl AbsenceTracker<'_> {
         &mut self,
         kind: Kind,
         absence: &Absence,
-        when: When,
+        time_range: When,
         certainty: Sure,
         resolved_at: Option<Instant>,
     ) {
-        let incident = Incident::new(kind, vec![absence.mon], when, certainty);
+        let incident = Incident::new(kind, vec![absence.mon], time_range, certainty);
         self.incidents.push(Incident { lines: absence.lines.clone(), resolved_at, ..incident });
     }
 
@@ -248,7 +249,7 @@ impl AbsenceTracker<'_> {
             event.kind.ends_process() || matches!(event.kind, EventKind::QuorumExit | EventKind::NotParticipating)
         };
         let from = absence.failure_window.from.plus(-SECOND);
-        let events = &self.merged.events;
+        let events = &self.merged_log.events;
         let later_events = &events[events.partition_point(|event| event.at < from)..];
         // Also look for `ceph mon remove`, because it stops the removed monitor.
         let is_removal_command = |event: &MergedEvent| {
@@ -306,13 +307,13 @@ impl AbsenceTracker<'_> {
             let first_activity = self
                 .events_of(absence.mon, absence.detected_at, returned_at)
                 .find(|event| shows_mon_running(event) && event.provenance == Provenance::Own);
-            let has_log = self.are_rounds_logged && self.merged.mons[absence.mon].log.is_some();
+            let has_log = self.are_rounds_logged && self.merged_log.mons[absence.mon].log.is_some();
             let reconnect_window = When {
                 from: absence.failure_window.to.max(election.at.plus(-MAX_RECONNECT_DELAY_US)),
                 to: returned_at,
             };
             let (kind, return_window) = match first_activity {
-                _ if self.merged.has_unattributed_event(absence.failure_window.from.plus(-SECOND), returned_at) => {
+                _ if self.merged_log.has_unattributed_event(absence.failure_window.from.plus(-SECOND), returned_at) => {
                     (Kind::Lost, reconnect_window)
                 }
                 _ if (was_partitioned || is_isolated) && self.are_rounds_logged => (Kind::CutOff, reconnect_window),
@@ -360,7 +361,7 @@ impl AbsenceTracker<'_> {
             let restart = self.find_start(absence.mon, absence.failure_window.from, self.logs_end).copied();
             let is_alive =
                 self.events_of(absence.mon, absence.detected_at.plus(SECOND), self.logs_end).any(shows_mon_running);
-            let log_period = self.merged.mons[absence.mon].log;
+            let log_period = self.merged_log.mons[absence.mon].log;
             let last_seen_at =
                 self.last_logged_at(absence.mon, restart.map_or(self.logs_end, |start| start.at.plus(-1)));
             let last_seen_at = last_seen_at.max(log_period.map(|(_, to)| to).filter(|_| restart.is_none()));
@@ -373,7 +374,7 @@ impl AbsenceTracker<'_> {
                 to: absence.failure_window.to,
             };
             let may_have_exited =
-                self.merged.has_unattributed_event(absence.failure_window.from.plus(-SECOND), self.logs_end);
+                self.merged_log.has_unattributed_event(absence.failure_window.from.plus(-SECOND), self.logs_end);
             match log_period {
                 _ if restart.is_some() => self.add_incident(Kind::Stop, &absence, stop_window, Sure::Concluded, None),
                 _ if (is_alive || is_isolated) && self.are_rounds_logged && !may_have_exited => {
@@ -393,7 +394,7 @@ impl AbsenceTracker<'_> {
         let stops = stops.flat_map(|stop| stop.monitors.iter().map(|mon| (*mon, stop.resolved_at)));
         let known_stops: BTreeSet<(usize, Option<Instant>)> = stops.collect();
         let end_of = |election: &Election| election.won_at.unwrap_or(election.at);
-        for mon in 0..self.merged.mons.len() {
+        for mon in 0..self.merged_log.mons.len() {
             let starts = self
                 .events_of(mon, Instant(i64::MIN), Instant(i64::MAX))
                 .filter(|event| event.kind == EventKind::Started);
@@ -414,11 +415,11 @@ impl AbsenceTracker<'_> {
                 let was_member =
                     |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
                 let last_logged_at = self.last_logged_at(mon, started_at.plus(-1)).filter(|at| *at >= previous_start);
-                let log_start = self.merged.mons[mon].log.map_or(started_at, |(from, _)| from);
+                let log_start = self.merged_log.mons[mon].log.map_or(started_at, |(from, _)| from);
                 // Before the first logged start, accept a line that shows the monitor's rank as proof that it was
                 // running. Other lines may come from `--mkfs` or a failed start. Ignore the second before the start,
                 // because journal timestamps can be that early.
-                let ranked_at = self.merged.mons[mon].first_ranked_at.filter(|at| {
+                let ranked_at = self.merged_log.mons[mon].first_ranked_at.filter(|at| {
                     previous_start == Instant(i64::MIN) && (log_start..started_at.plus(-SECOND)).contains(at)
                 });
                 let Some(last_member_at) = earlier_elections.find(was_member).map(end_of).or(ranked_at) else {
@@ -427,7 +428,7 @@ impl AbsenceTracker<'_> {
                 let from = last_logged_at.map_or(last_member_at, |logged_at| logged_at.max(last_member_at));
                 // If a peer's lease timed out and no election was called, the monitor had stopped by then. Otherwise it
                 // would have logged a timeout or a call too.
-                let gap_events = self.merged.between(from.plus(LEASE_INTERVAL_US), started_at);
+                let gap_events = self.merged_log.between(from.plus(LEASE_INTERVAL_US), started_at);
                 let timeout = gap_events.iter().find(|event| event.kind == EventKind::LeaseTimeout);
                 let to = timeout
                     .map(|event| event.at.plus(LEASE_INTERVAL_US))

@@ -169,7 +169,7 @@ pub(in crate::input) fn merge(
     for mon_ref in resolver.mon_by_rank.clone().into_values() {
         resolver.resolve(mon_ref);
     }
-    let mut merged =
+    let mut merged_log =
         MergedLog { mon_lists: vec![Vec::new()], events: Vec::with_capacity(events.len()), ..MergedLog::default() };
     let mut list_indexes: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
     for event in &events {
@@ -185,7 +185,7 @@ pub(in crate::input) fn merge(
         if event.mon == MonitorRef::Unknown
             && (event.kind.ends_process() || matches!(event.kind, EventKind::Started | EventKind::QuorumExit))
         {
-            merged.unattributed_event_times.push(event.at);
+            merged_log.unattributed_event_times.push(event.at);
         }
         let is_cluster_wide = matches!(
             event.kind,
@@ -205,11 +205,11 @@ pub(in crate::input) fn merge(
             0
         } else {
             *list_indexes.entry(listed_mons).or_insert_with_key(|list| {
-                merged.mon_lists.push(list.clone());
-                merged.mon_lists.len() - 1
+                merged_log.mon_lists.push(list.clone());
+                merged_log.mon_lists.len() - 1
             })
         };
-        merged.events.push(MergedEvent {
+        merged_log.events.push(MergedEvent {
             at: event.at,
             kind: event.kind,
             mon,
@@ -235,10 +235,10 @@ pub(in crate::input) fn merge(
         }
     }
     drop(events);
-    merged.mons = resolver.mons;
-    remove_duplicates(&mut merged.events);
-    backdate_late_calls(&mut merged);
-    merged
+    merged_log.mons = resolver.mons;
+    remove_duplicates(&mut merged_log.events);
+    backdate_late_calls(&mut merged_log);
+    merged_log
 }
 
 /// Pairs the only unnamed rank in `rank_refs` with the only unranked monitor in `name_refs`, if there is exactly one of
@@ -348,13 +348,13 @@ fn remove_duplicates(events: &mut Vec<MergedEvent>) {
 }
 
 /// Moves late election calls back in time. A call can reach the cluster log after the victory that it led to.
-fn backdate_late_calls(merged: &mut MergedLog) {
+fn backdate_late_calls(merged_log: &mut MergedLog) {
     // Track the last two victories that the winners logged, and the time of each election's first call.
     let (mut last_victory, mut previous_victory): (Option<MergedEvent>, Option<MergedEvent>) = (None, None);
     let (mut first_call, mut next_first_call) = (None, None);
     let mut needs_sort = false;
-    for index in 0..merged.events.len() {
-        let event = merged.events[index];
+    for index in 0..merged_log.events.len() {
+        let event = merged_log.events[index];
         match (event.kind, event.provenance) {
             (EventKind::NewLeader, Provenance::Own) => {
                 (previous_victory, last_victory) = (last_victory, Some(event));
@@ -368,14 +368,14 @@ fn backdate_late_calls(merged: &mut MergedLog) {
                     continue;
                 };
                 let was_out_of_quorum =
-                    previous_victory.is_some_and(|previous| !merged.listed_mons(&previous).contains(&event.mon));
-                merged.events[index].at = first_call.filter(|_| was_out_of_quorum).unwrap_or(victory.at);
+                    previous_victory.is_some_and(|previous| !merged_log.listed_mons(&previous).contains(&event.mon));
+                merged_log.events[index].at = first_call.filter(|_| was_out_of_quorum).unwrap_or(victory.at);
                 needs_sort = true;
             }
             _ => {}
         }
     }
     if needs_sort {
-        merged.events.sort_by_key(|event| (event.at, event.provenance != Provenance::Late));
+        merged_log.events.sort_by_key(|event| (event.at, event.provenance != Provenance::Late));
     }
 }

@@ -26,31 +26,31 @@ pub(in crate::input) struct Skew {
 }
 
 /// Returns one incident for each monitor in each period of clock skew warnings.
-pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Incident> {
-    let warnings: Vec<&MergedEvent> = merged
+pub(in crate::input) fn find(merged_log: &MergedLog) -> Vec<Incident> {
+    let warnings: Vec<&MergedEvent> = merged_log
         .events
         .iter()
         .filter(|event| matches!(event.kind, EventKind::ClockSkew | EventKind::FutureMessage))
         .collect();
     let periods = warnings.chunk_by(|event, next| next.at.since(event.at) <= MAX_WARNING_GAP_US);
-    periods.flat_map(|warnings| find_in_period(merged, warnings)).collect()
+    periods.flat_map(|warnings| find_in_period(merged_log, warnings)).collect()
 }
 
-fn find_in_period(merged: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident> {
-    let when = When { from: warnings[0].at, to: warnings[warnings.len() - 1].at };
+fn find_in_period(merged_log: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident> {
+    let time_range = When { from: warnings[0].at, to: warnings[warnings.len() - 1].at };
     let new_incident = |monitors: Vec<usize>, skew| {
         let mentions = |event: &MergedEvent, mon| {
-            event.mon == mon || event.peer == Some(mon) || merged.listed_mons(event).contains(&mon)
+            event.mon == mon || event.peer == Some(mon) || merged_log.listed_mons(event).contains(&mon)
         };
         let relevant_warnings = warnings.iter().filter(|event| monitors.iter().any(|mon| mentions(event, *mon)));
         let lines = relevant_warnings.map(|event| event.line).collect();
-        Incident { lines, skew, ..Incident::new(Kind::ClockSkew, monitors, when, Sure::InLog) }
+        Incident { lines, skew, ..Incident::new(Kind::ClockSkew, monitors, time_range, Sure::InLog) }
     };
     let mut incidents: Vec<Incident> = Vec::new();
     let mut handled_mons: BTreeSet<usize> = BTreeSet::new();
-    let member_count = merged.mons.iter().filter(|mon| mon.is_member()).count();
+    let member_count = merged_log.mons.iter().filter(|mon| mon.is_member()).count();
     for (reporter, skew_by_peer) in median_skews(warnings) {
-        let reference = Some(reporter).filter(|mon| *mon < merged.mons.len());
+        let reference = Some(reporter).filter(|mon| *mon < merged_log.mons.len());
         let skews: Vec<(usize, Skew)> =
             skew_by_peer.into_iter().map(|(mon, skew)| (mon, Skew { reference, ..skew })).collect();
         let first_skew = skews[0].1;
@@ -68,7 +68,8 @@ fn find_in_period(merged: &MergedLog, warnings: &[&MergedEvent]) -> Vec<Incident
         let unhandled_skews = skews.into_iter().filter(|(mon, _)| handled_mons.insert(*mon));
         incidents.extend(unhandled_skews.map(|(mon, skew)| new_incident(vec![mon], Some(skew))));
     }
-    let mentioned_mons = warnings.iter().flat_map(|event| merged.listed_mons(event).iter().copied().chain(event.peer));
+    let mentioned_mons =
+        warnings.iter().flat_map(|event| merged_log.listed_mons(event).iter().copied().chain(event.peer));
     let unmeasured_mons: Vec<usize> = mentioned_mons.filter(|mon| handled_mons.insert(*mon)).collect();
     if !unmeasured_mons.is_empty() {
         incidents.push(new_incident(unmeasured_mons, None));
@@ -107,10 +108,10 @@ fn median_skews(warnings: &[&MergedEvent]) -> BTreeMap<usize, BTreeMap<usize, Sk
 
 /// Subtracts the measured skew from each affected monitor's events during the period of the warnings. Returns the
 /// offset in microseconds by monitor.
-pub(in crate::input) fn compensate(merged: &mut MergedLog) -> BTreeMap<usize, i64> {
+pub(in crate::input) fn compensate(merged_log: &mut MergedLog) -> BTreeMap<usize, i64> {
     let mut skew_us_by_mon = BTreeMap::new();
     let mut skew_us_by_event: BTreeMap<usize, i64> = BTreeMap::new();
-    for incident in find(merged) {
+    for incident in find(merged_log) {
         let Some(skew) = incident.skew.filter(|skew| skew.has_direction) else { continue };
         let monitor = incident.monitors[0];
         // Convert the period from the reporting monitor's clock to the skewed clock. If `reference` is `None`, the
@@ -118,7 +119,7 @@ pub(in crate::input) fn compensate(merged: &mut MergedLog) -> BTreeMap<usize, i6
         let clock_offset = if skew.reference.is_some() { skew.offset_us } else { 0 };
         let (from, to) =
             (incident.when.from.plus(clock_offset - MAX_FIRST_CHECK_DELAY_US), incident.when.to.plus(clock_offset));
-        let events = &merged.events;
+        let events = &merged_log.events;
         let range = events.partition_point(|event| event.at < from)
             ..events.partition_point(|event| event.at <= to.plus(MINUTE));
         let event_indexes = range.filter(|index| events[*index].mon == monitor);
@@ -131,16 +132,16 @@ pub(in crate::input) fn compensate(merged: &mut MergedLog) -> BTreeMap<usize, i6
         skew_us_by_event.extend(
             event_indexes.filter(|index| !is_before_restart(&events[*index])).map(|index| (index, skew.offset_us)),
         );
-        if let Some((_, end)) = merged.mons[monitor].log.as_mut().filter(|log| log.1 <= to.plus(MINUTE)) {
+        if let Some((_, end)) = merged_log.mons[monitor].log.as_mut().filter(|log| log.1 <= to.plus(MINUTE)) {
             *end = end.plus(-skew.offset_us);
         }
         skew_us_by_mon.insert(monitor, skew.offset_us);
     }
     for (index, skew_us) in &skew_us_by_event {
-        merged.events[*index].at = merged.events[*index].at.plus(-skew_us);
+        merged_log.events[*index].at = merged_log.events[*index].at.plus(-skew_us);
     }
     if !skew_us_by_event.is_empty() {
-        merged.events.sort_by_key(|event| event.at);
+        merged_log.events.sort_by_key(|event| event.at);
     }
     skew_us_by_mon
 }

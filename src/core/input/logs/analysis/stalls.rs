@@ -34,14 +34,14 @@ impl Stall {
 }
 
 /// Returns the stalls in chronological order.
-pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<Stall> {
+pub(in crate::input) fn find(merged_log: &MergedLog, elections: &[Election]) -> Vec<Stall> {
     let election_at = |at: Instant| elections[..elections.partition_point(|election| election.at <= at)].last();
     let was_member = |monitor: usize, at: Instant| {
         election_at(at).and_then(|election| election.quorum.as_ref()).is_none_or(|quorum| quorum.contains(&monitor))
     };
     let mut stalls = Vec::new();
     let mut ongoing_stall: Option<Stall> = None;
-    for event in &merged.events {
+    for event in &merged_log.events {
         let shows_quorum = matches!(
             event.kind,
             EventKind::NewLeader | EventKind::LoseElection | EventKind::InQuorum | EventKind::Commit
@@ -58,8 +58,8 @@ pub(in crate::input) fn find(merged: &MergedLog, elections: &[Election]) -> Vec<
             && let Some(stall) = ongoing_stall.take().filter(|stall| event.at.since(stall.from) >= MIN_STALL_US)
         {
             let next_election = elections.get(elections.partition_point(|election| election.at <= stall.from));
-            let is_cluster_wide =
-                next_election.is_some_and(|next_election| rules_out_other_quorum(merged, next_election, stall.monitor));
+            let is_cluster_wide = next_election
+                .is_some_and(|next_election| rules_out_other_quorum(merged_log, next_election, stall.monitor));
             stalls.push(Stall { until: Some(event.at), is_cluster_wide, ..stall });
         }
     }
@@ -76,14 +76,14 @@ pub(super) fn ended_by<'a>(stalls: &'a [Stall], election: &Election) -> Option<&
 /// Whether the logs prove that no quorum formed without `monitor` before this election. Such a quorum would have raised
 /// a majority's epochs, so it is ruled out if at least half of the monitors have an epoch no newer than that of
 /// `monitor`.
-pub(super) fn rules_out_other_quorum(merged: &MergedLog, election: &Election, monitor: usize) -> bool {
+pub(super) fn rules_out_other_quorum(merged_log: &MergedLog, election: &Election, monitor: usize) -> bool {
     let Some(won_at) = election.won_at else { return false };
     let mut first_epoch_by_mon: BTreeMap<usize, u32> = BTreeMap::new();
-    for event in merged.between(election.at, won_at).iter().filter(|event| started_round(event).is_some()) {
+    for event in merged_log.between(election.at, won_at).iter().filter(|event| started_round(event).is_some()) {
         first_epoch_by_mon.entry(event.mon).or_insert(event.number);
     }
     // Halve the epochs, so that a quorum's even epoch equals the odd epoch of the election that follows it.
     let Some(own_half_epoch) = first_epoch_by_mon.get(&monitor).map(|epoch| epoch / 2) else { return false };
     2 * first_epoch_by_mon.values().filter(|epoch| *epoch / 2 <= own_half_epoch).count()
-        >= monmap_members(merged, won_at).len()
+        >= monmap_members(merged_log, won_at).len()
 }

@@ -9,38 +9,38 @@ use crate::input::logs::parse::instant::Instant;
 
 const UNKNOWN_STATE: (State, Sure) = (State::Unknown, Sure::Unknown);
 
-/// Returns each monitor's states over `period`. Takes `merged` by value to free its events first, which lowers peak
+/// Returns each monitor's states over `period`. Takes the log by value to free its events first, which lowers peak
 /// memory use.
 pub(in crate::input) fn find(
-    merged: MergedLog,
+    merged_log: MergedLog,
     elections: &[Election],
     incidents: &[Incident],
     stalls: &[Stall],
     period: When,
 ) -> Vec<Vec<Stretch>> {
-    let mut elections_by_mon: Vec<Vec<usize>> = vec![Vec::new(); merged.mons.len()];
+    let mut elections_by_mon: Vec<Vec<usize>> = vec![Vec::new(); merged_log.mons.len()];
     for (index, election) in elections.iter().enumerate() {
-        for mon in participants(&merged, election).into_iter().filter(|mon| *mon < merged.mons.len()) {
+        for mon in participants(&merged_log, election).into_iter().filter(|mon| *mon < merged_log.mons.len()) {
             elections_by_mon[mon].push(index);
         }
     }
-    drop(merged.events);
+    drop(merged_log.events);
     let states_of = |(mon, (monitor, election_indexes)): (usize, (&Mon, Vec<usize>))| {
         let certainty = if monitor.log.is_some() { Sure::InLog } else { Sure::Concluded };
         let roles = infer_roles(mon, certainty, elections, &election_indexes, stalls, period);
         overlay_downtimes(roles, &downtimes(mon, incidents, period.to))
     };
-    merged.mons.iter().zip(elections_by_mon).enumerate().map(states_of).collect()
+    merged_log.mons.iter().zip(elections_by_mon).enumerate().map(states_of).collect()
 }
 
 /// The monitors that called an election, voted in it, or are in its quorum.
-fn participants(merged: &MergedLog, election: &Election) -> Vec<usize> {
+fn participants(merged_log: &MergedLog, election: &Election) -> Vec<usize> {
     if election.is_initial_quorum() {
         return Vec::new();
     }
     let election_end = election.won_at.unwrap_or(election.tried_at);
-    let start_index = merged.events.partition_point(|event| event.at < election.at);
-    let election_events = merged.events[start_index..].iter().take_while(|event| event.at <= election_end);
+    let start_index = merged_log.events.partition_point(|event| event.at < election.at);
+    let election_events = merged_log.events[start_index..].iter().take_while(|event| event.at <= election_end);
     let events = election_events.filter(|event| {
         matches!(
             event.kind,

@@ -118,7 +118,7 @@ impl TimeCorrections {
         // Use timestamps with a zone as the reference, or else the zone that most hosts share.
         let agreement_count =
             |anchors| rounds_by_host.values().filter(|other| zone_difference(anchors, other) == Some(0)).count();
-        let reference = rounds_by_host
+        let reference_host = rounds_by_host
             .get(&None)
             .or_else(|| rounds_by_host.values().rev().max_by_key(|anchors| agreement_count(anchors)));
         let zone_offset_of = |host: MonitorRef| {
@@ -128,7 +128,7 @@ impl TimeCorrections {
                 .get(&(host, false))
                 .and_then(|zoned_anchors| zone_difference(anchors_by_mon.get(&(host, true))?, zoned_anchors));
             offset_from_copies
-                .or_else(|| zone_difference(rounds_by_host.get(&Some(host))?, reference?))
+                .or_else(|| zone_difference(rounds_by_host.get(&Some(host))?, reference_host?))
                 .filter(|offset| *offset != 0)
         };
         anchors_by_mon

@@ -42,43 +42,45 @@ pub(in crate::input) const fn round_epoch(kind: EventKind, epoch: u32) -> Option
     }
 }
 
-pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Victory> {
+pub(in crate::input) fn find(merged_log: &MergedLog) -> Vec<Victory> {
     let mut victories: Vec<Victory> = Vec::new();
     let mut round_by_mon: BTreeMap<usize, u32> = BTreeMap::new();
-    for event in &merged.events {
+    for event in &merged_log.events {
         if let Some(epoch) = started_round(event) {
             round_by_mon.insert(event.mon, epoch);
         }
         match event.kind {
             EventKind::NewLeader | EventKind::WinElection => {
-                record_win(merged, event, &mut round_by_mon, &mut victories)
+                record_win(merged_log, event, &mut round_by_mon, &mut victories)
             }
-            EventKind::LoseElection | EventKind::VictoryReceived => record_peon_report(merged, event, &mut victories),
+            EventKind::LoseElection | EventKind::VictoryReceived => {
+                record_peon_report(merged_log, event, &mut victories)
+            }
             _ => {}
         }
     }
-    victories.extend(infer_from_epochs(merged, &victories));
-    victories.extend(infer_from_states(merged, &victories));
-    victories.extend(infer_from_call_gaps(merged, &victories));
+    victories.extend(infer_from_epochs(merged_log, &victories));
+    victories.extend(infer_from_states(merged_log, &victories));
+    victories.extend(infer_from_call_gaps(merged_log, &victories));
     victories.sort_by_key(|victory| victory.at);
-    victories.extend(infer_from_commits(merged, &victories));
+    victories.extend(infer_from_commits(merged_log, &victories));
     victories.sort_by_key(|victory| (victory.at, victory.epoch));
-    fill_epochs(merged, &mut victories);
+    fill_epochs(merged_log, &mut victories);
     victories
 }
 
 fn record_win(
-    merged: &MergedLog,
+    merged_log: &MergedLog,
     event: &MergedEvent,
     round_by_mon: &mut BTreeMap<usize, u32>,
     victories: &mut Vec<Victory>,
 ) {
-    let quorum = merged.listed_mons(event).to_vec();
+    let quorum = merged_log.listed_mons(event).to_vec();
     let logged_epoch = (event.kind == EventKind::WinElection).then_some(event.number);
     // The winner starts a round before each victory. Without a new round, this line repeats the previous victory.
     let round = round_by_mon.remove(&event.mon);
     // A standalone monitor needs no votes, so its epoch rises by only one per election.
-    let epoch_increment = u32::from(merged.mons.len() > 1 || round == Some(1));
+    let epoch_increment = u32::from(merged_log.mons.len() > 1 || round == Some(1));
     let epoch = logged_epoch.or(round.map(|round| round.saturating_add(epoch_increment)));
     let recent_victories =
         victories.iter_mut().rev().take_while(|victory| event.at.since(victory.at) < MAX_VICTORY_SPREAD_US);
@@ -109,11 +111,11 @@ fn record_win(
 }
 
 /// Records a victory that a peon logged.
-fn record_peon_report(merged: &MergedLog, event: &MergedEvent, victories: &mut Vec<Victory>) {
+fn record_peon_report(merged_log: &MergedLog, event: &MergedEvent, victories: &mut Vec<Victory>) {
     let Some(winner) = event.peer else { return };
     // Round up to the victory's even epoch, because the elector may still log the election's odd one.
     let epoch = event.number.saturating_add(event.number % 2);
-    let quorum = merged.listed_mons(event).to_vec();
+    let quorum = merged_log.listed_mons(event).to_vec();
     let recent_victories =
         victories.iter_mut().rev().take_while(|victory| event.at.since(victory.at) < 10 * MAX_VICTORY_SPREAD_US);
     for victory in recent_victories.filter(|victory| victory.winner == Some(winner)) {
@@ -137,11 +139,11 @@ fn record_peon_report(merged: &MergedLog, event: &MergedEvent, victories: &mut V
 }
 
 /// Infers victories from epochs: a new even epoch between two rounds of a monitor means that an election was won.
-fn infer_from_epochs(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
+fn infer_from_epochs(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
     let mut known_epochs: BTreeSet<u32> = victories.iter().filter_map(|victory| victory.epoch).collect();
     let mut last_call_by_mon: BTreeMap<usize, (Instant, u32)> = BTreeMap::new();
     let mut inferred_victories = Vec::new();
-    for event in &merged.events {
+    for event in &merged_log.events {
         let Some(epoch) = started_round(event) else { continue };
         let previous_call = last_call_by_mon.insert(event.mon, (event.at, epoch));
         let Some((last_call_at, last_epoch)) = previous_call else { continue };
@@ -165,12 +167,12 @@ fn infer_from_epochs(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> 
 }
 
 /// Infers victories from monitors that are in a quorum after their call, even if no line names the winner.
-fn infer_from_states(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
+fn infer_from_states(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
     let mut last_call_by_mon: BTreeMap<usize, (Instant, Option<u32>)> = BTreeMap::new();
     let mut known_epochs: BTreeSet<u32> = victories.iter().filter_map(|victory| victory.epoch).collect();
     let mut victory_times: BTreeSet<Instant> = victories.iter().map(|victory| victory.at).collect();
     let mut inferred_victories: Vec<Victory> = Vec::new();
-    for event in &merged.events {
+    for event in &merged_log.events {
         if is_call(event) {
             last_call_by_mon.insert(event.mon, (event.at, started_round(event)));
         }
@@ -201,9 +203,9 @@ fn infer_from_states(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> 
 
 /// Infers victories from commits: a leader that commits after an election call has a quorum, even if its victory was
 /// not logged.
-fn infer_from_commits(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
+fn infer_from_commits(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
     let (mut last_call, mut inferred_victories) = (None, Vec::new());
-    for event in &merged.events {
+    for event in &merged_log.events {
         if is_call(event) {
             last_call = Some(event);
         }
@@ -233,8 +235,8 @@ fn infer_from_commits(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory>
 
 /// Infers victories from gaps between calls, for logs without rounds or victories, such as `grep calling` output. A
 /// long gap implies a winner, because an undecided election is retried every few seconds.
-fn infer_from_call_gaps(merged: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
-    let calls: Vec<&MergedEvent> = merged.events.iter().filter(|event| is_call(event)).collect();
+fn infer_from_call_gaps(merged_log: &MergedLog, victories: &[Victory]) -> Vec<Victory> {
+    let calls: Vec<&MergedEvent> = merged_log.events.iter().filter(|event| is_call(event)).collect();
     // Skip logs that include victories or rounds: there, a call without a victory may come from an isolated monitor.
     if !victories.is_empty() || calls.iter().any(|event| started_round(event).is_some()) {
         return Vec::new();
@@ -253,29 +255,30 @@ fn infer_from_call_gaps(merged: &MergedLog, victories: &[Victory]) -> Vec<Victor
 }
 
 /// Returns the monmap's members at a victory, from the monmap or health check that is logged right after it.
-pub(in crate::input) fn monmap_members(merged: &MergedLog, at: Instant) -> Vec<usize> {
-    let later_events = &merged.events[merged.events.partition_point(|event| event.at < at)..];
+pub(in crate::input) fn monmap_members(merged_log: &MergedLog, at: Instant) -> Vec<usize> {
+    let later_events = &merged_log.events[merged_log.events.partition_point(|event| event.at < at)..];
     let mut following_events =
         later_events.iter().take_while(|event| event.at.since(at) <= MAX_HEALTH_DELAY_US).take(1_000);
     let membership_event = following_events
         .find(|event| matches!(event.kind, EventKind::Monmap | EventKind::MonDown | EventKind::MonDownCleared));
     let is_in_monmap = |mon: &usize| match membership_event {
-        Some(event) if event.kind == EventKind::Monmap => merged.listed_mons(event).contains(mon),
-        Some(event) => merged.mons[*mon].first_rank.is_none_or(|rank| u32::from(rank) < event.number),
+        Some(event) if event.kind == EventKind::Monmap => merged_log.listed_mons(event).contains(mon),
+        Some(event) => merged_log.mons[*mon].first_rank.is_none_or(|rank| u32::from(rank) < event.number),
         None => true,
     };
-    (0..merged.mons.len()).filter(|mon| merged.mons[*mon].is_member()).filter(is_in_monmap).collect()
+    (0..merged_log.mons.len()).filter(|mon| merged_log.mons[*mon].is_member()).filter(is_in_monmap).collect()
 }
 
 /// Fills in missing epochs from the last seen epoch that a quorum member logs in the next election.
-fn fill_epochs(merged: &MergedLog, victories: &mut [Victory]) {
+fn fill_epochs(merged_log: &MergedLog, victories: &mut [Victory]) {
     for index in 0..victories.len() {
         if victories[index].epoch.is_some() {
             continue;
         }
         let (from, to) = (victories[index].at, victories.get(index + 1).map(|next| next.at));
-        let next_index = merged.events.partition_point(|event| event.at <= from);
-        let following_events = merged.events[next_index..].iter().take_while(|event| to.is_none_or(|to| event.at < to));
+        let next_index = merged_log.events.partition_point(|event| event.at <= from);
+        let following_events =
+            merged_log.events[next_index..].iter().take_while(|event| to.is_none_or(|to| event.at < to));
         let has_even_epoch = |event: &&MergedEvent| {
             event.kind == EventKind::RoundStarted && event.number.is_multiple_of(2) && event.number > 0
         };
@@ -287,7 +290,7 @@ fn fill_epochs(merged: &MergedLog, victories: &mut [Victory]) {
         victories[index].epoch = last_seen_epoch.or_else(|| {
             // Fall back on the last round that a member started, in case the winner's own log is missing.
             let previous_won_at = index.checked_sub(1).map(|previous| victories[previous].at);
-            let earlier_events = merged.events[..next_index]
+            let earlier_events = merged_log.events[..next_index]
                 .iter()
                 .rev()
                 .take_while(|event| previous_won_at.is_none_or(|since| event.at > since));
@@ -298,9 +301,9 @@ fn fill_epochs(merged: &MergedLog, victories: &mut [Victory]) {
 }
 
 /// Infers the leader and quorum from before the first logged victory.
-pub(in crate::input) fn initial_quorum(merged: &MergedLog, victories: &[Victory]) -> Option<Victory> {
+pub(in crate::input) fn initial_quorum(merged_log: &MergedLog, victories: &[Victory]) -> Option<Victory> {
     let first_victory = victories.first()?;
-    let events = &merged.events;
+    let events = &merged_log.events;
     let (earlier_events, later_events) = events.split_at(events.partition_point(|event| event.at <= first_victory.at));
     let following_events =
         later_events.iter().take_while(|event| event.at.since(first_victory.at) <= MAX_HEALTH_DELAY_US);
@@ -310,16 +313,16 @@ pub(in crate::input) fn initial_quorum(merged: &MergedLog, victories: &[Victory]
         earlier_events.iter().find(|event| matches!(event.kind, EventKind::LeaseAckTimeout | EventKind::AcceptTimeout));
     let timed_out_peons: Vec<usize> =
         earlier_events.iter().filter(|event| event.kind == EventKind::LeaseTimeout).map(|event| event.mon).collect();
-    let mut possible_members = monmap_members(merged, first_victory.at);
+    let mut possible_members = monmap_members(merged_log, first_victory.at);
     possible_members
         .retain(|mon| !earlier_events.iter().any(|event| event.kind == EventKind::Joined && event.mon == *mon));
-    possible_members.sort_by_key(|mon| merged.mons[*mon].rank.unwrap_or(u8::MAX));
+    possible_members.sort_by_key(|mon| merged_log.mons[*mon].rank.unwrap_or(u8::MAX));
     // Exclude ranks below the leader's: with the classic strategy the lowest rank leads, so they were out of quorum.
-    if let Some(leader) = leader_timeout.and_then(|event| merged.mons.get(event.mon)) {
-        possible_members.retain(|mon| merged.mons[*mon].rank.is_none_or(|rank| Some(rank) >= leader.rank));
+    if let Some(leader) = leader_timeout.and_then(|event| merged_log.mons.get(event.mon)) {
+        possible_members.retain(|mon| merged_log.mons[*mon].rank.is_none_or(|rank| Some(rank) >= leader.rank));
     }
     let quorum = match health_check {
-        Some(event) if event.kind == EventKind::MonDownCleared => merged.listed_mons(event).to_vec(),
+        Some(event) if event.kind == EventKind::MonDownCleared => merged_log.listed_mons(event).to_vec(),
         _ if health_check.is_some() || leader_timeout.is_some() || !timed_out_peons.is_empty() => possible_members,
         _ => return None,
     };

@@ -13,7 +13,7 @@ pub struct Vote {
 }
 
 /// Returns all votes in chronological order. A vote appears twice if both sender and receiver logged it.
-pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Vote> {
+pub(in crate::input) fn find(merged_log: &MergedLog) -> Vec<Vote> {
     let to_vote = |event: &super::merge::MergedEvent| {
         let (from, to) = match event.kind {
             EventKind::Deferred => (event.mon, event.peer?),
@@ -22,5 +22,5 @@ pub(in crate::input) fn find(merged: &MergedLog) -> Vec<Vote> {
         };
         Some(Vote { at: event.at, from, to })
     };
-    merged.events.iter().filter_map(to_vote).collect()
+    merged_log.events.iter().filter_map(to_vote).collect()
 }

@@ -44,7 +44,7 @@ struct Block {
 /// Tracks which monitor wrote each part of a file, and attributes observations to that monitor.
 #[derive(Default)]
 pub(super) struct BlockTracker {
-    current: Block,
+    current_block: Block,
     /// The container name that prefixes the current block's lines, or empty if there is none.
     container_tag: String,
     /// The unfinished blocks of the other containers, by container name.
@@ -77,19 +77,19 @@ impl Block {
 
 impl BlockTracker {
     pub const fn source(&self) -> Source {
-        self.current.source
+        self.current_block.source
     }
 
     pub const fn set_source(&mut self, source: Source) {
-        self.current.source = source;
+        self.current_block.source = source;
     }
 
     pub const fn is_client_command(&self) -> bool {
-        self.current.is_client_command
+        self.current_block.is_client_command
     }
 
     pub const fn has_heading_monitor(&self) -> bool {
-        self.current.heading_monitor.is_some()
+        self.current_block.heading_monitor.is_some()
     }
 
     pub fn container_tag(&self) -> &str {
@@ -98,12 +98,12 @@ impl BlockTracker {
 
     /// Returns the monitor most recently named as a line's writer, unless a process has started since.
     pub fn last_named_writer(&self) -> Option<&str> {
-        self.current.writer.as_deref()
+        self.current_block.writer.as_deref()
     }
 
     /// Returns the monitor that probably wrote the current line, judging by the lines before it.
     pub fn likely_writer(&self) -> Option<&str> {
-        self.last_named_writer().or(self.current.heading_monitor.as_deref()).filter(|_| !self.is_interleaved())
+        self.last_named_writer().or(self.current_block.heading_monitor.as_deref()).filter(|_| !self.is_interleaved())
     }
 
     pub fn has_named_writer(&self) -> bool {
@@ -118,7 +118,7 @@ impl BlockTracker {
     /// Ends the current block, attributes its remaining observations, and starts a new block.
     pub fn begin_block(&mut self, origin: Origin<'_>) {
         self.end_process();
-        let mut block = mem::replace(&mut self.current, Block::new(origin));
+        let mut block = mem::replace(&mut self.current_block, Block::new(origin));
         self.is_on_monitor_host |= block.is_client_command && block.heading_monitor.is_some();
         block.writers.extend(block.heading_monitor);
         // Attribute a systemd unit without a monitor name, such as MicroCeph's, to the monitor on this host.
@@ -146,29 +146,29 @@ impl BlockTracker {
     pub fn switch_container(&mut self, tag: &str) {
         let resumed_block = self.suspended_blocks.remove(tag).unwrap_or_else(|| Block::new(origin::from_label(tag)));
         if self.suspended_blocks.len() < MAX_SUSPENDED_BLOCKS {
-            self.suspended_blocks.insert(self.container_tag.clone(), mem::take(&mut self.current));
+            self.suspended_blocks.insert(self.container_tag.clone(), mem::take(&mut self.current_block));
         } else {
             self.begin_block(Origin::default());
         }
-        (self.current, self.container_tag) = (resumed_block, tag.to_owned());
+        (self.current_block, self.container_tag) = (resumed_block, tag.to_owned());
         self.last_writer = self.last_named_writer().unwrap_or_default().to_owned();
     }
 
     /// Records the start of a process, whose lines are anonymous until it logs its name.
     pub fn start_process(&mut self) {
         self.end_process();
-        self.current.is_process_starting = true;
+        self.current_block.is_process_starting = true;
     }
 
     fn end_process(&mut self) {
         self.resolve_pending(true);
-        self.current.writer = None;
+        self.current_block.writer = None;
     }
 
     /// Records the monitor that wrote a line. `is_rewind` is whether time went backward, or `None` if the line has no
     /// timestamp.
     pub fn set_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
-        let block = &mut self.current;
+        let block = &mut self.current_block;
         if let Some(is_rewind) = is_rewind.filter(|_| self.last_writer != name) {
             self.rewind_count += u64::from(is_rewind && !self.last_writer.is_empty());
             self.interleave_count +=
@@ -191,14 +191,14 @@ impl BlockTracker {
     /// Attributes the pending observations to the current writer if `is_same_writer`, or else marks them as ambiguous.
     #[inline]
     pub fn resolve_pending(&mut self, is_same_writer: bool) {
-        if self.current.pending.is_empty() {
+        if self.current_block.pending.is_empty() {
             return;
         }
-        let writer = self.current.writer.as_deref().filter(|_| is_same_writer && !self.is_interleaved());
-        for observation in self.current.pending.drain() {
+        let writer = self.current_block.writer.as_deref().filter(|_| is_same_writer && !self.is_interleaved());
+        for observation in self.current_block.pending.drain() {
             match writer {
                 Some(name) => self.attributed.add(with_writer(observation, name)),
-                None => self.current.ambiguous.add(observation),
+                None => self.current_block.ambiguous.add(observation),
             }
         }
     }
@@ -207,14 +207,14 @@ impl BlockTracker {
     ///
     /// Pending crash observations are dropped if another daemon crashed, and become client errors if a client crashed.
     pub fn identify_crash(&mut self, source: Source) {
-        self.current.has_monitor_crash |= source == Source::Monitor;
-        if !matches!(source, Source::OtherDaemon | Source::Client) || self.current.has_monitor_crash {
+        self.current_block.has_monitor_crash |= source == Source::Monitor;
+        if !matches!(source, Source::OtherDaemon | Source::Client) || self.current_block.has_monitor_crash {
             return;
         }
-        for mut observation in self.current.pending.drain() {
+        for mut observation in self.current_block.pending.drain() {
             let is_crash = observation.is_message(Message::Crashed) || observation.is_message(Message::CrashDetail);
             if !is_crash || observation.is_about(UNNAMED_MONITOR) && self.likely_writer().is_some() {
-                self.current.pending.add(observation);
+                self.current_block.pending.add(observation);
             } else if source == Source::Client && observation.is_message(Message::Crashed) {
                 (observation.fact, observation.monitors) = (Fact::Message(Message::ClientError, None), Vec::new());
                 self.attributed.add(observation);
@@ -225,9 +225,9 @@ impl BlockTracker {
     /// Queues an observation until its monitor is known. Its first monitor must be [`UNNAMED_MONITOR`] or
     /// [`ANY_DAEMON`].
     pub fn add_unattributed(&mut self, observation: Observation) {
-        match self.current.heading_monitor.as_deref().filter(|_| is_command_reply(&observation)) {
+        match self.current_block.heading_monitor.as_deref().filter(|_| is_command_reply(&observation)) {
             Some(subject) => self.attributed.add(with_writer(observation, subject)),
-            None => self.current.pending.add(observation),
+            None => self.current_block.pending.add(observation),
         }
     }
 
@@ -236,7 +236,7 @@ impl BlockTracker {
     pub fn finish(&mut self, name_from_path: Option<&str>) -> Option<String> {
         self.begin_block(Origin::default());
         while let Some(tag_and_block) = self.suspended_blocks.pop_first() {
-            (self.container_tag, self.current) = tag_and_block;
+            (self.container_tag, self.current_block) = tag_and_block;
             self.begin_block(Origin::default());
         }
         let file_writer = if self.writers.is_empty() { name_from_path } else { sole_name(&self.writers) };

@@ -55,7 +55,7 @@ pub(in crate::input) struct Timebase {
 pub(in crate::input) struct FileClock {
     file: usize,
     first_segment_index: usize,
-    assumed: Assumed,
+    time_defaults: Assumed,
     /// The file's zone in minutes east of UTC, inferred from a line with both a local and a zoned timestamp.
     zone_minutes: Option<i64>,
     has_year: bool,
@@ -69,11 +69,11 @@ pub(in crate::input) struct FileClock {
 }
 
 impl FileClock {
-    pub fn new(file: usize, assumed: Assumed, timebase: &Timebase) -> Self {
+    pub fn new(file: usize, time_defaults: Assumed, timebase: &Timebase) -> Self {
         Self {
             file,
             first_segment_index: timebase.segments.len(),
-            assumed,
+            time_defaults,
             zone_minutes: None,
             has_year: false,
             end_year: None,
@@ -102,11 +102,14 @@ impl FileClock {
         {
             for segment in timebase.segments[self.first_segment_index..].iter_mut().filter(|segment| segment.lacks_zone)
             {
-                (segment.correction_us, segment.lacks_zone) = ((self.assumed.zone - zone) * MINUTE, false);
+                (segment.correction_us, segment.lacks_zone) = ((self.time_defaults.zone - zone) * MINUTE, false);
             }
         }
-        let zone_offset_us =
-            if timestamp.has_zone { 0 } else { self.zone_minutes.unwrap_or(self.assumed.zone).saturating_mul(MINUTE) };
+        let zone_offset_us = if timestamp.has_zone {
+            0
+        } else {
+            self.zone_minutes.unwrap_or(self.time_defaults.zone).saturating_mul(MINUTE)
+        };
         let at = if timestamp.has_year { timestamp.at } else { self.with_inferred_year(timestamp.at, timebase) }
             .plus(-zone_offset_us);
         if timestamp.has_year && !std::mem::replace(&mut self.has_year, true) {
@@ -171,7 +174,7 @@ impl FileClock {
             let at = date.with_year(earliest.year());
             return if at >= earliest { at } else { date.with_year(earliest.year() + 1) };
         }
-        let at = date.with_year(self.end_year.unwrap_or(self.assumed.year));
+        let at = date.with_year(self.end_year.unwrap_or(self.time_defaults.year));
         let known_range = enclosing_range(timebase.segments.iter().map(|segment| segment.range));
         known_range.map_or(at, |known_range| date.with_year(at.year() + year_shift_toward(at, known_range)))
     }
@@ -182,12 +185,15 @@ impl FileClock {
         let Some(previous) = self.previous_time.filter(|previous| previous.since(at) >= MIN_CLOCK_CHANGE_US) else {
             return false;
         };
-        let (previous_local, local) =
+        let (previous_local, local_time) =
             (previous.plus(zone_offset_us).utc_datetime(), at.plus(zone_offset_us).utc_datetime());
         self.forward_steps > self.backward_steps
-            && (previous_local.date(), previous_local.hour()) == (local.date(), local.hour())
-            && local.weekday() == Weekday::Sunday
-            && matches!((local.month(), local.day(), local.hour()), (10, 25.., 0..=3) | (4 | 11, ..=7, 1..=2))
+            && (previous_local.date(), previous_local.hour()) == (local_time.date(), local_time.hour())
+            && local_time.weekday() == Weekday::Sunday
+            && matches!(
+                (local_time.month(), local_time.day(), local_time.hour()),
+                (10, 25.., 0..=3) | (4 | 11, ..=7, 1..=2)
+            )
     }
 }
 

@@ -420,11 +420,12 @@ pub(super) fn parse_mons_down(hit: &KeywordMatch<'_>, _: Message) -> Option<Pars
         .split_once('/')
         .map_or((counts, None), |(down_count, stated_total)| (down_count, stated_total.parse().ok()));
     let members = mentions::parse_list(hit.after.split_whitespace().nth(usize::from(stated_total.is_none()))?);
-    let total = down_count.parse::<usize>().ok()?.checked_add(members.len())?;
+    let monitor_count = down_count.parse::<usize>().ok()?.checked_add(members.len())?;
     let rank_count = first_word(hit.after).split(',').count();
     // Reject a truncated list of members, which would otherwise look like a smaller quorum.
-    let is_complete = stated_total.map_or(rank_count == members.len(), |stated_total: usize| stated_total == total);
-    let quorum = Quorum { size: Some(total), is_from_health: true, ..Quorum::default() };
+    let is_complete =
+        stated_total.map_or(rank_count == members.len(), |stated_total: usize| stated_total == monitor_count);
+    let quorum = Quorum { size: Some(monitor_count), is_from_health: true, ..Quorum::default() };
     is_complete.then_some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(members) })
 }
 

@@ -9,13 +9,13 @@ use crate::scenario::addr_key;
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 400;
     let is_heading = |line: &str| line.trim().eq_ignore_ascii_case("in quorum");
-    if !is_heading(lines.current()) {
+    if !is_heading(lines.current_line()) {
         return None;
     }
     let mut summary = Summary { command: "ceph dashboard", ..Summary::default() };
     let mut is_in_quorum = true;
     let mut previous_words = ["", ""];
-    for line in &lines.ahead(MAX_LINES)[1..] {
+    for line in &lines.lines_ahead(MAX_LINES)[1..] {
         if is_heading(line) {
             break;
         }

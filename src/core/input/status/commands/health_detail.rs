@@ -12,12 +12,14 @@ use crate::text::Phrase;
 /// `mon.c (rank 2) addr [v2:10.0.0.3:3300/0,v1:10.0.0.3:6789/0] is down (out of quorum)`
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 40;
-    if lines.above(1).any(|line| parse_down_line(line).is_some()) {
+    if lines.lines_above(1).any(|line| parse_down_line(line).is_some()) {
         return None;
     }
     let mut summary = Summary { command: "ceph health detail", ..Summary::default() };
-    let quorum_line_parts =
-        lines.above(MAX_LINES).chain(lines.ahead(1).iter().copied()).find_map(|line| line.split_once("down, quorum "));
+    let quorum_line_parts = lines
+        .lines_above(MAX_LINES)
+        .chain(lines.lines_ahead(1).iter().copied())
+        .find_map(|line| line.split_once("down, quorum "));
     let words: Vec<&str> = quorum_line_parts?.1.split_whitespace().collect();
     // Releases before Luminous print the ranks before the names.
     let ranks: Vec<Option<usize>> = words.first()?.split(',').map(|rank| rank.parse().ok()).collect();
@@ -27,16 +29,17 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
         let rank = ranks.get(index).copied().flatten().filter(|_| names.is_some());
         summary.mons.push(ListedMon { rank, ..ListedMon::new(name, Some(true)) });
     }
-    summary.mons.extend(lines.ahead(MAX_LINES).iter().map_while(|line| parse_down_line(line)));
+    summary.mons.extend(lines.lines_ahead(MAX_LINES).iter().map_while(|line| parse_down_line(line)));
     let mon_count =
         quorum_line_parts?.0.strip_suffix(" mons ").and_then(|count| count.rsplit_once('/')?.1.parse::<usize>().ok());
     if mon_count.is_some_and(|mon_count| mon_count > summary.mons.len()) {
         return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
     }
-    summary.is_modern = lines.current().contains("v2:") || lines.current().contains("v1:");
+    summary.is_modern = lines.current_line().contains("v2:") || lines.current_line().contains("v1:");
     // If these lines come from a log, mark the quorum as assumed, because it may be out of date.
-    summary.is_quorum_assumed = ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.current().contains(prefix))
-        || lines.above(MAX_LINES).any(|line| line.contains("Health detail: "));
+    summary.is_quorum_assumed =
+        ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.current_line().contains(prefix))
+            || lines.lines_above(MAX_LINES).any(|line| line.contains("Health detail: "));
     summary.finish()
 }
 

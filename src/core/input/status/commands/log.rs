@@ -8,19 +8,20 @@ use crate::text::Phrase;
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES_BEFORE: usize = 400;
     const MAX_LINES_AFTER: usize = 20;
-    let members = parse_quorum(lines.current())?;
+    let members = parse_quorum(lines.current_line())?;
     let to_mon =
         |(rank, name): &(usize, &str), is_up| ListedMon { rank: Some(*rank), ..ListedMon::new(name, Some(is_up)) };
     let mut summary = Summary { command: "ceph log last", is_quorum_assumed: true, ..Summary::default() };
     summary.mons = members.iter().map(|member| to_mon(member, true)).collect();
     // Add the monitors that are out of quorum. This line omits their names, so look them up in earlier quorums.
-    let mon_count = lines.ahead(MAX_LINES_AFTER).iter().find_map(|line| parse_mon_count(line)).unwrap_or_default();
+    let mon_count =
+        lines.lines_ahead(MAX_LINES_AFTER).iter().find_map(|line| parse_mon_count(line)).unwrap_or_default();
     let rank_limit = members.iter().map(|(rank, _)| *rank).max()?.max(mon_count).min(64);
     let missing_ranks: Vec<usize> =
         (0..rank_limit).filter(|rank| members.iter().all(|(member_rank, _)| member_rank != rank)).collect();
     let earlier_members: Vec<(usize, &str)> = match missing_ranks[..] {
         [] => Vec::new(),
-        _ => lines.above(MAX_LINES_BEFORE).filter_map(parse_quorum).flatten().collect(),
+        _ => lines.lines_above(MAX_LINES_BEFORE).filter_map(parse_quorum).flatten().collect(),
     };
     let mut has_unnamed_mon = false;
     for rank in missing_ranks {

@@ -113,36 +113,36 @@ pub(super) struct LineCursor<'a> {
 }
 
 impl<'a> LineCursor<'a> {
-    pub(super) fn current(&self) -> &'a str {
+    pub(super) fn current_line(&self) -> &'a str {
         self.lines[self.index]
     }
 
     /// Returns up to `count` lines, starting with the current one.
-    pub(super) fn ahead(&self, count: usize) -> &'a [&'a str] {
+    pub(super) fn lines_ahead(&self, count: usize) -> &'a [&'a str] {
         &self.lines[self.index..self.lines.len().min(self.index + count)]
     }
 
     /// Returns up to `count` lines before the current one, nearest first.
-    pub(super) fn above(&self, count: usize) -> impl Iterator<Item = &'a str> {
+    pub(super) fn lines_above(&self, count: usize) -> impl Iterator<Item = &'a str> {
         self.lines[self.index.saturating_sub(count)..self.index].iter().rev().copied()
     }
 
     /// Returns up to `count` lines in each direction.
-    fn around(&self, count: usize) -> impl Iterator<Item = &'a str> {
-        self.above(count).chain(self.ahead(count).iter().copied())
+    fn lines_around(&self, count: usize) -> impl Iterator<Item = &'a str> {
+        self.lines_above(count).chain(self.lines_ahead(count).iter().copied())
     }
 
     /// Parses consecutive table rows. Returns `None` unless the current line is the first row.
     pub(super) fn parse_rows(&self, parse_row: impl Fn(&str) -> Option<ListedMon>) -> Option<Vec<ListedMon>> {
         const MAX_ROWS: usize = 64;
-        let is_first_row = !self.above(1).any(|line| parse_row(line).is_some());
+        let is_first_row = !self.lines_above(1).any(|line| parse_row(line).is_some());
         let parse_with_source = |(row_index, text): (u64, &&str)| {
             parse_row(text).map(|mon| ListedMon {
                 row: Source { line: row_index, text: excerpt(text), ..Source::default() },
                 ..mon
             })
         };
-        let rows: Vec<ListedMon> = (0..).zip(self.ahead(MAX_ROWS)).map_while(parse_with_source).collect();
+        let rows: Vec<ListedMon> = (0..).zip(self.lines_ahead(MAX_ROWS)).map_while(parse_with_source).collect();
         (is_first_row && !rows.is_empty()).then_some(rows)
     }
 

@@ -26,7 +26,8 @@ pub(super) fn parse_list(node: &Node<'_>) -> Option<ParseResult> {
 }
 
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    if !is_epoch_line(lines.current()) || lines.above(8).any(|line| line.contains("monmaptool: monmap file")) {
+    if !is_epoch_line(lines.current_line()) || lines.lines_above(8).any(|line| line.contains("monmaptool: monmap file"))
+    {
         return None;
     }
     parse_dump_at(lines, 0)
@@ -34,7 +35,7 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
 
 /// Parses `monmaptool --print`, which prints the file name before the monmap.
 pub(super) fn parse_monmaptool(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let offset = lines.ahead(8).iter().position(|line| is_epoch_line(line))?;
+    let offset = lines.lines_ahead(8).iter().position(|line| is_epoch_line(line))?;
     let mut result = parse_dump_at(lines, offset)?;
     if let Ok(ParsedOutput { listing: Some(listing), .. }) = &mut result {
         listing.command = STORED_MAP_COMMANDS[0];
@@ -44,7 +45,7 @@ pub(super) fn parse_monmaptool(lines: &LineCursor<'_>) -> Option<ParseResult> {
 
 /// Parses a dump that was pasted without its header, starting at the line for rank 0.
 pub(super) fn parse_headerless(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    (is_rank_zero_line(lines.current()) && !lines.above(MAX_DUMP_LINES).any(is_epoch_line))
+    (is_rank_zero_line(lines.current_line()) && !lines.lines_above(MAX_DUMP_LINES).any(is_epoch_line))
         .then(|| parse_dump_at(lines, 0))
         .flatten()
 }
@@ -52,7 +53,7 @@ pub(super) fn parse_headerless(lines: &LineCursor<'_>) -> Option<ParseResult> {
 /// Parses a dump on a single line, because some web pages remove line breaks.
 pub(super) fn parse_single_line(lines: &LineCursor<'_>) -> Option<ParseResult> {
     let mut multiline_text = String::new();
-    let mut words = lines.current().split_whitespace().peekable();
+    let mut words = lines.current_line().split_whitespace().peekable();
     while let Some(word) = words.next() {
         let is_addr = |next: &&str| next.contains(':');
         let starts_line = is_rank_label(word) && words.peek().is_some_and(is_addr) || HEADER_KEYS.contains(&word);
@@ -76,7 +77,7 @@ fn is_epoch_line(line: &str) -> bool {
 
 /// Parses the monmap that begins `offset` lines after the current one.
 fn parse_dump_at(lines: &LineCursor<'_>, offset: usize) -> Option<ParseResult> {
-    let remaining_lines = &lines.ahead(offset + MAX_DUMP_LINES)[offset..];
+    let remaining_lines = &lines.lines_ahead(offset + MAX_DUMP_LINES)[offset..];
     let is_headerless = is_rank_zero_line(remaining_lines[0]);
     let end = remaining_lines
         .iter()

@@ -19,7 +19,8 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
         parse_mon_stat(lines.lines, lines.index)?.map_err(|message| DocError::new(lines.position(), message)).and_then(
             |mut listing| {
                 // `ceph status` prints the fsid on a `cluster` line before the monmap.
-                let fsid = lines.above(MAX_HEADER_LINES).find_map(|line| line.trim_start().strip_prefix("cluster "));
+                let fsid =
+                    lines.lines_above(MAX_HEADER_LINES).find_map(|line| line.trim_start().strip_prefix("cluster "));
                 listing.fsid = fsid.map(|fsid| fsid.trim().to_owned()).filter(|fsid| fsid.len() == UUID_LENGTH);
                 ParsedOutput::from_listing(listing, |error| error.at(lines.position()))
             },

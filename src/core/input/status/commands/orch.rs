@@ -55,7 +55,7 @@ pub(super) fn parse_ps_json(node: &Node<'_>) -> Option<ParseResult> {
 
 /// Parses a row such as `mon    3/5  2m ago  4w  host1;host2;host3`.
 pub(super) fn parse_ls_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let words: Vec<&str> = lines.current().split_whitespace().collect();
+    let words: Vec<&str> = lines.current_line().split_whitespace().collect();
     let is_running_ratio = |word: &&str| {
         word.split_once('/').is_some_and(|(up, total)| up.parse::<u8>().is_ok() && total.parse::<u8>().is_ok())
     };

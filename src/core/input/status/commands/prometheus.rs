@@ -9,12 +9,12 @@ const METADATA_METRIC: &str = "ceph_mon_metadata{";
 /// `ceph_mon_quorum_status{ceph_daemon="mon.a"} 1.0`.
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 200;
-    if lines.above(MAX_LINES).any(|line| line.contains(METADATA_METRIC)) {
+    if lines.lines_above(MAX_LINES).any(|line| line.contains(METADATA_METRIC)) {
         return None;
     }
     let mut summary = Summary { command: "ceph_mon_metadata", is_modern: true, ..Summary::default() };
-    let quorum_statuses: Vec<(String, bool)> = lines.around(MAX_LINES).filter_map(parse_quorum_status).collect();
-    for line in lines.ahead(MAX_LINES).iter().filter(|line| line.contains(METADATA_METRIC)) {
+    let quorum_statuses: Vec<(String, bool)> = lines.lines_around(MAX_LINES).filter_map(parse_quorum_status).collect();
+    for line in lines.lines_ahead(MAX_LINES).iter().filter(|line| line.contains(METADATA_METRIC)) {
         let name = parse_mon_name(line)?;
         let is_up = quorum_statuses.iter().find(|(other_name, _)| *other_name == name).map(|(_, is_up)| *is_up);
         let mon = ListedMon::new(&name, is_up).with_addr(label_value(line, "public_addr").unwrap_or_default());

@@ -29,7 +29,7 @@ fn parse_row(line: &str) -> Option<ListedMon> {
 /// Parses the table of `pvesh get`. Cells can be empty, so columns are located by their offsets in the header.
 pub(super) fn parse_table(lines: &LineCursor<'_>) -> Option<ParseResult> {
     const MAX_LINES: usize = 80;
-    let header = lines.current();
+    let header = lines.current_line();
     let mut columns: Vec<(usize, &str)> = Vec::new();
     for name in header.split_whitespace() {
         let search_start = columns.last().map_or(0, |(offset, previous)| offset + previous.len());
@@ -42,7 +42,7 @@ pub(super) fn parse_table(lines: &LineCursor<'_>) -> Option<ParseResult> {
         Some(text.trim().to_owned()).filter(|text| !text.is_empty())
     };
     let mut summary = Summary { command: COMMAND, is_modern: true, ..Summary::default() };
-    for line in lines.ahead(MAX_LINES)[1..].iter().filter(|line| !line.contains('─') && !line.contains('═')) {
+    for line in lines.lines_ahead(MAX_LINES)[1..].iter().filter(|line| !line.contains('─') && !line.contains('═')) {
         let (Some(name), Some(addr)) = (read_cell(line, "name"), read_cell(line, "addr")) else { break };
         let rank = read_cell(line, "rank").and_then(|rank| rank.parse().ok());
         let is_up = read_cell(line, "quorum").as_deref() == Some("1");

@@ -5,7 +5,7 @@ use super::{LineCursor, ParseResult};
 
 /// Parses a logged Go struct: `{Quorum:[0 2] MonMap:{Mons:[{Name:a Rank:0 Address:10.0.0.1:6790/0} …]}}`.
 pub(super) fn parse_go_struct(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let line = lines.current();
+    let line = lines.current_line();
     let quorum = line.split_once("Quorum:[").and_then(|(_, rest)| rest.split(']').next())?;
     let quorum_ranks: Vec<usize> = quorum.split(' ').filter_map(|rank| rank.parse().ok()).collect();
     let mut summary = Summary { command: "rook-ceph-operator", ..Summary::default() };
@@ -21,7 +21,7 @@ pub(super) fn parse_go_struct(lines: &LineCursor<'_>) -> Option<ParseResult> {
 
 /// Parses an endpoint list such as `d=10.96.11.203:6789,a=10.96.11.231:6789`.
 pub(super) fn parse_endpoints(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let line = lines.current();
+    let line = lines.current_line();
     let parse_endpoint = |entry: &str| {
         let (name, addr) = entry.split_once('=')?;
         let (host, port) = addr.rsplit_once(':')?;
@@ -40,7 +40,7 @@ pub(super) fn parse_endpoints(lines: &LineCursor<'_>) -> Option<ParseResult> {
     // Mark a monitor as down if a later line says `op-mon: mon "c" not found in quorum`.
     const MAX_LINES: usize = 400;
     let warnings =
-        lines.ahead(MAX_LINES).iter().filter(|line| line.to_ascii_lowercase().contains("not found in quorum"));
+        lines.lines_ahead(MAX_LINES).iter().filter(|line| line.to_ascii_lowercase().contains("not found in quorum"));
     let missing_names: Vec<&str> = warnings
         .filter_map(|line| line.split_once(" mon ")?.1.split([' ', '"']).find(|name| !name.is_empty()))
         .collect();

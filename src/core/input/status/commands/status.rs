@@ -8,14 +8,19 @@ use crate::text::Phrase;
 
 /// Parses `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`.
 pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
-    let start = lines.current().find("mon: ")?;
+    let start = lines.current_line().find("mon: ")?;
     // Read the following lines too, because email clients wrap a long list of monitors.
     const MAX_WRAPPED_LINES: usize = 6;
     let is_continuation =
         |line: &&&str| !["mgr: ", "osd: ", "mds: ", "rgw: "].iter().any(|label| line.trim_start().starts_with(label));
-    let continuations: Vec<&str> =
-        lines.ahead(MAX_WRAPPED_LINES).iter().skip(1).take_while(is_continuation).map(|line| line.trim()).collect();
-    let first_line = &lines.current()[start..];
+    let continuations: Vec<&str> = lines
+        .lines_ahead(MAX_WRAPPED_LINES)
+        .iter()
+        .skip(1)
+        .take_while(is_continuation)
+        .map(|line| line.trim())
+        .collect();
+    let first_line = &lines.current_line()[start..];
     let daemon_count: Option<usize> = first_line["mon: ".len()..].split(' ').next().and_then(|word| word.parse().ok());
     // If the line breaks inside `, out of quorum`, do not mistake the fragment for a name.
     let split_keyword =
@@ -37,7 +42,7 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
             return Some(Err(DocError::new(lines.position(), Phrase::PrintedCutOff)));
         }
     }
-    let fsid = lines.above(40).find_map(|line| line.trim_start().strip_prefix("id: "));
+    let fsid = lines.lines_above(40).find_map(|line| line.trim_start().strip_prefix("id: "));
     summary.fsid = fsid.map(|fsid| fsid.trim().to_owned());
     summary.finish()
 }

@@ -141,18 +141,18 @@ fn encode_origin(names: &Names<'_>) -> Option<ObjectBuilder> {
     let Origin::Ceph { command, down: out_of_quorum, led: reported_leader } = &names.scenario.origin else {
         return None;
     };
-    let mut imported = ObjectBuilder::default();
-    imported.push("command", *command);
+    let mut import_fields = ObjectBuilder::default();
+    import_fields.push("command", *command);
     let is_quorum_implied = command_shows_quorum(command, !out_of_quorum.is_empty());
     match reported_leader {
-        Led::Unsaid if is_quorum_implied => imported.push("quorum", false),
-        Led::Unnamed if !is_quorum_implied => imported.push("quorum", true),
+        Led::Unsaid if is_quorum_implied => import_fields.push("quorum", false),
+        Led::Unnamed if !is_quorum_implied => import_fields.push("quorum", true),
         Led::Unsaid | Led::Unnamed => {}
-        Led::Nobody => imported.push("leader", Data::Null),
-        Led::Mon(mon) => imported.push("leader", names.mon_value(*mon)),
+        Led::Nobody => import_fields.push("leader", Data::Null),
+        Led::Mon(mon) => import_fields.push("leader", names.mon_value(*mon)),
     }
-    imported.push_non_empty("outside", names.mon_values(out_of_quorum));
-    Some(imported)
+    import_fields.push_non_empty("outside", names.mon_values(out_of_quorum));
+    Some(import_fields)
 }
 
 /// Encodes the monitors of the initial monmap: as a count if they all have default settings, or else as a list.

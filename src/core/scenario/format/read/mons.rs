@@ -267,14 +267,14 @@ fn read_monitor_fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), Doc
             *value = Some(read_text(&field, label, limits::NAME_MAX)?);
         }
     }
-    if let Some(capable) = node.get("capable") {
-        monitor.capable = capable.bool()?;
+    if let Some(capable_node) = node.get("capable") {
+        monitor.capable = capable_node.bool()?;
     }
     if let Some(starts) = node.get("starts") {
         monitor.starts = Starts::ALL[starts.choice_index(Phrase::DocStarts, &Starts::NAMES)?];
     }
-    if let Some(joined) = node.get("joined") {
-        monitor.joined = Some(joined.bool()?);
+    if let Some(joined_node) = node.get("joined") {
+        monitor.joined = Some(joined_node.bool()?);
     }
     if let Some(last_committed) = node.get("last_committed") {
         monitor.last_committed = Some(last_committed.read_integer(Phrase::DocPaxosVersion, 0, limits::VERSION_MAX)?);
