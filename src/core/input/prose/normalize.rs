@@ -118,14 +118,14 @@ fn normalize_words(text: &str, keywords: &[&str], starts_line: bool) -> String {
         if part.ends_with(|c: char| c.is_ascii_digit())
             && let Some(unit) = parts.peek().map(|next| next.trim_end_matches(['.', ';', ',', ':']).to_lowercase())
             && unit_micros(&unit).is_some()
-            && let Some(time) = normalize_range(&[lowercase.as_str(), &unit].concat())
+            && let Some(time) = normalize_time_or_range(&[lowercase.as_str(), &unit].concat())
         {
             words.push(time);
             parts.next();
             continue;
         }
         let trimmed = lowercase.trim_end_matches(['.', ';', ',']);
-        if let Some(time) = normalize_range(trimmed.trim_end_matches(':')) {
+        if let Some(time) = normalize_time_or_range(trimmed.trim_end_matches(':')) {
             words.push(time);
         } else if keywords.contains(&trimmed) {
             words.push(trimmed.to_owned());
@@ -165,7 +165,7 @@ fn unit_micros(unit: &str) -> Option<u32> {
 }
 
 /// Normalizes a time or a time range: `12sec`, `1m30s`, `20-60ms`.
-fn normalize_range(text: &str) -> Option<String> {
+fn normalize_time_or_range(text: &str) -> Option<String> {
     let Some((from, to)) = text.split_once("...").or_else(|| text.split_once("..")).or_else(|| text.split_once('-'))
     else {
         return normalize_time(text);

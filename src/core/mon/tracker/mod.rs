@@ -145,23 +145,23 @@ impl ConnectionTracker {
         self.rank.is_some() && Arc::make_mut(&mut self.0).increase_version()
     }
 
-    /// Records that the link to `peer` was alive for `duration`. Returns whether the scores should be persisted.
-    pub fn report_live(&mut self, peer: Option<Rank>, duration: Real) -> bool {
-        self.report_connection(peer, duration, true)
+    /// Records that the link to `peer` was alive for `duration_secs`. Returns whether the scores should be persisted.
+    pub fn report_live(&mut self, peer: Option<Rank>, duration_secs: Real) -> bool {
+        self.report_connection(peer, duration_secs, true)
     }
 
-    /// Records that the link to `peer` was dead for `duration`. Returns whether the scores should be persisted.
-    pub fn report_dead(&mut self, peer: Option<Rank>, duration: Real) -> bool {
-        self.report_connection(peer, duration, false)
+    /// Records that the link to `peer` was dead for `duration_secs`. Returns whether the scores should be persisted.
+    pub fn report_dead(&mut self, peer: Option<Rank>, duration_secs: Real) -> bool {
+        self.report_connection(peer, duration_secs, false)
     }
 
-    fn report_connection(&mut self, peer: Option<Rank>, duration: Real, is_alive: bool) -> bool {
+    fn report_connection(&mut self, peer: Option<Rank>, duration_secs: Real, is_alive: bool) -> bool {
         // Ignore this monitor's own rank, and ranks that do not fit in a `RankSet`.
         let Some(peer) = peer.filter(|peer| Some(*peer) != self.rank && peer.index() < 64) else {
             return false;
         };
         let state = Arc::make_mut(&mut self.0);
-        let weight = duration.get() / (2.0 * state.half_life.get());
+        let weight = duration_secs.get() / (2.0 * state.half_life.get());
         let report = state.own_report_mut();
         let old_score = report.score(peer).unwrap_or(Real::ONE).get();
         let decayed_score = old_score * (1.0 - weight);

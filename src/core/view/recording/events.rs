@@ -160,7 +160,7 @@ pub(super) fn describe_events(log_run: &Run, lang: Lang) -> Vec<DescribedEvent> 
     let incidents: Vec<(Kind, &[usize], When)> = log_run.incidents().collect();
     let describe_event = |EventEntry { at, kind, cause }| {
         let (text, certainty, line_indices) = describe_entry(log_run, kind, lang);
-        let (incident, monitors) = match kind {
+        let (incident_kind, monitors) = match kind {
             EntryKind::ElectionCall(index) => (None, log_run.elections[index].called_by.clone()),
             EntryKind::Victory(index) => {
                 let election = &log_run.elections[index];
@@ -170,7 +170,7 @@ pub(super) fn describe_events(log_run: &Run, lang: Lang) -> Vec<DescribedEvent> 
         };
         let quoted_lines =
             line_indices.into_iter().take(MAX_QUOTED_LINES).map(|line_index| quote_line(log_run, line_index)).collect();
-        DescribedEvent { at, text, certainty, incident, monitors, cause, quoted_lines }
+        DescribedEvent { at, text, certainty, incident: incident_kind, monitors, cause, quoted_lines }
     };
     collect_entries(log_run).into_iter().map(describe_event).collect()
 }

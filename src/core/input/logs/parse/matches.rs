@@ -42,13 +42,13 @@ pub(super) fn find_messages(line: &str, is_log_entry: bool, is_error: bool) -> V
     for hit in KEYWORD_SEARCHER.automaton.find_iter(line).take(MAX_MATCHES_PER_LINE) {
         let (keywords, (message, subject)) = KEYWORD_SEARCHER.rows[hit.pattern()];
         let parsed = match subject {
-            Subject::Writer => Some(values::without_value(message, values::writer_only())),
-            Subject::Daemon => Some(values::without_value(message, Attribution::VerifiedWriter)),
+            Subject::Writer => Some(values::plain_message(message, values::writer_only())),
+            Subject::Daemon => Some(values::plain_message(message, Attribution::VerifiedWriter)),
             // Keep only the first client error, which is usually more specific than those after it.
             Subject::Client if matches.iter().any(|earlier_match| earlier_match.attribution == Attribution::Client) => {
                 None
             }
-            Subject::Client => Some(values::without_value(message, Attribution::Client)),
+            Subject::Client => Some(values::plain_message(message, Attribution::Client)),
             Subject::Parsed(parse) => parse(
                 &KeywordMatch { line, before: &line[..hit.start()], after: &line[hit.end()..], is_log_entry },
                 message,

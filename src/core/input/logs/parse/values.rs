@@ -44,7 +44,7 @@ pub(super) enum Attribution {
 /// The percentage of free space below which a monitor does not start (`mon_data_avail_crit`).
 const CRITICAL_FREE_PERCENT: u32 = 5;
 
-pub(super) fn without_value(message: Message, attribution: Attribution) -> ParsedMessage {
+pub(super) fn plain_message(message: Message, attribution: Attribution) -> ParsedMessage {
     ParsedMessage { fact: Fact::Message(message, None), attribution }
 }
 
@@ -74,7 +74,7 @@ fn leading_number(text: &str) -> Option<&str> {
 
 /// Attributes `message` to the whole cluster.
 pub(super) fn for_cluster(_: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    Some(without_value(message, Attribution::Monitors(Vec::new())))
+    Some(plain_message(message, Attribution::Monitors(Vec::new())))
 }
 
 /// Uses the first word after the keywords as the message's value.
@@ -88,7 +88,7 @@ pub(super) fn parse_startup_address(hit: &KeywordMatch<'_>, message: Message) ->
     let rank_and_addrs = hit.after.split_once(" rank ")?.1.split(" at bind").next()?;
     let is_loopback =
         rank_and_addrs.starts_with("-1") && [":127.", " 127.", "[::1]"].iter().any(|ip| rank_and_addrs.contains(ip));
-    Some(without_value(if is_loopback { Message::Loopback } else { message }, writer_only()))
+    Some(plain_message(if is_loopback { Message::Loopback } else { message }, writer_only()))
 }
 
 /// Parses `Out of memory: Killed process 2342 (ceph-mon)`.
@@ -96,17 +96,17 @@ pub(super) fn parse_oom_kill(hit: &KeywordMatch<'_>, message: Message) -> Option
     ["Killed process", "Kill process"]
         .iter()
         .any(|marker| hit.before.contains(marker))
-        .then(|| without_value(message, writer_only()))
+        .then(|| plain_message(message, writer_only()))
 }
 
 /// Accepts a line about a systemd unit or a pod only if the unit or pod belongs to a monitor.
 pub(super) fn parse_unit_line(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    (origin::from_mention(hit.line).source == Source::Monitor).then(|| without_value(message, writer_only()))
+    (origin::from_mention(hit.line).source == Source::Monitor).then(|| plain_message(message, writer_only()))
 }
 
 /// Accepts a row of `docker ps` if it ends with the name of a monitor's container.
 pub(super) fn parse_docker_row(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    (origin::from_label(hit.after).source == Source::Monitor).then(|| without_value(message, writer_only()))
+    (origin::from_label(hit.after).source == Source::Monitor).then(|| plain_message(message, writer_only()))
 }
 
 /// Parses a container's state or error. A `kubectl get` row is accepted only if it names a monitor's pod. Any other
@@ -122,7 +122,7 @@ pub(super) fn parse_container_state(hit: &KeywordMatch<'_>, message: Message) ->
     } else if hit.line.split_whitespace().take(5).any(is_kubectl_column) {
         parse_unit_line(hit, message)
     } else {
-        Some(without_value(message, Attribution::VerifiedWriter))
+        Some(plain_message(message, Attribution::VerifiedWriter))
     }
 }
 
@@ -167,7 +167,7 @@ pub(super) fn parse_snap_service(hit: &KeywordMatch<'_>, _: Message) -> Option<P
 /// keyring.
 pub(super) fn parse_keyring_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_daemon_keyring = hit.after.contains("mon.") || origin::from_mention(hit.after).source != Source::Unknown;
-    (hit.after.contains("client.") || !is_daemon_keyring).then(|| without_value(message, Attribution::Client))
+    (hit.after.contains("client.") || !is_daemon_keyring).then(|| plain_message(message, Attribution::Client))
 }
 
 /// Accepts an exit status in `systemctl status` output only on the `ExecStart=` or `Main PID:` line.
@@ -175,7 +175,7 @@ pub(super) fn parse_main_process_exit(hit: &KeywordMatch<'_>, message: Message) 
     ["ExecStart=", "Main PID:"]
         .iter()
         .any(|field| hit.before.contains(field))
-        .then(|| without_value(message, Attribution::VerifiedWriter))
+        .then(|| plain_message(message, Attribution::VerifiedWriter))
 }
 
 /// Classifies the exit status in `Main process exited, code=killed, status=6/ABRT`. Containers report a signal as 128
@@ -210,18 +210,18 @@ pub(super) fn parse_socket_error(hit: &KeywordMatch<'_>, _: Message) -> Option<P
         "2" => Message::SocketMissing,
         _ => return None,
     };
-    Some(without_value(message, Attribution::CommandTarget))
+    Some(plain_message(message, Attribution::CommandTarget))
 }
 
 /// Parses `monitor data directory at '…' does not exist` or `… is empty`.
 pub(super) fn parse_missing_data_dir(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_missing = ["does not exist", "is empty"].iter().any(|marker| hit.after.contains(marker));
-    is_missing.then(|| without_value(message, writer_only()))
+    is_missing.then(|| plain_message(message, writer_only()))
 }
 
 pub(super) fn parse_store_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let message = if hit.after.contains("Permission den") { Message::StoreForbidden } else { message };
-    Some(without_value(message, writer_only()))
+    Some(plain_message(message, writer_only()))
 }
 
 /// Parses `error accessing '/var/lib/ceph/mon/ceph-a': (13) Permission denied`.
@@ -242,7 +242,7 @@ pub(super) fn parse_ignored_peer(hit: &KeywordMatch<'_>, message: Message) -> Op
 
 /// Accepts a database error unless it has a relative path such as `db/000123.sst`, which indicates an OSD.
 pub(super) fn parse_database_error(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    (!hit.line.contains(" db/")).then(|| without_value(message, Attribution::VerifiedWriter))
+    (!hit.line.contains(" db/")).then(|| plain_message(message, Attribution::VerifiedWriter))
 }
 
 /// Classifies a RocksDB or LevelDB error about a file in `store.db`, a directory that only monitors have.
@@ -260,7 +260,7 @@ pub(super) fn parse_store_file_error(hit: &KeywordMatch<'_>, _: Message) -> Opti
         } else {
             return None;
         };
-    Some(without_value(message, writer_only()))
+    Some(plain_message(message, writer_only()))
 }
 
 /// Accepts `scrub mismatch` only in a log or on a line of its own. Elsewhere it may be prose.
@@ -273,7 +273,7 @@ pub(super) fn parse_scrub_mismatch(hit: &KeywordMatch<'_>, message: Message) -> 
 /// leader and one for the peon. Ignores `scrub ok on 0,1,2: ScrubResult(…)`.
 pub(super) fn parse_scrub_result(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let rank: u8 = last_word(hit.before).strip_prefix("mon.")?.parse().ok()?;
-    Some(without_value(message, Attribution::Monitors(vec![rank_placeholder(rank)])))
+    Some(plain_message(message, Attribution::Monitors(vec![rank_placeholder(rank)])))
 }
 
 /// Parses the leader's message `NAME attempted to join from NAME ADDRESSES; but lacks a crush_location …`.
@@ -281,7 +281,7 @@ pub(super) fn parse_rejected_join(hit: &KeywordMatch<'_>, message: Message) -> O
     let name = last_word(hit.before);
     let is_rejection = name == first_word(hit.after) || hit.after.contains("lacks a crush_location");
     let monitors = mentions::parse_list(name);
-    (is_rejection && monitors.len() == 1).then(|| without_value(message, Attribution::Monitors(monitors)))
+    (is_rejection && monitors.len() == 1).then(|| plain_message(message, Attribution::Monitors(monitors)))
 }
 
 /// Parses `unable to bind to v2:10.0.0.3:3300/0: (99) Cannot assign requested address`.
@@ -300,9 +300,9 @@ pub(super) fn parse_bind_error(hit: &KeywordMatch<'_>, message: Message) -> Opti
 pub(super) fn parse_auth_failure(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_client = hit.before.contains("monclient");
     Some(if is_client {
-        without_value(Message::ClientDenied, Attribution::Client)
+        plain_message(Message::ClientDenied, Attribution::Client)
     } else {
-        without_value(message, Attribution::VerifiedWriter)
+        plain_message(message, Attribution::VerifiedWriter)
     })
 }
 
@@ -316,7 +316,7 @@ pub(super) fn parse_quorum_command(hit: &KeywordMatch<'_>, _: Message) -> Option
         _ => return None,
     };
     (hit.before.contains("log_channel(") && hit.after.contains("dispatch"))
-        .then(|| without_value(message, writer_only()))
+        .then(|| plain_message(message, writer_only()))
 }
 
 /// Parses a monitor's report of its own slow operations, and extracts the timestamp of the oldest: `get_health_metrics
@@ -331,7 +331,7 @@ pub(super) fn parse_own_slow_ops(hit: &KeywordMatch<'_>, message: Message) -> Op
 /// Parses the monitor names in `mon.a has slow ops` or `daemons [osd.1,mon.a] have slow ops`.
 pub(super) fn parse_slow_daemons(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let monitors = mentions::prefixed_names(hit.after.split(" slow ops").next()?);
-    (!monitors.is_empty()).then(|| without_value(message, Attribution::Monitors(monitors)))
+    (!monitors.is_empty()).then(|| plain_message(message, Attribution::Monitors(monitors)))
 }
 
 /// Parses `… due to mon delay (slow election?) of 64.5 seconds`.
@@ -372,7 +372,7 @@ pub(super) fn parse_future_timestamp(hit: &KeywordMatch<'_>, message: Message) -
 pub(super) fn parse_mons_after(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let words = hit.after.split(';').next()?.split_whitespace();
     let name_list: Vec<&str> = words.take_while(|word| word.starts_with("mon.") || *word == "and").collect();
-    Some(without_value(message, Attribution::Monitors(mentions::prefixed_names(&name_list.join(" ")))))
+    Some(plain_message(message, Attribution::Monitors(mentions::prefixed_names(&name_list.join(" ")))))
 }
 
 /// Parses the monitors listed before the keywords, as in `mon c is low on …` or `mons a,b are low on …`.
@@ -380,7 +380,7 @@ pub(super) fn parse_mons_before(hit: &KeywordMatch<'_>, message: Message) -> Opt
     let mut words = hit.before.split_whitespace().rev().skip(1);
     let (name_list, daemon_type) = (words.next()?, words.next()?);
     (daemon_type.ends_with("mon") || daemon_type.ends_with("mons"))
-        .then(|| without_value(message, Attribution::Monitors(mentions::parse_list(name_list))))
+        .then(|| plain_message(message, Attribution::Monitors(mentions::parse_list(name_list))))
 }
 
 fn last_named_monitor(text: &str) -> Option<Attribution> {
@@ -389,7 +389,7 @@ fn last_named_monitor(text: &str) -> Option<Attribution> {
 
 /// Parses the monitor named before the keywords, as in `mon.c (rank 2) addr … is down (out of quorum)`.
 pub(super) fn parse_mon_before(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    Some(without_value(message, last_named_monitor(hit.before)?))
+    Some(plain_message(message, last_named_monitor(hit.before)?))
 }
 
 /// Parses the percentage of free disk space from `mon.c has 3% avail`.
@@ -504,24 +504,24 @@ pub(super) fn parse_rook_quorum_change(hit: &KeywordMatch<'_>, message: Message)
 /// Parses Rook's `mon "h" not found in quorum`.
 pub(super) fn parse_rook_missing_mon(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let name = hit.before.rsplit_once(" mon ").filter(|(_, name)| !name.contains(' '))?.1.trim_matches(['"', '\\']);
-    Some(without_value(message, Attribution::Monitors(mentions::parse_list(name.trim_start_matches("rook-ceph-mon-")))))
+    Some(plain_message(message, Attribution::Monitors(mentions::parse_list(name.trim_start_matches("rook-ceph-mon-")))))
 }
 
 /// Parses `op-mon: removed monitor h` or, since Rook 1.19, `op-mon: [NAMESPACE] removed monitor h`.
 pub(super) fn parse_rook_removed_mon(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let monitors = mentions::parse_list(first_word(hit.after).trim_matches(['"', '\\']));
     (hit.before.contains("op-mon:") && !monitors.is_empty())
-        .then(|| without_value(message, Attribution::Monitors(monitors)))
+        .then(|| plain_message(message, Attribution::Monitors(monitors)))
 }
 
 /// Parses Proxmox's `command 'ceph -s' failed: got timeout`.
 pub(super) fn parse_proxmox_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
-    hit.before.contains("command 'ceph ").then(|| without_value(message, Attribution::Client))
+    hit.before.contains("command 'ceph ").then(|| plain_message(message, Attribution::Client))
 }
 
 /// Accepts `timed out` on a line of its own, or after `authenticate` or `RADOS`.
 pub(super) fn parse_client_timeout(hit: &KeywordMatch<'_>, message: Message) -> Option<ParsedMessage> {
     let is_whole_line = !hit.is_log_entry && hit.before.trim().is_empty() && hit.after.trim().is_empty();
     let is_client = ["authenticate ", "RADOS "].iter().any(|word| hit.before.ends_with(word));
-    (is_whole_line || is_client).then(|| without_value(message, Attribution::Client))
+    (is_whole_line || is_client).then(|| plain_message(message, Attribution::Client))
 }
