@@ -51,7 +51,7 @@ pub enum Write {
     ElectionEpoch(u32),
     /// `election_writeable_test`, which is written only to check that the disk is writable.
     WriteableTest,
-    /// The flag that records that the monitor has been in a quorum.
+    /// The flag that records that the monitor has been in a quorum with a committed monmap.
     Joined,
     /// The monmap with this epoch.
     Monmap(u32),

@@ -69,7 +69,7 @@ pub struct Player {
     expectations: Score,
     /// A change counter; see [`Self::version`].
     version: u64,
-    /// The number of times that already-played events were discarded.
+    /// The number of times that the run has forked, discarding the events after the fork point.
     fork_count: u32,
 }
 

@@ -101,8 +101,7 @@ impl Page {
         }
         run.set_src(host.get_attribute("src").map(Into::into));
         run.set_real_time_speed(config.options.speed_milli);
-        // Tell `skip_startup` whether playback is allowed, so that a story that cannot play is not left before its
-        // first note.
+        // If playback is not allowed, `skip_startup` seeks straight to the first note.
         let may_play = view == View::Run && (story_start.is_none() || !prefers_reduced_motion());
         if let Some(requested_start) = config.options.at {
             if config.standalone && story_start.is_some() {

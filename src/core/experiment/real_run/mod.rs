@@ -45,7 +45,8 @@ pub enum RealEvent {
 }
 
 impl RealRun {
-    /// A hash of the cluster and its actions, which does not depend on notes, the seed or the network.
+    /// Hashes the monitor count, options, election strategy and actions. Ignores everything else, including notes, the
+    /// seed and the network.
     pub fn fingerprint(scenario: &Scenario) -> u32 {
         let (script, options, strategy) = (scenario.plain().timeline(), scenario.options, scenario.strategy);
         stable_hash(&Scenario { script, options, strategy, ..Scenario::of(scenario.monitors.len()) }.to_text())

@@ -177,7 +177,7 @@ named! {
         BrokenLink => "broken_link",
         /// Monitors are running, but cannot reach the majority.
         CutOff => "cut_off",
-        /// A monitor is running and searching for a quorum.
+        /// A monitor is running, but is out of quorum and trying to join one.
         Outside => "outside",
         /// A monitor flaps: it repeatedly leaves and rejoins the quorum.
         ComesAndGoes => "comes_and_goes",

@@ -114,7 +114,8 @@ impl Elector {
         self.epoch = self.stored_epoch;
         out.path.take1(Branch::Init1, self.stored_epoch);
         if self.epoch == 0 {
-            // No epoch is stored yet, so start at 1. As in Ceph, nothing is persisted until the first `bump_epoch`.
+            // No epoch is stored yet, so start at 1. As in Ceph, this epoch is not persisted, so every election reuses
+            // it until the first `bump_epoch`.
             self.epoch = 1;
             out.path.take1(Branch::Init2, self.epoch);
         } else if self.epoch % 2 == 1 {

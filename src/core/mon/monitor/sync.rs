@@ -218,8 +218,8 @@ impl Monitor {
         self.finish_sync(now, out)
     }
 
-    /// Completes the sync after the last chunk, and returns to probing. The in-memory `sync_floor` is kept, so that the
-    /// monitor still refuses to sync from a peer that is behind the store that it wiped.
+    /// Completes the sync after the last chunk, and returns to probing. As in Ceph, clears the stored
+    /// `last_committed_floor`, but not the in-memory `sync_floor`.
     fn finish_sync(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
         if let Some(session) = self.syncing.take()
             && let Some(snapshot) = session.content

@@ -154,7 +154,7 @@ fn is_better_vote(
     match monitor.monmap.rules.strategy {
         Strategy::Classic => new_vote < old_vote,
         Strategy::Disallow => new_vote < old_vote && !monitor.monmap.disallowed_leaders().contains(new_vote),
-        // The vote may move only if the old candidate's own scores rank the new candidate higher.
+        // The vote may move only if the old candidate's own scores favor the new one. The lower rank wins a tie.
         Strategy::Connectivity => leader_tracker.is_some_and(|scores| {
             let total_score = |rank| scores.total(Some(rank)).0;
             let (new_score, old_score) = (total_score(new_vote), total_score(old_vote));

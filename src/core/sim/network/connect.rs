@@ -179,7 +179,8 @@ impl Wire {
         }
     }
 
-    /// Clears the retransmission state of each endpoint between `a` and `b` whose delivery has resumed by `now`.
+    /// Clears the retransmission state of each endpoint between `a` and `b` whose delivery has resumed by `now`. Does
+    /// nothing unless the session is open.
     pub(super) fn clear_finished_retries(&mut self, now: Time, a: MonId, b: MonId) {
         if self.session_state(a, b) == SessionState::Broken {
             return;

@@ -20,7 +20,7 @@ const DEFAULT_ELECTION_EPOCH: u32 = 2;
 /// The simulated cluster's fsid. Other clusters get higher values.
 pub(super) const CLUSTER_FSID: u32 = 1;
 
-/// A type that [`World::new`] accepts: a cluster or, for backward compatibility, a scenario.
+/// A type that [`World::new`] accepts: a cluster or, for compatibility with release `432a30c`, a scenario.
 pub trait ToCluster {
     fn to_cluster(&self) -> Cow<'_, Cluster>;
 }
@@ -135,7 +135,7 @@ impl<'a> MonitorBuilder<'a> {
         let (default_epoch, default_version) = if joined { (DEFAULT_ELECTION_EPOCH, 1) } else { (0, 0) };
         let committed_map = own_map.clone().filter(|_| spec.is_apart());
         let monmap = own_map.unwrap_or_else(|| Arc::clone(if joined { &self.initial_map } else { &self.seed_map }));
-        // Start a monitor with an old monmap one Paxos version behind, because it missed the commit of the new monmap.
+        // A monitor with an old monmap defaults to Paxos version 0, because it missed the commit of the new monmap.
         let is_outdated = monmap.fsid == CLUSTER_FSID && (1..self.initial_map.epoch).contains(&monmap.epoch);
         Store {
             election_epoch: spec.epoch.unwrap_or(default_epoch),

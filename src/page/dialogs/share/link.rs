@@ -74,7 +74,8 @@ pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState)
     });
 }
 
-/// Whether the standalone page is deployed beside the element. Bundlers leave it out and rename the other files.
+/// Whether the standalone page is deployed with the element's assets. Renamed assets indicate a bundled build, which
+/// omits that page.
 pub(super) fn has_standalone_page() -> bool {
     scripts::asset_base_url().is_some()
 }

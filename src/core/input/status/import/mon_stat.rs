@@ -118,8 +118,8 @@ pub(crate) fn parse_mon_stat(lines: &[&str], index: usize) -> Option<Result<List
     Some(Ok(listing))
 }
 
-/// Parses the text before `mons at`, such as `monmape1:3`, into the command that printed it, the epoch and the monitor
-/// count.
+/// Parses the text before `mons at` into `(command, epoch, monitor count)`. Whitespace is already removed:
+/// `monmap e1: 3` arrives as `monmape1:3`.
 fn parse_header(header: &str) -> Option<(&'static str, u64, usize)> {
     let (before, epoch_and_count) = header.rsplit_once('e')?;
     let (epoch, count) = epoch_and_count.split_once(':')?;

@@ -55,7 +55,7 @@ pub struct LogicView {
     pub monitors: usize,
     /// The monitor's current quorum, or empty if it is out of quorum. (`is_current_member`)
     pub quorum: RankSet,
-    /// Whether this monitor has ever been in a quorum.
+    /// Whether this monitor has ever been in a quorum with a committed monmap.
     pub ever_participated: bool,
     /// The monitors that may not lead. (`get_disallowed_leaders`)
     pub disallowed: RankSet,
@@ -80,7 +80,8 @@ pub enum LogicEffect {
     ResetElection,
     ProposeToPeers {
         epoch: u32,
-        /// The snapshot of the connectivity scores to send. `None` unless the strategy is connectivity.
+        /// This round's snapshot of the connectivity scores, as the receiver decodes it. `None` unless the strategy is
+        /// connectivity.
         scores: Option<ConnectionTracker>,
     },
     /// Begins a candidacy: records this monitor's features and starts the election timer. (`_start`)

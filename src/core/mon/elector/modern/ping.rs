@@ -216,9 +216,9 @@ impl Owner {
         let quorum_features = self.pings.quorum_features;
         // Postpone pinging until this monitor has joined its first quorum.
         //
-        // Before 18.2.8, 19.2.4 and 20.2.0, Ceph drops these pings instead, so a new cluster sends none until the next
-        // probe. That is not simulated, because a run represents a long-running cluster, which pings all peers (as
-        // recorded on 16.2.15).
+        // Before 18.2.8, 19.2.4 and 20.2.0, Ceph drops these pings instead, so after a cold start, no peer is pinged
+        // until the next probe. That is not simulated, because a run represents a long-running cluster, which pings all
+        // peers (as recorded on 16.2.15).
         if quorum_features == 0 && !context.in_quorum {
             out.path.take1(Branch::B9Pending, peer);
             self.pings.pending.insert(peer);
@@ -338,7 +338,7 @@ impl Owner {
         self.begin_peer_ping(context, from, out);
         self.merge_scores(&ping.scores, out);
         if !ping.reply {
-            // Reply without scoring the link. Only replies to this monitor's own pings show that the link works.
+            // Reply, but do not count this ping as an answer: both ends of a link send their own pings.
             out.path.take1(Branch::B9Answer, from);
             self.send_ping(from, true, ping.stamp, out);
             return;

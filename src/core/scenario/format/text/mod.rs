@@ -278,8 +278,8 @@ fn parse_statement(
     let mut fields =
         statement.syntax.parse(line).map_err(|error| suggest::misplaced_keyword_error(line).unwrap_or(error))?;
     line.require_end()?;
-    // Give the fields the keyword's position, so that a "duplicate field" error points at the statement. An option
-    // keeps the position of its name.
+    // Give the fields the keyword's position, so that a "duplicate field" error points at the statement. Fields of
+    // list, `option`, `on` and `require` statements keep their own positions.
     if !matches!(statement.target, Target::List(_)) && !["option", "on", "require"].contains(&statement.keyword) {
         fields.iter_mut().for_each(|field| field.at = keyword.position);
     }
