@@ -64,7 +64,7 @@ struct HistoryEntry {
     step_time: Option<Time>,
     is_presenting: bool,
     shows_editor: Option<bool>,
-    /// Whether the run contains data from a real cluster.
+    /// Whether the run may contain data from a real cluster.
     is_private: bool,
 }
 

@@ -151,7 +151,8 @@ impl PageHandle {
         self.dispatch(Change::RunLoaded);
     }
 
-    /// Returns the label of the "Back to" button, which restores the previous run, or `None` if there is no such run.
+    /// Returns the Undo button's description for restoring the previous run, or `None` if there is no such run.
+    /// [`Self::undo`] restores that run once this run has no user actions left.
     pub fn previous_run_label(&self) -> Option<String> {
         self.run.with_previous(|scenario| {
             let title = title(scenario, self.lang);

@@ -123,7 +123,7 @@ impl TimelineRenderer {
         self.data.startup_end().filter(|end| self.mode.is_in_story && has_later_mark(end)).unwrap_or_default()
     }
 
-    /// Zooms so that the whole run fits, up to the deadline of the last timeout shown.
+    /// Zooms so that the whole run fits, including the deadline of a timeout that is still pending.
     fn fit_overview(&mut self, source: &dyn Source) {
         let (from, wait_end) = (self.start_time(source.now()), self.data.waits().last().map(|wait| wait.to));
         let (to, width) = match self.mode.is_question_open {

@@ -58,7 +58,7 @@ pub struct Revision {
     pub commands: u32,
     /// Counts redraws: one after each command, and several per second during playback.
     pub redraws: u32,
-    /// The id of the latest event shown in the Log panel, which can lag behind playback.
+    /// The id of the latest event that the Log panel shows as having happened. It can lag behind playback.
     pub last_logged_event: u32,
     /// The event to explain if none is selected. Commands update it; playback does not.
     pub explained_event: Option<EventId>,
