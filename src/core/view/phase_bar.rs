@@ -46,7 +46,7 @@ pub struct PhaseBar {
 
 impl PhaseBar {
     /// Builds the bar for the current election round and the steady phases (Quorum or Blocked) around it. During a
-    /// steady phase, the bar shows the preceding round.
+    /// steady phase, the bar shows the preceding round. Phases after the next unanswered question are left out.
     pub fn new(player: &Player, phases: &Phases) -> Self {
         let (all_phases, current_index) = (phases.all(), phases.current_index(player));
         let question_time = player.question_time();

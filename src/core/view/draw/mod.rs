@@ -135,7 +135,7 @@ pub enum Form {
     Text(Line, u16, Anchor),
 }
 
-/// One or more copies of a rectangle, circle, path or other [`Form`], all with the same fill and stroke.
+/// Any number of copies of a rectangle, circle, path or other [`Form`], all with the same fill and stroke.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
     pub form: Form,

@@ -7,7 +7,8 @@ use crate::player::phases::Phases;
 /// The maximum screen time of a period without elections. Does not apply if the animation keeps the page's speed.
 const MAX_STEADY_PERIOD_US: u64 = 1_600_000;
 
-/// The factor by which an election storm is sped up. At normal speed, its messages would make the file much larger.
+/// The factor by which the repeated rounds of an election storm are sped up. At normal speed, their messages would make
+/// the file much larger.
 const STORM_SPEEDUP: u64 = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

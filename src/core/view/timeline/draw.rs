@@ -102,7 +102,7 @@ impl Strip<'_> {
             }
             let recovered_at = outage_boundaries.get(index + 1).map(|(next, _)| *next);
             let end = recovered_at.unwrap_or(self.facts.until);
-            // Exclude the startup period, because having no leader during the first election is not an outage.
+            // Exclude the startup period, because an undisturbed first election is not an outage.
             let start = if index == 0 { self.facts.startup_deadline.max(at) } else { at };
             if end <= start && start > at {
                 continue;

@@ -67,8 +67,8 @@ pub(super) fn is_timeout_victory(event: &Event) -> bool {
     event.kind == EventKind::Timer && matches!(event.branch(), Some(Branch::Expire1 | Branch::AEnd1))
 }
 
-/// Returns the acks that a candidate received while its election timer ran. Empty unless `event` is a victory by
-/// timeout.
+/// Returns the acks that a candidate counted as votes while its election timer ran. Empty unless `event` is a victory
+/// by timeout.
 fn winning_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item = &'p Event> {
     let arming_event = event.cause.filter(|_| is_timeout_victory(event));
     let events =
