@@ -1,4 +1,5 @@
-//! Simulates an imported cluster to predict how long its recovery or a restart will take.
+//! Simulates an imported cluster to predict how long its recovery or a restart will take. No finding depends on these
+//! predictions.
 
 use serde::Serialize;
 

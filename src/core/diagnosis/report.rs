@@ -214,7 +214,7 @@ fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
 
 impl Report {
     /// Adds the simulator's predictions, and notes on what the log analysis assumed. If the evidence is anonymized,
-    /// omits any text that would reveal a monitor's name.
+    /// omits all predictions, and the notes that name a monitor.
     pub(crate) fn add_predictions_and_assumptions(
         &mut self,
         evidence: &Evidence,

@@ -56,8 +56,8 @@ EOF"#
     )
 }
 
-/// Returns shell code that lists the host's monitors in `$monitors`. It prefers systemd units to data directories,
-/// because a directory may be missing or may only be a backup.
+/// Returns shell code that lists the host's monitors (under Rook, the cluster's) in `$monitors`. It prefers systemd
+/// units to data directories, because a directory may be missing or may only be a backup.
 fn build_discovery_code(target: &CommandTarget<'_>) -> String {
     let list_units = |pattern: &str, prefix: &str| {
         let list_command = format!("$limit systemctl list-units --all --plain '{pattern}'");

@@ -1,4 +1,5 @@
-//! Builds the sentences that describe past elections and incidents in the logs.
+//! Builds the sentences that describe past elections and incidents in the logs. Only the report's verdict says whether
+//! there is a quorum now.
 
 use crate::input::logs::{
     Election, ElectionAssessment, Episode, EpisodeDetail, Instant, Kind, Reason, Run, State, Sure, When,

@@ -20,8 +20,8 @@ use crate::text::{Phrase, Said, Strings};
 pub(super) const MAX_ONGOING_AGE_US: i64 = 5 * 60 * 1_000_000;
 /// The shortest delay that counts as a stall. The leader logs shorter delays after every ordinary election.
 const MIN_STALL_SECS: f64 = 30.0;
-/// The minimum age of an operation that is reported as stuck. A slow disk or an election cannot explain so long a
-/// delay.
+/// The minimum age of an operation that is reported as stuck. In a working quorum, a slow disk or an election cannot
+/// explain so long a delay.
 const MIN_STUCK_OP_AGE_SECS: u64 = 3_600;
 /// Up to this many slow operations may be reported as stuck. A higher number indicates a backlog instead.
 const MAX_STUCK_OPERATIONS: u64 = 100;
@@ -38,8 +38,8 @@ pub(super) const RULES: &[Rule] =
 
 fn detect_slowness<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    // Don't report slowness that another fault explains: operations also wait when there is no quorum or leases have
-    // expired.
+    // Don't report slowness that another fault explains: operations also wait when there is no quorum, or when leases
+    // arrive already expired.
     let has_other_cause = matches!(cluster.verdict.state, QuorumState::Lost)
         || context.has_found(clocks::CAUSES)
         || context.has_found(&[Cause::BrokenLink])
