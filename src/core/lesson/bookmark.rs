@@ -21,8 +21,8 @@ impl Lesson {
         fields.join(SEPARATOR).trim_end_matches(SEPARATOR).to_owned()
     }
 
-    /// Restores the state saved by [`Self::bookmark`]. Call this before playback starts, because an answer can change
-    /// the run.
+    /// Restores the state saved by [`Self::bookmark`]. Call this on a new lesson, before the player plays or seeks,
+    /// because an answer can change the run.
     ///
     /// Fields that do not match the scenario are ignored, because its author may have edited it.
     pub fn resume(&mut self, bookmark: &str, player: &mut Player) {

@@ -5,13 +5,13 @@ use super::phases::{PhaseKind, Phases};
 use crate::mon::{Span, Time};
 use crate::scenario::Scenario;
 
-/// How long playback shows the healthy cluster before the story's first note or action.
+/// How long playback shows the settled cluster before the story's first note or action.
 const LEAD_IN_DURATION: Span = Span::from_secs(2);
 
 /// How long the page keeps showing the startup election after the first quorum has formed.
 pub(crate) const SETTLE_TIME: Span = Span::from_secs(2);
 
-/// A short period that shows the healthy cluster before a story's first note.
+/// A short period that shows the settled cluster before a story's first note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeadIn {
     pub start: Time,

@@ -30,8 +30,8 @@ impl Player {
     pub fn begun_anew(&self, keep_user_actions: bool) -> Scenario {
         let is_user_boot = |entry: &&Scripted| is_user_action(entry) && matches!(entry.action, Action::Boot(_));
         if keep_user_actions && self.script().iter().any(|entry| is_user_boot(&entry)) {
-            // Return the full script, including the initial boot. That boot is implicit only in a script with no `boot`
-            // action, so adding the user's `boot` alone would suppress it.
+            // Return the full script, including the initial boot. That boot is implicit only in a script that boots no
+            // initial member, so adding the user's `boot` alone could suppress it.
             return self.document();
         }
         let mut scenario = self.scenario.clone();

@@ -13,7 +13,8 @@ pub enum Change {
     Strategy(Strategy),
     /// Sets the number of monitors, by adding or removing monitors at the end of the list.
     Monitors(usize),
-    /// Sets a Ceph option. Holds the option's index in `OPTIONS`, and its new value.
+    /// Sets a Ceph option. Holds the option's index in `OPTIONS`, and its new value in the stored unit, such as
+    /// microseconds.
     Option(usize, u64),
     Latency(Span, Span),
     Loss(Share),
