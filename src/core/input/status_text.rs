@@ -8,8 +8,8 @@ use crate::scenario::limits::DOCUMENT_MAX;
 
 /// Maximum bytes of another tool's log to search for quoted status output.
 const MAX_SEARCHED_LOG_BYTES: usize = 1 << 20;
-/// Substrings that identify documents that must be kept whole, however large: Ceph's JSON about monitors, and saved
-/// runs.
+/// Substrings that identify documents that must be kept whole, even if they exceed a search window: Ceph's JSON about
+/// monitors, and saved runs.
 const LARGE_OUTPUT_MARKERS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengine ", "\"engine\""];
 
 /// A buffer of the lines that may be status output.

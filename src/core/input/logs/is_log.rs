@@ -16,7 +16,8 @@ const DUMP_MARKERS: [&[u8]; 6] =
 /// the cluster log.
 const STATUS_MARKER: &[u8] = b"daemons, quorum ";
 
-/// Minimum number of timestamped lines for a file without monitor events to be treated as a log.
+/// Minimum number of timestamped lines for a file without monitor events to be treated as a log. They must also make up
+/// 90% of its nonblank lines.
 const MIN_ENTRIES_WITHOUT_EVENTS: u64 = 20;
 
 /// Whether `bytes` are the start of a log file, which may be compressed.

@@ -270,7 +270,8 @@ impl ElectionEvents<'_> {
             .is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
     }
 
-    /// Whether the same monitor also called an election shortly before `first_call`.
+    /// Whether the same monitor also called an election shortly before `first_call`. If not, its log may just begin
+    /// here or lack lines.
     fn is_retry(&self, first_call: &MergedEvent) -> bool {
         let events = &self.merged_log.events;
         let earlier_events = events[..events.partition_point(|event| event.at < first_call.at)].iter().rev();

@@ -114,7 +114,7 @@ fn alternating_leaders(merged_log: &MergedLog, previous: &Election, election: &E
         && !previous.quorum.as_ref()?.contains(&new_leader)
         && !election.quorum.as_ref()?.contains(&old_leader)
         && new_leader_won_at.since(previous.won_at?) <= MAX_LEADER_SWAP_US;
-    // Require that the new leader was running when the old one won. Otherwise it was simply down.
+    // Require that the new leader was running when the old one won. Otherwise it may simply have been down.
     let start_index = merged_log.events.partition_point(|event| event.at < previous.at.plus(-SECOND));
     let mut previous_events = merged_log.events[start_index..]
         .iter()

@@ -262,7 +262,7 @@ impl AbsenceTracker<'_> {
     }
 
     /// Whether the absent monitor was running but cut off: its own lease timeout fired around `detected_at`, and it
-    /// then called no election.
+    /// then called no election, which shows that it reached no majority.
     fn is_isolated(&self, absence: &Absence) -> bool {
         let mut nearby_events = self.events_of(
             absence.mon,

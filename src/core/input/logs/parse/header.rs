@@ -64,7 +64,7 @@ pub(super) enum Component {
     Cluster,
     /// The audit log, or a line such as `log_channel(audit) log [INF] : …`.
     Audit,
-    /// Ceph's `Monitor` class: `mon.a@0(leader) e3 …`.
+    /// Ceph's `Monitor` class and its services: `mon.a@0(leader) e3 …`.
     Monitor,
     /// The election code: `mon.a@0(electing).elector(57) …` or `paxos.1).electionLogic(8) …`.
     Elector,

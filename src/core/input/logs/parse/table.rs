@@ -132,7 +132,7 @@ pub(super) static ROWS: &[Row] = &[
         E::QuorumEnter,
     ),
     event(Audit, 0, "..", "from='{peer}cmd={text}: dispatch", E::Command),
-    // Lines logged by Ceph's `Monitor` class.
+    // Lines logged by Ceph's `Monitor` class, and by its monmap and data health services.
     event(Monitor, 0, "0.40..", "`removed from monmap, suicide`.", E::Removed).with_message(Removed, Writer),
     event(
         Monitor,
