@@ -80,7 +80,7 @@ struct Run {
 }
 
 /// Simulates `setup` until `until_ms`, and copies the monitor `mon` for the test to corrupt.
-fn simulate(setup: ClusterSetup<'_>, until_ms: u64, mon: MonId) -> Run {
+fn simulate_monitor(setup: ClusterSetup<'_>, until_ms: u64, mon: MonId) -> Run {
     let (world, trace) = simulate(setup, until_ms);
     assert_eq!(world.violations(), []);
     let next_id = NonZeroU32::new(world.last_event() + 1).expect("a nonzero id");
@@ -180,14 +180,14 @@ fn normal_runs_have_no_violations() {
         [(STABLE_QUORUM, 9_000), (WAITING_CANDIDATE, 2_000), (VOTED_FOR_B, 2_000), (CONNECTIVITY_QUORUM, 9_000)]
     {
         for mon in [MON_A, MON_B, MON_C] {
-            simulate(setup, until_ms, mon).assert_no_violations();
+            simulate_monitor(setup, until_ms, mon).assert_no_violations();
         }
     }
 }
 
 #[test]
 fn an_unexpected_abort_is_a_violation() {
-    let mut run = simulate(STABLE_QUORUM, 9_000, MON_C);
+    let mut run = simulate_monitor(STABLE_QUORUM, 9_000, MON_C);
     run.elector().epoch -= 1;
     run.effect(Effect::Abort(Branch::Bump1));
     let violations = run.violations();
@@ -196,7 +196,7 @@ fn an_unexpected_abort_is_a_violation() {
     let violations = run.violations();
     let is_assertion = |violation: &Broken| violation.property == Property::Assertion;
     assert!(!violations.iter().any(is_assertion), "a message may be doubled");
-    run = simulate(STABLE_QUORUM, 9_000, MON_C);
+    run = simulate_monitor(STABLE_QUORUM, 9_000, MON_C);
     run.effect(Effect::Abort(Branch::C3));
     run.assert_no_violations();
 }

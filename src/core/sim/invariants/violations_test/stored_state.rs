@@ -13,7 +13,7 @@ fn push_commit(run: &mut Run, version: u64, value: Value) {
 fn safe_8_detects_unaccepted_changed_and_lost_commits() {
     let actions = [(5, COMMIT)];
     let setup = STABLE_QUORUM.actions(&actions);
-    let mut unaccepted_run = simulate(setup, 9_000, MON_A);
+    let mut unaccepted_run = simulate_monitor(setup, 9_000, MON_A);
     let last_committed = unaccepted_run.monitor.store.paxos.last_committed;
     let find_last_commit = |run: &Run, mon| {
         run.last_event(|event| {
@@ -25,11 +25,11 @@ fn safe_8_detects_unaccepted_changed_and_lost_commits() {
     push_commit(&mut unaccepted_run, last_committed + 1, Value::Plain(7));
     let violation_against = |against| Broken { property: Property::Committed, against };
     assert_eq!(unaccepted_run.violations(), [violation_against(commit_on_b), violation_against(commit_on_c)]);
-    let mut changed_value_run = simulate(setup, 9_000, MON_A);
+    let mut changed_value_run = simulate_monitor(setup, 9_000, MON_A);
     let original_commit = changed_value_run.last_event(|event| event.kind == EventKind::Write);
     push_commit(&mut changed_value_run, last_committed, Value::Plain(7));
     changed_value_run.assert_violation(Property::Committed, original_commit);
-    let mut rollback_run = simulate(setup, 9_000, MON_C);
+    let mut rollback_run = simulate_monitor(setup, 9_000, MON_C);
     rollback_run.monitor.store.paxos.last_committed -= 1;
     rollback_run.assert_violation(Property::Committed, commit_on_c);
     rollback_run.monitor.store.sync.in_sync = true;
@@ -39,7 +39,7 @@ fn safe_8_detects_unaccepted_changed_and_lost_commits() {
 #[test]
 fn safe_8_detects_diverging_monmaps() {
     let mut run =
-        simulate(cluster_setup(4, &[]).actions(&[(5, Action::Remove(MonId(3))), (20, COMMIT)]), 30_000, MON_C);
+        simulate_monitor(cluster_setup(4, &[]).actions(&[(5, Action::Remove(MonId(3))), (20, COMMIT)]), 30_000, MON_C);
     let commit_event = run.trace.events().iter().find(|event| event.kind == EventKind::Write).map(|event| event.id);
     let paxos = &mut run.monitor.store.paxos;
     let (_, map) = paxos.maps.last_mut().expect("a map was committed");
@@ -50,16 +50,16 @@ fn safe_8_detects_diverging_monmaps() {
 
 #[test]
 fn safe_9_detects_invalid_proposal_numbers() {
-    let mut leader_run = simulate(STABLE_QUORUM, 9_000, MON_A);
+    let mut leader_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_A);
     let pn_event = leader_run
         .last_event(|event| event.mon == Some(MON_A) && event.kind.is_handled() && event.epoch != event.epoch_before);
     leader_run.monitor.store.paxos.last_pn -= 100;
     leader_run.assert_violation(Property::ProposalNumbers, pn_event);
-    let mut peon_run = simulate(STABLE_QUORUM, 9_000, MON_C);
+    let mut peon_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_C);
     peon_run.monitor.store.paxos.accepted_pn -= 100;
     peon_run.assert_violation(Property::ProposalNumbers, None);
     for increment in [1, 100] {
-        let mut proposer_run = simulate(STABLE_QUORUM, 9_000, MON_A);
+        let mut proposer_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_A);
         let (old_pn, new_pn) =
             (proposer_run.monitor.store.paxos.last_pn, proposer_run.monitor.store.paxos.last_pn + increment);
         proposer_run.monitor.store.paxos.last_pn = new_pn;
@@ -70,7 +70,7 @@ fn safe_9_detects_invalid_proposal_numbers() {
 
 #[test]
 fn safe_10_detects_disjoint_quorums() {
-    let mut run = simulate(WAITING_CANDIDATE, 9_000, MonId(3));
+    let mut run = simulate_monitor(WAITING_CANDIDATE, 9_000, MonId(3));
     let first_victory = run.last_event(|event| event.kind == EventKind::Victory);
     let cause = first_victory.and_then(|id| run.trace.get(id)).and_then(|event| event.cause);
     run.push_victory(run.monitor.elector.epoch() + 1, &[3, 4]);
@@ -104,7 +104,7 @@ fn safe_11_detects_stale_and_overwritten_reports() {
         }),
     ];
     for (rank, change) in changes {
-        let mut run = simulate(CONNECTIVITY_QUORUM, 9_000, MON_A);
+        let mut run = simulate_monitor(CONNECTIVITY_QUORUM, 9_000, MON_A);
         run.event.message = Some(Kind::Ping);
         run.assert_no_violations();
         let last_ping = run.last_event(|event| {
@@ -120,7 +120,7 @@ fn safe_11_detects_stale_and_overwritten_reports() {
 #[test]
 fn safe_11_detects_a_total_out_of_range() {
     for (total_score, is_violation) in [(2.0, false), (-1.0, false), (2.5, true), (-0.5, true)] {
-        let mut run = simulate(CONNECTIVITY_QUORUM, 9_000, MON_A);
+        let mut run = simulate_monitor(CONNECTIVITY_QUORUM, 9_000, MON_A);
         run.outcome.path = Path::default();
         run.outcome.path.take3(Branch::AScore, Rank(1), Real::of(total_score), 1_u32);
         if is_violation {

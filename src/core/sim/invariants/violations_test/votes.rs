@@ -4,32 +4,32 @@ use super::*;
 
 #[test]
 fn safe_1_detects_a_decreasing_epoch() {
-    let mut live_epoch_run = simulate(STABLE_QUORUM, 9_000, MON_C);
+    let mut live_epoch_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_C);
     let epoch_event = live_epoch_run.last_epoch_change(MON_C);
     live_epoch_run.elector().epoch -= 2;
     live_epoch_run.assert_violation(Property::EpochMonotone, epoch_event);
-    let mut stored_epoch_run = simulate(STABLE_QUORUM, 9_000, MON_C);
+    let mut stored_epoch_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_C);
     stored_epoch_run.monitor.store.election_epoch -= 2;
     stored_epoch_run.assert_violation(Property::EpochMonotone, epoch_event);
 }
 
 #[test]
 fn safe_2_detects_the_wrong_parity() {
-    let mut leader_run = simulate(STABLE_QUORUM, 9_000, MON_A);
+    let mut leader_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_A);
     let epoch_event = leader_run.last_epoch_change(MON_A);
     leader_run.elector().epoch += 1;
     leader_run.assert_violation(Property::Parity, epoch_event);
-    let mut electing_run = simulate(STABLE_QUORUM, 9_000, MON_A);
+    let mut electing_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_A);
     electing_run.monitor.state = State::Electing;
     electing_run.assert_violation(Property::Parity, epoch_event);
     electing_run.elector().participating = false;
     electing_run.assert_no_violations();
     for (op, use_even_epoch) in [(ElectionOp::Propose, true), (ElectionOp::Ack, true), (victory_op(), false)] {
-        let mut sender_run = simulate(STABLE_QUORUM, 9_000, MON_A);
+        let mut sender_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_A);
         sender_run.push_election_message(op, sender_run.monitor.elector.epoch() + u32::from(!use_even_epoch));
         sender_run.assert_violation(Property::Parity, epoch_event);
     }
-    let mut fallthrough_run = simulate(STABLE_QUORUM, 9_000, MON_A);
+    let mut fallthrough_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_A);
     fallthrough_run.push_election_message(ElectionOp::Ack, fallthrough_run.monitor.elector.epoch());
     fallthrough_run.outcome.path.take(Branch::Propose3);
     fallthrough_run.assert_no_violations();
@@ -49,7 +49,7 @@ fn victory_op() -> ElectionOp {
 
 /// Makes mon.a, which has three of five acks, declare victory with `quorum` when its timer fires.
 fn declare_victory(skipped_epochs: u32, quorum: &[u8]) -> Run {
-    let mut run = simulate(WAITING_CANDIDATE, 2_000, MON_A);
+    let mut run = simulate_monitor(WAITING_CANDIDATE, 2_000, MON_A);
     assert_eq!(run.elector().voters(), RankSet::below(3));
     let epoch = run.elector().epoch + 1 + skipped_epochs;
     let elector = run.elector();
@@ -83,11 +83,11 @@ fn safe_3_detects_a_quorum_that_differs_from_the_voters() {
 
 #[test]
 fn safe_4_detects_a_vote_without_an_ack() {
-    let mut missing_ack_run = simulate(WAITING_CANDIDATE, 2_000, MON_A);
+    let mut missing_ack_run = simulate_monitor(WAITING_CANDIDATE, 2_000, MON_A);
     let features = missing_ack_run.monitor.supported;
     missing_ack_run.elector().acked_me.push((Rank(3), features));
     missing_ack_run.assert_violation(Property::AcksOfTheRound, None);
-    let mut stale_ack_run = simulate(cluster_setup(3, &[0, 1]), 2_000, MON_A);
+    let mut stale_ack_run = simulate_monitor(cluster_setup(3, &[0, 1]), 2_000, MON_A);
     let ack_event =
         stale_ack_run.last_event(|event| event.kind == EventKind::Deliver && event.message == Some(Kind::Ack));
     stale_ack_run.elector().epoch += 2;
@@ -96,7 +96,7 @@ fn safe_4_detects_a_vote_without_an_ack() {
 
 #[test]
 fn safe_5_detects_a_candidate_that_acked_a_peer() {
-    let mut run = simulate(VOTED_FOR_B, 2_000, MON_C);
+    let mut run = simulate_monitor(VOTED_FOR_B, 2_000, MON_C);
     let vote_event =
         run.last_event(|event| event.kind == EventKind::Deliver && event.branches().any(|b| b == Branch::Propose7a));
     let features = run.monitor.supported;
@@ -115,9 +115,9 @@ fn safe_5_detects_a_switch_to_a_worse_candidate() {
     let find_vote_event = |run: &Run, branch| {
         run.last_event(|event| event.kind == EventKind::Deliver && event.branches().any(|b| b == branch))
     };
-    let mut minority_run = simulate(cluster_setup(4, &[1, 3]), 1_000, MonId(3));
+    let mut minority_run = simulate_monitor(cluster_setup(4, &[1, 3]), 1_000, MonId(3));
     assert_eq!(minority_run.elector().leader_acked, None, "two of four are no majority");
-    let mut classic_run = simulate(cluster_setup(4, &[1, 2, 3]), 2_000, MonId(3));
+    let mut classic_run = simulate_monitor(cluster_setup(4, &[1, 2, 3]), 2_000, MonId(3));
     assert_eq!(classic_run.elector().leader_acked, Some(Rank(1)));
     let vote_event = find_vote_event(&classic_run, Branch::Propose7a);
     classic_run.elector().leader_acked = Some(Rank(0));
@@ -129,7 +129,7 @@ fn safe_5_detects_a_switch_to_a_worse_candidate() {
     if let Some(rules) = &mut setup.rules {
         rules.disallowed.insert(Name(0));
     }
-    let mut disallow_run = simulate(setup, 2_000, MonId(3));
+    let mut disallow_run = simulate_monitor(setup, 2_000, MonId(3));
     assert_eq!(disallow_run.logic().leader_acked, Some(Rank(1)));
     let vote_event = find_vote_event(&disallow_run, Branch::ADisallow2);
     disallow_run.logic().leader_acked = Some(Rank(0));
@@ -139,7 +139,7 @@ fn safe_5_detects_a_switch_to_a_worse_candidate() {
 /// Under the connectivity strategy, mon.d voted for mon.b, so mon.b's scores decide where the vote may move.
 #[test]
 fn safe_5_uses_the_scores_of_the_acked_candidate() {
-    let mut run = simulate(cluster_setup(4, &[1, 2, 3]).with_strategy(Strategy::Connectivity), 2_000, MonId(3));
+    let mut run = simulate_monitor(cluster_setup(4, &[1, 2, 3]).with_strategy(Strategy::Connectivity), 2_000, MonId(3));
     assert_eq!(run.logic().leader_acked, Some(Rank(1)));
     let vote_event = run.last_event(|event| {
         event.kind == EventKind::Deliver
@@ -155,7 +155,7 @@ fn safe_5_uses_the_scores_of_the_acked_candidate() {
 
 #[test]
 fn safe_6a_detects_following_a_second_leader() {
-    let mut run = simulate(STABLE_QUORUM, 9_000, MON_C);
+    let mut run = simulate_monitor(STABLE_QUORUM, 9_000, MON_C);
     let victory_event = run.last_event(|event| {
         event.mon == Some(MON_C) && event.kind == EventKind::Deliver && event.message == Some(Kind::Victory)
     });
@@ -165,7 +165,7 @@ fn safe_6a_detects_following_a_second_leader() {
 
 #[test]
 fn safe_6b_detects_a_second_active_leader() {
-    let mut run = simulate(STABLE_QUORUM, 9_000, MON_B);
+    let mut run = simulate_monitor(STABLE_QUORUM, 9_000, MON_B);
     let activation_event = run
         .trace
         .events()
@@ -180,7 +180,7 @@ fn safe_6b_detects_a_second_active_leader() {
 
 #[test]
 fn safe_6c_detects_two_victories_on_a_healthy_network() {
-    let mut run = simulate(STABLE_QUORUM, 9_000, MON_B);
+    let mut run = simulate_monitor(STABLE_QUORUM, 9_000, MON_B);
     let epoch = run.monitor.elector.epoch();
     let first_victory = run.last_event(|event| {
         event.kind.is_handled()
@@ -216,7 +216,7 @@ fn safe_6c_applies_only_without_faults() {
 
 #[test]
 fn safe_7_detects_an_outranked_or_disallowed_leader() {
-    let mut outranked_run = simulate(STABLE_QUORUM, 9_000, MON_B);
+    let mut outranked_run = simulate_monitor(STABLE_QUORUM, 9_000, MON_B);
     outranked_run.elector().epoch += 2;
     outranked_run.monitor.leader = Some(Rank(2));
     outranked_run.assert_violation(Property::RankOrder, None);
@@ -234,12 +234,12 @@ fn safe_7_detects_an_outranked_or_disallowed_leader() {
                 rules.disallowed.insert(Name(0));
             }
         }
-        let mut peon_run = simulate(setup, 9_000, MON_C);
+        let mut peon_run = simulate_monitor(setup, 9_000, MON_C);
         assert_eq!(peon_run.monitor.leader, Some(Rank(1)));
         peon_run.logic().epoch += 2;
         peon_run.monitor.leader = Some(Rank(0));
         peon_run.assert_violation(Property::RankOrder, None);
-        let mut leader_run = simulate(setup, 9_000, MON_A);
+        let mut leader_run = simulate_monitor(setup, 9_000, MON_A);
         leader_run.logic().epoch += 2;
         leader_run.monitor.state = State::Leader;
         leader_run.monitor.leader = Some(Rank(0));
