@@ -96,7 +96,7 @@ lint: tests/e2e/node_modules/.complete ## check formatting, lints and types in R
 doc: ## build the Rust API documentation; warnings are errors
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --package monscope-core --no-deps --lib $(wasm)
 
-test-api: ## check that no released Rust path is gone, and that new ones are documented or internal
+test-api: ## check that no released Rust path is gone
 	$(env) node --test --test-reporter=spec tests/released/rust/paths.test.mjs
 
 test-core: ## run the native tests: core, conformance and repository checks

@@ -5,7 +5,8 @@
 //! always gives the same run.
 //!
 //! The items documented here are the recommended API. Other public items are hidden: they exist for monscope's page
-//! and CLI, and for code written against earlier releases. The hidden module `internal` can change in any release.
+//! and CLI, and for code written against earlier releases. Hidden items can change in any release, unless
+//! `docs/compatibility.md` in the repository promises them.
 //!
 //! # Parse a scenario
 //!

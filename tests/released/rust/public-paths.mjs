@@ -10,21 +10,15 @@ import { fileURLToPath } from "node:url";
 const LITERAL = "{..}";
 
 /**
- * @typedef {object} Item
- * @property {string[]} paths Every path that leads to it, shortest first.
- * @property {boolean} isDocumented Whether `cargo doc` shows it, with a description.
- */
-
-/**
  * Returns rustdoc's JSON for the checkout at `root`.
  * @param {string} root
- * @param {string[]} flags
  */
-function rustdoc(root, ...flags) {
+function rustdoc(root) {
   // The JSON format is unstable. Enabling it reruns some build scripts, so it has its own target folder.
   const target = path.join(root, "target/public-paths");
   const cargo = ["rustdoc", "--quiet", "--locked", "--package=monscope-core", "--lib", `--target-dir=${target}`];
-  const args = [...cargo, "--", "-Zunstable-options", "--output-format=json", "--cap-lints=allow", ...flags];
+  const flags = ["-Zunstable-options", "--output-format=json", "--cap-lints=allow", "--document-hidden-items"];
+  const args = [...cargo, "--", ...flags];
   execFileSync("cargo", args, { cwd: root, env: { ...process.env, RUSTC_BOOTSTRAP: "1" }, stdio: "inherit" });
   return JSON.parse(fs.readFileSync(path.join(target, "doc/monscope_core.json"), "utf8"));
 }
@@ -73,17 +67,12 @@ function walk({ index, root }) {
 }
 
 /**
+ * Returns the paths of each public item, shortest first.
  * @param {string} root A checkout.
- * @returns {Item[]}
  */
 export function publicItems(root) {
-  const visible = rustdoc(root);
-  const isDescribed = (/** @type {number | string} */ key) => typeof key === "string" || visible.index[key].docs;
-  const documented = new Set([...walk(visible)].flatMap(([key, paths]) => (isDescribed(key) ? paths : [])));
-  return [...walk(rustdoc(root, "--document-hidden-items")).values()].map((paths) => ({
-    paths: paths.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)),
-    isDocumented: paths.some((it) => documented.has(it)),
-  }));
+  const items = [...walk(rustdoc(root)).values()];
+  return items.map((paths) => paths.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)));
 }
 
 /**
@@ -95,11 +84,11 @@ export function parsePaths(text) {
   return lines.flatMap(([owner, ...names]) => names.map((name) => `${owner}:${name}`.replace(/^crate::/, "")));
 }
 
-/** @param {Item[]} items */
+/** @param {string[][]} items */
 function formatPaths(items) {
   /** @type {Map<string, string[]>} */
   const owners = new Map();
-  const promised = items.flatMap(({ paths }) => paths.find((it) => !isInternal(it)) ?? []);
+  const promised = items.flatMap((paths) => paths.find((it) => !isInternal(it)) ?? []);
   for (const [, owner = "crate", name] of promised.sort().map((it) => /^(?:(.*)::)?(.*)$/.exec(it))) {
     owners.set(owner, [...(owners.get(owner) ?? []), name]);
   }
@@ -107,7 +96,7 @@ function formatPaths(items) {
 }
 
 /** @param {string} itemPath */
-export function isInternal(itemPath) {
+function isInternal(itemPath) {
   return itemPath.split("::")[0] === "internal";
 }
 

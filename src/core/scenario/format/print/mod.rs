@@ -13,6 +13,7 @@ use crate::scenario::{Action, Change, Expect, MonSpec, Scenario, default_name};
 impl Scenario {
     /// Formats the scenario in the text format.
     pub fn to_text(&self) -> String {
+        // Saved drafts and `compare real` lines hold a hash of this text, so changing it needs a migration.
         text::print(value::encode_scenario(&Names { is_text_format: true, ..Names::new(self) }).fields(), self)
     }
 
