@@ -10,7 +10,6 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use clap::ArgGroup;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use monscope_core::experiment::{FaultKind, Found, Scan, Search, SearchSpec};
-use monscope_core::internal::Strings;
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase, Said};
 use rayon::prelude::*;
@@ -103,7 +102,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::note(Phrase::CliFindIgnored.with("n", search.ignored_actions() as u64).text(lang));
     }
     if !scenario.compare.is_empty() {
-        output::note(lang.say(Strings::FindFirstRunOnly));
+        output::note(lang.say(Phrase::FindFirstRunOnly));
     }
     let scan = scan_until_match(&search, &workers);
     let Some(matching_run_index) = scan.hit else {

@@ -3,8 +3,8 @@
 use std::io;
 
 use monscope_core::diagnosis::{self, Install, Method, Severity};
-use monscope_core::internal::{LineRole, ReportLine, Strings, collection_script, report_lines};
-use monscope_core::text::Lang;
+use monscope_core::internal::{LineRole, ReportLine, collection_script, report_lines};
+use monscope_core::text::{Lang, Phrase};
 use terminal_size::{Height, Width, terminal_size_of};
 use textwrap::core::Word;
 use textwrap::{Options, WordSeparator, WordSplitter};
@@ -48,9 +48,9 @@ pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
         )
     };
     let intro =
-        wrap_phrase(if install.method == Method::Rook { Strings::CliScriptOnce } else { Strings::CliScriptOnHosts });
+        wrap_phrase(if install.method == Method::Rook { Phrase::CliScriptOnce } else { Phrase::CliScriptOnHosts });
     let text =
-        format!("{intro}\n\n{}\n\n{}", collection_script(install).trim_end(), wrap_phrase(Strings::CliScriptThen));
+        format!("{intro}\n\n{}\n\n{}", collection_script(install).trim_end(), wrap_phrase(Phrase::CliScriptThen));
     text.lines().for_each(output::print_detail);
 }
 

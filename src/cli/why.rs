@@ -6,8 +6,8 @@ use std::process::ExitCode;
 
 use monscope_core::diagnosis::{Method, Options, QuorumState};
 use monscope_core::input::{Instant, Window};
-use monscope_core::internal::{Reading, Strings, file_warnings, format_name_mapping, full_reports};
-use monscope_core::text::Lang;
+use monscope_core::internal::{Reading, file_warnings, format_name_mapping, full_reports};
+use monscope_core::text::{Lang, Phrase};
 
 use crate::error::{Error, Result};
 use crate::evidence::{self, LoadedEvidence};
@@ -108,7 +108,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     file_warnings(&input.problems, lang).iter().for_each(output::warn);
     // Show the real names only in a terminal, because redirected output may be published with the report.
     if !replaced_names.is_empty() && io::stderr().is_terminal() {
-        output::note(Strings::RealNames.with("names", format_name_mapping(&replaced_names)).text(lang));
+        output::note(Phrase::RealNames.with("names", format_name_mapping(&replaced_names)).text(lang));
     }
     let has_quorum = report.quorum.state == QuorumState::Shown;
     Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::EXIT_STATUS }))

@@ -41,7 +41,6 @@ pub use crate::scenario::format::usage::{action_usages, condition_usages};
 pub use crate::scenario::links::snippets::{figure_attributes, figure_snippet};
 pub use crate::shell::collect::collection_script;
 pub use crate::text::lang::{install_catalog, install_embedded_catalogs};
-pub use crate::text::strings::Strings;
 pub use crate::text::xml::escape_xml;
 pub use crate::view::case::private::{masked_files, real_names, rook_namespace};
 pub use crate::view::case::report::{evidence_label, findings_come_first};

@@ -5,7 +5,7 @@ use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::{Strings, blocked_text, compare_with_real_run, compared_real_run, comparison_warnings};
+use monscope_core::internal::{blocked_text, compare_with_real_run, compared_real_run, comparison_warnings};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
@@ -117,7 +117,7 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     };
     report.newline();
     if truncated_first_run.is_some() {
-        report.line(PLAIN, Strings::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
+        report.line(PLAIN, Phrase::CompareCliEnd.with("at", second_run.now().to_string()).text(lang));
     }
     report.line(BOLD, sentence);
     for row in &rows {
@@ -125,7 +125,7 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
         report.line(PLAIN, line.with("n", u64::from(row.elections)).with("span", blocked_text(row, lang)).text(lang));
     }
     let limit_warning = simulation::limit_warning(&second_run, lang)
-        .map(|warning| Strings::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning));
+        .map(|warning| Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning));
     comparison_warnings(&comparison).iter().chain(&limit_warning).map(|warning| warning.text(lang)).collect()
 }
 

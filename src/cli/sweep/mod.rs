@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use clap::ValueHint;
 use monscope_core::experiment::{Sweep, SweepSpec, Tally, Variant};
-use monscope_core::internal::{Strings, lower_bound_flags, omits_compared_changes, result_warnings, sweep_warnings};
+use monscope_core::internal::{lower_bound_flags, omits_compared_changes, result_warnings, sweep_warnings};
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Edition, Scenario, Session};
 use monscope_core::text::{Lang, Phrase, Said};
@@ -75,7 +75,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     // Tell the user that the scenario's `compare` lines are ignored, unless the table's subtitle will say so.
     if omits_compared_changes(&sweep) && !matches!(args.format, Format::Table) {
-        output::note(lang.say(Strings::SweepFirstRunOnly));
+        output::note(lang.say(Phrase::SweepFirstRunOnly));
     }
     sweep_warnings(&sweep).iter().for_each(|warning| output::warn(warning.text(lang)));
 
@@ -185,7 +185,7 @@ impl SweepResults<'_> {
         let run_count_line =
             self.fill_run_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
         let comparison_note =
-            omits_compared_changes(self.sweep).then(|| lang.say(Strings::SweepFirstRunOnly).to_owned());
+            omits_compared_changes(self.sweep).then(|| lang.say(Phrase::SweepFirstRunOnly).to_owned());
         [run_count_line].into_iter().chain(comparison_note).collect()
     }
 

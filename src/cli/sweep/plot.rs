@@ -1,7 +1,7 @@
 //! The distributions of a sweep as an SVG file: one row of histograms for each variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
-use monscope_core::internal::{Strings, count_cut_off_runs, escape_xml, format_quantiles};
+use monscope_core::internal::{count_cut_off_runs, escape_xml, format_quantiles};
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::svg::tenths;
@@ -60,7 +60,7 @@ const COLUMNS: [Column; 2] = [
 pub(super) fn render_svg(results: &SweepResults<'_>, lang: Lang) -> String {
     let mut subtitles: Vec<_> = results.subtitles(lang).iter().map(|line| line.replace('`', "")).collect();
     if results.has_lower_bounds() {
-        subtitles.push([Strings::SweepLowerBound, Strings::SweepHollowBars].map(|phrase| lang.say(phrase)).join(" "));
+        subtitles.push([Phrase::SweepLowerBound, Phrase::SweepHollowBars].map(|phrase| lang.say(phrase)).join(" "));
     }
     let baseline_of = |line_index: usize| TITLE_BASELINE + LINE_HEIGHT * line_index as f32;
     let mut plot = Plot { svg_body: String::new(), header_height: baseline_of(subtitles.len()) + 14.0, lang };

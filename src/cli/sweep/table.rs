@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
-use monscope_core::internal::{Strings, format_quantiles};
+use monscope_core::internal::format_quantiles;
 use monscope_core::text::{Lang, Phrase};
 
 use super::{SweepResults, final_leaders, format_rounded_seconds};
@@ -47,7 +47,7 @@ pub(super) fn render(results: &SweepResults<'_>, lang: Lang) -> Report {
     }
     report.newline().line(PLAIN, lang.say(Phrase::CliSweepLegend));
     if results.has_lower_bounds() {
-        report.line(PLAIN, lang.say(Strings::SweepLowerBound));
+        report.line(PLAIN, lang.say(Phrase::SweepLowerBound));
     }
     report
 }

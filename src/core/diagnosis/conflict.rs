@@ -7,7 +7,7 @@ use super::monitor::Monitor;
 use super::wording::name;
 use crate::input::cluster::QuorumClaim;
 use crate::input::observation::{Answer, Fact, Message, Observation};
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// Two observations that cannot both be current.
 pub(super) struct Conflict<'a> {
@@ -32,7 +32,7 @@ impl<'a> Conflict<'a> {
 
     /// Creates a conflict between status output from two different clusters.
     pub fn between_clusters(chosen: &'a Observation, other: &'a Observation) -> Option<Self> {
-        Self::new(Strings::ConflictClusters, "", [chosen, other])
+        Self::new(Phrase::ConflictClusters, "", [chosen, other])
     }
 
     /// Returns whether the failure is a missing admin socket, which may only mean that the command ran on the wrong
@@ -43,13 +43,13 @@ impl<'a> Conflict<'a> {
 
     /// Whether a named member of a quorum appears to have stopped.
     pub fn is_member_failure(&self) -> bool {
-        self.phrase == Strings::ConflictMemberFailed && !self.monitor_name.is_empty() && !self.is_missing_socket()
+        self.phrase == Phrase::ConflictMemberFailed && !self.monitor_name.is_empty() && !self.is_missing_socket()
     }
 
     /// Creates a conflict between output that shows a stable quorum and logs that end during an election storm.
     /// `election` is the storm's last election.
     pub fn with_storm(stable_quorum: &'a Observation, election: &'a Observation) -> Option<Self> {
-        Self::new(Strings::ConflictStorm, "", [stable_quorum, election])
+        Self::new(Phrase::ConflictStorm, "", [stable_quorum, election])
     }
 
     pub fn describe(&self, files: &[String]) -> Said {
@@ -103,13 +103,13 @@ pub(super) fn find_for_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>
     let find_conflict = |first: &'a Observation, second: &'a Observation| {
         let first_answer = status_answer(first)?;
         let phrase = match status_answer(second) {
-            None => Strings::ConflictFailed,
+            None => Phrase::ConflictFailed,
             Some(second_answer)
                 if first_answer.state.in_quorum()
                     && !second_answer.state.in_quorum()
                     && first_answer.epoch == second_answer.epoch =>
             {
-                Strings::ConflictLeft
+                Phrase::ConflictLeft
             }
             Some(_) => return None,
         };
@@ -145,8 +145,8 @@ pub(super) fn find_for_quorum<'a>(
     let member_conflicts = members.iter().filter_map(|monitor| {
         last_replies(monitor).into_iter().filter(|reply| is_last_in_file(reply)).find_map(|reply| {
             let phrase = match status_answer(reply) {
-                None => Strings::ConflictMemberFailed,
-                Some(status) if !status.state.in_quorum() && is_order_unknown(status.epoch) => Strings::ConflictLeft,
+                None => Phrase::ConflictMemberFailed,
+                Some(status) if !status.state.in_quorum() && is_order_unknown(status.epoch) => Phrase::ConflictLeft,
                 Some(_) => return None,
             };
             let disputed_monitor = is_failure(reply).then_some(monitor.name);
@@ -161,7 +161,7 @@ pub(super) fn find_for_quorum<'a>(
             && is_last_in_file(other.observation)
     });
     let quorum_conflict = conflicting_claims
-        .find_map(|other| Conflict::new(Strings::ConflictQuorums, "", [quorum_observation, other.observation]));
+        .find_map(|other| Conflict::new(Phrase::ConflictQuorums, "", [quorum_observation, other.observation]));
     // Ignore timestamped timeouts, which are past log entries. The exception is the `ceph` command's own "timed out"
     // error, which also has a timestamp.
     let is_timeout = |observation: &&Observation| {
@@ -173,7 +173,7 @@ pub(super) fn find_for_quorum<'a>(
     let timeout_conflict = observations
         .iter()
         .filter(is_timeout)
-        .find_map(|timeout| Conflict::new(Strings::ConflictTimeout, "", [quorum_observation, timeout]));
+        .find_map(|timeout| Conflict::new(Phrase::ConflictTimeout, "", [quorum_observation, timeout]));
     member_conflicts
         .chain(quorum_conflict)
         .chain(timeout_conflict)
@@ -226,5 +226,5 @@ fn find_in_logs<'a>(
     let lacks_majority = 2 * departed_members.len() >= quorum.members.len().max(members.len()).max(2);
     let (name, evidence, _) =
         departed_members.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;
-    Conflict::new(Strings::ConflictLog, name, [quorum.observation, evidence])
+    Conflict::new(Phrase::ConflictLog, name, [quorum.observation, evidence])
 }

@@ -12,7 +12,7 @@ use super::wording::{format_duration, names};
 use crate::input::logs::{Kind, When};
 use crate::input::observation::{Fact, Message, Observation, Period, StepResult};
 use crate::shell::{Command, CommandTarget};
-use crate::text::{Lang, Phrase, Said, Strings};
+use crate::text::{Lang, Phrase, Said};
 
 /// One conclusion of the diagnosis, with its evidence and next steps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -336,7 +336,7 @@ pub(super) fn render_step<'a>(
         }
     }
     let host: Said = match targets {
-        [""] if monitors == [""] && step.scope != StepScope::Peers => Strings::StepOwnHost.into(),
+        [""] if monitors == [""] && step.scope != StepScope::Peers => Phrase::StepOwnHost.into(),
         [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
         _ => Phrase::ReportHost.with("mon", names(targets)),
     };

@@ -8,7 +8,7 @@ use super::{Cause, Confidence, MonitorStatus};
 use crate::input::Evidence;
 use crate::input::observation::{Fact, Observation};
 use crate::mon::State;
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// If a monitor's log ends more than this long before the other logs, its last logged state is considered outdated.
 const MAX_LOG_LAG_US: i64 = 10_000_000;
@@ -149,7 +149,7 @@ fn describe_state<'a>(
 ) -> (Said, Option<&'a Observation>) {
     let (quorum, zone) = (writer.cluster.quorum(), writer.options.zone);
     if is_disputed(monitor, writer.cluster) {
-        return (Strings::StatusConflict.into(), None);
+        return (Phrase::StatusConflict.into(), None);
     }
     if observed_monitor.state == Some(State::Down) {
         return (Phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
@@ -184,7 +184,7 @@ fn describe_state<'a>(
     if let Some((state_evidence, state)) = self_reported_state.filter(|_| observed_monitor.state.is_none())
         && let Some(at) = state_evidence.at()
     {
-        let text = Strings::StatusWas.with("status", phrase).with("state", state.name());
+        let text = Phrase::StatusWas.with("status", phrase).with("state", state.name());
         return (text.with("time", at.in_zone(zone)), Some(state_evidence));
     }
     let running_evidence = monitor.find_latest(|fact| *fact == Fact::Process { is_running: true });

@@ -20,7 +20,7 @@ use crate::input::observation::{Fact, Observation};
 use crate::input::reader::Reading;
 use crate::scenario::{Scenario, is_placeholder_name};
 use crate::shell::{Install, Method};
-use crate::text::{Lang, Phrase, Said, Strings};
+use crate::text::{Lang, Phrase, Said};
 
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -198,18 +198,18 @@ fn status_query_steps(writer: &FindingWriter<'_>) -> Vec<NextStep> {
 fn summarize_checks(cluster: &Cluster<'_>, lang: Lang) -> String {
     let has_health_output = cluster.observations.iter().any(Observation::is_health_output);
     let topics = [
-        (Strings::CheckedQuorum, true),
-        (Strings::CheckedHealth, has_health_output),
-        (Strings::CheckedLogs, cluster.logs_end.is_some()),
-        (Strings::CheckedPast, cluster.monitors.iter().any(|monitor| monitor.log_end().is_some())),
-        (Strings::CheckedStores, false),
+        (Phrase::CheckedQuorum, true),
+        (Phrase::CheckedHealth, has_health_output),
+        (Phrase::CheckedLogs, cluster.logs_end.is_some()),
+        (Phrase::CheckedPast, cluster.monitors.iter().any(|monitor| monitor.log_end().is_some())),
+        (Phrase::CheckedStores, false),
     ];
     let list_topics = |is_checked: bool| {
         let texts: Vec<&str> =
             topics.iter().filter(|topic| topic.1 == is_checked).map(|topic| lang.say(topic.0)).collect();
         texts.join(lang.say(Phrase::ListComma))
     };
-    Strings::ReportChecked.with("checked", list_topics(true)).with("unchecked", list_topics(false)).text(lang)
+    Phrase::ReportChecked.with("checked", list_topics(true)).with("unchecked", list_topics(false)).text(lang)
 }
 
 impl Report {
@@ -289,17 +289,17 @@ fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bo
     let mut notes = Vec::new();
     // Also check for placeholder names, because evidence from a shared link does not set `is_anonymized`.
     if evidence.is_anonymized || cluster.monitors.iter().any(|monitor| is_placeholder_name(monitor.name)) {
-        notes.push(Strings::NoteAnonymized.into());
+        notes.push(Phrase::NoteAnonymized.into());
     }
     if let [_, other_conflicts @ ..] = &cluster.verdict.conflicts[..] {
         notes.extend(other_conflicts.iter().map(|conflict| conflict.describe(&evidence.files)));
-        notes.push(Strings::NoteConflict.into());
+        notes.push(Phrase::NoteConflict.into());
         if cluster.verdict.conflicts.iter().any(Conflict::is_missing_socket) {
-            notes.push(Strings::NoteMissingSocket.into());
+            notes.push(Phrase::NoteMissingSocket.into());
         }
     }
     if evidence.is_outside_window {
-        notes.push(Strings::NoteOutsideWindow.into());
+        notes.push(Phrase::NoteOutsideWindow.into());
     }
     let is_foreign_quorum = |observation: &&Observation| {
         let fsid = observation.monmap().and_then(|monmap| monmap.fsid.as_deref());

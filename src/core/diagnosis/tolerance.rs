@@ -7,7 +7,7 @@ use super::wording::{join_names, name, names};
 use crate::diagnosis::Cause;
 use crate::input::cluster::QuorumClaim;
 use crate::input::observation::Fact;
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// How many monitor failures the current quorum can survive.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -114,18 +114,18 @@ impl Tolerance {
     pub(super) fn describe(&self) -> Said {
         match self {
             Self::AnyMembers(0) => Phrase::DiagnosisNoSpare.into(),
-            Self::NoSpareInQuorum => Strings::ToleranceNoSpareInQuorum.into(),
+            Self::NoSpareInQuorum => Phrase::ToleranceNoSpareInQuorum.into(),
             Self::AnyMembers(1) => Phrase::DiagnosisSpareOne.into(),
             Self::AnyMembers(spare_count) => Phrase::DiagnosisSpare.with("spare", *spare_count as u64),
-            Self::UnknownElectionRules => Strings::ToleranceUnknownRules.into(),
-            Self::SpareMembers(1) => Strings::ToleranceCountedOne.into(),
-            Self::SpareMembers(spare_count) => Strings::ToleranceCounted.with("spare", *spare_count as u64),
-            Self::OneLeader(leader) => Strings::ToleranceOneLeader.with("mon", name(leader)),
-            Self::OneLeaderInQuorum(leader) => Strings::ToleranceOneLeaderInQuorum.with("mon", name(leader)),
+            Self::UnknownElectionRules => Phrase::ToleranceUnknownRules.into(),
+            Self::SpareMembers(1) => Phrase::ToleranceCountedOne.into(),
+            Self::SpareMembers(spare_count) => Phrase::ToleranceCounted.with("spare", *spare_count as u64),
+            Self::OneLeader(leader) => Phrase::ToleranceOneLeader.with("mon", name(leader)),
+            Self::OneLeaderInQuorum(leader) => Phrase::ToleranceOneLeaderInQuorum.with("mon", name(leader)),
             Self::Critical { critical, link } => {
-                Strings::ToleranceLink.with("mons", join_names(critical, Phrase::ListOr)).with("ends", names(link))
+                Phrase::ToleranceLink.with("mons", join_names(critical, Phrase::ListOr)).with("ends", names(link))
             }
-            Self::UncertainWithBrokenLink => Strings::ToleranceDoubtful.into(),
+            Self::UncertainWithBrokenLink => Phrase::ToleranceDoubtful.into(),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::report::Report;
 use crate::shell::Method;
-use crate::text::{Lang, Strings};
+use crate::text::{Lang, Phrase};
 
 impl Report {
     /// Adds a warning if the report suggests commands for an installation method that is not tested.
@@ -23,5 +23,5 @@ fn untested_warning(method: Method, lang: Lang) -> Option<String> {
         Method::MicroCeph => "MicroCeph",
         Method::Proxmox => "Proxmox",
     };
-    Some(Strings::StepsUntested.with("tool", tool).text(lang))
+    Some(Phrase::StepsUntested.with("tool", tool).text(lang))
 }

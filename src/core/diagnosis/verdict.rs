@@ -10,7 +10,7 @@ use super::wording::{format_duration, join_names, name, names};
 use crate::input::cluster::QuorumClaim;
 use crate::input::observation::Observation;
 use crate::mon::State;
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
@@ -38,7 +38,7 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>
     let FindingWriter { cluster, files, options } = *writer;
     let conflict = cluster.verdict.conflicts.first();
     let (headline, detail) = match conflict {
-        Some(conflict) => (Strings::SummaryConflict.into(), Some(conflict.describe(files))),
+        Some(conflict) => (Phrase::SummaryConflict.into(), Some(conflict.describe(files))),
         None => headline_and_detail(cluster, tolerance.as_ref().map(Tolerance::describe), options.zone),
     };
     let text = join_sentences(headline.clone(), detail.clone());
@@ -65,13 +65,13 @@ fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<Said>, utc_offse
     };
     let outage_sentence = verdict.outage.as_ref().zip(cluster.logs_end).map(|((monitors, outage_start), end)| {
         let duration_text = format_duration(end.since(*outage_start) as f64 / 1e6);
-        Strings::SummaryOutage
+        Phrase::SummaryOutage
             .with("mons", names(monitors))
             .with("span", duration_text)
             .with("time", outage_start.in_zone(utc_offset))
     });
     let role_sentence = verdict.in_quorum_evidence.map(|(observation, state)| {
-        let phrase = if state == State::Leader { Strings::SummaryWasLeader } else { Strings::SummaryWasPeon };
+        let phrase = if state == State::Leader { Phrase::SummaryWasLeader } else { Phrase::SummaryWasPeon };
         phrase.with("mon", names(&observation.monitors)).with("time", format_time(observation))
     });
     match (verdict.state, last_quorum) {
@@ -122,7 +122,7 @@ fn headline_and_detail(cluster: &Cluster<'_>, tolerance: Option<Said>, utc_offse
             let last_quorum = last_quorum.map(|claim| Phrase::SummaryEnded.with("quorum", describe_quorum(claim)));
             match outage_sentence {
                 Some(outage_sentence) => {
-                    (outage_sentence, Some(join_sentences(Strings::SummaryOthersUnknown.into(), last_quorum)))
+                    (outage_sentence, Some(join_sentences(Phrase::SummaryOthersUnknown.into(), last_quorum)))
                 }
                 None => (Phrase::DiagnosisUnsaid.into(), last_quorum.or(role_sentence)),
             }

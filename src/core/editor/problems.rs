@@ -8,7 +8,7 @@ use crate::scenario::DocError;
 use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::format::text::{has_valid_syntax, quote};
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
-use crate::text::{Arg, Phrase, Said, Strings};
+use crate::text::{Arg, Phrase, Said};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EditorProblem {
@@ -25,7 +25,7 @@ pub struct EditorProblem {
 pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: Option<&str>) -> Vec<EditorProblem> {
     if let Some(scenario) = partial_parse.scenario.as_ref().filter(|_| partial_parse.tree.is_none()) {
         return vec![document_problem(
-            Strings::EditorJson.into(),
+            Phrase::EditorJson.into(),
             Some(TextEdit::new(0..text.len(), scenario.to_text_with_names())),
         )];
     }
@@ -34,7 +34,7 @@ pub(super) fn collect(text: &str, partial_parse: &PartialParse, redacted_text: O
     let to_problem = |error: &DocError| {
         let mut problem = problem_from_error(error, text, &lines);
         if redacted_errors.as_ref().is_some_and(|errors| !errors.contains(error)) {
-            (problem.message, problem.fix) = (Strings::EditorSecret.into(), None);
+            (problem.message, problem.fix) = (Phrase::EditorSecret.into(), None);
         }
         problem
     };
@@ -50,7 +50,7 @@ fn problem_from_error(error: &DocError, text: &str, lines: &[(usize, &str)]) -> 
     let line_index = (error.line as usize).checked_sub(1).filter(|line_index| *line_index < lines.len());
     let Some((line_offset, line)) = line_index.map(|line_index| lines[line_index]) else {
         if [Phrase::DocEmpty.into(), Phrase::DocMissing.with("name", "monitors")].contains(&message) {
-            return document_problem(Strings::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")));
+            return document_problem(Phrase::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")));
         }
         return document_problem(message, None);
     };

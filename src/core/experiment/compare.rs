@@ -6,7 +6,7 @@ use super::{Outcome, warnings};
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::scenario::{Action, By, Change, Scenario, Scripted};
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// Minimum time for which two runs must differ before that is reported. Random latencies alone make two elections end
 /// at slightly different times.
@@ -46,7 +46,7 @@ impl Comparison {
         let warnings = match &real_run {
             None => warnings::check_changes(&plain_first, &first.compare, &[&plain_first, &second]),
             Some(Ok(real_run)) if real_run.scenario_hash == RealRun::fingerprint(&first) => Vec::new(),
-            Some(Ok(_)) => vec![Strings::RealOutdated.into()],
+            Some(Ok(_)) => vec![Phrase::RealOutdated.into()],
             Some(Err(error)) => vec![error.clone()],
         };
         let cutoff = real_run.iter().flatten().map(|real_run| real_run.end).chain(first.compare_until()).min();

@@ -5,7 +5,7 @@ use super::settle::{STARTUP_TIMEOUT, SettlingRun, running_monitors};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, By, How, Scenario, Scripted};
-use crate::text::{Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// An added fault occurs at a multiple of this interval.
 const FAULT_TIME_GRANULARITY: Span = Span::from_secs(10);
@@ -46,16 +46,16 @@ impl FaultQuestion {
         let make_question = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
         let mut questions = vec![make_question(
             FaultQuestionKind::LeaderCrash,
-            Strings::AskLeaderCrash.into(),
+            Phrase::AskLeaderCrash.into(),
             Action::Kill(vec![leader]),
         )];
         if let Some(&peon) = members.iter().find(|mon| **mon != leader) {
             let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
-            questions.push(make_question(FaultQuestionKind::BrokenLink, Strings::AskBrokenLink.into(), cut));
+            questions.push(make_question(FaultQuestionKind::BrokenLink, Phrase::AskBrokenLink.into(), cut));
         }
         let crash_count = members.len().saturating_sub(scenario.seats() / 2);
         if crash_count > 1 {
-            let text = Strings::AskCrashes.with("n", crash_count as u64);
+            let text = Phrase::AskCrashes.with("n", crash_count as u64);
             questions.push(make_question(
                 FaultQuestionKind::LostMajority,
                 text,

@@ -3,7 +3,7 @@
 use crate::mon::Options;
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::{Action, Change, Scenario};
-use crate::text::{Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// Returns warnings about the `variants` produced by applying `changes` to `base`. A warning about one setting names it
 /// in the `option` argument.
@@ -40,7 +40,7 @@ fn override_warnings(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
                 _ => return None,
             };
             let action = scenario.action_line(scripted.at, &scripted.action);
-            Some(Strings::ExperimentOverridden.with("option", setting).with("action", action))
+            Some(Phrase::ExperimentOverridden.with("option", setting).with("action", action))
         })
     };
     changes.iter().filter_map(warn_if_overridden).collect()

@@ -8,7 +8,7 @@ use crate::player::Player;
 use crate::player::phases::PhaseKind;
 use crate::scenario::links::page_options::{parse_choice, parse_monitor};
 use crate::scenario::{Action, By, DocError, Scenario};
-use crate::text::Strings;
+use crate::text::Phrase;
 use crate::view::MonScene;
 use crate::view::stage::display::Look;
 
@@ -42,13 +42,13 @@ impl ProseLink {
     pub fn parse(get_attribute: &dyn Fn(&str) -> Option<String>, scenario: &Scenario) -> Result<Self, DocError> {
         let actions = get_attribute("data-do").map(|list| parse_actions("data-do", &list, scenario)).transpose()?;
         if actions.as_ref().is_some_and(Vec::is_empty) {
-            return Err(attribute_error("data-do", Strings::FigureNoAction));
+            return Err(attribute_error("data-do", Phrase::FigureNoAction));
         }
         let parse_target = |value: String| match value.trim() {
             time if time.starts_with(|c: char| c.is_ascii_digit()) => {
                 parse_time("data-play", time, scenario).map(PlayTarget::Time)
             }
-            name => parse_choice("data-play", Strings::FigurePhase, name, &PHASES_BY_NAME.map(|(name, _)| name))
+            name => parse_choice("data-play", Phrase::FigurePhase, name, &PHASES_BY_NAME.map(|(name, _)| name))
                 .map(|index| PlayTarget::Phase(PHASES_BY_NAME[index].1)),
         };
         let monitor = get_attribute("data-mon").map(|name| parse_monitor(name.trim())?.find(scenario)).transpose();

@@ -9,7 +9,7 @@ use crate::player::phases::{PhaseKind, Phases};
 use crate::scenario::links::page_options::{PageOptions, parse_choice, parse_flag};
 use crate::scenario::syntax::quoted;
 use crate::scenario::{Action, By, Change, DocError, Place, Scenario, gallery, read_change};
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 /// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the
 /// figure.
@@ -46,7 +46,7 @@ impl FigureSpec {
             get_attribute(name).map_or(Ok(()), |value| options.set(name, &value))?;
         }
         if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
-            return Err(attribute_error(name, Strings::FigureForeignAttribute));
+            return Err(attribute_error(name, Phrase::FigureForeignAttribute));
         }
         let scenario = load_scenario(text, &options)?;
         let parse_time_attribute =
@@ -59,12 +59,12 @@ impl FigureSpec {
         let default_from = || default_start(&scenario).filter(|start| to.is_none_or(|to| *start < to));
         let from = from.or_else(default_from).unwrap_or(Time::ZERO);
         if to.is_some_and(|to| to <= from) {
-            return Err(attribute_error("to", Strings::FigureEmptyRange));
+            return Err(attribute_error("to", Phrase::FigureEmptyRange));
         }
         let mut player = Player::new(scenario.clone());
         check_reachable("from", from, &mut player)?;
         check_reachable("to", to.unwrap_or(last_scripted_time(&player)), &mut player)?;
-        let parse_view = |value: String| parse_choice("view", Strings::FigureView, &value, &["cluster", "sequence"]);
+        let parse_view = |value: String| parse_choice("view", Phrase::FigureView, &value, &["cluster", "sequence"]);
         Ok(Self {
             from,
             to,
@@ -87,16 +87,16 @@ impl FigureSpec {
 fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError> {
     let mut scenario = match options.scenario.and_then(gallery::find) {
         Some(entry) if text.trim().is_empty() => entry.scenario(),
-        None if text.trim().is_empty() => return Err(attribute_error("", Strings::FigureNoScenario)),
+        None if text.trim().is_empty() => return Err(attribute_error("", Phrase::FigureNoScenario)),
         _ => parse_scenario_only(text).map_err(|error| {
-            if is_ceph_output(text) { attribute_error("", Strings::FigureCephOutput) } else { error }
+            if is_ceph_output(text) { attribute_error("", Phrase::FigureCephOutput) } else { error }
         })?,
     };
     if !scenario.asks.is_empty() {
-        return Err(DocError::new(find_keyword("ask", text), Strings::FigureQuestions));
+        return Err(DocError::new(find_keyword("ask", text), Phrase::FigureQuestions));
     }
     if !scenario.compare.is_empty() {
-        return Err(DocError::new(find_keyword("compare", text), Strings::FigureComparison));
+        return Err(DocError::new(find_keyword("compare", text), Phrase::FigureComparison));
     }
     scenario.seed = options.seed.unwrap_or(scenario.seed);
     // A shared scenario may include actions that a user applied during playback. Treat them as scripted, and drop the
@@ -149,7 +149,7 @@ pub(super) fn parse_time(attribute: &str, value: &str, scenario: &Scenario) -> R
 }
 
 pub(super) fn check_reachable(attribute: &str, at: Time, player: &mut Player) -> Result<(), DocError> {
-    if player.seek_on(at, MAX_SEEK_STEPS) { Ok(()) } else { Err(attribute_error(attribute, Strings::FigureTooLate)) }
+    if player.seek_on(at, MAX_SEEK_STEPS) { Ok(()) } else { Err(attribute_error(attribute, Phrase::FigureTooLate)) }
 }
 
 pub(super) fn attribute_error(attribute: &str, phrase: Phrase) -> DocError {

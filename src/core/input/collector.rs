@@ -18,7 +18,7 @@ use super::status_text::StatusText;
 use super::{clusters, detail, install, timeline};
 use crate::scenario::{DocError, Place, Scenario};
 use crate::shell::Method;
-use crate::text::{Arg, Phrase, Strings};
+use crate::text::{Arg, Phrase};
 
 /// The number of lines at the start of each file that get two extra steps: detecting how Ceph was installed, and
 /// restoring `@` characters that a mailing list archive replaced.
@@ -161,7 +161,7 @@ impl Sink for Collector {
             match document {
                 // Report the input as too long: lines were dropped, so the remaining text is not a complete document.
                 _ if file.status_text.has_dropped_lines && outputs.is_empty() => {
-                    error = Some(unusable_input_error(Strings::InputLongText))
+                    error = Some(unusable_input_error(Phrase::InputLongText))
                 }
                 Ok(FoundScenario::Written(scenario)) => {
                     observations = scenario_evidence::scenario_observations(&scenario);
@@ -227,7 +227,7 @@ impl Sink for Collector {
         });
         // Report an empty file as an error unless it is a log, because log rotation leaves empty logs.
         let error = if file.has_text || is_log { error } else { Some(unusable_input_error(Phrase::GivenEmpty)) };
-        match problem.or(file.report_filter.first_line_number.map(|line| Strings::InputOwnReport.with("line", line))) {
+        match problem.or(file.report_filter.first_line_number.map(|line| Phrase::InputOwnReport.with("line", line))) {
             Some(message) => self.problems.push((file_index, DocError::new(Place::NOWHERE, message))),
             None => self.deferred_errors.extend(error.filter(|_| !file.has_ceph_log).map(|error| (file_index, error))),
         }
@@ -285,7 +285,7 @@ impl Collector {
                     .iter()
                     .any(|observation| observation.source.file == *file && observation.is_about(guessed_name))
             {
-                problems.push((*file, DocError::new(Place::NOWHERE, Strings::InputUnknownName)));
+                problems.push((*file, DocError::new(Place::NOWHERE, Phrase::InputUnknownName)));
             }
             file_names::reassign_monitor(observations, *file, guessed_name, name);
             for monitor in log_run.monitors.iter_mut().filter(|monitor| monitor.name == *guessed_name) {
@@ -357,7 +357,7 @@ impl Collector {
 /// Returns an empty result with an error that names two files from different clusters. Their logs are already merged,
 /// so none of the input can be used.
 fn reject_mixed_clusters(files: Vec<String>, [first_file, second_file]: [usize; 2]) -> Reading {
-    let error = DocError::new(Place::NOWHERE, Strings::InputTwoClusters.with("other", &files[first_file]));
+    let error = DocError::new(Place::NOWHERE, Phrase::InputTwoClusters.with("other", &files[first_file]));
     let mut log_run = LogReader::default().finish();
     log_run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second_file]).with("why", error.said.clone()));
     Reading {

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use crate::text::{Lang, PHRASE_TABLES, Phrase, Said, Strings, TemplatePiece};
+use crate::text::{Lang, PHRASE_TABLES, Phrase, Said, TemplatePiece};
 
 const MAX_SCANNED_LINE_BYTES: usize = 1_000;
 /// Minimum number of bytes of a template's literal text that a wrapped line or a finding's title must match.
@@ -22,14 +22,14 @@ static FIRST_LINE_PATTERNS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
         Phrase::SummaryLost,
         Phrase::SummaryMinority,
         Phrase::DiagnosisUnsaid,
-        Strings::SummaryConflict,
+        Phrase::SummaryConflict,
     ];
     // Include the member count, because `Quorum:` alone also occurs in other text.
     let quorum_line = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);
     let evidence_line = Phrase::verbatim("{label}  {file}:{line}").with("label", Phrase::ReportEvidence);
     let heading_for = |severity: Phrase| Phrase::verbatim("### {label}: ").with("label", severity);
     // Start the pattern with the literal `mon.`, so that unrelated lines are rejected quickly.
-    let outage_line = Strings::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
+    let outage_line = Phrase::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
     let composed_phrases =
         [quorum_line, outage_line, evidence_line, heading_for(Phrase::ReportError), heading_for(Phrase::ReportWarning)];
     let headlines: Vec<Said> = plain_phrases.into_iter().map(Said::from).chain(composed_phrases).collect();

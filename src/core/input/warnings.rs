@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::reader::Reading;
 use crate::scenario::DocError;
-use crate::text::{Lang, Said, Strings};
+use crate::text::{Lang, Phrase, Said};
 
 const MAX_WARNINGS: usize = 10;
 const MAX_FILES_PER_WARNING: usize = 3;
@@ -20,7 +20,7 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
     let overflow_files: Vec<&str> =
         groups.iter().skip(MAX_WARNINGS).flat_map(|(_, (_, files))| files).copied().collect();
     let shown_groups = groups.iter().take(MAX_WARNINGS).map(|(problem, (_, files))| (files, problem.as_str()));
-    let overflow_group = (!overflow_files.is_empty()).then(|| (&overflow_files, lang.say(Strings::InputOtherProblems)));
+    let overflow_group = (!overflow_files.is_empty()).then(|| (&overflow_files, lang.say(Phrase::InputOtherProblems)));
     shown_groups
         .chain(overflow_group)
         .map(|(files, problem)| format!("{}: {problem}", format_files(files, lang)))
@@ -32,7 +32,7 @@ pub fn log_warnings(input: &Reading, lang: Lang) -> Vec<String> {
     let (file_remarks, general_remarks): (Vec<&Said>, Vec<&Said>) =
         input.run.remarks.iter().partition(|remark| remark.value("file").is_some());
     let omitted_count = file_remarks.len().saturating_sub(MAX_WARNINGS);
-    let omission_remark = (omitted_count > 0).then(|| Strings::InputMoreSkipped.with("count", omitted_count as u64));
+    let omission_remark = (omitted_count > 0).then(|| Phrase::InputMoreSkipped.with("count", omitted_count as u64));
     file_remarks
         .into_iter()
         .take(MAX_WARNINGS)
@@ -47,5 +47,5 @@ fn format_files(files: &[&str], lang: Lang) -> String {
         return files.join(", ");
     }
     let (listed_files, unlisted_files) = files.split_at(MAX_FILES_PER_WARNING);
-    Strings::InputMoreFiles.with("files", listed_files.join(", ")).with("count", unlisted_files.len() as u64).text(lang)
+    Phrase::InputMoreFiles.with("files", listed_files.join(", ")).with("count", unlisted_files.len() as u64).text(lang)
 }

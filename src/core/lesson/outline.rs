@@ -6,7 +6,7 @@ use super::{LessonPath, Progress};
 use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::gallery::{Entry, GALLERY, Group, matches_query};
-use crate::text::{Lang, Phrase, Said, Strings, parse_catalog};
+use crate::text::{Lang, Phrase, Said, parse_catalog};
 
 /// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
 const MAX_THUMBNAIL_TIME: Time = Time::from_ms(60_000);
@@ -20,20 +20,20 @@ const THUMBNAIL_OVERRIDES_MS: [(&str, u64); 4] =
 const TOPICS: [(&str, Phrase); 9] = [
     ("", Phrase::CourseTitle),
     ("first-steps", Phrase::GalleryFirstSteps),
-    ("rejoining", Strings::LearnRejoining),
+    ("rejoining", Phrase::LearnRejoining),
     ("failures", Phrase::GalleryFailures),
     ("networks", Phrase::GalleryNetworks),
     ("strategies", Phrase::GalleryStrategies),
     ("membership", Phrase::GalleryMembership),
-    ("clocks-and-clients", Strings::LearnClocks),
+    ("clocks-and-clients", Phrase::LearnClocks),
     ("edge-cases", Phrase::GalleryRare),
 ];
 
 /// Returns the heading under which a story is listed. For most stories, this is the title of their gallery group.
 fn story_topic(story: &Entry) -> Phrase {
     match story.slug {
-        "sync" | "quorum-exit-enter" | "exit-vs-kill" | "latecomer" => Strings::LearnRejoining,
-        "clock-skew" => Strings::LearnClocks,
+        "sync" | "quorum-exit-enter" | "exit-vs-kill" | "latecomer" => Phrase::LearnRejoining,
+        "clock-skew" => Phrase::LearnClocks,
         _ => Group::title(story.group),
     }
 }
@@ -101,7 +101,7 @@ impl LearnEntry {
     /// Returns the entry's label, such as "Lesson 3" or "Story".
     pub fn kind_label(&self) -> Said {
         match self {
-            Self::Lesson(lesson) => Strings::LearnLesson.with("n", lesson.number),
+            Self::Lesson(lesson) => Phrase::LearnLesson.with("n", lesson.number),
             Self::Story(_) => Phrase::StoryTitle.into(),
         }
     }
@@ -135,7 +135,7 @@ impl LearnEntry {
             scores.push(Phrase::CourseScore.with("right", correct_count as u64).with("all", guess_count as u64));
         }
         if task_count > 0 && (guess_count + solved_count > 0 || self.is_finished(progress)) {
-            scores.push(Strings::LearnTasks.with("n", solved_count as u64).with("all", task_count as u64));
+            scores.push(Phrase::LearnTasks.with("n", solved_count as u64).with("all", task_count as u64));
         }
         scores
     }

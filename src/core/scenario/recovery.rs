@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::syntax::Value;
 use super::{DocError, Place, Scenario, detect_text_format, format};
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 /// The maximum number of errors to collect before parsing stops.
 const MAX_ERRORS: usize = 100;
@@ -67,6 +67,6 @@ impl PartialParse {
             }
             self.errors.push(error.without_path());
         }
-        Err(DocError::new(Place::NOWHERE, Strings::DocTooManyErrors))
+        Err(DocError::new(Place::NOWHERE, Phrase::DocTooManyErrors))
     }
 }

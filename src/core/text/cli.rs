@@ -43,7 +43,6 @@ phrases! {
     CliFindUnshrunk = "interrupted while shrinking run {run}, in which the goal holds; repeat the command to get the \
         scenario",
 
-    @internal
     CliScriptOnHosts = "No input was given. To collect evidence, paste this script into a root shell on each \
         monitor's host. It does not change the cluster or print any keys.",
     CliScriptOnce = "No input was given. To collect evidence, paste this script into a shell in which `kubectl` can \

@@ -46,7 +46,6 @@ phrases! {
     CompareStart = "Run side by side",
     CompareCurrent = "Current comparison",
     CompareOpenAlone = "Continue with “{run}” only",
-    @internal
     CompareStopped = "The run with “{run}” stopped at {at}, at a limit of the simulator. Later times cannot be \
         compared.",
     CompareStoppedState = "Stopped at {at}",

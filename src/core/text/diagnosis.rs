@@ -132,7 +132,6 @@ phrases! {
     #[deprecated]
     CheckTitle = "How to verify",
 
-    @internal
     SummaryConflict = "The quorum is unknown, because the files conflict.",
     ConflictFailed = "{mon} responds in {first}, but not in {second}.",
     ConflictMemberFailed = "{first} shows a quorum, but in {second}, {mon} does not respond.",

@@ -255,7 +255,6 @@ phrases! {
     CallPlain = "expected a JSON-compatible value, found a value of type {kind}",
     CallUndrawable = "this browser could not create the elements needed to draw the cluster; try another browser",
 
-    @internal
     DocTooManyErrors = "there are too many errors to list; fix these first",
     // Lines that do not begin with a keyword.
     DocNeedsTime = "an action needs a time; did you mean `{near}`?",

@@ -3,7 +3,6 @@
 use super::Phrase;
 
 phrases! {
-    @internal
     EditorTitle = "Scenario",
     EditorEdit = "Edit",
     EditorOpen = "Open this scenario in the editor",

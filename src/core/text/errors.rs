@@ -3,7 +3,6 @@
 use super::Phrase;
 
 phrases! {
-    @internal
     // Crashes.
     CrashedBecause = "{mons} crashed: {reason}",
     CrashLoopBecause = "{mons} is in a crash loop: {reason}",

@@ -43,7 +43,6 @@ phrases! {
     FindTwoLeaders = "Two leaders in one epoch",
     FindRepeatedElections = "Elections that keep repeating while every monitor is up",
     FindLeftOut = "A quorum that leaves out a running monitor",
-    @internal
     ExperimentOverridden = "The action `{action}` overrides `{option}`, so the setting has no effect from then on.",
     SweepFirstRunOnly = "Only the first run of the comparison is measured; `compare` lines are ignored.",
     SweepCutOff = "{n} of {runs} runs ended before an outage was over, or before a delayed action. Their outages are \

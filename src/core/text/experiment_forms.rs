@@ -90,7 +90,6 @@ phrases! {
         complete Paxos recovery and commit updates.",
     FindOpen = "Open this run",
     FindIgnored = "The search starts at the first full quorum, so it ignored the scenario's later actions ({count}).",
-    @internal
     AskLegend = "Question",
     AskLeaderCrash = "What if the leader crashes?",
     AskBrokenLink = "What if a link to the leader fails?",

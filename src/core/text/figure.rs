@@ -3,7 +3,6 @@
 use super::Phrase;
 
 phrases! {
-    @internal
     FigureLabel = "Ceph monitor election",
     FigureReplay = "Replay",
     FigureOpen = "Open in monscope",

@@ -195,7 +195,6 @@ phrases! {
     Maintenance = "{mons} was stopped cleanly and has rejoined; this is not a fault",
     MaintenancePlural = "{mons} were stopped cleanly and have rejoined; this is not a fault",
 
-    @internal
     NoLeaderDisputed = "{mons} were running without a leader, according to some of the files",
     StoreMismatch = "a scrub found that the stores of {mons} differ",
     StoreMismatchOne = "a scrub found that the store of {mons} differs from another monitor's",

@@ -3,7 +3,6 @@
 use super::Phrase;
 
 phrases! {
-    @internal
     SummaryOutage = "{mons} had no quorum for at least the last {span} of the logs, since {time}.",
     SummaryOthersUnknown = "The input does not show whether there is a quorum among the other monitors.",
     SummaryWasLeader = "{mon} was the leader at {time}.",

@@ -63,7 +63,6 @@ phrases! {
     DocTaskAnswers = "a task needs exactly one answer: its goal, marked as correct",
     DocTaskScript = "the answer to a task cannot have scripted actions; remove them",
     DocAnswerTooEarly = "the actions that an answer triggers must be scheduled later than the question",
-    @internal
     TaskReached = "The goal was reached {span} after {action}.",
     TaskReachedAtOnce = "The goal was reached as soon as {action}.",
     TaskReachedAllBlocked = "The goal was reached {span} after {action}. Map updates were blocked the whole time.",

@@ -112,7 +112,6 @@ phrases! {
     LogsFull = "The logs contain too many events to fit in memory, so only the most recent period was analyzed: {from} \
         to {to}. Use `--until` to select an earlier period.",
 
-    @internal
     LogsOpenOutage = "These logs record no quorum after {at}.",
     LogsUnderOneSecond = "less than 1 s",
     EventsOmitted = "Events not shown: {count}. `monscope run --log` prints all of them as JSON lines.",

@@ -11,27 +11,20 @@
 //! assert_eq!(message.text(Lang::Zh), "3 行");
 //! ```
 
-/// Defines a table of phrases.
+/// Defines a table of phrases, as constants of [`Phrase`].
 ///
-/// Phrases before `@internal` become constants of [`Phrase`], and are part of the public API. If only `compat` uses
-/// one, it is marked `#[deprecated]`.
-///
-/// Add new phrases after `@internal`. They become constants of [`Strings`], which can be renamed or removed later.
+/// A released phrase cannot be renamed or removed. If only `compat` uses one, it is marked `#[deprecated]`.
 macro_rules! phrases {
-    ($($(#[$attr:meta])* $name:ident = $text:literal,)* $(@internal $($new:ident = $new_text:literal,)*)?) => {
-        phrases!(@define Phrase: $($(#[$attr])* $name = $text,)*);
-        phrases!(@define $crate::text::Strings: $($($new = $new_text,)*)?);
-
+    ($($(#[$attr:meta])* $name:ident = $text:literal,)*) => {
         #[allow(deprecated, reason = "deprecated phrases keep their translations")]
-        pub(crate) const ALL: &[Phrase] = &[$(Phrase::$name,)* $($($crate::text::Strings::$new,)*)?];
-    };
-    (@define $owner:ty: $($(#[$attr:meta])* $name:ident = $text:literal,)*) => {
+        pub(crate) const ALL: &[Phrase] = &[$(Phrase::$name,)*];
+
         #[allow(
             missing_docs,
             non_upper_case_globals,
             reason = "a phrase is its own name, and is used like the variant of an enum"
         )]
-        impl $owner {
+        impl Phrase {
             $($(#[$attr])* pub const $name: Phrase = Phrase { id: stringify!($name), english: $text };)*
         }
     };
@@ -66,7 +59,6 @@ mod run;
 mod sequence;
 mod settings;
 mod steps;
-pub(crate) mod strings;
 mod template;
 mod troubleshoot;
 pub(crate) mod xml;
@@ -74,7 +66,6 @@ pub(crate) mod xml;
 #[doc(hidden)]
 pub use catalog::parse_catalog;
 pub use lang::Lang;
-pub(crate) use strings::Strings;
 pub use template::{Arg, Said, decimal, push_decimal};
 pub(crate) use template::{TemplatePiece, parse_template};
 

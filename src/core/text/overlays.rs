@@ -33,7 +33,6 @@ phrases! {
     PaxosCommittedTerse = "{=strong}v{version}{/}",
     PaxosAcceptedTerse = " {=tone}+v{version}{/}",
     ScoreTotalTerse = "Σ {=strong}{score}{/}",
-    @internal
     SideCount = "{running} of {all}: ",
     SideQuorum = "quorum",
     SideNoQuorum = "no quorum",

@@ -396,7 +396,6 @@ phrases! {
     // Notices for long runs.
     LogEarlier = "To see earlier events, move back on the timeline",
 
-    @internal
     LearnIntro = "Lessons ask you to predict what the monitors will do. Stories explain a run step by step.",
     LearnSearchHint = "Search: lease, partition …",
     LearnNone = "No lessons or stories match your search.",

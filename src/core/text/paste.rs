@@ -66,7 +66,6 @@ phrases! {
     GivenOtherCluster = "mon.{name} has a different fsid, so it belongs to another cluster.",
     GivenNoSeat = "mon.{name} responded, but is not in the latest monmap.",
 
-    @internal
     GivenErrorOnly = "this line appears to report an error, but the input does not list the monitors",
     GivenOtherMembers = "The outputs list different monitors or addresses. The simulation uses the list that appears \
         to be current, and assumes its monmap epoch.",

@@ -3,7 +3,6 @@
 use super::Phrase;
 
 phrases! {
-    @internal
     KeysDiffer = "the `mon.` keys of {mons} differ",
     KeysMayDiffer = "the `mon.` keys of {mons} may differ",
     KeysDifferFromPeer = "{mons} cannot authenticate with another monitor: their `mon.` keys probably differ",

@@ -3,7 +3,6 @@
 use super::Phrase;
 
 phrases! {
-    @internal
     PhaseQuorum = "Quorum",
     PhaseBlocked = "Blocked",
     PhaseDetect = "Detect",

@@ -79,7 +79,6 @@ phrases! {
     ReasonMonmap = "the monmap changed",
     ReasonUnknown = "the log does not show the reason",
 
-    @internal
     RecordedLatest = "Latest state",
     RecordedWithStatus = "Includes the status output. The timeline shows only the logs.",
     RecordedMonitorOutside = "mon.{mon}, not in the monmap, {state}",

@@ -426,7 +426,6 @@ phrases! {
     BrokenScores = "its scores are out of range, or have reverted to an older version",
     BrokenAssertion = "an assertion failed unexpectedly",
 
-    @internal
     VerdictBothWon = "{mons} both won epoch {epoch}",
     VerdictOnlyQuorum = "Only mon.{mon} has its whole quorum: {quorum}.",
     AnswerConnectedOver = "{mon} is the leader because it has the best connection score ({score}): {why}. Ties go to \

@@ -3,7 +3,6 @@
 use super::Phrase;
 
 phrases! {
-    @internal
     SequenceTitle = "Sequence",
     SequenceExport = "Sequence diagram (SVG)",
     SequenceFileTitle = "Sequence diagram: {title}",

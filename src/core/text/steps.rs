@@ -101,7 +101,6 @@ phrases! {
     StepCollectHealth = "On any host with an admin key, save the cluster's status. The command times out if there is \
         no quorum:",
 
-    @internal
     StepKeyWithoutQuorum = "A monitor that missed a key rotation can cause repeated elections. If its key differs from \
         the quorum's, see the troubleshooting guide \"A monitor is out of quorum\".",
     StepScrub = "Compare the stores again. When the scrub has finished, list the errors in the cluster log, and check \

@@ -102,7 +102,6 @@ phrases! {
     CaseObserved = "Observed:",
     CaseBack = "Back to the report",
 
-    @internal
     CaseShowNames = "Show real names",
     CaseCollectTitle = "Collect the evidence",
     CaseCollectOnHosts = "Paste this script into a root shell on each monitor's host. It writes `monscope-HOST.txt` \

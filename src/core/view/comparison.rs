@@ -8,7 +8,6 @@ use crate::experiment::real_run::RealRun;
 use crate::mon::{MonId, Span};
 use crate::player::Player;
 use crate::scenario::{Change, Scenario};
-use crate::text::Strings;
 
 /// The smallest reported difference in how long two runs blocked map updates. Random latencies alone can cause smaller
 /// differences.
@@ -20,7 +19,7 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     for change in &scenario.compare {
         if let Change::Real(recording) = change {
             let version = RealRun::parse_version(recording).unwrap_or_default();
-            return [lang.owned(Strings::RealSimulated), Strings::RealLabel.with("version", version).text(lang)];
+            return [lang.owned(Phrase::RealSimulated), Phrase::RealLabel.with("version", version).text(lang)];
         }
         if let Some(original_setting) = change.counterpart(scenario) {
             first_parts.push(change_label(scenario, &original_setting, lang));
@@ -87,7 +86,7 @@ impl Difference {
         let rows = [build_row(first, first_label, lang), build_row(second, second_label, lang)];
         let describe_stop = |(player, row): (&Player, &Row)| {
             let stop_time_text = lang.span_left(Span(stopped_at(player)?.0));
-            Some(Strings::CompareStopped.with("run", &row.label).with("at", stop_time_text).text(lang))
+            Some(Phrase::CompareStopped.with("run", &row.label).with("at", stop_time_text).text(lang))
         };
         let stop_message = [first, second].into_iter().zip(&rows).find_map(describe_stop);
         Self { sentence: stop_message.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
@@ -102,7 +101,7 @@ pub(super) fn build_row(player: &Player, label: String, lang: Lang) -> Row {
             if leader.is_none() { player.now().since(stop_time).min(blocked_time) } else { Span::ZERO };
         return Row {
             label,
-            leader: lang.owned(Strings::CompareUnknown),
+            leader: lang.owned(Phrase::CompareUnknown),
             elections,
             blocked: blocked_time - unsimulated_time,
         };

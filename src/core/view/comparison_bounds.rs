@@ -3,7 +3,7 @@
 use super::comparison::Row;
 use crate::mon::{Span, Time};
 use crate::player::Player;
-use crate::text::{Lang, Phrase, Strings};
+use crate::text::{Lang, Phrase};
 
 /// Returns the time at which an event or message limit stopped the run, if that precedes the player's current time.
 pub fn stopped_at(player: &Player) -> Option<Time> {
@@ -13,6 +13,6 @@ pub fn stopped_at(player: &Player) -> Option<Time> {
 /// Formats a row's blocked time, prefixed with `≥` if the outage has not ended or the run has stopped.
 pub fn blocked_text(row: &Row, lang: Lang) -> String {
     let is_lower_bound =
-        [Phrase::CompareNoLeader, Strings::CompareUnknown].iter().any(|phrase| row.leader == lang.say(*phrase));
+        [Phrase::CompareNoLeader, Phrase::CompareUnknown].iter().any(|phrase| row.leader == lang.say(*phrase));
     format!("{}{}", if is_lower_bound && row.blocked > Span::ZERO { "≥" } else { "" }, lang.span_left(row.blocked))
 }

@@ -8,7 +8,7 @@ use crate::mon::{MonId, Span};
 use crate::player::Player;
 use crate::player::phases::Focus;
 use crate::scenario::{Action, Scripted, StateName};
-use crate::text::{Lang, Strings};
+use crate::text::{Lang, Phrase};
 
 /// Hides the parts of a scene that would reveal the answer to an open question. Past events stay visible.
 pub fn conceal_answer(scene: &mut Scene) {
@@ -46,10 +46,10 @@ pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String
     let Scripted { at, action, by } = solution.action.clone();
     let action_text = did(&DeedScene { at, action, by, unwritable: solution.blocked_duration }, scene, lang);
     let phrase = match (solution.elapsed, solution.blocked_duration) {
-        (Span(0), _) => Strings::TaskReachedAtOnce,
-        (_, Span(0)) => Strings::TaskReached,
-        (elapsed, blocked) if blocked >= elapsed => Strings::TaskReachedAllBlocked,
-        _ => Strings::TaskReachedBlocked,
+        (Span(0), _) => Phrase::TaskReachedAtOnce,
+        (_, Span(0)) => Phrase::TaskReached,
+        (elapsed, blocked) if blocked >= elapsed => Phrase::TaskReachedAllBlocked,
+        _ => Phrase::TaskReachedBlocked,
     };
     let (elapsed_text, blocked_text) = (lang.span_fine(solution.elapsed), lang.span_fine(solution.blocked_duration));
     Some(phrase.with("action", action_text).with("span", elapsed_text).with("blocked", blocked_text).text(lang))

@@ -7,7 +7,6 @@ use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::player::lead_in::SETTLE_TIME;
 use crate::player::phases::{PhaseKind, Phases};
-use crate::text::Strings;
 
 /// The playback time assumed for a steady phase (Quorum or Blocked). Segment widths are proportional to playback time.
 const STEADY_PHASE_PLAYBACK_US: u64 = 800_000;
@@ -131,15 +130,15 @@ fn visible_phase_range(player: &Player, phases: &Phases) -> Range<usize> {
 
 pub const fn phase_name(kind: PhaseKind) -> Phrase {
     match kind {
-        PhaseKind::Quorum => Strings::PhaseQuorum,
-        PhaseKind::Blocked => Strings::PhaseBlocked,
-        PhaseKind::Detect => Strings::PhaseDetect,
-        PhaseKind::Probe => Strings::PhaseProbe,
-        PhaseKind::Propose => Strings::PhasePropose,
-        PhaseKind::Vote => Strings::PhaseVote,
-        PhaseKind::Wait => Strings::PhaseWait,
-        PhaseKind::Victory => Strings::PhaseVictory,
-        PhaseKind::Recover => Strings::PhaseRecover,
-        PhaseKind::Commit => Strings::PhaseCommit,
+        PhaseKind::Quorum => Phrase::PhaseQuorum,
+        PhaseKind::Blocked => Phrase::PhaseBlocked,
+        PhaseKind::Detect => Phrase::PhaseDetect,
+        PhaseKind::Probe => Phrase::PhaseProbe,
+        PhaseKind::Propose => Phrase::PhasePropose,
+        PhaseKind::Vote => Phrase::PhaseVote,
+        PhaseKind::Wait => Phrase::PhaseWait,
+        PhaseKind::Victory => Phrase::PhaseVictory,
+        PhaseKind::Recover => Phrase::PhaseRecover,
+        PhaseKind::Commit => Phrase::PhaseCommit,
     }
 }

@@ -9,7 +9,6 @@ use crate::mon::{Kind, MonId, Monitor, Span, State, Timer};
 use crate::player::Player;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::Strategy;
-use crate::text::Strings;
 
 /// The maximum number of missing voters to list by name. Above this limit, only their count is shown.
 const MAX_NAMED_VOTERS: usize = 3;
@@ -132,46 +131,46 @@ impl Claim {
             with_mon(phrase, mon).with("left", lang.span_left(Span(remaining.0.max(100_000))))
         };
         let (message, tone) = match self {
-            Self::Leading { mon, total: 1, .. } => (with_mon(Strings::ClaimLeadingAlone, mon), Tone::Leader),
+            Self::Leading { mon, total: 1, .. } => (with_mon(Phrase::ClaimLeadingAlone, mon), Tone::Leader),
             Self::Leading { mon, size, total } => (
-                with_mon(Strings::ClaimLeading, mon).with("size", *size as u64).with("total", *total as u64),
+                with_mon(Phrase::ClaimLeading, mon).with("size", *size as u64).with("total", *total as u64),
                 Tone::Leader,
             ),
-            Self::NoneRunning { is_one_side: false } => (Strings::ClaimNoneRunning.into(), Tone::Down),
-            Self::NoneRunning { is_one_side: true } => (Strings::ClaimNoneRunningHere.into(), Tone::Down),
-            Self::Blocked { is_one_side: false } => (Strings::ClaimBlocked.into(), Tone::Fault),
-            Self::Blocked { is_one_side: true } => (Strings::ClaimBlockedHere.into(), Tone::Fault),
+            Self::NoneRunning { is_one_side: false } => (Phrase::ClaimNoneRunning.into(), Tone::Down),
+            Self::NoneRunning { is_one_side: true } => (Phrase::ClaimNoneRunningHere.into(), Tone::Down),
+            Self::Blocked { is_one_side: false } => (Phrase::ClaimBlocked.into(), Tone::Fault),
+            Self::Blocked { is_one_side: true } => (Phrase::ClaimBlockedHere.into(), Tone::Fault),
             Self::Undetected { mon, timer, remaining } => {
                 let phrase = match timer {
-                    Timer::LeaseTimeout => Strings::ClaimDetectLease,
-                    Timer::LeaseAck => Strings::ClaimDetectLeaseAck,
-                    _ => Strings::ClaimDetectOther,
+                    Timer::LeaseTimeout => Phrase::ClaimDetectLease,
+                    Timer::LeaseAck => Phrase::ClaimDetectLeaseAck,
+                    _ => Phrase::ClaimDetectOther,
                 };
                 (with_time_left(phrase, mon, remaining), Tone::Fault)
             }
-            Self::Probing { mon, count: 1 } => (with_mon(Strings::ClaimProbing, mon), Tone::Probing),
-            Self::Probing { count, .. } => (Strings::ClaimManyProbing.with("count", *count as u64), Tone::Probing),
+            Self::Probing { mon, count: 1 } => (with_mon(Phrase::ClaimProbing, mon), Tone::Probing),
+            Self::Probing { count, .. } => (Phrase::ClaimManyProbing.with("count", *count as u64), Tone::Probing),
             Self::ProbingAgain { mon, remaining } => {
-                (with_time_left(Strings::ClaimProbingAgain, mon, remaining), Tone::Probing)
+                (with_time_left(Phrase::ClaimProbingAgain, mon, remaining), Tone::Probing)
             }
-            Self::Synchronizing { mon } => (with_mon(Strings::ClaimSynchronizing, mon), Tone::Sync),
-            Self::Nak { mon, peer } => (with_mon(Strings::ClaimNak, mon).with("peer", name_of(peer)), Tone::Fault),
+            Self::Synchronizing { mon } => (with_mon(Phrase::ClaimSynchronizing, mon), Tone::Sync),
+            Self::Nak { mon, peer } => (with_mon(Phrase::ClaimNak, mon).with("peer", name_of(peer)), Tone::Fault),
             Self::Proposing { mon, epoch } => {
-                (with_mon(Strings::ClaimProposing, mon).with("epoch", u64::from(*epoch)), Tone::Electing)
+                (with_mon(Phrase::ClaimProposing, mon).with("epoch", u64::from(*epoch)), Tone::Electing)
             }
             Self::Voting { mon, votes, needed, total, strategy } => {
                 let voting_rule_phrase = match strategy {
-                    Some(Strategy::Classic) => Strings::ClaimVoteByRank,
-                    Some(Strategy::Disallow) => Strings::ClaimVoteByAllowedRank,
-                    Some(Strategy::Connectivity) => Strings::ClaimVoteByScore,
-                    None => Strings::ClaimVoteMixed,
+                    Some(Strategy::Classic) => Phrase::ClaimVoteByRank,
+                    Some(Strategy::Disallow) => Phrase::ClaimVoteByAllowedRank,
+                    Some(Strategy::Connectivity) => Phrase::ClaimVoteByScore,
+                    None => Phrase::ClaimVoteMixed,
                 };
                 let vote_summary = match votes {
                     _ if votes >= needed => {
-                        with_mon(Strings::ClaimMajority, mon).with("votes", *votes as u64).with("total", *total as u64)
+                        with_mon(Phrase::ClaimMajority, mon).with("votes", *votes as u64).with("total", *total as u64)
                     }
-                    1 => with_mon(Strings::ClaimOwnVote, mon).with("needed", *needed as u64),
-                    _ => with_mon(Strings::ClaimVotes, mon).with("votes", *votes as u64).with("needed", *needed as u64),
+                    1 => with_mon(Phrase::ClaimOwnVote, mon).with("needed", *needed as u64),
+                    _ => with_mon(Phrase::ClaimVotes, mon).with("votes", *votes as u64).with("needed", *needed as u64),
                 };
                 let mut line = Said::from(voting_rule_phrase).toned_line(Tone::Peon, lang);
                 line.append(&vote_summary.line(lang));
@@ -180,31 +179,31 @@ impl Claim {
             Self::AwaitingVotes { mon, missing, remaining } => {
                 let missing_text = match missing.len() {
                     ..=MAX_NAMED_VOTERS => lang.list(&missing.iter().map(name_of).collect::<Vec<_>>()),
-                    count => Strings::ClaimManyMissing.with("count", count as u64).text(lang),
+                    count => Phrase::ClaimManyMissing.with("count", count as u64).text(lang),
                 };
                 (
-                    with_time_left(Strings::ClaimAwaitingVotes, mon, remaining).with("missing", missing_text),
+                    with_time_left(Phrase::ClaimAwaitingVotes, mon, remaining).with("missing", missing_text),
                     Tone::Electing,
                 )
             }
             Self::TooFewVotes { mon, votes, needed, remaining } => (
-                with_time_left(Strings::ClaimTooFewVotes, mon, remaining)
+                with_time_left(Phrase::ClaimTooFewVotes, mon, remaining)
                     .with("votes", *votes as u64)
                     .with("needed", *needed as u64),
                 Tone::Electing,
             ),
             Self::AwaitingVictory { mon, remaining } => {
-                (with_time_left(Strings::ClaimAwaitingVictory, mon, remaining), Tone::Electing)
+                (with_time_left(Phrase::ClaimAwaitingVictory, mon, remaining), Tone::Electing)
             }
             Self::Won { mon, epoch } => {
-                (with_mon(Strings::ClaimWon, mon).with("epoch", u64::from(*epoch)), Tone::Leader)
+                (with_mon(Phrase::ClaimWon, mon).with("epoch", u64::from(*epoch)), Tone::Leader)
             }
             Self::TwoLeaders { mon, peer, epoch } => (
-                with_mon(Strings::ClaimTwoLeaders, mon).with("peer", name_of(peer)).with("epoch", u64::from(*epoch)),
+                with_mon(Phrase::ClaimTwoLeaders, mon).with("peer", name_of(peer)).with("epoch", u64::from(*epoch)),
                 Tone::Leader,
             ),
-            Self::Recovering { mon } => (with_mon(Strings::ClaimRecovering, mon), Tone::Leader),
-            Self::Committing => (Strings::ClaimCommitting.into(), Tone::Leader),
+            Self::Recovering { mon } => (with_mon(Phrase::ClaimRecovering, mon), Tone::Leader),
+            Self::Committing => (Phrase::ClaimCommitting.into(), Tone::Leader),
         };
         message.toned_line(tone, lang)
     }

@@ -6,7 +6,7 @@ use crate::experiment::real_run::RealRun;
 use crate::mon::Span;
 use crate::player::Player;
 use crate::scenario::{Change, Scenario};
-use crate::text::{Lang, Phrase, Strings};
+use crate::text::{Lang, Phrase};
 
 /// Compares the simulation with the real run, up to the player's current time.
 pub fn compare_with_real_run(player: &Player, real_run: &RealRun, lang: Lang) -> Difference {
@@ -14,23 +14,21 @@ pub fn compare_with_real_run(player: &Player, real_run: &RealRun, lang: Lang) ->
     let simulated_row = build_row(player, simulated_label, lang);
     if real_run.events.is_empty() {
         let unknown_row =
-            Row { label: real_label, leader: lang.owned(Strings::CompareUnknown), elections: 0, blocked: Span::ZERO };
-        return Difference { sentence: lang.owned(Strings::RealUnreadable), rows: [simulated_row, unknown_row] };
+            Row { label: real_label, leader: lang.owned(Phrase::CompareUnknown), elections: 0, blocked: Span::ZERO };
+        return Difference { sentence: lang.owned(Phrase::RealUnreadable), rows: [simulated_row, unknown_row] };
     }
     let Outcome { leader, elections, blocked, .. } = real_run.outcome(player.now());
     let blocked_time_gap = Span(blocked.0.abs_diff(simulated_row.blocked.0));
     let has_had_real_leader =
         real_run.periods(|_, state| state.serving_leader().is_some()).iter().any(|(from, _)| *from <= player.now());
     let sentence = match (player.world().serving(), leader) {
-        _ if !has_had_real_leader => Strings::RealStarting,
-        _ if blocked_time_gap >= MIN_BLOCKED_DIFFERENCE && blocked > simulated_row.blocked => {
-            Strings::RealBlockedLonger
-        }
-        _ if blocked_time_gap >= MIN_BLOCKED_DIFFERENCE => Strings::RealBlockedShorter,
-        (Some(_), None) => Strings::RealOnlySimulatedLeader,
-        (None, Some(_)) => Strings::RealOnlyRealLeader,
-        (simulated_leader, real_leader) if simulated_leader != real_leader => Strings::RealLeadersDiffer,
-        _ if elections != simulated_row.elections => Strings::RealElectionsDiffer,
+        _ if !has_had_real_leader => Phrase::RealStarting,
+        _ if blocked_time_gap >= MIN_BLOCKED_DIFFERENCE && blocked > simulated_row.blocked => Phrase::RealBlockedLonger,
+        _ if blocked_time_gap >= MIN_BLOCKED_DIFFERENCE => Phrase::RealBlockedShorter,
+        (Some(_), None) => Phrase::RealOnlySimulatedLeader,
+        (None, Some(_)) => Phrase::RealOnlyRealLeader,
+        (simulated_leader, real_leader) if simulated_leader != real_leader => Phrase::RealLeadersDiffer,
+        _ if elections != simulated_row.elections => Phrase::RealElectionsDiffer,
         _ => Phrase::CompareSame,
     };
     let rows = [
@@ -47,5 +45,5 @@ pub fn has_real_run(scenario: &Scenario) -> bool {
 /// Returns a caption prefix that labels an exported image as simulated. Returns `None` unless the scenario is compared
 /// with a real run, for which the image could be mistaken.
 pub(super) fn simulated_caption_prefix(scenario: &Scenario, lang: Lang) -> Option<String> {
-    has_real_run(scenario).then(|| [lang.say(Strings::RealSimulated), " · "].concat())
+    has_real_run(scenario).then(|| [lang.say(Phrase::RealSimulated), " · "].concat())
 }

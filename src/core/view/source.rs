@@ -12,7 +12,6 @@ use super::{Verdict, gather, log, still};
 use crate::mon::{MonId, State, Time};
 use crate::player::{Clock, Player, Target, is_mark};
 use crate::sim::Event;
-use crate::text::Strings;
 
 /// Whether a fact about a real cluster was observed, was inferred, or is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,7 +52,7 @@ impl Provenance {
         match (state, self.known) {
             _ if self.is_only_out => Some(Phrase::RecordedOut),
             (None, Known::InLog) => Some(Phrase::StatusInQuorum),
-            (None, Known::Concluded) => Some(Strings::RecordedRunning),
+            (None, Known::Concluded) => Some(Phrase::RecordedRunning),
             _ => None,
         }
     }

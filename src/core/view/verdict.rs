@@ -6,7 +6,6 @@ use super::stage::scene::{MonScene, Scene};
 use super::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::mon::{Kind, MonId, Rank, Span, Time};
 use crate::scenario::{Action, StateName};
-use crate::text::Strings;
 
 /// The time after which an unfinished first election is reported as an outage.
 pub(super) const STARTUP_DEADLINE: Time = Time(15_000_000);
@@ -130,9 +129,9 @@ impl VerdictBuilder<'_> {
         let winners: Vec<&MonScene> = self.scene.monitors.iter().filter(has_won).collect();
         (winners.len() == 2).then(|| {
             let headline =
-                Strings::VerdictBothWon.with("mons", self.format_names(&winners)).with("epoch", u64::from(epoch));
+                Phrase::VerdictBothWon.with("mons", self.format_names(&winners)).with("epoch", u64::from(epoch));
             let quorum = self.scene.names_of(leader.quorum);
-            let line = Strings::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
+            let line = Phrase::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
             (headline.line(self.lang), line.line(self.lang))
         })
     }

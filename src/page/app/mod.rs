@@ -7,7 +7,6 @@ mod transfer;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use monscope_core::internal::Strings;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::wording::Phrase;
@@ -293,7 +292,7 @@ fn render_second_timeline(page: &PageHandle) -> Html {
 fn on_monitor(page: &PageHandle, mon: MonId) {
     match page.view {
         View::Troubleshoot => page.dispatch(Change::Select(Some(mon))),
-        View::Run if page.run.is_recorded() => page.notify(false, page.lang.plain(Strings::RealReadOnly)),
+        View::Run if page.run.is_recorded() => page.notify(false, page.lang.plain(Phrase::RealReadOnly)),
         View::Lessons => {}
         View::Run if page.run.story().is_question_open() && page.tool == Tool::Select => {
             story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), mon);

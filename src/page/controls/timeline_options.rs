@@ -1,6 +1,5 @@
 //! Controls for the timeline's scale, breakpoints and loop, and for returning to an abandoned run.
 
-use monscope_core::internal::Strings;
 use monscope_core::view::wording::{Phrase, tenths};
 use yew::prelude::*;
 
@@ -25,7 +24,7 @@ pub fn view(page: &PageHandle) -> Html {
             // Hide the scale selector in a comparison, where both runs share a linear scale.
             if page.for_second_run().is_none() {
                 <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
-                    if !is_recorded { { scale_button(Axis::Phases, Strings::PhasesLabel) } }
+                    if !is_recorded { { scale_button(Axis::Phases, Phrase::PhasesLabel) } }
                     { scale_button(Axis::Compressed, Phrase::StripSqueezed) }
                     { scale_button(Axis::ToScale, Phrase::StripReal) }
                 </span>

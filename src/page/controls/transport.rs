@@ -1,6 +1,5 @@
 //! Playback controls: play and step buttons, the clock, and the speed slider.
 
-use monscope_core::internal::Strings;
 use monscope_core::scenario::syntax::value::Number;
 use monscope_core::view::wording::{Lang, Phrase};
 use monscope_core::view::{Direction, Known, Stride};
@@ -102,9 +101,9 @@ fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
     html! {
         <div class="phase-row">
             <div class="moves">
-                { playback_button(page, "icon-only", Strings::PhasesPrevious, "Shift+B", icon::STEP_BACK, skip_back) }
+                { playback_button(page, "icon-only", Phrase::PhasesPrevious, "Shift+B", icon::STEP_BACK, skip_back) }
                 { play_button }
-                { playback_button(page, "icon-only", Strings::PhasesNext, "Shift+N", icon::STEP, skip_forward) }
+                { playback_button(page, "icon-only", Phrase::PhasesNext, "Shift+N", icon::STEP, skip_forward) }
             </div>
             // Hide the description of the current phase in a comparison, because it applies to only one of the runs.
             if page.for_second_run().is_none() {
@@ -115,8 +114,8 @@ fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
                 <span class="speed-note">{ lang.say(Phrase::TimeSpeedLabel) }{ format_speed(speed_milli) }</span>
             }
             <button type="button" class={classes!("line", "real-time", is_real_time.then_some("on"))}
-                aria-pressed={is_real_time.to_string()} title={lang.say(Strings::PhasesRealTimeHint)}
-                onclick={toggle_real_time}>{ lang.say(Strings::PhasesRealTime) }</button>
+                aria-pressed={is_real_time.to_string()} title={lang.say(Phrase::PhasesRealTimeHint)}
+                onclick={toggle_real_time}>{ lang.say(Phrase::PhasesRealTime) }</button>
             <button type="button" class="icon-only unfold" aria-expanded={page.shows_time_controls.to_string()}
                 aria-label={lang.say(Phrase::RecordedControls)} title={lang.say(Phrase::RecordedControls)}
                 onclick={page.on_click(Change::ShowTimeControls(!page.shows_time_controls))}>
@@ -238,7 +237,7 @@ fn speed_slider(page: &PageHandle) -> Html {
     });
     let is_real_time = page.run.is_recorded() || page.run.real_time_speed().is_some();
     let value_text =
-        if is_real_time { Phrase::TimeSpeedIs } else { Strings::PhasesSpeedIs }.with("n", &speed_label).text(lang);
+        if is_real_time { Phrase::TimeSpeedIs } else { Phrase::PhasesSpeedIs }.with("n", &speed_label).text(lang);
     html! {
         <label class="speed">
             <span>{ lang.say(Phrase::TimeSpeedLabel) }<b>{ speed_label }</b></span>

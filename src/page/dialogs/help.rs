@@ -1,6 +1,5 @@
 //! The help dialog: keyboard shortcuts, a legend and the glossary.
 
-use monscope_core::internal::Strings;
 use monscope_core::text::glossary::TERMS;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
@@ -16,7 +15,7 @@ pub const PASTE_KEY: &str = "O";
 
 const SHORTCUTS: [(&str, Phrase); 18] = [
     ("Space", Phrase::HelpPlay),
-    ("Shift+B Shift+N", Strings::PhasesHelp),
+    ("Shift+B Shift+N", Phrase::PhasesHelp),
     (", .", Phrase::HelpStep),
     ("B N", Phrase::HelpNext),
     ("M", Phrase::HelpMarks),
@@ -54,7 +53,7 @@ pub fn view(page: &PageHandle) -> Html {
             if let Some(folder) = asset_base_url() {
                 <p>
                     <a class="button line" href={folder + "manual/index.html"} target="_blank" rel="noopener">
-                        { lang.say(Strings::HelpManual) }{ icon::OPEN.view() }
+                        { lang.say(Phrase::HelpManual) }{ icon::OPEN.view() }
                     </a>
                 </p>
             }

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use monscope_core::internal::{Draft, Strings, TokenRole, highlight};
+use monscope_core::internal::{Draft, TokenRole, highlight};
 use monscope_core::player::Met;
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, Phrase};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -47,9 +47,9 @@ pub(super) fn build_lines(
         }
         let problem = analysis.problems.iter().find(|problem| problem.line == Some(index));
         let mark = match checks.results.iter().find(|(line_index, _)| *line_index == index) {
-            Some((_, Met::Yes)) => Some(("holds", Strings::EditorHolds)),
-            Some((_, Met::No)) => Some(("fails", Strings::EditorFails)),
-            _ => analysis.skipped_lines.contains(&index).then_some(("skipped", Strings::EditorSkipped)),
+            Some((_, Met::Yes)) => Some(("holds", Phrase::EditorHolds)),
+            Some((_, Met::No)) => Some(("fails", Phrase::EditorFails)),
+            _ => analysis.skipped_lines.contains(&index).then_some(("skipped", Phrase::EditorSkipped)),
         };
         LineProps {
             error_range: problem

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Analysis, Draft, EditorProblem, Strings};
+use monscope_core::internal::{Analysis, Draft, EditorProblem};
 use monscope_core::player::Met;
-use monscope_core::text::{Lang, Said};
+use monscope_core::text::{Lang, Phrase, Said};
 use yew::prelude::*;
 
 use super::checks::CheckResults;
@@ -28,7 +28,7 @@ pub(super) fn view(
     let render_messages = |draft: &Draft| {
         let analysis = draft.analysis();
         let problems = analysis.problems.iter().cloned().chain(unmet_expectations(draft, checks));
-        let unsaved_warning = page.editor.is_unsaved().then(|| Said::from(Strings::EditorNotSaved));
+        let unsaved_warning = page.editor.is_unsaved().then(|| Said::from(Phrase::EditorNotSaved));
         let render_warning =
             |message: &Said| html! { <li class="warning"><span>{ with_code(&message.text(lang)) }</span></li> };
         let warnings = unsaved_warning.iter().chain(&analysis.warnings).take(MAX_MESSAGES).map(render_warning);
@@ -36,11 +36,11 @@ pub(super) fn view(
         html! {
             <>
                 if !items.is_empty() {
-                    <ul class="problems" aria-label={lang.say(Strings::EditorProblems)} tabindex="0">{ for items }</ul>
+                    <ul class="problems" aria-label={lang.say(Phrase::EditorProblems)} tabindex="0">{ for items }</ul>
                 }
                 <p id="editor-status" role="status">{ summary_text(analysis, checks, lang) }</p>
                 <p id="editor-current" hidden=true>
-                    { current_line.map(|line| Strings::EditorCurrent.with("line", line as u64 + 1).text(lang)) }
+                    { current_line.map(|line| Phrase::EditorCurrent.with("line", line as u64 + 1).text(lang)) }
                 </p>
             </>
         }
@@ -51,8 +51,8 @@ pub(super) fn view(
 fn unmet_expectations(draft: &Draft, checks: &CheckResults) -> Vec<EditorProblem> {
     let to_problem = |&(line_index, result): &(usize, Met)| {
         let message = match result {
-            Met::No => Strings::EditorExpectationFails,
-            Met::Open if !checks.is_running => Strings::EditorUnchecked,
+            Met::No => Phrase::EditorExpectationFails,
+            Met::Open if !checks.is_running => Phrase::EditorUnchecked,
             _ => return None,
         };
         let line_start = draft.text().split_inclusive('\n').take(line_index).map(str::len).sum();
@@ -82,16 +82,16 @@ fn render_problem(
         <li>
             if let Some(number) = line_number {
                 <button type="button" class="text-button" onclick={on_select}>
-                    { Strings::EditorLine.with("line", number).text(lang) }</button>
+                    { Phrase::EditorLine.with("line", number).text(lang) }</button>
             }
             <span>{ with_code(&message.text(lang)) }</span>
             if let Some(fix) = fix {
                 // Disable the fix until the latest edits have been parsed, because its offsets are stale.
                 <button type="button" class="line" disabled={page.editor.pending_text().is_some()}
-                    aria-label={line_number.map(|number| Strings::EditorFixLine.with("line", number).text(lang))}
+                    aria-label={line_number.map(|number| Phrase::EditorFixLine.with("line", number).text(lang))}
                     title={fix.text.trim().lines().next().map(str::to_owned)}
                     onclick={page.callback(move |page, _| field_for_fix.apply_edit(page, &fix))}>
-                    { lang.say(Strings::EditorFix) }
+                    { lang.say(Phrase::EditorFix) }
                 </button>
             }
         </li>
@@ -100,26 +100,26 @@ fn render_problem(
 
 fn summary_text(analysis: &Analysis, checks: &CheckResults, lang: Lang) -> String {
     if analysis.scenario.is_none() {
-        return lang.owned(Strings::EditorCannotRun);
+        return lang.owned(Phrase::EditorCannotRun);
     }
     let mut sentences = vec![match analysis.problems.len() {
-        0 => Strings::EditorNoErrors.into(),
-        1 => Strings::EditorOneError.into(),
-        count => Strings::EditorErrors.with("count", count as u64),
+        0 => Phrase::EditorNoErrors.into(),
+        1 => Phrase::EditorOneError.into(),
+        count => Phrase::EditorErrors.with("count", count as u64),
     }];
     let list_skipped_lines =
         || lang.list(&analysis.skipped_lines.iter().map(|index| (index + 1).to_string()).collect::<Vec<_>>());
     sentences.extend(match analysis.skipped_lines.len() {
         0 => None,
-        1 => Some(Strings::EditorSkipsLine.with("lines", list_skipped_lines())),
-        2..=MAX_LISTED_LINES => Some(Strings::EditorSkipsLines.with("lines", list_skipped_lines())),
-        count => Some(Strings::EditorSkipsMany.with("count", count as u64)),
+        1 => Some(Phrase::EditorSkipsLine.with("lines", list_skipped_lines())),
+        2..=MAX_LISTED_LINES => Some(Phrase::EditorSkipsLines.with("lines", list_skipped_lines())),
+        count => Some(Phrase::EditorSkipsMany.with("count", count as u64)),
     });
     let met_count = checks.results.iter().filter(|(_, result)| *result == Met::Yes).count() as u64;
     sentences.extend(match checks.results.len() {
         0 => None,
-        _ if checks.is_running => Some(Strings::EditorChecking.into()),
-        total => Some(Strings::EditorExpectations.with("count", met_count).with("all", total as u64)),
+        _ if checks.is_running => Some(Phrase::EditorChecking.into()),
+        total => Some(Phrase::EditorExpectations.with("count", met_count).with("all", total as u64)),
     });
     sentences.iter().map(|sentence| sentence.text(lang)).collect::<Vec<_>>().join(" ")
 }

@@ -10,7 +10,7 @@ mod text_box;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
-use monscope_core::internal::{Strings, time_at_caret};
+use monscope_core::internal::time_at_caret;
 use monscope_core::mon::Time;
 use monscope_core::view::wording::{Phrase, thousandths};
 use web_sys::{HtmlSelectElement, window};
@@ -57,7 +57,7 @@ pub fn EditorPanel() -> Html {
             <div class="editor-bar">
                 { draft_picker(page, &text) }
                 <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
-                    onclick={move |_| shows_help.set(!is_help_open)}>{ page.lang.say(Strings::EditorSyntax) }</button>
+                    onclick={move |_| shows_help.set(!is_help_open)}>{ page.lang.say(Phrase::EditorSyntax) }</button>
                 <>{ caret_time.map(|at| go_to_button(page, at)) }</>
             </div>
             if is_help_open {
@@ -73,7 +73,7 @@ pub fn EditorPanel() -> Html {
 fn go_to_button(page: &PageHandle, at: Time) -> Html {
     let seconds_text = thousandths(at.0);
     let label =
-        Strings::EditorGoTo.with("time", seconds_text.trim_end_matches('0').trim_end_matches('.')).text(page.lang);
+        Phrase::EditorGoTo.with("time", seconds_text.trim_end_matches('0').trim_end_matches('.')).text(page.lang);
     html! {
         <button type="button" class="end" onclick={page.callback(move |page, _| page.run.go_to(at))}>{ label }</button>
     }
@@ -85,7 +85,7 @@ fn draft_picker(page: &PageHandle, open_text: &str) -> Html {
     let other_drafts = drafts.iter().enumerate().filter(|(_, draft)| !draft.text.is_empty() && draft.text != open_text);
     let options: Vec<Html> = other_drafts
         .map(|(index, draft)| {
-            let name = Strings::EditorDraftName.with("title", &draft.title);
+            let name = Phrase::EditorDraftName.with("title", &draft.title);
             let name = name.with("count", draft.text.lines().count() as u64).text(lang);
             html! { <option value={index.to_string()}>{ name }</option> }
         })
@@ -99,10 +99,10 @@ fn draft_picker(page: &PageHandle, open_text: &str) -> Html {
     html! {
         <>
             <button type="button" onclick={page.callback(|page, _| page.open_draft(None))}>
-                { lang.say(Strings::EditorNew) }</button>
+                { lang.say(Phrase::EditorNew) }</button>
             if !options.is_empty() {
-                <select aria-label={lang.say(Strings::EditorDrafts)} {onchange}>
-                    <option selected=true>{ lang.say(Strings::EditorDrafts) }</option>
+                <select aria-label={lang.say(Phrase::EditorDrafts)} {onchange}>
+                    <option selected=true>{ lang.say(Phrase::EditorDrafts) }</option>
                     <>{ for options }</>
                 </select>
             }
@@ -119,7 +119,7 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
     let on_add_note = page.callback(move |page, _| {
         page.run.set_playing(false);
         let note_time = page.seek_to_rounded_time();
-        let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.say(Strings::EditorNoteText)));
+        let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.say(Phrase::EditorNoteText)));
         edit.iter().for_each(|edit| field.apply_edit(page, edit));
     });
     let render_button = |class: &'static str, label: Phrase, onclick: Callback<MouseEvent>| {
@@ -127,12 +127,12 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
     };
     html! {
         <div class="editor-bar">
-            { render_button("line", Strings::EditorAddNote, on_add_note) }
+            { render_button("line", Phrase::EditorAddNote, on_add_note) }
             if has_steps {
-                { render_button("line", Strings::EditorTry, page.callback(|page, _| page.preview_draft())) }
+                { render_button("line", Phrase::EditorTry, page.callback(|page, _| page.preview_draft())) }
             }
             if asset_base_url().is_some() {
-                { render_button("solid end", Strings::EditorCopyEmbed, page.on_click(Change::Dialog(Dialog::Embed))) }
+                { render_button("solid end", Phrase::EditorCopyEmbed, page.on_click(Change::Dialog(Dialog::Embed))) }
             }
         </div>
     }

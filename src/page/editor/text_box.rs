@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Completion, Strings, TextEdit};
+use monscope_core::internal::{Completion, TextEdit};
+use monscope_core::text::Phrase;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -128,7 +129,7 @@ impl Controller {
         };
         html! {
             // Cancel `mousedown`, so that clicking a suggestion leaves the focus in the text box.
-            <ul role="listbox" id="suggestions" aria-label={self.page.lang.say(Strings::EditorSuggestions)}
+            <ul role="listbox" id="suggestions" aria-label={self.page.lang.say(Phrase::EditorSuggestions)}
                 onmousedown={|event: MouseEvent| event.prevent_default()}>
                 { for popup.completion.words.iter().enumerate().map(render_option) }
             </ul>
@@ -190,7 +191,7 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
     html! {
         <div class={classes!("code", lines.is_some().then_some("highlighted"))}>
             <div>
-                <textarea ref={field.node.clone()} aria-label={page.lang.say(Strings::EditorTitle)}
+                <textarea ref={field.node.clone()} aria-label={page.lang.say(Phrase::EditorTitle)}
                     placeholder={PLACEHOLDER} spellcheck="false" autocapitalize="off" autocomplete="off"
                     autocorrect="off"
                     aria-describedby="editor-status editor-current" aria-invalid={has_errors.then_some("true")}

@@ -1,7 +1,6 @@
 //! The Find tab, which searches for a sequence of faults that produces a chosen outcome, such as two leaders.
 
 use monscope_core::experiment::{FaultKind, GoalPreset, SearchSpec};
-use monscope_core::internal::Strings;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario;
@@ -215,7 +214,7 @@ fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
                 <p>{ lang.say(Phrase::FindNoSplitBrain) }</p>
             }
             if results.is_comparison {
-                <p class="aside">{ with_code(lang.say(Strings::FindFirstRunOnly)) }</p>
+                <p class="aside">{ with_code(lang.say(Phrase::FindFirstRunOnly)) }</p>
             }
             if report.ignored_actions > 0 {
                 <p class="aside">{ Phrase::FindIgnored.with("count", report.ignored_actions as u64).text(lang) }</p>

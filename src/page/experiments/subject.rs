@@ -1,6 +1,6 @@
 //! The scenario that Compare and Sweep run, and the form field for adding a fault if the scenario has none.
 
-use monscope_core::internal::{FaultQuestion, FaultQuestionKind, Strings, first_scripted_fault};
+use monscope_core::internal::{FaultQuestion, FaultQuestionKind, first_scripted_fault};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
@@ -76,7 +76,7 @@ impl Subject {
             html! { <p>{ text.text(lang) }</p> }
         };
         if self.questions.is_empty() {
-            return self.scripted_fault().map(|fault| describe_fault(Strings::AskOwnFault, fault)).unwrap_or_default();
+            return self.scripted_fault().map(|fault| describe_fault(Phrase::AskOwnFault, fault)).unwrap_or_default();
         }
         let radio = |fault_kind: Option<FaultQuestionKind>, label: &str| {
             choice_input(
@@ -88,11 +88,11 @@ impl Subject {
         };
         html! {
             <fieldset>
-                <legend>{ lang.say(Strings::AskLegend) }</legend>
+                <legend>{ lang.say(Phrase::AskLegend) }</legend>
                 <>{ for self.questions.iter().map(|choice| radio(Some(choice.topic), &choice.text.text(lang))) }</>
-                { radio(None, lang.say(Strings::AskNoFault)) }
+                { radio(None, lang.say(Phrase::AskNoFault)) }
                 if let Some(question) = selected_question {
-                    { describe_fault(Strings::AskAddedFault, &question.fault) }
+                    { describe_fault(Phrase::AskAddedFault, &question.fault) }
                 }
             </fieldset>
         }

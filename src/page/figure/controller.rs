@@ -4,12 +4,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Clip, ClipSegment, FigureSpec, PlayTarget, ProseLink, Strings, phase_name};
+use monscope_core::internal::{Clip, ClipSegment, FigureSpec, PlayTarget, ProseLink, phase_name};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
 use monscope_core::scenario::{Action, DocError, Place, Scenario};
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::note::reading_ms;
 
 use crate::page::state::{RunHandle, Subscription, UpdateRate};
@@ -187,7 +187,7 @@ impl Controller {
             }
             Some(PlayTarget::Phase(kind)) => {
                 let no_phase_error =
-                    DocError::new(Place::NOWHERE, Strings::FigureNoPhase.with("phase", phase_name(kind)));
+                    DocError::new(Place::NOWHERE, Phrase::FigureNoPhase.with("phase", phase_name(kind)));
                 let segment = clip.find_phase(kind).ok_or_else(|| no_phase_error.with_path("data-play".to_owned()))?;
                 self.pause_at(segment.start);
                 self.linked_phase.set(Some(segment));

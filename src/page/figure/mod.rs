@@ -7,7 +7,7 @@ mod scrubber;
 
 use std::rc::Rc;
 
-use monscope_core::internal::{PhaseKind, Strings, action_label, is_redundant};
+use monscope_core::internal::{PhaseKind, action_label, is_redundant};
 use monscope_core::scenario::Action;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::text::Phrase;
@@ -69,12 +69,12 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
     let title = Some(controller.spec.scenario.title_in(lang)).filter(|title| !title.is_empty());
     let full_page_link = page_url.clone().map(|url| {
         let run = run.clone();
-        page_link(url, Strings::FigureOpen, lang, move || PageOptions { autoplay: Some(false), ..run.link_options() })
+        page_link(url, Phrase::FigureOpen, lang, move || PageOptions { autoplay: Some(false), ..run.link_options() })
     });
     html! {
         <div class="scheme" {ontransitionend}>
             <figure class="monscope" ref={root} lang={lang.tag()} data-theme={color_scheme(container)}
-                aria-label={title.unwrap_or(lang.say(Strings::FigureLabel)).to_owned()}>
+                aria-label={title.unwrap_or(lang.say(Phrase::FigureLabel)).to_owned()}>
                 <div class="stage" part="stage">
                     <Clock {controller} />
                     if let Some(ring) = ring {
@@ -145,7 +145,7 @@ fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
         <div class="figure-clock">
             <b role="timer" aria-label={controller.lang.say(Phrase::TimeNow)}>{ time_text }</b>
             if is_fast_forward {
-                <span role="img" aria-label={controller.lang.say(Strings::FigureFastForward)}>
+                <span role="img" aria-label={controller.lang.say(Phrase::FigureFastForward)}>
                     { icon::NEXT.view() }
                 </span>
             }
@@ -166,7 +166,7 @@ fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
             <button type="button" class="solid" aria-label={lang.say(label)} title={lang.say(label)}
                 onclick={callback(controller, move |controller, _| toggle(controller))}>{ button_icon.view() }</button>
             <Scrubber {controller} />
-            { icon_button(icon::REPLAY, lang.say(Strings::FigureReplay), callback(controller, |it, _| it.replay())) }
+            { icon_button(icon::REPLAY, lang.say(Phrase::FigureReplay), callback(controller, |it, _| it.replay())) }
         </div>
     }
 }
@@ -188,7 +188,7 @@ fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
         }
     };
     html! {
-        <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.say(Strings::FigureActions)}>
+        <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.say(Phrase::FigureActions)}>
             { for controller.spec.actions.iter().zip(is_redundant_by_action).map(render_button) }
         </div>
     }

@@ -1,6 +1,7 @@
 //! The playback slider of `<mon-figure>`. Its track has one segment for each election phase.
 
-use monscope_core::internal::{ClipSegment, Strings, phase_name};
+use monscope_core::internal::{ClipSegment, phase_name};
+use monscope_core::text::Phrase;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -45,7 +46,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(phase_name(kind)));
     let phase_label = label_of(&clip.segments()[current_index]);
     let value_text = match paused_time_text {
-        Some(time) => Strings::FigurePosition.with("phase", phase_label).with("time", time).text(lang),
+        Some(time) => Phrase::FigurePosition.with("phase", phase_label).with("time", time).text(lang),
         None => phase_label.to_owned(),
     };
     let render_item = |(index, segment): (usize, &ClipSegment)| {
@@ -60,7 +61,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
     html! {
         <div {class} ref={root}>
             <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(render_item) }</ol>
-            <input type="range" max={SLIDER_STEPS.to_string()} ref={slider} aria-label={lang.say(Strings::PhasesLabel)}
+            <input type="range" max={SLIDER_STEPS.to_string()} ref={slider} aria-label={lang.say(Phrase::PhasesLabel)}
                 aria-valuetext={value_text} oninput={callback(controller, on_input)}
                 onkeydown={callback(controller, on_key)} />
         </div>

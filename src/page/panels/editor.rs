@@ -1,6 +1,6 @@
 //! The tab of the scenario editor.
 
-use monscope_core::internal::Strings;
+use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use super::PanelEntry;
@@ -8,4 +8,4 @@ use crate::page::editor::EditorPanel;
 use crate::page::state::EDITOR_TAB;
 
 pub const PANEL: PanelEntry =
-    PanelEntry { id: EDITOR_TAB, title: Strings::EditorTitle, shortcut_key: "6", view: |_| html! { <EditorPanel /> } };
+    PanelEntry { id: EDITOR_TAB, title: Phrase::EditorTitle, shortcut_key: "6", view: |_| html! { <EditorPanel /> } };

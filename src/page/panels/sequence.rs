@@ -1,6 +1,6 @@
 //! The tab of the sequence diagram.
 
-use monscope_core::internal::Strings;
+use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use super::PanelEntry;
@@ -8,7 +8,7 @@ use crate::page::sequence::SequenceDiagram;
 
 pub const PANEL: PanelEntry = PanelEntry {
     id: "sequence",
-    title: Strings::SequenceTitle,
+    title: Phrase::SequenceTitle,
     shortcut_key: "5",
     view: |page| html! { <SequenceDiagram run={page.run.clone()} lang={page.lang} /> },
 };

@@ -1,6 +1,6 @@
 //! The Why panel. It explains who leads, and the causes, effects and decision steps of the selected or latest event.
 
-use monscope_core::internal::{Strings, milestones};
+use monscope_core::internal::milestones;
 use monscope_core::lesson::{Lesson, Phase, TaskStatus};
 use monscope_core::mon::Time;
 use monscope_core::sim::EventId;
@@ -160,7 +160,7 @@ fn Milestones(MilestonesProps { lines }: &MilestonesProps) -> Html {
     html! {
         if !lines.is_empty() {
             <section class="sect">
-                <h3>{ page.lang.say(Strings::MilestonesTitle) }</h3>
+                <h3>{ page.lang.say(Phrase::MilestonesTitle) }</h3>
                 <ol class="chain">{ for lines.iter().map(|line| cause_line(page, line, &on_jump)) }</ol>
             </section>
         }

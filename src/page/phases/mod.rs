@@ -1,7 +1,8 @@
 //! The phase bar, and the sentence that describes the current phase.
 
-use monscope_core::internal::{Claim, PhaseBar, PhaseKind, PhaseSegment, Strings, phase_name};
+use monscope_core::internal::{Claim, PhaseBar, PhaseKind, PhaseSegment, phase_name};
 use monscope_core::mon::Kind;
+use monscope_core::text::Phrase;
 use monscope_core::view::draw::glyph;
 use monscope_core::view::wording::Lang;
 use wasm_bindgen::JsCast;
@@ -24,7 +25,7 @@ pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
         use_run_at(UpdateRate::ClusterRedraw, run, |run| run.phases(|phases, player| Claim::current(player, phases)));
     let line = run.with_player(|player| phase_summary.sentence(player, *lang));
     html! {
-        <div class="phase-sentence" role="note" aria-label={lang.say(Strings::PhasesSentence)}>
+        <div class="phase-sentence" role="note" aria-label={lang.say(Phrase::PhasesSentence)}>
             <span>{ svg::line(&line) }</span>
         </div>
     }
@@ -57,7 +58,7 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     };
     html! {
         <div class={classes!("phase-bar", bar.is_long_run.then_some("long-run"))} ref={root} role="group"
-            aria-label={lang.say(Strings::PhasesLabel)}>{ for bar.segments.iter().map(phase_button) }</div>
+            aria-label={lang.say(Phrase::PhasesLabel)}>{ for bar.segments.iter().map(phase_button) }</div>
     }
 }
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use monscope_core::internal::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, Strings};
-use monscope_core::text::Lang;
+use monscope_core::internal::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::Shape;
 use monscope_core::view::draw::svg::{element, tenths};
 use web_sys::Element;
@@ -108,13 +108,13 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     html! {
         <div class="sequence" ref={node}>
             if sequence.is_empty() {
-                <p class="dim">{ lang.say(Strings::SequenceEmpty) }</p>
+                <p class="dim">{ lang.say(Phrase::SequenceEmpty) }</p>
             } else {
                 <div class="sequence-header">{ drawing.header.clone() }</div>
                 <div class="sequence-body">
                     { drawing.body.clone() }
                     <svg class="sequence-rows" viewBox={drawing.body_view_box.clone()} role="group"
-                        aria-label={lang.say(Strings::SequenceRows)}>
+                        aria-label={lang.say(Phrase::SequenceRows)}>
                         { for row_areas.iter().enumerate().map(row_rect) }</svg>
                 </div>
                 { for drawing.layout.footnotes.iter().map(|note| html! { <p class="sequence-note">{ note }</p> }) }

@@ -1,7 +1,7 @@
 //! The summary and headings that the stage shows for two runs side by side.
 
 use monscope_core::internal::{
-    Strings, blocked_text, compare_with_real_run, compared_real_run, comparison_warnings, stopped_at,
+    blocked_text, compare_with_real_run, compared_real_run, comparison_warnings, stopped_at,
 };
 use monscope_core::mon::Span;
 use monscope_core::view::comparison::{Difference, Row};
@@ -88,7 +88,7 @@ pub fn run_heading(page: &PageHandle) -> Html {
         <div {class}>
             <h2>{ page.run_label() }</h2>
             if let Some(at) = stop_time {
-                <p>{ Strings::CompareStoppedState.with("at", at).text(page.lang) }</p>
+                <p>{ Phrase::CompareStoppedState.with("at", at).text(page.lang) }</p>
             } else {
                 <p>{ line(&verdict.headline) }{ " " }{ line(&verdict.count) }</p>
             }

@@ -1,7 +1,8 @@
 //! The buttons of a network partition: Heal on the dividing line, and the caption of each side.
 
-use monscope_core::internal::{PartitionControls, SideControl, Strings};
+use monscope_core::internal::{PartitionControls, SideControl};
 use monscope_core::scenario::Action;
+use monscope_core::text::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -54,7 +55,7 @@ pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
     html! {
         <div class="partition" ref={container} {onpointerdown}>
             <button type="button" class="heal" onclick={on_heal}>
-                <span>{ page.lang.say(Strings::HealPartition) }</span>
+                <span>{ page.lang.say(Phrase::HealPartition) }</span>
             </button>
             <>{ for controls.sides.iter().map(side_button) }</>
         </div>

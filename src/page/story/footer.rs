@@ -1,6 +1,5 @@
 //! The row of buttons at the bottom of the story. The primary button is one element that never moves.
 
-use monscope_core::internal::Strings;
 use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus};
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::view::wording::{Phrase, Said};
@@ -68,7 +67,7 @@ fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (
         let label = Phrase::StoryNextTitle.with("title", page.lang.told(entry.headline()));
         (label, page.callback(move |page, _| page.open_built_in(entry)))
     } else if can_navigate(page) {
-        (Strings::LearnAll.into(), on_show_list(page))
+        (Phrase::LearnAll.into(), on_show_list(page))
     } else {
         (Phrase::StoryRestart.into(), command_callback(page, Command::GoTo(0)))
     }
@@ -109,7 +108,7 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
         Phase::Note if position.is_at_end() && can_navigate(page) && !content::related_stories(page).is_empty() => {
             html! {
                 <button type="button" class="text-button" onclick={on_show_list(page)}>
-                    { page.lang.say(Strings::LearnAll) }
+                    { page.lang.say(Phrase::LearnAll) }
                 </button>
             }
         }

@@ -8,7 +8,6 @@ mod footer;
 mod list;
 mod storage;
 
-use monscope_core::internal::Strings;
 use monscope_core::lesson::{Command, Lesson, Phase, answer_labels};
 use monscope_core::mon::MonId;
 use monscope_core::view::still::title;
@@ -116,9 +115,9 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
             </div>
             <div class="story-links">
                 if is_draft || page.parts.has_all() && page.parts.has_top_bar() {
-                    <button type="button" class="text-button" title={lang.say(Strings::EditorOpen)}
+                    <button type="button" class="text-button" title={lang.say(Phrase::EditorOpen)}
                         onclick={page.callback(|page, _| page.edit_story())}>
-                        { lang.say(if is_draft { Strings::EditorReturn } else { Strings::EditorEdit }) }</button>
+                        { lang.say(if is_draft { Phrase::EditorReturn } else { Phrase::EditorEdit }) }</button>
                 }
                 if has_course && !is_draft {
                     <button type="button" class="text-button" onclick={show_lesson_list}>

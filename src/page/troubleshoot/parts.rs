@@ -1,7 +1,7 @@
 //! UI elements that the troubleshooting start screen and report share.
 
 use monscope_core::diagnosis::{Install, Method, NextStep};
-use monscope_core::internal::{Strings, collection_script, rook_namespace};
+use monscope_core::internal::{collection_script, rook_namespace};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
@@ -34,16 +34,16 @@ pub(super) fn collection_section(page: &PageHandle) -> Html {
     install.method = page.case.method();
     install.namespace = page.case.variant().and_then(rook_namespace);
     let script = collection_script(&install);
-    let usage = if install.method == Method::Rook { Strings::CaseCollectOnce } else { Strings::CaseCollectOnHosts };
+    let usage = if install.method == Method::Rook { Phrase::CaseCollectOnce } else { Phrase::CaseCollectOnHosts };
     html! {
         <div class="collection">
             <p>{ with_code(lang.say(usage)) }</p>
             <div class="case-row">
-                <CopyButton text={script.clone()} label={Strings::CaseCopyScript} class="line" />
-                <p class="dim">{ lang.say(Strings::CaseCollectSafety) }</p>
+                <CopyButton text={script.clone()} label={Phrase::CaseCopyScript} class="line" />
+                <p class="dim">{ lang.say(Phrase::CaseCollectSafety) }</p>
             </div>
             <details>
-                <summary>{ lang.say(Strings::CaseShowScript) }</summary>
+                <summary>{ lang.say(Phrase::CaseShowScript) }</summary>
                 <div class="command"><code>{ script }</code></div>
             </details>
         </div>

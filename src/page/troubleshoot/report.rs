@@ -2,7 +2,7 @@
 
 use gloo_events::EventListener;
 use monscope_core::diagnosis::MonitorStatus;
-use monscope_core::internal::{Strings, findings_come_first, real_names};
+use monscope_core::internal::{findings_come_first, real_names};
 use monscope_core::view::case::{CaseReport, Guide, Simulation, SimulationKind, Variant};
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
@@ -91,7 +91,7 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
     // A single finding needs no summary, because its details start with the same line.
     let has_summary = has_findings_first || report.findings.len() > 1;
     let first_heading = match report.restart_plan {
-        _ if has_summary => Strings::CaseDetails,
+        _ if has_summary => Phrase::CaseDetails,
         _ if !report.findings.is_empty() => Phrase::CaseFindings,
         Some(_) => Phrase::ReportRestartPlan,
         None => Phrase::CaseNextSteps,
@@ -116,7 +116,7 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
             </div>
             { finding::render_list(page, &report.findings) }
             if !report.next.is_empty() {
-                if !report.findings.is_empty() { { render_heading(Strings::CaseCollectTitle) } }
+                if !report.findings.is_empty() { { render_heading(Phrase::CaseCollectTitle) } }
                 { collection_section(page) }
             }
             if let Some(plan) = &report.restart_plan {
@@ -210,7 +210,7 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
     let report_root = root.clone();
     let show_names = page.callback(move |page, _: MouseEvent| {
         let names = page.case.open.as_ref().map_or("", |open_case| real_names(&open_case.case));
-        page.notify(false, Strings::RealNames.with("names", names).line(page.lang));
+        page.notify(false, Phrase::RealNames.with("names", names).line(page.lang));
         // On a phone, notices are above the report. Scroll there once the notice has been rendered.
         let page_root = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
         spawn_local(async move {
@@ -231,7 +231,7 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
                 { lang.say(Phrase::CaseAnonymize) }
             </button>
             if is_anonymous && has_real_names {
-                <button type="button" class="line" onclick={show_names}>{ lang.say(Strings::CaseShowNames) }</button>
+                <button type="button" class="line" onclick={show_names}>{ lang.say(Phrase::CaseShowNames) }</button>
             }
             <button type="button" class="line" onclick={on_print}>{ lang.say(Phrase::CasePrint) }</button>
             <button type="button" class="line" onclick={page.on_click(Change::Case(CaseChange::Close))}>

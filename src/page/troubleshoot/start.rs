@@ -1,6 +1,5 @@
 //! The start screen: how to collect evidence, where to put it, and examples.
 
-use monscope_core::internal::Strings;
 use monscope_core::view::case::Symptom;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
@@ -23,13 +22,13 @@ pub(super) fn StartScreen() -> Html {
                 <p><button type="button" class="link" onclick={on_reopen}>{ lang.say(Phrase::CaseReopen) }</button></p>
             }
             <div class="case-row">
-                <h3>{ lang.say(Strings::CaseCollectTitle) }</h3>
+                <h3>{ lang.say(Phrase::CaseCollectTitle) }</h3>
                 { method_selector(page) }
             </div>
             { collection_section(page) }
             <h3>{ lang.say(Phrase::CaseStartPaste) }</h3>
             <EvidenceForm rows={7} />
-            <h3>{ lang.say(Strings::CaseExamples) }</h3>
+            <h3>{ lang.say(Phrase::CaseExamples) }</h3>
             <ul class="symptoms">{ for Symptom::ALL.map(|it| symptom_button(page, it)) }</ul>
         </section>
     }

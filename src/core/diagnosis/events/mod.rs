@@ -8,7 +8,7 @@ use super::rules::{Confidence, step_for_incident};
 use super::wording::name;
 use crate::input::logs::{Episode, Instant, Kind, Run, Sure, When};
 use crate::shell::{Command, Method};
-use crate::text::{Lang, Phrase, Said, Strings};
+use crate::text::{Lang, Phrase, Said};
 pub(crate) use sentences::describe;
 
 const MAX_LISTED_EVENTS: usize = 60;
@@ -100,7 +100,7 @@ impl Report {
         let mut episodes = log_run.grouped_episodes().into_iter();
         let text = summarize_elections(log_run).text(lang).trim_end().to_owned();
         self.events.extend(episodes.next().map(|episode| Event { episode, text, explained_by: Vec::new() }));
-        self.notes.extend(episodes.next().map(|_| lang.owned(Strings::EventsWithheld)));
+        self.notes.extend(episodes.next().map(|_| lang.owned(Phrase::EventsWithheld)));
         self.has_logs = !log_run.is_empty();
     }
 
@@ -111,7 +111,7 @@ impl Report {
         let mut events: Vec<&Event> = unexplained_events.by_ref().take(MAX_LISTED_EVENTS).collect();
         events.sort_by_key(|event| (event.start(), event.episode.lines.first()));
         let omitted_count = unexplained_events.count() as u64;
-        let omitted_note = (omitted_count > 0).then(|| Strings::EventsOmitted.with("count", omitted_count).text(lang));
+        let omitted_note = (omitted_count > 0).then(|| Phrase::EventsOmitted.with("count", omitted_count).text(lang));
         Some(EventList { election_summary: &election_summary.text, events, omitted_note })
     }
 }

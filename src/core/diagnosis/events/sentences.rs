@@ -4,7 +4,7 @@
 use crate::input::logs::{
     Election, ElectionAssessment, Episode, EpisodeDetail, Instant, Kind, Reason, Run, State, Sure, When,
 };
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 const SECOND_US: i64 = 1_000_000;
 
@@ -18,7 +18,7 @@ pub(crate) fn describe(log_run: &Run, episode: &Episode) -> Said {
         None if episode.kind == Kind::Elections => {
             describe_elections(log_run).with("verdict", describe_assessment(log_run))
         }
-        None if episode.kind == Kind::Stop && may_be_hung(log_run, episode) => fill_phrase(Strings::LogsStopOrHang),
+        None if episode.kind == Kind::Stop && may_be_hung(log_run, episode) => fill_phrase(Phrase::LogsStopOrHang),
         None => fill_phrase(episode_phrase(episode)),
         Some(EpisodeDetail::Added) => fill_phrase(Phrase::LogsJoined),
         Some(EpisodeDetail::Removed) => fill_phrase(Phrase::LogsRemoved),
@@ -88,7 +88,7 @@ fn episode_phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
 /// Describes the number of elections and the length of the outages. The caller may fill in the `{verdict}` placeholder.
 pub(super) fn describe_elections(log_run: &Run) -> Said {
     let ongoing_outage_text =
-        log_run.quorum_lost_at().map(|at| Strings::LogsOpenOutage.with("at", at.in_zone(log_run.zone)));
+        log_run.quorum_lost_at().map(|at| Phrase::LogsOpenOutage.with("at", at.in_zone(log_run.zone)));
     let count_text = match log_run.elections.len() {
         0 => {
             return ongoing_outage_text
@@ -99,10 +99,10 @@ pub(super) fn describe_elections(log_run: &Run) -> Said {
     };
     let outage_text = ongoing_outage_text.unwrap_or_else(|| match log_run.outage_ms() {
         0 if log_run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
-        0 if !log_run.outages.is_empty() => Phrase::LogsOutage.with("span", Strings::LogsUnderOneSecond),
+        0 if !log_run.outages.is_empty() => Phrase::LogsOutage.with("span", Phrase::LogsUnderOneSecond),
         0 => Phrase::LogsNoOutage.into(),
         ms if may_underestimate_outage(log_run) => {
-            Strings::LogsOutageAtLeast.with("span", format_duration_us(ms as i64 * 1_000))
+            Phrase::LogsOutageAtLeast.with("span", format_duration_us(ms as i64 * 1_000))
         }
         ms => describe_outage(log_run, ms as i64 * 1_000),
     });

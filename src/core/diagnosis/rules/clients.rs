@@ -8,20 +8,20 @@ use crate::diagnosis::Cause;
 use crate::input::detail::Detail;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{ClusterStatus, MonStatus};
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 const QUERY_EACH_MONITOR: Step = step(Phrase::StepAskEach, &[MonStatus]).unless_output_known();
-const CHECK_CLIENT_MON_HOST: Step = step(Strings::StepClientMonHost, &[]);
-const RETRY_CLIENT_COMMAND: Step = step(Strings::StepClientFiles, &[ClusterStatus]);
+const CHECK_CLIENT_MON_HOST: Step = step(Phrase::StepClientMonHost, &[]);
+const RETRY_CLIENT_COMMAND: Step = step(Phrase::StepClientFiles, &[ClusterStatus]);
 
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(
         Cause::ClientSetup,
-        Strings::ClientNoKeyring,
+        Phrase::ClientNoKeyring,
         Detector::Cluster(detect_setup_errors),
         &[RETRY_CLIENT_COMMAND],
     )
-    .with_likely_cause(Strings::ClientSetupLikely),
+    .with_likely_cause(Phrase::ClientSetupLikely),
     Rule::warning(
         Cause::ClientTimeout,
         Phrase::ClientTimeout,
@@ -38,7 +38,7 @@ pub(super) const RULES: &[Rule] = &[
     .with_likely_cause(Phrase::ClientDeniedLikely),
     Rule::warning(
         Cause::ClientError,
-        Strings::ClientError,
+        Phrase::ClientError,
         Detector::Cluster(detect_other_errors),
         &[RETRY_CLIENT_COMMAND, QUERY_EACH_MONITOR],
     ),
@@ -59,7 +59,7 @@ fn detect_unresolved_errors<'a>(
 
 fn detect_setup_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let missing_config = detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoConfig))
-        .map(|detection| detection.with_title(Strings::ClientNoConfig));
+        .map(|detection| detection.with_title(Phrase::ClientNoConfig));
     missing_config
         .into_iter()
         .chain(detect_unresolved_errors(context, |error| error.is_message(Message::ClientNoKeyring)))
@@ -97,7 +97,7 @@ fn detect_other_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     };
     let has_duplicate_address = detection.evidence.iter().any(is_duplicate_address);
     vec![if has_duplicate_address {
-        detection.with_likely_cause(Strings::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])
+        detection.with_likely_cause(Phrase::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])
     } else {
         detection
     }]

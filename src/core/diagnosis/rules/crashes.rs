@@ -12,7 +12,7 @@ use crate::input::detail::{Crash, Detail, ErrorClass, SystemError};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::CpuInfo;
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// The minimum number of crashes or unrequested starts that make a crash loop.
 const MIN_CRASHES_IN_LOOP: u32 = 3;
@@ -23,7 +23,7 @@ const MAX_CRASH_REPORT_LINES: u64 = 150;
 
 /// Text from the assertion in `MonMap::add` that fails on a duplicate address.
 pub(super) const DUPLICATE_ADDRESS_ASSERTION: &str = "addr_mons.count";
-pub(super) const CHECK_LIMITS: Step = step(Strings::StepLimits, &[]);
+pub(super) const CHECK_LIMITS: Step = step(Phrase::StepLimits, &[]);
 
 pub(super) const CURRENT_FAULT_RULES: &[Rule] = &[
     Rule::new(
@@ -67,30 +67,30 @@ pub(super) const PAST_FAULT_RULES: &[Rule] = &[
         &[READ_LOG, SEARCH_TRACKER],
     )
     .explains(&[Kind::Crash, Kind::CrashLoop]),
-    Rule::warning(Cause::SystemError, Strings::SystemError, Detector::Cluster(detect_system_errors), &[SEARCH_TRACKER])
-        .plural_title(Strings::SystemError),
+    Rule::warning(Cause::SystemError, Phrase::SystemError, Detector::Cluster(detect_system_errors), &[SEARCH_TRACKER])
+        .plural_title(Phrase::SystemError),
 ];
 
 /// Known kinds of crash, as (keywords, likely cause, next steps). The first entry with a keyword that appears in the
 /// crash report is used.
 const CRASH_PATTERNS: &[(&[&str], Phrase, &[Step])] = &[
-    (&["SIGILL"], Strings::CrashCpu, &[step(Strings::StepCpu, &[CpuInfo])]),
-    (&["bad_alloc"], Strings::CrashMemory, &[CHECK_MEMORY]),
-    (&["Thread::create", "Too many open files"], Strings::CrashLimits, &[CHECK_LIMITS]),
-    (&["_command"], Strings::CrashCommand, &[step(Strings::StepLastCommand, &[]), SEARCH_TRACKER]),
-    (&[DUPLICATE_ADDRESS_ASSERTION], Strings::CrashDuplicateAddress, &[CHECK_MON_HOST]),
-    (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Strings::CrashMonmap, &[CHECK_MON_HOST]),
+    (&["SIGILL"], Phrase::CrashCpu, &[step(Phrase::StepCpu, &[CpuInfo])]),
+    (&["bad_alloc"], Phrase::CrashMemory, &[CHECK_MEMORY]),
+    (&["Thread::create", "Too many open files"], Phrase::CrashLimits, &[CHECK_LIMITS]),
+    (&["_command"], Phrase::CrashCommand, &[step(Phrase::StepLastCommand, &[]), SEARCH_TRACKER]),
+    (&[DUPLICATE_ADDRESS_ASSERTION], Phrase::CrashDuplicateAddress, &[CHECK_MON_HOST]),
+    (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Phrase::CrashMonmap, &[CHECK_MON_HOST]),
     (
         &["rocksdb::", "leveldb::", "DBStore::", "write to db", "SIGBUS"],
-        Strings::CrashDatabase,
+        Phrase::CrashDatabase,
         &[CHECK_STORE, CHECK_DISK_SPACE],
     ),
     (
         &["_from_paxos", "Monitor::preinit"],
-        Strings::CrashStoreContents,
-        &[SEARCH_TRACKER, CHECK_STORE, step(Strings::StepRebuildIfAlone, &[])],
+        Phrase::CrashStoreContents,
+        &[SEARCH_TRACKER, CHECK_STORE, step(Phrase::StepRebuildIfAlone, &[])],
     ),
-    (&["malformed_input", "end_of_buffer", "::decode"], Strings::CrashDecoding, &[CHECK_VERSIONS, SEARCH_TRACKER]),
+    (&["malformed_input", "end_of_buffer", "::decode"], Phrase::CrashDecoding, &[CHECK_VERSIONS, SEARCH_TRACKER]),
 ];
 
 /// The lines that describe a monitor's last crash, the most specific first.
@@ -149,16 +149,16 @@ impl<'a> CrashReport<'a> {
         let frame = self.find(|crash| matches!(crash, Crash::Frame { .. }));
         let message = self.find(|crash| matches!(crash, Crash::ExceptionMessage(_)));
         let reason = match (primary_detail, message) {
-            (Crash::Assertion(_), _) => Strings::CrashAssertion.into(),
-            (Crash::Abort(_), _) => Strings::CrashAbort.into(),
-            (Crash::Exception(_), Some((_, message))) => Strings::CrashExceptionWithMessage.with("message", message),
-            (Crash::Exception(_) | Crash::ExceptionMessage(_), _) => Strings::CrashException.into(),
-            (Crash::Signal(_), _) => Strings::CrashSignal.into(),
-            (Crash::Frame { .. }, _) => Strings::CrashUnknown.into(),
+            (Crash::Assertion(_), _) => Phrase::CrashAssertion.into(),
+            (Crash::Abort(_), _) => Phrase::CrashAbort.into(),
+            (Crash::Exception(_), Some((_, message))) => Phrase::CrashExceptionWithMessage.with("message", message),
+            (Crash::Exception(_) | Crash::ExceptionMessage(_), _) => Phrase::CrashException.into(),
+            (Crash::Signal(_), _) => Phrase::CrashSignal.into(),
+            (Crash::Frame { .. }, _) => Phrase::CrashUnknown.into(),
         };
         let reason = reason.with("value", primary_detail.text());
         let reason = frame
-            .map_or(reason.clone(), |(_, function)| Strings::CrashIn.with("reason", reason).with("function", function));
+            .map_or(reason.clone(), |(_, function)| Phrase::CrashIn.with("reason", reason).with("function", function));
         let lines = frame.into_iter().chain(message).map(|(line, _)| line);
         detection.with_title(title).with("reason", reason).with_evidence([*line]).with_evidence(lines)
     }
@@ -180,7 +180,7 @@ impl<'a> CrashReport<'a> {
 
 fn detect_crash<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[Message::Crashed]))?;
-    Some(CrashReport::from_monitor(monitor).explain(detection, Strings::CrashedBecause))
+    Some(CrashReport::from_monitor(monitor).explain(detection, Phrase::CrashedBecause))
 }
 
 fn is_crash_loop(observation: &Observation, count: u32) -> bool {
@@ -215,7 +215,7 @@ fn detect_crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
         .iter()
         .any(|message| context.cluster.is_recent(message, MAX_CRASH_INTERVAL_US));
     Some(if is_crashing {
-        CrashReport::from_monitor(monitor).explain(detection, Strings::CrashLoopBecause)
+        CrashReport::from_monitor(monitor).explain(detection, Phrase::CrashLoopBecause)
     } else {
         detection
     })
@@ -238,7 +238,7 @@ fn detect_earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     // Accept any line of a crash report as evidence, because pasted input often contains only the backtrace.
     evidence.extend(report.0.first().map(|(line, _)| *line).filter(|_| !context.cites_message(Message::Crashed)));
     match Detection::for_monitor(monitor, Observed, evidence) {
-        Some(detection) => Some(report.describe(detection, Strings::CrashedBecause)),
+        Some(detection) => Some(report.describe(detection, Phrase::CrashedBecause)),
         None => Some(
             Detection::for_monitor(monitor, Inferred, crash_loop_evidence(monitor))?
                 .with_title(Phrase::RestartedRepeatedly),
@@ -255,8 +255,8 @@ pub(super) fn describe_error(error: &SystemError) -> Said {
 
 /// Returns one detection for each distinct system error that a monitor logged and no finding cites yet.
 fn detect_system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    const PERMISSION_STEPS: &[Step] = &[step(Strings::StepPathOwner, &[])];
-    const MISSING_PATH_STEPS: &[Step] = &[step(Strings::StepPathExists, &[])];
+    const PERMISSION_STEPS: &[Step] = &[step(Phrase::StepPathOwner, &[])];
+    const MISSING_PATH_STEPS: &[Step] = &[step(Phrase::StepPathExists, &[])];
     let to_detection = |monitor: &Monitor<'a>, line: &'a Observation| {
         let Detail::System(error) = line.detail.as_deref()? else { return None };
         let has_path = error.path.is_some();

@@ -13,7 +13,7 @@ use crate::diagnosis::wording::format_duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{InFlightOps, Restart};
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// How long after its last warning a problem is considered ongoing. Warnings about slow operations and rejected peers
 /// repeat every few seconds.
@@ -26,9 +26,9 @@ const MIN_STUCK_OP_AGE_SECS: u64 = 3_600;
 /// Up to this many slow operations may be reported as stuck. A higher number indicates a backlog instead.
 const MAX_STUCK_OPERATIONS: u64 = 100;
 
-const LIST_OPERATIONS: Step = step(Strings::StepOperations, &[InFlightOps]);
-const RESTART: Step = step(Strings::StepRestartStuck, &[Restart]);
-const RESTART_LATER: Step = step(Strings::StepRestartLater, &[]);
+const LIST_OPERATIONS: Step = step(Phrase::StepOperations, &[InFlightOps]);
+const RESTART: Step = step(Phrase::StepRestartStuck, &[Restart]);
+const RESTART_LATER: Step = step(Phrase::StepRestartLater, &[]);
 
 pub(super) const RULES: &[Rule] =
     &[Rule::warning(Cause::Slow, Phrase::Slow, Detector::Monitor(detect_slowness), &[LIST_OPERATIONS, CHECK_LOAD])
@@ -102,10 +102,10 @@ fn describe_slow_ops<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detec
         return detection;
     };
     let operation = ops_with_ages().find_map(|(ops, _)| ops.oldest_op_type.as_deref());
-    detection.remarks.extend(operation.map(|name| Strings::SlowOpsType.with("type", name)));
+    detection.remarks.extend(operation.map(|name| Phrase::SlowOpsType.with("type", name)));
     let age_text = describe_age(age_secs.unwrap_or_default());
     if ops.includes_other_daemons {
-        detection.remarks.push(Strings::SlowOpsShared.with("count", ops.count).with("span", age_text));
+        detection.remarks.push(Phrase::SlowOpsShared.with("count", ops.count).with("span", age_text));
         return detection;
     }
     let is_stuck = age_secs >= Some(MIN_STUCK_OP_AGE_SECS)
@@ -113,23 +113,21 @@ fn describe_slow_ops<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detec
         && cluster.has_quorum()
         && monitor.in_quorum != Some(false);
     let count_text: Said =
-        if ops.count == 1 { Strings::SlowOpsOne.into() } else { Strings::SlowOpsMany.with("count", ops.count) };
+        if ops.count == 1 { Phrase::SlowOpsOne.into() } else { Phrase::SlowOpsMany.with("count", ops.count) };
     let title = match age_secs {
-        None => Strings::SlowOpsCount,
-        Some(_) if ops.count == 1 => Strings::SlowOpsOneAge,
-        Some(_) => Strings::SlowOpsAge,
+        None => Phrase::SlowOpsCount,
+        Some(_) if ops.count == 1 => Phrase::SlowOpsOneAge,
+        Some(_) => Phrase::SlowOpsAge,
     };
     let detection = detection.with_title(title).with("operations", count_text).with("span", age_text);
     let is_quorum_full =
         cluster.quorum().is_some_and(|quorum| quorum.members.len() > 2 && quorum.size == Some(quorum.members.len()));
     match operation {
         _ if is_stuck && is_quorum_full => {
-            detection.with_likely_cause(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, OK_TO_STOP, RESTART])
+            detection.with_likely_cause(Phrase::StuckLikely).with_steps(&[LIST_OPERATIONS, OK_TO_STOP, RESTART])
         }
-        _ if is_stuck => {
-            detection.with_likely_cause(Strings::StuckLikely).with_steps(&[LIST_OPERATIONS, RESTART_LATER])
-        }
-        Some("osd_failure") => detection.with_likely_cause(Strings::SlowFailureReports).with_steps(&[LIST_OPERATIONS]),
+        _ if is_stuck => detection.with_likely_cause(Phrase::StuckLikely).with_steps(&[LIST_OPERATIONS, RESTART_LATER]),
+        Some("osd_failure") => detection.with_likely_cause(Phrase::SlowFailureReports).with_steps(&[LIST_OPERATIONS]),
         _ => detection,
     }
 }

@@ -13,7 +13,7 @@ use crate::input::detail::Detail;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation, StepResult};
 use crate::shell::Command::{Compact, PlacementGroups};
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 /// The maximum age of a logged health check that is still considered failing. The leader logs failing checks at least
 /// once an hour.
@@ -36,7 +36,7 @@ pub(super) const RULES: &[Rule] = &[
         Phrase::StoreLarge,
         Detector::Monitor(detect_store_large),
         &[
-            step(Strings::StepPlacementGroups, &[PlacementGroups]).unless_output_known(),
+            step(Phrase::StepPlacementGroups, &[PlacementGroups]).unless_output_known(),
             step(Phrase::StepCompact, &[Compact]),
         ],
     )
@@ -51,7 +51,7 @@ pub(super) const RULES: &[Rule] = &[
         Cause::HealthCheck,
         Phrase::OtherCheck,
         Detector::Cluster(detect_other_checks),
-        &[HEALTH_DETAIL, step(Strings::StepHealthManual, &[])],
+        &[HEALTH_DETAIL, step(Phrase::StepHealthManual, &[])],
     )
     .severity(Warning)
     .role(HealthCheck),
@@ -94,7 +94,7 @@ fn detect_store_large<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
         .observations
         .iter()
         .any(|observation| observation.fact == Fact::StepResult(StepResult::CleanPlacementGroups));
-    Some(if are_pgs_clean { detection.with_likely_cause(Strings::StoreLargeClean) } else { detection })
+    Some(if are_pgs_clean { detection.with_likely_cause(Phrase::StoreLargeClean) } else { detection })
 }
 
 fn detect_disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -132,12 +132,12 @@ fn detect_netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         // Require both ends of the link, because a truncated line names only one.
         let link_ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
         let detection = Detection::new(link_ends.collect(), Observed, vec![check]);
-        const TEST_SITES: &[Step] = &[step(Strings::StepSiteLink, &[])];
+        const TEST_SITES: &[Step] = &[step(Phrase::StepSiteLink, &[])];
         // If whole sites are disconnected, Ceph names the sites instead of monitors.
         match check.detail.as_deref() {
             _ if !detection.monitors.is_empty() => detection,
             Some(Detail::PartitionedSites([first, second])) => detection
-                .with_title(Strings::SiteSplit)
+                .with_title(Phrase::SiteSplit)
                 .with("first", first)
                 .with("second", second)
                 .with_steps(TEST_SITES),

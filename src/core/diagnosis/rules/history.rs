@@ -9,7 +9,7 @@ use crate::diagnosis::wording::format_duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::input::timeline::ClusterChange;
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 /// The maximum time that the other monitors need to detect a failed monitor by timeout.
 const MAX_DETECTION_DELAY_US: i64 = 15_000_000;
@@ -17,7 +17,7 @@ const MAX_DETECTION_DELAY_US: i64 = 15_000_000;
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(
         Cause::EarlierOutage,
-        Strings::EarlierOutage,
+        Phrase::EarlierOutage,
         Detector::Cluster(detect_earlier_outages),
         &[READ_LOG, READ_HOST_LOGS],
     )
@@ -51,13 +51,13 @@ fn detect_earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let to_detection = |outage: &'a Observation| {
         let (title, likely_cause) = match outage.fact {
             Fact::Change(ClusterChange::PastOutage) if outage.monitors.is_empty() => {
-                (Strings::EarlierOutage, Strings::EarlierOutageLikely)
+                (Phrase::EarlierOutage, Phrase::EarlierOutageLikely)
             }
-            Fact::Change(ClusterChange::PastOutage) => (Strings::EarlierOutageRestarted, Strings::EarlierOutageDown),
-            Fact::Change(ClusterChange::PastIsolation) => (Strings::EarlierIsolation, Strings::EarlierIsolationLikely),
+            Fact::Change(ClusterChange::PastOutage) => (Phrase::EarlierOutageRestarted, Phrase::EarlierOutageDown),
+            Fact::Change(ClusterChange::PastIsolation) => (Phrase::EarlierIsolation, Phrase::EarlierIsolationLikely),
             _ => return None,
         };
-        let duration_text = if outage.count > 1 { Strings::OutageLengthRepeated } else { Strings::OutageLength };
+        let duration_text = if outage.count > 1 { Phrase::OutageLengthRepeated } else { Phrase::OutageLength };
         let span = format_duration(outage.period?.duration_us() as f64 / 1e6);
         let duration_text = duration_text.with("span", span).with("count", u64::from(outage.count));
         let detection = Detection::new(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);

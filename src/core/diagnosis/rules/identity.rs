@@ -21,7 +21,7 @@ use crate::shell::Command::{
     HostAddresses, JoinWithLocation, KeyChecksum, MonDump, MonStatus, QuorumEnter, QuorumKeyChecksum, RestoreKey,
     SetTiebreaker, TestMtu, TestPorts, Version,
 };
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 /// The maximum interval between the retries of a rejected monitor. An older rejection is no longer current.
 const MAX_RETRY_INTERVAL_US: i64 = 5 * 60 * 1_000_000;
@@ -31,15 +31,15 @@ const MAX_SYNC_DURATION_US: i64 = 10 * 60 * 1_000_000;
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::NoLocation,
-        Strings::NoLocation,
+        Phrase::NoLocation,
         Detector::Monitor(detect_no_location),
         &[
-            step(Strings::StepLocations, &[MonDump]),
-            step(Strings::StepLocation, &[JoinWithLocation]),
-            step(Strings::StepTiebreaker, &[SetTiebreaker]),
+            step(Phrase::StepLocations, &[MonDump]),
+            step(Phrase::StepLocation, &[JoinWithLocation]),
+            step(Phrase::StepTiebreaker, &[SetTiebreaker]),
         ],
     )
-    .with_likely_cause(Strings::NoLocationLikely),
+    .with_likely_cause(Phrase::NoLocationLikely),
     Rule::new(
         Cause::WrongFsid,
         Phrase::WrongFsid,
@@ -61,7 +61,7 @@ pub(super) const RULES: &[Rule] = &[
         Detector::Cluster(detect_wrong_key),
         &[
             step(Phrase::StepKeys, &[QuorumKeyChecksum, KeyChecksum, Version]),
-            step(Strings::StepKeyWithoutQuorum, &[]).only_if(StepCondition::WithoutQuorum),
+            step(Phrase::StepKeyWithoutQuorum, &[]).only_if(StepCondition::WithoutQuorum),
             step(Phrase::StepRestoreKey, &[RestoreKey]).only_if(StepCondition::WithQuorum),
         ],
     )
@@ -145,17 +145,17 @@ struct MismatchDetector {
 const KEY_MISMATCH: MismatchDetector = MismatchDetector {
     message: Message::AuthFailed,
     suspected_title: Phrase::WrongKeySuspected,
-    pair_title: Strings::KeysDiffer,
-    unknown_peer_title: Strings::KeysDifferFromPeer,
-    likely_cause: Strings::KeysDifferLikely,
+    pair_title: Phrase::KeysDiffer,
+    unknown_peer_title: Phrase::KeysDifferFromPeer,
+    likely_cause: Phrase::KeysDifferLikely,
 };
 
 const FSID_MISMATCH: MismatchDetector = MismatchDetector {
     message: Message::ForeignFsid,
     suspected_title: Phrase::WrongFsidSuspected,
-    pair_title: Strings::FsidsDiffer,
-    unknown_peer_title: Strings::FsidsDifferFromPeer,
-    likely_cause: Strings::FsidsDifferLikely,
+    pair_title: Phrase::FsidsDiffer,
+    unknown_peer_title: Phrase::FsidsDifferFromPeer,
+    likely_cause: Phrase::FsidsDifferLikely,
 };
 
 impl MismatchDetector {
@@ -319,7 +319,7 @@ fn detect_wrong_key<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     for detection in detections.iter_mut().filter(|detection| detection.evidence.iter().all(may_be_from_client)) {
         detection.confidence = Possible;
         detection.title =
-            Some(if detection.monitors.len() == 1 { KEY_MISMATCH.suspected_title } else { Strings::KeysMayDiffer });
+            Some(if detection.monitors.len() == 1 { KEY_MISMATCH.suspected_title } else { Phrase::KeysMayDiffer });
     }
     detections
 }
@@ -382,8 +382,8 @@ fn detect_not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
         detection
     } else {
         Detection { confidence: Possible, ..detection }
-            .with_title(Strings::RemovedOrAdded)
-            .with_likely_cause(Strings::RemovedOrAddedLikely)
+            .with_title(Phrase::RemovedOrAdded)
+            .with_likely_cause(Phrase::RemovedOrAddedLikely)
     })
 }
 
@@ -401,7 +401,7 @@ fn detect_joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     // Only the quorum can confirm that the monitor is not yet a member, because the monitor's own monmap may be
     // outdated.
     let is_confirmed = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
-    Some(if is_confirmed { detection } else { detection.with_title(Strings::JoiningByOwnMonmap) })
+    Some(if is_confirmed { detection } else { detection.with_title(Phrase::JoiningByOwnMonmap) })
 }
 
 fn detect_synchronizing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

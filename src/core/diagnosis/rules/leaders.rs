@@ -5,15 +5,15 @@ use super::steps::step;
 use super::{Context, Detection, Detector, FindingRole, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::shell::Command::MonDump;
-use crate::text::Strings;
+use crate::text::Phrase;
 
 pub(super) const RULES: &[Rule] = &[Rule::new(
     Cause::OneEligibleLeader,
-    Strings::OneLeader,
+    Phrase::OneLeader,
     Detector::Cluster(detect_one_eligible_leader),
-    &[step(Strings::StepOneLeader, &[MonDump])],
+    &[step(Phrase::StepOneLeader, &[MonDump])],
 )
-.with_likely_cause(Strings::OneLeaderLikely)
+.with_likely_cause(Phrase::OneLeaderLikely)
 .severity(Severity::Warning)
 .role(FindingRole::Remark)];
 
@@ -26,7 +26,7 @@ fn detect_one_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a
         let (setting_evidence, disallowed_leaders) = cluster.disallowed_leaders()?;
         let allowed_count =
             cluster.monmap?.members.iter().filter(|member| !disallowed_leaders.contains(&member.name)).count();
-        let title = if allowed_count > 1 { Strings::OneLeaderInQuorum } else { Strings::OneLeader };
+        let title = if allowed_count > 1 { Phrase::OneLeaderInQuorum } else { Phrase::OneLeader };
         (eligible_leaders.len() == 1 && tolerates_one_failure)
             .then(|| Detection::new(eligible_leaders, Observed, vec![setting_evidence]).with_title(title))
     };

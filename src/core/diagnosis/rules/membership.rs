@@ -10,24 +10,24 @@ use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::input::timeline::{ClusterChange, SettingChange};
 use crate::shell::Command::MonDump;
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
-const SHOW_MONMAP: Step = step(Strings::StepShowMonmap, &[MonDump]);
+const SHOW_MONMAP: Step = step(Phrase::StepShowMonmap, &[MonDump]);
 
 pub(super) const RULES: &[Rule] = &[
     Rule::warning(Cause::Maintenance, Phrase::Maintenance, Detector::Monitor(detect_maintenance), &[])
         .explains(&[Kind::Shutdown])
         .plural_title(Phrase::MaintenancePlural)
         .severity(Note),
-    monmap_change_rule(Cause::MonitorAdded, Strings::MonitorAdded, Detector::Monitor(detect_addition)),
-    monmap_change_rule(Cause::MonitorRemoved, Strings::MonitorRemoved, Detector::Monitor(detect_removal)),
-    monmap_change_rule(Cause::ElectionSettings, Strings::SettingStrategy, Detector::Cluster(detect_setting_changes)),
+    monmap_change_rule(Cause::MonitorAdded, Phrase::MonitorAdded, Detector::Monitor(detect_addition)),
+    monmap_change_rule(Cause::MonitorRemoved, Phrase::MonitorRemoved, Detector::Monitor(detect_removal)),
+    monmap_change_rule(Cause::ElectionSettings, Phrase::SettingStrategy, Detector::Cluster(detect_setting_changes)),
 ];
 
 const fn monmap_change_rule(cause: Cause, title: Phrase, detector: Detector) -> Rule {
     Rule::warning(cause, title, detector, &[SHOW_MONMAP])
         .explains(&[Kind::Monmap])
-        .with_likely_cause(Strings::MonmapChangeLikely)
+        .with_likely_cause(Phrase::MonmapChangeLikely)
         .severity(Note)
 }
 
@@ -38,7 +38,7 @@ fn detect_maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<
 
 fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let addition = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::Added))?;
-    let title = if monitor.in_quorum == Some(true) { Strings::MonitorAddedJoined } else { Strings::MonitorAdded };
+    let title = if monitor.in_quorum == Some(true) { Phrase::MonitorAddedJoined } else { Phrase::MonitorAdded };
     Some(Detection::for_monitor(monitor, Observed, vec![addition])?.with_title(title))
 }
 
@@ -52,13 +52,13 @@ fn detect_setting_changes<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |change: &'a Observation| {
         let Fact::Change(ClusterChange::Setting(setting)) = change.fact else { return None };
         let title = match setting {
-            SettingChange::Strategy => Strings::SettingStrategy,
-            SettingChange::LeaderDisallowed => Strings::SettingLeaderDisallowed,
-            SettingChange::LeaderAllowed => Strings::SettingLeaderAllowed,
-            SettingChange::StretchEnabled => Strings::SettingStretchEnabled,
-            SettingChange::StretchDisabled => Strings::SettingStretchDisabled,
-            SettingChange::Tiebreaker => Strings::SettingTiebreaker,
-            SettingChange::Location => Strings::SettingLocation,
+            SettingChange::Strategy => Phrase::SettingStrategy,
+            SettingChange::LeaderDisallowed => Phrase::SettingLeaderDisallowed,
+            SettingChange::LeaderAllowed => Phrase::SettingLeaderAllowed,
+            SettingChange::StretchEnabled => Phrase::SettingStretchEnabled,
+            SettingChange::StretchDisabled => Phrase::SettingStretchDisabled,
+            SettingChange::Tiebreaker => Phrase::SettingTiebreaker,
+            SettingChange::Location => Phrase::SettingLocation,
         };
         Some(
             Detection::new(change.monitors.iter().map(String::as_str).collect(), Observed, vec![change])

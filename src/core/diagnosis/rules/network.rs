@@ -13,7 +13,7 @@ use crate::input::logs::Kind;
 use crate::input::observation::{Answer, Election, Fact, Message, Observation};
 use crate::mon::State;
 use crate::shell::Command::{QuorumEnter, ResumeOperator, Start, Stop};
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 /// The maximum time from a normal start to a monitor's first election.
 const MAX_FIRST_ELECTION_DELAY_US: i64 = 60_000_000;
@@ -32,7 +32,7 @@ pub(super) const RULES: &[Rule] = &[
             DUMP_SCORES,
             OK_TO_STOP,
             step(Phrase::StepStopOneEnd, &[Stop]).with_scope(StepScope::LastMonitor),
-            step(Strings::StepStartAfterFix, &[Start, ResumeOperator]).with_scope(StepScope::LastMonitor),
+            step(Phrase::StepStartAfterFix, &[Start, ResumeOperator]).with_scope(StepScope::LastMonitor),
         ],
     )
     .explains(&[Kind::BrokenLink, Kind::LeftOut])
@@ -98,7 +98,7 @@ fn detect_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
                 .iter()
                 .any(|existing| existing.monitors.iter().all(|name| detection.monitors.contains(name)));
             if detection.monitors.iter().all(is_unexplained) && !is_duplicate {
-                let likely_cause = cluster.verdict.storm_elections.is_empty().then_some(Strings::LinkFaultLikely);
+                let likely_cause = cluster.verdict.storm_elections.is_empty().then_some(Phrase::LinkFaultLikely);
                 detections.push(Detection { likely_cause, ..detection });
             }
         }
@@ -322,7 +322,7 @@ fn detect_partition<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opt
     // to tell them apart.
     let may_have_exited_quorum =
         monitor.log_end().is_none() && context.cluster.quorum().is_none_or(|quorum| quorum.epoch.is_none());
-    Some(if may_have_exited_quorum { detection.with_likely_cause(Strings::PartitionOrExitLikely) } else { detection })
+    Some(if may_have_exited_quorum { detection.with_likely_cause(Phrase::PartitionOrExitLikely) } else { detection })
 }
 
 fn detect_unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -336,7 +336,7 @@ fn detect_unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> O
         .is_some_and(|(seen_at, started_at)| seen_at.since(started_at) <= MAX_FIRST_PROBE_DELAY_US)
     {
         return Some(
-            detection.with_title(Strings::NotJoinedSinceStart).with_likely_cause(Strings::NotJoinedSinceStartLikely),
+            detection.with_title(Phrase::NotJoinedSinceStart).with_likely_cause(Phrase::NotJoinedSinceStartLikely),
         );
     }
     // Suggest a wrong key as a cause only if the monitor's log is missing, because the log would show that error.
@@ -369,7 +369,7 @@ fn detect_no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     } else {
         detection.with_likely_cause(Phrase::NoLeaderLikely)
     };
-    vec![if has_conflicting_input { detection.with_title(Strings::NoLeaderDisputed) } else { detection }]
+    vec![if has_conflicting_input { detection.with_title(Phrase::NoLeaderDisputed) } else { detection }]
 }
 
 fn detect_repeated_elections<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {

@@ -12,26 +12,26 @@ use crate::input::detail::{Detail, FailedCheck, HealthTopic};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::OsdsDown;
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
-const FIND_HOST_STEPS: &[Step] = &[step(Strings::StepFindHost, &[OsdsDown]), TRIAGE];
+const FIND_HOST_STEPS: &[Step] = &[step(Phrase::StepFindHost, &[OsdsDown]), TRIAGE];
 
 pub(super) const FAILED_HOST_RULES: &[Rule] = &[
     Rule::new(
         Cause::SiteDown,
-        Strings::SiteDown,
+        Phrase::SiteDown,
         Detector::Cluster(detect_site_down),
-        &[step(Strings::StepSite, &[]), step(Strings::StepWhichSite, &[OsdsDown])],
+        &[step(Phrase::StepSite, &[]), step(Phrase::StepWhichSite, &[OsdsDown])],
     )
-    .with_likely_cause(Strings::SiteDownLikely)
+    .with_likely_cause(Phrase::SiteDownLikely)
     .explains(&[Kind::Lost, Kind::Stop]),
-    Rule::new(Cause::HostDown, Strings::HostDown, Detector::Cluster(detect_host_down), &[step(Strings::StepHost, &[])])
-        .plural_title(Strings::HostDownPlural)
+    Rule::new(Cause::HostDown, Phrase::HostDown, Detector::Cluster(detect_host_down), &[step(Phrase::StepHost, &[])])
+        .plural_title(Phrase::HostDownPlural)
         .explains(&[Kind::Lost, Kind::Stop]),
 ];
 
 pub(super) const NON_MONITOR_RULES: &[Rule] =
-    &[Rule::warning(Cause::OutsideMonitors, Strings::OtherChecks, Detector::Cluster(detect_non_monitor_checks), &[])
+    &[Rule::warning(Cause::OutsideMonitors, Phrase::OtherChecks, Detector::Cluster(detect_non_monitor_checks), &[])
         .severity(Severity::Note)];
 
 fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a FailedCheck)> {
@@ -82,13 +82,13 @@ fn detect_site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         return Vec::new();
     }
     let site_label: Said = match site {
-        Some("datacenter") => Strings::SiteDataCenter.into(),
+        Some("datacenter") => Phrase::SiteDataCenter.into(),
         Some(bucket_type) => Phrase::verbatim(bucket_type).into(),
-        None => Strings::SiteUnknown.into(),
+        None => Phrase::SiteUnknown.into(),
     };
     let (failure_phrase, confidence) =
-        if is_stretch_degraded { (Strings::SiteFailureStretched, Inferred) } else { (Strings::SiteFailure, Possible) };
-    let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { Strings::SiteDown };
+        if is_stretch_degraded { (Phrase::SiteFailureStretched, Inferred) } else { (Phrase::SiteFailure, Possible) };
+    let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { Phrase::SiteDown };
     let detection = Detection::new(monitors, confidence, checks.into_iter().map(|(line, _)| line).collect());
     let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
     vec![detection.with_title(title).with("failure", failure_phrase.with("site", site_label)).with_evidence(quorum)]
@@ -119,16 +119,16 @@ fn detect_host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         && (1..=down_host_count).contains(&((unmatched_monitors.len() + unnamed_monitor_count) as u64))
     {
         let title = match unmatched_monitors.len() {
-            0 => Strings::HostDownUnnamed,
-            1 => Strings::HostDownSuspected,
-            _ => Strings::HostDownSuspectedPlural,
+            0 => Phrase::HostDownUnnamed,
+            1 => Phrase::HostDownSuspected,
+            _ => Phrase::HostDownSuspectedPlural,
         };
         let detection =
             Detection::new(unmatched_monitors, Possible, checks.into_iter().map(|(line, _)| line).collect());
         detections.push(
             detection
                 .with_title(title)
-                .with_likely_cause(Strings::HostDownLikely)
+                .with_likely_cause(Phrase::HostDownLikely)
                 .with_evidence(quorum)
                 .with_steps(FIND_HOST_STEPS),
         );
@@ -156,17 +156,15 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     let are_monitors_healthy =
         cluster.has_quorum() && cluster.health_lines().next().is_some() && !has_faults && !has_unknown_topic;
     let title = match cluster.quorum() {
-        Some(quorum) if are_monitors_healthy && quorum.size == Some(quorum.members.len()) => {
-            Strings::OtherChecksHealthy
-        }
-        None if are_monitors_healthy && !topics.contains(&HealthTopic::Authentication) => Strings::OtherChecksOnly,
-        _ => Strings::OtherChecks,
+        Some(quorum) if are_monitors_healthy && quorum.size == Some(quorum.members.len()) => Phrase::OtherChecksHealthy,
+        None if are_monitors_healthy && !topics.contains(&HealthTopic::Authentication) => Phrase::OtherChecksOnly,
+        _ => Phrase::OtherChecks,
     };
     let osds = checks.iter().map(|(_, check)| &check.slow_osds).rfind(|osds| !osds.is_empty());
     let mut detection = Detection::new(Vec::new(), Observed, checks.iter().map(|(line, _)| *line).collect());
     if let Some(osds) = osds {
         let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
-        detection = detection.with_likely_cause(Strings::SlowOsds).with("osds", osds.join(", "));
+        detection = detection.with_likely_cause(Phrase::SlowOsds).with("osds", osds.join(", "));
     }
     vec![detection.with_title(title).with("topics", topic_list).with_steps(if lacks_details {
         &[HEALTH_DETAIL]
@@ -177,13 +175,13 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
 
 fn format_topics(topics: &[HealthTopic]) -> Option<Said> {
     let topic_label = |topic: &HealthTopic| match topic {
-        HealthTopic::SiteDown(_) | HealthTopic::DegradedStretch | HealthTopic::HostDown => Strings::TopicHosts,
-        HealthTopic::Osds => Strings::TopicOsds,
-        HealthTopic::Pools => Strings::TopicPools,
+        HealthTopic::SiteDown(_) | HealthTopic::DegradedStretch | HealthTopic::HostDown => Phrase::TopicHosts,
+        HealthTopic::Osds => Phrase::TopicOsds,
+        HealthTopic::Pools => Phrase::TopicPools,
         HealthTopic::FileSystems => Phrase::verbatim("CephFS"),
-        HealthTopic::Managers => Strings::TopicManagers,
-        HealthTopic::Authentication => Strings::TopicAuthentication,
-        HealthTopic::Unknown => Strings::TopicUnknown,
+        HealthTopic::Managers => Phrase::TopicManagers,
+        HealthTopic::Authentication => Phrase::TopicAuthentication,
+        HealthTopic::Unknown => Phrase::TopicUnknown,
     };
     let (first, rest) = topics.split_first()?;
     let separator = if rest.len() == 1 { Phrase::ListAnd } else { Phrase::ListComma };

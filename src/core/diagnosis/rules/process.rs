@@ -16,7 +16,7 @@ use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
 use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus, Start, TestPorts};
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 const START_IF_DOWN: super::Step = step(Phrase::StepStartIfDown, &[Start]);
 
@@ -121,7 +121,7 @@ fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     let detection = Detection { likely_cause, ..Detection::for_monitor(monitor, confidence, evidence)? };
     let detection = detection.with_evidence(socket_errors).with_evidence(monitor.last_errors());
     Some(if has_failed {
-        detection.with_title(Strings::ExitedWithError).with_steps(&[READ_JOURNAL, READ_LOG, START_MONITOR])
+        detection.with_title(Phrase::ExitedWithError).with_steps(&[READ_JOURNAL, READ_LOG, START_MONITOR])
     } else if is_clean_shutdown {
         detection.with_steps(&[CHECK_SERVICE, START_IF_DOWN])
     } else {
@@ -190,8 +190,8 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     if are_all_probing && isolated_monitors.len() > 1 && silent_peers.is_empty() && !has_mon_status {
         return vec![
             detection
-                .with_title(Strings::NotFoundEachOther)
-                .with_likely_cause(Strings::NotFoundLikely)
+                .with_title(Phrase::NotFoundEachOther)
+                .with_likely_cause(Phrase::NotFoundLikely)
                 .with_steps(&[TEST_PORTS, QUERY_STATUS]),
         ];
     }
@@ -202,7 +202,7 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     detection.peers = silent_peers;
     vec![match are_all_probing {
         true if has_mon_status => detection,
-        true => detection.with_title(Strings::NoMajority),
+        true => detection.with_title(Phrase::NoMajority),
         false => detection.with_title(Phrase::IsolatedElecting),
     }]
 }

@@ -12,7 +12,7 @@ use crate::diagnosis::wording::name;
 use crate::input::detail::Detail;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{ClusterErrors, MonDump, Scrub};
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// Nonfatal errors that `detect_other_errors` reports if no other finding cites them, even if the fault has ended.
 const FAULT_MESSAGES: &[Message] = &[
@@ -43,26 +43,22 @@ const SYSTEMD_EXIT_STATUSES: std::ops::RangeInclusive<u8> = 200..=245;
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StoreMismatch,
-        Strings::StoreMismatch,
+        Phrase::StoreMismatch,
         Detector::Cluster(detect_store_mismatch),
-        &[
-            step(Strings::StepScrub, &[Scrub, ClusterErrors]),
-            CHECK_DISK_ERRORS,
-            step(Strings::StepRebuildMinority, &[]),
-        ],
+        &[step(Phrase::StepScrub, &[Scrub, ClusterErrors]), CHECK_DISK_ERRORS, step(Phrase::StepRebuildMinority, &[])],
     )
-    .with_likely_cause(Strings::StoreMismatchLikely)
+    .with_likely_cause(Phrase::StoreMismatchLikely)
     .role(Remark),
     Rule::warning(
         Cause::IgnoredPeer,
-        Strings::PeerUnknown,
+        Phrase::PeerUnknown,
         Detector::Monitor(detect_ignored_peer),
         &[step(Phrase::StepMonmap, &[MonDump])],
     )
-    .plural_title(Strings::PeerUnknown)
-    .with_likely_cause(Strings::PeerUnknownLikely),
-    Rule::warning(Cause::CatchingUp, Strings::CatchingUp, Detector::Monitor(detect_catching_up), &[])
-        .plural_title(Strings::CatchingUp)
+    .plural_title(Phrase::PeerUnknown)
+    .with_likely_cause(Phrase::PeerUnknownLikely),
+    Rule::warning(Cause::CatchingUp, Phrase::CatchingUp, Detector::Monitor(detect_catching_up), &[])
+        .plural_title(Phrase::CatchingUp)
         .severity(Severity::Note),
     Rule::warning(
         Cause::OtherErrors,
@@ -91,9 +87,9 @@ fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     evidence.sort_by_key(|line| (line.source.file, !line.monitors.is_empty(), line.source.line));
     let title = match monitors.len() {
         _ if evidence.is_empty() => return Vec::new(),
-        0 => Strings::StoreMismatchUnnamed,
-        1 => Strings::StoreMismatchOne,
-        _ => Strings::StoreMismatch,
+        0 => Phrase::StoreMismatchUnnamed,
+        1 => Phrase::StoreMismatchOne,
+        _ => Phrase::StoreMismatch,
     };
     vec![Detection::new(monitors, Observed, evidence).with_title(title)]
 }
@@ -112,7 +108,7 @@ fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
         .into_iter()
         .find_map(|(kind, title)| is_ongoing(kind).then_some(title));
     let title = title
-        .or((!monitor.current_messages(&kinds).is_empty() && monitor.is_stopped()).then_some(Strings::FurtherErrors));
+        .or((!monitor.current_messages(&kinds).is_empty() && monitor.is_stopped()).then_some(Phrase::FurtherErrors));
     Some(Detection { title, ..Detection::for_monitor(monitor, Observed, evidence)? })
 }
 
@@ -121,8 +117,7 @@ fn detect_unrecognized<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> 
     evidence.retain(|line| !context.cites_line(line));
     evidence.sort_by_key(|line| std::cmp::Reverse(line.at()));
     let omitted_count = evidence.drain(evidence.len().min(MAX_UNRECOGNIZED_LINES)..).count() as u64;
-    let remarks =
-        (omitted_count > 0).then(|| Strings::OmittedErrors.with("count", omitted_count)).into_iter().collect();
+    let remarks = (omitted_count > 0).then(|| Phrase::OmittedErrors.with("count", omitted_count)).into_iter().collect();
     Some(Detection { remarks, ..Detection::for_monitor(monitor, Observed, evidence)? })
 }
 
@@ -139,7 +134,7 @@ fn detect_recent_messages<'a>(
 fn detect_ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let old_peer_detection = detect_recent_messages(context, monitor, &[Message::PeerTooOld]);
     let old_peer_detection = old_peer_detection.map(|detection| {
-        detection.with_title(Strings::PeerTooOld).with_likely_cause(Phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS])
+        detection.with_title(Phrase::PeerTooOld).with_likely_cause(Phrase::TooOldLikely).with_steps(&[CHECK_VERSIONS])
     });
     let detection = old_peer_detection.or_else(|| detect_recent_messages(context, monitor, &[Message::PeerUnknown]))?;
     let address = detection.evidence[0].value().unwrap_or("ADDRESS");
@@ -191,7 +186,7 @@ fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Sa
     let wait_remark = own_slow_op_lines()
         .filter_map(|line| oldest_op_age_secs(line))
         .max()
-        .map(|age_secs| Strings::HasWaited.with("span", describe_age(age_secs)));
+        .map(|age_secs| Phrase::HasWaited.with("span", describe_age(age_secs)));
     let has_initial_monmap = own_slow_op_lines().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap);
     let status = symptoms.iter().find_map(|line| match line.detail.as_deref()? {
         Detail::Exit(status) => status.filter(|status| SYSTEMD_EXIT_STATUSES.contains(status)),
@@ -199,8 +194,8 @@ fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Sa
     });
     let remarks = [
         wait_remark,
-        has_initial_monmap.then(|| Strings::HasInitialMonmap.into()),
-        status.map(|status| Strings::SystemdFailed.with("status", u64::from(status))),
+        has_initial_monmap.then(|| Phrase::HasInitialMonmap.into()),
+        status.map(|status| Phrase::SystemdFailed.with("status", u64::from(status))),
     ];
     remarks.into_iter().flatten().map(|remark| remark.with("mon", name(monitor.name))).collect()
 }

@@ -16,7 +16,7 @@ use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{
     DescribeContainer, DiskSpace, HostAddresses, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start,
 };
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 const CHECK_ADDRESSES: Step = step(Phrase::StepAddresses, &[HostAddresses]);
 const REBUILD_STORE_STEPS: &[Step] = &[CHECK_STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
@@ -68,28 +68,28 @@ pub(super) const RULES: &[Rule] = &[
         .independent(),
     Rule::new(
         Cause::StoreBackend,
-        Strings::StoreBackend,
+        Phrase::StoreBackend,
         Detector::Messages(&[StoreBackend]),
         &[CHECK_VERSIONS, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
-    .with_likely_cause(Strings::StoreBackendLikely),
+    .with_likely_cause(Phrase::StoreBackendLikely),
     Rule::new(
         Cause::StoreFsid,
-        Strings::StoreFsid,
+        Phrase::StoreFsid,
         Detector::Messages(&[StoreFsid]),
-        &[step(Strings::StepStoreFsid, &[])],
+        &[step(Phrase::StepStoreFsid, &[])],
     ),
     Rule::new(
         Cause::NoKeyring,
-        Strings::NoKeyring,
+        Phrase::NoKeyring,
         Detector::Messages(&[NoKeyring]),
-        &[step(Strings::StepKeyringFile, &[ListStore]), START_MONITOR],
+        &[step(Phrase::StepKeyringFile, &[ListStore]), START_MONITOR],
     ),
     Rule::new(
         Cause::BadOption,
-        Strings::BadOption,
+        Phrase::BadOption,
         Detector::Messages(&[BadOption]),
-        &[step(Strings::StepBadOption, &[]), START_MONITOR],
+        &[step(Phrase::StepBadOption, &[]), START_MONITOR],
     ),
     Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detector::Messages(&[StoreMissing]), REBUILD_STORE_STEPS)
         .with_likely_cause(Phrase::StoreMissingLikely),
@@ -139,9 +139,9 @@ pub(super) const RULES: &[Rule] = &[
         .with_likely_cause(Phrase::TooOldLikely),
     Rule::new(
         Cause::ContainerFailed,
-        Strings::ContainerFailed,
+        Phrase::ContainerFailed,
         Detector::Messages(&[ContainerFailed]),
-        &[step(Strings::StepContainer, &[DescribeContainer])],
+        &[step(Phrase::StepContainer, &[DescribeContainer])],
     ),
 ];
 
@@ -159,17 +159,16 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
     let Some((line, error)) = errors.min_by_key(|(_, error)| error.class == ErrorClass::Other) else {
         return Some(detection);
     };
-    let detection =
-        detection.with_title(Strings::StoreError).with("error", describe_error(error)).with_evidence([line]);
+    let detection = detection.with_title(Phrase::StoreError).with("error", describe_error(error)).with_evidence([line]);
     Some(match error.class {
         ErrorClass::OpenFileLimit => {
-            detection.with_likely_cause(Strings::CrashLimits).with_steps(&[CHECK_LIMITS, START_MONITOR])
+            detection.with_likely_cause(Phrase::CrashLimits).with_steps(&[CHECK_LIMITS, START_MONITOR])
         }
         ErrorClass::Memory => {
-            detection.with_likely_cause(Strings::CrashMemory).with_steps(&[CHECK_MEMORY, START_MONITOR])
+            detection.with_likely_cause(Phrase::CrashMemory).with_steps(&[CHECK_MEMORY, START_MONITOR])
         }
         // Do not suggest a rebuild, because a new store on the same device would fail too.
-        ErrorClass::Device => detection.with_likely_cause(Strings::DeviceLikely).with_steps(&[CHECK_STORE]),
+        ErrorClass::Device => detection.with_likely_cause(Phrase::DeviceLikely).with_steps(&[CHECK_STORE]),
         _ => detection,
     })
 }

@@ -3,7 +3,7 @@
 use crate::input::logs::Kind;
 use crate::shell::Command::{self, *};
 use crate::shell::Method;
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// A troubleshooting instruction, and the shell commands that perform it.
 #[derive(Clone, Copy)]
@@ -61,14 +61,14 @@ impl Step {
     pub(in crate::diagnosis) fn describe(&self, method: Method, host: Said, mon: Said, first_monitor: Said) -> Said {
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let host = match method {
-            Method::Cephadm if replaces_monitor => Strings::StepAdminHost.into(),
-            Method::Rook if replaces_monitor => Strings::StepKubectlHost.into(),
+            Method::Cephadm if replaces_monitor => Phrase::StepAdminHost.into(),
+            Method::Rook if replaces_monitor => Phrase::StepKubectlHost.into(),
             _ => host,
         };
         let text = match (self.commands, method) {
-            ([TestMtu], Method::Rook) => Strings::StepMtuRook,
-            ([JoinWithLocation], Method::Cephadm) => Strings::StepLocationCephadm,
-            ([JoinWithLocation], Method::Rook | Method::MicroCeph) => Strings::StepLocationOtherTool,
+            ([TestMtu], Method::Rook) => Phrase::StepMtuRook,
+            ([JoinWithLocation], Method::Cephadm) => Phrase::StepLocationCephadm,
+            ([JoinWithLocation], Method::Rook | Method::MicroCeph) => Phrase::StepLocationOtherTool,
             _ => self.text,
         };
         let text = text.with("host", host).with("mon", mon).with("first", first_monitor);
@@ -83,23 +83,23 @@ impl Step {
         let needs_admin_key = self.commands.iter().any(|command| command.needs_admin_key(method));
         let prerequisites: &[(bool, Phrase)] = match method {
             Method::Packages => &[
-                (has_any_command(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Strings::StepNeedsKeyring),
-                (self.text == Phrase::StepAddAgain, Strings::StepStretchAdd),
+                (has_any_command(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Phrase::StepNeedsKeyring),
+                (self.text == Phrase::StepAddAgain, Phrase::StepStretchAdd),
             ],
             Method::Cephadm => &[
-                (needs_admin_key && !replaces_monitor, Strings::StepNeedsAdminHost),
+                (needs_admin_key && !replaces_monitor, Phrase::StepNeedsAdminHost),
                 (replaces_monitor, Phrase::StepThenCephadm),
-                (replaces_monitor, Strings::StepStretchReplace),
+                (replaces_monitor, Phrase::StepStretchReplace),
             ],
             Method::Rook => &[
-                (needs_admin_key, Strings::StepNeedsToolbox),
-                (has_any_command(&[ListStore, DiskSpace]), Strings::StepRookPath),
-                (has_any_command(&[Stop]), Strings::StepRookStop),
-                (has_any_command(&[ResumeOperator]), Strings::StepRookResume),
+                (needs_admin_key, Phrase::StepNeedsToolbox),
+                (has_any_command(&[ListStore, DiskSpace]), Phrase::StepRookPath),
+                (has_any_command(&[Stop]), Phrase::StepRookStop),
+                (has_any_command(&[ResumeOperator]), Phrase::StepRookResume),
                 (replaces_monitor, Phrase::StepThenRook),
             ],
             Method::Proxmox => {
-                &[(replaces_monitor, Strings::StepProxmoxMonHost), (replaces_monitor, Strings::StepStretchReplace)]
+                &[(replaces_monitor, Phrase::StepProxmoxMonHost), (replaces_monitor, Phrase::StepStretchReplace)]
             }
             Method::MicroCeph => &[(has_any_command(&[Rebuild, RestoreKey]), Phrase::StepNoCommand)],
         };
@@ -108,21 +108,21 @@ impl Step {
 }
 
 pub(super) const CHECK_SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_output_known();
-pub(super) const READ_JOURNAL: Step = step(Strings::StepJournal, &[Journal]).unless_output_known();
-pub(super) const READ_HOST_LOGS: Step = step(Strings::StepHostLogs, &[Journal, KernelLog]);
+pub(super) const READ_JOURNAL: Step = step(Phrase::StepJournal, &[Journal]).unless_output_known();
+pub(super) const READ_HOST_LOGS: Step = step(Phrase::StepHostLogs, &[Journal, KernelLog]);
 pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_output_known();
 pub(super) const HEALTH_DETAIL: Step = step(Phrase::StepHealth, &[HealthDetail]).unless_output_known();
-pub(super) const CHECK_MON_HOST: Step = step(Strings::StepCheckMonHost, &[MonHostConfig]);
+pub(super) const CHECK_MON_HOST: Step = step(Phrase::StepCheckMonHost, &[MonHostConfig]);
 pub(super) const CHECK_VERSIONS: Step = step(Phrase::StepVersions, &[Version, Versions]);
-pub(super) const CHECK_DISK_ERRORS: Step = step(Strings::StepDiskErrors, &[KernelLog]);
-pub(super) const SEARCH_TRACKER: Step = step(Strings::StepSearchTracker, &[]);
+pub(super) const CHECK_DISK_ERRORS: Step = step(Phrase::StepDiskErrors, &[KernelLog]);
+pub(super) const SEARCH_TRACKER: Step = step(Phrase::StepSearchTracker, &[]);
 pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]).unless_output_known();
 pub(super) const QUERY_STATUS: Step = step(Phrase::StepAsk, &[MonStatus]).unless_output_known();
 pub(super) const QUERY_PEERS: Step =
     step(Phrase::StepAskPeers, &[MonStatus]).with_scope(StepScope::Peers).unless_output_known();
 pub(super) const START_MONITOR: Step = step(Phrase::StepStart, &[Start]);
 pub(super) const CHECK_DISK_SPACE: Step =
-    step(Phrase::StepDiskSpace, &[DiskSpace]).only_if(StepCondition::ShortenedIfOutputKnown(Strings::StepFreeSpace));
+    step(Phrase::StepDiskSpace, &[DiskSpace]).only_if(StepCondition::ShortenedIfOutputKnown(Phrase::StepFreeSpace));
 pub(super) const CHECK_LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, MemoryUsage]);
 pub(super) const CHECK_MEMORY: Step = step(Phrase::StepMemory, &[MemoryUsage, KernelLog]);
 pub(super) const CHECK_STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);

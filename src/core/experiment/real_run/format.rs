@@ -6,7 +6,7 @@ use std::fmt;
 
 use super::{RealEvent, RealRun};
 use crate::mon::{MonId, State, Time};
-use crate::text::{Said, Strings};
+use crate::text::{Phrase, Said};
 
 const FORMAT_VERSION: &str = "v1";
 const MAX_CEPH_VERSION_BYTES: usize = 64;
@@ -48,11 +48,11 @@ impl RealRun {
     /// Parses the recording of a cluster that has `monitor_count` monitors.
     pub fn parse(text: &str, monitor_count: usize) -> Result<Self, Said> {
         let mut entries = split_entries(text);
-        let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Strings::RealUnknownFormat)?;
+        let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Phrase::RealUnknownFormat)?;
         for (event_number, words) in (1_u64..).zip(entries) {
             let valid_times = run.events.last().map_or(Time::ZERO, |(at, ..)| *at)..=run.end;
             let event = parse_event(&words, monitor_count).filter(|(at, ..)| valid_times.contains(at));
-            run.events.push(event.ok_or_else(|| Strings::RealInvalidEvent.with("n", event_number))?);
+            run.events.push(event.ok_or_else(|| Phrase::RealInvalidEvent.with("n", event_number))?);
         }
         Ok(run)
     }

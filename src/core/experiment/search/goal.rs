@@ -7,7 +7,7 @@ use crate::player::breakpoints::rewrite_as_upper_bound;
 use crate::player::conditions::{event_filter, holds, needs_full_period};
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 #[derive(Clone, Debug)]
 pub(super) struct Goal {
@@ -90,10 +90,10 @@ fn parse_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>),
         text.char_indices().filter_map(|(offset, _)| Some((offset, rewrite_as_upper_bound(&text[offset..])?)));
     let Some((bound_offset, upper_bound)) = bounds.next() else { return parse_conditions(text) };
     if bounds.next().is_some() {
-        return Err(Strings::FindLowerBoundAlone.into());
+        return Err(Phrase::FindLowerBoundAlone.into());
     }
     match parse_conditions(&format!("{}{upper_bound}", &text[..bound_offset]))? {
         (has_never, conditions) if conditions.len() == 1 => Ok((!has_never, conditions)),
-        _ => Err(Strings::FindLowerBoundAlone.into()),
+        _ => Err(Phrase::FindLowerBoundAlone.into()),
     }
 }

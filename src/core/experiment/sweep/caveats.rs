@@ -1,7 +1,7 @@
 //! Warnings that affect the interpretation of a sweep, shared by the page and the CLI.
 
 use super::{Sweep, Tally, Variant, lower_bound_flags};
-use crate::text::{Arg, Said, Strings};
+use crate::text::{Arg, Phrase, Said};
 
 /// Returns the warnings about the sweep's settings, which are available before the sweep runs.
 pub fn sweep_warnings(sweep: &Sweep) -> &[Said] {
@@ -21,16 +21,16 @@ pub fn result_warnings(sweep: &Sweep, tallies: &[Tally]) -> Vec<Said> {
     let mut warnings = Vec::new();
     if tallies.iter().any(|tally| lower_bound_flags(&tally.unwritable_ms).contains(&true)) {
         let cut_off_count = sum_over_tallies(|tally| tally.unwritable_ms.cut_off_count());
-        warnings.push(Strings::SweepCutOff.with("n", cut_off_count).with("runs", run_count));
+        warnings.push(Phrase::SweepCutOff.with("n", cut_off_count).with("runs", run_count));
     }
     if early_fault_count > 0 {
-        warnings.push(Strings::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
+        warnings.push(Phrase::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
     }
     let setting_names = sweep.variants.iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name);
     for (axis_index, name) in setting_names.enumerate() {
         let has_warning = sweep.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
         if !has_warning && axis_has_no_effect(axis_index, &sweep.variants, tallies) {
-            warnings.push(Strings::SweepNoDifference.with("option", name));
+            warnings.push(Phrase::SweepNoDifference.with("option", name));
         }
     }
     warnings

@@ -20,7 +20,7 @@ use format::Format;
 use gzip::GzipDecoder;
 use lines::LineSplitter;
 
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// Maximum layers of compression and archiving. This allows a `.gz` in a `.tar.gz` in a `.tar.gz`, and stops an archive
 /// that contains itself.
@@ -140,7 +140,7 @@ impl Decoder {
             DecoderState::Detecting(_) => None,
             DecoderState::Text(splitter) if splitter.all_zero_len() > Some(0) => {
                 return sink.end(
-                    container_problem.or(Some(Problem::Unsupported(format::unsupported_message(Strings::DecodeZeros)))),
+                    container_problem.or(Some(Problem::Unsupported(format::unsupported_message(Phrase::DecodeZeros)))),
                 );
             }
             DecoderState::Text(splitter) => {

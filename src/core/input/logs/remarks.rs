@@ -3,7 +3,7 @@
 use super::model::Trouble;
 use super::parse::instant::{HOUR, format_zone};
 use super::run::Run;
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// The information that `build_remarks` needs in addition to the `Run`.
 pub(super) struct RemarkContext {
@@ -37,7 +37,7 @@ pub(super) fn build_remarks(log_run: &Run, context: RemarkContext) -> Vec<Said> 
         remarks.push(Phrase::LogsNoYear.with("year", end.year().to_string()));
     }
     if log_run.time_corrections.has_coarse_timestamps {
-        remarks.push(Strings::LogsWholeSeconds.into());
+        remarks.push(Phrase::LogsWholeSeconds.into());
     }
     if let Some(at) = log_run.time_corrections.timebase.dst_end() {
         remarks.push(Phrase::LogsSummerTime.with("at", at.in_zone(log_run.zone)));

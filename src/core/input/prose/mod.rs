@@ -6,7 +6,7 @@ use self::normalize::{first_word, normalize};
 use crate::scenario::format::keywords::all_keywords;
 use crate::scenario::format::text::{LineClassifier, LineKind, begins_with_action, statement_keywords};
 use crate::scenario::{self, DocError, Place, Scenario};
-use crate::text::{Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// Maximum number of line ranges in the remark about skipped prose.
 const MAX_LISTED_RANGES: usize = 20;
@@ -115,7 +115,7 @@ pub(super) fn check_text_around_json(scenario: Scenario, text: &str) -> Result<S
         match text.classify(line) {
             // Allow a `monscope` command line, which is often pasted together with the scenario.
             Some((_, LineKind::Statement)) if first_word(line.content) != "monscope" => {
-                return Err(DocError::new(Place { line: line_number as u32, column: 1 }, Strings::DocBesideJson));
+                return Err(DocError::new(Place { line: line_number as u32, column: 1 }, Phrase::DocBesideJson));
             }
             Some(_) => skipped_lines.push(line_number),
             None => {}
@@ -139,7 +139,7 @@ fn skipped_lines_remark(skipped_lines: &[usize]) -> Option<Said> {
     if let Some(last) = ranges.get_mut(MAX_LISTED_RANGES) {
         *last = "…".to_owned();
     }
-    let phrase = if skipped_lines.len() == 1 { Strings::GivenProseLine } else { Strings::GivenProseLines };
+    let phrase = if skipped_lines.len() == 1 { Phrase::GivenProseLine } else { Phrase::GivenProseLines };
     (!skipped_lines.is_empty()).then(|| phrase.with("lines", ranges.join(", ")))
 }
 

@@ -11,7 +11,7 @@ use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Observation, Source};
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{DocError, Place, Scenario};
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 /// Strings that identify the health checks of stretch mode.
 const STRETCH_CHECK_PATTERNS: [&str; 2] = ["stretch mode buckets", "Stretch mode buckets"];
@@ -151,7 +151,7 @@ impl Outputs {
         });
         parse_error
             .into_iter()
-            .chain(output_with_unknown_state.map(|(output, _)| (Strings::GivenUnknownState, output.line.into())))
+            .chain(output_with_unknown_state.map(|(output, _)| (Phrase::GivenUnknownState, output.line.into())))
     }
 
     pub fn observations(&self, file: usize) -> Vec<Observation> {

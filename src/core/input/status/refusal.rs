@@ -4,7 +4,7 @@ use super::gather::end_position;
 use crate::input::status::import::{self, hint};
 use crate::scenario::syntax::Value;
 use crate::scenario::{DocError, Place};
-use crate::text::{Lang, Phrase, Said, Strings};
+use crate::text::{Lang, Phrase, Said};
 
 /// Recognizable kinds of unusable output, as (identifying substrings, description, advice). The first match wins.
 const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
@@ -20,7 +20,7 @@ const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
         Phrase::GivenNoAnswer,
         Phrase::GivenEach,
     ),
-    (&["command descriptions: [Errno 13]"], Strings::GivenSocketDenied, Phrase::GivenEach),
+    (&["command descriptions: [Errno 13]"], Phrase::GivenSocketDenied, Phrase::GivenEach),
     (&["admin_socket: "], Phrase::GivenNoSocket, Phrase::GivenEach),
     (&["not yet in quorum", "not reached quorum"], Phrase::GivenNotYet, Phrase::GivenEach),
     (&["corosync_votequorum", "Votequorum information"], Phrase::GivenCorosync, Phrase::GivenInstead),
@@ -48,7 +48,7 @@ const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
 /// The kinds of output that normally contain error messages.
 const KINDS_WITH_ERRORS: [Phrase; 6] = [
     Phrase::GivenNoAnswer,
-    Strings::GivenSocketDenied,
+    Phrase::GivenSocketDenied,
     Phrase::GivenNoSocket,
     Phrase::GivenNotYet,
     Phrase::GivenProcess,
@@ -114,7 +114,7 @@ pub(in crate::input) fn explain_unusable_input(
         None => hint::for_text(text).map(|hint| DocError::new(Place { line: 1, column: 1 }, hint)),
     };
     match error_line.filter(|_| is_known_kind || hint.is_some()) {
-        Some(line) => DocError::new(Place { line, column: 1 }, with_next_step(Strings::GivenErrorOnly)),
+        Some(line) => DocError::new(Place { line, column: 1 }, with_next_step(Phrase::GivenErrorOnly)),
         None => hint.unwrap_or_else(|| DocError::new(Place::NOWHERE, with_next_step(Phrase::GivenNothing))),
     }
 }

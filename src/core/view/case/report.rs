@@ -6,7 +6,7 @@ use crate::diagnosis::events::Event;
 use crate::diagnosis::{Confidence, LearnMore, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity};
 use crate::input::logs::{self, Line, Run};
 use crate::mon::Time;
-use crate::text::{Lang, Phrase, Strings};
+use crate::text::{Lang, Phrase};
 use crate::view::Recording;
 
 /// A diagnosis report as translated text, ready for display.
@@ -97,7 +97,7 @@ impl CaseReport {
             case_report.headline =
                 headline.map(|message| message.with("cause", main_cause).text(lang).trim_end().to_owned());
             case_report.elections = Some(
-                with_date(Strings::EventsDated)
+                with_date(Phrase::EventsDated)
                     .map_or(event_list.election_summary.to_owned(), |message| message.text(lang)),
             );
             case_report.events =
@@ -115,7 +115,7 @@ pub fn findings_come_first(report: &CaseReport) -> bool {
 
 /// Returns a label such as `Evidence (3)` or `Evidence (50 of 312)`.
 pub fn evidence_label(entry: &Entry, lang: Lang) -> String {
-    let phrase = if entry.line_count > entry.evidence.len() { Strings::CaseSomeQuotes } else { Phrase::CaseQuotes };
+    let phrase = if entry.line_count > entry.evidence.len() { Phrase::CaseSomeQuotes } else { Phrase::CaseQuotes };
     phrase.with("count", entry.evidence.len() as u64).with("total", entry.line_count as u64).text(lang)
 }
 

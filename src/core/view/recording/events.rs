@@ -2,7 +2,7 @@
 
 use crate::diagnosis::events::describe;
 use crate::input::logs::{Election, Instant, Kind, Line, Reason, Run, Sure, When};
-use crate::text::{Lang, Phrase, Strings};
+use crate::text::{Lang, Phrase};
 use crate::view::{Known, Proof};
 
 impl From<Sure> for Known {
@@ -222,7 +222,7 @@ fn describe_entry(log_run: &Run, kind: EntryKind, lang: Lang) -> (String, Known,
             let mut text = describe(log_run, &episode);
             if episode.line_count > MAX_QUOTED_LINES {
                 let truncation_notice =
-                    Strings::CaseSomeLines.with("event", text).with("count", MAX_QUOTED_LINES as u64);
+                    Phrase::CaseSomeLines.with("event", text).with("count", MAX_QUOTED_LINES as u64);
                 text = truncation_notice.with("total", episode.line_count as u64);
             }
             (text.text(lang), episode.certainty.into(), episode.lines)

@@ -6,7 +6,6 @@ use super::{Origin, Recording, items_up_to};
 use crate::experiment::real_run::RealEvent;
 use crate::mon::{MonId, Time};
 use crate::player::Clock;
-use crate::text::Strings;
 use crate::view::timeline::scale::{SUB, ZOOM_ONE};
 use crate::view::timeline::{Facts, Landmark, Notes, Scale};
 use crate::view::wording::{Lang, Phrase};
@@ -139,7 +138,7 @@ impl Source for Replay {
     fn clock_text(&self, lang: Lang) -> String {
         match self.recording.origin {
             Origin::Logs if self.recording.has_status && self.recording.latest_state_at(self.now).is_some() => {
-                lang.owned(Strings::RecordedLatest)
+                lang.owned(Phrase::RecordedLatest)
             }
             Origin::Logs => self.recording.wall_clock().format_with_tenths(self.now),
             Origin::Status(_) => String::new(),

@@ -2,7 +2,6 @@
 
 use super::{Origin, QuorumStatus, Recording, Status};
 use crate::mon::{MonId, State};
-use crate::text::Strings;
 use crate::view::stage::label::state_word;
 use crate::view::verdict::{lacks_majority, outage_duration_line, quorum_line};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
@@ -11,7 +10,7 @@ use crate::view::{Known, MonScene, Scene, Verdict};
 impl Recording {
     pub fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
         if let Some(latest) = self.latest_state_at(scene.now) {
-            let source_note = if self.has_status { lang.plain(Strings::RecordedWithStatus) } else { Line::default() };
+            let source_note = if self.has_status { lang.plain(Phrase::RecordedWithStatus) } else { Line::default() };
             return Verdict { since: source_note, ..latest.verdict(scene, lang) };
         }
         if let Some(headline) = self.real.as_ref().and_then(|_| election_headline(scene, lang)) {
@@ -40,7 +39,7 @@ impl Recording {
         }
         let has_quorum_members = self.monitors.iter().any(|monitor| monitor.status_at(scene.now).0 == Status::InQuorum);
         let phrase = match self.origin {
-            _ if has_quorum_members => Strings::RecordedLeaderUnknown,
+            _ if has_quorum_members => Phrase::RecordedLeaderUnknown,
             Origin::Logs if scene.unwritable_since.is_some() => Phrase::VerdictNone,
             Origin::Logs => Phrase::RecordedNoLeader,
             Origin::Status(QuorumStatus::Present) => Phrase::RecordedQuorumUnlisted,
@@ -90,14 +89,14 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
         scene.monitors.iter().filter_map(|mon| mon.epoch).find(|epoch| leaders_in_epoch(*epoch).count() == 2)
     {
         return Some(
-            Strings::VerdictBothWon
+            Phrase::VerdictBothWon
                 .with("mons", format_names(leaders_in_epoch(epoch), lang))
                 .with("epoch", u64::from(epoch))
                 .line(lang),
         );
     }
     let epoch = scene.monitors.iter().filter(|mon| mon.electing_me && !mon.paused).filter_map(|mon| mon.epoch).max()?;
-    let headline = Strings::HeadlineElection.with("epoch", u64::from(epoch));
+    let headline = Phrase::HeadlineElection.with("epoch", u64::from(epoch));
     (scene.leader.is_none() && !lacks_majority(scene)).then(|| headline.toned_line(Tone::of(State::Electing), lang))
 }
 

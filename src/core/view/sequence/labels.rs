@@ -4,7 +4,7 @@ use super::rounds::MAX_ROUNDS;
 use super::rows::{DeliveryOutcome, GapEnd, Message, MessageFamily, MonitorSet, Row, RowContent, Sequence};
 use crate::mon::{Kind, MonId, Span, Time, Timer};
 use crate::scenario::Action;
-use crate::text::{Lang, Phrase, Strings};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::glyph;
 use crate::view::verdict::{self, Telling};
 use crate::view::wording::{Line, Role, thousandths};
@@ -30,7 +30,7 @@ impl<'a> Labels<'a> {
 
     fn name_list(self, monitors: &MonitorSet) -> String {
         if monitors.len() > MAX_LISTED_NAMES {
-            return self.count_text(Strings::SequenceMonitors, monitors.len());
+            return self.count_text(Phrase::SequenceMonitors, monitors.len());
         }
         self.lang.list(&monitors.iter().map(|monitor| self.full_name(*monitor)).collect::<Vec<_>>())
     }
@@ -48,7 +48,7 @@ impl<'a> Labels<'a> {
     }
 
     pub fn exit_label(self, monitor: MonId) -> String {
-        Strings::SequenceExit.with("mon", self.full_name(monitor)).text(self.lang)
+        Phrase::SequenceExit.with("mon", self.full_name(monitor)).text(self.lang)
     }
 
     /// Returns a message's label, such as `propose 5`, or `29 × ack 5` for merged acks.
@@ -64,14 +64,14 @@ impl<'a> Labels<'a> {
         let text = match end {
             GapEnd::Timer { monitor, timer, missing_voters } => {
                 let phrase =
-                    if missing_voters.is_empty() { Strings::SequenceGapTimer } else { Strings::SequenceGapVotes };
+                    if missing_voters.is_empty() { Phrase::SequenceGapTimer } else { Phrase::SequenceGapVotes };
                 let phrase = phrase.with("mon", self.full_name(*monitor)).with("timer", timer_name(*timer));
                 phrase.with("missing", self.name_list(missing_voters))
             }
             GapEnd::Arrival(monitor, kind) => {
-                Strings::SequenceGapArrival.with("mon", self.full_name(*monitor)).with("kind", self.lang.kind(*kind))
+                Phrase::SequenceGapArrival.with("mon", self.full_name(*monitor)).with("kind", self.lang.kind(*kind))
             }
-            GapEnd::Other => Strings::SequenceGapOther.into(),
+            GapEnd::Other => Phrase::SequenceGapOther.into(),
         };
         let mut line = Line::default();
         line.push(Role::Strong, &self.lang.span(span));
@@ -91,15 +91,15 @@ impl<'a> Labels<'a> {
         }
         let format_tally = |(kind, outcomes): &(Kind, Vec<DeliveryOutcome>)| {
             let phrase = match (kind, outcomes.len()) {
-                (Kind::Probe, 2..) => Strings::SequenceProbes,
-                (Kind::ProbeReply, 2..) => Strings::SequenceReplies,
-                _ => Strings::SequenceCount,
+                (Kind::Probe, 2..) => Phrase::SequenceProbes,
+                (Kind::ProbeReply, 2..) => Phrase::SequenceReplies,
+                _ => Phrase::SequenceCount,
             };
             let mut text =
                 phrase.with("count", outcomes.len() as u64).with("kind", self.lang.kind(*kind)).text(self.lang);
             let failure_phrases = [
-                (DeliveryOutcome::Lost, Strings::SequenceLostCount),
-                (DeliveryOutcome::Undelivered, Strings::SequenceHeldCount),
+                (DeliveryOutcome::Lost, Phrase::SequenceLostCount),
+                (DeliveryOutcome::Undelivered, Phrase::SequenceHeldCount),
             ];
             for (outcome, phrase) in failure_phrases {
                 let count = outcomes.iter().filter(|other| **other == outcome).count();
@@ -112,14 +112,14 @@ impl<'a> Labels<'a> {
         let counts_text = outcomes_by_kind.iter().map(format_tally).collect::<Vec<_>>().join(", ");
         match family {
             MessageFamily::Probe => counts_text,
-            MessageFamily::Paxos => Strings::SequencePaxos.with("counts", counts_text).text(self.lang),
-            MessageFamily::OtherCandidates => Strings::SequenceOtherVotes.with("counts", counts_text).text(self.lang),
+            MessageFamily::Paxos => Phrase::SequencePaxos.with("counts", counts_text).text(self.lang),
+            MessageFamily::OtherCandidates => Phrase::SequenceOtherVotes.with("counts", counts_text).text(self.lang),
         }
     }
 
     pub fn quorum_label(self, members: &MonitorSet) -> String {
         let names: Vec<_> = members.iter().map(|member| self.short_name(*member)).collect();
-        Strings::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
+        Phrase::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
     }
 
     /// Returns the footnotes that list what the diagram omits.
@@ -127,12 +127,12 @@ impl<'a> Labels<'a> {
         let Sequence { omits_earlier_rounds, omits_later_rounds, is_truncated, ref hidden_monitors, .. } =
             *self.sequence;
         let notes = [
-            (omits_earlier_rounds, self.count_text(Strings::SequenceOmitsEarlier, MAX_ROUNDS)),
-            (omits_later_rounds && !is_truncated, self.count_text(Strings::SequenceOmitsLater, MAX_ROUNDS)),
-            (is_truncated, self.lang.owned(Strings::SequenceTruncated)),
+            (omits_earlier_rounds, self.count_text(Phrase::SequenceOmitsEarlier, MAX_ROUNDS)),
+            (omits_later_rounds && !is_truncated, self.count_text(Phrase::SequenceOmitsLater, MAX_ROUNDS)),
+            (is_truncated, self.lang.owned(Phrase::SequenceTruncated)),
             (
                 !hidden_monitors.is_empty(),
-                Strings::SequenceHidden.with("mons", self.name_list(hidden_monitors)).text(self.lang),
+                Phrase::SequenceHidden.with("mons", self.name_list(hidden_monitors)).text(self.lang),
             ),
         ];
         notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note).collect()
@@ -160,19 +160,19 @@ impl<'a> Labels<'a> {
                 .collect()
         };
         let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
-        let phrase = if message.transfers.is_empty() { Strings::SequenceWinsAlone } else { Strings::SequenceSends };
+        let phrase = if message.transfers.is_empty() { Phrase::SequenceWinsAlone } else { Phrase::SequenceSends };
         let summary = phrase.with("from", self.name_list(&senders)).with("message", self.message_text(message));
         let mut summary = summary.with("to", self.name_list(&receivers_with_outcome(None))).text(self.lang);
         let lost_count = message.transfers.iter().filter(|transfer| transfer.outcome == DeliveryOutcome::Lost).count();
         if message.is_merged() && lost_count > 0 {
             summary =
-                Strings::SequenceLostCount.with("messages", summary).with("count", lost_count as u64).text(self.lang);
+                Phrase::SequenceLostCount.with("messages", summary).with("count", lost_count as u64).text(self.lang);
         }
         let mut parts = vec![summary];
         for (outcome, phrase) in [
-            (DeliveryOutcome::Lost, Strings::SequenceLostTo),
-            (DeliveryOutcome::Undelivered, Strings::SequenceHeldTo),
-            (DeliveryOutcome::Unanswered, Strings::SequenceNoAckFrom),
+            (DeliveryOutcome::Lost, Phrase::SequenceLostTo),
+            (DeliveryOutcome::Undelivered, Phrase::SequenceHeldTo),
+            (DeliveryOutcome::Unanswered, Phrase::SequenceNoAckFrom),
         ] {
             let monitors = receivers_with_outcome(Some(outcome));
             if !monitors.is_empty() && !message.is_merged() {
@@ -180,7 +180,7 @@ impl<'a> Labels<'a> {
             }
         }
         parts.extend(message.votes.as_ref().map(|votes| {
-            let phrase = Strings::SequenceVotes.with("count", votes.voters.len() as u64);
+            let phrase = Phrase::SequenceVotes.with("count", votes.voters.len() as u64);
             phrase
                 .with("total", votes.eligible_voters.len() as u64)
                 .with("needed", votes.majority() as u64)
@@ -190,21 +190,21 @@ impl<'a> Labels<'a> {
     }
 
     fn with_timestamp(self, at: Time, text: String) -> String {
-        Strings::SequenceRow.with("at", self.format_time(at)).with("text", text).text(self.lang)
+        Phrase::SequenceRow.with("at", self.format_time(at)).with("text", text).text(self.lang)
     }
 }
 
 const fn timer_name(timer: Timer) -> Phrase {
     match timer {
-        Timer::Probe => Strings::SequenceTimerProbe,
+        Timer::Probe => Phrase::SequenceTimerProbe,
         Timer::Election => Phrase::TimerElection,
-        Timer::Collect => Strings::SequenceTimerCollect,
-        Timer::LeaseRenew => Strings::SequenceTimerRenew,
-        Timer::LeaseAck => Strings::SequenceTimerLeaseAck,
-        Timer::LeaseTimeout => Strings::SequenceTimerLease,
-        Timer::Accept => Strings::SequenceTimerAccept,
-        Timer::Sync => Strings::SequenceTimerSync,
-        Timer::Ping => Strings::SequenceTimerPing,
-        Timer::Recovery => Strings::SequenceTimerRecovery,
+        Timer::Collect => Phrase::SequenceTimerCollect,
+        Timer::LeaseRenew => Phrase::SequenceTimerRenew,
+        Timer::LeaseAck => Phrase::SequenceTimerLeaseAck,
+        Timer::LeaseTimeout => Phrase::SequenceTimerLease,
+        Timer::Accept => Phrase::SequenceTimerAccept,
+        Timer::Sync => Phrase::SequenceTimerSync,
+        Timer::Ping => Phrase::SequenceTimerPing,
+        Timer::Recovery => Phrase::SequenceTimerRecovery,
     }
 }

@@ -9,7 +9,7 @@ use super::rows::{DeliveryOutcome, MessageFamily, MonitorSet, Row, RowContent, S
 use crate::mon::{Kind, MonId, State, Time};
 use crate::scenario::Action;
 use crate::text::xml::escape_xml;
-use crate::text::{Lang, Phrase, Strings};
+use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::{text_width, wrapped};
 use crate::view::draw::{Anchor, Form, Palette, Pen, Shape, Type, glyph, svg};
 use crate::view::phase_bar::phase_name;
@@ -105,7 +105,7 @@ impl SequenceLayout {
 
     /// Renders the diagram as an SVG file that includes a description for screen readers.
     pub fn to_svg(&self, run_title: &str, lang: Lang, palette: &Palette) -> String {
-        let title = Strings::SequenceFileTitle.with("title", run_title).text(lang);
+        let title = Phrase::SequenceFileTitle.with("title", run_title).text(lang);
         let picture = Picture::new(self.size, title, [&self.header[..], &self.body].concat());
         let lines = self.areas.iter().map(|area| &area.description).chain(&self.footnotes);
         let description = lines.map(|line| escape_xml(line)).collect::<Vec<_>>().join("\n");
@@ -162,9 +162,9 @@ impl DiagramBuilder<'_> {
         for lane in &self.lanes.all {
             let name = match (lane.sole_member(), lane.role) {
                 (Some(monitor), _) => self.labels.full_name(monitor),
-                (_, LaneRole::Voter) => self.labels.count_text(Strings::SequenceVoters, lane.members.len()),
-                (_, LaneRole::Down) => self.labels.count_text(Strings::SequenceDown, lane.members.len()),
-                _ => self.labels.count_text(Strings::SequenceOthers, lane.members.len()),
+                (_, LaneRole::Voter) => self.labels.count_text(Phrase::SequenceVoters, lane.members.len()),
+                (_, LaneRole::Down) => self.labels.count_text(Phrase::SequenceDown, lane.members.len()),
+                _ => self.labels.count_text(Phrase::SequenceOthers, lane.members.len()),
             };
             let max_width = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
             // If the full name does not fit, fall back to the name without `mon.`, or to the member count for a shared
@@ -253,7 +253,7 @@ impl DiagramBuilder<'_> {
             Shape::line(Pen::line(color, 1.0).opacity(0.3), (0.0, top), (self.width, top)),
         ];
         let style = Type::new(text_color, FONT_SIZE).weight(600).anchor(Anchor::Middle);
-        let epoch_label = self.labels.lang.say(Strings::SequenceEpoch);
+        let epoch_label = self.labels.lang.say(Phrase::SequenceEpoch);
         if self.is_wide {
             let text = format!("{epoch_label} {epoch}");
             let width = self.measure_text(&text, true) + 16.0;
@@ -332,7 +332,7 @@ impl DiagramBuilder<'_> {
         }
         if message_indices.len() > MAX_EXPANDED_MESSAGES {
             self.draw_gap(&Line::plain(
-                self.labels.count_text(Strings::SequenceMoreRows, message_indices.len() - MAX_EXPANDED_MESSAGES),
+                self.labels.count_text(Phrase::SequenceMoreRows, message_indices.len() - MAX_EXPANDED_MESSAGES),
             ));
         }
     }
@@ -350,7 +350,7 @@ impl DiagramBuilder<'_> {
         let (x, y) = (self.lanes.x_of(monitor), self.y + 17.0);
         self.shapes.push(Shape::circle(Pen::fill("bg").edged("fault", 1.0), (x, y), 9.0));
         self.shapes.push(Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]));
-        let text = self.labels.lang.plain(Strings::SequenceKilled);
+        let text = self.labels.lang.plain(Phrase::SequenceKilled);
         let fits_on_right = x + 13.0 + self.measure_text(&text.text(), true) <= self.right;
         let (x, anchor) = if fits_on_right { (x + 13.0, Anchor::Start) } else { (x - 13.0, Anchor::End) };
         self.draw_text(vec![text], x, y - 8.0, Type::new("fault-ink", FONT_SIZE).weight(600).anchor(anchor));
@@ -391,7 +391,7 @@ impl DiagramBuilder<'_> {
         let full_text = self.labels.quorum_label(members);
         let full_text_fits = self.measure_text(&full_text, true) + 24.0 <= self.right - self.left;
         let text =
-            if full_text_fits { full_text } else { self.labels.count_text(Strings::SequenceQuorumOf, members.len()) };
+            if full_text_fits { full_text } else { self.labels.count_text(Phrase::SequenceQuorumOf, members.len()) };
         self.draw_pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
     }
 
@@ -448,14 +448,14 @@ impl DiagramBuilder<'_> {
             sequence.messages.iter().flat_map(|message| &message.transfers).any(|transfer| transfer.outcome == outcome)
         };
         let mut entries = vec![
-            (None, Strings::SequenceSent),
-            (Some(DeliveryOutcome::Received), Strings::SequenceReceived),
-            (Some(DeliveryOutcome::Unanswered), Strings::SequenceNoAck),
-            (Some(DeliveryOutcome::Lost), Strings::SequenceLost),
+            (None, Phrase::SequenceSent),
+            (Some(DeliveryOutcome::Received), Phrase::SequenceReceived),
+            (Some(DeliveryOutcome::Unanswered), Phrase::SequenceNoAck),
+            (Some(DeliveryOutcome::Lost), Phrase::SequenceLost),
         ];
         entries.extend(
             has_outcome(DeliveryOutcome::Undelivered)
-                .then_some((Some(DeliveryOutcome::Undelivered), Strings::SequenceHeld)),
+                .then_some((Some(DeliveryOutcome::Undelivered), Phrase::SequenceHeld)),
         );
         let mut x = 12.0;
         self.y += 10.0;
@@ -478,7 +478,7 @@ impl DiagramBuilder<'_> {
             x += width + 16.0;
         }
         self.y += LINE_HEIGHT + 4.0;
-        for note in [lang.owned(Strings::SequenceOrder)].into_iter().chain(self.labels.footnotes()) {
+        for note in [lang.owned(Phrase::SequenceOrder)].into_iter().chain(self.labels.footnotes()) {
             let lines = self.wrap_text(&Line::plain(note), self.width - 24.0);
             let height = LINE_HEIGHT * lines.len() as f32;
             self.draw_text(lines, 12.0, self.y, TEXT_STYLE);

@@ -4,7 +4,7 @@ use super::label::{Around, Detail, votes_if_leading};
 use super::layout::{Layout, Rect};
 use super::scene::MonScene;
 use crate::mon::{MonId, State};
-use crate::text::Strings;
+use crate::text::Phrase;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
@@ -37,7 +37,7 @@ fn vote_bar(candidate: &MonScene, vote_count: usize, card_bounds: Rect, context:
         |vote_count: usize| VOTE_BAR_WIDTH * vote_count.min(context.all()) as f32 / context.all() as f32;
     let left = x - VOTE_BAR_WIDTH / 2.0;
     let majority_x = left + width_for_votes(context.need());
-    let label = Strings::TallyVotes.with("mon", &candidate.name).with("votes", vote_count as u64);
+    let label = Phrase::TallyVotes.with("mon", &candidate.name).with("votes", vote_count as u64);
     let label = label.with("all", context.all() as u64).line(context.lang);
     [
         Shape::new(Form::Boxes(6.0), Pen::fill("bg"), vec![background_rect]),

@@ -13,7 +13,6 @@ use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, Rank};
 use crate::scenario::StateName;
-use crate::text::Strings;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Pen, Point, Shape, Type, glyph};
 use crate::view::wording::{Lang, Line, Phrase};
@@ -258,7 +257,7 @@ impl StagePainter<'_> {
         let mut phrases = vec![match mon.rank {
             Some(_) if omits_epoch => Phrase::PageMonitorDown,
             Some(_) => Phrase::PageMonitor,
-            None if mon.epoch.is_none() => Strings::RecordedMonitorOutside,
+            None if mon.epoch.is_none() => Phrase::RecordedMonitorOutside,
             None => Phrase::PageMonitorOutside,
         }];
         if mon.state == Some(StateName::Leader) && !mon.quorum.is_empty() {

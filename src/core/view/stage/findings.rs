@@ -6,7 +6,6 @@ use super::layout::Layout;
 use super::scene::Scene;
 use crate::mon::MonId;
 use crate::player::phases::finding_mark::{FindingMark, MarkSymbol};
-use crate::text::Strings;
 use crate::view::draw::{Pen, Point, Shape};
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
 
@@ -36,7 +35,7 @@ fn dedup_by_label<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a F
 fn finding_line(mark: &FindingMark, omitted_count: usize, lang: Lang) -> Line {
     let mut line = Line::default();
     match mark.symbol {
-        _ if mark.is_possible => line = Strings::MarkPossible.with("label", &mark.label).line(lang),
+        _ if mark.is_possible => line = Phrase::MarkPossible.with("label", &mark.label).line(lang),
         MarkSymbol::Note => line.push(Role::Plain, &mark.label),
         _ => line.push(Role::Tone(Tone::Fault), &mark.label),
     }
@@ -70,7 +69,7 @@ pub(super) fn reserve_label_space(
 pub(super) fn add_monitor_findings(monitor: &mut Disc, scene: &Scene, layout: &Layout, lang: Lang) {
     let marks = dedup_by_label(marks_for_monitor(scene, monitor.id).filter(|mark| mark.is_active));
     for (line_number, mark) in (1..).zip(&marks) {
-        let phrase = if mark.is_possible { Strings::MarkPossibleInName } else { Phrase::OverlayInName };
+        let phrase = if mark.is_possible { Phrase::MarkPossibleInName } else { Phrase::OverlayInName };
         monitor.name += &phrase.with("detail", &mark.label).text(lang);
         if line_number <= MAX_FINDING_LINES && layout.detail <= Detail::Name {
             monitor.label.add_line(
@@ -97,7 +96,7 @@ pub(super) fn mark_suspected_link(link: &mut Link, scene: &Scene, lang: Lang) {
     link.shapes = vec![Shape::line(Pen::line("fault", 1.75).dotted(5.0), link.from, link.to)];
     link.shapes.extend(finding_icon(mark, middle, 11.0));
     let name_of = |id| scene.mon(id).map_or("?", |mon| mon.name.as_str());
-    link.name = Strings::MarkPossibleLink.with("mon", name_of(link.a)).with("peer", name_of(link.b)).text(lang);
+    link.name = Phrase::MarkPossibleLink.with("mon", name_of(link.a)).with("peer", name_of(link.b)).text(lang);
 }
 
 fn finding_icon(mark: &FindingMark, center: Point, radius: f32) -> [Shape; 2] {

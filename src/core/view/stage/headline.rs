@@ -3,7 +3,7 @@
 use super::scene::Scene;
 use crate::mon::{State, Time};
 use crate::player::phases::PhaseKind;
-use crate::text::Strings;
+use crate::text::Phrase;
 use crate::view::verdict::{Verdict, lacks_majority, verdict};
 use crate::view::wording::{Lang, Line, Tone};
 
@@ -23,8 +23,8 @@ fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
         return None;
     }
     let (phrase, state) = match scene.focus.phase? {
-        PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait => (Strings::HeadlineElection, State::Electing),
-        PhaseKind::Victory | PhaseKind::Recover => (Strings::HeadlineDecided, State::Leader),
+        PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait => (Phrase::HeadlineElection, State::Electing),
+        PhaseKind::Victory | PhaseKind::Recover => (Phrase::HeadlineDecided, State::Leader),
         _ => return None,
     };
     let side = &scene.focus.side;

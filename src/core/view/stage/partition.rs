@@ -6,7 +6,6 @@ use super::partition_layout::{PartitionSide, walls};
 use super::scene::Scene;
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{MonId, State};
-use crate::text::Strings;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
@@ -41,7 +40,7 @@ impl PartitionControls {
             let member = *side.members.first()?;
             let names: Vec<_> = side.members.iter().filter_map(|id| Some(scene.mon(*id)?.name.as_str())).collect();
             let caption = caption_lines(side, scene, lang).map(|line| line.text()).concat();
-            let name = Strings::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang);
+            let name = Phrase::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang);
             Some(SideControl {
                 member,
                 name,
@@ -65,7 +64,7 @@ pub(super) const fn caption_font_size(viewport: &Room) -> f32 {
 }
 
 fn running_count_line(running_count: usize, member_count: usize, lang: Lang) -> Line {
-    Strings::SideCount.with("running", running_count as u64).with("all", member_count as u64).line(lang)
+    Phrase::SideCount.with("running", running_count as u64).with("all", member_count as u64).line(lang)
 }
 
 /// Returns the width and height to reserve for a caption. Captions wrap to two lines if they would together exceed 75%
@@ -73,7 +72,7 @@ fn running_count_line(running_count: usize, member_count: usize, lang: Lang) -> 
 pub(super) fn max_caption_size(viewport: &Room, side_count: usize, monitor_count: usize, lang: Lang) -> Point {
     let size = caption_font_size(viewport);
     let width_of = |text: &str| text_width(text, size, true, viewport.text);
-    let statuses = [Strings::SideQuorum, Strings::SideNoQuorum, Strings::SideNoMajority];
+    let statuses = [Phrase::SideQuorum, Phrase::SideNoQuorum, Phrase::SideNoMajority];
     let status_width = statuses.map(|status| width_of(lang.say(status))).into_iter().fold(0.0, f32::max);
     let count_width = width_of(&running_count_line(monitor_count, monitor_count, lang).text());
     if (count_width + status_width) * side_count as f32 <= viewport.width * 0.75 {
@@ -90,9 +89,9 @@ fn caption_lines(side: &PartitionSide, scene: &Scene, lang: Lang) -> [Line; 2] {
         members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down)).count();
     let member_count = members().count();
     let (status, tone): (Phrase, _) = match scene.leader {
-        Some(leader) if side.members.contains(&leader) => (Strings::SideQuorum, Tone::Leader),
-        _ if running_count > member_count / 2 => (Strings::SideNoQuorum, Tone::Electing),
-        _ => (Strings::SideNoMajority, Tone::Fault),
+        Some(leader) if side.members.contains(&leader) => (Phrase::SideQuorum, Tone::Leader),
+        _ if running_count > member_count / 2 => (Phrase::SideNoQuorum, Tone::Electing),
+        _ => (Phrase::SideNoMajority, Tone::Fault),
     };
     let mut line = Line::default();
     line.push(Role::Tone(tone), lang.say(status));
@@ -154,9 +153,9 @@ pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -
     }
     let phrase = match queued_count {
         0 => return None,
-        _ if !is_exact => Strings::QueuedAtLeast,
-        1 => Strings::QueuedOne,
-        _ => Strings::QueuedMany,
+        _ if !is_exact => Phrase::QueuedAtLeast,
+        1 => Phrase::QueuedOne,
+        _ => Phrase::QueuedMany,
     };
     let line = phrase.with("count", queued_count).line(lang);
     let half_width = text_width(&line.text(), 12.0, false, layout.text_scale) / 2.0 + 2.0;

@@ -4,7 +4,6 @@ use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer
 use crate::player::Player;
 use crate::scenario::Strategy;
 use crate::sim::{Event, EventKind, World};
-use crate::text::Strings;
 use crate::view::gather;
 use crate::view::inspect::fields::Names;
 use crate::view::stage::overlay::{score_text, total_score};
@@ -100,7 +99,7 @@ impl Explainer<'_> {
         let eligible_mons = self.resolve_ranks(leader, difference(leader.quorum, leader.monmap.disallowed_leaders()));
         let score_of = |mon: MonId| total_score(self.world.monitor(mon)).unwrap_or_default();
         let describe_rival = |mon: &MonId| match eligible_mons.contains(mon) {
-            true => Strings::AnswerScore
+            true => Phrase::AnswerScore
                 .with("mon", self.names.mon(*mon))
                 .with("score", score_text(score_of(*mon)))
                 .text(lang),
@@ -111,10 +110,10 @@ impl Explainer<'_> {
             score_of(**mon) > leader_score || score_of(**mon) == leader_score && lower_ranked_mons.contains(mon)
         };
         let (phrase, reason) = match eligible_mons.iter().find(would_win) {
-            Some(rival) => (Strings::AnswerOutscored, describe_rival(rival)),
+            Some(rival) => (Phrase::AnswerOutscored, describe_rival(rival)),
             None if lower_ranked_mons.is_empty() => (Phrase::AnswerConnected, String::new()),
             None => (
-                Strings::AnswerConnectedOver,
+                Phrase::AnswerConnectedOver,
                 lang.list(&lower_ranked_mons.iter().map(describe_rival).collect::<Vec<_>>()),
             ),
         };

@@ -3,7 +3,6 @@
 use crate::mon::{MonId, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::sim::EventKind;
-use crate::text::Strings;
 use crate::view::inspect::fields::Names;
 use crate::view::wording::{Lang, Phrase, tenths};
 
@@ -59,9 +58,9 @@ impl Ahead {
                 let won_at = victories.find(|event| event.mon == Some(winner) && event.at <= quorum_formed_at)?.at;
                 let was_already_leader = is_reelected || player.world().monitor(winner).state == State::Leader;
                 let phrase = match (was_already_leader, won_at.since(now) < MIN_NOTABLE_WAIT) {
-                    (true, true) => Strings::AheadAgainSoon,
+                    (true, true) => Phrase::AheadAgainSoon,
                     (true, false) => Phrase::AheadAgain,
-                    (false, true) => Strings::AheadLeadsSoon,
+                    (false, true) => Phrase::AheadLeadsSoon,
                     (false, false) => Phrase::AheadLeads,
                 };
                 (won_at, phrase)

@@ -6,7 +6,7 @@ use crate::mon::branches::VOTE;
 use crate::player::Player;
 use crate::player::phases::Phases;
 use crate::sim::{Event, EventKind};
-use crate::text::{Lang, Strings};
+use crate::text::{Lang, Phrase};
 use crate::view::inspect::fields::Names;
 use crate::view::log;
 use crate::view::phase_bar::PhaseBar;
@@ -44,7 +44,7 @@ pub fn milestones(player: &Player, phases: &Phases, lang: Lang) -> Vec<Cause> {
         let mut entry = cause_entry(names, event, false);
         if let (EventKind::Send, Some(mon)) = (event.kind, event.mon) {
             let message = log::message(lang, event);
-            entry.words = Strings::MilestoneSent.with("mon", names.mon(mon)).with("message", message).text(lang);
+            entry.words = Phrase::MilestoneSent.with("mon", names.mon(mon)).with("message", message).text(lang);
         }
         entry
     };

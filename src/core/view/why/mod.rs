@@ -37,7 +37,6 @@ use crate::player::Player;
 use crate::sim::trace::Loss;
 use crate::sim::world::Watched;
 use crate::sim::{Event, EventId, EventKind};
-use crate::text::Strings;
 use values::EventValues;
 
 /// The explanation of one event.
@@ -170,7 +169,7 @@ fn headline(names: Names<'_>, event: &Event) -> Head {
             return Head { before: names.deed(event), ..Head::default() };
         }
         EventKind::Timer if causes::is_timeout_victory(event) => {
-            let before = Strings::WhyWon.with("mon", &mon_name).with("epoch", u64::from(event.epoch)).text(lang);
+            let before = Phrase::WhyWon.with("mon", &mon_name).with("epoch", u64::from(event.epoch)).text(lang);
             return Head { before, ..Head::default() };
         }
         _ => {

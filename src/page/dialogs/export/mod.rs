@@ -5,7 +5,7 @@ mod file;
 mod print;
 mod trace;
 
-use monscope_core::internal::{Draft, SequenceLayout, SequenceOptions, Strings, picture_with_phases};
+use monscope_core::internal::{Draft, SequenceLayout, SequenceOptions, picture_with_phases};
 use monscope_core::view::draw::{Palette, svg};
 use monscope_core::view::still::{Picture, Still, Window, picture_of, run_name, title};
 use monscope_core::view::wording::Phrase;
@@ -37,7 +37,7 @@ enum ExportAction {
 const MENU_ITEMS: [(ExportAction, Phrase); 9] = [
     (ExportAction::Svg, Phrase::ExportSvg),
     (ExportAction::Png, Phrase::ExportPng),
-    (ExportAction::SequenceDiagram, Strings::SequenceExport),
+    (ExportAction::SequenceDiagram, Phrase::SequenceExport),
     (ExportAction::Animation, Phrase::ExportMoving),
     (ExportAction::Slides, Phrase::ExportSteps),
     (ExportAction::Scenario, Phrase::ExportScenario),
@@ -126,7 +126,7 @@ const SEQUENCE_DIAGRAM_WIDTH_PX: f32 = 700.0;
 fn save_sequence_diagram(run: &RunHandle, ui: &UiHandle, page_root: &Element) -> Result<bool, Phrase> {
     let sequence = current_sequence(run);
     if sequence.is_empty() {
-        return Err(Strings::SequenceEmpty);
+        return Err(Phrase::SequenceEmpty);
     }
     let (palette, lang) = (read_palette(page_root).unwrap_or_default(), ui.lang);
     let options = SequenceOptions {

@@ -1,6 +1,6 @@
 //! The Embed dialog: a snippet to paste into another page, and a live preview.
 
-use monscope_core::internal::{Strings, figure_attributes, figure_snippet};
+use monscope_core::internal::{figure_attributes, figure_snippet};
 use monscope_core::scenario::links::embed::{Host, snippet};
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -92,7 +92,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
         && page.run.with_player(|player| player.scenario().compare.is_empty());
     let prefers_figure = use_state(|| true);
     let is_figure = supports_figure && *prefers_figure;
-    let element_choices = [(true, lang.say(Strings::EmbedFigure)), (false, lang.say(Strings::EmbedApplication))];
+    let element_choices = [(true, lang.say(Phrase::EmbedFigure)), (false, lang.say(Phrase::EmbedApplication))];
     let on_choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
     let figure_options = use_memo((), |()| figure_options(page));
     let options = if is_figure { figure_options } else { options };

@@ -1,7 +1,7 @@
 //! The charts of a sweep: one histogram per variant, on a shared axis. Each bar is a button that opens a run.
 
 use monscope_core::experiment::{Bin, Distribution, Tally};
-use monscope_core::internal::{Strings, count_cut_off_runs, format_quantiles};
+use monscope_core::internal::{count_cut_off_runs, format_quantiles};
 use monscope_core::mon::{Span, Time};
 use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::histogram::HistogramAxis;
@@ -85,7 +85,7 @@ pub fn view(metric: Metric, series: &[(String, &Tally)], open_run: &Callback<(us
             let cut_off_count = count_cut_off_runs(metric.distribution(tally), bin_start..bin_start + axis.bin_width);
             let mut range_text = metric.describe_bin(bin_start, axis.bin_width);
             if cut_off_count > 0 {
-                range_text = Strings::SweepBarCutOff.with("value", range_text).with("n", format_count(cut_off_count));
+                range_text = Phrase::SweepBarCutOff.with("value", range_text).with("n", format_count(cut_off_count));
             }
             let bar_label = Phrase::SweepBar.with("variant", label).with("value", range_text);
             let bar_label =

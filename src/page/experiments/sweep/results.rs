@@ -2,7 +2,7 @@
 
 use monscope_core::experiment::{Sweep, Tally, Variant};
 use monscope_core::internal::{
-    Strings, format_quantiles, lower_bound_flags, omits_compared_changes, opening_time, result_warnings, sweep_warnings,
+    format_quantiles, lower_bound_flags, omits_compared_changes, opening_time, result_warnings, sweep_warnings,
 };
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::{Edition, Scenario};
@@ -40,7 +40,7 @@ impl SweepResults {
             (any_variant(&|scenario| scenario.network.session != original.network.session), Phrase::SweepUsesMessenger),
             (!any_variant(&|scenario| first_fault_time(scenario).is_some()), Phrase::SweepNoFaults),
             (sweep.ends_early(), Phrase::SweepEndsEarly),
-            (omits_compared_changes(&sweep), Strings::SweepFirstRunOnly),
+            (omits_compared_changes(&sweep), Phrase::SweepFirstRunOnly),
         ];
         let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| Said::from(note));
         let notes = notes.chain(sweep_warnings(&sweep).iter().cloned()).collect();
@@ -133,7 +133,7 @@ pub fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Option<Html
         <>
             <>{ for notes }</>
             if results.tallies.iter().any(|tally| lower_bound_flags(&tally.unwritable_ms).contains(&true)) {
-                <p class="aside">{ lang.say(Strings::SweepLowerBound) }{ " " }{ lang.say(Strings::SweepHollowBars) }</p>
+                <p class="aside">{ lang.say(Phrase::SweepLowerBound) }{ " " }{ lang.say(Phrase::SweepHollowBars) }</p>
             }
             <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
             <div class="pair">

@@ -7,10 +7,11 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Draft, Strings, rounded_now};
+use monscope_core::internal::{Draft, rounded_now};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
+use monscope_core::text::Phrase;
 use monscope_core::view::still::title;
 
 use super::{Change, PageHandle};
@@ -160,7 +161,7 @@ impl PageHandle {
     fn check_runnable(&self) -> bool {
         let is_runnable = self.with_draft(|draft| draft.analysis().scenario.is_some()) == Some(true);
         if !is_runnable {
-            self.notify(true, self.lang.plain(Strings::EditorRefused));
+            self.notify(true, self.lang.plain(Phrase::EditorRefused));
         }
         is_runnable
     }

@@ -1,9 +1,10 @@
 //! Finds the draft that matches the current run, and switches between editing and previewing it.
 
-use monscope_core::internal::{Draft, Strings, playable_scenario};
+use monscope_core::internal::{Draft, playable_scenario};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
+use monscope_core::text::Phrase;
 use monscope_core::view::case::cluster_key;
 use wasm_bindgen_futures::spawn_local;
 
@@ -129,7 +130,7 @@ impl PageHandle {
         } else if self.case.simulation_label(self.run.revision().loads).is_none() {
             let was_edited = self.editor.0.session.take().is_some_and(|session| session.saved_text.is_some());
             if was_edited && self.notice.is_none() {
-                self.notify(false, self.lang.plain(Strings::EditorLeft));
+                self.notify(false, self.lang.plain(Phrase::EditorLeft));
             }
         }
     }

@@ -1,9 +1,9 @@
 //! Renders and opens one entry of the Learn list.
 
-use monscope_core::internal::{LearnEntry, Strings};
+use monscope_core::internal::LearnEntry;
 use monscope_core::lesson::Progress;
 use monscope_core::scenario::Scenario;
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, Phrase};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -33,7 +33,7 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry) -> Html {
         }
         LearnEntry::Story(story) => (None, lang.told(story.headline()).to_owned(), story_url.emit(story.slug)),
     };
-    let finished_label = entry.is_finished(progress).then(|| Strings::LearnFinished.into());
+    let finished_label = entry.is_finished(progress).then(|| Phrase::LearnFinished.into());
     let is_finished = finished_label.is_some();
     let status_labels = [entry.kind_label()].into_iter().chain(finished_label).chain(entry.scores(progress));
     let content = html! {
@@ -78,7 +78,7 @@ pub(super) fn article_link(lang: Lang) -> Option<Html> {
                     <circle cx="24" cy="20" r="3" /><circle cx="18" cy="29" r="3" /><circle cx="30" cy="29" r="3" />
                 </svg>
                 <span>
-                    <b>{ lang.say(Strings::PrimerTitle) }</b>{ " " }<small>{ lang.say(Strings::PrimerDetail) }</small>
+                    <b>{ lang.say(Phrase::PrimerTitle) }</b>{ " " }<small>{ lang.say(Phrase::PrimerDetail) }</small>
                 </span>
             </a>
         </li></ul>

@@ -4,7 +4,7 @@ mod item;
 mod lessons;
 mod thumbnail;
 
-use monscope_core::internal::{LearnEntry, Strings};
+use monscope_core::internal::LearnEntry;
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -33,8 +33,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
     // Wait for the lessons, or the stories would shift under the pointer when they arrive.
     let is_waiting = course.is_loading && page.query.is_empty();
     let topics = if is_waiting { Vec::new() } else { LearnEntry::by_topic(&course.lessons, &page.query, lang) };
-    let status =
-        topics.is_empty().then_some(if course.is_loading { Phrase::CourseLoading } else { Strings::LearnNone });
+    let status = topics.is_empty().then_some(if course.is_loading { Phrase::CourseLoading } else { Phrase::LearnNone });
 
     let on_retry = {
         let heading = heading.clone();
@@ -64,8 +63,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
     let context = item::ItemContext { page, story_url, progress: &progress, current_id: super::course::entry_id(page) };
     let render_topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
         let finished_count = entries.iter().filter(|entry| entry.is_finished(&progress)).count();
-        let count_label =
-            Strings::LearnFinishedCount.with("n", finished_count as u64).with("all", entries.len() as u64);
+        let count_label = Phrase::LearnFinishedCount.with("n", finished_count as u64).with("all", entries.len() as u64);
         html! {
             <div key={lang.say(*title)}>
                 <h2>
@@ -80,7 +78,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
             <form {onsubmit}>
                 <h1 tabindex="-1" ref={heading}>{ lang.say(Phrase::NavLearn) }</h1>
                 <input type="search" ref={search_field} aria-label={lang.say(Phrase::PickSearch)} {oninput}
-                    placeholder={lang.say(Strings::LearnSearchHint)} />
+                    placeholder={lang.say(Phrase::LearnSearchHint)} />
                 if page.run.story().has_questions() || !page.parts.has_top_bar() {
                     <button type="button" class="line" onclick={page.on_click(Change::View(View::Run))}>
                         { lang.say(Phrase::TaskLeave) }
@@ -90,7 +88,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
             if page.query.is_empty() {
                 { item::article_link(lang) }
                 if !course.lessons.is_empty() {
-                    <p>{ lang.say(Strings::LearnIntro) }</p>
+                    <p>{ lang.say(Phrase::LearnIntro) }</p>
                 }
             }
             if let Some(error) = &course.error {

@@ -13,7 +13,7 @@ use crate::input::observation::{Answer, Fact, Member, Monmap, Observation};
 use crate::input::status::Listing;
 use crate::mon::Release;
 use crate::scenario::{Edition, Scenario, Strategy, limits};
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 /// Maximum number of `mon_status` answers to use. Damaged input can name any number of monitors.
 const MAX_MON_STATUSES: usize = 64;
@@ -160,7 +160,7 @@ impl<'a> ObservedCluster<'a> {
             return self
                 .monmaps()
                 .any(|monmap| !has_same_members(monmap, chosen_monmap))
-                .then(|| Strings::GivenOtherMembers.into());
+                .then(|| Phrase::GivenOtherMembers.into());
         };
         let monmaps = self
             .observations

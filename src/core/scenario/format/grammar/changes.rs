@@ -8,7 +8,7 @@ use crate::scenario::format::read::{self, MonResolver};
 use crate::scenario::format::text::{ACTION, Line, OPTION, TIME, VALUE, WORD};
 use crate::scenario::syntax::{DocError, Field, Node, Number, Value};
 use crate::scenario::{Change, Scenario, limits};
-use crate::text::{Phrase, Strings};
+use crate::text::Phrase;
 
 /// The argument of `compare option`: an option's name and value, nested in the JSON field `option`.
 const NAMED_OPTION: Form = Form::Fields {
@@ -29,7 +29,7 @@ const SYNTAX_BY_KEYWORD: &[(&str, Syntax)] = &[
     ("at", Syntax { form: "{at_ms} {action}", terms: &[("at_ms", TIME), ("action", ACTION)] }),
     ("without", Syntax { form: "{without_ms} {action}", terms: &[("without_ms", TIME), ("action", ACTION)] }),
     ("until", Syntax { form: "{until_ms}", terms: &[("until_ms", TIME)] }),
-    ("real", Syntax { form: "{real}", terms: &[("real", Form::Quoted(Strings::RealQuoted))] }),
+    ("real", Syntax { form: "{real}", terms: &[("real", Form::Quoted(Phrase::RealQuoted))] }),
 ];
 
 pub fn names() -> Vec<&'static str> {
@@ -92,7 +92,7 @@ pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<()
     let changes = || scenario.compare.iter().chain([change]).filter(|change| !matches!(change, Change::Until(_)));
     match change {
         _ if changes().count() > 1 && changes().any(|change| matches!(change, Change::Real(_))) => {
-            Err(node.error(Strings::RealCombined))
+            Err(node.error(Phrase::RealCombined))
         }
         Change::Strategy(_) if !scenario.compare.contains(&Change::Edition(Edition::Modern)) => {
             read::require_modern(node, scenario.edition)

@@ -7,7 +7,7 @@ use crate::mon::release::options::OPTIONS;
 use crate::scenario::format::grammar::actions;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::syntax::{Cursor, DocError, closest_match, parse_time, shorten};
-use crate::text::{Phrase, Said, Strings};
+use crate::text::{Phrase, Said};
 
 fn source_words(line: &Line) -> Vec<String> {
     let to_source =
@@ -46,7 +46,7 @@ pub(super) fn misplaced_keyword_error(line: &Line) -> Option<DocError> {
 pub(super) fn unknown_statement_error(first_token: &Token, line: &Line) -> DocError {
     let message = match find_suggestion(&source_words(line)) {
         Some((phrase, replacement)) => suggestion_message(phrase, replacement),
-        None => Strings::DocNoStatement.into(),
+        None => Phrase::DocNoStatement.into(),
     };
     DocError::new(
         first_token.position,
@@ -62,10 +62,10 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
         return suggest([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
     }
     if starts_with_action_name(words) {
-        return Some((Strings::DocNeedsTime, format_at_statement(words, 0)));
+        return Some((Phrase::DocNeedsTime, format_at_statement(words, 0)));
     }
     if CONDITIONS.contains(&first_word) {
-        return Some((Strings::DocNeedsExpect, format!("expect by 30s {line}")));
+        return Some((Phrase::DocNeedsExpect, format!("expect by 30s {line}")));
     }
     if OPTIONS.iter().any(|option| option.name == first_word) {
         return suggest(format!("option {line}"));
