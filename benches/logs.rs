@@ -10,7 +10,6 @@ use divan::Bencher;
 use divan::counter::BytesCount;
 use flate2::read::GzDecoder;
 use monscope_core::input::{Instant, Reader};
-use monscope_core::internal::finish_reading;
 
 /// Megabytes: ten times the length takes ten times as long.
 const SIZES: &[u64] = if option_env!("BENCH_SMOKE").is_some() { &[1] } else { &[30, 300] };
@@ -57,7 +56,7 @@ fn read_a_log(bencher: Bencher<'_, '_>, megabytes: u64) {
         while let Ok(length @ 1..) = file.read(&mut piece) {
             reader.feed(&piece[..length]);
         }
-        finish_reading(reader).run.elections.len()
+        reader.into_reading().run.elections.len()
     });
 }
 

@@ -4,7 +4,7 @@ use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use monscope_core::input::{Assumed, Instant, Reader, Window};
-use monscope_core::internal::{Reading, finish_reading, is_file_refused};
+use monscope_core::internal::Reading;
 
 use crate::error::Error;
 use crate::input;
@@ -39,14 +39,14 @@ pub(crate) fn load(inputs: &[PathBuf], utc_offset: i64, window: Window) -> Loade
             Err(error) => errors.push(Error::cannot_read(path, error)),
         }
     }
-    LoadedEvidence { input: finish_reading(reader), errors, files_read }
+    LoadedEvidence { input: reader.into_reading(), errors, files_read }
 }
 
 fn feed_file(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io::Result<()> {
     let mut file = input::open(path)?;
     let mut chunk = vec![0; CHUNK_BYTES];
     reader.begin(name);
-    while !is_file_refused(reader) {
+    while !reader.is_file_refused() {
         match file.read(&mut chunk) {
             Ok(0) => break,
             Ok(bytes_read) => reader.feed(&chunk[..bytes_read]),

@@ -6,7 +6,7 @@ use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
 use monscope_core::input::Evidence;
-use monscope_core::internal::{self, Document, FILE_MAX, open_document, source_errors};
+use monscope_core::internal::{self, Document, FILE_MAX, source_errors};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
 use monscope_core::text::{Lang, Phrase};
@@ -82,7 +82,7 @@ pub(crate) fn print_warnings(scenario: &Scenario, label: &str, lang: Lang) {
 }
 
 pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Document> {
-    open_document(bytes).map_err(|error| Error::from_source_errors(label, &source_errors(bytes, error), lang))
+    Document::open(bytes).map_err(|error| Error::from_source_errors(label, &source_errors(bytes, error), lang))
 }
 
 /// Reads a whole input of at most [`FILE_MAX`] bytes.

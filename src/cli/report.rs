@@ -3,7 +3,7 @@
 use std::io;
 
 use monscope_core::diagnosis::{self, Install, Method, Severity};
-use monscope_core::internal::{LineRole, ReportLine, collection_script, report_lines};
+use monscope_core::internal::{LineRole, ReportLine};
 use monscope_core::text::{Lang, Phrase};
 use terminal_size::{Height, Width, terminal_size_of};
 use textwrap::core::Word;
@@ -21,7 +21,7 @@ const MIN_INDENT: usize = 2;
 pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
     let columns = wrap_width(terminal_size_of(io::stdout()));
     let mut out = Report::default();
-    for line in report_lines(report, lang) {
+    for line in report.text_lines(lang) {
         let (label_style, text_style) = match line.role {
             LineRole::Prose | LineRole::Quote => (PLAIN, PLAIN),
             LineRole::Heading => (PLAIN, BOLD),
@@ -50,7 +50,7 @@ pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
     let intro =
         wrap_phrase(if install.method == Method::Rook { Phrase::CliScriptOnce } else { Phrase::CliScriptOnHosts });
     let text =
-        format!("{intro}\n\n{}\n\n{}", collection_script(install).trim_end(), wrap_phrase(Phrase::CliScriptThen));
+        format!("{intro}\n\n{}\n\n{}", install.collection_script().trim_end(), wrap_phrase(Phrase::CliScriptThen));
     text.lines().for_each(output::print_detail);
 }
 
@@ -99,7 +99,7 @@ mod tests {
     use std::path::Path;
 
     use monscope_core::input::{Reader, Window};
-    use monscope_core::internal::{file_warnings, finish_reading, full_reports};
+    use monscope_core::internal::{file_warnings, full_reports};
 
     use super::*;
 
@@ -114,10 +114,10 @@ mod tests {
                 let [report] = full_reports(&input, &options, [options.install.method]);
                 for columns in [None, Some(MIN_COLUMNS), Some(80)] {
                     let text: String =
-                        report_lines(&report, lang).iter().map(|line| lay_out_and_check(line, columns)).collect();
+                        report.text_lines(lang).iter().map(|line| lay_out_and_check(line, columns)).collect();
                     let mut reader = Reader::default();
                     reader.feed(text.as_bytes());
-                    let reparsed = finish_reading(reader);
+                    let reparsed = reader.into_reading();
                     assert!(reparsed.evidence.is_empty(), "{text}");
                     assert!(file_warnings(&reparsed.problems, Lang::En).concat().contains("monscope report"), "{text}");
                 }

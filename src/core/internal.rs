@@ -1,61 +1,46 @@
 //! Exports for monscope's own page and CLI. They are outside the compatibility promise, and can change in any release.
 
-pub use crate::diagnosis::render::json_lines::log_lines;
-pub use crate::diagnosis::render::text::{LineRole, ReportLine, report_lines};
+pub use crate::diagnosis::render::text::{LineRole, ReportLine};
 pub use crate::diagnosis::report::{diagnose_for, full_reports};
 pub use crate::editor::analysis::Analysis;
 pub use crate::editor::assist::{Completion, TextEdit, highlight, time_at_caret};
 pub use crate::editor::expectations::ExpectationCheck;
 pub use crate::editor::problems::EditorProblem;
-pub use crate::editor::{Draft, playable_scenario, rounded_now};
-pub use crate::experiment::compare::{compared_real_run, comparison_warnings};
+pub use crate::editor::{Draft, rounded_now};
 pub use crate::experiment::opening::opening_time;
-pub use crate::experiment::question::{FaultQuestion, FaultQuestionKind, first_scripted_fault};
+pub use crate::experiment::question::{FaultQuestion, FaultQuestionKind};
 pub use crate::experiment::real_run::{RealEvent, RealRun, RealState, stable_hash};
 pub use crate::experiment::simulation::Simulation;
-pub use crate::experiment::sweep::{
-    count_cut_off_runs, format_quantiles, lower_bound_flags, omits_compared_changes, result_warnings, sweep_warnings,
-};
 pub use crate::figure::actions::{action_label, is_redundant};
-pub use crate::figure::clip::{Clip, ClipSegment, stop_playback_at};
+pub use crate::figure::clip::{Clip, ClipSegment};
 pub use crate::figure::layout::figure_layout;
 pub use crate::figure::links::{PlayTarget, ProseLink, badge_colors};
 pub use crate::figure::spec::{FigureSpec, FigureView};
 pub use crate::input::anonymize::format_name_mapping;
-pub use crate::input::document::{Document, open_document};
+pub use crate::input::document::Document;
 pub use crate::input::logs::{LoggedRole, is_log, logged_roles};
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
-pub use crate::input::reader::{Reading, finish_reading, is_file_refused};
+pub use crate::input::reader::Reading;
 pub use crate::input::source_errors::{SourceError, source_errors, syntax_tree};
 pub use crate::input::status::FILE_MAX;
-pub use crate::input::warnings::{file_warnings, log_warnings};
+pub use crate::input::warnings::file_warnings;
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};
-pub use crate::lesson::progress::{record_finished, record_solved};
-pub use crate::lesson::steps::postpone_first_step;
 pub use crate::player::lead_in::LeadIn;
 pub use crate::player::phases::clock::PhaseClock;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
-pub use crate::scenario::format::print::named_action_text;
 pub use crate::scenario::format::text::outline::TokenRole;
 pub use crate::scenario::format::usage::{action_usages, condition_usages};
-pub use crate::scenario::links::snippets::{figure_attributes, figure_snippet};
-pub use crate::shell::collect::collection_script;
-pub use crate::text::lang::{install_catalog, install_embedded_catalogs};
+pub use crate::text::lang::install_embedded_catalogs;
 pub use crate::text::xml::escape_xml;
-pub use crate::view::case::private::{masked_files, real_names, rook_namespace};
-pub use crate::view::case::report::{evidence_label, findings_come_first};
-pub use crate::view::comparison_bounds::{blocked_text, stopped_at};
-pub use crate::view::diagnosis::line::diagnosis_line;
-pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state, lane_count, task_summary};
-pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
+pub use crate::view::comparison_bounds::blocked_text;
+pub use crate::view::narration::{highlighted_monitor, icon_state, lane_count, task_summary};
+pub use crate::view::phase_bar::{PhaseBar, PhaseSegment};
 pub use crate::view::phase_sentence::Claim;
-pub use crate::view::real_comparison::{compare_with_real_run, has_real_run};
-pub use crate::view::recording::of_real_run::real_recording;
+pub use crate::view::real_comparison::compare_with_real_run;
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
 };
-pub use crate::view::stage::emphasis::{focused_scene, picture_with_phases};
+pub use crate::view::stage::emphasis::picture_with_phases;
 pub use crate::view::stage::partition::{PartitionControls, SideControl};
-pub use crate::view::stage::partition_layout::separated_sides;
 pub use crate::view::thumbnail::entry_thumbnail;
 pub use crate::view::why::milestones::milestones;

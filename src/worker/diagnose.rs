@@ -1,7 +1,6 @@
 //! Streams files of any size through the core's reader.
 
 use js_sys::{Date, Promise, Uint8Array};
-use monscope_core::internal::is_file_refused;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::case::{Outcome, Session, Symptom};
 use monscope_core::view::job::{Progress, Response};
@@ -65,7 +64,7 @@ async fn feed_file(file: &File, session: &mut Session, bytes_total: u64, host: &
             let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
             host.report_progress(&Response::Progress(progress));
         }
-        !is_file_refused(reader)
+        !reader.is_file_refused()
     };
     for offset in (CHUNK_BYTES..file_size(file)).step_by(CHUNK_BYTES as usize) {
         // The browser reads the next chunk while this one is parsed.

@@ -1,13 +1,13 @@
 //! `expect` lines apply to the first run of a comparison. These tests check what the notes say about the second run.
 
 use monscope_core::experiment::{Comparison, Outcome, first_difference};
-use monscope_core::internal::{RealRun, compare_with_real_run, compared_real_run, comparison_warnings, real_recording};
+use monscope_core::internal::{RealRun, compare_with_real_run};
 use monscope_core::mon::{MonId, Rank, Span, State, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::{Action, Scenario, read};
 use monscope_core::text::Lang;
-use monscope_core::view::Source;
+use monscope_core::view::{Recording, Source};
 
 fn story(slug: &str) -> Scenario {
     find(slug).expect("a story").scenario()
@@ -148,8 +148,8 @@ fn in_lesson_11_the_classic_strategy_has_an_election_storm() {
 
 fn real_run(player: &Player) -> (RealRun, Vec<String>) {
     let comparison = Comparison::of(player).expect("a comparison");
-    let warnings = comparison_warnings(&comparison).iter().map(|warning| warning.text(Lang::En));
-    (compared_real_run(&comparison).expect("a real run").clone(), warnings.collect())
+    let warnings = comparison.warnings().iter().map(|warning| warning.text(Lang::En));
+    (comparison.real_run().expect("a real run").clone(), warnings.collect())
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn the_notes_are_true_of_the_real_run() {
     let mut player = Player::new(story("simulated-and-real"));
     let (real, warnings) = real_run(&player);
     assert_eq!((real.version.as_str(), warnings.len()), ("20.2.4", 0));
-    let recording = real_recording(&real, player.scenario());
+    let recording = Recording::of_real_run(&real, player.scenario());
     let scene = |ms| recording.scene(Time::from_ms(ms));
     assert_eq!((scene(5_000).leader, scene(11_000).leader), (None, Some(MonId(0))));
     assert_eq!(scene(5_000).monitors[0].acked_me, [Rank(0), Rank(2)]);
@@ -190,7 +190,7 @@ fn a_damaged_recording_is_reported_and_nothing_is_drawn_for_it() {
         let (real, warnings) = real_run(&player);
         assert!(warnings[0].contains(warning), "{recording}: {warnings:?}");
         assert_eq!(compare_with_real_run(&player, &real, Lang::En).sentence, "The real run cannot be shown.");
-        let scene = real_recording(&real, player.scenario()).scene(Time::ZERO);
+        let scene = Recording::of_real_run(&real, player.scenario()).scene(Time::ZERO);
         assert!(scene.monitors.iter().all(|mon| mon.state.is_none()));
     }
     let error = read("monitors 3\ncompare real \"\"\ncompare monitors 4").expect_err("two second runs");

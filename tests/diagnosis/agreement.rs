@@ -2,9 +2,7 @@
 
 use monscope_core::diagnosis::{Method, Options, QuorumState, Report};
 use monscope_core::input::Window;
-use monscope_core::internal::{
-    Reading, ReportLine, findings_come_first, finish_reading, full_reports, log_lines, report_lines,
-};
+use monscope_core::internal::{Reading, ReportLine, full_reports};
 use monscope_core::text::Lang;
 use serde_json::Value;
 
@@ -12,7 +10,7 @@ use super::page::case;
 use super::{File, load, path, reader};
 
 fn read(files: &[File]) -> Reading {
-    finish_reading(reader(files, Window::default()))
+    reader(files, Window::default()).into_reading()
 }
 
 fn full_report(input: &Reading) -> Report {
@@ -22,7 +20,7 @@ fn full_report(input: &Reading) -> Report {
 
 fn lines(report: &Report) -> Vec<String> {
     let plain = |ReportLine { label, margin, text, .. }| format!("{label:margin$}{text}");
-    report_lines(report, Lang::En).into_iter().map(plain).collect()
+    report.text_lines(Lang::En).into_iter().map(plain).collect()
 }
 
 /// The lines that `monscope why` prints into a pipe.
@@ -34,7 +32,7 @@ pub fn text_report(files: &[File]) -> Vec<String> {
 fn json_findings(input: &Reading) -> Vec<Value> {
     let (report, options) = (full_report(input), Options::default());
     let parse = |line: String| serde_json::from_str::<Value>(&line).expect("JSON").get("finding").cloned();
-    log_lines(&report, &input.run, &options).filter_map(parse).collect()
+    report.log_lines(&input.run, &options).filter_map(parse).collect()
 }
 
 fn only_logs(files: &[File]) -> Vec<File> {
@@ -53,7 +51,7 @@ fn assert_agreement(files: &[File], name: &str) {
     assert!(format!("{} {}", page.verdict, page.detail.clone().unwrap_or_default()).starts_with(verdict), "{name}");
     assert!(markdown.contains(verdict) && json[0]["text"].as_str().is_some_and(|it| it.ends_with(verdict)), "{name}");
 
-    let is_verdict_first = !findings_come_first(page);
+    let is_verdict_first = !page.findings_come_first();
     let count = report.findings.len();
     assert!(!is_verdict_first || report.quorum.state != QuorumState::Unknown || count == 0, "{name}");
     assert_eq!(&text[if is_verdict_first { 0 } else { count }], verdict, "{name}");

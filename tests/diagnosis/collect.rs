@@ -10,7 +10,6 @@ use std::process::{Command, Output};
 use std::{env, fs};
 
 use monscope_core::diagnosis::{Install, Method};
-use monscope_core::internal::collection_script;
 
 use super::{File, faults_in, load, path, read, report};
 
@@ -45,7 +44,7 @@ fn collect(method: Method, recording: &Path, monitor: &str) -> (Output, Vec<File
         symlink(path("collected/mock"), bin.join(tool)).expect("a link");
     }
     let output = Command::new("sh")
-        .args(["-c", &collection_script(&install(method))])
+        .args(["-c", &install(method).collection_script()])
         .current_dir(&home)
         .env("PATH", format!("{}:{}", bin.display(), env::var("PATH").expect("PATH is set")))
         .env("RECORDING", recording)
@@ -158,7 +157,7 @@ fn only_a_valid_namespace_enters_the_script() {
     for (namespace, expected) in [("openshift-storage", "openshift-storage"), ("x; echo", "NAMESPACE")] {
         let mut install = install(Method::Rook);
         install.namespace = Some(namespace.into());
-        let script = collection_script(&install);
+        let script = install.collection_script();
         assert_eq!(script.matches(&format!("kubectl -n {expected} ")).count(), script.matches("kubectl").count());
     }
 }

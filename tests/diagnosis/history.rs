@@ -6,7 +6,6 @@ use std::io::read_to_string;
 use flate2::read::GzDecoder;
 use monscope_core::diagnosis::{Options, QuorumState, Report, diagnose};
 use monscope_core::input::Input;
-use monscope_core::internal::evidence_label;
 use monscope_core::logs::Instant;
 use monscope_core::text::Lang;
 use serde_json::Value;
@@ -205,6 +204,6 @@ fn shortened_evidence_gives_its_total() {
         cmd='quorum enter' args=[]: dispatch";
     let lines = (0..55).flat_map(|it| [(60 * it, enter), (60 * it + 1, "mon.a@0(leader) e1 tick")]);
     let case = super::page::case(&pasted(&log(&lines.collect::<Vec<_>>())));
-    let labels: Vec<_> = case.named.report(case.method).events.iter().map(|it| evidence_label(it, Lang::En)).collect();
+    let labels: Vec<_> = case.named.report(case.method).events.iter().map(|it| it.evidence_label(Lang::En)).collect();
     assert!(labels.iter().any(|label| label == "Evidence (50 of 55)"), "{labels:?}");
 }

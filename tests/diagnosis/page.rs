@@ -87,6 +87,6 @@ fn evidence_from_two_clusters_gets_a_warning_and_no_simulation() {
 fn the_collection_script_gets_the_namespace_in_the_evidence() {
     let case =
         case(&pasted("$ kubectl -n storage exec deploy/rook-ceph-tools -- ceph -s\nmon: 3 daemons, quorum a,b,c"));
-    let namespaces = [&case.named, &case.anonymous].map(monscope_core::internal::rook_namespace);
+    let namespaces = [&case.named, &case.anonymous].map(monscope_core::view::case::Variant::rook_namespace);
     assert_eq!(namespaces, ["storage", "NAMESPACE"].map(|it| Some(it.to_owned())));
 }

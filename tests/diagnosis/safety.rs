@@ -1,7 +1,6 @@
 //! Damaged or crafted input neither panics nor reaches a command, and anonymized reports identify nothing.
 
 use monscope_core::diagnosis::{Method, Options, diagnose};
-use monscope_core::internal::real_names;
 use monscope_core::text::Lang;
 use monscope_test_support::dice::Dice;
 
@@ -114,7 +113,7 @@ fn no_command_of_an_anonymized_report_fits_a_real_monitor() {
         let shown = case.anonymous.report(case.method);
         let mapping = format!("{} = {}", report.monitors[0].name, real[0]);
         assert_eq!(shown.monitors, report.monitors);
-        assert!(real_names(&case).starts_with(&mapping) && !format!("{:?}", case.anonymous).contains(&mapping));
+        assert!(case.real_names().starts_with(&mapping) && !format!("{:?}", case.anonymous).contains(&mapping));
     }
 }
 

@@ -4,7 +4,6 @@ use std::io::Write;
 
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Options, diagnose};
-use monscope_core::internal::masked_files;
 use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 use proptest::prelude::*;
@@ -70,7 +69,7 @@ fn outputs(files: &[File]) -> String {
     let report = diagnose(&input.evidence, &options);
     let outcome = outcome(&[], files);
     let stored = match &outcome {
-        Outcome::Case(case) => masked_files(case).expect("the original files must not be stored"),
+        Outcome::Case(case) => case.masked_files().expect("the original files must not be stored"),
         _ => &[],
     };
     let stored: String = stored.iter().map(|(_, text)| String::from_utf8_lossy(text)).collect();
@@ -111,11 +110,11 @@ proptest! {
 #[test]
 fn the_stored_copy_gives_the_same_report() {
     let mut files = load("faults/wrong-key");
-    assert!(masked_files(&case(&files)).is_none());
+    assert!(case(&files).masked_files().is_none());
     files.push(("keyring".into(), b"[mon.]\n\tkey = AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==\n".into()));
     files.push(("mon_status.a.png".into(), b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".into()));
     let case = case(&files);
-    assert_eq!(report(masked_files(&case).expect("a masked copy")), report(&files));
+    assert_eq!(report(case.masked_files().expect("a masked copy")), report(&files));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use monscope_core::internal::{conceal_answer, highlighted_monitor, icon_state};
+use monscope_core::internal::{highlighted_monitor, icon_state};
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::{Kind, MonId, State, Time};
 use monscope_core::player::Player;
@@ -137,7 +137,7 @@ fn the_log_names_each_quorum_even_after_ranks_have_changed() {
 /// The scene and the labels while a question is open.
 fn at_question(scenario: Scenario, ms: u64, lang: Lang) -> (Scene, String) {
     let mut scene = gather(&play(scenario, ms));
-    conceal_answer(&mut scene);
+    scene.conceal_answer();
     let layout = Layout::new(&Room { width: 900.0, height: 560.0, text: 1.0, clear: Vec::new() }, &scene, lang);
     let mut picture = StagePicture::new(&scene, &layout, lang);
     picture.conceal_for_question(&scene, &layout, lang);

@@ -1,6 +1,6 @@
 //! What the cluster view shows of an election, a quorum and a partition.
 
-use monscope_core::internal::{PartitionControls, focused_scene};
+use monscope_core::internal::PartitionControls;
 use monscope_core::mon::{Kind, MonId};
 use monscope_core::view::draw::{Form, glyph};
 use monscope_core::view::wording::Lang;
@@ -53,7 +53,7 @@ fn failover(monitors: u8, kind: Kind) -> Player {
 fn the_messages_of_the_winner_are_labeled_and_the_others_are_dimmed() {
     for (kind, label) in [(Kind::Propose, "propose"), (Kind::Ack, "ack"), (Kind::Victory, "victory")] {
         let player = failover(5, kind);
-        let (scene, plain) = (focused_scene(&player), gather(&player));
+        let (scene, plain) = (Scene::with_focus(&player), gather(&player));
         let label = format!("{label} {}", scene.focus.epoch);
         assert!(shows(&scene, &label), "{label}: {:?}", texts(&scene));
         assert!(!shows(&plain, &label) && !shapes(&plain).iter().any(is_dimmed), "there is no focus");
@@ -63,7 +63,7 @@ fn the_messages_of_the_winner_are_labeled_and_the_others_are_dimmed() {
 
 #[test]
 fn a_large_cluster_draws_only_the_emphasized_messages() {
-    let scene = focused_scene(&failover(16, Kind::Ack));
+    let scene = Scene::with_focus(&failover(16, Kind::Ack));
     let mut moving = Moving::default();
     moving.update(&scene, &layout(&scene, LAPTOP), scene.now, true);
     assert!((1..=15).contains(&moving.marks.len()) && scene.flights.len() > 30, "{}", moving.marks.len());
@@ -133,7 +133,7 @@ fn sides_move_apart_unless_a_monitor_can_reach_both() {
 #[test]
 fn the_headline_names_the_election_and_its_epoch() {
     let headline = |player: &Player| {
-        let verdict = player.verdict(&focused_scene(player), Lang::En);
+        let verdict = player.verdict(&Scene::with_focus(player), Lang::En);
         format!("{} / {}", verdict.headline.text().trim(), verdict.line.text())
     };
     for (player, start) in [
@@ -148,12 +148,12 @@ fn the_headline_names_the_election_and_its_epoch() {
 
 #[test]
 fn a_large_cluster_shows_the_votes_of_the_leading_candidate() {
-    let scene = focused_scene(&failover(9, Kind::Ack));
+    let scene = Scene::with_focus(&failover(9, Kind::Ack));
     assert!(scene.monitors.iter().filter(|mon| mon.electing_me).count() > 1);
     let discs = StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).discs;
     assert_eq!(discs.iter().filter(|disc| disc.label.ballot.is_some()).count(), 1);
 
-    let scene = focused_scene(&player("monitors 31\nat 12s kill 0", 22_000));
+    let scene = Scene::with_focus(&player("monitors 31\nat 12s kill 0", 22_000));
     assert!(shows(&scene, "mon.b: 30 of 31 votes"), "{:?}", texts(&scene));
     assert!(shows(&scene, "ae") || shows(&scene, "mon.ae"), "{:?}", texts(&scene));
 }

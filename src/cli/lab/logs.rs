@@ -4,7 +4,7 @@
 use std::time::{self, SystemTime};
 
 use monscope_core::input::{Instant, Reader};
-use monscope_core::internal::{LoggedRole, RealEvent, RealRun, finish_reading, logged_roles};
+use monscope_core::internal::{LoggedRole, RealEvent, RealRun, logged_roles};
 use monscope_core::mon::{MonId, Rank, Time};
 
 use super::plan::Plan;
@@ -49,7 +49,7 @@ pub(super) fn merge_events(
         reader.begin(&file_name(plan.name(mon)));
         reader.feed(log);
     }
-    let log_run = finish_reading(reader).run;
+    let log_run = reader.into_reading().run;
     let to_run_time = |at: Instant| Time(at.since(wall_clock_start).try_into().unwrap_or_default());
     let mon_at_index = |index: usize| mons.clone().find(|mon| plan.name(*mon) == log_run.name(index));
     let mon_with_rank =

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use monscope_core::internal::{RealRun, Simulation, named_action_text};
+use monscope_core::internal::{RealRun, Simulation};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::scenario::{By, Change, ENGINE, Expect, Note, Scenario, Scripted, limits};
 use serde_json::{Value, json};
@@ -239,7 +239,7 @@ impl LabReport {
     }
 
     fn action_names(&self, step: &Step) -> Vec<String> {
-        step.actions.iter().map(|action| named_action_text(&self.plan.scenario, action)).collect()
+        step.actions.iter().map(|action| self.plan.scenario.named_action_text(action)).collect()
     }
 
     fn describe_step(&self, step: &Step) -> String {

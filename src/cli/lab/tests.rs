@@ -7,12 +7,11 @@ use std::{fs, io, thread};
 
 use monscope_core::experiment::Comparison;
 use monscope_core::input::Instant;
-use monscope_core::internal::{
-    RealEvent, RealRun, compared_real_run, comparison_warnings, open_document, real_recording,
-};
+use monscope_core::internal::{Document, RealEvent, RealRun};
 use monscope_core::mon::{MonId, Rank, Span, State, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, Edition, read};
+use monscope_core::view::Recording;
 use serde_json::json;
 
 use super::expect::{self, Status};
@@ -23,7 +22,7 @@ use super::runner::{Step, Trial};
 use super::{ceph, compare, logs};
 
 fn try_parse_plan(text: &str) -> Result<Plan, String> {
-    let scenario = open_document(text.as_bytes()).expect("a scenario").scenario;
+    let scenario = Document::open(text.as_bytes()).expect("a scenario").scenario;
     Plan::new(&scenario, text.as_bytes(), "test", None).map_err(|error| error.to_string())
 }
 
@@ -194,7 +193,7 @@ fn real_logs_show_two_leaders_in_one_epoch() {
     assert_eq!(victory_summaries[..4], [(0, 8, "a"), (23, 10, "b"), (26, 10, "a"), (31, 14, "a")]);
     assert_eq!([&victories[1].quorum, &victories[2].quorum], [&mon_ids(&[1, 2, 3, 4]), &mon_ids(&[0, 2, 3, 4])]);
 
-    let recording = real_recording(&trial.real_run, &plan.scenario);
+    let recording = Recording::of_real_run(&trial.real_run, &plan.scenario);
     // Each candidate has four votes: its own, and those of the three monitors that voted for both.
     assert!(recording.scene(Time::from_ms(23_000)).monitors[..2].iter().all(|mon| mon.acked_me.len() == 4));
     let scene = recording.scene(victories[2].at);
@@ -248,8 +247,8 @@ fn recorded_election_storm_matches_the_simulation_and_can_be_replayed() {
     let untimed_events = |real: &RealRun| -> Vec<(MonId, RealEvent)> {
         real.events.iter().map(|event| (event.1, event.2.clone())).collect()
     };
-    assert_eq!(compared_real_run(&comparison).map(untimed_events), Some(untimed_events(&report.trial.real_run)));
-    assert_eq!(comparison_warnings(&comparison), []);
+    assert_eq!(comparison.real_run().map(untimed_events), Some(untimed_events(&report.trial.real_run)));
+    assert_eq!(comparison.warnings(), []);
 
     report.trial.failure = Some("mon.a exited unexpectedly".to_owned());
     assert!(!report.agrees());

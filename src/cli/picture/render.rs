@@ -1,6 +1,6 @@
 //! Turns a scenario and picture options into SVG.
 
-use monscope_core::internal::{LeadIn, Sequence, SequenceLayout, SequenceOptions, focused_scene};
+use monscope_core::internal::{LeadIn, Sequence, SequenceLayout, SequenceOptions};
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -8,7 +8,7 @@ use monscope_core::text::Lang;
 use monscope_core::view::draw::film::Colours;
 use monscope_core::view::film::{self, Shot};
 use monscope_core::view::still::{self, Picture, Still, Window};
-use monscope_core::view::{draw, timeline};
+use monscope_core::view::{Scene, draw, timeline};
 
 use super::args::{Args, PictureKind, Theme};
 use super::{scenes, theme};
@@ -97,7 +97,7 @@ impl<'a> Renderer<'a> {
                 if self.args.notes {
                     self.warnings.push(format!("`--notes` has no effect: the scenario shows no note at {at} s"));
                 }
-                still::ring(&focused_scene(&player), &image_options)
+                still::ring(&Scene::with_focus(&player), &image_options)
             }
         }
     }

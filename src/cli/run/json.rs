@@ -5,12 +5,12 @@ use std::io::{self, Write};
 use monscope_core::diagnosis::{Method, Options};
 use monscope_core::experiment::Comparison;
 use monscope_core::input::Evidence;
-use monscope_core::internal::comparison_warnings;
-use monscope_core::internal::{diagnose_for, diagnosis_line};
+use monscope_core::internal::diagnose_for;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::json_lines::line;
 use monscope_core::text::Lang;
+use monscope_core::view::diagnosis::Diagnosis;
 use serde_json::json;
 
 use super::simulation::{self, Outcome, Status};
@@ -31,7 +31,7 @@ pub(super) fn write(
         events.iter().try_for_each(|event| emit(line(&player.event_view(event))))
     })?;
     if let Some(comparison) = Comparison::of(player) {
-        outcome.warnings.extend(comparison_warnings(&comparison).iter().map(|warning| warning.text(lang)));
+        outcome.warnings.extend(comparison.warnings().iter().map(|warning| warning.text(lang)));
     }
     for (expect_line, status) in &outcome.expectations {
         let is_met = match status {
@@ -44,7 +44,7 @@ pub(super) fn write(
     }
     let install_methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
     let [report, reports_by_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), install_methods);
-    if let Some(diagnosis) = diagnosis_line(player.scenario(), &report, reports_by_method.each_ref(), lang) {
+    if let Some(diagnosis) = Diagnosis::new(player.scenario(), &report, reports_by_method.each_ref(), lang) {
         emit(line(&json!({ "diagnosis": diagnosis })))?;
     }
     emit(line(&player.snapshot()))?;

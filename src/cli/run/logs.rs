@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use monscope_core::diagnosis::Options;
 use monscope_core::input::Window;
-use monscope_core::internal::{Reading, full_reports, log_lines, log_warnings};
+use monscope_core::internal::{Reading, full_reports};
 use monscope_core::text::Lang;
 
 use super::{Args, Format};
@@ -20,7 +20,7 @@ pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if files_read == 0 {
         return Ok(exit_code);
     }
-    log_warnings(&input, lang).iter().for_each(output::warn);
+    input.log_warnings(lang).iter().for_each(output::warn);
     if input.run.is_empty() && !input.evidence.has_log_messages() {
         return Err(Error::new("the input contains no monitor log messages"));
     }
@@ -34,7 +34,7 @@ fn print_report(input: &Reading, options: &Options, format: Format) -> Result<()
     match format {
         Format::Json => {
             let mut out = BufWriter::new(io::stdout().lock());
-            let mut lines = log_lines(&report, &input.run, options);
+            let mut lines = report.log_lines(&input.run, options);
             let write_result = lines.try_for_each(|line| out.write_all(output::escape_lines(&line).as_bytes()));
             output::check_stdout_write(write_result.and_then(|()| out.flush()))
         }

@@ -5,7 +5,7 @@ use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::{blocked_text, compare_with_real_run, compared_real_run, comparison_warnings};
+use monscope_core::internal::{blocked_text, compare_with_real_run};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
@@ -111,7 +111,7 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     let truncated_first_run = (second_run.now() < first_run.now())
         .then(|| simulation::replay(first_run.scenario().clone(), second_run.now(), lang));
     let first_run = truncated_first_run.as_ref().unwrap_or(first_run);
-    let Difference { sentence, rows } = match compared_real_run(&comparison) {
+    let Difference { sentence, rows } = match comparison.real_run() {
         Some(real_run) => compare_with_real_run(first_run, real_run, lang),
         None => Difference::of(first_run, &second_run, lang),
     };
@@ -126,7 +126,7 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     }
     let limit_warning = simulation::limit_warning(&second_run, lang)
         .map(|warning| Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning));
-    comparison_warnings(&comparison).iter().chain(&limit_warning).map(|warning| warning.text(lang)).collect()
+    comparison.warnings().iter().chain(&limit_warning).map(|warning| warning.text(lang)).collect()
 }
 
 fn describe_state(player: &Player, lang: Lang) -> String {

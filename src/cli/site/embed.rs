@@ -4,7 +4,6 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::process::Command;
 
-use monscope_core::internal::figure_snippet;
 use monscope_core::scenario::links::embed::Host;
 use monscope_core::scenario::links::page_options::PageOptions;
 
@@ -25,7 +24,7 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
     output::print_line(folder.to_string_lossy())?;
     output::note("publish this folder next to your pages, and add this to one of them:");
     let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
-    let snippet = figure_snippet(Host::Html, &format!("{FOLDER_NAME}/"), &options, !figures_only);
+    let snippet = Host::Html.figure_snippet(&format!("{FOLDER_NAME}/"), &options, !figures_only);
     let _ = writeln!(io::stderr(), "\n{snippet}");
     if !figures_only {
         output::note("to embed the full application, use <mon-scope>; see README.txt in the folder");

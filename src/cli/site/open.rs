@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use monscope_core::input::Reader;
-use monscope_core::internal::{finish_reading, is_log};
+use monscope_core::internal::is_log;
 use monscope_core::text::Lang;
 
 use super::routes::{Routes, UserFile};
@@ -128,7 +128,7 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
         reader.feed(&read_contents(file)?);
     }
     if let Some(first_file) =
-        files.first().filter(|_| !finish_reading(reader).cluster.is_ok_and(|document| document.is_status()))
+        files.first().filter(|_| !reader.into_reading().cluster.is_ok_and(|document| document.is_status()))
     {
         let label = input::label(&first_file.path);
         let document = input::parse(&read_contents(first_file)?, &label, lang)?;

@@ -11,7 +11,6 @@ use std::sync::Arc;
 
 use clap::ValueHint;
 use monscope_core::experiment::{Sweep, SweepSpec, Tally, Variant};
-use monscope_core::internal::{lower_bound_flags, omits_compared_changes, result_warnings, sweep_warnings};
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Edition, Scenario, Session};
 use monscope_core::text::{Lang, Phrase, Said};
@@ -74,10 +73,10 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::note(lang.say(Phrase::CliSweepEndsEarly));
     }
     // Tell the user that the scenario's `compare` lines are ignored, unless the table's subtitle will say so.
-    if omits_compared_changes(&sweep) && !matches!(args.format, Format::Table) {
+    if sweep.omits_compared_changes() && !matches!(args.format, Format::Table) {
         output::note(lang.say(Phrase::SweepFirstRunOnly));
     }
-    sweep_warnings(&sweep).iter().for_each(|warning| output::warn(warning.text(lang)));
+    sweep.warnings().iter().for_each(|warning| output::warn(warning.text(lang)));
 
     let tallies = run_sweep(&sweep, &workers).map_err(to_error)?;
     let title = if scenario.title.is_empty() { &input::label(&args.input) } else { lang.told(&scenario.title) };
@@ -91,7 +90,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             Format::Csv => output::print_raw(records::format_csv(&results).as_bytes())?,
             Format::Json => output::print_raw(records::format_json(&results).as_bytes())?,
         }
-        result_warnings(&sweep, &results.tallies).iter().for_each(|warning| output::warn(warning.text(lang)));
+        sweep.result_warnings(&results.tallies).iter().for_each(|warning| output::warn(warning.text(lang)));
         if let Some(path) = &args.plot {
             output::write_file(path, plot::render_svg(&results, lang))?;
         }
@@ -175,7 +174,7 @@ impl SweepResults<'_> {
 
     /// Whether any outage statistic is only a lower bound, because a run ended during the outage.
     fn has_lower_bounds(&self) -> bool {
-        self.tallies.iter().any(|tally| lower_bound_flags(&tally.unwritable_ms).contains(&true))
+        self.tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true))
     }
 
     /// Returns the lines shown below the title: the run count, then a note if the scenario's `compare` lines were
@@ -185,7 +184,7 @@ impl SweepResults<'_> {
         let run_count_line =
             self.fill_run_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
         let comparison_note =
-            omits_compared_changes(self.sweep).then(|| lang.say(Phrase::SweepFirstRunOnly).to_owned());
+            self.sweep.omits_compared_changes().then(|| lang.say(Phrase::SweepFirstRunOnly).to_owned());
         [run_count_line].into_iter().chain(comparison_note).collect()
     }
 

@@ -1,7 +1,7 @@
 //! The distributions of a sweep as an SVG file: one row of histograms for each variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
-use monscope_core::internal::{count_cut_off_runs, escape_xml, format_quantiles};
+use monscope_core::internal::escape_xml;
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::svg::tenths;
@@ -135,7 +135,7 @@ fn style_sheet() -> String {
 
 impl Column {
     fn format_quantiles(&self, distribution: &Distribution, lang: Lang) -> String {
-        let Some([_, median, p95, max]) = format_quantiles(distribution, self.format_value) else {
+        let Some([_, median, p95, max]) = distribution.format_quantiles(self.format_value) else {
             return String::new();
         };
         Phrase::CliSweepSummary.with("median", median).with("high", p95).with("max", max).text(lang)
@@ -174,7 +174,7 @@ impl Plot {
             for bin in distribution.histogram(axis.bin_width) {
                 // Give each bar a minimum height, so that a single outlier is visible. Runs whose value is only a lower
                 // bound are drawn as a hollow part of the bar.
-                let lower_bound_count = count_cut_off_runs(distribution, bin.from..bin.from + axis.bin_width);
+                let lower_bound_count = distribution.count_cut_off_runs(bin.from..bin.from + axis.bin_width);
                 let height = (MAX_BAR_HEIGHT * bin.count as f32 / max_count as f32).max(if lower_bound_count > 0 {
                     4.0
                 } else {

@@ -1,7 +1,6 @@
 //! The results of a sweep as CSV or JSON, with one line per variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
-use monscope_core::internal::lower_bound_flags;
 use serde_json::{Map, json};
 
 use super::{SweepResults, final_leaders};
@@ -54,7 +53,7 @@ pub(super) fn format_csv(results: &SweepResults<'_>) -> String {
 
 /// Returns the names of the outage statistics, such as `p95`, that are only lower bounds.
 fn lower_bound_names(tally: &Tally) -> Vec<&'static str> {
-    let statistics = ["min", "median", "p95", "max"].into_iter().zip(lower_bound_flags(&tally.unwritable_ms));
+    let statistics = ["min", "median", "p95", "max"].into_iter().zip(tally.unwritable_ms.lower_bound_flags());
     statistics.filter_map(|(name, is_lower_bound)| is_lower_bound.then_some(name)).collect()
 }
 

@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
-use monscope_core::internal::format_quantiles;
 use monscope_core::text::{Lang, Phrase};
 
 use super::{SweepResults, final_leaders, format_rounded_seconds};
@@ -16,12 +15,11 @@ const QUANTILE_LABELS: [Phrase; 4] =
 type ColumnGroup = Vec<String>;
 
 pub(super) fn render(results: &SweepResults<'_>, lang: Lang) -> Report {
-    let quantile_columns = |heading: Phrase,
-                            distribution_of: fn(&Tally) -> &Distribution,
-                            format_value: fn(u64) -> String| {
-        let rows = results.tallies.iter().filter_map(|tally| format_quantiles(distribution_of(tally), format_value));
-        numeric_columns(lang.say(heading), QUANTILE_LABELS.map(|name| lang.say(name)), rows)
-    };
+    let quantile_columns =
+        |heading: Phrase, distribution_of: fn(&Tally) -> &Distribution, format_value: fn(u64) -> String| {
+            let rows = results.tallies.iter().filter_map(|tally| distribution_of(tally).format_quantiles(format_value));
+            numeric_columns(lang.say(heading), QUANTILE_LABELS.map(|name| lang.say(name)), rows)
+        };
     let mut column_groups: Vec<ColumnGroup> = Vec::new();
     for (index, name) in results.varied_settings().enumerate() {
         column_groups.push(text_column(&name, results.rows().map(|(variant, _)| variant.values[index].1.clone())));

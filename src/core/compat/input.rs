@@ -4,7 +4,7 @@ use super::report::timeline_findings;
 use crate::diagnosis::Report;
 use crate::input::document::{Document, parse_document};
 use crate::input::logs::Run;
-use crate::input::reader::{Reading, finish_reading, read_evidence};
+use crate::input::reader::{Reading, read_evidence};
 use crate::input::status::View;
 use crate::input::{Evidence, Reader, decode_text, detect_install, mask_secret_keys};
 use crate::scenario::{DocError, Scenario};
@@ -96,7 +96,7 @@ pub fn open_text(text: &str) -> Result<Opened, DocError> {
 
 impl Reader {
     pub fn finish(self) -> Input {
-        let Reading { evidence, mut run, cluster, problems } = finish_reading(self);
+        let Reading { evidence, mut run, cluster, problems } = self.into_reading();
         run.findings = timeline_findings(&run);
         Input { cluster: cluster.map(|document| Opened::new(document, &evidence.install)), evidence, run, problems }
     }

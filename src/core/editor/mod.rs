@@ -42,7 +42,7 @@ impl Draft {
         let mut draft = Self {
             text: String::new(),
             analysis: Analysis::default(),
-            run: playable_scenario(fallback),
+            run: fallback.without_questions(),
             insertions: Vec::new(),
         };
         draft.set_text(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', " "));
@@ -83,7 +83,7 @@ impl Draft {
         self.analysis = Analysis::new(&text);
         self.text = text;
         if let Some(scenario) = &self.analysis.scenario {
-            self.run = playable_scenario(scenario);
+            self.run = scenario.without_questions();
         }
     }
 
@@ -154,14 +154,6 @@ impl Draft {
         edit.selection = closing_quote_offset - placeholder.len()..closing_quote_offset;
         edit
     }
-}
-
-/// Returns the scenario to play in the editor. Each quiz question is replaced by the actions of its correct answer,
-/// because an unanswered question would hide the rest of the run.
-pub fn playable_scenario(scenario: &Scenario) -> Scenario {
-    let mut run = Scenario { script: scenario.plain().script, asks: Vec::new(), ..scenario.clone() };
-    run.lesson.questions.clear();
-    run
 }
 
 /// Returns the time to write in a new line: the current time, rounded up to 100, 10 or 1 ms. Uses the largest unit that

@@ -271,7 +271,7 @@ proptest! {
             // Text for links and exports must pass the strict parser, because the CLI and the custom elements use that
             // parser.
             let shared = parse(&draft.valid_text()).expect("the shared text is valid");
-            prop_assert_eq!(&playable_scenario(&shared), draft.run());
+            prop_assert_eq!(&shared.without_questions(), draft.run());
             prop_assert!(player_at(&shared, now).events() == player_at(draft.run(), now).events(), "{}", draft.text);
         }
     }

@@ -128,16 +128,16 @@ impl Comparison {
             !uses_second_ids || second.script.iter().any(|entry| entry.at == at && entry.action == action);
         if action_round_trips { Ok(mapped_action) } else { Err(make_error()) }
     }
-}
 
-/// Warnings about the compared settings, for example that one of them has no effect.
-pub fn comparison_warnings(comparison: &Comparison) -> &[Said] {
-    &comparison.warnings
-}
+    /// Warnings about the compared settings, for example that one of them has no effect.
+    pub fn warnings(&self) -> &[Said] {
+        &self.warnings
+    }
 
-/// The recording that a scenario is compared with, if its second run is a real one.
-pub const fn compared_real_run(comparison: &Comparison) -> Option<&RealRun> {
-    comparison.real_run.as_ref()
+    /// The recording that a scenario is compared with, if its second run is a real one.
+    pub const fn real_run(&self) -> Option<&RealRun> {
+        self.real_run.as_ref()
+    }
 }
 
 /// Reads the scenario's `compare real` line, if it has one.

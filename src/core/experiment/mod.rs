@@ -9,7 +9,7 @@
 //! time slices, and get the same results. Every result can be turned into an ordinary scenario.
 
 mod baseline;
-pub(crate) mod compare;
+mod compare;
 mod limits;
 pub(crate) mod opening;
 mod outcome;
@@ -19,7 +19,7 @@ pub(crate) mod real_run;
 mod search;
 mod settle;
 pub(crate) mod simulation;
-pub(crate) mod sweep;
+mod sweep;
 mod warnings;
 mod what_if;
 

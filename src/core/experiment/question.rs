@@ -30,7 +30,7 @@ impl FaultQuestion {
     /// Returns the questions to offer: none if the scenario already has a fault, or does not reach a stable quorum.
     pub fn offered_for(scenario: &Scenario) -> Vec<Self> {
         let last_action_at = scenario.timeline().last().map_or(Time::ZERO, |entry| entry.at);
-        if first_scripted_fault(scenario).is_some() || last_action_at > Time::ZERO + STARTUP_TIMEOUT {
+        if scenario.first_fault().is_some() || last_action_at > Time::ZERO + STARTUP_TIMEOUT {
             return Vec::new();
         }
         let mut simulation = Simulation::from_scenario(&scenario.plain());
@@ -64,12 +64,6 @@ impl FaultQuestion {
         }
         questions
     }
-}
-
-/// The first action that can disturb the cluster.
-pub fn first_scripted_fault(scenario: &Scenario) -> Option<Scripted> {
-    let is_harmless = |action: &Action| matches!(action, Action::Boot(_) | Action::Commit { .. } | Action::Heal(_));
-    scenario.timeline().into_iter().find(|entry| !is_harmless(&entry.action))
 }
 
 #[cfg(test)]

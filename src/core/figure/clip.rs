@@ -226,8 +226,3 @@ impl Clip {
         is_current.then(|| player.scenario().note_in(note_index, lang))
     }
 }
-
-/// Makes playback pause on reaching `at`. Must be called before each animation frame.
-pub const fn stop_playback_at(player: &mut Player, at: Time) {
-    player.pause_at(Some(at));
-}

@@ -23,6 +23,11 @@ impl Document {
     pub const fn is_status(&self) -> bool {
         !self.status_outputs.is_empty()
     }
+
+    /// Decodes and parses a file's contents, in any supported encoding.
+    pub fn open(bytes: &[u8]) -> Result<Self, DocError> {
+        parse_document(&encoding::decode(bytes)?)
+    }
 }
 
 /// Parses a scenario in the text or JSON format, or the output of Ceph commands such as `ceph mon dump`.
@@ -81,11 +86,6 @@ pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
         return scenario::parse_value(value);
     }
     Outputs::from_value(value).merge().map_err(|error| error.unwrap_or_else(|| import::no_monitors_error(value)))
-}
-
-/// Decodes and parses a file's contents, in any supported encoding.
-pub fn open_document(bytes: &[u8]) -> Result<Document, DocError> {
-    parse_document(&encoding::decode(bytes)?)
 }
 
 /// Like [`read`], but also accepts a scenario with typing variations such as `AT 12 S`.

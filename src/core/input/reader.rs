@@ -40,7 +40,7 @@ pub(crate) fn read_evidence(name: &str, bytes: &[u8]) -> Evidence {
     let mut reader = Reader::default();
     reader.begin(name);
     reader.feed(bytes);
-    finish_reading(reader).evidence
+    reader.into_reading().evidence
 }
 
 /// Reads any mix of status output and logs, file by file, in chunks of any size. Logs are not kept in memory.
@@ -93,15 +93,15 @@ impl Reader {
         self.end();
         self.collector.masked_copy.take()?.finish()
     }
-}
 
-/// Ends the last file, and combines the results of all files.
-pub fn finish_reading(mut reader: Reader) -> Reading {
-    reader.end();
-    reader.collector.finish()
-}
+    /// Whether the current file is not text, so that the rest of it need not be read.
+    pub fn is_file_refused(&self) -> bool {
+        self.decoder.as_ref().is_some_and(Decoder::is_unsupported)
+    }
 
-/// Whether the current file is not text, so that the rest of it need not be read.
-pub fn is_file_refused(reader: &Reader) -> bool {
-    reader.decoder.as_ref().is_some_and(Decoder::is_unsupported)
+    /// Ends the last file, and combines the results of all files.
+    pub fn into_reading(mut self) -> Reading {
+        self.end();
+        self.collector.finish()
+    }
 }

@@ -27,19 +27,21 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
         .collect()
 }
 
-/// Returns the warnings from parsing the logs. Per-file warnings beyond `MAX_WARNINGS` are replaced by a count.
-pub fn log_warnings(input: &Reading, lang: Lang) -> Vec<String> {
-    let (file_remarks, general_remarks): (Vec<&Said>, Vec<&Said>) =
-        input.run.remarks.iter().partition(|remark| remark.value("file").is_some());
-    let omitted_count = file_remarks.len().saturating_sub(MAX_WARNINGS);
-    let omission_remark = (omitted_count > 0).then(|| Phrase::InputMoreSkipped.with("count", omitted_count as u64));
-    file_remarks
-        .into_iter()
-        .take(MAX_WARNINGS)
-        .chain(&omission_remark)
-        .chain(general_remarks)
-        .map(|remark| remark.text(lang))
-        .collect()
+impl Reading {
+    /// Returns the warnings from parsing the logs. Per-file warnings beyond `MAX_WARNINGS` are replaced by a count.
+    pub fn log_warnings(&self, lang: Lang) -> Vec<String> {
+        let (file_remarks, general_remarks): (Vec<&Said>, Vec<&Said>) =
+            self.run.remarks.iter().partition(|remark| remark.value("file").is_some());
+        let omitted_count = file_remarks.len().saturating_sub(MAX_WARNINGS);
+        let omission_remark = (omitted_count > 0).then(|| Phrase::InputMoreSkipped.with("count", omitted_count as u64));
+        file_remarks
+            .into_iter()
+            .take(MAX_WARNINGS)
+            .chain(&omission_remark)
+            .chain(general_remarks)
+            .map(|remark| remark.text(lang))
+            .collect()
+    }
 }
 
 fn format_files(files: &[&str], lang: Lang) -> String {

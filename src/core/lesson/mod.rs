@@ -9,7 +9,7 @@ mod answers;
 mod bookmark;
 mod course;
 pub(crate) mod outline;
-pub(crate) mod progress;
+mod progress;
 pub(crate) mod steps;
 mod task;
 #[cfg(test)]

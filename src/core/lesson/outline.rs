@@ -161,7 +161,6 @@ impl LearnEntry {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::progress::{record_finished, record_solved};
     use crate::scenario::read;
 
     const LESSON: &str = "monitors 3\nask 5s id q \"Zebra?\" yes* no\nask 6s id t kind task \"Go.\" \"leader none\"*";
@@ -205,9 +204,9 @@ mod tests {
     fn a_solved_task_is_kept_across_languages_and_is_not_a_guess() {
         let (entry, lesson_url) = (LearnEntry::Lesson(lessons("").remove(0)), "v2/course/quiz/lesson.zh.txt");
         let mut progress = Progress::parse(r#"{"course/quiz#q":false}"#);
-        record_solved(&mut progress, &read(LESSON).expect("a lesson"), Some(lesson_url), 1);
+        progress.record_solved(&read(LESSON).expect("a lesson"), Some(lesson_url), 1);
         assert!(!entry.is_finished(&progress));
-        record_finished(&mut progress, lesson_url);
+        progress.record_finished(lesson_url);
         let progress = Progress::parse(&progress.to_json());
         let scores: Vec<_> = entry.scores(&progress).iter().map(|score| score.text(Lang::En)).collect();
         assert_eq!(scores, ["0 of 1 correct on the first try", "1 of 1 tasks solved"]);

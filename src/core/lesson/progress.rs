@@ -71,17 +71,17 @@ impl Progress {
             [key.as_str()].into_iter().chain(legacy_keys).chain([scenario.asks[ask_index].question.as_str()]);
         keys.find_map(|key| self.0.get(key).copied())
     }
-}
 
-pub fn record_solved(progress: &mut Progress, scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) {
-    if ask_index < scenario.asks.len() {
-        progress.0.insert(solved_key(scenario, lesson_url, ask_index), true);
+    pub fn record_solved(&mut self, scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) {
+        if ask_index < scenario.asks.len() {
+            self.0.insert(solved_key(scenario, lesson_url, ask_index), true);
+        }
     }
-}
 
-/// Records that the learner reached the last step. `id` is the URL of a lesson, or the slug of a story.
-pub fn record_finished(progress: &mut Progress, id: &str) {
-    progress.0.insert(finished_key(id), true);
+    /// Records that the learner reached the last step. `id` is the URL of a lesson, or the slug of a story.
+    pub fn record_finished(&mut self, id: &str) {
+        self.0.insert(finished_key(id), true);
+    }
 }
 
 fn solved_key(scenario: &Scenario, lesson_url: Option<&str>, ask_index: usize) -> String {

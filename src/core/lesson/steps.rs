@@ -52,9 +52,11 @@ fn add_loop(steps: &mut [Step], from: Time, to: Time) {
     }
 }
 
-/// Moves the first step past the cluster's startup, so that going back to that step does not replay the startup.
-pub fn postpone_first_step(lesson: &mut Lesson, lead_in: LeadIn) {
-    if let Some(first_step) = lesson.steps.first_mut() {
-        first_step.at = lead_in.first_note_at;
+impl Lesson {
+    /// Moves the first step past the cluster's startup, so that going back to that step does not replay the startup.
+    pub fn postpone_first_step(&mut self, lead_in: LeadIn) {
+        if let Some(first_step) = self.steps.first_mut() {
+            first_step.at = lead_in.first_note_at;
+        }
     }
 }

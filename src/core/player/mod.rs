@@ -422,4 +422,9 @@ impl Player {
             fork_count: 0,
         }
     }
+
+    /// Returns the time at which an event or message limit stopped the run, if that precedes the player's current time.
+    pub fn limit_reached_at(&self) -> Option<Time> {
+        self.events().last().map(|event| event.at).filter(|at| self.is_full() && *at < self.now())
+    }
 }

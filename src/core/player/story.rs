@@ -37,7 +37,7 @@ impl Player {
     }
 
     /// Sets or clears the time at which playback pauses.
-    pub(crate) const fn pause_at(&mut self, at: Option<Time>) {
+    pub const fn pause_at(&mut self, at: Option<Time>) {
         self.stop_conditions.note_at = at;
     }
 

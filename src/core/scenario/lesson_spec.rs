@@ -170,4 +170,12 @@ impl Scenario {
         let answer = answer.or_else(|| self.asks.get(question_index)?.answers.iter().position(|answer| answer.right));
         answer.and_then(|answer| self.answer_spec(question_index, answer)).map_or(&[], |spec| &spec.script)
     }
+
+    /// Replaces each quiz question with the actions of its correct answer. The editor plays the result, because an
+    /// unanswered question would hide the rest of the run.
+    pub fn without_questions(&self) -> Self {
+        let mut run = Self { script: self.plain().script, asks: Vec::new(), ..self.clone() };
+        run.lesson.questions.clear();
+        run
+    }
 }

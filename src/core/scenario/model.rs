@@ -382,4 +382,10 @@ impl Scenario {
         actions.sort_by_cached_key(|scripted| scripted.at.0);
         actions
     }
+
+    /// The first action that can disturb the cluster.
+    pub fn first_fault(&self) -> Option<Scripted> {
+        let is_harmless = |action: &Action| matches!(action, Action::Boot(_) | Action::Commit { .. } | Action::Heal(_));
+        self.timeline().into_iter().find(|entry| !is_harmless(&entry.action))
+    }
 }

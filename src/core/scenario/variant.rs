@@ -254,4 +254,8 @@ impl Scenario {
         }
         Ok(())
     }
+
+    pub fn has_real_run(&self) -> bool {
+        self.compare.iter().any(|change| matches!(change, Change::Real(_)))
+    }
 }

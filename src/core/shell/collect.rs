@@ -17,23 +17,24 @@ const REDACT_SECRETS_COMMAND: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{1
     -e 's/(type=key val=|decode key |--key[= ]).*/\1KEY_REDACTED/' \
     -e '/"prefix": ?"(mon |quorum)/!s/[{].*"prefix".*/REDACTED/'"#;
 
-/// Returns a POSIX script that collects evidence in `./monscope-HOST.txt`, without changing the cluster.
-///
-/// The script is a here-document, so it neither depends on nor changes the shell into which it is pasted. Display it
-/// without indentation, or the shell will not recognize the closing `EOF`.
-pub fn collection_script(install: &Install) -> String {
-    let target = CommandTarget { name: "$name", fsid: "$fsid", ..CommandTarget::new(install, "", None, None) };
-    let timeout_prefix = match target.method {
-        // Use `timeout` only if it exists, because `kubectl` may run on macOS, which lacks it.
-        Method::Rook => format!("$(command -v timeout >/dev/null && echo {TIMEOUT_COMMAND})"),
-        _ => format!("'{TIMEOUT_COMMAND}'"),
-    };
-    let discovery_code = build_discovery_code(&target);
-    let loop_variable = if target.method == Method::Cephadm { "unit" } else { "name" };
-    let monitor_queries = build_monitor_queries(&target).join("\n    ");
-    let cluster_queries = build_cluster_queries(&target);
-    format!(
-        r#"sh <<'EOF'
+impl Install {
+    /// Returns a POSIX script that collects evidence in `./monscope-HOST.txt`, without changing the cluster.
+    ///
+    /// The script is a here-document, so it neither depends on nor changes the shell into which it is pasted. Display
+    /// it without indentation, or the shell will not recognize the closing `EOF`.
+    pub fn collection_script(&self) -> String {
+        let target = CommandTarget { name: "$name", fsid: "$fsid", ..CommandTarget::new(self, "", None, None) };
+        let timeout_prefix = match target.method {
+            // Use `timeout` only if it exists, because `kubectl` may run on macOS, which lacks it.
+            Method::Rook => format!("$(command -v timeout >/dev/null && echo {TIMEOUT_COMMAND})"),
+            _ => format!("'{TIMEOUT_COMMAND}'"),
+        };
+        let discovery_code = build_discovery_code(&target);
+        let loop_variable = if target.method == Method::Cephadm { "unit" } else { "name" };
+        let monitor_queries = build_monitor_queries(&target).join("\n    ");
+        let cluster_queries = build_cluster_queries(&target);
+        format!(
+            r#"sh <<'EOF'
 export LC_ALL=C
 file=monscope-$(uname -n).txt
 limit={timeout_prefix}
@@ -53,7 +54,8 @@ mask() {{
   {cluster_queries}
 }} | mask >"$file" && echo "Wrote $file"
 EOF"#
-    )
+        )
+    }
 }
 
 /// Returns shell code that lists the host's monitors (under Rook, the cluster's) in `$monitors`. It prefers systemd

@@ -3,7 +3,7 @@
 //! Operators run these commands as root, often after diagnosing untrusted input. Input therefore enters a command only
 //! as a valid name, UUID, namespace or IP address; anything else becomes an upper-case placeholder.
 
-pub(crate) mod collect;
+mod collect;
 
 use std::net::SocketAddr;
 

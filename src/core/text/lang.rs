@@ -28,18 +28,6 @@ pub fn install_embedded_catalogs() {
     CHINESE_CATALOG.get_or_init(|| catalog::load(catalogs!("zh")));
 }
 
-/// Loads the catalog for `lang` from the text that `read_source` returns, unless it is already loaded. Returns whether
-/// the language is now available.
-pub fn install_catalog(lang: Lang, read_source: impl FnOnce() -> Option<String>) -> bool {
-    if lang == Lang::Zh
-        && lang.catalog().is_none()
-        && let Some(source) = read_source()
-    {
-        CHINESE_CATALOG.get_or_init(|| catalog::load(&[source.leak()]));
-    }
-    lang.catalog().is_some()
-}
-
 /// The language in which text is rendered. A text without a translation falls back to English.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -105,5 +93,17 @@ impl Lang {
                 CHINESE_CATALOG.get()
             }
         }
+    }
+
+    /// Loads this language's catalog from the text that `read_source` returns, unless it is already loaded. Returns
+    /// whether the language is now available.
+    pub fn install_catalog(self, read_source: impl FnOnce() -> Option<String>) -> bool {
+        if self == Self::Zh
+            && self.catalog().is_none()
+            && let Some(source) = read_source()
+        {
+            CHINESE_CATALOG.get_or_init(|| catalog::load(&[source.leak()]));
+        }
+        self.catalog().is_some()
     }
 }

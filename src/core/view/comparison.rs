@@ -1,6 +1,5 @@
 //! The text for a comparison of two runs: their labels, and how their outcomes differ.
 
-use super::comparison_bounds::stopped_at;
 use super::verdict::{Telling, action};
 use super::wording::{Lang, Phrase};
 use crate::experiment::Outcome;
@@ -85,7 +84,7 @@ impl Difference {
         let [first_label, second_label] = labels(first.scenario(), lang);
         let rows = [build_row(first, first_label, lang), build_row(second, second_label, lang)];
         let describe_stop = |(player, row): (&Player, &Row)| {
-            let stop_time_text = lang.span_left(Span(stopped_at(player)?.0));
+            let stop_time_text = lang.span_left(Span(player.limit_reached_at()?.0));
             Some(Phrase::CompareStopped.with("run", &row.label).with("at", stop_time_text).text(lang))
         };
         let stop_message = [first, second].into_iter().zip(&rows).find_map(describe_stop);
@@ -95,7 +94,7 @@ impl Difference {
 
 pub(super) fn build_row(player: &Player, label: String, lang: Lang) -> Row {
     let Outcome { leader, elections, blocked: blocked_time, .. } = Outcome::of(player.world());
-    if let Some(stop_time) = stopped_at(player) {
+    if let Some(stop_time) = player.limit_reached_at() {
         // Exclude the time since the run stopped, during which the clock advanced but nothing was simulated.
         let unsimulated_time =
             if leader.is_none() { player.now().since(stop_time).min(blocked_time) } else { Span::ZERO };

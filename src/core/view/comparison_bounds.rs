@@ -5,11 +5,6 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::text::{Lang, Phrase};
 
-/// Returns the time at which an event or message limit stopped the run, if that precedes the player's current time.
-pub fn stopped_at(player: &Player) -> Option<Time> {
-    player.events().last().map(|event| event.at).filter(|at| player.is_full() && *at < player.now())
-}
-
 /// Formats a row's blocked time, prefixed with `≥` if the outage has not ended or the run has stopped.
 pub fn blocked_text(row: &Row, lang: Lang) -> String {
     let is_lower_bound =

@@ -24,7 +24,7 @@ pub(crate) mod narration;
 pub mod note;
 pub(crate) mod phase_bar;
 pub(crate) mod phase_sentence;
-pub(crate) mod real_comparison;
+mod real_comparison;
 pub(crate) mod recording;
 pub(crate) mod sequence;
 mod source;

@@ -10,16 +10,18 @@ use crate::player::phases::Focus;
 use crate::scenario::{Action, Scripted, StateName};
 use crate::text::{Lang, Phrase};
 
-/// Hides the parts of a scene that would reveal the answer to an open question. Past events stay visible.
-pub fn conceal_answer(scene: &mut Scene) {
-    for mon in &mut scene.monitors {
-        mon.timer = None;
+impl Scene {
+    /// Hides the parts of a scene that would reveal the answer to an open question. Past events stay visible.
+    pub fn conceal_answer(&mut self) {
+        for mon in &mut self.monitors {
+            mon.timer = None;
+        }
+        // Hide messages sent at this instant, because they show the reaction that the question asks about.
+        let now = self.now;
+        self.flights.retain(|flight| flight.sent < now);
+        // Clear the highlights, because they are computed from future events and would reveal the winner.
+        self.focus = Focus { side: std::mem::take(&mut self.focus.side), ..Focus::default() };
     }
-    // Hide messages sent at this instant, because they show the reaction that the question asks about.
-    let now = scene.now;
-    scene.flights.retain(|flight| flight.sent < now);
-    // Clear the highlights, because they are computed from future events and would reveal the winner.
-    scene.focus = Focus { side: std::mem::take(&mut scene.focus.side), ..Focus::default() };
 }
 
 /// Returns the monitor to highlight: the first one mentioned in the note of the current lesson step.

@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use super::wording::Phrase;
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::player::lead_in::SETTLE_TIME;
@@ -126,19 +125,4 @@ fn visible_phase_range(player: &Player, phases: &Phases) -> Range<usize> {
         round_range.start > 0 && is_steady(round_range.start - 1) && all_phases[round_range.start].start > Time::ZERO;
     round_range.start - usize::from(has_preceding_steady_phase)
         ..round_range.end + usize::from(is_steady(round_range.end))
-}
-
-pub const fn phase_name(kind: PhaseKind) -> Phrase {
-    match kind {
-        PhaseKind::Quorum => Phrase::PhaseQuorum,
-        PhaseKind::Blocked => Phrase::PhaseBlocked,
-        PhaseKind::Detect => Phrase::PhaseDetect,
-        PhaseKind::Probe => Phrase::PhaseProbe,
-        PhaseKind::Propose => Phrase::PhasePropose,
-        PhaseKind::Vote => Phrase::PhaseVote,
-        PhaseKind::Wait => Phrase::PhaseWait,
-        PhaseKind::Victory => Phrase::PhaseVictory,
-        PhaseKind::Recover => Phrase::PhaseRecover,
-        PhaseKind::Commit => Phrase::PhaseCommit,
-    }
 }

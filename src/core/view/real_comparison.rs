@@ -5,7 +5,7 @@ use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
 use crate::mon::Span;
 use crate::player::Player;
-use crate::scenario::{Change, Scenario};
+use crate::scenario::Scenario;
 use crate::text::{Lang, Phrase};
 
 /// Compares the simulation with the real run, up to the player's current time.
@@ -38,12 +38,8 @@ pub fn compare_with_real_run(player: &Player, real_run: &RealRun, lang: Lang) ->
     Difference { sentence: sentence.with("span", lang.span_left(blocked_time_gap)).text(lang), rows }
 }
 
-pub fn has_real_run(scenario: &Scenario) -> bool {
-    scenario.compare.iter().any(|change| matches!(change, Change::Real(_)))
-}
-
 /// Returns a caption prefix that labels an exported image as simulated. Returns `None` unless the scenario is compared
 /// with a real run, for which the image could be mistaken.
 pub(super) fn simulated_caption_prefix(scenario: &Scenario, lang: Lang) -> Option<String> {
-    has_real_run(scenario).then(|| [lang.say(Phrase::RealSimulated), " · "].concat())
+    scenario.has_real_run().then(|| [lang.say(Phrase::RealSimulated), " · "].concat())
 }

@@ -1,6 +1,5 @@
 //! Reads an element's configuration from its attributes, its text content, or the page's URL.
 
-use monscope_core::internal::install_catalog;
 use monscope_core::scenario::gallery;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{self, DocError, Scenario};
@@ -142,7 +141,7 @@ impl ElementConfig {
 pub fn resolve_language(host: &HtmlElement) -> Lang {
     let lang_element = host.closest("[lang]").ok().flatten();
     let lang = lang_element.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?));
-    lang.filter(|lang| install_catalog(*lang, || scripts::translation_catalog(host))).unwrap_or_default()
+    lang.filter(|lang| lang.install_catalog(|| scripts::translation_catalog(host))).unwrap_or_default()
 }
 
 fn parse_attributes(host: &HtmlElement, document: &str) -> (PageOptions, Vec<DocError>) {

@@ -1,6 +1,6 @@
 //! The scenario that Compare and Sweep run, and the form field for adding a fault if the scenario has none.
 
-use monscope_core::internal::{FaultQuestion, FaultQuestionKind, first_scripted_fault};
+use monscope_core::internal::{FaultQuestion, FaultQuestionKind};
 use monscope_core::mon::{MonId, Span};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Origin, Scenario, Scripted};
@@ -28,7 +28,7 @@ impl Subject {
     pub fn from_page(page: &PageHandle) -> Self {
         let scenario = page.run.with_player(Player::as_made);
         Self {
-            scripted_fault: first_scripted_fault(&scenario),
+            scripted_fault: scenario.first_fault(),
             questions: FaultQuestion::offered_for(&scenario),
             keeps_title: scenario.origin == Origin::Written
                 && page.case.derived_cluster_keys.contains(&cluster_key(&scenario)),

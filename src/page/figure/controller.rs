@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Clip, ClipSegment, FigureSpec, PlayTarget, ProseLink, phase_name};
+use monscope_core::internal::{Clip, ClipSegment, FigureSpec, PlayTarget, ProseLink};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
@@ -186,8 +186,7 @@ impl Controller {
                 self.play_to(StopTarget::Time(at));
             }
             Some(PlayTarget::Phase(kind)) => {
-                let no_phase_error =
-                    DocError::new(Place::NOWHERE, Phrase::FigureNoPhase.with("phase", phase_name(kind)));
+                let no_phase_error = DocError::new(Place::NOWHERE, Phrase::FigureNoPhase.with("phase", kind.label()));
                 let segment = clip.find_phase(kind).ok_or_else(|| no_phase_error.with_path("data-play".to_owned()))?;
                 self.pause_at(segment.start);
                 self.linked_phase.set(Some(segment));

@@ -1,6 +1,6 @@
 //! The playback slider of `<mon-figure>`. Its track has one segment for each election phase.
 
-use monscope_core::internal::{ClipSegment, phase_name};
+use monscope_core::internal::ClipSegment;
 use monscope_core::text::Phrase;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -43,7 +43,7 @@ pub(super) fn Scrubber(ControllerProps { controller }: &ControllerProps) -> Html
             run.subscribe(UpdateRate::Frame, move_thumb)
         }
     });
-    let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(phase_name(kind)));
+    let label_of = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(kind.label()));
     let phase_label = label_of(&clip.segments()[current_index]);
     let value_text = match paused_time_text {
         Some(time) => Phrase::FigurePosition.with("phase", phase_label).with("time", time).text(lang),

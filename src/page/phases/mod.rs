@@ -1,6 +1,6 @@
 //! The phase bar, and the sentence that describes the current phase.
 
-use monscope_core::internal::{Claim, PhaseBar, PhaseKind, PhaseSegment, phase_name};
+use monscope_core::internal::{Claim, PhaseBar, PhaseKind, PhaseSegment};
 use monscope_core::mon::Kind;
 use monscope_core::text::Phrase;
 use monscope_core::view::draw::glyph;
@@ -51,7 +51,7 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
             <button key={index} type="button" class={is_past.then_some("past")}
                 aria-current={is_current.then_some("step")} disabled={is_locked}
                 onclick={move |_| run.go_to_phase(index)}>
-                { phase_icon(segment.kind) }<b>{ lang.say(phase_name(segment.kind)) }</b>
+                { phase_icon(segment.kind) }<b>{ lang.say(segment.kind.label()) }</b>
                 if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
             </button>
         }

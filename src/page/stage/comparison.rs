@@ -1,9 +1,8 @@
 //! The summary and headings that the stage shows for two runs side by side.
 
-use monscope_core::internal::{
-    blocked_text, compare_with_real_run, compared_real_run, comparison_warnings, stopped_at,
-};
+use monscope_core::internal::{blocked_text, compare_with_real_run};
 use monscope_core::mon::Span;
+use monscope_core::player::Player;
 use monscope_core::view::comparison::{Difference, Row};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsCast;
@@ -45,13 +44,13 @@ pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool)
     let Difference { sentence, rows } = first.run.with_player(|player| {
         let difference_from_real = first
             .run
-            .comparison(|comparison| Some(compare_with_real_run(player, compared_real_run(comparison)?, lang)))
+            .comparison(|comparison| Some(compare_with_real_run(player, comparison.real_run()?, lang)))
             .flatten();
         difference_from_real
             .unwrap_or_else(|| second.run.with_player(|second_player| Difference::of(player, second_player, lang)))
     });
     let headings = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
-    let warnings = first.run.comparison(|comparison| comparison_warnings(comparison).to_vec()).unwrap_or_default();
+    let warnings = first.run.comparison(|comparison| comparison.warnings().to_vec()).unwrap_or_default();
     let render_row = |row: Row| {
         let blocked_time = blocked_text(&row, lang);
         html! {
@@ -83,7 +82,7 @@ pub fn run_heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.for_inspected_run().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
-    let stop_time = page.run.with_player(stopped_at).map(|at| page.lang.span_left(Span(at.0)));
+    let stop_time = page.run.with_player(Player::limit_reached_at).map(|at| page.lang.span_left(Span(at.0)));
     html! {
         <div {class}>
             <h2>{ page.run_label() }</h2>

@@ -1,6 +1,6 @@
 //! Renders notes and explanations with inline monitor icons, commands and glossary tooltips.
 
-use monscope_core::internal::{has_real_run, highlighted_monitor, icon_state};
+use monscope_core::internal::{highlighted_monitor, icon_state};
 use monscope_core::mon::MonId;
 use monscope_core::scenario::gallery;
 use monscope_core::text::glossary::Term;
@@ -17,7 +17,7 @@ use crate::page::state::{PageHandle, RunHandle, use_page};
 /// Returns the monitor to highlight for the story's current step.
 pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
     // Highlight nothing if there is a recording, because the note may describe only the recorded run.
-    let has_recording = run.is_recorded() || run.with_player(|player| has_real_run(player.scenario()));
+    let has_recording = run.is_recorded() || run.with_player(|player| player.scenario().has_real_run());
     let scene = (run.story().is_followed() && !has_recording).then(|| run.scene())?;
     run.story().with_lesson(|lesson, player| highlighted_monitor(lesson, player, &scene))
 }
@@ -26,7 +26,7 @@ pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
 pub fn current_note(page: &PageHandle) -> Option<String> {
     let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
     let has_real_run_ended =
-        page.for_second_run().is_none() && page.run.with_player(|player| has_real_run(player.scenario()));
+        page.for_second_run().is_none() && page.run.with_player(|player| player.scenario().has_real_run());
     note.filter(|_| !page.run.is_recorded() && !has_real_run_ended)
 }
 

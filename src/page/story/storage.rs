@@ -1,6 +1,5 @@
 //! Saves the learner's progress in local storage. Lessons still work if storage is unavailable.
 
-use monscope_core::internal::{record_finished, record_solved};
 use monscope_core::lesson::{Phase, Progress, TaskStatus};
 use web_sys::{Storage, window};
 use yew::prelude::*;
@@ -42,14 +41,14 @@ pub(super) fn ProgressRecorder(ProgressRecorderProps { position }: &ProgressReco
         let mut progress = load();
         if let Phase::Task(ask_index, TaskStatus::Solved) = position.phase {
             let src = page.run.src();
-            page.run.with_player(|player| record_solved(&mut progress, player.scenario(), src.as_deref(), ask_index));
+            page.run.with_player(|player| progress.record_solved(player.scenario(), src.as_deref(), ask_index));
             save(&progress);
         } else if position.is_at_end()
             // An embedded story with no link to the Learn list stores nothing on the host site.
             && (page.parts.has_top_bar() || page.run.story().has_questions())
             && let Some(id) = course::entry_id(&page)
         {
-            record_finished(&mut progress, &id);
+            progress.record_finished(&id);
             save(&progress);
         }
     });

@@ -1,7 +1,6 @@
 //! Renders findings and events, with their evidence and next steps.
 
 use monscope_core::diagnosis::{Confidence, LearnMore, Quote, Severity};
-use monscope_core::internal::evidence_label;
 use monscope_core::lesson::LessonPath;
 use monscope_core::view::Known;
 use monscope_core::view::case::Entry;
@@ -107,7 +106,7 @@ fn render_quotes(entry: &Entry, lang: Lang) -> Html {
     html! {
         <details class="quotes">
             <summary>
-                { evidence_label(entry, lang) }
+                { entry.evidence_label(lang) }
                 <code aria-hidden="true">{ &first_quote.text }</code>
             </summary>
             <ul>{ for entry.evidence.iter().map(render_quote) }</ul>

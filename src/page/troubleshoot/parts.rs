@@ -1,7 +1,7 @@
 //! UI elements that the troubleshooting start screen and report share.
 
 use monscope_core::diagnosis::{Install, Method, NextStep};
-use monscope_core::internal::{collection_script, rook_namespace};
+use monscope_core::view::case::Variant;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
@@ -32,8 +32,8 @@ fn commands(commands: &[String]) -> Html {
 pub(super) fn collection_section(page: &PageHandle) -> Html {
     let (lang, mut install) = (page.lang, Install::default());
     install.method = page.case.method();
-    install.namespace = page.case.variant().and_then(rook_namespace);
-    let script = collection_script(&install);
+    install.namespace = page.case.variant().and_then(Variant::rook_namespace);
+    let script = install.collection_script();
     let usage = if install.method == Method::Rook { Phrase::CaseCollectOnce } else { Phrase::CaseCollectOnHosts };
     html! {
         <div class="collection">

@@ -2,7 +2,6 @@
 
 use gloo_events::EventListener;
 use monscope_core::diagnosis::MonitorStatus;
-use monscope_core::internal::{findings_come_first, real_names};
 use monscope_core::view::case::{CaseReport, Guide, Simulation, SimulationKind, Variant};
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
@@ -87,7 +86,7 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
     let render_paragraphs = |texts: &[String], class: &'static str| -> Html {
         texts.iter().map(|text| html! { <p {class}>{ with_code(text) }</p> }).collect()
     };
-    let has_findings_first = findings_come_first(report) && !report.findings.is_empty();
+    let has_findings_first = report.findings_come_first() && !report.findings.is_empty();
     // A single finding needs no summary, because its details start with the same line.
     let has_summary = has_findings_first || report.findings.len() > 1;
     let first_heading = match report.restart_plan {
@@ -209,7 +208,7 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
     // Show the real names in a notice, which is neither copied nor printed with the report.
     let report_root = root.clone();
     let show_names = page.callback(move |page, _: MouseEvent| {
-        let names = page.case.open.as_ref().map_or("", |open_case| real_names(&open_case.case));
+        let names = page.case.open.as_ref().map_or("", |open_case| open_case.case.real_names());
         page.notify(false, Phrase::RealNames.with("names", names).line(page.lang));
         // On a phone, notices are above the report. Scroll there once the notice has been rendered.
         let page_root = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
@@ -217,7 +216,7 @@ fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Htm
             page_root.and_then(|page_root| page_root.query_selector(".notices").ok()?).iter().for_each(scroll_into_view)
         });
     });
-    let has_real_names = page.case.open.as_ref().is_some_and(|open_case| !real_names(&open_case.case).is_empty());
+    let has_real_names = page.case.open.as_ref().is_some_and(|open_case| !open_case.case.real_names().is_empty());
     let on_print = |_| window().iter().for_each(|window| _ = window.print());
     html! {
         <div class="case-actions">

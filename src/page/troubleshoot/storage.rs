@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use js_sys::{Array, Uint8Array};
 use monscope_core::diagnosis::Method;
-use monscope_core::internal::{MAX_SAVED_BYTES, masked_files};
+use monscope_core::internal::MAX_SAVED_BYTES;
 use monscope_core::view::case::{Case, Symptom};
 use monscope_core::view::wording::Phrase;
 use serde::de::DeserializeOwned;
@@ -70,7 +70,7 @@ pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<b
         SavedCase { keys, example, is_document: evidence.cause == SubmissionCause::Document, files: Vec::new() };
     // Write once without the files, so that the previous case is replaced even if they do not fit.
     write(EVIDENCE_KEY, &saved_case);
-    if let Some(masked_copies) = masked_files(case) {
+    if let Some(masked_copies) = case.masked_files() {
         let mtime_of = |name: &str| evidence.files.iter().find(|file| file.name() == name).map(File::last_modified);
         saved_case.files.extend(
             masked_copies.iter().map(|(name, text)| (name.clone(), mtime_of(name).unwrap_or(0.0), text.clone())),

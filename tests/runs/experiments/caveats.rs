@@ -1,10 +1,7 @@
 //! Results that would mislead are corrected, marked or explained.
 
 use monscope_core::experiment::{Comparison, Quantiles, Search, SearchSpec, Sweep, SweepSpec, Tally};
-use monscope_core::internal::{
-    blocked_text, comparison_warnings, format_quantiles, lower_bound_flags, omits_compared_changes, result_warnings,
-    sweep_warnings,
-};
+use monscope_core::internal::blocked_text;
 use monscope_core::scenario::{Strategy, gallery};
 use monscope_core::text::Lang;
 use monscope_core::view::comparison::Difference;
@@ -34,8 +31,8 @@ impl Swept {
     }
 
     fn warnings(&self) -> Vec<String> {
-        let results = result_warnings(&self.sweep, &self.tallies);
-        sweep_warnings(&self.sweep).iter().chain(&results).map(|warning| warning.text(Lang::En)).collect()
+        let results = self.sweep.result_warnings(&self.tallies);
+        self.sweep.warnings().iter().chain(&results).map(|warning| warning.text(Lang::En)).collect()
     }
 }
 
@@ -68,12 +65,12 @@ fn a_statistic_is_marked_unless_a_later_end_cannot_change_it() {
     let mut seen = Vec::new();
     for until in [21, 30, 35, 36, 37, 38, 40, 60] {
         let swept = sweep(CRASH, &[], 40, Some(until));
-        let (cut, bounds) = (swept.outage(0), lower_bound_flags(&swept.tallies[0].unwritable_ms));
+        let (cut, bounds) = (swept.outage(0), swept.tallies[0].unwritable_ms.lower_bound_flags());
         let values = |it: Quantiles| [it.min, it.median, it.p95, it.max];
         for ((cut, complete), is_bound) in values(cut).into_iter().zip(values(complete)).zip(bounds) {
             assert!(if is_bound { cut <= complete } else { cut == complete }, "{until} s: {cut} and {complete}");
         }
-        let marked = format_quantiles(&swept.tallies[0].unwritable_ms, |ms| ms.to_string()).expect("there are runs");
+        let marked = swept.tallies[0].unwritable_ms.format_quantiles(|ms| ms.to_string()).expect("there are runs");
         assert_eq!(marked.map(|text| text.starts_with('≥')), bounds);
         assert_eq!(swept.warnings().concat().contains("lower bounds"), bounds.contains(&true));
         seen.push(bounds);
@@ -125,7 +122,7 @@ fn a_setting_without_effect_is_reported_by_sweeps_and_comparisons() {
         assert_only_warning(&sweep(&text, &[vary], 2, None).warnings(), part);
         let player = Player::new(scenario(&format!("{text}compare {compare}")));
         let comparison = Comparison::of(&player).expect("a comparison");
-        let warnings: Vec<_> = comparison_warnings(&comparison).iter().map(|it| it.text(Lang::En)).collect();
+        let warnings: Vec<_> = comparison.warnings().iter().map(|it| it.text(Lang::En)).collect();
         assert_only_warning(&warnings, part);
     }
     let unused = sweep(CRASH, &["mon_lease=2s,5s", "mon_sync_timeout=10s,60s"], 3, None);
@@ -154,14 +151,14 @@ fn the_built_in_comparisons_have_no_warnings() {
     ];
     for text in gallery::GALLERY.iter().map(|entry| entry.text).chain(lessons) {
         let comparison = Comparison::of(&Player::new(scenario(text)));
-        assert!(comparison.is_none_or(|it| comparison_warnings(&it).is_empty()), "{text}");
+        assert!(comparison.is_none_or(|it| it.warnings().is_empty()), "{text}");
     }
 }
 
 #[test]
 fn a_sweep_says_when_it_leaves_out_the_second_run() {
     let text = format!("{CRASH}compare option mon_lease 2s");
-    let omits = |text, vary| omits_compared_changes(&sweep(text, &[vary], 1, None).sweep);
+    let omits = |text, vary| sweep(text, &[vary], 1, None).sweep.omits_compared_changes();
     assert!(omits(&text, "monitors=5") && omits(&text, "mon_lease=5s,9s"));
     assert!(!omits(&text, "mon_lease=5s,2s") && !omits(CRASH, "monitors=5"));
 }

@@ -6,7 +6,6 @@ use std::path::Path;
 use std::process::Stdio;
 
 use monscope_core::diagnosis::{Install, Method};
-use monscope_core::internal::collection_script;
 use tempfile::tempdir;
 
 use crate::{Output, capture, monscope};
@@ -28,7 +27,7 @@ fn without_input_the_collection_script_goes_to_standard_error() {
         let mut install = Install::default();
         install.method = method;
         let Output { status, stdout, stderr } = crate::run(args);
-        let script = format!("\n{}\n", collection_script(&install));
+        let script = format!("\n{}\n", install.collection_script());
         assert!(status == 2 && stdout.is_empty() && stderr.contains(&script), "{stderr}");
     }
 }

@@ -8,7 +8,6 @@ use crate::input::Evidence;
 use crate::scenario::Scenario;
 use crate::text::{Lang, Phrase};
 use crate::view::diagnosis::Diagnosis;
-use crate::view::diagnosis::line::diagnosis_line;
 
 /// Diagnoses the Ceph status recorded in an imported scenario. Returns `None` if the scenario was not imported.
 pub fn diagnose(scenario: &Scenario, lang: Lang) -> Option<Diagnosis> {
@@ -19,7 +18,7 @@ pub fn diagnose(scenario: &Scenario, lang: Lang) -> Option<Diagnosis> {
 pub fn diagnose_input(scenario: &Scenario, evidence: &Evidence, lang: Lang) -> Option<Diagnosis> {
     let install_methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
     let [report, reports_by_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), install_methods);
-    diagnosis_line(scenario, &report, reports_by_method.each_ref(), lang)
+    Diagnosis::new(scenario, &report, reports_by_method.each_ref(), lang)
 }
 
 /// The translated labels of the diagnosis panel.

@@ -53,9 +53,11 @@ enum JsonLine<'a> {
     },
 }
 
-/// Returns newline-terminated JSON lines for the elections, outages and findings, followed by the summary.
-pub fn log_lines(report: &Report, log_run: &Run, options: &Options) -> impl Iterator<Item = String> {
-    with_findings(log_run, log_findings(report, log_run, options).into_iter().map(|line| finding(&line)))
+impl Report {
+    /// Returns newline-terminated JSON lines for the elections, outages and findings, followed by the summary.
+    pub fn log_lines(&self, log_run: &Run, options: &Options) -> impl Iterator<Item = String> {
+        with_findings(log_run, log_findings(self, log_run, options).into_iter().map(|line| finding(&line)))
+    }
 }
 
 /// Returns the election summary, then the causes, then the incidents. A finding is merged into the line of the event

@@ -30,30 +30,34 @@ pub enum LineRole {
     Command,
 }
 
-pub fn report_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
-    let mut verdict_lines = vec![report_line(0, LineRole::Heading, &report.quorum.text)];
-    verdict_lines.extend(report.checks.iter().map(|checks| report_line(0, LineRole::Prose, checks)));
-    let titles: Vec<_> = report.findings.iter().map(|finding| title_line(finding, lang)).collect();
-    let render_section = |finding| [vec![title_line(finding, lang)], detail_lines(finding, lang)].concat();
-    let mut sections = match (&report.findings[..], report.findings_come_first()) {
-        ([finding], false) => vec![verdict_lines, render_section(finding)],
-        ([finding], true) => vec![[titles, verdict_lines].concat(), detail_lines(finding, lang)],
-        (findings, false) => [verdict_lines, titles].into_iter().chain(findings.iter().map(render_section)).collect(),
-        (findings, true) => {
-            [[titles, verdict_lines].concat()].into_iter().chain(findings.iter().map(render_section)).collect()
-        }
-    };
-    let render_note =
-        |text| ReportLine { label: severity_label(Severity::Note, lang), ..report_line(0, LineRole::Note, text) };
-    sections.extend([
-        with_label(lang.say(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &report.next)),
-        with_heading(lang.say(Phrase::ReportMonitors), monitor_lines(report)),
-        with_heading(lang.say(Phrase::CaseEvents), event_lines(report, lang)),
-        with_heading(lang.say(Phrase::ReportRestartPlan), restart_plan_lines(report)),
-        report.shown_notes().map(render_note).collect(),
-    ]);
-    sections.retain(|section| !section.is_empty());
-    sections.join(&ReportLine::default())
+impl Report {
+    pub fn text_lines(&self, lang: Lang) -> Vec<ReportLine> {
+        let mut verdict_lines = vec![report_line(0, LineRole::Heading, &self.quorum.text)];
+        verdict_lines.extend(self.checks.iter().map(|checks| report_line(0, LineRole::Prose, checks)));
+        let titles: Vec<_> = self.findings.iter().map(|finding| title_line(finding, lang)).collect();
+        let render_section = |finding| [vec![title_line(finding, lang)], detail_lines(finding, lang)].concat();
+        let mut sections = match (&self.findings[..], self.findings_come_first()) {
+            ([finding], false) => vec![verdict_lines, render_section(finding)],
+            ([finding], true) => vec![[titles, verdict_lines].concat(), detail_lines(finding, lang)],
+            (findings, false) => {
+                [verdict_lines, titles].into_iter().chain(findings.iter().map(render_section)).collect()
+            }
+            (findings, true) => {
+                [[titles, verdict_lines].concat()].into_iter().chain(findings.iter().map(render_section)).collect()
+            }
+        };
+        let render_note =
+            |text| ReportLine { label: severity_label(Severity::Note, lang), ..report_line(0, LineRole::Note, text) };
+        sections.extend([
+            with_label(lang.say(Phrase::ReportNext), step_lines(DETAIL_MARGIN, &self.next)),
+            with_heading(lang.say(Phrase::ReportMonitors), monitor_lines(self)),
+            with_heading(lang.say(Phrase::CaseEvents), event_lines(self, lang)),
+            with_heading(lang.say(Phrase::ReportRestartPlan), restart_plan_lines(self)),
+            self.shown_notes().map(render_note).collect(),
+        ]);
+        sections.retain(|section| !section.is_empty());
+        sections.join(&ReportLine::default())
+    }
 }
 
 fn title_line(finding: &Finding, lang: Lang) -> ReportLine {

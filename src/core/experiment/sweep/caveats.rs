@@ -1,39 +1,41 @@
 //! Warnings that affect the interpretation of a sweep, shared by the page and the CLI.
 
-use super::{Sweep, Tally, Variant, lower_bound_flags};
+use super::{Sweep, Tally, Variant};
 use crate::text::{Arg, Phrase, Said};
 
-/// Returns the warnings about the sweep's settings, which are available before the sweep runs.
-pub fn sweep_warnings(sweep: &Sweep) -> &[Said] {
-    &sweep.warnings
-}
-
-/// Whether the scenario's `compare` lines make a change that the sweep does not include.
-pub const fn omits_compared_changes(sweep: &Sweep) -> bool {
-    sweep.omits_compared_changes
-}
-
-/// Warnings about the results so far. `tallies` has one entry for each variant.
-pub fn result_warnings(sweep: &Sweep, tallies: &[Tally]) -> Vec<Said> {
-    let sum_over_tallies = |get_count: fn(&Tally) -> u32| tallies.iter().map(get_count).map(u64::from).sum::<u64>();
-    let (run_count, early_fault_count) =
-        (sum_over_tallies(|tally| tally.runs), sum_over_tallies(|tally| tally.early_faults));
-    let mut warnings = Vec::new();
-    if tallies.iter().any(|tally| lower_bound_flags(&tally.unwritable_ms).contains(&true)) {
-        let cut_off_count = sum_over_tallies(|tally| tally.unwritable_ms.cut_off_count());
-        warnings.push(Phrase::SweepCutOff.with("n", cut_off_count).with("runs", run_count));
+impl Sweep {
+    /// Returns the warnings about the sweep's settings, which are available before the sweep runs.
+    pub fn warnings(&self) -> &[Said] {
+        &self.warnings
     }
-    if early_fault_count > 0 {
-        warnings.push(Phrase::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
+
+    /// Whether the scenario's `compare` lines make a change that the sweep does not include.
+    pub const fn omits_compared_changes(&self) -> bool {
+        self.omits_compared_changes
     }
-    let setting_names = sweep.variants.iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name);
-    for (axis_index, name) in setting_names.enumerate() {
-        let has_warning = sweep.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
-        if !has_warning && axis_has_no_effect(axis_index, &sweep.variants, tallies) {
-            warnings.push(Phrase::SweepNoDifference.with("option", name));
+
+    /// Warnings about the results so far. `tallies` has one entry for each variant.
+    pub fn result_warnings(&self, tallies: &[Tally]) -> Vec<Said> {
+        let sum_over_tallies = |get_count: fn(&Tally) -> u32| tallies.iter().map(get_count).map(u64::from).sum::<u64>();
+        let (run_count, early_fault_count) =
+            (sum_over_tallies(|tally| tally.runs), sum_over_tallies(|tally| tally.early_faults));
+        let mut warnings = Vec::new();
+        if tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true)) {
+            let cut_off_count = sum_over_tallies(|tally| tally.unwritable_ms.cut_off_count());
+            warnings.push(Phrase::SweepCutOff.with("n", cut_off_count).with("runs", run_count));
         }
+        if early_fault_count > 0 {
+            warnings.push(Phrase::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
+        }
+        let setting_names = self.variants.iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name);
+        for (axis_index, name) in setting_names.enumerate() {
+            let has_warning = self.warnings.iter().any(|warning| warning.value("option") == Some(&Arg::from(name)));
+            if !has_warning && axis_has_no_effect(axis_index, &self.variants, tallies) {
+                warnings.push(Phrase::SweepNoDifference.with("option", name));
+            }
+        }
+        warnings
     }
-    warnings
 }
 
 /// Whether the setting at `axis_index` has no effect: some variants differ only in it, and all such pairs have

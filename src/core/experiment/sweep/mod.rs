@@ -9,8 +9,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-pub use caveats::{omits_compared_changes, result_warnings, sweep_warnings};
-pub use tally::{Bin, Distribution, Quantiles, Tally, count_cut_off_runs, format_quantiles, lower_bound_flags};
+pub use tally::{Bin, Distribution, Quantiles, Tally};
 
 use super::limits::{self, MAX_VARIANTS};
 use super::simulation::Simulation;

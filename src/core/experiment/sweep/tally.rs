@@ -131,21 +131,21 @@ impl Distribution {
         }
         bins
     }
-}
 
-/// Whether the minimum, median, 95th percentile and maximum are only lower bounds.
-pub fn lower_bound_flags(distribution: &Distribution) -> [bool; 4] {
-    distribution.percentiles().unwrap_or_default().map(|(_, is_lower_bound)| is_lower_bound)
-}
+    /// Whether the minimum, median, 95th percentile and maximum are only lower bounds.
+    pub fn lower_bound_flags(&self) -> [bool; 4] {
+        self.percentiles().unwrap_or_default().map(|(_, is_lower_bound)| is_lower_bound)
+    }
 
-/// The minimum, median, 95th percentile and maximum as text, with `≥` before a lower bound. `None` without runs.
-pub fn format_quantiles(distribution: &Distribution, format: impl Fn(u64) -> String) -> Option<[String; 4]> {
-    let format_with_mark =
-        |(value, is_lower_bound)| format!("{}{}", if is_lower_bound { "≥" } else { "" }, format(value));
-    Some(distribution.percentiles()?.map(format_with_mark))
-}
+    /// The minimum, median, 95th percentile and maximum as text, with `≥` before a lower bound. `None` without runs.
+    pub fn format_quantiles(&self, format: impl Fn(u64) -> String) -> Option<[String; 4]> {
+        let format_with_mark =
+            |(value, is_lower_bound)| format!("{}{}", if is_lower_bound { "≥" } else { "" }, format(value));
+        Some(self.percentiles()?.map(format_with_mark))
+    }
 
-/// Counts the runs with a value in `values` that ended before the measurement was complete.
-pub fn count_cut_off_runs(distribution: &Distribution, values: Range<u64>) -> u32 {
-    distribution.0.range(values).map(|(_, occurrences)| occurrences.cut_off).sum()
+    /// Counts the runs with a value in `values` that ended before the measurement was complete.
+    pub fn count_cut_off_runs(&self, values: Range<u64>) -> u32 {
+        self.0.range(values).map(|(_, occurrences)| occurrences.cut_off).sum()
+    }
 }

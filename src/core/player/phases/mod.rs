@@ -13,6 +13,7 @@ use std::ops::Range;
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::sim::{Trace, World};
+use crate::text::Phrase;
 pub(crate) use burst::is_non_periodic;
 use reader::PhaseClassifier;
 
@@ -49,6 +50,21 @@ impl PhaseKind {
     /// Returns whether this is Quorum or Blocked, the phases with no election or update in progress.
     pub const fn is_steady(self) -> bool {
         matches!(self, Self::Quorum | Self::Blocked)
+    }
+
+    pub const fn label(self) -> Phrase {
+        match self {
+            Self::Quorum => Phrase::PhaseQuorum,
+            Self::Blocked => Phrase::PhaseBlocked,
+            Self::Detect => Phrase::PhaseDetect,
+            Self::Probe => Phrase::PhaseProbe,
+            Self::Propose => Phrase::PhasePropose,
+            Self::Vote => Phrase::PhaseVote,
+            Self::Wait => Phrase::PhaseWait,
+            Self::Victory => Phrase::PhaseVictory,
+            Self::Recover => Phrase::PhaseRecover,
+            Self::Commit => Phrase::PhaseCommit,
+        }
     }
 }
 

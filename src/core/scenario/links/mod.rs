@@ -3,4 +3,4 @@
 pub mod embed;
 pub mod page_options;
 pub mod share_link;
-pub(crate) mod snippets;
+mod snippets;

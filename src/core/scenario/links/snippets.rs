@@ -28,18 +28,26 @@ const MON_FIGURE: ElementSpec = ElementSpec {
     wasm_file: "monscope-figure-app_bg.wasm",
 };
 
-/// Returns the options that a figure supports, as attributes. A flag has an empty value.
-pub fn figure_attributes(options: &PageOptions) -> Vec<(&'static str, String)> {
-    let mut attributes = options.told();
-    attributes.retain(|(name, _)| ["scenario", "seed", "autoplay", "theme"].contains(name));
-    attributes.extend(options.at.map(|at| ("from", format!("{}s", Number::millionths(at.0)))));
-    attributes
+impl PageOptions {
+    /// Returns the options that a figure supports, as attributes. A flag has an empty value.
+    pub fn figure_attributes(&self) -> Vec<(&'static str, String)> {
+        let mut attributes = self.told();
+        attributes.retain(|(name, _)| ["scenario", "seed", "autoplay", "theme"].contains(name));
+        attributes.extend(self.at.map(|at| ("from", format!("{}s", Number::millionths(at.0)))));
+        attributes
+    }
 }
 
-/// Returns the embed code for a `<mon-figure>`. `folder` is the URL of monscope's files. Set `has_previews` if that
-/// folder contains preview images of the built-in scenarios.
-pub fn figure_snippet(host: Host, folder: &str, options: &PageOptions, has_previews: bool) -> String {
-    Snippet { element: &MON_FIGURE, attributes: figure_attributes(options), options }.render(host, folder, has_previews)
+impl Host {
+    /// Returns the embed code for a `<mon-figure>`. `folder` is the URL of monscope's files. Set `has_previews` if that
+    /// folder contains preview images of the built-in scenarios.
+    pub fn figure_snippet(self, folder: &str, options: &PageOptions, has_previews: bool) -> String {
+        Snippet { element: &MON_FIGURE, attributes: options.figure_attributes(), options }.render(
+            self,
+            folder,
+            has_previews,
+        )
+    }
 }
 
 pub(super) struct Snippet<'a> {

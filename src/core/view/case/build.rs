@@ -10,7 +10,7 @@ use crate::diagnosis::{Method, Options, Report};
 use crate::experiment::as_printed;
 use crate::input::anonymize::format_name_mapping;
 use crate::input::logs::{Run, like_this};
-use crate::input::reader::{Reading, finish_reading};
+use crate::input::reader::Reading;
 use crate::input::warnings::file_warnings;
 use crate::input::{Assumed, Evidence, Reader, Window};
 use crate::mon::rank::MONITORS_MAX;
@@ -58,7 +58,7 @@ impl Session {
     pub fn finish(self, load_guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
         let Self { mut reader, lang, first_new_file_index, mut warnings } = self;
         let masked_files = reader.take_masked_copy();
-        let input = finish_reading(reader);
+        let input = reader.into_reading();
         let has_no_ceph_data = input.evidence.is_empty() && input.run.is_empty();
         if let Some(document) = input
             .cluster

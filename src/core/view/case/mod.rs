@@ -4,7 +4,7 @@
 //! a report for every deployment method, each with real and with anonymized names.
 
 mod build;
-pub(crate) mod private;
+mod private;
 pub(crate) mod report;
 mod simulations;
 mod symptom;

@@ -14,18 +14,22 @@ pub(super) struct PrivateData {
     pub namespace: Option<String>,
 }
 
-/// Returns copies of the input files with secret keys masked, to store instead of the originals. Returns `None` if no
-/// file contains a key, and an empty list if the copies would be too large.
-pub fn masked_files(case: &Case) -> Option<&[(String, Vec<u8>)]> {
-    case.named.private.masked_files.as_deref()
+impl Case {
+    /// Returns copies of the input files with secret keys masked, to store instead of the originals. Returns `None` if
+    /// no file contains a key, and an empty list if the copies would be too large.
+    pub fn masked_files(&self) -> Option<&[(String, Vec<u8>)]> {
+        self.named.private.masked_files.as_deref()
+    }
+
+    /// Returns the mapping from the anonymized report's placeholders to the real monitor names.
+    pub fn real_names(&self) -> &str {
+        &self.named.private.real_names
+    }
 }
 
-/// Returns the mapping from the anonymized report's placeholders to the real monitor names.
-pub fn real_names(case: &Case) -> &str {
-    &case.named.private.real_names
-}
-
-/// Returns Rook's namespace, if the evidence shows a non-default one.
-pub fn rook_namespace(variant: &Variant) -> Option<String> {
-    variant.private.namespace.clone()
+impl Variant {
+    /// Returns Rook's namespace, if the evidence shows a non-default one.
+    pub fn rook_namespace(&self) -> Option<String> {
+        self.private.namespace.clone()
+    }
 }

@@ -58,6 +58,12 @@ impl Entry {
     pub fn at(&self) -> Option<Time> {
         self.at_us.map(Time)
     }
+
+    /// Returns a label such as `Evidence (3)` or `Evidence (50 of 312)`.
+    pub fn evidence_label(&self, lang: Lang) -> String {
+        let phrase = if self.line_count > self.evidence.len() { Phrase::CaseSomeQuotes } else { Phrase::CaseQuotes };
+        phrase.with("count", self.evidence.len() as u64).with("total", self.line_count as u64).text(lang)
+    }
 }
 
 /// The inputs that a report needs besides the diagnosis.
@@ -106,17 +112,11 @@ impl CaseReport {
         }
         case_report
     }
-}
 
-/// Whether the findings are shown before the verdict.
-pub fn findings_come_first(report: &CaseReport) -> bool {
-    report.findings.first().is_some_and(|finding| finding.precedes_verdict)
-}
-
-/// Returns a label such as `Evidence (3)` or `Evidence (50 of 312)`.
-pub fn evidence_label(entry: &Entry, lang: Lang) -> String {
-    let phrase = if entry.line_count > entry.evidence.len() { Phrase::CaseSomeQuotes } else { Phrase::CaseQuotes };
-    phrase.with("count", entry.evidence.len() as u64).with("total", entry.line_count as u64).text(lang)
+    /// Whether the findings are shown before the verdict.
+    pub fn findings_come_first(&self) -> bool {
+        self.findings.first().is_some_and(|finding| finding.precedes_verdict)
+    }
 }
 
 /// Formats a date range as `2026-11-23` or `2026-11-23 to 2026-11-25`.

@@ -6,48 +6,45 @@ use crate::diagnosis::{Finding, Method, NextStep, QuorumState, Report};
 use crate::scenario::Scenario;
 use crate::text::Lang;
 
-/// Builds the `diagnosis` JSON line that `monscope run` prints. Returns `None` if the scenario was not imported from
-/// Ceph output.
-///
-/// `reports_by_method` holds the report with commands for packages, cephadm and Rook, in that order.
-pub fn diagnosis_line(
-    scenario: &Scenario,
-    report: &Report,
-    reports_by_method: [&Report; 3],
-    lang: Lang,
-) -> Option<Diagnosis> {
-    let SuggestedRuns { leader, running_count, majority_size, fixes, out_of_quorum, member_losses } =
-        SuggestedRuns::new(scenario, report, lang)?;
-    let quorum_summary = &report.quorum;
-    let explains_absent_monitors = |finding: &Finding| {
-        finding.is_explanation
-            && !finding.monitors.is_empty()
-            && finding.monitors.iter().all(|name| out_of_quorum.iter().any(|absent| absent.mon == *name))
-    };
-    let other_findings = report
-        .findings
-        .iter()
-        .filter(|finding| !explains_absent_monitors(finding))
-        .map(|finding| finding.sentences(lang));
-    let verdict = [quorum_summary.headline.clone()].into_iter().chain(quorum_summary.detail.clone());
-    let location_notes =
-        shared_location_warnings(scenario, &quorum_summary.members).into_iter().map(|note| note.text(lang));
-    let restart_notes = report.restart_plan.iter().map(|plan| plan.text.clone());
-    Some(Diagnosis {
-        quorum: quorum_summary.state == QuorumState::Shown,
-        monitors: scenario.seats(),
-        alive: running_count,
-        needed: majority_size,
-        says: verdict.chain(other_findings).collect(),
-        cures: fixes,
-        losses: member_losses,
-        notes: location_notes.chain(restart_notes).chain(report.notes.clone()).collect(),
-        checks: build_checks(reports_by_method, report.install),
-        clinic: applicable_guides(report).iter().map(|guide| lang.say(*guide)).collect(),
-        leader,
-        outside: out_of_quorum,
-        findings: report.findings.clone(),
-    })
+impl Diagnosis {
+    /// Builds the `diagnosis` JSON line that `monscope run` prints. Returns `None` if the scenario was not imported
+    /// from Ceph output.
+    ///
+    /// `reports_by_method` holds the report with commands for packages, cephadm and Rook, in that order.
+    pub fn new(scenario: &Scenario, report: &Report, reports_by_method: [&Report; 3], lang: Lang) -> Option<Self> {
+        let SuggestedRuns { leader, running_count, majority_size, fixes, out_of_quorum, member_losses } =
+            SuggestedRuns::new(scenario, report, lang)?;
+        let quorum_summary = &report.quorum;
+        let explains_absent_monitors = |finding: &Finding| {
+            finding.is_explanation
+                && !finding.monitors.is_empty()
+                && finding.monitors.iter().all(|name| out_of_quorum.iter().any(|absent| absent.mon == *name))
+        };
+        let other_findings = report
+            .findings
+            .iter()
+            .filter(|finding| !explains_absent_monitors(finding))
+            .map(|finding| finding.sentences(lang));
+        let verdict = [quorum_summary.headline.clone()].into_iter().chain(quorum_summary.detail.clone());
+        let location_notes =
+            shared_location_warnings(scenario, &quorum_summary.members).into_iter().map(|note| note.text(lang));
+        let restart_notes = report.restart_plan.iter().map(|plan| plan.text.clone());
+        Some(Self {
+            quorum: quorum_summary.state == QuorumState::Shown,
+            monitors: scenario.seats(),
+            alive: running_count,
+            needed: majority_size,
+            says: verdict.chain(other_findings).collect(),
+            cures: fixes,
+            losses: member_losses,
+            notes: location_notes.chain(restart_notes).chain(report.notes.clone()).collect(),
+            checks: build_checks(reports_by_method, report.install),
+            clinic: applicable_guides(report).iter().map(|guide| lang.say(*guide)).collect(),
+            leader,
+            outside: out_of_quorum,
+            findings: report.findings.clone(),
+        })
+    }
 }
 
 fn build_checks(reports_by_method: [&Report; 3], method: Method) -> Vec<Check> {

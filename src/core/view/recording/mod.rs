@@ -7,7 +7,7 @@ pub(crate) mod events;
 mod latest;
 mod marks;
 mod of_logs;
-pub(crate) mod of_real_run;
+mod of_real_run;
 mod of_report;
 mod replay;
 mod scene;

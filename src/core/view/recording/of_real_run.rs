@@ -7,36 +7,39 @@ use crate::mon::{MonId, Rank, State};
 use crate::scenario::Scenario;
 use crate::view::{Known, Scene};
 
-pub fn real_recording(real_run: &RealRun, scenario: &Scenario) -> Recording {
-    let build_monitor = |mon: MonId| {
-        let rank = scenario.rank_of(mon).map(|rank| rank.0);
-        // Each monitor starts as down. That state is inferred, because a stopped process logs nothing.
-        let periods = real_run.events.first().map(|_| Period(0, Status::Down, Known::Concluded)).into_iter().collect();
-        Monitor { rank, is_rank_known: rank.is_some(), periods, ..Monitor::default() }
-    };
-    let mut monitors: Vec<Monitor> = (0..scenario.monitors.len() as u8).map(MonId).map(build_monitor).collect();
-    for (at, mon, event) in &real_run.events {
-        let monitor = &mut monitors[mon.index()];
-        let period = match event {
-            RealEvent::Role { state, .. } => Period(at.0, status_from_state(*state), Known::InLog),
-            RealEvent::Stop => {
-                monitor.stops.push(at.0);
-                Period(at.0, Status::Down, Known::Concluded)
-            }
-            _ => continue,
+impl Recording {
+    pub fn of_real_run(real_run: &RealRun, scenario: &Scenario) -> Self {
+        let build_monitor = |mon: MonId| {
+            let rank = scenario.rank_of(mon).map(|rank| rank.0);
+            // Each monitor starts as down. That state is inferred, because a stopped process logs nothing.
+            let periods =
+                real_run.events.first().map(|_| Period(0, Status::Down, Known::Concluded)).into_iter().collect();
+            Monitor { rank, is_rank_known: rank.is_some(), periods, ..Monitor::default() }
         };
-        if monitor.periods.last().is_none_or(|last_period| last_period.1 != period.1) {
-            monitor.periods.push(period);
+        let mut monitors: Vec<Monitor> = (0..scenario.monitors.len() as u8).map(MonId).map(build_monitor).collect();
+        for (at, mon, event) in &real_run.events {
+            let monitor = &mut monitors[mon.index()];
+            let period = match event {
+                RealEvent::Role { state, .. } => Period(at.0, status_from_state(*state), Known::InLog),
+                RealEvent::Stop => {
+                    monitor.stops.push(at.0);
+                    Period(at.0, Status::Down, Known::Concluded)
+                }
+                _ => continue,
+            };
+            if monitor.periods.last().is_none_or(|last_period| last_period.1 != period.1) {
+                monitor.periods.push(period);
+            }
         }
-    }
-    let outages = real_run.periods(|_, state| !real_run.events.is_empty() && state.serving_leader().is_none());
-    Recording {
-        end_us: real_run.end.0,
-        names: scenario.monitors.iter().map(|mon| mon.name.clone()).collect(),
-        monitors,
-        outages: outages.into_iter().map(|(from, to)| (from.0, to.map(|to| to.0))).collect(),
-        real: Some(real_run.clone()),
-        ..Recording::default()
+        let outages = real_run.periods(|_, state| !real_run.events.is_empty() && state.serving_leader().is_none());
+        Self {
+            end_us: real_run.end.0,
+            names: scenario.monitors.iter().map(|mon| mon.name.clone()).collect(),
+            monitors,
+            outages: outages.into_iter().map(|(from, to)| (from.0, to.map(|to| to.0))).collect(),
+            real: Some(real_run.clone()),
+            ..Self::default()
+        }
     }
 }
 

@@ -12,7 +12,6 @@ use crate::text::xml::escape_xml;
 use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::{text_width, wrapped};
 use crate::view::draw::{Anchor, Form, Palette, Pen, Shape, Type, glyph, svg};
-use crate::view::phase_bar::phase_name;
 use crate::view::still::Picture;
 use crate::view::wording::Line;
 
@@ -215,12 +214,7 @@ impl DiagramBuilder<'_> {
                 if let Some(phase) = row.phase.filter(|phase| self.is_wide && last_phase != Some(*phase))
                     && y > top + 36.0
                 {
-                    self.draw_text(
-                        vec![self.labels.lang.plain(phase_name(phase))],
-                        12.0,
-                        y - 8.0,
-                        TEXT_STYLE.weight(600),
-                    );
+                    self.draw_text(vec![self.labels.lang.plain(phase.label())], 12.0, y - 8.0, TEXT_STYLE.weight(600));
                     last_phase = Some(phase);
                 }
                 row_index += 1;

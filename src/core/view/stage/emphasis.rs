@@ -53,10 +53,12 @@ impl Emphasis {
     }
 }
 
-/// Returns the player's scene with the highlights of the current phase. Do not call this for every frame, because it
-/// recomputes all phases.
-pub fn focused_scene(player: &Player) -> Scene {
-    Scene { focus: Phases::new(player).focus(player), ..gather(player) }
+impl Scene {
+    /// Returns the player's scene with the highlights of the current phase. Do not call this for every frame, because
+    /// it recomputes all phases.
+    pub fn with_focus(player: &Player) -> Self {
+        Self { focus: Phases::new(player).focus(player), ..gather(player) }
+    }
 }
 
 /// Renders an image of the current instant. Its time axis is the phase bar, unless the options select a different

@@ -15,7 +15,7 @@ mod links;
 pub mod overlay;
 mod overlay_drawing;
 pub(crate) mod partition;
-pub(crate) mod partition_layout;
+mod partition_layout;
 mod provenance;
 mod regions;
 mod ring_layout;

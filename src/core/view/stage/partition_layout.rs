@@ -27,31 +27,35 @@ pub(super) struct PartitionSide {
     pub caption_bounds: Rect,
 }
 
-/// Returns the sides of a partition in rank order, or an empty list if any monitor can reach another side.
-pub fn separated_sides(scene: &Scene) -> Vec<Vec<MonId>> {
-    if scene.groups.len() < 2 {
-        return Vec::new();
+impl Scene {
+    /// Returns the sides of a partition in rank order, or an empty list if any monitor can reach another side.
+    pub fn separated_sides(&self) -> Vec<Vec<MonId>> {
+        if self.groups.len() < 2 {
+            return Vec::new();
+        }
+        let order = rank_order(self);
+        let mut sides: Vec<Vec<MonId>> = Vec::new();
+        let mut side_index_by_group = vec![None; self.groups.len()];
+        for mon in &order {
+            let Some(group) = self.groups.iter().position(|group| group.contains(mon)) else { return Vec::new() };
+            let side_index = *side_index_by_group[group].get_or_insert(sides.len());
+            sides.resize(sides.len().max(side_index + 1), Vec::new());
+            sides[side_index].push(*mon);
+        }
+        // Check that every link between sides is cut. In a recording, monitors in different groups may still be
+        // connected.
+        let side_of = |mon: &MonId| sides.iter().position(|side| side.contains(mon));
+        let cut_count =
+            self.cuts.iter().filter(|(a, b)| side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b)).count();
+        let crossing_link_count: usize = sides.iter().map(|side| side.len() * (order.len() - side.len())).sum();
+        if sides.len() < 2 || cut_count < crossing_link_count { Vec::new() } else { sides }
     }
-    let order = rank_order(scene);
-    let mut sides: Vec<Vec<MonId>> = Vec::new();
-    let mut side_index_by_group = vec![None; scene.groups.len()];
-    for mon in &order {
-        let Some(group) = scene.groups.iter().position(|group| group.contains(mon)) else { return Vec::new() };
-        let side_index = *side_index_by_group[group].get_or_insert(sides.len());
-        sides.resize(sides.len().max(side_index + 1), Vec::new());
-        sides[side_index].push(*mon);
-    }
-    // Check that every link between sides is cut. In a recording, monitors in different groups may still be connected.
-    let side_of = |mon: &MonId| sides.iter().position(|side| side.contains(mon));
-    let cut_count = scene.cuts.iter().filter(|(a, b)| side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b)).count();
-    let crossing_link_count: usize = sides.iter().map(|side| side.len() * (order.len() - side.len())).sum();
-    if sides.len() < 2 || cut_count < crossing_link_count { Vec::new() } else { sides }
 }
 
 /// Lays out each side of a partition as its own ring. Returns `None` if there is no partition or the rings do not fit
 /// in a row.
 pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option<Layout> {
-    let sides = separated_sides(scene);
+    let sides = scene.separated_sides();
     if sides.is_empty() {
         return None;
     }

@@ -9,7 +9,7 @@ use super::{Folding, Room};
 use crate::mon::{Kind, Span, Time};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Form, Pen, Shape, Type};
-use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
+use crate::view::phase_bar::{PhaseBar, PhaseSegment};
 use crate::view::wording::{Lang, Line};
 
 /// The height of the phase bar in an exported image, in pixels.
@@ -46,7 +46,7 @@ impl PhaseBar {
                 Ordering::Greater => (Pen::line("line", 1.0), "ink-2"),
             };
             shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, 0.0, (width - 2.0).max(0.0), PHASE_BAR_HEIGHT]]));
-            let name = lang.owned(phase_name(segment.kind));
+            let name = lang.owned(segment.kind.label());
             let name_with_duration = self.duration(segment).map(|span| format!("{name} {}", lang.span_fine(span)));
             let fits = |label: &String| text_width(label, 12.0, false, viewport.text) + 7.0 <= width;
             if let Some(label) = name_with_duration.into_iter().chain([name]).find(fits) {

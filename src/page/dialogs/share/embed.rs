@@ -1,6 +1,5 @@
 //! The Embed dialog: a snippet to paste into another page, and a live preview.
 
-use monscope_core::internal::{figure_attributes, figure_snippet};
 use monscope_core::scenario::links::embed::{Host, snippet};
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -61,7 +60,7 @@ fn use_event_isolation(node: &NodeRef) {
 
 fn render_preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
     let (tag_name, attributes) =
-        if is_figure { ("mon-figure", figure_attributes(options)) } else { ("mon-scope", options.told()) };
+        if is_figure { ("mon-figure", options.figure_attributes()) } else { ("mon-scope", options.told()) };
     let mut tag = VTag::new(tag_name);
     tag.add_attribute("lang", lang.tag());
     for (name, value) in attributes {
@@ -97,7 +96,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let figure_options = use_memo((), |()| figure_options(page));
     let options = if is_figure { figure_options } else { options };
     let embed_code = match is_figure {
-        true => figure_snippet(*host, &folder_url(), &options, true),
+        true => host.figure_snippet(&folder_url(), &options, true),
         false => snippet(*host, &folder_url(), &link, &options),
     };
     let copy_button = use_copy_button(page, &embed_code);

@@ -1,7 +1,6 @@
 //! The charts of a sweep: one histogram per variant, on a shared axis. Each bar is a button that opens a run.
 
 use monscope_core::experiment::{Bin, Distribution, Tally};
-use monscope_core::internal::{count_cut_off_runs, format_quantiles};
 use monscope_core::mon::{Span, Time};
 use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::histogram::HistogramAxis;
@@ -75,14 +74,14 @@ pub fn view(metric: Metric, series: &[(String, &Tally)], open_run: &Callback<(us
         let (label, tally) = &series[variant_index];
         // Scale each histogram separately: on a shared scale, one tall peak would flatten the other histograms.
         let max_bin_count = bins.iter().map(|bin| bin.count).max().unwrap_or(1);
-        let quantiles = format_quantiles(metric.distribution(tally), |value| metric.describe_median(value, lang));
+        let quantiles = metric.distribution(tally).format_quantiles(|value| metric.describe_median(value, lang));
         let caption =
             quantiles.map(|[_, median, ..]| Phrase::SweepChartRow.with("variant", label).with("median", median));
         let render_bar = |bin_start: u64| {
             let Some(&Bin { count: run_count, run, .. }) = bins.iter().find(|bin| bin.from == bin_start) else {
                 return html! { <span key={bin_start} /> };
             };
-            let cut_off_count = count_cut_off_runs(metric.distribution(tally), bin_start..bin_start + axis.bin_width);
+            let cut_off_count = metric.distribution(tally).count_cut_off_runs(bin_start..bin_start + axis.bin_width);
             let mut range_text = metric.describe_bin(bin_start, axis.bin_width);
             if cut_off_count > 0 {
                 range_text = Phrase::SweepBarCutOff.with("value", range_text).with("n", format_count(cut_off_count));

@@ -1,9 +1,7 @@
 //! The results of a sweep: notes, charts and tables.
 
 use monscope_core::experiment::{Sweep, Tally, Variant};
-use monscope_core::internal::{
-    format_quantiles, lower_bound_flags, omits_compared_changes, opening_time, result_warnings, sweep_warnings,
-};
+use monscope_core::internal::opening_time;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::{Edition, Scenario};
 use monscope_core::text::{Lang, Phrase, Said};
@@ -40,10 +38,10 @@ impl SweepResults {
             (any_variant(&|scenario| scenario.network.session != original.network.session), Phrase::SweepUsesMessenger),
             (!any_variant(&|scenario| first_fault_time(scenario).is_some()), Phrase::SweepNoFaults),
             (sweep.ends_early(), Phrase::SweepEndsEarly),
-            (omits_compared_changes(&sweep), Phrase::SweepFirstRunOnly),
+            (sweep.omits_compared_changes(), Phrase::SweepFirstRunOnly),
         ];
         let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| Said::from(note));
-        let notes = notes.chain(sweep_warnings(&sweep).iter().cloned()).collect();
+        let notes = notes.chain(sweep.warnings().iter().cloned()).collect();
         Self { tallies: vec![Tally::default(); sweep.variants().len()], sweep, notes }
     }
 
@@ -127,12 +125,12 @@ pub fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Option<Html
     let blocked_time_columns =
         [Phrase::SweepColumnMin, Phrase::SweepColumnMedian, Phrase::SweepColumnP95, Phrase::SweepColumnMax];
     let outcome_columns = [Phrase::SweepColumnElections, Phrase::SweepColumnLeader, Phrase::SweepColumnUnrecovered];
-    let warnings = result_warnings(&results.sweep, &results.tallies);
+    let warnings = results.sweep.result_warnings(&results.tallies);
     let notes = results.notes.iter().chain(&warnings).map(|note| html! { <p>{ with_code(&note.text(lang)) }</p> });
     Some(html! {
         <>
             <>{ for notes }</>
-            if results.tallies.iter().any(|tally| lower_bound_flags(&tally.unwritable_ms).contains(&true)) {
+            if results.tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true)) {
                 <p class="aside">{ lang.say(Phrase::SweepLowerBound) }{ " " }{ lang.say(Phrase::SweepHollowBars) }</p>
             }
             <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
@@ -152,7 +150,7 @@ pub fn view(handle: &SweepHandle, job: &StartedJob<SweepResults>) -> Option<Html
 type RowFormatter = fn(&Variant, &Tally, Lang) -> Option<Vec<String>>;
 
 fn blocked_time_cells(_: &Variant, tally: &Tally, _: Lang) -> Option<Vec<String>> {
-    format_quantiles(&tally.unwritable_ms, |ms| tenths(ms * 1_000)).map(Vec::from)
+    tally.unwritable_ms.format_quantiles(|ms| tenths(ms * 1_000)).map(Vec::from)
 }
 
 fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<String>> {

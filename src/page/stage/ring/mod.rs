@@ -9,7 +9,7 @@ use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::rc::{Rc, Weak};
 
-use monscope_core::internal::{PartitionControls, conceal_answer, figure_layout, separated_sides};
+use monscope_core::internal::{PartitionControls, figure_layout};
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Look;
@@ -266,7 +266,7 @@ impl RingInner {
         let run = &self.run;
         let (mut scene, now) = (run.scene(), run.now());
         if run.story().is_question_open() {
-            conceal_answer(Rc::make_mut(&mut scene));
+            Rc::make_mut(&mut scene).conceal_answer();
         }
         let Ok(mut state) = self.state.try_borrow_mut() else {
             return;
@@ -380,7 +380,7 @@ impl RingInner {
                 .iter()
                 .map(|finding| (finding.monitor, finding.label.clone(), finding.is_possible))
                 .collect(),
-            partition_sides: separated_sides(scene),
+            partition_sides: scene.separated_sides(),
             lang: state.lang,
         };
         match &state.cached_layout {

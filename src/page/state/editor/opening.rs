@@ -1,6 +1,6 @@
 //! Finds the draft that matches the current run, and switches between editing and previewing it.
 
-use monscope_core::internal::{Draft, playable_scenario};
+use monscope_core::internal::Draft;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -142,7 +142,7 @@ impl PageHandle {
         if self.editor.with_session(|session| session.matches_scenario(&scenario)) == Some(true) {
             return true;
         }
-        let (drafts, run_hash) = (self.editor.drafts(), fingerprint(&playable_scenario(&scenario)));
+        let (drafts, run_hash) = (self.editor.drafts(), fingerprint(&scenario.without_questions()));
         // Many drafts may match the default sandbox cluster. Consider only the latest, so that an old one is not
         // reopened.
         let candidates = drafts.iter().take(if self.is_default_sandbox() { 1 } else { drafts.len() });

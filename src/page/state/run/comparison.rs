@@ -9,9 +9,9 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::{compared_real_run, real_recording};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::view::Recording;
 
 use super::seek::seek_blocking;
 use super::{RunHandle, RunState};
@@ -110,7 +110,7 @@ impl RunState {
                     ComparisonRole::Second(self.weak_self.clone()),
                 ),
             };
-            let recording = compared_real_run(&comparison).map(|real_run| real_recording(real_run, player.scenario()));
+            let recording = comparison.real_run().map(|real_run| Recording::of_real_run(real_run, player.scenario()));
             run.0.set_recording(recording.map(Rc::new));
             SecondRun { run, comparison, load_count, last_synced_position: None }
         });

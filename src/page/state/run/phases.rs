@@ -1,6 +1,6 @@
 //! Playback and seeking by election phase.
 
-use monscope_core::internal::{Phases, stop_playback_at};
+use monscope_core::internal::Phases;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{Clock, Player};
 use monscope_core::view::Direction;
@@ -73,7 +73,7 @@ impl RunState {
     /// Makes playback stop at `stop_time`. Returns whether enough of the current phase remains to fast-forward it.
     pub(super) fn prepare_stop(&self, stop_time: Time) -> bool {
         self.with_phases_mut(|player, phases| {
-            stop_playback_at(player, stop_time);
+            player.pause_at(Some(stop_time));
             let phase_end = phases.all()[phases.current_index(player)].end.unwrap_or(stop_time);
             player.now() + REAL_TIME_LEAD_IN < phase_end.min(stop_time)
         })

@@ -2,7 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 
-use monscope_core::internal::{LeadIn, postpone_first_step};
+use monscope_core::internal::LeadIn;
 use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -99,7 +99,7 @@ impl StoryHandle<'_> {
         let lead_in = self.lead_in()?;
         // In slow motion, the lead-in would keep the reader waiting for the first note.
         let should_play = may_play && self.run.clock().speed_milli() >= 1_000;
-        self.run.0.with_lesson_mut(|lesson, _| postpone_first_step(lesson, lead_in));
+        self.run.0.with_lesson_mut(|lesson, _| lesson.postpone_first_step(lead_in));
         self.run.go_to(if should_play { lead_in.start } else { lead_in.first_note_at });
         Some(should_play)
     }
@@ -107,7 +107,7 @@ impl StoryHandle<'_> {
     /// Moves a story's first step past the cluster's startup, if the story is reopened at a time `at` after that.
     pub fn skip_startup_before(&self, at: Time) {
         if let Some(lead_in) = self.lead_in().filter(|lead_in| lead_in.start <= at) {
-            self.run.0.with_lesson_mut(|lesson, _| postpone_first_step(lesson, lead_in));
+            self.run.0.with_lesson_mut(|lesson, _| lesson.postpone_first_step(lead_in));
         }
     }
 

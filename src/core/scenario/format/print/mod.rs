@@ -63,11 +63,12 @@ impl Scenario {
     pub fn to_json(&self) -> String {
         json::print_document(&self.to_value())
     }
-}
 
-/// Like [`Scenario::action_words`], but refers to monitors by name.
-pub fn named_action_text(scenario: &Scenario, action: &Action) -> String {
-    actions::format(&actions::to_fields(action, &Names::by_name(scenario))).unwrap_or_default()
+    /// Like [`Scenario::action_words`], but refers to monitors by name.
+    #[doc(hidden)]
+    pub fn named_action_text(&self, action: &Action) -> String {
+        actions::format(&actions::to_fields(action, &Names::by_name(self))).unwrap_or_default()
+    }
 }
 
 /// Decides how a printed scenario refers to monitors. Uses initial ranks if all monmap members have default names, and
