@@ -32,11 +32,9 @@ pub use crate::scenario::format::text::outline::TokenRole;
 pub use crate::scenario::format::usage::{action_usages, condition_usages};
 pub use crate::text::lang::install_embedded_catalogs;
 pub use crate::text::xml::escape_xml;
-pub use crate::view::comparison_bounds::blocked_text;
 pub use crate::view::narration::{highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment};
 pub use crate::view::phase_sentence::Claim;
-pub use crate::view::real_comparison::compare_with_real_run;
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
 };

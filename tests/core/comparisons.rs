@@ -1,12 +1,13 @@
 //! `expect` lines apply to the first run of a comparison. These tests check what the notes say about the second run.
 
 use monscope_core::experiment::{Comparison, Outcome, first_difference};
-use monscope_core::internal::{RealRun, compare_with_real_run};
+use monscope_core::internal::RealRun;
 use monscope_core::mon::{MonId, Rank, Span, State, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::{Action, Scenario, read};
 use monscope_core::text::Lang;
+use monscope_core::view::comparison::ComparisonSummary;
 use monscope_core::view::{Recording, Source};
 
 fn story(slug: &str) -> Scenario {
@@ -189,7 +190,10 @@ fn a_damaged_recording_is_reported_and_nothing_is_drawn_for_it() {
         let player = Player::new(read(&format!("monitors 3\ncompare real \"{recording}\"")).expect("a scenario"));
         let (real, warnings) = real_run(&player);
         assert!(warnings[0].contains(warning), "{recording}: {warnings:?}");
-        assert_eq!(compare_with_real_run(&player, &real, Lang::En).sentence, "The real run cannot be shown.");
+        assert_eq!(
+            ComparisonSummary::with_real_run(&player, &real, Lang::En).sentence,
+            "The real run cannot be shown."
+        );
         let scene = Recording::of_real_run(&real, player.scenario()).scene(Time::ZERO);
         assert!(scene.monitors.iter().all(|mon| mon.state.is_none()));
     }

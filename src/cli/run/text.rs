@@ -5,13 +5,12 @@ use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::{blocked_text, compare_with_real_run};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
 use monscope_core::sim::EventKind;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::comparison::Difference;
+use monscope_core::view::comparison::ComparisonSummary;
 use monscope_core::view::inspect::fields::Names;
 use monscope_core::view::verdict::verdict;
 use monscope_core::view::{gather, log, still};
@@ -111,9 +110,9 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     let truncated_first_run = (second_run.now() < first_run.now())
         .then(|| simulation::replay(first_run.scenario().clone(), second_run.now(), lang));
     let first_run = truncated_first_run.as_ref().unwrap_or(first_run);
-    let Difference { sentence, rows } = match comparison.real_run() {
-        Some(real_run) => compare_with_real_run(first_run, real_run, lang),
-        None => Difference::of(first_run, &second_run, lang),
+    let ComparisonSummary { sentence, rows } = match comparison.real_run() {
+        Some(real_run) => ComparisonSummary::with_real_run(first_run, real_run, lang),
+        None => ComparisonSummary::new(first_run, &second_run, lang),
     };
     report.newline();
     if truncated_first_run.is_some() {
@@ -121,8 +120,8 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     }
     report.line(BOLD, sentence);
     for row in &rows {
-        let line = Phrase::CompareCliRow.with("run", &row.label).with("leader", &row.leader);
-        report.line(PLAIN, line.with("n", u64::from(row.elections)).with("span", blocked_text(row, lang)).text(lang));
+        let line = Phrase::CompareCliRow.with("run", &row.label).with("leader", row.leader_text(lang));
+        report.line(PLAIN, line.with("n", u64::from(row.elections)).with("span", row.blocked_text(lang)).text(lang));
     }
     let limit_warning = simulation::limit_warning(&second_run, lang)
         .map(|warning| Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning));

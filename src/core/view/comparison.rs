@@ -2,6 +2,7 @@
 
 use super::verdict::{Telling, action};
 use super::wording::{Lang, Phrase};
+pub use crate::compat::views::comparison::{Difference, Row};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
 use crate::mon::{MonId, Span};
@@ -63,27 +64,77 @@ fn change_label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
     }
 }
 
+/// The leader of a compared run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Leader {
+    /// Holds the monitor's name, because the two runs can number their monitors differently.
+    Elected(String),
+    None,
+    /// The run stopped at a limit, or its recording cannot be read.
+    Unknown,
+}
+
+impl Leader {
+    pub(super) fn new(scenario: &Scenario, leader: Option<MonId>) -> Self {
+        leader.map_or(Self::None, |mon| Self::Elected(scenario.monitors[mon.index()].name.clone()))
+    }
+}
+
 /// One run's row in the comparison table.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct RunResult {
     pub label: String,
-    pub leader: String,
+    pub(super) leader: Leader,
     pub elections: u32,
     pub blocked: Span,
 }
 
-/// The outcomes of both runs up to their current time, or up to the time at which a run hit a limit and stopped.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Difference {
-    pub sentence: String,
-    pub rows: [Row; 2],
+impl RunResult {
+    pub(super) fn new(player: &Player, label: String) -> Self {
+        let Outcome { leader, elections, blocked, .. } = Outcome::of(player.world());
+        if let Some(stop_time) = player.limit_reached_at() {
+            // Exclude the time since the run stopped, during which the clock advanced but nothing was simulated.
+            let unsimulated_time =
+                if leader.is_none() { player.now().since(stop_time).min(blocked) } else { Span::ZERO };
+            return Self { label, leader: Leader::Unknown, elections, blocked: blocked - unsimulated_time };
+        }
+        let leader = Leader::new(player.scenario(), leader);
+        // Don't report a brief initial election as blocked time.
+        let is_starting = player.world().startup().is_none() && blocked < Span::from_secs(1);
+        Self { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked } }
+    }
+
+    const fn has_leader(&self) -> bool {
+        matches!(self.leader, Leader::Elected(_))
+    }
+
+    pub fn leader_text(&self, lang: Lang) -> String {
+        match &self.leader {
+            Leader::Elected(name) => Phrase::Mon.with("mon", name).text(lang),
+            Leader::None => lang.owned(Phrase::CompareNoLeader),
+            Leader::Unknown => lang.owned(Phrase::CompareUnknown),
+        }
+    }
+
+    /// Formats the blocked time, prefixed with `≥` if the outage has not ended or the run has stopped.
+    pub fn blocked_text(&self, lang: Lang) -> String {
+        let is_lower_bound = !self.has_leader() && self.blocked > Span::ZERO;
+        format!("{}{}", if is_lower_bound { "≥" } else { "" }, lang.span_left(self.blocked))
+    }
 }
 
-impl Difference {
-    pub fn of(first: &Player, second: &Player, lang: Lang) -> Self {
+/// The outcomes of both runs up to their current time, or up to the time at which a run hit a limit and stopped.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ComparisonSummary {
+    pub sentence: String,
+    pub rows: [RunResult; 2],
+}
+
+impl ComparisonSummary {
+    pub fn new(first: &Player, second: &Player, lang: Lang) -> Self {
         let [first_label, second_label] = labels(first.scenario(), lang);
-        let rows = [build_row(first, first_label, lang), build_row(second, second_label, lang)];
-        let describe_stop = |(player, row): (&Player, &Row)| {
+        let rows = [RunResult::new(first, first_label), RunResult::new(second, second_label)];
+        let describe_stop = |(player, row): (&Player, &RunResult)| {
             let stop_time_text = lang.span_left(Span(player.limit_reached_at()?.0));
             Some(Phrase::CompareStopped.with("run", &row.label).with("at", stop_time_text).text(lang))
         };
@@ -92,49 +143,25 @@ impl Difference {
     }
 }
 
-pub(super) fn build_row(player: &Player, label: String, lang: Lang) -> Row {
-    let Outcome { leader, elections, blocked: blocked_time, .. } = Outcome::of(player.world());
-    if let Some(stop_time) = player.limit_reached_at() {
-        // Exclude the time since the run stopped, during which the clock advanced but nothing was simulated.
-        let unsimulated_time =
-            if leader.is_none() { player.now().since(stop_time).min(blocked_time) } else { Span::ZERO };
-        return Row {
-            label,
-            leader: lang.owned(Phrase::CompareUnknown),
-            elections,
-            blocked: blocked_time - unsimulated_time,
-        };
-    }
-    let leader = leader_name(player.scenario(), leader, lang);
-    // Don't report a brief initial election as blocked time.
-    let is_starting = player.world().startup().is_none() && blocked_time < Span::from_secs(1);
-    Row { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked_time } }
-}
-
-pub(super) fn leader_name(scenario: &Scenario, leader: Option<MonId>, lang: Lang) -> String {
-    match leader {
-        Some(mon) => Phrase::Mon.with("mon", &scenario.monitors[mon.index()].name).text(lang),
-        None => lang.owned(Phrase::CompareNoLeader),
-    }
-}
-
 /// Returns a sentence that states the most important difference between two runs.
-fn describe_difference([first, second]: &[Row; 2], lang: Lang) -> String {
+fn describe_difference([first, second]: &[RunResult; 2], lang: Lang) -> String {
     let order_rows = |is_first_greater: bool| if is_first_greater { (first, second) } else { (second, first) };
     let (longer_outage_row, shorter_outage_row) = order_rows(first.blocked > second.blocked);
     let (with_more_elections, with_fewer_elections) = order_rows(first.elections > second.elections);
-    let with_labels =
-        |phrase: Phrase, subject: &Row, other: &Row| phrase.with("one", &subject.label).with("other", &other.label);
-    let has_leader = |row: &Row| row.leader != lang.say(Phrase::CompareNoLeader);
+    let with_labels = |phrase: Phrase, subject: &RunResult, other: &RunResult| {
+        phrase.with("one", &subject.label).with("other", &other.label)
+    };
     let message = if longer_outage_row.blocked - shorter_outage_row.blocked >= MIN_BLOCKED_DIFFERENCE {
         with_labels(Phrase::CompareBlocked, longer_outage_row, shorter_outage_row)
             .with("span", lang.span_left(longer_outage_row.blocked - shorter_outage_row.blocked))
     } else if with_more_elections.elections > with_fewer_elections.elections {
         with_labels(Phrase::CompareMoreElections, with_more_elections, with_fewer_elections)
-    } else if first.leader != second.leader && has_leader(first) && has_leader(second) {
-        with_labels(Phrase::CompareLeaders, first, second).with("first", &first.leader).with("second", &second.leader)
+    } else if first.leader != second.leader && first.has_leader() && second.has_leader() {
+        with_labels(Phrase::CompareLeaders, first, second)
+            .with("first", first.leader_text(lang))
+            .with("second", second.leader_text(lang))
     } else if first.leader != second.leader {
-        let (row_with_leader, leaderless_row) = order_rows(has_leader(first));
+        let (row_with_leader, leaderless_row) = order_rows(first.has_leader());
         with_labels(Phrase::CompareOneBlocked, leaderless_row, row_with_leader)
     } else {
         Phrase::CompareSame.into()

@@ -10,7 +10,6 @@ pub mod announcements;
 mod caption;
 pub mod case;
 pub mod comparison;
-pub(crate) mod comparison_bounds;
 pub mod diagnosis;
 pub mod draw;
 pub mod film;

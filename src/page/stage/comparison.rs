@@ -1,9 +1,8 @@
 //! The summary and headings that the stage shows for two runs side by side.
 
-use monscope_core::internal::{blocked_text, compare_with_real_run};
 use monscope_core::mon::Span;
 use monscope_core::player::Player;
-use monscope_core::view::comparison::{Difference, Row};
+use monscope_core::view::comparison::{ComparisonSummary, RunResult};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, ShadowRoot};
@@ -41,24 +40,24 @@ pub fn use_comparison_height(root: &NodeRef, page: &PageHandle) {
 /// Renders the sentence and table that compare both runs, in place of the verdict.
 pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
     let lang = first.lang;
-    let Difference { sentence, rows } = first.run.with_player(|player| {
+    let ComparisonSummary { sentence, rows } = first.run.with_player(|player| {
         let difference_from_real = first
             .run
-            .comparison(|comparison| Some(compare_with_real_run(player, comparison.real_run()?, lang)))
+            .comparison(|comparison| Some(ComparisonSummary::with_real_run(player, comparison.real_run()?, lang)))
             .flatten();
-        difference_from_real
-            .unwrap_or_else(|| second.run.with_player(|second_player| Difference::of(player, second_player, lang)))
+        difference_from_real.unwrap_or_else(|| {
+            second.run.with_player(|second_player| ComparisonSummary::new(player, second_player, lang))
+        })
     });
     let headings = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
     let warnings = first.run.comparison(|comparison| comparison.warnings().to_vec()).unwrap_or_default();
-    let render_row = |row: Row| {
-        let blocked_time = blocked_text(&row, lang);
+    let render_row = |row: RunResult| {
         html! {
             <tr>
-                <th scope="row" title={row.label.clone()}>{ row.label }</th>
-                <td>{ row.leader }</td>
+                <th scope="row" title={row.label.clone()}>{ &row.label }</th>
+                <td>{ row.leader_text(lang) }</td>
                 <td>{ row.elections }</td>
-                <td>{ blocked_time }</td>
+                <td>{ row.blocked_text(lang) }</td>
             </tr>
         }
     };

@@ -1,10 +1,9 @@
 //! Results that would mislead are corrected, marked or explained.
 
 use monscope_core::experiment::{Comparison, Quantiles, Search, SearchSpec, Sweep, SweepSpec, Tally};
-use monscope_core::internal::blocked_text;
 use monscope_core::scenario::{Strategy, gallery};
 use monscope_core::text::Lang;
-use monscope_core::view::comparison::Difference;
+use monscope_core::view::comparison::ComparisonSummary;
 use monscope_core::{MonId, Player, Span};
 
 use super::{meets_expectations, replay, scenario, seconds};
@@ -196,10 +195,11 @@ fn a_fault_during_startup_is_reported() {
 fn a_comparison_reports_nothing_about_a_run_after_it_has_stopped() {
     let first = scenario("monitors 15\ncompare at 10s pause 0 1 2 3 4 5 6\ncompare at 10s kill 7");
     let second = replay(&first.second_run().expect("a comparison"), seconds(4_000));
-    let Difference { sentence, rows } = Difference::of(&replay(&first, seconds(4_000)), &second, Lang::En);
+    let ComparisonSummary { sentence, rows } =
+        ComparisonSummary::new(&replay(&first, seconds(4_000)), &second, Lang::En);
     assert!(second.is_full() && sentence.contains("stopped at"), "{sentence}");
-    assert!(rows[1].leader == "unknown" && rows[1].blocked < Span::from_secs(2_000), "{rows:?}");
-    assert_eq!(rows.map(|row| blocked_text(&row, Lang::En).starts_with('≥')), [false, true]);
+    assert!(rows[1].leader_text(Lang::En) == "unknown" && rows[1].blocked < Span::from_secs(2_000), "{rows:?}");
+    assert_eq!(rows.map(|row| row.blocked_text(Lang::En).starts_with('≥')), [false, true]);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Former `view` APIs, kept for compatibility.
 
+pub mod comparison;
 pub mod diagnosis;
 pub mod recorded;
 mod symptom;
