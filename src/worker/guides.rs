@@ -1,7 +1,7 @@
 //! The troubleshooting guides, which are the sections of `docs/troubleshooting.md`.
 
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::case::Block;
+use monscope_core::view::case::{Block, GUIDE_TITLES};
 
 use crate::markdown::parse;
 
@@ -12,10 +12,8 @@ const GUIDES: &[(Lang, &str)] = &[
 
 /// Returns the blocks of the guide with this title, in English if it has no translation.
 pub fn find_by_title(title: Phrase, lang: Lang) -> Vec<Block> {
-    let markdown = [lang, Lang::En].into_iter().find_map(|lang| {
-        let (_, guides) = GUIDES.iter().find(|(guide_lang, _)| *guide_lang == lang)?;
-        let mut sections = guides.split("\n## ").filter_map(|section| section.split_once('\n'));
-        sections.find_map(|(heading, text)| (heading.trim() == lang.say(title)).then_some(text))
-    });
-    parse(markdown.unwrap_or_default())
+    let (_, guides) = GUIDES.iter().find(|(guide_lang, _)| *guide_lang == lang).unwrap_or(&GUIDES[0]);
+    let mut sections = GUIDE_TITLES.into_iter().zip(guides.split("\n## ").skip(1));
+    let section = sections.find(|(other, _)| *other == title).and_then(|(_, section)| section.split_once('\n'));
+    parse(section.map_or("", |(_, text)| text))
 }

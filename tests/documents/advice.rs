@@ -63,7 +63,6 @@ fn a_firewalled_monitor_does_not_prove_that_the_others_are_down() {
 }
 
 #[test]
-#[allow(deprecated, reason = "`ClinicLost` is still the title of a guide")]
 fn monmap_surgery_and_mon_add_are_never_suggested() {
     for name in [
         "advice/firewalled.json",

@@ -1,26 +1,16 @@
 //! The troubleshooting guides, which the diagnosis opens by their titles.
 
 use std::collections::BTreeSet;
-use std::fs;
 
 use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::case::GUIDE_TITLES;
 
 #[test]
-#[allow(deprecated, reason = "`ClinicLost` is still the title of a guide")]
 fn guide_headings_match_their_phrases() {
-    let path = [env!("CARGO_MANIFEST_DIR"), "/docs/troubleshooting.md"].concat();
-    let text = fs::read_to_string(path).expect("the manual has it");
-    let titles: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("## ")).collect();
-    let named = [
-        Phrase::ClinicTooFew,
-        Phrase::ClinicOutside,
-        Phrase::ClinicAgain,
-        Phrase::ClinicComesAndGoes,
-        Phrase::ClinicClockSkew,
-        Phrase::ClinicLost,
-        Phrase::ClinicRestart,
-    ];
-    assert_eq!(titles, named.map(|title| Lang::En.say(title)));
+    for &lang in Lang::ALL {
+        let titles: Vec<&str> = guides(lang).lines().filter_map(|line| line.strip_prefix("## ")).collect();
+        assert_eq!(titles, GUIDE_TITLES.map(|title| lang.say(title)));
+    }
 }
 
 #[test]
@@ -32,13 +22,16 @@ fn both_languages_give_the_same_code() {
     );
 }
 
-/// The page shows each guide on its own, without the introduction.
-fn guide(lang: Lang, title: Phrase) -> &'static str {
-    let text = match lang {
+fn guides(lang: Lang) -> &'static str {
+    match lang {
         Lang::En => include_str!("../../docs/troubleshooting.md"),
         _ => include_str!("../../docs/troubleshooting.zh.md"),
-    };
-    text.split("\n## ").find(|section| section.starts_with(lang.say(title))).expect("a guide")
+    }
+}
+
+/// The page shows each guide on its own, without the introduction.
+fn guide(lang: Lang, title: Phrase) -> &'static str {
+    guides(lang).split("\n## ").find(|section| section.starts_with(lang.say(title))).expect("a guide")
 }
 
 #[test]
@@ -54,7 +47,6 @@ fn guides_that_stop_or_ping_a_monitor_warn_about_rook() {
 }
 
 #[test]
-#[allow(deprecated, reason = "`ClinicLost` is still the title of a guide")]
 fn the_exceptions_to_monmap_surgery_precede_its_first_step() {
     for lang in Lang::ALL {
         let (before, _) = guide(*lang, Phrase::ClinicLost).split_once("\n1. ").expect("steps");

@@ -57,9 +57,9 @@ pub struct Report {
     /// A summary of the checks that were and were not made. Set only if no fault was found.
     #[serde(skip)]
     pub(crate) checks: Option<String>,
-    /// The entry in `notes` that says which monitor is assumed to be the leader.
+    /// The index of the entry in `notes` that says which monitor is assumed to be the leader.
     #[serde(skip)]
-    pub(crate) leader_guess: Option<String>,
+    pub(crate) leader_guess_index: Option<usize>,
     /// The summary of the elections, and then the incidents, the most serious first.
     #[serde(skip)]
     pub(crate) events: Vec<Event>,
@@ -144,6 +144,7 @@ fn assemble_report(evidence: &Evidence, matches: &[RuleMatch<'_>], writer: &Find
         .filter(|claim| claim.leader.is_none() && !cluster.is_stretch_mode())
         .map(|claim| name(&claim.members[0]));
     let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.render_finding(rule_match)).collect();
+    let leader_guess = assumed_leader.map(|leader| Phrase::NoteLeaderAssumed.with("mon", leader));
     let mut report = Report {
         quorum: verdict::summarize(writer, tolerance),
         install: options.install.method,
@@ -154,7 +155,7 @@ fn assemble_report(evidence: &Evidence, matches: &[RuleMatch<'_>], writer: &Find
         predictions: Vec::new(),
         notes: Vec::new(),
         checks: None,
-        leader_guess: assumed_leader.map(|leader| Phrase::NoteLeaderAssumed.with("mon", leader).text(options.lang)),
+        leader_guess_index: None,
         events: Vec::new(),
         has_logs: false,
     };
@@ -166,7 +167,8 @@ fn assemble_report(evidence: &Evidence, matches: &[RuleMatch<'_>], writer: &Find
     report.restart_plan = restart_plan(writer).filter(|_| can_restart && !report.has_faults());
     report.checks = (quorum.is_some() && !has_diagnosis).then(|| summarize_checks(cluster, options.lang));
     let notes = collect_notes(cluster, evidence, is_inconclusive, options);
-    report.notes = notes.iter().map(|note| note.text(options.lang)).chain(report.leader_guess.clone()).collect();
+    report.leader_guess_index = leader_guess.is_some().then_some(notes.len());
+    report.notes = notes.iter().chain(&leader_guess).map(|note| note.text(options.lang)).collect();
     report
 }
 

@@ -99,15 +99,15 @@ impl Verdict {
             .with("right", &correct_answers)
             .text(lang);
         let format_shared_explanation = |answer: usize| {
-            let text = explanation_of(answer)
-                .filter(|text| (0..answer).all(|earlier| explanation_of(earlier) != Some(text)))?;
-            let is_wrong = !(0..labels.len()).any(|other| explanation_of(other) == Some(text) && is_correct(other));
+            let has_same_explanation = |other: usize| scenario.share_explanation(ask_index, answer, other);
+            let text = explanation_of(answer).filter(|_| !(0..answer).any(has_same_explanation))?;
+            let is_wrong = !(0..labels.len()).any(|other| has_same_explanation(other) && is_correct(other));
             let (phrase, separator) = if is_wrong && !correct_answers.is_empty() {
                 (Phrase::VerdictWrongExplanation, Phrase::AnswerAlternative)
             } else {
                 (Phrase::VerdictExplanation, Phrase::AnswerSeparator)
             };
-            let answers = join_labels_with(separator, &|other| explanation_of(other) == Some(text));
+            let answers = join_labels_with(separator, &has_same_explanation);
             Some(phrase.with("answers", answers).with("because", text).text(lang))
         };
         let explanations = match chosen_answer {

@@ -147,6 +147,15 @@ impl Scenario {
         )
     }
 
+    /// Whether the author gave two answers the same explanation. The result does not depend on the page's language.
+    pub(crate) fn share_explanation(&self, question_index: usize, first: usize, second: usize) -> bool {
+        let explanation = |answer: usize| {
+            let translations = self.answer_spec(question_index, answer).map(|spec| spec.because.clone());
+            (&self.asks[question_index].answers[answer].because, translations.unwrap_or_default())
+        };
+        explanation(first) == explanation(second)
+    }
+
     pub fn question_id(&self, question_index: usize) -> Option<&str> {
         self.question_spec(question_index)?.id.as_deref()
     }

@@ -108,7 +108,6 @@ phrases! {
     ClinicRestart = "Restart, upgrade, add or remove a monitor",
     ClinicComesAndGoes = "A monitor is flapping",
     ClinicClockSkew = "Clock skew",
-    #[deprecated]
     ClinicLost = "Most monitors are permanently lost",
 
     // The page's diagnosis panel.

@@ -119,6 +119,11 @@ impl Phrase {
         Self { id: "", english: template }
     }
 
+    /// The constant's name, which is the same in every language.
+    pub const fn id(self) -> &'static str {
+        self.id
+    }
+
     /// Binds a value to the placeholder `{name}`.
     pub fn with(self, name: &'static str, value: impl Into<Arg>) -> Said {
         Said::from(self).with(name, value)

@@ -27,6 +27,9 @@ phrases! {
     PageMonitor = "mon.{mon}, rank {rank}, {state}, epoch {epoch}",
     PageMonitorDown = "mon.{mon}, rank {rank}, {state}",
     PageMonitorOutside = "mon.{mon}, not in the monmap, {state}, epoch {epoch}",
+    PageMonitorUnranked = "mon.{mon}, {state}, epoch {epoch}",
+    PageMonitorUnrankedDown = "mon.{mon}, {state}",
+    #[deprecated]
     PageMonitorRank = ", rank {rank}",
     PageMonitorPaused = ", paused",
     PageMonitorQuorum = ", quorum {quorum}",

@@ -53,6 +53,12 @@ impl Said {
         self.arguments.iter().find_map(|(key, value)| (*key == name).then_some(value))
     }
 
+    /// Whether this message, or a message among its values, uses `phrase`.
+    pub(crate) fn contains(&self, phrase: Phrase) -> bool {
+        self.phrase == phrase
+            || self.arguments.iter().any(|(_, value)| matches!(value, Arg::Said(nested) if nested.contains(phrase)))
+    }
+
     /// Passes the rendered message to `emit`, one piece at a time. Style tags and placeholders that have no value are
     /// passed as `TemplatePiece::Placeholder`.
     pub(crate) fn render(&self, lang: Lang, emit: &mut dyn FnMut(TemplatePiece<'_>)) {

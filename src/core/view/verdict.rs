@@ -3,7 +3,7 @@
 
 pub use super::action_text::{Telling, action, did, loss_words, range_words};
 use super::stage::scene::{MonScene, Scene};
-use super::wording::{Lang, Line, Phrase, Said, Tone};
+use super::wording::{Lang, Line, Phrase, Said, Tone, rounded_seconds};
 use crate::mon::{Kind, MonId, Rank, Span, Time};
 use crate::scenario::{Action, StateName};
 
@@ -290,9 +290,8 @@ impl VerdictBuilder<'_> {
         };
         let outage_duration = self.scene.unwritable_since.map(|since| now.since(since));
         let total_blocked_time = Span(cause.unwritable.0 + now.since(self.scene.now).0);
-        let outage_text = outage_duration.map(|outage| self.lang.span(outage));
         let total_text = format_nonzero_span(total_blocked_time, self.lang)
-            .filter(|total_text| outage_text.as_ref() != Some(total_text));
+            .filter(|_| outage_duration.map(rounded_seconds) != Some(rounded_seconds(total_blocked_time)));
         let phrase = match total_text {
             Some(_) => Phrase::VerdictBecauseAll,
             None => Phrase::VerdictBecause,

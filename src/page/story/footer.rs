@@ -88,7 +88,7 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
     let render_button = |phrase: Phrase, command: Command| {
         let onclick = command_callback(page, command);
         // The key keeps yew from reusing a focused button for a different command.
-        html! { <button key={page.lang.say(phrase)} type="button" class="text-button" {onclick}>
+        html! { <button key={phrase.id()} type="button" class="text-button" {onclick}>
             { page.lang.say(phrase) }
         </button> }
     };

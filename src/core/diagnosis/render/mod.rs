@@ -31,8 +31,8 @@ impl Report {
 
     /// Returns the notes to show. The note that names the assumed leader is omitted unless a restart plan is shown.
     fn shown_notes(&self) -> impl Iterator<Item = &String> {
-        let hidden_note = self.leader_guess.as_ref().filter(|_| self.shown_restart_plan().is_none());
-        self.notes.iter().filter(move |note| Some(*note) != hidden_note)
+        let hidden_index = self.leader_guess_index.filter(|_| self.shown_restart_plan().is_none());
+        self.notes.iter().enumerate().filter(move |(index, _)| Some(*index) != hidden_index).map(|(_, note)| note)
     }
 }
 

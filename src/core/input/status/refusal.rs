@@ -4,7 +4,7 @@ use super::gather::end_position;
 use crate::input::status::import::{self, hint};
 use crate::scenario::syntax::Value;
 use crate::scenario::{DocError, Place};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Phrase, Said};
 
 /// Recognizable kinds of unusable output, as (identifying substrings, description, advice). The first match wins.
 const UNUSABLE_OUTPUT_KINDS: &[(&[&str], Phrase, Phrase)] = &[
@@ -120,5 +120,7 @@ pub(in crate::input) fn explain_unusable_input(
 }
 
 fn suggests_command(error: &DocError) -> bool {
-    error.said.text(Lang::En).contains("`ceph quorum_status")
+    [Phrase::PrintedInstead, Phrase::PrintedCutOff, Phrase::GivenInstead]
+        .into_iter()
+        .any(|advice| error.said.contains(advice))
 }

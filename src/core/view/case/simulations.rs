@@ -50,12 +50,12 @@ impl Simulation {
 /// each monitor that is out of quorum, stop each quorum member, and leave the cluster unchanged.
 pub(super) fn from_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec<Simulation> {
     let Some(suggested_runs) = SuggestedRuns::new(scenario, report, lang) else { return Vec::new() };
-    let fixes =
-        suggested_runs.fixes.into_iter().map(|fix| Simulation::new(SimulationKind::Fix, fix.show, Some(fix.text)));
-    let mut simulations: Vec<Simulation> = fixes.collect();
+    let fixes = suggested_runs.fixes;
+    let mut simulations: Vec<Simulation> =
+        fixes.iter().cloned().map(|fix| Simulation::new(SimulationKind::Fix, fix.show, Some(fix.text))).collect();
     for absent_mon in suggested_runs.out_of_quorum {
         let Some(replay) =
-            absent_mon.show.filter(|replay| simulations.iter().all(|existing| existing.label != replay.label))
+            absent_mon.show.filter(|replay| fixes.iter().all(|fix| fix.show.scenario != replay.scenario))
         else {
             continue;
         };

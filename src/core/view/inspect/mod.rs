@@ -195,32 +195,46 @@ impl Inspector<'_> {
         beliefs
     }
 
-    fn build_belief(&self, label: Phrase, believed_value: String, actual_value: &str, suffix: &str) -> Belief {
+    fn build_belief(
+        &self,
+        label: Phrase,
+        is_correct: bool,
+        believed_value: String,
+        actual_value: &str,
+        suffix: &str,
+    ) -> Belief {
         let mut line = Line::default();
-        let role = if actual_value == believed_value { Role::Plain } else { Role::Strong };
+        let role = if is_correct { Role::Plain } else { Role::Strong };
         line.push(role, actual_value);
         line.push(Role::Dim, suffix);
         Belief { what: self.lang.say(label), believes: believed_value, truth: line }
     }
 
     fn leader_belief(&self) -> Belief {
-        let none_label = || self.lang.owned(Phrase::InspectNone);
-        let monitor = self.monitor;
-        let believed_leader = monitor.leader.filter(|_| monitor.state.in_quorum());
-        let believed_leader = believed_leader.and_then(|rank| self.names.rank(&monitor.monmap, rank));
-        let leader = self.player().world().leader();
-        let actual_leader = leader.map_or_else(none_label, |leader| self.names.mon(leader));
-        self.build_belief(Phrase::InspectLeader, believed_leader.unwrap_or_else(none_label), &actual_leader, "")
+        let (monitor, world) = (self.monitor, self.player().world());
+        let leader_rank = monitor.leader.filter(|_| monitor.state.in_quorum());
+        let believed = leader_rank.and_then(|rank| world.owner(monitor.monmap.addr(rank)?));
+        let label = |leader: Option<MonId>| {
+            leader.map_or_else(|| self.lang.owned(Phrase::InspectNone), |mon| self.names.mon(mon))
+        };
+        self.build_belief(
+            Phrase::InspectLeader,
+            believed == world.leader(),
+            label(believed),
+            &label(world.leader()),
+            "",
+        )
     }
 
     fn quorum_belief(&self) -> Belief {
-        let format_quorum = |monitor: Option<&Monitor>| match monitor.filter(|monitor| !monitor.quorum.is_empty()) {
-            Some(monitor) => self.names.format_ranks(&monitor.monmap, monitor.quorum),
-            None => self.lang.owned(Phrase::InspectNone),
+        let member_names = |monitor: &Monitor| {
+            (!monitor.quorum.is_empty()).then(|| self.names.format_ranks(&monitor.monmap, monitor.quorum))
         };
         let world = self.player().world();
-        let leader = world.leader().map(|leader| world.monitor(leader));
-        self.build_belief(Phrase::InspectQuorum, format_quorum(Some(self.monitor)), &format_quorum(leader), "")
+        let believed = member_names(self.monitor);
+        let actual = world.leader().and_then(|leader| member_names(world.monitor(leader)));
+        let label = |names: Option<String>| names.unwrap_or_else(|| self.lang.owned(Phrase::InspectNone));
+        self.build_belief(Phrase::InspectQuorum, believed == actual, label(believed), &label(actual), "")
     }
 
     fn epoch_belief(&self) -> Belief {
@@ -237,6 +251,7 @@ impl Inspector<'_> {
         let suffix = Phrase::InspectAt.with("mons", self.lang.list(&mons_at_max_epoch)).text(self.lang);
         self.build_belief(
             Phrase::InspectEpoch,
+            own_epoch == max_epoch,
             decimal(own_epoch.into()),
             &decimal(max_epoch.into()),
             if max_epoch == own_epoch { "" } else { &suffix },
@@ -272,7 +287,7 @@ impl Inspector<'_> {
                 .with("mons", self.lang.list(&former_voters))
                 .text(self.lang)
         };
-        self.build_belief(Phrase::InspectVotes, believed_votes, &actual_votes, "")
+        self.build_belief(Phrase::InspectVotes, former_voters.is_empty(), believed_votes, &actual_votes, "")
     }
 
     fn field_rows(&self) -> Vec<(Home, Known)> {

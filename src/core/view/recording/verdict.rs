@@ -2,10 +2,16 @@
 
 use super::{Origin, QuorumStatus, Recording, Status};
 use crate::mon::{MonId, State};
-use crate::view::stage::label::state_word;
 use crate::view::verdict::{lacks_majority, outage_duration_line, quorum_line};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::view::{Known, MonScene, Scene, Verdict};
+
+/// The heading under which the verdict lists a monitor.
+#[derive(PartialEq)]
+enum StateLabel {
+    Ceph(State),
+    Other(Phrase),
+}
 
 impl Recording {
     pub fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
@@ -57,20 +63,24 @@ impl Recording {
 
     /// Lists the monitors by state, as in `down: mon.a · electing: mon.b and mon.c`.
     fn format_states(&self, scene: &Scene, lang: Lang) -> Line {
-        let mut mons_by_state: Vec<(&str, Vec<&MonScene>)> = Vec::new();
+        let mut mons_by_state: Vec<(StateLabel, Vec<&MonScene>)> = Vec::new();
         for (mon, provenance) in scene.monitors.iter().zip(self.provenance(scene.now)) {
-            let state_name = match (provenance.partial_state_label(mon.state), mon.state) {
-                (Some(partial_state_label), _) => lang.say(partial_state_label),
+            let label = match (provenance.partial_state_label(mon.state), mon.state) {
+                (Some(partial_state), _) => StateLabel::Other(partial_state),
                 (_, None) => continue,
-                (_, Some(State::Electing)) if mon.participating => lang.state(State::Electing),
-                _ => state_word(mon, lang),
+                (_, Some(State::Electing)) if !mon.participating => StateLabel::Other(Phrase::StateExited),
+                (_, Some(state)) => StateLabel::Ceph(state),
             };
-            match mons_by_state.iter_mut().find(|(name, _)| *name == state_name) {
+            match mons_by_state.iter_mut().find(|(other, _)| *other == label) {
                 Some((_, mons)) => mons.push(mon),
-                None => mons_by_state.push((state_name, vec![mon])),
+                None => mons_by_state.push((label, vec![mon])),
             }
         }
-        let describe_state = |(state_name, mons): (&str, Vec<&MonScene>)| {
+        let describe_state = |(label, mons): (StateLabel, Vec<&MonScene>)| {
+            let state_name = match label {
+                StateLabel::Ceph(state) => lang.state(state),
+                StateLabel::Other(phrase) => lang.say(phrase),
+            };
             Phrase::RecordedInState
                 .with("state", state_name)
                 .with("mons", format_names(mons.into_iter(), lang))

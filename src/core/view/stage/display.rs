@@ -238,7 +238,7 @@ impl StagePainter<'_> {
                 at: (position.x, position.y),
                 r: layout.disc,
                 look: Look::from_monitor(mon),
-                name: self.accessible_name(mon),
+                name: self.accessible_name(mon, state_word(mon, self.lang), true),
                 shapes: monitor_shapes(mon, (position.x, position.y), layout),
                 words: text_shapes,
                 label,
@@ -249,12 +249,14 @@ impl StagePainter<'_> {
     }
 
     /// Describes a monitor in one sentence, for screen readers.
-    fn accessible_name(&self, mon: &MonScene) -> String {
+    pub(super) fn accessible_name(&self, mon: &MonScene, state_text: &str, is_rank_known: bool) -> String {
         let lang = self.lang;
         let quorum_names = self.scene.names_of(mon.quorum);
         let acked_peer = mon.leader_acked.and_then(|rank| self.monitor_by_rank(rank));
         let omits_epoch = mon.state == Some(StateName::Down) || mon.epoch.is_none();
         let mut phrases = vec![match mon.rank {
+            Some(_) if !is_rank_known && omits_epoch => Phrase::PageMonitorUnrankedDown,
+            Some(_) if !is_rank_known => Phrase::PageMonitorUnranked,
             Some(_) if omits_epoch => Phrase::PageMonitorDown,
             Some(_) => Phrase::PageMonitor,
             None if mon.epoch.is_none() => Phrase::RecordedMonitorOutside,
@@ -279,7 +281,7 @@ impl StagePainter<'_> {
                 phrase
                     .with("mon", &mon.name)
                     .with("rank", mon.rank.map_or(0, |rank| rank.0.into()))
-                    .with("state", state_word(mon, lang))
+                    .with("state", state_text)
                     .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
                     .with("quorum", &quorum_names)
                     .with("peer", acked_peer.map_or("", |peer| &peer.name))

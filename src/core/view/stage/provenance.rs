@@ -1,6 +1,6 @@
 //! Shows whether each real monitor's state was observed or inferred. An inferred state gets a hatched outline.
 
-use super::display::{Disc, StagePicture};
+use super::display::{Disc, StagePainter, StagePicture};
 use super::findings::{add_monitor_findings, mark_suspected_link};
 use super::label::{Detail, Label, state_word};
 use super::label_drawing::label_shapes;
@@ -23,7 +23,7 @@ impl StagePicture {
         for monitor in &mut picture.discs {
             if let Some((mon, provenance)) = scene.mon(monitor.id).zip(provenance.get(monitor.id.index())) {
                 let original_label = monitor.label.clone();
-                mark_provenance(monitor, mon, *provenance, layout, lang);
+                mark_provenance(monitor, mon, *provenance, &StagePainter { scene, layout, lang });
                 add_monitor_findings(monitor, scene, layout, lang);
                 if monitor.label != original_label {
                     monitor.words = label_shapes(&monitor.label, monitor.place, layout, scene);
@@ -58,11 +58,11 @@ fn is_link_confirmed(scene: &Scene, a: MonId, b: MonId) -> bool {
 }
 
 /// Updates a monitor's circle, label and accessible name to show how certain its state and rank are.
-fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
+fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, painter: &StagePainter<'_>) {
+    let StagePainter { layout, lang, .. } = *painter;
     if let Some(rank) = mon.rank.filter(|_| !provenance.is_rank_known) {
         let rank_text = rank.0.to_string();
         monitor.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == rank_text));
-        monitor.name = monitor.name.replacen(&Phrase::PageMonitorRank.with("rank", rank_text).text(lang), "", 1);
     }
     if provenance.known == Known::Concluded {
         let outline_pen = inferred_outline_pen(monitor.look.hues()[0], if layout.small() { 5.0 } else { 7.0 });
@@ -71,10 +71,8 @@ fn mark_provenance(monitor: &mut Disc, mon: &MonScene, provenance: Provenance, l
     }
     let certainty_label = lang.say(provenance.known.phrase());
     let partial_state = provenance.partial_state_label(mon.state);
-    let state_text = state_word(mon, lang);
-    if let (Some(partial_state), Some(start)) = (partial_state, monitor.name.rfind(state_text)) {
-        monitor.name.replace_range(start..start + state_text.len(), lang.say(partial_state));
-    }
+    let state_text = partial_state.map_or_else(|| state_word(mon, lang), |state| lang.say(state));
+    monitor.name = painter.accessible_name(mon, state_text, provenance.is_rank_known);
     if mon.state.is_some() {
         monitor.name = Phrase::RecordedKnownAs.with("what", &monitor.name).with("known", certainty_label).text(lang);
     }

@@ -22,6 +22,11 @@ use crate::mon::{Branch, ClockOffset, Kind, Span, Timer};
 use crate::scenario::StateName;
 use crate::sim::invariants::Property;
 
+/// The number that [`Lang::span`] shows, without its unit.
+pub(crate) fn rounded_seconds(span: Span) -> String {
+    if span.0 < 1_000_000 { hundredths(span.0) } else { tenths(span.0) }
+}
+
 impl Lang {
     /// Translates a phrase without placeholders into an owned string.
     pub fn owned(self, phrase: Phrase) -> String {
@@ -118,8 +123,7 @@ impl Lang {
 
     /// Formats a duration in seconds: `0.04 s`, `12.5 s`.
     pub fn span(self, span: Span) -> String {
-        let seconds_text = if span.0 < 1_000_000 { hundredths(span.0) } else { tenths(span.0) };
-        Phrase::Seconds.with("n", seconds_text).text(self)
+        Phrase::Seconds.with("n", rounded_seconds(span)).text(self)
     }
 
     /// Formats a duration with higher precision: `36 ms`, `5.98 s`.

@@ -65,7 +65,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
         let finished_count = entries.iter().filter(|entry| entry.is_finished(&progress)).count();
         let count_label = Phrase::LearnFinishedCount.with("n", finished_count as u64).with("all", entries.len() as u64);
         html! {
-            <div key={lang.say(*title)}>
+            <div key={title.id()}>
                 <h2>
                     { lang.say(*title) }{ " " }<small>{ (finished_count > 0).then(|| count_label.text(lang)) }</small>
                 </h2>
