@@ -15,7 +15,7 @@ pub(crate) fn parse_time(text: &str) -> ParseResult<Time> {
 
 /// Parses a time to microseconds. Wraps it in a minimal scenario, so that options and scenario files share one syntax.
 fn parse_scenario_time(text: &str) -> Option<u64> {
-    let scenario = scenario::read(&format!("monitors 1\nnote {text} \"\"")).ok()?;
+    let scenario = scenario::parse(&format!("monitors 1\nnote {text} \"\"")).ok()?;
     Some(scenario.notes.first()?.at.0)
 }
 

@@ -50,7 +50,7 @@ impl<'a> TimeSlicer<'a> {
 }
 
 pub async fn sweep(scenario_text: &str, spec: &SweepSpec, host: &Host, lang: Lang) -> Result<Response, String> {
-    let scenario = scenario::read(scenario_text).map_err(|error| error.text(lang))?;
+    let scenario = scenario::parse(scenario_text).map_err(|error| error.text(lang))?;
     let sweep = Sweep::new(&scenario, spec).map_err(|error| error.text(lang))?;
     let variant_count = sweep.variants().len();
     let mut unsent_tallies = vec![Tally::default(); variant_count];
@@ -69,7 +69,7 @@ pub async fn sweep(scenario_text: &str, spec: &SweepSpec, host: &Host, lang: Lan
 }
 
 pub async fn find(scenario_text: &str, spec: &SearchSpec, host: &Host, lang: Lang) -> Result<Response, String> {
-    let scenario = scenario::read(scenario_text).map_err(|error| error.text(lang))?;
+    let scenario = scenario::parse(scenario_text).map_err(|error| error.text(lang))?;
     let search = Search::new(&scenario, spec).map_err(|error| error.text(lang))?;
     let (mut scan, mut slicer) = (Scan::default(), TimeSlicer::new(host));
     for run_index in 0..spec.runs {

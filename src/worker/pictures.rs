@@ -25,7 +25,7 @@ const SLIDE_SCALE: f32 = 2.4;
 
 /// Parses the scenario, and chooses the part of its run to draw.
 fn prepare_export(drawing: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
-    let scenario = scenario::read(&drawing.scenario).map_err(|error| error.text(lang))?;
+    let scenario = scenario::parse(&drawing.scenario).map_err(|error| error.text(lang))?;
     let (from, to) = whole_story(&scenario);
     let export_options = Shot {
         from,

@@ -4,6 +4,7 @@ use super::report::timeline_findings;
 use crate::diagnosis::Report;
 use crate::input::document::{Document, parse_document};
 use crate::input::logs::Run;
+pub use crate::input::read_object;
 use crate::input::reader::{Reading, read_evidence};
 use crate::input::status::View;
 use crate::input::{Evidence, Reader, decode_text, detect_install, mask_secret_keys};

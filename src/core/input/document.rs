@@ -88,6 +88,14 @@ pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
     Outputs::from_value(value).merge().map_err(|error| error.unwrap_or_else(|| import::no_monitors_error(value)))
 }
 
+/// Parses a scenario that was passed as an object.
+///
+/// # Errors
+/// Fails like [`read_value`], but without a line or column, because there is no source text.
+pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
+    read_value(object).map_err(|error| error.at(Place::NOWHERE))
+}
+
 /// Like [`read`], but also accepts a scenario with typing variations such as `AT 12 S`.
 pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
     let (found_scenario, status_outputs) = find_or_derive_scenario(mask_secret_keys(text).as_deref().unwrap_or(text));

@@ -33,7 +33,7 @@ pub(crate) mod warnings;
 
 pub(crate) use decode::encoding::decode as decode_text;
 pub(crate) use document::{mask_secret_keys, parse_scenario_only};
-pub use document::{read, read_value};
+pub use document::{read, read_object, read_value};
 pub(crate) use install::detect as detect_install;
 pub use logs::{Assumed, Instant, Window};
 pub use observation::Evidence;

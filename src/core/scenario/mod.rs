@@ -60,7 +60,7 @@ fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
 }
 
 /// Parses a scenario in monscope's own text or JSON format.
-pub(crate) fn parse(document: &str) -> Result<Scenario, DocError> {
+pub fn parse(document: &str) -> Result<Scenario, DocError> {
     if let Some(text) = detect_text_format(document)? {
         return format::read::read_scenario(&format::text::parse(text)?).map_err(DocError::without_path);
     }

@@ -1,8 +1,9 @@
 //! Reads an element's configuration from its attributes, its text content, or the page's URL.
 
+use monscope_core::input;
 use monscope_core::scenario::gallery;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
-use monscope_core::scenario::{self, DocError, Scenario};
+use monscope_core::scenario::{DocError, Scenario};
 use monscope_core::text::Lang;
 use web_sys::{HtmlElement, window};
 
@@ -124,7 +125,7 @@ impl ElementConfig {
             return Err(scenario_error.clone());
         }
         let mut scenario = match (&options.text, options.scenario.and_then(gallery::find)) {
-            (Some(text), _) => scenario::read(text)?,
+            (Some(text), _) => input::read(text)?,
             (None, Some(entry)) => entry.scenario(),
             (None, None) if self.mode == Some(Mode::Sandbox) => sandbox_scenario(lang),
             (None, None) => gallery::first(),

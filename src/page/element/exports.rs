@@ -1,9 +1,10 @@
 //! The wasm exports behind the custom element and the JavaScript API.
 
 use js_sys::Error;
+use monscope_core::input::{read, read_object};
 use monscope_core::mon::Time;
-use monscope_core::player::api::calls::{Answer, Call, Problem, read_object};
-use monscope_core::scenario::{DocError, Place, read};
+use monscope_core::player::api::calls::{Answer, Call, Problem};
+use monscope_core::scenario::{DocError, Place};
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};

@@ -230,7 +230,7 @@ fn render_found_run(handle: &FindHandle, found_run: &FoundRun, goal: &Said) -> H
         html! { <li><span>{ time }</span>{ " " }<span>{ with_code(text) }</span></li> }
     };
     let (scenario_text, goal_time) = (found_run.scenario.clone(), found_run.at);
-    let onclick = handle.callback(move |handle, _| match scenario::read(&scenario_text) {
+    let onclick = handle.callback(move |handle, _| match scenario::parse(&scenario_text) {
         Ok(scenario) => {
             handle.open_result(scenario, goal_time);
             // Pause, because the goal may hold for only a few milliseconds.

@@ -6,7 +6,7 @@
 
 use js_sys::Reflect;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
-use monscope_core::scenario::{Scenario, read};
+use monscope_core::scenario::{Scenario, parse};
 use monscope_core::view::case::cluster_key;
 use web_sys::{Storage, window};
 
@@ -49,7 +49,7 @@ impl SavedRun {
             view: super::view_from_params(&params),
             src: params.get("src"),
             simulation_label: params.get("simulation"),
-            scenario: read(scenario_text).ok()?,
+            scenario: parse(scenario_text).ok()?,
         })
     }
 

@@ -2,7 +2,7 @@
 
 use monscope_core::mon::Branch;
 use monscope_core::mon::branches::{BRANCHES, Procedure};
-use monscope_core::scenario::read;
+use monscope_core::scenario::parse;
 use monscope_core::view::job::{Job, Response};
 use monscope_core::view::manual::{Section, Topic};
 use monscope_core::view::why::ids_of;
@@ -69,7 +69,7 @@ async fn load_section((topic, lang): (Topic, Lang)) -> Option<Section> {
 fn section_view(page: &PageHandle, section: &Section) -> Html {
     let scenario_text = section.scenario.clone();
     let onclick = page.callback(move |page, _: MouseEvent| {
-        let Ok(scenario) = read(&scenario_text) else { return };
+        let Ok(scenario) = parse(&scenario_text) else { return };
         page.dispatch(Change::CloseDialog);
         page.open_paused(scenario);
     });

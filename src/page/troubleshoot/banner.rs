@@ -1,7 +1,7 @@
 //! Starts simulations of the user's cluster, and labels them as such.
 
 use monscope_core::mon::Time;
-use monscope_core::scenario::{Origin, Scenario, read};
+use monscope_core::scenario::{Origin, Scenario, parse};
 use monscope_core::view::case::{Simulation, cluster_key};
 use monscope_core::view::wording::Phrase;
 use web_sys::Element;
@@ -32,7 +32,7 @@ pub fn run_belongs_to_case(page: &PageHandle) -> bool {
 }
 
 pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
-    let Ok(scenario) = read(&simulation.scenario) else { return };
+    let Ok(scenario) = parse(&simulation.scenario) else { return };
     page.run.show_recording(None);
     page.open_playing(scenario, Time::from_ms(simulation.at_ms));
     page.dispatch(Change::Case(CaseChange::SimulationStarted(simulation.label.clone(), page.run.revision().loads)));

@@ -3,9 +3,10 @@
 
 use js_sys::Array;
 use monscope_core::experiment::{NO_LEADER_AT, as_printed};
+use monscope_core::input::read;
 use monscope_core::mon::Time;
 use monscope_core::scenario::limits::DOCUMENT_MAX;
-use monscope_core::scenario::{ENGINE, Origin, Scenario, read};
+use monscope_core::scenario::{ENGINE, Origin, Scenario};
 use monscope_core::view::wording::{Lang, Line, Phrase};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, File, FileList};

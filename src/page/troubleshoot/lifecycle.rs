@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use monscope_core::mon::Time;
-use monscope_core::scenario::{ENGINE, Origin, Scenario, read};
+use monscope_core::scenario::{ENGINE, Origin, Scenario, parse};
 use monscope_core::view::case::cluster_key;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
@@ -125,7 +125,7 @@ fn load_scenario(page: &PageHandle, is_outdated: bool) {
     let Some(variant) = page.case.variant() else { return };
     let is_loaded = variant.keys.contains(&page.run.with_player(|player| cluster_key(player.scenario())));
     let text = variant.scenario.as_ref().filter(|_| is_outdated || !is_loaded);
-    if let Some(mut scenario) = text.and_then(|text| read(text).ok()) {
+    if let Some(mut scenario) = text.and_then(|text| parse(text).ok()) {
         let (at, _) = prepare_document(&mut scenario, page.lang);
         page.run.replace(scenario);
         page.run.go_to(at);

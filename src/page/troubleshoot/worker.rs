@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use monscope_core::scenario::read;
+use monscope_core::scenario::parse;
 use monscope_core::view::case::Outcome;
 use monscope_core::view::job::{Job, Response};
 use monscope_core::view::wording::{Line, Phrase, Role, Run};
@@ -102,7 +102,7 @@ impl DiagnosisTask {
                 ))));
                 self.show_report(&page);
             }
-            Outcome::Scenario { text, remarks } => match read(&text) {
+            Outcome::Scenario { text, remarks } => match parse(&text) {
                 Ok(scenario) => open_scenario(&page, scenario, remarks),
                 Err(error) => self.reject(vec![error.text(page.lang)]),
             },

@@ -4,10 +4,11 @@ use serde::Serialize;
 
 pub use super::notifications::News;
 use super::snapshot::{EventView, Snapshot};
+pub use crate::compat::input::read_object;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::syntax::{Node, Value};
-use crate::scenario::{Action, DocError, Place, Scenario, limits, read_action, read_value};
+use crate::scenario::{Action, DocError, Place, Scenario, limits, read_action};
 use crate::sim::{Event, Trace};
 use crate::text::{Lang, Phrase};
 
@@ -86,14 +87,6 @@ impl Call {
     pub const fn looks(&self) -> bool {
         matches!(self, Self::Events(_) | Self::Snapshot | Self::Scenario)
     }
-}
-
-/// Parses a scenario that was passed as an object.
-///
-/// # Errors
-/// Fails like [`read_value`], but without a line or column, because there is no source text.
-pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
-    read_value(object).map_err(|error| error.at(Place::NOWHERE))
 }
 
 /// An error in the form returned to API callers.
