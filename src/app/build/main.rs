@@ -52,10 +52,10 @@ fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<String> {
         rerun_if_changed(&sources.page.join(source_path));
     }
     rerun_if_changed(&sources.core);
-    wasm::build(sources, site_dir, out_dir)?;
+    let is_optimized = wasm::build(sources, site_dir, out_dir)?;
     fs::write(site_dir.join("index.html"), fs::read(sources.page.join("index.html"))?)?;
     monscope_site::assemble(sources, site_dir, monscope_site::Profile::Release)?;
-    embedded_site_expression(sources, site_dir, false)
+    embedded_site_expression(sources, site_dir, is_optimized)
 }
 
 #[cfg(not(feature = "build-page"))]

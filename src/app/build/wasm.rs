@@ -34,7 +34,7 @@ const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-f
 
 /// The wasm-opt flag that sorts functions by name, which groups similar code and so improves compression.
 ///
-/// Sorting must happen during this build. By the time `monscope embed` runs the other passes, the names are stripped.
+/// The other passes are omitted, because they take minutes and save only a further 1% after gzip.
 const SORT_FUNCTIONS_FLAG: &str = "--reorder-functions-by-name";
 
 /// Environment variables that configure the native build, and so are cleared for the wasm build.
@@ -54,7 +54,8 @@ pub fn is_target_installed() -> Result<bool> {
     Ok(false)
 }
 
-pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<()> {
+/// Writes the wasm modules and their bindings to `site_dir`. Returns whether wasm-opt has processed all of them.
+pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<bool> {
     // Use a separate target directory, because the Cargo process that runs this script has locked the main one.
     let target_dir = out_dir.join("target");
     let status = cargo_build_command(sources, out_dir)?
@@ -67,6 +68,7 @@ pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<()> {
     let wasm_opt_help = Command::new("wasm-opt").arg("--help").output();
     let should_sort = !IS_QUICK_BUILD
         && wasm_opt_help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS_FLAG));
+    let mut is_sorted = should_sort;
     for name in BINARIES {
         Bindgen::new()
             .input_path(target_dir.join(TARGET).join(PROFILE).join(name).with_extension("wasm"))
@@ -81,11 +83,12 @@ pub fn build(sources: &Sources, site_dir: &Path, out_dir: &Path) -> Result<()> {
             let status =
                 Command::new("wasm-opt").arg(&wasm_path).args([SORT_FUNCTIONS_FLAG, "-o"]).arg(&wasm_path).status()?;
             if !status.success() {
+                is_sorted = false;
                 println!("cargo::warning=wasm-opt failed, so {name} works but is larger than necessary");
             }
         }
     }
-    Ok(())
+    Ok(is_sorted)
 }
 
 fn cargo_build_command(sources: &Sources, out_dir: &Path) -> Result<Command> {

@@ -2,7 +2,6 @@
 
 use std::io::{self, Write};
 use std::path::Path;
-use std::process::Command;
 
 use monscope_core::scenario::links::embed::Host;
 use monscope_core::scenario::links::page_options::PageOptions;
@@ -11,7 +10,6 @@ use super::previews::{self, Preview};
 use super::{Site, figures};
 use crate::error::Result;
 use crate::output;
-use crate::progress::Progress;
 
 const FOLDER_NAME: &str = concat!("monscope-", env!("CARGO_PKG_VERSION"));
 
@@ -33,25 +31,20 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
     Ok(())
 }
 
-/// Writes the site to `folder`, and shrinks its wasm files if the build has not already done so.
 pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Result<()> {
     let files = site.files()?;
-    let file_names: Vec<&str> = if figures_only {
+    if figures_only {
         figures::write_element_files(folder, site)?;
-        figures::ELEMENT_FILES.to_vec()
     } else {
         for (name, contents) in files {
             output::write_file(&folder.join(name), contents)?;
         }
         let missing_previews = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
         previews::write(folder, &missing_previews.collect::<Vec<_>>())?;
-        files.iter().map(|(name, _)| *name).collect()
-    };
-    if !site.optimized
-        && let Err(error) = run_wasm_opt(folder, &file_names)
-    {
-        output::warn(format!("cannot run `wasm-opt`, so the files work but are larger than necessary: {error}"));
-        output::help("install it with `npm install --global binaryen`, then run this command again");
+    }
+    if !site.optimized {
+        output::warn("monscope was built without `wasm-opt`, so the files work but are larger than necessary");
+        output::help("run `npm install --global binaryen`, then reinstall monscope from a clean build");
     }
     Ok(())
 }
@@ -60,23 +53,4 @@ pub(super) fn print_web_server_advice() {
     output::note("your pages need a web server; if opened from disk, they cannot start the simulator");
     output::help("to preview them, run `python3 -m http.server --bind 127.0.0.1` in their folder");
     output::help("when you publish them, enable gzip or Brotli compression for .wasm files");
-}
-
-fn run_wasm_opt(folder: &Path, file_names: &[&str]) -> io::Result<()> {
-    let _progress = Progress::start("Running wasm-opt", None);
-    // Start all processes before waiting for any, so that they run in parallel: npm's wasm-opt is single-threaded.
-    let children: Vec<_> = file_names
-        .iter()
-        .copied()
-        .filter(|name| name.ends_with(".wasm"))
-        .map(|name| Command::new("wasm-opt").current_dir(folder).args(["-Oz", name, "-o", name]).spawn())
-        .collect();
-    let statuses: Vec<_> = children.into_iter().map(|child| child?.wait()).collect();
-    for status in statuses {
-        let status = status?;
-        if !status.success() {
-            return Err(io::Error::other(status.to_string()));
-        }
-    }
-    Ok(())
 }

@@ -7,7 +7,7 @@ use crate::error::{Error, Result};
 use crate::output;
 
 /// The files that `<mon-figure>` needs, plus the license. `site.js` is not listed, because it is generated.
-pub(super) const ELEMENT_FILES: [&str; 12] = [
+const ELEMENT_FILES: [&str; 12] = [
     "LICENSE-MIT",
     "cluster.js",
     "failure.js",

@@ -18,7 +18,7 @@ type EmbeddedFiles = &'static [(&'static str, &'static [u8])];
 #[non_exhaustive]
 pub struct Site {
     files: std::result::Result<EmbeddedFiles, &'static str>,
-    /// Whether `wasm-opt` has already optimized the wasm files for size.
+    /// Whether `wasm-opt` has processed the wasm files.
     optimized: bool,
     sphinx_extension: EmbeddedFiles,
 }

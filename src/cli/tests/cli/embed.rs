@@ -56,3 +56,15 @@ fn figures_update_their_own_folder_but_do_not_overwrite_the_application() {
     assert!(output.stderr.contains("omit `--figures`"), "{}", output.stderr);
     assert_eq!(fs::read_to_string(dist_dir.join("site.js")).expect("the file is kept"), "// application");
 }
+
+#[test]
+fn embed_needs_no_other_program_and_warns_only_about_an_unoptimized_build() {
+    for (fixture, should_warn) in [("", false), ("unoptimized", true)] {
+        let project = tempfile::tempdir().expect("a temporary folder");
+        let mut command = monscope("embed --figures .");
+        let output = capture(command.env("MONSCOPE_FIXTURE", fixture).env("PATH", "").current_dir(&project));
+        assert_eq!(output.status, 0, "{}", output.stderr);
+        assert_eq!(output.stderr.contains("built without `wasm-opt`"), should_warn, "{}", output.stderr);
+        assert!(project.path().join(output.stdout.trim()).join("monscope-figure-app_bg.wasm").is_file());
+    }
+}
