@@ -5,7 +5,7 @@
 //   node main.mjs --share FOLDER     prints the links that people get after what links/by-hand.mjs does
 //
 // MONSCOPE names the CLI to test. RELEASED_ONLY filters the items of pages/ and program/ by name.
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { api } from "./api.mjs";
@@ -70,15 +70,15 @@ if (words.includes("--share")) process.exit();
 
 for (const set of sets) {
   // The first release had the examples `headless` and `still` instead of the CLI.
-  const run = existsSync(path.join(set, "program")) ? (_, words) => monscope(["run", ...words]) : runExample;
+  const run = existsSync(path.join(set, "program")) ? (_, words) => monscope(["run", ...words]) : buildExamples();
   await each(Object.entries({ scenarios: byCommand, files: commands, program }), { set, checkout, run });
 }
 console.log(`${tally.good} of ${tally.all} keep working`);
 process.exitCode = tally.good === tally.all ? 0 : 1;
 
-function runExample(example, words) {
-  return spawnSync("cargo", ["run", "--quiet", "--example", example, "--", ...words], {
-    encoding: "utf8",
-    maxBuffer: 2 ** 28,
-  });
+/** Builds the first release's examples, and returns a function that runs one. */
+function buildExamples() {
+  execFileSync("cargo", ["build", "--quiet", "--example=headless", "--example=still"], { stdio: "inherit" });
+  return (/** @type {string} */ name, /** @type {string[]} */ args) =>
+    spawnSync(path.join(checkout, "target/debug/examples", name), args, { encoding: "utf8", maxBuffer: 2 ** 28 });
 }
