@@ -169,7 +169,8 @@ fn adapt_repeated_action(
             });
             continue;
         };
-        let delay = std::mem::take(&mut delay_since_kept_step);
+        // The waits of removed steps add up, and can exceed the longest time that a scenario can express.
+        let delay = std::mem::take(&mut delay_since_kept_step).min(Span(limits::TIME_MAX));
         match &mut adapted_repetition {
             Some(adapted_repetition) => adapted_repetition.then.push(Then { after: delay, action }),
             None => {

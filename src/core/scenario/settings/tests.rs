@@ -179,6 +179,14 @@ fn defaults_match_scenario_defaults() {
     );
 }
 
+#[test]
+fn merged_waits_stay_within_the_time_limit() {
+    let text = "monitors 3\nevery 1s from 0s to 0s kill 0 then kill 2 after 800000s then restart 0 after 800000s";
+    let scenario = parse_scenario(text);
+    let (applied, _) = apply_changes(&scenario, &[(Setting::Monitors, "2")]);
+    assert_eq!(crate::scenario::parse(&applied.to_text()), Ok(applied));
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
