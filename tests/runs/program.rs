@@ -10,6 +10,7 @@ use monscope_core::scenario::syntax::json::parse;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
+use proptest::test_runner::RngSeed;
 
 /// Numbers as programs have them, wrong ones included.
 fn number() -> impl Strategy<Value = String> {
@@ -80,7 +81,7 @@ fn whoever_leads_is_named_as_expectations_name_it() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 300, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 300, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn no_call_breaks_a_run(calls in vec(call(), 1..25)) {

@@ -9,6 +9,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::{Action, By, Edition, HealLink, How, MonSpec, Scenario, Scripted};
 use monscope_core::sim::{Event, EventKind};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 /// How long a disturbed cluster may take to settle again: a lost leader is noticed after 10 s, a swallowed round costs
 /// a deferral of 6 s and a candidate's 5 s, and several may follow each other.
@@ -198,6 +199,7 @@ proptest! {
         cases: 2_000,
         max_shrink_iters: 4_000,
         failure_persistence: None,
+        rng_seed: RngSeed::Fixed(1),
         ..ProptestConfig::default()
     })]
 
@@ -279,6 +281,7 @@ proptest! {
         cases: 300,
         max_shrink_iters: 4_000,
         failure_persistence: None,
+        rng_seed: RngSeed::Fixed(1),
         ..ProptestConfig::default()
     })]
 

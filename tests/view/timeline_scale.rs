@@ -5,6 +5,7 @@ use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::view::timeline::Scale;
 use monscope_core::view::timeline::scale::{SUB, ZOOM_ONE};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 use super::timeline::{played, read};
 
@@ -30,6 +31,8 @@ fn the_scale_goes_forwards_and_back_again() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
     #[test]
     fn any_place_has_its_instant(zoom in 50_u64..64_000_000, px in 0_i64..100_000, squeezed: bool) {
         let (player, facts) = played(read("leader-dies"), 40);

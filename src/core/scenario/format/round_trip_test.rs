@@ -14,6 +14,7 @@ use crate::scenario::{
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
+use proptest::test_runner::RngSeed;
 
 fn arb_micros(max_us: u64) -> impl Strategy<Value = u64> {
     prop_oneof![
@@ -472,7 +473,7 @@ fn to_test_error(error: &DocError, document: &str) -> TestCaseError {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Default::default() })]
 
     #[test]
     fn text_format_round_trips(scenario in scenario()) {

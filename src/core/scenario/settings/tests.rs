@@ -8,6 +8,7 @@ use proptest::prelude::{
     ProptestConfig, Strategy as PropStrategy, TestCaseError, any, prop_assert, prop_assert_eq, prop_oneof, proptest,
 };
 use proptest::sample::{Index, select};
+use proptest::test_runner::RngSeed;
 
 fn option_setting(name: &str) -> Setting {
     Setting::named(name).expect("a known setting")
@@ -188,7 +189,7 @@ fn merged_waits_stay_within_the_time_limit() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Default::default() })]
 
     #[test]
     fn unchanged_settings_preserve_scenario(scenario in round_trip_test::scenario()) {
