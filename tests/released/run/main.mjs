@@ -78,7 +78,8 @@ process.exitCode = tally.good === tally.all ? 0 : 1;
 
 /** Builds the first release's examples, and returns a function that runs one. */
 function buildExamples() {
-  execFileSync("cargo", ["build", "--quiet", "--example=headless", "--example=still"], { stdio: "inherit" });
+  const args = ["build", "--quiet", "--profile=test", "--example=headless", "--example=still"];
+  execFileSync("cargo", args, { stdio: "inherit" });
   return (/** @type {string} */ name, /** @type {string[]} */ args) =>
     spawnSync(path.join(checkout, "target/debug/examples", name), args, { encoding: "utf8", maxBuffer: 2 ** 28 });
 }
