@@ -1,59 +1,76 @@
 # `make run`, `make serve` and `make test` install what is missing first.
 .DEFAULT_GOAL := help
+# Most targets rely on the order of their prerequisites. A caller whose goals are independent sets PARALLEL.
+ifndef PARALLEL
 .NOTPARALLEL:
-.PHONY: help run serve test setup build dist release try examples fmt lint doc test-core test-long test-wasm \
-	test-api test-sphinx test-released test-page test-page-long test-browsers test-ceph examples-all branches bench \
-	test-released-rust test-exhaustive bench-page bench-smoke shots book figures links clean
+endif
+.PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-core \
+	test-long test-wasm test-api test-sphinx test-released test-page test-page-long test-optimized test-browsers \
+	test-ceph examples-all branches bench test-released-rust test-released-sets test-exhaustive bench-page \
+	bench-smoke lint-native lint-web shots book figures links clean
 
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
-env := . .ci/env &&
+# Cargo would try to join the job server of a parallel make, which is closed to it.
+env := . .ci/env && unset MAKEFLAGS MFLAGS &&
 # The files to lint. `tests/e2e/tsconfig.json` lists the files to type-check.
 scripts := www .ci benches examples/embed tests/e2e tests/released/run tests/released/rust
 python := www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx tests/ceph
 wasm := --package monscope-page --target wasm32-unknown-unknown --features web
+# The profile and features of `make build-quick`, so that the same build of the dependencies is used.
+quick_wasm := --profile wasm-quick --target wasm32-unknown-unknown --features web,fetch-catalogs
+# The default features only embed the page, which no native test uses.
+cargo_test := cargo test --locked --no-default-features
 native_benches := --bench core --bench calls --bench logs --bench sweep
 # Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.
 optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-page monscope-test-support)
 
 # The end-to-end tests that catch the most bugs. `make test-page-long` runs the rest.
 quick_page := $(patsubst %,./%.test.mjs,address cluster compare editor figure keyboard layout lesson navigation \
-	page story troubleshoot weight why)
-long_page = $(filter-out $(quick_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
+	page story troubleshoot why)
+optimized_page := ./installed.test.mjs ./weight.test.mjs
+long_page = $(filter-out $(quick_page) $(optimized_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
 page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=spec
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1	\2/p' Makefile | expand -t 18
 
-run: ## install missing tools, build the page and open it in the browser
-	@.ci/setup run
+run: setup-run ## install missing tools, build the page and open it in the browser
 	$(env) cargo run --locked --package monscope --profile quick --features quick-page
 
-serve: ## install missing tools, then serve the page with live reload at http://127.0.0.1:8080/
-	@.ci/setup serve
+serve: setup-serve ## install missing tools, then serve the page with live reload at http://127.0.0.1:8080/
 	@echo 'The page will be at http://127.0.0.1:8080/ once it is built; Ctrl-C ends it.'
 	@$(env) trunk serve
 
-test: setup lint links doc test-api test-core test-wasm build test-page
-test: ## install missing tools, run linters and fast tests
+# The compiler often uses only one core, so native and wasm steps run side by side.
+test: setup-test tests/e2e/node_modules/.complete ## install missing tools, run linters and fast tests
+	@$(MAKE) --no-print-directory PARALLEL=1 -j2 lint test-core links doc test-api build-quick
+	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
-test-long: setup examples book release try test-sphinx test-released test-page-long test-browsers bench-smoke
-test-long: test-exhaustive ## run the slow tests: released versions, other browsers, exhaustive checks
+test-long: setup release try test-optimized test-browsers
+test-long: bench-smoke test-exhaustive ## test the optimized page, the packages and other browsers; run slow searches
 
 test-exhaustive:
-	$(env) cargo test --locked --lib -- --ignored
-	$(env) cargo test --locked $(optimised_tests) --test core -- --ignored --skip find_a_branch
+	$(env) $(cargo_test) --lib -- --ignored
+	$(env) $(cargo_test) $(optimised_tests) --test core -- --ignored --skip find_a_branch
 
-setup: ## install the tools that the tests need
-	@.ci/setup test
+setup: setup-all ## install the tools for all tests
 
-build: ## build the page into dist/
+setup-%:
+	@.ci/setup $*
+
+build: setup-build ## build the optimized page into dist/
 	$(env) trunk build --release --locked
 
-dist: build tests/e2e/node_modules/.complete ## build the files for embedding monscope in other sites
+build-quick: setup-dist ## build the page for the tests into dist/: the same files, but larger wasm
+	$(env) MONSCOPE_FULL_SITE=1 trunk build --cargo-profile wasm-quick --locked
+
+# With QUICK=1, this target and those that depend on it use the quick build.
+dist: setup-dist $(if $(QUICK),build-quick,build) tests/e2e/node_modules/.complete
+dist: ## build the files for embedding monscope in other sites
 	.ci/dist
 
-book: dist ## build docs/ as an mdBook into target/book, and check its links
+book: setup-docs dist ## build docs/ as an mdBook into target/book, and check its links
 	.ci/book/build
 	.ci/links book
 
@@ -72,20 +89,23 @@ try: ## install and test the packages from `make release` in an empty folder
 test-sphinx: ## test the Sphinx extension; needs `make examples`
 	$(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx
 
-examples: dist ## build the example sites in examples/embed
+examples: setup-docs dist ## build the example sites in examples/embed
 	.ci/examples
 
-examples-all: dist ## also build the slow examples: Jupyter, Docusaurus, Starlight and Hugo
+examples-all: setup-docs dist ## also build the slow examples: Jupyter, Docusaurus, Starlight and Hugo
 	.ci/examples all
 
 fmt: ## format the Rust code
 	$(env) cargo fmt --all
 
-lint: tests/e2e/node_modules/.complete ## check formatting, lints and types in Rust, JavaScript and Python
+lint: lint-native lint-web ## check formatting, lints and types in Rust, JavaScript and Python
+
+lint-native:
 	$(env) cargo fmt --all --check
-	$(env) cargo clippy --locked --all-targets -- -D warnings
 	$(env) cargo clippy --locked --all-targets --no-default-features -- -D warnings
-	$(env) cargo clippy --locked $(wasm) --lib --bins --test web -- -D warnings
+
+lint-web: tests/e2e/node_modules/.complete
+	$(env) cargo clippy --locked --profile wasm-quick $(wasm) --lib --bins --test web -- -D warnings
 	$(env) node tests/e2e/node_modules/eslint/bin/eslint.js --config tests/e2e/eslint.config.mjs \
 		--no-error-on-unmatched-pattern $(scripts)
 	$(env) node tests/e2e/node_modules/typescript/bin/tsc --project tests/e2e
@@ -93,32 +113,41 @@ lint: tests/e2e/node_modules/.complete ## check formatting, lints and types in R
 		--select E,F,W,I,N,B,C4,PTH,RET,RUF,SIM,UP $(python)
 	$(env) MYPYPATH=www/sphinx "$$SPHINX_PYTHON" -m mypy --strict --no-error-summary --cache-dir target/mypy $(python)
 
+lint-installer: ## lint the build script that compiles the page for `cargo install`
+	$(env) cargo clippy --locked --all-targets -- -D warnings
+
 doc: ## build the Rust API documentation; warnings are errors
-	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --package monscope-core --no-deps --lib $(wasm)
+	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \
+		--package monscope-core $(wasm)
 
 test-api: ## check that no released Rust path is gone
 	$(env) node --test --test-reporter=spec tests/released/rust/paths.test.mjs
 
 test-core: ## run the native tests: core, conformance and repository checks
-	$(env) cargo test --locked
+	$(env) $(cargo_test) --quiet
 
 test-wasm: ## run the wasm tests in headless Chromium
-	$(env) cargo test --locked $(wasm) --test web
+	$(env) cargo test --locked $(quick_wasm) --test web
 
-test-released: test-released-rust
-test-released: tests/e2e/node_modules/.complete ## test compatibility with released versions; needs `make examples`
+test-released: test-released-rust test-released-sets ## test compatibility with released versions; needs `make dist`
+
+test-released-sets: tests/e2e/node_modules/.complete
 	$(env) node tests/released/run/main.mjs tests/released/data/*
 
 test-released-rust:
 	$(env) node tests/released/rust/run.mjs
 
-test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in Chromium; needs `make build`
+test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in Chromium; needs a built page
 	$(env) $(page_tests) $(quick_page)
 
 test-page-long: tests/e2e/node_modules/.complete ## run the remaining end-to-end tests; needs `make examples book`
 	$(env) $(page_tests) $(long_page)
 
-test-browsers: tests/e2e/node_modules/.complete ## test the page in Chromium, Firefox and WebKit; needs `make build`
+test-optimized: tests/e2e/node_modules/.complete ## check the download size and the packaged CLI; needs `make release`
+	$(env) $(page_tests) $(optimized_page) ./experiments-native.test.mjs
+
+test-browsers: setup tests/e2e/node_modules/.complete
+test-browsers: ## test the page in Chromium, Firefox and WebKit; needs `make build`
 	$(env) cd tests/e2e && node --test --test-reporter=spec browsers/*.test.mjs
 
 test-ceph: ## test the lab, diagnosis and guides on real monitors (SUITE=forky: the lab on that Ceph); needs sudo
@@ -129,7 +158,7 @@ test-ceph: ## test the lab, diagnosis and guides on real monitors (SUITE=forky: 
 branches: ## list each branch id and the tests that cover it
 	$(env) cargo run --locked --quiet --example branches
 
-bench: setup ## benchmark the core, natively and in headless Chromium
+bench: setup-test ## benchmark the core, natively and in headless Chromium
 	$(env) cargo bench --locked $(native_benches)
 	$(env) WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile wasm-release $(wasm) --bench web
 
@@ -137,8 +166,8 @@ bench-page: tests/e2e/node_modules/.complete ## measure the built page's downloa
 	$(env) node benches/page.mjs $(if $(PEER),--peer "$(PEER)")
 
 bench-smoke: tests/e2e/node_modules/.complete ## run each benchmark once at a tiny size; needs `make dist`
-	$(env) BENCH_SMOKE=1 cargo test --locked $(native_benches)
-	$(env) BENCH_SMOKE=1 WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile dev $(wasm) --bench web
+	$(env) BENCH_SMOKE=1 $(cargo_test) $(native_benches)
+	$(env) BENCH_SMOKE=1 WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked $(quick_wasm) --bench web
 	$(env) node benches/page.mjs --smoke
 
 shots: tests/e2e/node_modules/.complete ## save screenshots of the built page to target/shots

@@ -1,20 +1,21 @@
 # What the system has to bring: on Debian through apt, elsewhere by a sentence that names it.
-# shellcheck shell=bash disable=SC2154 # `purpose` is the argument of .ci/setup.
+# shellcheck shell=bash
 
 # The packages whose commands or files are missing, one a line.
 missing_packages() {
   have cc || printf '%s\n' gcc libc6-dev
   [ -e /etc/ssl/certs/ca-certificates.crt ] || [ ! -e /etc/debian_version ] || echo ca-certificates
-  [ "$purpose" != ceph ] || missing_ceph_packages
-  [ "$purpose" = test ] || return 0
-  have node || echo nodejs
-  have npm || echo npm
-  python3 -c 'import ensurepip, venv' 2>/dev/null || echo python3-venv
+  ! needs ceph || missing_ceph_packages
+  ! needs node || have node || echo nodejs
+  ! needs node || have npm || echo npm
+  ! needs python || python3 -c 'import ensurepip, venv' 2>/dev/null || echo python3-venv
+  needs chromium || return 0
   [ -n "$CHROMIUM" ] || echo chromium
-  [ -n "$CHROMEDRIVER" ] || echo chromium-driver
+  ! needs chromedriver || [ -n "$CHROMEDRIVER" ] || echo chromium-driver
   # Where there is no apt, the tests do without those that are missing.
   have apt-get || return 0
   [ -n "$HEADLESS_SHELL" ] || echo chromium-headless-shell
+  needs other-browsers || return 0
   [ -n "$FIREFOX" ] || echo firefox-esr
   { [ -n "$WEBKIT" ] && have WebKitWebDriver; } || echo webkit2gtk-driver
   have Xvfb || echo xvfb

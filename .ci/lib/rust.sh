@@ -1,7 +1,7 @@
 # A Rust that builds for wasm: rustup's where its server answers, else Debian's with a sysroot of its own in the cache.
-# shellcheck shell=bash disable=SC2154 # `purpose` is the argument of .ci/setup.
+# shellcheck shell=bash
 
-# Is there one already, with all that the purpose needs?
+# Is there one already, with all that is needed?
 rust_ready() {
   on_the_road_asked_for && have cargo && new_enough && wasm_std_on_path && lints_ready
 }
@@ -17,7 +17,7 @@ new_enough() {
 }
 
 lints_ready() {
-  [ "$purpose" != test ] || { cargo fmt --version && cargo clippy --version; } >/dev/null 2>&1
+  ! needs linters || { cargo fmt --version && cargo clippy --version; } >/dev/null 2>&1
 }
 
 ensure_rust() {
@@ -63,7 +63,7 @@ rustup_server_answers() {
 
 debian_road() {
   local wanted=(rustc-web cargo-web rust-web-src) missing=() package
-  if [ "$purpose" = test ]; then wanted+=(rustfmt-web rust-web-clippy); fi
+  if needs linters; then wanted+=(rustfmt-web rust-web-clippy); fi
   for package in "${wanted[@]}"; do
     is_installed "$package" || missing+=("$package")
   done

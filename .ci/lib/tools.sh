@@ -1,20 +1,18 @@
 # The tools of pinned versions: taken from the PATH when they are the same, else installed into the cache.
-# shellcheck shell=bash disable=SC2154 # `purpose` is the argument of .ci/setup.
+# shellcheck shell=bash
 
+# A tool that is not needed counts as ready.
 tools_ready() {
-  case $purpose in run | ceph) return 0 ;; esac
-  trunk_ready && wasm_bindgen_ready && { [ "$purpose" = serve ] || tools_for_tests_ready; }
-}
-
-tools_for_tests_ready() {
-  wasm_opt_ready && esbuild_ready && mdbook_ready && sphinx_ready
+  trunk_ready && wasm_bindgen_ready && wasm_opt_ready && esbuild_ready && mdbook_ready && sphinx_ready
 }
 
 trunk_ready() {
+  needs trunk || return 0
   [ "$(trunk --version 2>/dev/null)" = "trunk $TRUNK_VERSION" ]
 }
 
 wasm_bindgen_ready() {
+  needs trunk || return 0
   local tool
   for tool in wasm-bindgen wasm-bindgen-test-runner; do
     [ "$("$tool" --version 2>/dev/null)" = "$tool $WASM_BINDGEN_VERSION" ] || return 1
@@ -23,6 +21,7 @@ wasm_bindgen_ready() {
 
 # Of npm's package it is enough that the folder is there: starting it takes a while.
 wasm_opt_ready() {
+  needs binaryen || return 0
   [ -d "$MONSCOPE_CACHE/tools/binaryen-$BINARYEN_VERSION" ] ||
     case $(wasm-opt --version 2>/dev/null) in
       "wasm-opt version ${BINARYEN_VERSION%%.*} "*) true ;;
@@ -31,32 +30,34 @@ wasm_opt_ready() {
 }
 
 esbuild_ready() {
+  needs esbuild || return 0
   [ "$(esbuild --version 2>/dev/null)" = "$ESBUILD_VERSION" ]
 }
 
 mdbook_ready() {
+  needs mdbook || return 0
   [ "$(mdbook --version 2>/dev/null)" = "mdbook v$MDBOOK_VERSION" ]
 }
 
 # The link to the system's Python breaks when that one goes; and the list of packages may have changed.
 sphinx_ready() {
+  needs python || return 0
   [ -x "$SPHINX_PYTHON" ] && cmp -s .ci/sphinx.txt "${SPHINX_PYTHON%/bin/python}/packages.txt"
 }
 
 ensure_tools() {
-  case $purpose in run | ceph) return 0 ;; esac
   wasm_bindgen_ready ||
     cargo_tool wasm-bindgen "$WASM_BINDGEN_VERSION" "it writes the JavaScript around the wasm" \
       wasm-bindgen-cli --no-default-features
   trunk_ready || conda_tool trunk "$TRUNK_VERSION" ||
     cargo_tool trunk "$TRUNK_VERSION" "it builds and serves the page" trunk --no-default-features --features rustls
-  [ "$purpose" = serve ] || wasm_opt_ready ||
+  wasm_opt_ready ||
     npm_tool binaryen "$BINARYEN_VERSION" "its wasm-opt makes the wasm smaller"
-  [ "$purpose" = serve ] || esbuild_ready ||
+  esbuild_ready ||
     npm_tool esbuild "$ESBUILD_VERSION" "it makes scripts and style sheets smaller"
-  [ "$purpose" = serve ] || mdbook_ready || conda_tool mdbook "$MDBOOK_VERSION" ||
+  mdbook_ready || conda_tool mdbook "$MDBOOK_VERSION" ||
     cargo_tool mdbook "$MDBOOK_VERSION" "it builds the manual" mdbook --no-default-features
-  [ "$purpose" = serve ] || sphinx_ready || sphinx
+  sphinx_ready || sphinx
 }
 
 # conda_tool NAME VERSION: ready-made from conda-forge, where there is micromamba: seconds instead of minutes.

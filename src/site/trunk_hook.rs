@@ -12,7 +12,9 @@ fn main() -> Result<()> {
         |name| env::var_os(name).with_context(|| format!("{name} is not set; run `trunk build` instead"));
     let source_dir = PathBuf::from(required_var("TRUNK_SOURCE_DIR")?);
     let site_dir = PathBuf::from(required_var("TRUNK_STAGING_DIR")?);
-    let profile = if required_var("TRUNK_PROFILE")? == "release" { Profile::Release } else { Profile::Debug };
+    // The tests need the complete site, but `trunk build --release` would also spend minutes in wasm-opt.
+    let is_full_site = required_var("TRUNK_PROFILE")? == "release" || env::var_os("MONSCOPE_FULL_SITE").is_some();
+    let profile = if is_full_site { Profile::Release } else { Profile::Debug };
     assemble(&Sources::new(&source_dir, source_dir.join("src/core")), &site_dir, profile)?;
     if profile == Profile::Release {
         write_previews(&source_dir, &site_dir)?;
@@ -25,7 +27,16 @@ fn main() -> Result<()> {
 fn write_previews(source_dir: &Path, site_dir: &Path) -> Result<()> {
     let status = Command::new(env!("CARGO"))
         .current_dir(source_dir)
-        .args(["run", "--quiet", "--package", "monscope", "--no-default-features", "--", "write-previews"])
+        .args([
+            "run",
+            "--quiet",
+            "--profile=test",
+            "--package",
+            "monscope",
+            "--no-default-features",
+            "--",
+            "write-previews",
+        ])
         .arg(site_dir)
         .status()
         .context("cannot run cargo")?;

@@ -273,3 +273,18 @@ describe("embeds", () => {
       page.assertNoComplaints();
     }));
 });
+
+// `make examples` builds these sites outside the checkout, with a copy of the CLI.
+for (const site of ["html", "sphinx", "sphinx-linked", "mdbook", "vite", "webpack"]) {
+  test(`a figure from embed --figures works, and links to the full page only if configured (${site})`, () =>
+    withPage({ clock: "manual" }, async (page) => {
+      const loaded = page.watchRequests();
+      await page.page.goto(`${page.origin}/embed/figures/${site}/`);
+      await expectFailover(page);
+      const link = page.page.getByRole("link", { name: "Open in monscope" });
+      if (site === "sphinx-linked") assert.match(await link.getAttribute("href"), /^https:\/\/docs\.example\.org\//);
+      else assert.equal(await link.count(), 0);
+      assert.equal(loaded.filter((name) => name.endsWith(".wasm")).length, 1, loaded.join("\n"));
+      page.assertNoComplaints();
+    }));
+}

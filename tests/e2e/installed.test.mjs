@@ -6,7 +6,6 @@ import { readFileSync, readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { expectFailover } from "./failover-figure.mjs";
 import { harness } from "./harness.mjs";
 import { POLICY } from "./server.mjs";
 import { printedUrl } from "./wait.mjs";
@@ -31,25 +30,10 @@ async function download(name) {
   return { status: response.status, body: await response.arrayBuffer() };
 }
 
-/**
- * Reports failed requests as complaints, and returns the growing list of loaded URLs.
- * @param {import("./monscope-page.mjs").MonscopePage} page
- */
-function watchRequests(page) {
-  const loaded = [];
-  const context = page.page.context();
-  context.on("requestfailed", (request) => page.complaints.push(`${request.failure().errorText}: ${request.url()}`));
-  context.on("response", (response) => {
-    if (response.status() >= 400) page.complaints.push(`${response.status()}: ${response.url()}`);
-    else loaded.push(response.url());
-  });
-  return loaded;
-}
-
 test("a cluster elects a leader, and a diagnosis opens", () =>
   withPage({ clock: "real" }, async (page) => {
     page.origin = new URL(url).origin;
-    const loaded = watchRequests(page);
+    const loaded = page.watchRequests();
     await page.page.goto(`${url}?scenario=cold-start&speed=100`);
     await page.expectVerdict("mon.a leads");
 
@@ -84,18 +68,3 @@ test("every file in dist/ is served", async () => {
   for (const name of names) if ((await download(name)).status !== 200) missing.push(name);
   assert.deepEqual(missing, []);
 });
-
-// `make examples` builds these sites outside the checkout, with a copy of the CLI.
-for (const site of ["html", "sphinx", "sphinx-linked", "mdbook", "vite", "webpack"]) {
-  test(`a figure from embed --figures works, and links to the full page only if configured (${site})`, () =>
-    withPage({ clock: "manual" }, async (page) => {
-      const loaded = watchRequests(page);
-      await page.page.goto(`${page.origin}/embed/figures/${site}/`);
-      await expectFailover(page);
-      const link = page.page.getByRole("link", { name: "Open in monscope" });
-      if (site === "sphinx-linked") assert.match(await link.getAttribute("href"), /^https:\/\/docs\.example\.org\//);
-      else assert.equal(await link.count(), 0);
-      assert.equal(loaded.filter((name) => name.endsWith(".wasm")).length, 1, loaded.join("\n"));
-      page.assertNoComplaints();
-    }));
-}

@@ -115,6 +115,18 @@ export class MonscopePage {
     return this;
   }
 
+  /** Reports failed requests as complaints, and returns the growing list of loaded URLs. */
+  watchRequests() {
+    const loaded = [];
+    const context = this.page.context();
+    context.on("requestfailed", (request) => this.complaints.push(`${request.failure().errorText}: ${request.url()}`));
+    context.on("response", (response) => {
+      if (response.status() >= 400) this.complaints.push(`${response.status()}: ${response.url()}`);
+      else loaded.push(response.url());
+    });
+    return loaded;
+  }
+
   assertNoComplaints() {
     assert.deepEqual(this.complaints, []);
   }

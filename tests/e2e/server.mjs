@@ -72,7 +72,7 @@ async function answer(request, response) {
 
 /** Starts the server on a free port: `{ origin, close() }`. */
 export async function serve() {
-  if (!(await find("/docs/monscope/"))) throw new Error("dist/index.html is missing: run `make build` first");
+  if (!(await find("/docs/monscope/"))) throw new Error("dist/index.html is missing: run `make build-quick` first");
   const server = createServer((request, response) => {
     answer(request, response).catch((error) => response.writeHead(500).end(String(error)));
   });
