@@ -94,6 +94,19 @@ test("a lesson has its own URL, and reloads at its open question", () =>
     page.assertNoComplaints();
   }));
 
+test("the sandbox is the same scenario after a change of language, with a translated title", () =>
+  withPage({}, async (page) => {
+    const scenario = () => page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario());
+    await page.open("?mode=sandbox&lang=zh&autoplay=0");
+    await hasTitle(page, "测试集群");
+    const openedInChinese = await scenario();
+    await page.page.getByRole("button", { name: "English" }).click();
+    await hasTitle(page, "Test cluster");
+    await page.open("?mode=sandbox&lang=en&autoplay=0");
+    assert.deepEqual(await scenario(), openedInChinese);
+    page.assertNoComplaints();
+  }));
+
 test("a lesson keeps its answers through a reload, Back and a change of language", () =>
   withPage({}, async (page) => {
     await page.open(`${LESSON}&t=12000`);

@@ -85,7 +85,7 @@ fn draft_picker(page: &PageHandle, open_text: &str) -> Html {
     let other_drafts = drafts.iter().enumerate().filter(|(_, draft)| !draft.text.is_empty() && draft.text != open_text);
     let options: Vec<Html> = other_drafts
         .map(|(index, draft)| {
-            let name = Phrase::EditorDraftName.with("title", &draft.title);
+            let name = Phrase::EditorDraftName.with("title", lang.told(&draft.title));
             let name = name.with("count", draft.text.lines().count() as u64).text(lang);
             html! { <option value={index.to_string()}>{ name }</option> }
         })

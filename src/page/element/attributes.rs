@@ -117,7 +117,7 @@ impl ElementConfig {
         run_key(self) != run_key(other)
     }
 
-    pub fn scenario(&self, lang: Lang) -> Result<Scenario, DocError> {
+    pub fn scenario(&self) -> Result<Scenario, DocError> {
         let options = &self.options;
         let mut errors = self.errors.iter();
         let scenario_error = errors.find(|error| error.path == "scenario");
@@ -127,7 +127,7 @@ impl ElementConfig {
         let mut scenario = match (&options.text, options.scenario.and_then(gallery::find)) {
             (Some(text), _) => input::read(text)?,
             (None, Some(entry)) => entry.scenario(),
-            (None, None) if self.mode == Some(Mode::Sandbox) => sandbox_scenario(lang),
+            (None, None) if self.mode == Some(Mode::Sandbox) => sandbox_scenario(),
             (None, None) => gallery::first(),
         };
         if let Some(seed) = options.seed {

@@ -65,7 +65,7 @@ impl Page {
         let mut autoplay = config.should_autoplay();
         ui.auto_advance = story_start == Some(StoryStart::Paused) && autoplay && !is_restored;
         ui.is_presenting = config.options.presents;
-        let parse_result = config.scenario(lang);
+        let parse_result = config.scenario();
         let text = config.options.text.as_deref().filter(|_| parse_result.is_ok()).map(Rc::from);
         let mut scenario = match parse_result {
             Ok(scenario) => scenario,
@@ -189,7 +189,7 @@ impl Page {
         let mut needs_load = config.has_different_run(&previous_config);
         let mut start_time = Time::ZERO;
         if needs_load {
-            match config.scenario(lang) {
+            match config.scenario() {
                 Ok(mut scenario) => {
                     let notice;
                     (start_time, notice) = prepare_document(&mut scenario, lang);

@@ -201,7 +201,7 @@ fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
         (Some(src), _) => params.with("src", &src),
         (None, Some(entry)) => params.with("scenario", entry.slug),
         (None, None) => {
-            let sandbox = Player::new(sandbox_scenario(page.lang)).as_made();
+            let sandbox = Player::new(sandbox_scenario()).as_made();
             return (params.with("mode", Mode::Sandbox.name()), Some(sandbox));
         }
     };

@@ -131,7 +131,7 @@ fn open_sandbox(page: &PageHandle) {
     if page.run.restore_latest(is_sandbox_run) {
         page.dispatch(Change::RunLoaded);
     } else {
-        page.open(sandbox_scenario(page.lang), SANDBOX_START);
+        page.open(sandbox_scenario(), SANDBOX_START);
     }
 }
 

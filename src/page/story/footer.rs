@@ -62,7 +62,7 @@ fn final_step_action(page: &PageHandle, placement: Option<&CoursePosition>) -> (
         (Phrase::LessonNext.with("title", title), page.callback(|page, _| course::open_next(page)))
     } else if can_navigate(page) && (placement.is_some() || is_last_story) {
         let label = Phrase::LessonNext.with("title", page.lang.say(Phrase::NavSandbox));
-        (label, page.callback(|page, _| page.open(sandbox_scenario(page.lang), SANDBOX_START)))
+        (label, page.callback(|page, _| page.open(sandbox_scenario(), SANDBOX_START)))
     } else if let Some(entry) = content::related_stories(page).first().copied() {
         let label = Phrase::StoryNextTitle.with("title", page.lang.told(entry.headline()));
         (label, page.callback(move |page, _| page.open_built_in(entry)))

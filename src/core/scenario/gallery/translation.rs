@@ -4,13 +4,16 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use super::{Entry, GALLERY};
-use crate::text::Lang;
+use crate::text::{Lang, Phrase};
 
 /// Maps the English wording of each built-in text to its id in the translation catalog. Documents store only the
 /// English text, so translating one requires this lookup. The ids do not depend on the wording, so a reworded text
 /// keeps its translation.
-static IDS_BY_ENGLISH_TEXT: LazyLock<BTreeMap<&str, String>> =
-    LazyLock::new(|| GALLERY.iter().flat_map(Entry::translatable_texts).map(|(id, english)| (english, id)).collect());
+static IDS_BY_ENGLISH_TEXT: LazyLock<BTreeMap<&str, String>> = LazyLock::new(|| {
+    let sandbox_title = (Phrase::NavSandboxTitle.id.to_owned(), Phrase::NavSandboxTitle.english);
+    let texts = GALLERY.iter().flat_map(Entry::translatable_texts).chain([sandbox_title]);
+    texts.map(|(id, english)| (english, id)).collect()
+});
 
 impl Entry {
     /// Returns the id and English wording of each translatable text. A note is identified by its time.

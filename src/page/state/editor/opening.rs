@@ -74,7 +74,7 @@ impl PageHandle {
     /// Opens a saved draft, or else an empty one.
     pub fn open_draft(&self, saved_draft: Option<&SavedDraft>) {
         self.finish_typing();
-        let fallback_scenario = sandbox_scenario(self.lang);
+        let fallback_scenario = sandbox_scenario();
         let empty_session = || EditSession::new(Draft::new("", &fallback_scenario));
         self.editor.start_session(
             saved_draft
@@ -161,7 +161,7 @@ impl PageHandle {
     }
 
     fn is_default_sandbox(&self) -> bool {
-        self.run.with_player(|player| player.by_hand() == 0 && *player.scenario() == sandbox_scenario(self.lang))
+        self.run.with_player(|player| player.by_hand() == 0 && *player.scenario() == sandbox_scenario())
     }
 
     fn show_draft(&self, at: Time) {
