@@ -10,7 +10,7 @@ mod bookmark;
 mod course;
 pub(crate) mod outline;
 mod progress;
-pub(crate) mod steps;
+mod steps;
 mod task;
 #[cfg(test)]
 mod tests;

@@ -2,7 +2,7 @@
 
 mod grammar;
 pub(crate) mod keywords;
-pub(crate) mod print;
+mod print;
 pub(crate) mod read;
 #[cfg(test)]
 pub(crate) mod round_trip_test;

@@ -2,7 +2,7 @@
 //!
 //! The findings come from [`crate::diagnosis`]. This module adds simulated runs that the page can replay.
 
-pub(crate) mod line;
+mod line;
 mod outside;
 mod runs;
 
