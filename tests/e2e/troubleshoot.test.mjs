@@ -134,6 +134,7 @@ test("a fix is labelled as a simulation, and leads back to what was observed", (
   withPage({}, async (page) => {
     const report = await openLogs(page, await recorded("majority-killed", /^mon_status/));
     await page.expectMonitor("a", "probing");
+    assert.equal(await report.getByText(/In the simulation, starting mon\.b/).count(), 1, "it is predicted once");
     await report.getByRole("button", { name: "Simulate this fix: Start mon.b" }).press("Enter");
     await report.getByText("Simulation: Start mon.b").waitFor();
     await report.getByRole("heading", { name: /^No quorum/ }).waitFor();

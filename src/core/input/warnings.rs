@@ -1,7 +1,5 @@
 //! Groups and limits warnings about files, so that a folder of unrelated files produces only a few lines.
 
-use std::collections::BTreeMap;
-
 use super::reader::Reading;
 use crate::scenario::DocError;
 use crate::text::{Lang, Phrase, Said};
@@ -11,16 +9,18 @@ const MAX_FILES_PER_WARNING: usize = 3;
 
 /// Returns one warning line per distinct problem, with the names of the affected files.
 pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String> {
-    let mut files_by_problem: BTreeMap<String, (usize, Vec<&str>)> = BTreeMap::new();
-    for (index, (file, problem)) in problems.iter().enumerate() {
-        files_by_problem.entry(problem.text(lang)).or_insert((index, Vec::new())).1.push(file);
+    let mut groups: Vec<(&DocError, Vec<&str>)> = Vec::new();
+    let mut overflow_files: Vec<&str> = Vec::new();
+    for (file, problem) in problems {
+        match groups.iter().position(|(other, _)| *other == problem) {
+            Some(index) => groups[index].1.push(file),
+            None if groups.len() < MAX_WARNINGS => groups.push((problem, vec![file])),
+            None => overflow_files.push(file),
+        }
     }
-    let mut groups: Vec<_> = files_by_problem.into_iter().collect();
-    groups.sort_by_key(|(_, (first_index, _))| *first_index);
-    let overflow_files: Vec<&str> =
-        groups.iter().skip(MAX_WARNINGS).flat_map(|(_, (_, files))| files).copied().collect();
-    let shown_groups = groups.iter().take(MAX_WARNINGS).map(|(problem, (_, files))| (files, problem.as_str()));
-    let overflow_group = (!overflow_files.is_empty()).then(|| (&overflow_files, lang.say(Phrase::InputOtherProblems)));
+    let shown_groups = groups.iter().map(|(problem, files)| (files, problem.text(lang)));
+    let overflow_group =
+        (!overflow_files.is_empty()).then(|| (&overflow_files, lang.owned(Phrase::InputOtherProblems)));
     shown_groups
         .chain(overflow_group)
         .map(|(files, problem)| format!("{}: {problem}", format_files(files, lang)))

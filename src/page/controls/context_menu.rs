@@ -176,6 +176,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
 }
 
 /// Renders the menu items. Each reason for disabling an item is shown once, in the first group that it applies to.
+/// Reasons are matched by their text, because the released `Item` cannot gain a field.
 fn render_groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
     let mut disabled_reasons: Vec<&str> = Vec::new();
     // Hide the "What if" items unless the full interface is shown, because they open a panel that exists only then.

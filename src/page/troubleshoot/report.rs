@@ -158,9 +158,9 @@ fn monitor_row(monitor: &MonitorStatus) -> Html {
 
 fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Html {
     let lang = page.lang;
-    let has_simulation =
-        |text: &&String| variant.simulations.iter().any(|simulation| simulation.result.as_ref() == Some(text));
-    let predictions: Vec<&String> = report.predictions.iter().filter(|text| !has_simulation(text)).collect();
+    // Without a quorum, the only prediction is the time to recover, which the row of each fix already states.
+    let has_fix = variant.simulations.iter().any(|simulation| simulation.kind == SimulationKind::Fix);
+    let predictions = if has_fix { &[] } else { report.predictions.as_slice() };
     if variant.simulations.is_empty() && predictions.is_empty() {
         return Html::default();
     }
@@ -179,7 +179,7 @@ fn simulations_section(page: &PageHandle, variant: &Variant, report: &CaseReport
     html! {
         <>
             <h3>{ lang.say(Phrase::CaseSimulations) }</h3>
-            { for predictions.into_iter().map(|text| html! { <p>{ text }</p> }) }
+            { for predictions.iter().map(|text| html! { <p>{ text }</p> }) }
             <ul class="simulations">{ for variant.simulations.iter().map(render_row) }</ul>
             { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ with_code(text) }</p> }) }
         </>

@@ -7,6 +7,8 @@ use serde::{Deserialize, Serialize};
 pub struct FindingMark {
     pub monitor: u8,
     pub label: String,
+    /// The id of the label's phrase.
+    pub label_id: String,
     pub symbol: MarkSymbol,
     pub is_possible: bool,
     /// Whether the finding applies now. Inactive marks are included to keep the layout stable during playback.

@@ -4,6 +4,7 @@ pub use super::names::{Names, name};
 use crate::mon::elector::AnyElector;
 use crate::mon::paxos::Phase;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
+use crate::text::Said;
 use crate::view::wording::template::decimal;
 use crate::view::wording::{Lang, Line, Phrase, Role, hundredths, thousandths};
 
@@ -32,7 +33,47 @@ pub struct Story {
     pub words: Line,
 }
 
+/// A field with its value before translation, by which changes are detected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct TrackedField {
+    pub(super) field: Field,
+    value: Value,
+}
+
+impl TrackedField {
+    /// Returns the same field in `previous_fields`, if it had a different value.
+    pub(super) fn changed_from<'a>(&self, previous_fields: &'a [Self]) -> Option<&'a Field> {
+        let is_same_field = |other: &&Self| other.field.home == self.field.home && other.field.name == self.field.name;
+        let previous = previous_fields.iter().find(is_same_field)?;
+        (previous.value != self.value).then_some(&previous.field)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Value {
+    /// Numbers and names, which are the same in every language.
+    Literal(String),
+    Message(Said),
+    State(State),
+    Clock(ClockOffset),
+}
+
+impl Value {
+    fn text(&self, lang: Lang) -> String {
+        match self {
+            Self::Literal(text) => text.clone(),
+            Self::Message(message) => message.text(lang),
+            Self::State(state) => lang.state(*state).to_owned(),
+            Self::Clock(offset) => lang.clock_offset(*offset),
+        }
+    }
+}
+
 pub fn fields(names: Names<'_>, monitor: &Monitor) -> Vec<Field> {
+    tracked_fields(names, monitor).into_iter().map(|tracked| tracked.field).collect()
+}
+
+pub(super) fn tracked_fields(names: Names<'_>, monitor: &Monitor) -> Vec<TrackedField> {
     let mut writer = FieldWriter { names, monitor, fields: Vec::new() };
     writer.write_store();
     writer.write_elector();
@@ -44,16 +85,11 @@ pub fn fields(names: Names<'_>, monitor: &Monitor) -> Vec<Field> {
 /// Describes the fields and timers that differ between two states of a monitor. `at` is the time of the later state.
 pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<Story> {
     let lang = names.lang;
-    let (old_fields, new_fields) = (fields(names, before), fields(names, after));
-    let find_new_field =
-        |name: &str, storage: Home| new_fields.iter().find(|field| field.name == name && field.home == storage);
+    let old_fields = tracked_fields(names, before);
     let mut changes = Vec::new();
-    for old_field in &old_fields {
-        let Some(new_field) =
-            find_new_field(old_field.name, old_field.home).filter(|new_field| new_field.value != old_field.value)
-        else {
-            continue;
-        };
+    for tracked in tracked_fields(names, after) {
+        let Some(old_field) = tracked.changed_from(&old_fields) else { continue };
+        let new_field = &tracked.field;
         // Skip the stored epoch if the in-memory epoch also changed, because that field's line reports both.
         if old_field.home == Home::Disk
             && old_field.name == STORED_EPOCH_FIELD
@@ -131,25 +167,29 @@ const EPOCH_FIELD: &str = "epoch";
 struct FieldWriter<'a> {
     names: Names<'a>,
     monitor: &'a Monitor,
-    fields: Vec<Field>,
+    fields: Vec<TrackedField>,
 }
 
 impl FieldWriter<'_> {
-    fn push(&mut self, storage: Home, name: &'static str, value: String, note: String) {
-        self.fields.push(Field { home: storage, name, value, who: String::new(), note });
+    fn push(&mut self, storage: Home, name: &'static str, value: Value) -> &mut Field {
+        let text = value.text(self.names.lang);
+        let field = Field { home: storage, name, value: text, who: String::new(), note: String::new() };
+        let index = self.fields.len();
+        self.fields.push(TrackedField { field, value });
+        &mut self.fields[index].field
     }
 
-    fn push_disk(&mut self, name: &'static str, value: impl Into<u64>) {
-        self.push(Home::Disk, name, decimal(value.into()), String::new());
+    fn push_disk(&mut self, name: &'static str, value: impl Into<u64>) -> &mut Field {
+        self.push(Home::Disk, name, Value::Literal(decimal(value.into())))
     }
 
-    fn push_memory(&mut self, name: &'static str, value: String) {
-        self.push(Home::Memory, name, value, String::new());
+    fn push_memory(&mut self, name: &'static str, value: String) -> &mut Field {
+        self.push(Home::Memory, name, Value::Literal(value))
     }
 
     fn push_flag(&mut self, storage: Home, name: &'static str, value: bool) {
         let value = if value { "true" } else { "false" };
-        self.push(storage, name, value.to_owned(), String::new());
+        self.push(storage, name, Value::Literal(value.to_owned()));
     }
 
     fn push_ranks(&mut self, name: &'static str, ranks: RankSet) {
@@ -165,13 +205,7 @@ impl FieldWriter<'_> {
             None if name == "rank" => None,
             None => Some(self.translate(Phrase::WhyNobody)),
         };
-        self.fields.push(Field {
-            home: Home::Memory,
-            name,
-            value,
-            who: mon_name.unwrap_or_default(),
-            note: String::new(),
-        });
+        self.push_memory(name, value).who = mon_name.unwrap_or_default();
     }
 
     fn translate(&self, phrase: Phrase) -> String {
@@ -185,14 +219,11 @@ impl FieldWriter<'_> {
             epoch if epoch % 2 == 1 => Phrase::FieldOdd,
             _ => Phrase::FieldEven,
         };
-        let parity = self.translate(parity);
-        let epoch = decimal(store.election_epoch.into());
-        self.push(Home::Disk, STORED_EPOCH_FIELD, epoch, parity);
+        self.push_disk(STORED_EPOCH_FIELD, store.election_epoch).note = self.translate(parity);
         self.push_flag(Home::Disk, "joined", store.joined);
         let map = store.latest_map();
-        let with_values = |phrase: Phrase| phrase.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
-        let monmap_summary = with_values(Phrase::FieldMap).text(self.names.lang);
-        self.push(Home::Disk, "monmap", monmap_summary, String::new());
+        let summary = Phrase::FieldMap.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
+        self.push(Home::Disk, "monmap", Value::Message(summary));
         let paxos = &store.paxos;
         self.push_disk("first_committed", paxos.first_committed);
         self.push_disk("last_committed", paxos.last_committed);
@@ -201,7 +232,7 @@ impl FieldWriter<'_> {
         let proposer = proposer_rank.and_then(|rank| self.names.rank(&self.monitor.monmap, rank));
         let note =
             proposer.map_or_else(String::new, |mon| Phrase::FieldPromised.with("mon", &mon).text(self.names.lang));
-        self.push(Home::Disk, "accepted_pn", decimal(paxos.accepted_pn), note);
+        self.push_disk("accepted_pn", paxos.accepted_pn).note = note;
         if let Some(accepted) = &paxos.accepted {
             self.push_disk("pending_v", accepted.version);
             self.push_disk("pending_pn", accepted.pn);
@@ -210,8 +241,7 @@ impl FieldWriter<'_> {
 
     fn write_elector(&mut self) {
         let monitor = self.monitor;
-        let state = self.names.lang.state(monitor.state).to_owned();
-        self.push_memory("state", state);
+        self.push(Home::Memory, "state", Value::State(monitor.state));
         let elector = &monitor.elector;
         self.push_memory(EPOCH_FIELD, decimal(elector.epoch().into()));
         self.push_flag(Home::Memory, "participating", elector.participating());
@@ -230,7 +260,7 @@ impl FieldWriter<'_> {
         let is_leader_stale = monitor.leader.is_some() && !monitor.state.in_quorum() && monitor.state != State::Down;
         self.push_rank("rank", monitor.rank);
         self.push_rank("leader", monitor.leader);
-        if is_leader_stale && let Some(field) = self.fields.last_mut() {
+        if is_leader_stale && let Some(TrackedField { field, .. }) = self.fields.last_mut() {
             field.note = self.names.lang.owned(Phrase::FieldStale);
         }
         self.push_ranks("quorum", monitor.quorum);
@@ -261,18 +291,18 @@ impl FieldWriter<'_> {
             self.push_ranks("accepted", paxos.accepted);
         }
         self.push_ranks("acked_lease", paxos.acked_lease);
-        let lease_text = match paxos.lease_expire {
-            Time::ZERO => self.translate(Phrase::FieldNoLease),
+        let lease = match paxos.lease_expire {
+            Time::ZERO => Phrase::FieldNoLease.into(),
             expires_at => {
                 let expires_at = self.monitor.lease_end().unwrap_or(expires_at);
-                Phrase::FieldUntil.with("at", thousandths(expires_at.0)).text(self.names.lang)
+                Phrase::FieldUntil.with("at", thousandths(expires_at.0))
             }
         };
         let is_expired = self.monitor.lease_state(self.names.player.now()) == Some(LeaseState::Expired);
         let note = if is_expired { self.translate(Phrase::FieldLeaseExpired) } else { String::new() };
-        self.push(Home::Memory, "lease_expire", lease_text, note);
+        self.push(Home::Memory, "lease_expire", Value::Message(lease)).note = note;
         if self.monitor.clock != ClockOffset::ZERO {
-            self.push_memory("clock", self.names.lang.clock_offset(self.monitor.clock));
+            self.push(Home::Memory, "clock", Value::Clock(self.monitor.clock));
         }
     }
 }

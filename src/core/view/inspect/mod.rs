@@ -16,7 +16,7 @@ use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer
 use crate::player::Player;
 use crate::scenario::{StateName, Strategy};
 use crate::sim::{Event, EventId, EventKind};
-use fields::{Field, Home, Names, timer_name};
+use fields::{Home, Names, TrackedField, timer_name};
 
 /// The contents of the Inspect panel for one monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,7 +97,7 @@ pub struct Cell {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Before {
     at: Time,
-    fields: Vec<Field>,
+    fields: Vec<TrackedField>,
 }
 
 impl Before {
@@ -106,7 +106,7 @@ impl Before {
     pub fn of(player: &Player, id: EventId, lang: Lang) -> Option<Self> {
         let at = player.known_event(id)?.at;
         let transition = player.look(id)?;
-        let fields = fields::fields(Names { player, lang }, &transition.before);
+        let fields = fields::tracked_fields(Names { player, lang }, &transition.before);
         Some(Self { at, fields })
     }
 }
@@ -291,16 +291,12 @@ impl Inspector<'_> {
     }
 
     fn field_rows(&self) -> Vec<(Home, Known)> {
-        let current_fields = fields::fields(self.names, self.monitor);
+        let current_fields = fields::tracked_fields(self.names, self.monitor);
         let elapsed_text = self.snapshot.map(|before| self.lang.span_fine(self.now().since(before.at)));
         let elapsed_text = elapsed_text.unwrap_or_default();
-        let previous_if_changed = |field: &Field| {
-            let mut previous_fields = self.snapshot?.fields.iter();
-            let previous_field = previous_fields.find(|other| other.home == field.home && other.name == field.name);
-            previous_field.filter(|previous| previous.value != field.value)
-        };
-        let to_row = |field: Field| {
-            let previous = previous_if_changed(&field);
+        let to_row = |tracked: TrackedField| {
+            let previous = self.snapshot.and_then(|before| tracked.changed_from(&before.fields));
+            let field = tracked.field;
             let note = match previous {
                 Some(previous) => {
                     Phrase::InspectWas.with("was", &previous.value).with("ago", &elapsed_text).text(self.lang)

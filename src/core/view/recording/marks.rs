@@ -124,11 +124,13 @@ impl Recording {
     pub(super) fn add_marks(&mut self, finding: &Finding, lang: Lang) {
         let affected_mons: Vec<u8> =
             finding.monitors.iter().filter_map(|name| self.id_of(name)).map(|id| id as u8).collect();
+        let label = mark_label(finding);
         for &monitor in &affected_mons {
             let peers: Vec<u8> = affected_mons.iter().copied().filter(|id| *id != monitor).collect();
             let mark = FindingMark {
                 monitor,
-                label: lang.owned(mark_label(finding)),
+                label: lang.owned(label),
+                label_id: label.id().to_owned(),
                 symbol: mark_symbol(finding, &peers),
                 is_possible: finding.confidence == Confidence::Possible,
                 is_active: false,

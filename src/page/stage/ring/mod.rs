@@ -334,7 +334,7 @@ impl RingInner {
         // During a story, links are not announced as buttons, to shorten screen reader navigation. They stay clickable.
         let has_link_buttons = click_action == ClickAction::OpenMenu && !self.run.story().is_followed();
         link_layer.update(picture.links, if has_link_buttons { "button" } else { "img" });
-        state.update_monitors(picture.discs, &self.monitor_layer, click_action);
+        state.update_monitors(picture.discs, scene, &self.monitor_layer, click_action);
     }
 
     /// Starts the CSS animation that moves the monitors to a new layout.
@@ -403,7 +403,7 @@ impl RingInner {
 }
 
 impl DrawState {
-    fn update_monitors(&mut self, views: Vec<Disc>, monitor_layer: &Element, click_action: ClickAction) {
+    fn update_monitors(&mut self, views: Vec<Disc>, scene: &Scene, monitor_layer: &Element, click_action: ClickAction) {
         self.monitors.retain(|(id, monitor)| {
             let is_kept = views.iter().any(|view| view.id == *id);
             if !is_kept {
@@ -416,6 +416,7 @@ impl DrawState {
         let tab_stop_mon = self.highlights.selected_mon.filter(exists);
         let tab_stop_mon = tab_stop_mon.or_else(|| Some(views.first()?.id)).unwrap_or_default();
         for view in views {
+            let epoch = scene.mon(view.id).and_then(|mon| mon.epoch);
             let highlights = &self.highlights;
             let flags = MonitorFlags {
                 is_selected: highlights.selected_mon == Some(view.id),
@@ -431,15 +432,15 @@ impl DrawState {
                     self.painted_frame = None;
                 }
                 if let Some((badge_position, color)) =
-                    monitor.epoch_change_marker(&view).filter(|_| !prefers_reduced_motion())
+                    monitor.epoch_change_marker(&view, epoch).filter(|_| !prefers_reduced_motion())
                 {
                     self.canvas.pulse(badge_position, 10.0, color, 600);
                     self.painted_frame = None;
                 }
-                monitor.update(view, flags);
+                monitor.update(view, epoch, flags);
             } else if let Some(mut monitor) = MonitorElement::new(monitor_layer, view.id) {
                 let id = view.id;
-                monitor.update(view, flags);
+                monitor.update(view, epoch, flags);
                 self.monitors.push((id, monitor));
             }
         }

@@ -2,7 +2,6 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::view::draw::svg::tenths;
-use monscope_core::view::wording::Line;
 use monscope_core::view::{Disc, Point};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -28,6 +27,7 @@ pub(super) enum ClickAction {
 
 pub(super) struct MonitorElement {
     last_rendered: Option<(Disc, MonitorFlags)>,
+    epoch: Option<u32>,
     pub(super) element: Element,
     button: Element,
     /// The hit area and the selection halo.
@@ -46,7 +46,15 @@ impl MonitorElement {
         let body = ShapeGroup::new(&button)?;
         let label_group = append_svg(&element, "g", "")?;
         set_attr(&label_group, "aria-hidden", "true");
-        Some(Self { last_rendered: None, element, button, outer_circles, body, label: ShapeGroup::new(&label_group)? })
+        Some(Self {
+            last_rendered: None,
+            epoch: None,
+            element,
+            button,
+            outer_circles,
+            body,
+            label: ShapeGroup::new(&label_group)?,
+        })
     }
 
     /// Whether `view` has a different state from the one last rendered.
@@ -56,11 +64,11 @@ impl MonitorElement {
     }
 
     /// If the epoch has changed, returns the position of the number in the epoch badge, and the badge's color.
-    pub(super) fn epoch_change_marker(&self, view: &Disc) -> Option<(Point, &'static str)> {
-        let (old_badge, new_badge) = (epoch_badge(&self.last_rendered.as_ref()?.0)?, epoch_badge(view)?);
+    pub(super) fn epoch_change_marker(&self, view: &Disc, epoch: Option<u32>) -> Option<(Point, &'static str)> {
+        let (old_view, _) = self.last_rendered.as_ref()?;
         let background = view.words.first()?;
         let [left, top, width, height] = *background.at.first()?;
-        (old_badge.text() != new_badge.text())
+        (self.epoch != epoch && has_epoch_badge(old_view) && has_epoch_badge(view))
             .then_some(((left + width - height / 2.0, top + height / 2.0), background.pen.fill))
     }
 
@@ -72,7 +80,8 @@ impl MonitorElement {
         let _ = self.element.unchecked_ref::<HtmlElement>().style().set_property("--slide-from", &offset);
     }
 
-    pub(super) fn update(&mut self, view: Disc, flags: MonitorFlags) {
+    pub(super) fn update(&mut self, view: Disc, epoch: Option<u32>, flags: MonitorFlags) {
+        self.epoch = epoch;
         let previous = self.last_rendered.as_ref();
         if previous.is_some_and(|(old_view, old_flags)| *old_view == view && *old_flags == flags) {
             return;
@@ -117,8 +126,8 @@ impl MonitorElement {
     }
 }
 
-fn epoch_badge(view: &Disc) -> Option<&Line> {
-    view.label.lines.iter().skip(1).find(|line| line.name).map(|badge| &badge.line)
+fn has_epoch_badge(view: &Disc) -> bool {
+    view.label.lines.iter().skip(1).any(|line| line.name)
 }
 
 /// Returns the gap between a monitor and its halo, which lies outside the timer arc and inside the labels.
