@@ -47,7 +47,7 @@ test: setup-test tests/e2e/node_modules/.complete ## install missing tools, run 
 	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
-test-long: setup release try test-optimized test-browsers
+test-long: setup release try test-released-rust test-optimized test-browsers
 test-long: bench-smoke test-exhaustive ## test the optimized page, the packages and other browsers; run slow searches
 
 test-exhaustive:
@@ -104,8 +104,9 @@ lint-native:
 	$(env) cargo fmt --all --check
 	$(env) cargo clippy --locked --all-targets --no-default-features -- -D warnings
 
+# `--no-deps` skips the core, which `lint-native` checks.
 lint-web: tests/e2e/node_modules/.complete
-	$(env) cargo clippy --locked --profile wasm-quick $(wasm) --lib --bins --test web -- -D warnings
+	$(env) cargo clippy --locked --no-deps --profile wasm-quick $(wasm) --lib --bins --test web -- -D warnings
 	$(env) node tests/e2e/node_modules/eslint/bin/eslint.js --config tests/e2e/eslint.config.mjs \
 		--no-error-on-unmatched-pattern $(scripts)
 	$(env) node tests/e2e/node_modules/typescript/bin/tsc --project tests/e2e
@@ -114,7 +115,7 @@ lint-web: tests/e2e/node_modules/.complete
 	$(env) MYPYPATH=www/sphinx "$$SPHINX_PYTHON" -m mypy --strict --no-error-summary --cache-dir target/mypy $(python)
 
 lint-installer: ## lint the build script that compiles the page for `cargo install`
-	$(env) cargo clippy --locked --all-targets -- -D warnings
+	$(env) cargo clippy --locked --no-deps --package monscope --all-targets -- -D warnings
 
 doc: ## build the Rust API documentation; warnings are errors
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --profile wasm-quick --no-deps --lib \
@@ -135,7 +136,7 @@ test-released-sets: tests/e2e/node_modules/.complete
 	$(env) node tests/released/run/main.mjs tests/released/data/*
 
 test-released-rust:
-	$(env) node tests/released/rust/run.mjs
+	$(env) node tests/released/rust/run.mjs $(if $(QUICK),--no-install)
 
 test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in Chromium; needs a built page
 	$(env) $(page_tests) $(quick_page)

@@ -15,6 +15,8 @@ const REPOSITORY = path.join(WORK, "monscope.git");
 const GIT_URL = pathToFileURL(REPOSITORY).href;
 const FIX = /rustup target add wasm32-unknown-unknown/;
 const PROGRAMS = ["432a30c/headless", "432a30c/memory", "432a30c/adapters", "f725a9c/library", "9464ffa1/library"];
+// `cargo install` compiles the core a second time.
+const INSTALL_TEST = { skip: process.argv.includes("--no-install") && "runs in `make test-long`" };
 
 /** @type {NodeJS.ProcessEnv} */
 const env = { ...process.env, RUSTC: path.join(WORK, "rustc"), RUSTFLAGS: "", CARGO_TERM_COLOR: "never" };
@@ -146,14 +148,14 @@ for (const program of ["432a30c/adapters", "f725a9c/library", "9464ffa1/library"
   });
 }
 
-test("the CLI installs without the page, and the page commands name the fix", () => {
+test("the CLI installs without the page, and the page commands name the fix", INSTALL_TEST, () => {
   assert.match(install(), FIX);
   // `embed` goes first: with a page inside, plain `monscope` would serve it and never exit.
   assert.match(run("bin/monscope", ["embed", "site"], 2).stderr, FIX);
   assert.match(run("bin/monscope", [], 2).stderr, FIX);
 });
 
-test("the headless example installs", () => {
+test("the headless example installs", INSTALL_TEST, () => {
   install("--example", "headless");
   checkHeadless("bin/headless");
 });
