@@ -1,42 +1,15 @@
 //! Parses and prints option values.
 
+use monscope_core::internal;
 use monscope_core::mon::Time;
-use monscope_core::scenario::{self, limits};
+use monscope_core::scenario::limits;
 use monscope_core::text::Lang;
 
 type ParseResult<T> = Result<T, &'static str>;
 
-/// Parses a time in scenario syntax, or with larger units such as `2m` and `1h30m`.
 pub(crate) fn parse_time(text: &str) -> ParseResult<Time> {
-    let micros =
-        parse_scenario_time(text).or_else(|| parse_compound_time(text)).filter(|micros| *micros <= limits::TIME_MAX);
+    let micros = internal::parse_time(text).filter(|micros| *micros <= limits::TIME_MAX);
     micros.map(Time).ok_or("expected a time such as `500ms`, `12s`, `2m` or `1h30m`, up to 10 days")
-}
-
-/// Parses a time to microseconds. Wraps it in a minimal scenario, so that options and scenario files share one syntax.
-fn parse_scenario_time(text: &str) -> Option<u64> {
-    let scenario = scenario::parse(&format!("monitors 1\nnote {text} \"\"")).ok()?;
-    Some(scenario.notes.first()?.at.0)
-}
-
-/// Parses a sequence of numbers with units, such as `1h30m`, to microseconds.
-fn parse_compound_time(mut text: &str) -> Option<u64> {
-    let mut total_us = 0_u64;
-    loop {
-        let (number, rest) = text.split_at(text.find(char::is_alphabetic)?);
-        let (unit, rest) = rest.split_at(rest.find(|c: char| !c.is_alphabetic()).unwrap_or(rest.len()));
-        let (unit, factor) = match unit {
-            "m" | "min" => ("s", 60),
-            "h" => ("s", 3_600),
-            "d" => ("s", 86_400),
-            _ => (unit, 1),
-        };
-        total_us = total_us.checked_add(parse_scenario_time(&format!("{number}{unit}"))?.checked_mul(factor)?)?;
-        if rest.is_empty() {
-            return Some(total_us);
-        }
-        text = rest;
-    }
 }
 
 /// Formats a time in seconds, without trailing zeros.

@@ -30,6 +30,7 @@ pub use crate::player::phases::clock::PhaseClock;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
 pub use crate::scenario::format::text::outline::TokenRole;
 pub use crate::scenario::format::usage::{action_usages, condition_usages};
+pub use crate::scenario::syntax::time::{parse_time, parse_time_with_default_unit};
 pub use crate::text::lang::install_embedded_catalogs;
 pub use crate::text::xml::escape_xml;
 pub use crate::view::narration::{highlighted_monitor, icon_state, lane_count, task_summary};

@@ -135,7 +135,7 @@ fn prose_is_skipped_with_its_line_number() {
         At first it works.|At 12s the leader dies.|In my test, it hangs.|In short:|Only 3 monitors remain.|\
         On 12 Dec 2026, at 10:00, Bob <bob@example.com> wrote:|Every time I run this, it fails.|Expect a delay.|\
         Because of this, we lost quorum.|Monitors are down.|Monitors keep flapping.|Cluster is healthy now|\
-        Seed 42 shows it best.|Title says it all.|Compare this with yours.|Kill the leader and see what happens.|\
+        Seed 42 shows it best.|Compare this with yours.|Kill the leader and see what happens.|\
         Restart it.|Add me to the ticket|Drop me a line.|Option 2:|Subject: kill 0 hangs forever|Any ideas?|\
         After 12s, restart it.|I tried at 12s kill 0 and it hung.|monitors are down again, any ideas?|\
         mon.a never comes back.|3 monitors are down|\
@@ -145,6 +145,42 @@ fn prose_is_skipped_with_its_line_number() {
             let warning = format!("Line {number} was skipped because it does not look like part of the scenario.");
             assert_eq!(open(&text), Ok((read(BODY), vec![warning])), "{text}");
         }
+    }
+}
+
+/// Among statements alone, the same line is a valid title.
+#[test]
+fn a_sentence_about_the_title_of_a_message_is_prose() {
+    let found = open(&format!("Hi,\nTitle says it all.\n{BODY}"));
+    assert_eq!(found.map(|(scenario, warnings)| (scenario, warnings.len())), Ok((read(BODY), 1)));
+}
+
+#[test]
+fn a_line_that_could_be_meant_as_an_action_or_expectation_is_never_skipped() {
+    let lines = "expect leader is b|Expect the leader to be b.|expect b to win|at 12s the leader dies|at 12s 杀死 a|\
+        At 12s we kill the leader.|At 12s mon.a is gone.|at twelve seconds kill 0|mon election timeout = 10";
+    lines.split('|').for_each(|line| assert_refused(line, ""));
+}
+
+#[test]
+fn a_disabled_line_does_not_run() {
+    for line in ["-- at 10s kill a", "; at 10s kill a", "-at 10s kill a"] {
+        assert_refused(line, "");
+    }
+    assert!(open("  monitors 3\n- at 10s kill a\n+ at 12s kill a").is_err_and(|error| error.starts_with("line 2,")));
+}
+
+#[test]
+fn a_message_does_not_change_valid_lines() {
+    for text in [
+        "monitors us eu asia\nmon us location us",
+        "monitors East West Tiebreaker",
+        "monitors 1m 2m 3m",
+        "monitors 3\noption mon_initial_members a,b,c",
+        "monitors 3\ntitle A **bold** **title**\nnote 1s \"5\u{a0}s, 👩\u{200d}💻\"",
+    ] {
+        let expected = read(&format!("{text}\nat 60s kill 0"));
+        assert_eq!(open(&format!("Hi,\n{text}\nat 1m kill 0")).map(|(scenario, _)| scenario), Ok(expected), "{text}");
     }
 }
 

@@ -32,16 +32,9 @@ function optionsOf(mark, known) {
   return [...options, ...own.map((name) => [name, mark.getAttribute(name)])];
 }
 
-/** Quotes that a tool or a word processor made typographic become those that a scenario has around its texts. */
-const straighten = (text) =>
-  text.replace(/^([^"“”„«»\n]*)[“”„«»](.*)[“”„«»]/gm, (line, before, quoted) =>
-    // A title has none around it.
-    /^\s*title\s+\S/.test(before) ? line : `${before}"${quoted.replace(/\\?"/g, '\\"')}"`,
-  );
-
 function textOf(code) {
   const lines = [...code.querySelectorAll(LINES)].map((line) => line.textContent.replace(/\n$/, ""));
-  return straighten(lines.length ? lines.join("\n") : code.textContent);
+  return lines.length ? lines.join("\n") : code.textContent;
 }
 
 /** @param {BlockKind} kind */

@@ -42,7 +42,8 @@ export function wanted(host) {
     // The bare address does without: there, the wasm is worth more.
     slug: own || has("mode") || has("seed") || comesBack || isBare ? undefined : (get("scenario") ?? "leader-dies"),
     count: Number(/^monitors +(\d+)/m.exec(own ? inlineText(host) : "")?.[1] ?? 5),
-    at: get("t") === null ? undefined : Number(get("t")),
+    // Only the wasm parses a time with a unit, so its preview starts at the default time.
+    at: get("t") === null || Number.isNaN(Number(get("t"))) ? undefined : Number(get("t")),
     plays: !OFF.test(plays) && !has("speed"),
     skipsStartup: standalone && !has("t") && OFF.test(get("embed") ?? "0") && !OFF.test(get("autoplay") ?? "1"),
     tells: waits || isBare,

@@ -88,7 +88,7 @@ pub fn open(bytes: &[u8]) -> Result<Opened, DocError> {
     open_text(&decode_text(bytes)?)
 }
 
-/// Like [`crate::input::read`], but tolerates irregular case and spacing in a scenario, such as `AT 12 S`.
+/// Like [`crate::input::read`], but also accepts prose and markup anywhere around the statements.
 pub fn open_text(text: &str) -> Result<Opened, DocError> {
     let mut install = Install::default();
     detect_install(mask_secret_keys(text).as_deref().unwrap_or(text), &mut install);

@@ -6,6 +6,7 @@ use super::lines;
 use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::format::text::outline::{TokenRole, completions, highlight_tokens};
+use crate::scenario::format::text::statement_time;
 
 /// Maximum length of a line that gets highlighting and completion.
 const MAX_LINE_BYTES: usize = 8_000;
@@ -67,7 +68,7 @@ impl Completion {
     pub fn at_caret(text: &str, caret: usize, scenario: &Scenario) -> Option<Self> {
         let (before_caret, after_caret) = text.split_at_checked(caret)?;
         let line = before_caret.rsplit('\n').next().filter(|line| line.len() <= MAX_LINE_BYTES)?;
-        let is_word_char = |c: char| !c.is_whitespace() && !"|>".contains(c);
+        let is_word_char = |c: char| !c.is_whitespace() && !"|>,".contains(c);
         let (preceding_text, prefix) = line.split_at(line.trim_end_matches(is_word_char).len());
         let mut words = completions(preceding_text, scenario);
         let is_word_complete = after_caret.starts_with(is_word_char) || words.iter().any(|word| word == prefix);
@@ -82,5 +83,5 @@ impl Completion {
 
 /// Parses the time from the line that contains the caret, such as `5s` in `at 5s kill a`.
 pub fn time_at_caret(text: &str, caret: usize) -> Option<Time> {
-    lines::parse_line_time(lines::with_offsets(text).find(|(offset, line)| caret <= offset + line.len())?.1)
+    statement_time(lines::with_offsets(text).find(|(offset, line)| caret <= offset + line.len())?.1)
 }

@@ -7,27 +7,11 @@ use super::assist::TextEdit;
 use crate::mon::Time;
 use crate::scenario::Scenario;
 use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
-use crate::scenario::format::text::{is_continuation, is_setting};
-use crate::scenario::syntax::parse_time;
+use crate::scenario::format::text::{is_continuation, is_setting, option_name, statement_keyword, statement_time};
 
 /// Iterates over the lines, each with its starting byte offset.
 pub(super) fn with_offsets(text: &str) -> impl Iterator<Item = (usize, &str)> {
     text.split('\n').scan(0, |offset, line| Some((std::mem::replace(offset, *offset + line.len() + 1), line)))
-}
-
-/// The first word of a line, unless the line is blank or a comment.
-pub(super) fn keyword(line: &str) -> Option<&str> {
-    line.split_whitespace().next().filter(|word| !word.starts_with('#'))
-}
-
-/// Parses the time from an action, note, question or expectation line.
-pub(super) fn parse_line_time(line: &str) -> Option<Time> {
-    let time_word_index = match keyword(line)? {
-        "at" | "note" | "ask" => 1,
-        "expect" => 2,
-        _ => return None,
-    };
-    parse_time(line.split('"').next()?.split_whitespace().nth(time_word_index)?).map(Time)
 }
 
 /// Returns the byte range of a line without its indentation and trailing comment.
@@ -39,14 +23,14 @@ pub(super) fn code_range(line: &str) -> Range<usize> {
 
 /// Returns an edit that inserts `new_line` after all lines timed at or before `at`, so that it also runs after them.
 pub(super) fn insert(text: &str, at: Time, new_line: &str) -> TextEdit {
-    let statements: Vec<_> = with_offsets(text).filter(|(_, line)| keyword(line).is_some()).collect();
-    let preceding_index = statements.iter().rposition(|(_, line)| parse_line_time(line).is_some_and(|time| time <= at));
-    let find_first_timed_index = || statements.iter().position(|(_, line)| parse_line_time(line).is_some());
+    let statements: Vec<_> = with_offsets(text).filter(|(_, line)| statement_keyword(line).is_some()).collect();
+    let preceding_index = statements.iter().rposition(|(_, line)| statement_time(line).is_some_and(|time| time <= at));
+    let find_first_timed_index = || statements.iter().position(|(_, line)| statement_time(line).is_some());
     let insert_index =
         preceding_index.map(|index| index + 1).or_else(find_first_timed_index).unwrap_or(statements.len());
     // Insert after any continuation lines, such as a translation, which must directly follow their statement.
     let continuations =
-        statements[insert_index..].iter().take_while(|(_, line)| keyword(line).is_some_and(is_continuation));
+        statements[insert_index..].iter().take_while(|(_, line)| statement_keyword(line).is_some_and(is_continuation));
     match statements[..insert_index + continuations.count()].last().map(|(offset, line)| offset + line.len()) {
         Some(end) => TextEdit::new(end..end, format!("\n{new_line}")),
         None => TextEdit::new(0..0, format!("{new_line}\n")),
@@ -107,6 +91,6 @@ fn setting_lines_by_name(scenario: &Scenario) -> BTreeMap<String, Vec<String>> {
 }
 
 fn setting_name(line: &str) -> Option<String> {
-    let keyword = keyword(line).filter(|word| is_setting(word))?;
-    Some(if keyword == "option" { line.split_whitespace().nth(1)? } else { keyword }.to_owned())
+    let keyword = statement_keyword(line).filter(|word| is_setting(word))?;
+    if keyword == "option" { option_name(line) } else { Some(keyword.to_owned()) }
 }

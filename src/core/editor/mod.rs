@@ -13,6 +13,7 @@ use crate::input::mask_secret_keys;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::recovery::parse_with_recovery;
+use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::format_duration;
 use crate::scenario::{Action, By, Scenario, Scripted};
 use analysis::Analysis;
@@ -45,7 +46,9 @@ impl Draft {
             run: fallback.without_questions(),
             insertions: Vec::new(),
         };
-        draft.set_text(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', " "));
+        draft.set_text(
+            split_lines(text.trim_start_matches('\u{feff}')).collect::<Vec<_>>().join("\n").replace('\r', " "),
+        );
         draft
     }
 

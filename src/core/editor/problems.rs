@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use super::assist::TextEdit;
-use super::lines::{code_range, keyword, with_offsets};
+use super::lines::{code_range, with_offsets};
 use crate::scenario::DocError;
 use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
-use crate::scenario::format::text::{has_valid_syntax, quote};
+use crate::scenario::format::text::{has_valid_syntax, quote, statement_keyword};
 use crate::scenario::recovery::{PartialParse, parse_with_recovery};
 use crate::text::{Arg, Phrase, Said};
 
@@ -81,7 +81,7 @@ fn suggest_replacement(message: &Said, line: &str, word_range: Range<usize>) -> 
         return Some((statement_range, statement));
     }
     if let Some((typo, suggestion)) = text_argument("word").zip(text_argument("near")) {
-        let start = word_range.start + line[word_range].rfind(&typo)?;
+        let start = word_range.start + line[word_range].to_ascii_lowercase().rfind(&typo.to_ascii_lowercase())?;
         return Some((start..start + typo.len(), suggestion));
     }
     // Treat `#` as a comment only if a space follows: in an unquoted note, `#1` is more likely part of the text.
@@ -93,7 +93,7 @@ fn suggest_replacement(message: &Said, line: &str, word_range: Range<usize>) -> 
     let (token, rest_range) = (&line[word_range.clone()], word_range.start..content_end);
     let correction = if token.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
         (word_range, format!("{token}s"))
-    } else if keyword(line) == Some("note") {
+    } else if statement_keyword(line) == Some("note") {
         (rest_range.clone(), quote(line.get(rest_range)?.trim_matches(['"', '\'', '“', '”'])))
     } else {
         return None;
@@ -104,11 +104,13 @@ fn suggest_replacement(message: &Said, line: &str, word_range: Range<usize>) -> 
 
 /// Returns an edit that replaces the line with the same keyword as `new_line`, or else adds `new_line` below the title.
 fn add_setting(text: &str, new_line: &str) -> TextEdit {
-    if let Some((offset, line)) = with_offsets(text).find(|(_, line)| keyword(line) == keyword(new_line)) {
+    if let Some((offset, line)) =
+        with_offsets(text).find(|(_, line)| statement_keyword(line) == statement_keyword(new_line))
+    {
         let statement_range = code_range(line);
         return TextEdit::new(offset + statement_range.start..offset + statement_range.end, new_line.to_owned());
     }
-    let is_body_line = |line| keyword(line).is_some_and(|first_word| !["title", "in"].contains(&first_word));
+    let is_body_line = |line| statement_keyword(line).is_some_and(|first_word| !["title", "in"].contains(&first_word));
     let insert_offset =
         with_offsets(text).find(|(_, line)| is_body_line(*line)).map_or(text.len(), |(offset, _)| offset);
     let line_break = if insert_offset == 0 || text[..insert_offset].ends_with('\n') { "" } else { "\n" };

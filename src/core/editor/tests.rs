@@ -63,7 +63,7 @@ fn a_fix_makes_its_line_valid() {
         ("option mon_leas 2s", "option mon_lease 2s"),
         ("at 10 kill a", "at 10s kill a"),
         ("at 12s note \"Look.\"", "note 12s \"Look.\""),
-        ("note 5s “看 这里”", "note 5s \"看 这里\""),
+        ("note 5s “看 这里", "note 5s \"看 这里\""),
         ("note 5s \"Look here", "note 5s \"Look here\""),
         ("note 5s see ack #1", "note 5s \"see ack #1\""),
         ("strategy connectivity", "edition modern\nstrategy connectivity"),

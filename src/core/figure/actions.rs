@@ -13,7 +13,7 @@ pub(super) fn parse_actions(
     scenario: &Scenario,
 ) -> Result<Vec<Action>, DocError> {
     let mut actions = Vec::new();
-    for text in actions_text.split(';').filter(|text| !text.trim().is_empty()) {
+    for text in actions_text.split([';', '；']).filter(|text| !text.trim().is_empty()) {
         let change = read_change(&["at 0s ", text].concat(), scenario);
         let change = change.map_err(|error| error.with_path(attribute_name.to_owned()))?;
         actions.extend(change.action().map(|(_, action)| action.clone()));

@@ -45,9 +45,7 @@ impl ProseLink {
             return Err(attribute_error("data-do", Phrase::FigureNoAction));
         }
         let parse_target = |value: String| match value.trim() {
-            time if time.starts_with(|c: char| c.is_ascii_digit()) => {
-                parse_time("data-play", time, scenario).map(PlayTarget::Time)
-            }
+            time if time.starts_with(char::is_numeric) => parse_time("data-play", time).map(PlayTarget::Time),
             name => parse_choice("data-play", Phrase::FigurePhase, name, &PHASES_BY_NAME.map(|(name, _)| name))
                 .map(|index| PlayTarget::Phase(PHASES_BY_NAME[index].1)),
         };

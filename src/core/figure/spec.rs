@@ -6,9 +6,10 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::lead_in::LeadIn;
 use crate::player::phases::{PhaseKind, Phases};
+use crate::scenario::format::text::statement_keyword;
 use crate::scenario::links::page_options::{PageOptions, parse_choice, parse_flag};
-use crate::scenario::syntax::quoted;
-use crate::scenario::{Action, By, Change, DocError, Place, Scenario, gallery, read_change};
+use crate::scenario::syntax::{self, quoted};
+use crate::scenario::{Action, By, DocError, Place, Scenario, gallery, limits};
 use crate::text::Phrase;
 
 /// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the
@@ -49,8 +50,7 @@ impl FigureSpec {
             return Err(attribute_error(name, Phrase::FigureForeignAttribute));
         }
         let scenario = load_scenario(text, &options)?;
-        let parse_time_attribute =
-            |name| get_attribute(name).map(|value| parse_time(name, &value, &scenario)).transpose();
+        let parse_time_attribute = |name| get_attribute(name).map(|value| parse_time(name, &value)).transpose();
         let (from, to, should_loop) =
             match (parse_time_attribute("from")?, parse_time_attribute("to")?, scenario.loops.first()) {
                 (None, None, Some(loop_range)) => (Some(loop_range.from), Some(loop_range.to), true),
@@ -120,9 +120,11 @@ fn is_ceph_output(text: &str) -> bool {
 
 /// Returns the position of the first `keyword` that starts a line.
 fn find_keyword(keyword: &str, text: &str) -> Place {
-    let numbered_line = (1..).zip(text.lines()).find(|(_, line)| line.split_whitespace().next() == Some(keyword));
-    numbered_line
-        .map_or(Place::NOWHERE, |(line, text)| Place { line, column: text.find(keyword).unwrap_or(0) as u32 + 1 })
+    let numbered_line = (1..).zip(text.lines()).find(|(_, line)| statement_keyword(line) == Some(keyword));
+    numbered_line.map_or(Place::NOWHERE, |(line, text)| Place {
+        line,
+        column: text.chars().take_while(|c| c.is_whitespace()).count() as u32 + 1,
+    })
 }
 
 /// The time of the last action or note.
@@ -141,11 +143,11 @@ fn default_start(scenario: &Scenario) -> Option<Time> {
     (settled_at + LEAD_IN_DURATION <= first_action_at).then(|| Time(first_action_at.0 - LEAD_IN_DURATION.0))
 }
 
-pub(super) fn parse_time(attribute: &str, value: &str, scenario: &Scenario) -> Result<Time, DocError> {
-    match read_change(&["until ", value].concat(), scenario) {
-        Ok(Change::Until(time)) => Ok(time),
-        _ => Err(DocError::expected(Place::NOWHERE, quoted(value), Phrase::DocTime).with_path(attribute.to_owned())),
-    }
+pub(super) fn parse_time(attribute: &str, value: &str) -> Result<Time, DocError> {
+    let time = syntax::parse_time(value).filter(|micros| *micros <= limits::TIME_MAX).map(Time);
+    time.ok_or_else(|| {
+        DocError::expected(Place::NOWHERE, quoted(value), Phrase::DocTime).with_path(attribute.to_owned())
+    })
 }
 
 pub(super) fn check_reachable(attribute: &str, at: Time, player: &mut Player) -> Result<(), DocError> {

@@ -96,7 +96,7 @@ pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
     read_value(object).map_err(|error| error.at(Place::NOWHERE))
 }
 
-/// Like [`read`], but also accepts a scenario with typing variations such as `AT 12 S`.
+/// Like [`read`], but also accepts prose and markup anywhere around the statements.
 pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
     let (found_scenario, status_outputs) = find_or_derive_scenario(mask_secret_keys(text).as_deref().unwrap_or(text));
     found_scenario.map(|found_scenario| match found_scenario {
@@ -132,15 +132,15 @@ pub(super) fn find_or_derive_scenario(document: &str) -> (Result<FoundScenario, 
     let text = whitespace::normalize(document);
     let stripped_text = surroundings::strip_formatting(&text);
     let outputs = Outputs::from_text(&stripped_text);
-    let found_scenario = outputs
-        .merge()
-        .map(FoundScenario::Derived)
-        .or_else(|error| find_scenario(&text, &stripped_text, error, scenario_error).map(FoundScenario::Written));
+    let found_scenario = outputs.merge().map(FoundScenario::Derived).or_else(|error| {
+        find_scenario(document, &text, &stripped_text, error, scenario_error).map(FoundScenario::Written)
+    });
     (found_scenario, outputs)
 }
 
 /// Looks for a scenario in text that has no usable status output. On failure, the error says what the text seems to be.
 fn find_scenario(
+    document: &str,
     text: &str,
     stripped_text: &str,
     status_error: Option<DocError>,
@@ -153,7 +153,7 @@ fn find_scenario(
         return Err(scenario_error);
     }
     if status_error.is_none()
-        && let Some(scenario) = prose::parse_scenario(&strip_colors(text))
+        && let Some(scenario) = prose::parse_scenario(&strip_colors(document))
     {
         return scenario;
     }

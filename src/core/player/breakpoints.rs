@@ -26,8 +26,10 @@ pub struct Breakpoint {
 /// Rewrites a leading `outage >=` or `unwritable >=` to use `<=`, the only operator that the expectation parser accepts
 /// for durations. Returns `None` for any other text.
 pub(crate) fn rewrite_as_upper_bound(text: &str) -> Option<String> {
-    let flip_bound =
-        |keyword| Some([keyword, " <=", text.strip_prefix(keyword)?.trim_start().strip_prefix(">=")?].concat());
+    let flip_bound = |keyword: &str| {
+        let (_, rest) = text.split_at_checked(keyword.len()).filter(|(word, _)| word.eq_ignore_ascii_case(keyword))?;
+        Some([keyword, " <=", rest.trim_start().strip_prefix(">=")?].concat())
+    };
     ["outage", "unwritable"].into_iter().find_map(flip_bound)
 }
 

@@ -83,20 +83,21 @@ pub(crate) fn parse_value(value: &Value) -> Result<Scenario, DocError> {
 
 /// Returns the first line that is neither blank nor a comment.
 pub(crate) fn first_statement(document: &str) -> Option<&str> {
-    document.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))
+    syntax::characters::split_lines(document).map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
 /// Parses the part of an `expect` line that follows the time, such as `never two_leaders`. Returns whether it begins
 /// with `never`, and the conditions.
 pub fn read_conditions(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
-    let line = ["expect by 0s ", &text.replace('\n', " ")].concat();
-    let result = format::text::parse(&line).and_then(|value| format::read::read_first_expectation(&value, scenario));
+    let line = ["expect by 0s ", text].concat();
+    let result = format::text::parse_for(&line, scenario)
+        .and_then(|value| format::read::read_first_expectation(&value, scenario));
     result.map_err(|error| error.without_path().at(Place::NOWHERE))
 }
 
 /// Parses the arguments of a `compare` line, such as `option mon_lease 2s` or `at 12s kill 0`.
 pub fn read_change(text: &str, scenario: &Scenario) -> Result<Change, DocError> {
-    let line = ["compare ", &text.replace('\n', " ")].concat();
-    let result = format::text::parse(&line).and_then(|value| format::read::read_change(&value, scenario));
+    let line = ["compare ", text].concat();
+    let result = format::text::parse_for(&line, scenario).and_then(|value| format::read::read_change(&value, scenario));
     result.map_err(|error| error.without_path().at(Place::NOWHERE))
 }

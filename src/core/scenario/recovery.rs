@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::syntax::Value;
+use super::syntax::characters::split_lines;
 use super::{DocError, Place, Scenario, detect_text_format, format};
 use crate::text::Phrase;
 
@@ -59,7 +60,7 @@ impl PartialParse {
                 // If there is a `monitors` line, it was skipped and reported as invalid, so don't also report it as
                 // missing.
                 let has_monitors_line =
-                    text.lines().any(|line| format::text::intended_keyword(line) == Some("monitors"));
+                    split_lines(text).any(|line| format::text::intended_keyword(line) == Some("monitors"));
                 return if has_monitors_line { Ok(()) } else { Err(DocError::new(Place::NOWHERE, error.said.clone())) };
             }
             if error.path == "script" || !self.skipped_lines.insert(error.line) {

@@ -63,6 +63,8 @@ phrases! {
     DocOpenQuote = "the closing quote is missing on this line",
     DocTimeSuch = "{what} such as `12s`, `1.5s`, `20ms` or `40us`",
     DocRangeSuch = "{what} such as `20ms..60ms`",
+    DocAmbiguousComma = "the comma in `{word}` is ambiguous; remove it if it separates thousands, or use a decimal \
+        point",
     DocOptionSuch = "an option name such as `mon_lease`",
     DocOptionValueSuch = "a value for the option, such as `5s`",
     DocMonsOrNames = "a monitor count or a list of monitor names",

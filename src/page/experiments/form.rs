@@ -3,6 +3,7 @@
 use std::num::{IntErrorKind, ParseIntError};
 use std::str::FromStr;
 
+use monscope_core::internal::parse_time_with_default_unit;
 use monscope_core::mon::Time;
 use monscope_core::scenario::syntax::value::Number;
 use monscope_core::text::{Lang, Phrase, Said};
@@ -48,9 +49,7 @@ pub fn parse_integer<T: FromStr<Err = ParseIntError>>(text: &str, field_label: P
 }
 
 pub fn parse_end_time(text: &str) -> Result<Time, Said> {
-    let text = text.trim();
-    let seconds = Number::parse(text.strip_suffix('s').unwrap_or(text).trim_end());
-    seconds.and_then(|seconds| seconds.scaled(1_000_000)).map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
+    parse_time_with_default_unit(text, 1_000_000).map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
 }
 
 pub fn format_seconds(time: Time) -> String {

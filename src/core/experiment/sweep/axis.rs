@@ -2,8 +2,8 @@
 
 use crate::experiment::MAX_VARIANTS;
 use crate::mon::release::options::OPTIONS;
-use crate::scenario::syntax::Number;
 use crate::scenario::syntax::error::shorten;
+use crate::scenario::syntax::{Number, parse_time};
 use crate::scenario::{Change, DocError, Edition, Place, Scenario, read_change};
 use crate::text::{Phrase, Said};
 
@@ -68,7 +68,7 @@ impl Axis {
 
 /// Parses one value of the setting `name`, in scenario syntax. A loss rate may also be a percentage.
 fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, Said> {
-    if value.is_empty() || value.contains(|c: char| c == '#' || c.is_whitespace()) {
+    if value.is_empty() || value.contains('#') || value.contains(char::is_whitespace) && parse_time(value).is_none() {
         return Err(Phrase::SweepValueForm.into());
     }
     let percentage = value.strip_suffix('%').filter(|_| name == "loss");

@@ -1,5 +1,7 @@
 //! Normalizes line breaks, Unicode spaces and invisible characters.
 
+use crate::scenario::syntax::characters::{is_invisible, is_line_break};
+
 /// Converts line breaks to `\n` and spaces and hyphens to ASCII, and removes invisible characters.
 pub(in crate::input) fn normalize(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
@@ -20,11 +22,10 @@ pub(in crate::input) fn normalize(text: &str) -> String {
 const fn replacement_for(c: char) -> Option<&'static str> {
     match c {
         '\n' | ' '..='~' => None,
-        '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => Some("\n"),
+        _ if is_line_break(c) => Some("\n"),
         '\t' | '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}' => Some(" "),
         '\u{2010}' | '\u{2011}' => Some("-"),
-        // Soft hyphens, joiners and directional marks.
-        '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}' => Some(""),
+        _ if is_invisible(c) => Some(""),
         _ => None,
     }
 }

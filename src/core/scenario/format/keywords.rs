@@ -18,9 +18,6 @@ pub const LIST_TERMINATORS: &[&str] = &["by", "how", "then", "after"];
 pub const MODERN_ACTIONS: &[&str] =
     &["set_strategy", "disallow", "allow", "set_new_tiebreaker", "set_location", "disable_stretch_mode"];
 
-/// The actions that target a single message.
-pub const MESSAGE_ACTIONS: &[&str] = &["drop", "delay", "duplicate", "deliver"];
-
 /// The condition keywords that older documents may use as monitor names, because the first release did not reserve
 /// them.
 pub const NEWER_CONDITIONS: &[&str] =

@@ -7,6 +7,7 @@ use super::share_link;
 use crate::mon::{MonId, Time, named};
 use crate::scenario::format::keywords::strip_mon_prefix;
 use crate::scenario::format::read::check_name;
+use crate::scenario::syntax::time::parse_time_with_default_unit;
 use crate::scenario::syntax::{DocError, Number, Place, quoted, shorten};
 use crate::scenario::{Scenario, gallery, limits};
 use crate::text::Phrase;
@@ -148,7 +149,8 @@ impl PageOptions {
     }
 
     fn set_time(&mut self, value: &str, max_time_us: u64) -> Result<(), DocError> {
-        let micros = parse_number("t", value, 1_000, (0, max_time_us), Phrase::LinkTime)?;
+        let micros = parse_time_with_default_unit(value, 1_000).filter(|micros| *micros <= max_time_us);
+        let micros = micros.ok_or_else(|| invalid_value_error("t", value, Phrase::LinkTime))?;
         self.at = Some(Time(micros));
         Ok(())
     }

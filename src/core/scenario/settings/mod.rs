@@ -157,11 +157,9 @@ impl Setting {
         let (scale, (min, max)) = self.scale_and_range();
         let number_text = text.strip_suffix('%').unwrap_or(text).trim_end();
         let is_duration_option = self.option().is_some_and(|option| option.unit == Unit::Seconds);
-        let stored_value = match Number::parse(number_text) {
+        let stored_value = match Number::parse_typed(number_text) {
             Some(number) => number.scaled(scale),
-            None if is_duration_option || matches!(self, Self::Shortest | Self::Longest) => {
-                parse_time(&text.replace(' ', ""))
-            }
+            None if is_duration_option || matches!(self, Self::Shortest | Self::Longest) => parse_time(text),
             None => None,
         };
         stored_value.filter(|stored_value| (min..=max).contains(stored_value))

@@ -1,5 +1,6 @@
 //! A character cursor that tracks its line and column.
 
+use super::characters::to_plain;
 use super::error::Place;
 
 #[derive(Clone, Debug)]
@@ -48,6 +49,21 @@ impl<'a> Cursor<'a> {
             }
         }
         is_match
+    }
+
+    /// Like [`Self::eat_str`], but also accepts the full-width and typographic forms of the characters.
+    pub(crate) fn eat_plain(&mut self, expected: &str) -> bool {
+        let mut ahead = self.clone();
+        let is_match = expected.chars().all(|c| ahead.next().map(to_plain) == Some(c));
+        if is_match {
+            *self = ahead;
+        }
+        is_match
+    }
+
+    /// Returns the text consumed since `start`, an earlier copy of this cursor.
+    pub(crate) fn since(&self, start: &Self) -> &'a str {
+        &start.rest[..start.rest.len() - self.rest.len()]
     }
 
     pub(crate) fn take_while(&mut self, predicate: impl Fn(char) -> bool) -> &'a str {

@@ -196,6 +196,9 @@ impl<'a> Node<'a> {
         let text = self.text()?;
         #[cfg(test)]
         crate::scenario::format::samples_test::record_word(&kind.into(), choices, text);
-        choices.iter().position(|choice| *choice == text).ok_or_else(|| self.unknown_word_error(kind, text, choices))
+        choices
+            .iter()
+            .position(|choice| choice.eq_ignore_ascii_case(text))
+            .ok_or_else(|| self.unknown_word_error(kind, text, choices))
     }
 }

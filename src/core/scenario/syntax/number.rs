@@ -4,6 +4,8 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
+use super::characters::plain_chars;
+
 /// An exact decimal number with at most six decimal places.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Number {
@@ -90,13 +92,23 @@ impl Number {
         })
     }
 
+    /// Like [`Self::parse`], but also accepts full-width digits and an unambiguous decimal comma.
+    pub(crate) fn parse_typed(text: &str) -> Option<Self> {
+        let text: String = plain_chars(text).collect();
+        Self::parse(&text.replace(',', ".")).filter(|_| !has_ambiguous_comma(&text))
+    }
+
     /// Multiplies by `factor`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
     pub fn scaled(self, factor: u32) -> Option<u64> {
-        let divisor = MILLION / factor.clamp(1, MILLION);
-        if self.is_negative || !self.millionths.is_multiple_of(divisor) {
+        self.times(factor.into())
+    }
+
+    pub(crate) fn times(self, factor: u64) -> Option<u64> {
+        let fraction = u64::from(self.millionths).checked_mul(factor)?;
+        if self.is_negative || !fraction.is_multiple_of(MILLION.into()) {
             return None;
         }
-        self.integer_part.checked_mul(u64::from(factor))?.checked_add(u64::from(self.millionths / divisor))
+        self.integer_part.checked_mul(factor)?.checked_add(fraction / u64::from(MILLION))
     }
 
     pub fn as_whole(self) -> Option<u64> {
@@ -124,27 +136,11 @@ impl fmt::Display for Number {
     }
 }
 
-/// Parses a time such as `12s`, `1.5s`, `20ms` or `40us` into microseconds.
-pub(crate) fn parse_time(text: &str) -> Option<u64> {
-    let unit_start = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
-    let micros_per_unit = match &text[unit_start..] {
-        "s" => 1_000_000,
-        "ms" => 1_000,
-        "us" | "µs" => 1,
-        _ => return None,
-    };
-    Number::parse(&text[..unit_start])?.scaled(micros_per_unit)
-}
-
-/// Formats microseconds in a suitable unit: `12s`, `1.5s`, `20ms`, `40us`.
-pub(crate) fn format_duration(micros: u64) -> String {
-    if micros >= 1_000_000 || micros == 0 {
-        format!("{}s", Number::millionths(micros))
-    } else if micros.is_multiple_of(1_000) {
-        format!("{}ms", micros / 1_000)
-    } else {
-        format!("{micros}us")
-    }
+/// Whether the comma in a number such as `12,000` could be either a decimal comma or a thousands separator.
+pub(crate) fn has_ambiguous_comma(number: &str) -> bool {
+    let mut groups = number.trim_start_matches('-').split(',');
+    groups.next().is_some_and(|group| (1..=3).contains(&group.len()) && !group.starts_with('0'))
+        && groups.next().is_some_and(|group| group.len() == 3)
 }
 
 impl Serialize for Number {
@@ -216,6 +212,7 @@ mod tests {
     fn scaling_requires_unsigned_integer_result() {
         let number = Number::parse("12000.5").expect("a number");
         assert_eq!(number.scaled(1_000), Some(12_000_500));
+        assert_eq!(number.scaled(60_000_000), Some(720_030_000_000));
         assert_eq!(number.as_whole(), None);
         assert_eq!(Number::parse("0.0005").and_then(|n| n.scaled(1_000)), None);
         assert_eq!(Number::parse("-1").and_then(Number::as_whole), None);

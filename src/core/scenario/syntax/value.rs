@@ -17,7 +17,7 @@ pub const DEPTH_MAX: usize = 64;
 pub struct Value {
     pub at: Place,
     pub data: Data,
-    /// The text as written, if parsing converted it, such as `12s` for the value 12000. Error messages quote this text.
+    /// The value as typed in the text format, such as `12s` for the value 12000. Error messages quote this text.
     source_text: Option<String>,
 }
 
@@ -52,6 +52,11 @@ impl Value {
         self
     }
 
+    /// The value as it was typed in the text format. Empty for other sources, and for lists and objects.
+    pub(crate) fn source_text(&self) -> &str {
+        self.source_text.as_deref().unwrap_or_default()
+    }
+
     pub fn items(&self) -> &[Self] {
         if let Data::List(items) = &self.data { items } else { &[] }
     }
@@ -63,7 +68,7 @@ impl Value {
     /// Describes the value for an error message. A scalar is quoted; a list or object is named by its type.
     pub fn describe(&self) -> Said {
         match &self.data {
-            _ if self.source_text.is_some() => quoted(self.source_text.as_deref().unwrap_or_default()),
+            _ if self.source_text.is_some() => quoted(self.source_text()),
             Data::Null => Phrase::DocNothing.into(),
             Data::Bool(true) => quoted("true"),
             Data::Bool(false) => quoted("false"),

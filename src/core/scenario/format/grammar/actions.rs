@@ -194,26 +194,21 @@ pub fn text_name(name: &str) -> String {
 }
 
 /// Parses an action in the text format into its JSON fields.
-pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
+pub fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let name_token = line.next_word(Phrase::DocActionSuch)?;
-    let mut name = name_token.text.clone();
+    let mut name = name_token.keyword();
     if name == "quorum" {
         let subcommand = line.next_word(Phrase::DocExitOrEnter)?;
         let quorum_commands = ["exit", "enter"];
-        if !quorum_commands.contains(&subcommand.text.as_str()) {
-            return Err(DocError::unknown(
-                subcommand.position,
-                Phrase::DocQuorumCommand,
-                &subcommand.text,
-                &quorum_commands,
-            ));
+        if !quorum_commands.contains(&subcommand.keyword().as_str()) {
+            return Err(subcommand.unknown_error(Phrase::DocQuorumCommand, &quorum_commands));
         }
-        name = ["quorum_", &subcommand.text].concat();
+        name = ["quorum_", &subcommand.keyword()].concat();
     }
     let Some(row) = ROWS.iter().find(|row| row.name == name) else {
         let text_names: Vec<String> = names().into_iter().map(text_name).collect();
         let known_actions: Vec<&str> = text_names.iter().map(String::as_str).collect();
-        return Err(DocError::unknown(name_token.position, Phrase::DocAction, &name, &known_actions));
+        return Err(name_token.unknown_error(Phrase::DocAction, &known_actions));
     };
     let mut fields = vec![Field::new("do", name_token.positioned_value(Data::Text(name)))];
     fields.extend(row.syntax.parse(line)?);

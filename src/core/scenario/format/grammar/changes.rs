@@ -36,11 +36,11 @@ pub fn names() -> Vec<&'static str> {
     SYNTAX_BY_KEYWORD.iter().map(|(name, _)| *name).collect()
 }
 
-pub fn parse(line: &mut Line) -> Result<Vec<Field>, DocError> {
+pub fn parse(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let keyword = line.next_word(Phrase::DocChangeSuch)?;
-    match SYNTAX_BY_KEYWORD.iter().find(|(name, _)| *name == keyword.text) {
+    match SYNTAX_BY_KEYWORD.iter().find(|(name, _)| *name == keyword.keyword()) {
         Some((_, syntax)) => syntax.parse(line),
-        None => Err(DocError::unknown(keyword.position, Phrase::DocChange, &keyword.text, &names())),
+        None => Err(keyword.unknown_error(Phrase::DocChange, &names())),
     }
 }
 

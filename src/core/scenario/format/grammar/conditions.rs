@@ -140,7 +140,7 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Vec<Condition>, D
     Ok(conditions)
 }
 
-pub fn parse_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
+pub fn parse_expect(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let time_field = if line.eat("at") {
         "at_ms"
     } else if line.eat("by") {
@@ -160,15 +160,15 @@ pub fn parse_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
     Ok(fields)
 }
 
-fn parse_condition(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocError> {
+fn parse_condition(line: &mut Line<'_>, fields: &mut Vec<Field>) -> Result<(), DocError> {
     let keyword_token = line.next_word(Phrase::DocConditionSuch)?;
-    let (position, name) = (keyword_token.position, keyword_token.text.as_str());
+    let (position, name) = (keyword_token.position, &keyword_token.keyword());
     let mut candidate_rows = ROWS.iter().filter(|row| keyword(row.name) == name);
     let matches_operator =
         |row: &&&Row<Condition>| row.syntax.form.split(' ').next() == line.peek().map(|token| &*token.text);
     let Some(row) = candidate_rows.clone().find(matches_operator).or_else(|| candidate_rows.next()) else {
         return Err(if keyword_token.kind == TokenKind::Unquoted {
-            DocError::unknown(position, Phrase::DocCondition, name, CONDITIONS)
+            keyword_token.unknown_error(Phrase::DocCondition, CONDITIONS)
         } else {
             keyword_token.expected_error(Phrase::DocConditionSuch)
         });

@@ -1,7 +1,7 @@
 //! Converts single arguments between their text syntax and their JSON values.
 
 use crate::scenario::format::keywords::{LIST_TERMINATORS, prefix_if_ambiguous};
-use crate::scenario::format::text::{Line, TokenKind, quote};
+use crate::scenario::format::text::{Line, TokenKind, quote, quote_if_punctuated};
 use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration};
 use crate::text::Phrase;
 
@@ -37,7 +37,7 @@ pub enum Form {
     /// An argument with its own parser and formatter, which can map to several JSON fields.
     Fields {
         names: &'static [&'static str],
-        parse: fn(&mut Line) -> Result<Vec<Field>, DocError>,
+        parse: fn(&mut Line<'_>) -> Result<Vec<Field>, DocError>,
         format: fn(&[Field]) -> Option<String>,
     },
 }
@@ -47,20 +47,17 @@ impl Form {
         matches!(self, Self::MonOrNone | Self::Invariant)
     }
 
-    pub fn parse(self, line: &mut Line) -> Result<Value, DocError> {
+    pub fn parse(self, line: &mut Line<'_>) -> Result<Value, DocError> {
         let position = line.position();
         let data = match self {
             Self::Word(expected) | Self::Text(expected) => return Ok(line.next_word(expected)?.text_value()),
+            Self::Invariant if line.eat("none") => Data::Text("none".to_owned()),
             Self::Invariant => return Ok(line.next_word(Phrase::DocInvariantSuch)?.text_value()),
-            Self::Quoted(expected) => {
-                let token = line.next_word(expected)?;
-                return if token.kind == TokenKind::Quoted {
-                    Ok(token.text_value())
-                } else {
-                    Err(token.expected_error(expected))
-                };
+            Self::Quoted(expected) if line.peek().is_some_and(|token| token.kind == TokenKind::Quoted) => {
+                return Ok(line.next_word(expected)?.text_value());
             }
-            Self::Scalar(expected) => return Ok(line.next_word(expected)?.to_scalar()),
+            Self::Quoted(expected) => return Err(line.expected_error(expected)),
+            Self::Scalar(expected) => return line.parse_scalar(expected),
             Self::Time(expected) => return line.parse_time(expected),
             Self::ClockOffset => return line.parse_offset(),
             Self::Latency => match line.parse_time_range(Phrase::DocLatency)? {
@@ -131,8 +128,9 @@ impl Form {
             (_, Data::List(items)) => format_list(self, items, " "),
             (Self::Text(_) | Self::Quoted(_), Data::Text(text)) => quote(text),
             (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::MonsOrAll, Data::Text(name)) => {
-                prefix_if_ambiguous(name)
+                quote_if_punctuated(&prefix_if_ambiguous(name))
             }
+            (Self::Word(_), Data::Text(word)) => quote_if_punctuated(word),
             (_, Data::Text(text)) => text.clone(),
             (_, Data::Number(number)) => number.to_string(),
             (_, Data::Bool(flag)) => flag.to_string(),

@@ -6,7 +6,7 @@ use crate::mon::MonId;
 use crate::scenario::format::keywords::LIST_TERMINATORS;
 use crate::scenario::format::read::MonResolver;
 use crate::scenario::format::text::Line;
-use crate::scenario::syntax::{Data, DocError, Field, Node, Number, Value};
+use crate::scenario::syntax::{Data, DocError, Field, Node};
 use crate::scenario::{Address, HealLink, limits};
 use crate::text::Phrase;
 
@@ -26,17 +26,14 @@ pub const LINK: Term<HealLink> = Term::new(
 
 /// An optional link. `None` means the whole network.
 pub const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
-    link_form(|line| match line.peek() {
-        Some(word) if !LIST_TERMINATORS.contains(&word.text.as_str()) => parse_link(line),
-        _ => Ok(Vec::new()),
-    }),
+    link_form(|line| if line.at_end() || line.is_at(LIST_TERMINATORS) { Ok(Vec::new()) } else { parse_link(line) }),
     read_link,
     |link, names| link.map_or(Data::Null.into(), |link| (LINK.to_value)(&link, names)),
 );
 
 /// An optional link that must be bidirectional. `None` means the whole network.
 pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
-    link_form(|line| if line.is_second_token_operator() { parse_link(line) } else { Ok(Vec::new()) }),
+    link_form(|line| if line.is_at_link() { parse_link(line) } else { Ok(Vec::new()) }),
     |node, mons| {
         if let Some(both_node) = node.get("both")
             && !both_node.bool()?
@@ -49,7 +46,7 @@ pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
     |link, names| (OPTIONAL_LINK.to_value)(&link.map(|(from, to)| HealLink { from, to, both: true }), names),
 );
 
-type ParseFn = fn(&mut Line) -> Result<Vec<Field>, DocError>;
+type ParseFn = fn(&mut Line<'_>) -> Result<Vec<Field>, DocError>;
 
 /// Returns the syntax of a link argument that is parsed by `parse`.
 const fn link_form(parse: ParseFn) -> Form {
@@ -64,18 +61,9 @@ const fn link_form(parse: ParseFn) -> Form {
     }
 }
 
-fn parse_link(line: &mut Line) -> Result<Vec<Field>, DocError> {
-    let from = line.parse_mon()?;
-    let position = line.position();
-    let is_two_way = line.eat("-");
-    if !is_two_way && !line.eat("->") {
-        return Err(line.expected_error(Phrase::DocLinkSign));
-    }
-    Ok(vec![
-        Field::new("from", from),
-        Field::new("to", line.parse_mon()?),
-        Field::new("both", Value::new(position, Data::Bool(is_two_way))),
-    ])
+fn parse_link(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
+    let (from, is_two_way) = line.parse_link_start()?;
+    Ok(vec![Field::new("from", from), Field::new("to", line.parse_mon()?), Field::new("both", is_two_way)])
 }
 
 fn read_link(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Option<HealLink>, DocError> {
@@ -117,17 +105,14 @@ pub const MESSAGE: Term<Address> = Term::new(
     },
 );
 
-fn parse_message(line: &mut Line) -> Result<Vec<Field>, DocError> {
+fn parse_message(line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
     let (kind, from) = (KIND.form.parse(line)?, line.parse_mon()?);
     line.require("->")?;
     let to = line.parse_mon()?;
-    let token = line.next_word(Phrase::DocOrdinalSuch)?;
-    let ordinal = token.text.strip_prefix('#').and_then(Number::parse);
-    let ordinal = ordinal.ok_or_else(|| token.expected_error(Phrase::DocOrdinalSuch))?;
     Ok(vec![
         Field::new("message", kind),
         Field::new("from", from),
         Field::new("to", to),
-        Field::new("ordinal", token.positioned_value(Data::Number(ordinal))),
+        Field::new("ordinal", line.parse_ordinal()?),
     ])
 }

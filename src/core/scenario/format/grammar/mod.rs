@@ -62,7 +62,7 @@ impl Syntax {
         names
     }
 
-    pub(super) fn parse(&self, line: &mut Line) -> Result<Vec<Field>, DocError> {
+    pub(super) fn parse(&self, line: &mut Line<'_>) -> Result<Vec<Field>, DocError> {
         let mut fields = Vec::new();
         for part in self.template_parts() {
             match part {

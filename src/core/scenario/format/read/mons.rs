@@ -126,7 +126,7 @@ pub fn read_release(node: &Node<'_>) -> Result<Release, DocError> {
     let number = node.as_number().and_then(Number::as_whole);
     let release = match (number, node.as_text()) {
         (Some(number), _) => Release::find(&number.to_string()),
-        (None, word) => Release::find(word.unwrap_or_default()),
+        (None, word) => Release::find(&word.unwrap_or_default().to_ascii_lowercase()),
     };
     match (release, node.as_text()) {
         (Some(release), _) => Ok(release),

@@ -3,27 +3,33 @@
 
 mod continuation;
 mod line;
+mod names;
 pub(crate) mod outline;
 mod parts;
 mod print;
 mod recognize;
 mod suggest;
+mod token;
+mod values;
 
-pub use line::{Line, TokenKind, quote};
+pub use line::Line;
 pub(super) use parts::OPTION;
 pub use print::{format_statement, print};
 pub(crate) use recognize::{LineClassifier, LineKind};
-pub(crate) use suggest::{begins_with_action, has_valid_syntax, intended_keyword};
+pub(crate) use suggest::{begins_with_action, intended_keyword};
+pub use token::{TokenKind, quote, quote_if_punctuated};
 
 use std::collections::BTreeSet;
 
 use super::grammar::{Form, Syntax, actions, changes, conditions};
-use super::keywords::NEWER_CONDITIONS;
-use crate::scenario::syntax::{Cursor, Data, DocError, Field, Place, Value};
+use crate::mon::Time;
+use crate::scenario::Scenario;
+use crate::scenario::syntax::characters::split_lines;
+use crate::scenario::syntax::{Data, DocError, Field, Node, Place, Value};
 use crate::text::Phrase;
 use continuation::TranslationTarget;
-use line::parse_quoted;
-use parts::{ANSWERS, FOLLOW_UPS, MON_FIELDS, MONITORS, TIME_RANGE, TITLE};
+use names::declared_names;
+use parts::{ANSWER, ANSWERS, FOLLOW_UPS, MON_FIELDS, MONITORS, TIME_RANGE, TITLE};
 
 /// A statement's keyword and syntax, and where its fields go in the JSON form.
 struct Statement {
@@ -57,7 +63,6 @@ const fn line(
 pub(super) const WORD: Form = Form::Word(Phrase::DocAnyWord);
 pub(super) const VALUE: Form = Form::Scalar(Phrase::DocValue);
 pub(super) const TIME: Form = Form::Time(Phrase::DocTime);
-const ANSWER: Form = Form::Text(Phrase::DocAnswer);
 const LANGUAGE: Form = Form::Word(Phrase::DocLanguage);
 const TRANSLATION: Form = Form::Quoted(Phrase::DocQuotedTranslation);
 pub(super) const ACTION: Form = Form::Fields { names: &["do"], parse: actions::parse, format: actions::format };
@@ -157,10 +162,48 @@ pub fn is_setting(keyword: &str) -> bool {
         && STATEMENTS.iter().any(|statement| statement.keyword == keyword && is_setting_target(statement.target))
 }
 
+/// Returns a line's keyword, or `""` if it begins with anything else. `None` for a blank line or a comment.
+pub fn statement_keyword(text: &str) -> Option<&'static str> {
+    let mut line = Line::detached(text);
+    line.require_end().err()?;
+    Some(take_keyword(&mut line).map_or("", |statement| statement.keyword))
+}
+
+/// Returns the time of an action, a note, a question or an expectation, even if the rest of the line is invalid.
+pub fn statement_time(text: &str) -> Option<Time> {
+    let mut line = Line::detached(text);
+    match take_keyword(&mut line)?.keyword {
+        "at" | "note" | "ask" => {}
+        "expect" => _ = line.advance(),
+        _ => return None,
+    }
+    Node::root(&line.parse_time(Phrase::DocTime).ok()?).as_number()?.scaled(1_000).map(Time)
+}
+
+/// Returns the name of the option that an `option` line sets.
+pub fn option_name(text: &str) -> Option<String> {
+    let mut line = Line::detached(text);
+    take_keyword(&mut line)?;
+    Some(line.next_label(Phrase::DocOptionSuch).ok()?.keyword())
+}
+
+/// Whether a line has the syntax of a statement. Its values may still be invalid.
+pub(crate) fn has_valid_syntax(text: &str) -> bool {
+    matches!(parse_statement(&mut Line::detached(text)), Some((_, Ok(_))))
+}
+
 /// Parses a document, and stops at the first error.
 pub fn parse(text: &str) -> Result<Value, DocError> {
-    let mut parser = Parser::default();
-    (1..).zip(text.split('\n')).try_for_each(|(line_number, line)| parser.add_line(line_number, line))?;
+    let mut parser = Parser { names: declared_names(text), ..Parser::default() };
+    (1..).zip(split_lines(text)).try_for_each(|(line_number, line)| parser.add_line(line_number, line))?;
+    Ok(parser.finish())
+}
+
+/// Parses one statement that refers to the monitors of `scenario`.
+pub fn parse_for(statement: &str, scenario: &Scenario) -> Result<Value, DocError> {
+    let names = scenario.monitors.iter().map(|mon| ["mon.", &mon.name].concat()).collect();
+    let mut parser = Parser { names, ..Parser::default() };
+    parser.add_line(1, statement)?;
     Ok(parser.finish())
 }
 
@@ -171,12 +214,10 @@ pub fn parse_skipping_errors(
     skipped_lines: &mut BTreeSet<u32>,
     max_errors: usize,
 ) -> (Value, Vec<DocError>) {
-    let (mut parser, mut errors) = (Parser::default(), Vec::new());
+    let (mut parser, mut errors) = (Parser { names: declared_names(text), ..Parser::default() }, Vec::new());
     let (mut is_last_text_skipped, mut is_last_question_skipped) = (false, false);
-    for (line_number, line) in (1..).zip(text.split('\n')) {
-        let Some(first_word) = line.split_whitespace().next().filter(|first_word| !first_word.starts_with('#')) else {
-            continue;
-        };
+    for (line_number, line) in (1..).zip(split_lines(text)) {
+        let Some(first_word) = statement_keyword(line) else { continue };
         let extends_skipped_line = if first_word == "in" {
             is_last_text_skipped
         } else {
@@ -203,6 +244,7 @@ pub fn parse_skipping_errors(
 
 #[derive(Default)]
 struct Parser {
+    names: Vec<String>,
     document: Vec<Field>,
     translation_target: Option<TranslationTarget>,
 }
@@ -210,18 +252,15 @@ struct Parser {
 impl Parser {
     /// Parses one line. An invalid line leaves the document unchanged.
     fn add_line(&mut self, line_number: u32, text: &str) -> Result<(), DocError> {
-        let mut cursor = Cursor { rest: text, position: Place { line: line_number, column: 1 } };
-        cursor.skip_whitespace();
-        let position = cursor.position;
-        let title = parse_title(&mut cursor)?;
-        let mut line = Line::tokenize(&mut cursor)?;
-        if let Some(title) = title {
-            line.require_end()?;
-            push_field(&mut self.document, "title", position, title);
-            self.translation_target = Some(TranslationTarget::Title);
-        } else if !line.at_end() {
-            self.translation_target = parse_statement(&mut line, &mut self.document, self.translation_target)?;
+        let start = Line::new(text, line_number, &self.names);
+        if start.at_end() {
+            return start.require_end();
         }
+        let (statement, fields) =
+            parse_statement(&mut start.fork()).ok_or_else(|| suggest::unknown_statement_error(start.fork()))?;
+        let fields = fields.map_err(|error| suggest::misplaced_keyword_error(start.fork()).unwrap_or(error))?;
+        self.translation_target =
+            add_statement(statement, start.position(), fields, &mut self.document, self.translation_target)?;
         Ok(())
     }
 
@@ -230,58 +269,34 @@ impl Parser {
     }
 }
 
-/// Parses a `title` line, whose text is either quoted or runs up to a comment. Returns `None` for any other line.
-fn parse_title(cursor: &mut Cursor<'_>) -> Result<Option<Value>, DocError> {
-    let rest = cursor.rest.strip_prefix("title");
-    if !rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_whitespace)) {
-        return Ok(None);
-    }
-    cursor.eat_str("title");
-    cursor.take_while(|c| c != '\n' && c.is_whitespace());
-    let position = cursor.position;
-    let text = if cursor.peek() == Some('"') { parse_quoted(cursor)? } else { parse_unquoted_title(cursor) };
-    Ok(Some(Value::new(position, Data::Text(text))))
+fn take_keyword(line: &mut Line<'_>) -> Option<&'static Statement> {
+    let token = line.next_label(Phrase::DocStatement).ok().filter(|token| token.kind == TokenKind::Unquoted)?;
+    STATEMENTS.iter().find(|statement| statement.keyword.eq_ignore_ascii_case(&token.text))
 }
 
-/// Consumes the line up to a comment. A `#` starts a comment only after whitespace and not before a digit, so `Rack #4`
-/// is kept intact.
-fn parse_unquoted_title(cursor: &mut Cursor<'_>) -> String {
-    let mut text = String::new();
-    while let Some(c) = cursor.peek().filter(|c| *c != '\n') {
-        let follows_space = text.is_empty() || text.ends_with(char::is_whitespace);
-        if c == '#' && follows_space && !cursor.rest[1..].starts_with(|c: char| c.is_ascii_digit()) {
-            break;
-        }
-        text.push(c);
-        cursor.next();
-    }
-    text.truncate(text.trim_end().len());
-    text
+/// Parses a line into its statement and fields. `None` if it does not begin with a keyword.
+fn parse_statement(line: &mut Line<'_>) -> Option<(&'static Statement, Result<Vec<Field>, DocError>)> {
+    let start = line.cursor.clone();
+    let statement = take_keyword(line)?;
+    let fields = match statement.keyword {
+        "title" => line.parse_title(start).map(|title| vec![Field::new("title", title)]),
+        _ => statement.syntax.parse(line),
+    };
+    Some((statement, fields.and_then(|fields| line.require_end().map(|()| fields))))
 }
 
-/// Parses a statement and adds it to the document. Returns the text that a translation on the next line would apply to.
-fn parse_statement(
-    line: &mut Line,
+/// Adds a statement to the document. Returns the text that a translation on the next line would apply to.
+fn add_statement(
+    statement: &Statement,
+    position: Place,
+    mut fields: Vec<Field>,
     document: &mut Vec<Field>,
     translation_target: Option<TranslationTarget>,
 ) -> Result<Option<TranslationTarget>, DocError> {
-    let keyword = line.next_word(Phrase::DocStatement)?;
-    if keyword.kind != TokenKind::Unquoted {
-        return Err(keyword.expected_error(Phrase::DocStatementSuch));
-    }
-    let Some(statement) = STATEMENTS.iter().find(|statement| statement.keyword == keyword.text) else {
-        return Err(suggest::unknown_statement_error(&keyword, line));
-    };
-    if keyword.text == "expect" {
-        line.set_monitor_names(names_shadowing_conditions(document));
-    }
-    let mut fields =
-        statement.syntax.parse(line).map_err(|error| suggest::misplaced_keyword_error(line).unwrap_or(error))?;
-    line.require_end()?;
     // Give the fields the keyword's position, so that a "duplicate field" error points at the statement. Fields of
     // list, `option`, `on` and `require` statements keep their own positions.
     if !matches!(statement.target, Target::List(_)) && !["option", "on", "require"].contains(&statement.keyword) {
-        fields.iter_mut().for_each(|field| field.at = keyword.position);
+        fields.iter_mut().for_each(|field| field.at = position);
     }
     match statement.target {
         Target::Document => document.extend(fields),
@@ -289,40 +304,25 @@ fn parse_statement(
             return continuation::attach_to_statement(
                 document,
                 statement.keyword,
-                keyword.position,
+                position,
                 fields,
                 translation_target,
             );
         }
-        Target::List(list) => conditions::push_to_list(document, list, object(keyword.position, fields)),
+        Target::List(list) => conditions::push_to_list(document, list, object(position, fields)),
         Target::Object(name) => match document.iter_mut().find(|field| field.name == name) {
             Some(Field { value: Value { data: Data::Object(existing_fields), .. }, .. }) => {
                 existing_fields.extend(fields)
             }
-            _ => push_field(document, name, keyword.position, object(keyword.position, fields)),
+            _ => push_field(document, name, position, object(position, fields)),
         },
     }
     Ok(match statement.keyword {
+        "title" => Some(TranslationTarget::Title),
         "note" => Some(TranslationTarget::Note),
         "ask" => Some(TranslationTarget::Question),
         _ => None,
     })
-}
-
-/// Returns the words in the `monitors` line that are also condition keywords, such as `serving`.
-///
-/// The printer writes such a name with a prefix, as `mon.serving`. An unprefixed one therefore comes from a document
-/// that predates the keyword, where the word always means the monitor.
-fn names_shadowing_conditions(document: &[Field]) -> Vec<String> {
-    let mut fields = document.iter();
-    let Some(Data::List(names)) = fields.find(|field| field.name == "monitors").map(|field| &field.value.data) else {
-        return Vec::new();
-    };
-    let to_conflicting_name = |value: &Value| match &value.data {
-        Data::Text(name) if NEWER_CONDITIONS.contains(&name.as_str()) => Some(name.clone()),
-        _ => None,
-    };
-    names.iter().filter_map(to_conflicting_name).collect()
 }
 
 pub fn push_field(fields: &mut Vec<Field>, name: &str, position: Place, value: Value) {

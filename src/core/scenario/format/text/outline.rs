@@ -4,8 +4,8 @@
 
 use std::ops::Range;
 
-use super::line::ExpectedToken;
-use super::{Line, STATEMENTS, TokenKind, parse_title, statement_keywords};
+use super::line::{ExpectedToken, Recording};
+use super::{Line, TokenKind, parse_statement, statement_keywords};
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
 use crate::mon::{Kind as MessageKind, LeaseState};
@@ -13,7 +13,6 @@ use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{MON_FIELDS, escape_mon_prefix, prefix_if_ambiguous};
 use crate::scenario::lesson_spec::QuestionKind;
-use crate::scenario::syntax::Cursor;
 use crate::scenario::{Edition, Overlay, RankOrder, Scenario, Session, Starts, StateName, Strategy};
 use crate::text::Phrase;
 
@@ -34,34 +33,22 @@ pub enum TokenRole {
 
 /// Returns the byte range and role of each word of a line, even if the line is invalid.
 pub(crate) fn highlight_tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
-    let mut cursor = Cursor::new(text);
-    cursor.skip_whitespace();
-    let indent = text.len() - cursor.rest.len();
+    let (recording, rest) = record(text);
+    let byte_offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
     let mut tokens = Vec::new();
-    if !matches!(parse_title(&mut cursor), Ok(None)) {
-        let keyword_end = indent + "title".len();
-        tokens.push((indent..keyword_end, TokenRole::Keyword));
-        tokens.push((keyword_end..text.len() - cursor.rest.len(), TokenRole::Text));
-    } else {
-        let line = record_expected_tokens(text);
-        let byte_offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
-        for (index, token) in line.tokens().iter().enumerate() {
-            let role = match line.expected_tokens_at(index).last() {
-                _ if token.kind == TokenKind::Quoted => TokenRole::Text,
-                Some(ExpectedToken::Literal(word)) if word == token.text => TokenRole::Keyword,
-                Some(ExpectedToken::Word(Phrase::DocStatement)) => TokenRole::Keyword,
-                Some(ExpectedToken::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
-                Some(ExpectedToken::Word(expected)) if !name_candidates(expected).is_empty() => TokenRole::Name,
-                _ => TokenRole::Value,
-            };
-            tokens.push((
-                byte_offsets[token.position.column as usize - 1]..byte_offsets[token.end_column as usize - 1],
-                role,
-            ));
-        }
+    for (index, token) in recording.tokens.iter().enumerate() {
+        let role = match recording.expected_at(index).last() {
+            _ if token.kind == TokenKind::Quoted => TokenRole::Text,
+            Some(ExpectedToken::Literal(word)) if word == token.keyword() => TokenRole::Keyword,
+            Some(ExpectedToken::Word(Phrase::DocStatement)) => TokenRole::Keyword,
+            Some(ExpectedToken::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
+            Some(ExpectedToken::Word(expected)) if !name_candidates(expected).is_empty() => TokenRole::Name,
+            _ => TokenRole::Value,
+        };
+        let start = byte_offsets[token.position.column as usize - 1];
+        tokens.push((start..start + token.source.len(), role));
     }
-    let rest = text[tokens.last().map_or(0, |(range, _)| range.end)..].trim_start();
-    let role = if rest.starts_with('#') { TokenRole::Comment } else { TokenRole::Text };
+    let role = if rest.starts_with('"') { TokenRole::Text } else { TokenRole::Comment };
     tokens.extend((!rest.is_empty()).then_some((text.len() - rest.len()..text.len(), role)));
     tokens
 }
@@ -70,16 +57,16 @@ pub(crate) fn highlight_tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
 pub(crate) fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String> {
     // Parse with and without a trailing dummy word. With it, a list parser looks for another item; without it, the
     // parser moves on to the next argument. Both are valid completions.
-    let (line, line_with_dummy) =
-        (record_expected_tokens(line_prefix), record_expected_tokens(&format!("{line_prefix} x")));
-    let index = line.tokens().len();
-    if line_with_dummy.tokens().len() == index {
+    let text_with_dummy = format!("{line_prefix} x");
+    let (line, line_with_dummy) = (record(line_prefix).0, record(&text_with_dummy).0);
+    let index = line.tokens.len();
+    if line_with_dummy.tokens.len() == index {
         // The dummy word added no token, so the cursor is inside a comment or a string. Offer nothing.
         return Vec::new();
     }
-    let previous_word = line.tokens().last().map_or("", |token| &token.text);
+    let previous_word = line.tokens.last().map(|token| token.keyword()).unwrap_or_default();
     let mut words = Vec::new();
-    for expected_token in line_with_dummy.expected_tokens_at(index).chain(line.expected_tokens_at(index)) {
+    for expected_token in line_with_dummy.expected_at(index).chain(line.expected_at(index)) {
         let candidates: Vec<String> = match expected_token {
             ExpectedToken::Literal(word) => vec![word.to_owned()],
             ExpectedToken::Word(Phrase::DocMonSuch) => {
@@ -90,7 +77,7 @@ pub(crate) fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String>
             }
             ExpectedToken::Word(expected) => name_candidates(expected)
                 .iter()
-                .chain(value_candidates(expected, previous_word))
+                .chain(value_candidates(expected, &previous_word))
                 .map(|word| (*word).into())
                 .collect(),
         };
@@ -103,17 +90,21 @@ pub(crate) fn completions(line_prefix: &str, scenario: &Scenario) -> Vec<String>
     words
 }
 
-/// Parses a line, and returns it with a record of the tokens that the parser expected.
-fn record_expected_tokens(text: &str) -> Line {
-    let tokenize = |text| Line::tokenize(&mut Cursor::new(text));
-    let before_quote = text.split('"').next().unwrap_or_default();
-    let mut line = tokenize(text).or_else(|_| tokenize(before_quote)).unwrap_or_default().with_recording();
-    let keyword = line.next_word(Phrase::DocStatement).map(|word| word.text).unwrap_or_default();
-    if let Some(statement) = STATEMENTS.iter().find(|statement| statement.keyword == keyword) {
-        // Ignore parse errors: the expected tokens recorded before an error are still valid.
-        let _ = statement.syntax.parse(&mut line);
+/// Parses a line. Also returns the text after its last token: a comment, or an invalid quoted text.
+fn record(text: &str) -> (Recording<'_>, &str) {
+    let mut line = Line::detached(text);
+    line.recording = Some(Recording::default());
+    // Ignore parse errors: the expected tokens recorded before an error are still valid.
+    parse_statement(&mut line);
+    while line.advance().is_some() {}
+    (line.recording.unwrap_or_default(), line.cursor.rest)
+}
+
+impl Recording<'_> {
+    fn expected_at(&self, index: usize) -> impl Iterator<Item = ExpectedToken> {
+        let from_index = &self.expected[self.expected.partition_point(|(i, _)| *i < index)..];
+        from_index.iter().take_while(move |(i, _)| *i == index).map(|(_, expected)| *expected)
     }
-    line
 }
 
 fn name_candidates(expected: Phrase) -> Vec<&'static str> {

@@ -1,7 +1,8 @@
 //! Statement arguments that have their own parser and formatter.
 
 use super::continuation::format_answer;
-use super::{Line, TokenKind, object, push_field, quote};
+use super::token::closing_quotes;
+use super::{Line, object, push_field, quote, quote_if_punctuated};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::scenario::default_name;
 use crate::scenario::format::grammar::{Form, actions, find_field};
@@ -18,7 +19,9 @@ pub const TITLE: Form = Form::Fields {
     },
     format: |fields| {
         let title = Form::Words.format(find_field(fields, "title")?);
-        let can_omit_quotes = title.trim() == title && !title.contains(['#', '"', '\n']);
+        let can_omit_quotes = title.trim() == title
+            && !title.contains(['#', '"', '\n'])
+            && !title.starts_with(|c| closing_quotes(c).is_some());
         Some(if can_omit_quotes { title } else { quote(&title) })
     },
 };
@@ -72,14 +75,15 @@ pub const MON_FIELDS: Form = Form::Fields {
         let mut fields = Vec::new();
         while fields.is_empty() || !line.at_end() {
             let name_token = line.next_word(Phrase::DocMonFieldSuch)?;
-            let value = match name_token.text.as_str() {
+            let value = match name_token.keyword().as_str() {
                 "monmap" => Form::Mons(keywords::MON_FIELDS).parse(line)?,
                 "seed_map" | "features" | "required_features" => {
                     Form::Mons(&keywords::MON_FIELDS[..keywords::RESERVED_MON_FIELD_COUNT]).parse(line)?
                 }
-                _ => line.next_word(Phrase::DocItsValue)?.to_scalar(),
+                "location" | "fsid" => line.next_word(Phrase::DocItsValue)?.to_number_or_text(),
+                _ => line.parse_scalar(Phrase::DocItsValue)?,
             };
-            push_field(&mut fields, &name_token.text, name_token.position, value);
+            push_field(&mut fields, &name_token.keyword(), name_token.position, value);
         }
         Ok(fields)
     },
@@ -88,7 +92,7 @@ pub const MON_FIELDS: Form = Form::Fields {
             let form = match field.name.as_str() {
                 "seed_map" | "monmap" => Form::Mons(&[]),
                 "fsid" | "public_addr" => Form::Text(Phrase::DocAnyWord),
-                _ => Form::Words,
+                _ => super::WORD,
             };
             [&field.name, " ", &form.format(&field.value)].concat()
         });
@@ -100,18 +104,30 @@ pub const MON_FIELDS: Form = Form::Fields {
 pub const OPTION: Form = Form::Fields {
     names: &[],
     parse: |line| {
-        let name_token = line.next_word(Phrase::DocOptionSuch)?;
-        let value = line.next_word(Phrase::DocOptionValueSuch)?.to_scalar();
-        let mut fields = Vec::new();
-        push_field(&mut fields, &name_token.text, name_token.position, value);
-        Ok(fields)
+        let name_token = line.next_label(Phrase::DocOptionSuch)?;
+        let (name, position) = (name_token.keyword(), line.position());
+        let value = if OPTIONS.iter().any(|option| option.name == name && option.unit == Unit::Names) {
+            // As in Ceph, a list consists of names, even if they are numbers.
+            let mut mons = line.parse_non_empty_mons(&[])?;
+            let is_list = mons.len() > 1;
+            for mon in mons.iter_mut().filter(|mon| is_list && matches!(mon.data, Data::Number(_))) {
+                mon.data = Data::Text(mon.source_text().to_owned());
+            }
+            Value::new(position, Data::List(mons))
+        } else if let Some(time) = line.take_time_at(line.cursor.clone()) {
+            // The reader decides whether this option takes a time.
+            Value::new(position, Data::Text(time.source_text().to_owned()))
+        } else {
+            line.parse_scalar(Phrase::DocOptionValueSuch)?
+        };
+        Ok(vec![Field { name, at: name_token.position, value }])
     },
     format: |fields| {
         let field = fields.first()?;
         let option = OPTIONS.iter().find(|option| option.name == field.name)?;
         let value = match &field.value.data {
             Data::Number(seconds) if option.unit == Unit::Seconds => format_duration(seconds.scaled(1_000_000)?),
-            _ => Form::Words.format(&field.value),
+            _ => quote_if_punctuated(&Form::Words.format(&field.value)),
         };
         Some([&field.name, " ", &value].concat())
     },
@@ -144,6 +160,13 @@ pub const FOLLOW_UPS: Form = Form::Fields {
     },
 };
 
+/// The answer that a `because`, `on` or `label` line refers to.
+pub const ANSWER: Form = Form::Fields {
+    names: &["text"],
+    parse: |line| Ok(vec![Field::new("text", line.parse_answer()?)]),
+    format: |fields| find_field(fields, "text").map(format_answer),
+};
+
 /// The answers to a question. An asterisk marks the correct ones: `0 1* "no leader"`.
 pub const ANSWERS: Form = Form::Fields {
     names: &["answers"],
@@ -167,17 +190,14 @@ pub const ANSWERS: Form = Form::Fields {
     },
 };
 
-fn parse_answer(line: &mut Line) -> Result<Value, DocError> {
-    let answer = line.next_word(Phrase::DocAnswer)?;
-    if answer.kind == TokenKind::Operator {
-        return Err(answer.expected_error(Phrase::DocAnswer));
-    }
-    let mut fields = vec![Field::new("text", answer.text_value())];
+fn parse_answer(line: &mut Line<'_>) -> Result<Value, DocError> {
+    let position = line.position();
+    let mut fields = vec![Field::new("text", line.parse_answer()?)];
     let star_position = line.position();
     if line.eat("*") {
         fields.push(Field::new("right", Value::new(star_position, Data::Bool(true))));
     }
-    Ok(object(answer.position, fields))
+    Ok(object(position, fields))
 }
 
 /// The actions that a task forbids, such as `kill quorum_exit`.
@@ -201,11 +221,12 @@ pub const OVERLAYS: Form = Form::Fields {
 };
 
 /// Reads the rest of the line as one or more words.
-fn parse_word_list(line: &mut Line, field_name: &str, expected: Phrase) -> Result<Vec<Field>, DocError> {
+fn parse_word_list(line: &mut Line<'_>, field_name: &str, expected: Phrase) -> Result<Vec<Field>, DocError> {
     let position = line.position();
     let mut names = Vec::new();
     while names.is_empty() || !line.at_end() {
-        names.push(line.next_word(expected)?.text_value());
+        let token = line.next_word(expected)?;
+        names.push(token.positioned_value(Data::Text(token.keyword())));
     }
     Ok(vec![Field::new(field_name, Value::new(position, Data::List(names)))])
 }

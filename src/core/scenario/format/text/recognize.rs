@@ -3,16 +3,17 @@
 //! A line counts as a statement if it consists of keywords and values, even if it has an error, which the parser
 //! reports later. Checking only the first word is not enough, because many keywords can also begin a sentence.
 
-use super::suggest::{closest_action_name, has_valid_syntax, is_time, starts_with_action_name};
-use super::{Line, STATEMENTS, TokenKind, is_continuation, statement_keywords};
+use super::suggest::{closest_action_name, is_time, standard_words, starts_with_action_name};
+use super::{Line, STATEMENTS, has_valid_syntax, is_continuation, statement_keywords};
 use crate::mon::Kind as MessageKind;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::format::grammar::Form;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::keywords;
-use crate::scenario::syntax::{Cursor, Number, closest_match};
+use crate::scenario::syntax::{Number, closest_match};
 use crate::scenario::{Edition, How, Overlay, Session, Starts, StateName, Strategy, limits};
+use crate::text::Phrase;
 
 /// Common English words that the grammar does not use. A line that contains any of them is treated as a sentence.
 const PROSE_WORDS: &str = "about again also an and any are as be been but can cheers could dear did do does for had \
@@ -62,9 +63,14 @@ struct LineFeatures {
     has_label_colon: bool,
     has_final_punctuation: bool,
     is_sentence: bool,
+    has_valid_syntax: bool,
 }
 
 impl LineFeatures {
+    const fn looks_like_code(&self) -> bool {
+        !self.is_capitalized && !self.has_final_punctuation
+    }
+
     fn unknown_word_count(&self) -> usize {
         count_unknown(&self.argument_classes)
     }
@@ -89,9 +95,8 @@ fn count_unknown(classes: &[WordClass]) -> usize {
 }
 
 impl LineClassifier {
-    /// Creates a classifier for a text. `lines` holds the text's lines that begin with a keyword, each in raw and
-    /// normalized form.
-    pub fn new(lines: &[(&str, String)]) -> Self {
+    /// Creates a classifier for a text. `lines` holds the text's lines that begin with a keyword.
+    pub fn new(lines: &[&str]) -> Self {
         let mut grammar_words = keywords::all_keywords();
         grammar_words.extend(OPTIONS.iter().map(|option| option.name));
         let value_name_lists: [&[&str]; 10] = [
@@ -109,21 +114,22 @@ impl LineClassifier {
         grammar_words.extend(value_name_lists.into_iter().flatten());
         let mut classifier =
             Self { keywords: statement_keywords(), grammar_words, monitor_names: Vec::new(), has_question: false };
-        let lines: Vec<LineFeatures> =
-            lines.iter().filter_map(|(raw, line)| classifier.extract_features(raw, line)).collect();
+        let lines: Vec<LineFeatures> = lines.iter().filter_map(|line| classifier.extract_features(line)).collect();
         classifier.has_question =
             lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
         // Any word can be a monitor name, so use a line such as "Monitors keep flapping" as the monitor list only if
         // there is no more plausible one.
-        let monitors_lines = lines.into_iter().filter(|line| line.words[0] == "monitors" && !line.is_sentence);
-        let likeliest_line = monitors_lines.min_by_key(|line| line.is_capitalized && line.unknown_word_count() > 0);
+        let monitors_lines = lines.into_iter().filter(|line| {
+            line.words[0] == "monitors" && (!line.is_sentence || line.looks_like_code() || line.has_label_colon)
+        });
+        let likeliest_line =
+            monitors_lines.min_by_key(|line| (line.is_sentence, line.is_capitalized && line.unknown_word_count() > 0));
         classifier.monitor_names = likeliest_line.map(|mut line| line.words.split_off(1)).unwrap_or_default();
         classifier
     }
 
-    /// Classifies a line, given its `raw` text and its `normalized` spelling.
-    pub fn classify(&self, raw: &str, normalized: &str) -> LineKind {
-        let Some(line) = self.extract_features(raw, normalized) else { return LineKind::Prose };
+    pub fn classify(&self, raw: &str) -> LineKind {
+        let Some(line) = self.extract_features(raw) else { return LineKind::Prose };
         let first_word = line.words[0].as_str();
         let starts_with_keyword = self.keywords.contains(&first_word) || starts_with_action_name(&line.words);
         let is_statement = if strsim::osa_distance(first_word, "title") <= 1 {
@@ -132,7 +138,7 @@ impl LineClassifier {
                 raw.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
             !(line.is_capitalized && !line.has_label_colon && continues_lowercase && line.has_final_punctuation)
         } else if starts_with_keyword {
-            has_timed_action(&line) || self.has_plausible_arguments(&line)
+            has_timed_action(&line) || could_be_timed_statement(&line) || self.has_plausible_arguments(&line)
         } else {
             has_timed_action(&line)
                 || !line.has_final_punctuation && ends_with_action(&line, 1)
@@ -159,8 +165,8 @@ impl LineClassifier {
         !self.has_question && is_continuation(word)
     }
 
-    fn extract_features(&self, raw: &str, normalized: &str) -> Option<LineFeatures> {
-        let words = split_words(normalized);
+    fn extract_features(&self, raw: &str) -> Option<LineFeatures> {
+        let (words, has_valid_syntax) = (split_words(raw), has_valid_syntax(raw));
         let raw = raw.split(" #").next().unwrap_or(raw).trim_end();
         let first_word = raw.split_whitespace().next()?;
         let is_capitalized = first_word.starts_with(char::is_uppercase) && raw.contains(char::is_lowercase);
@@ -186,6 +192,7 @@ impl LineClassifier {
         Some(LineFeatures {
             is_sentence: has_prose_word || is_intro_or_question || has_sentence_form && has_several_unknown_words,
             has_label_colon,
+            has_valid_syntax,
             words,
             argument_classes,
             first_word_class,
@@ -197,7 +204,7 @@ impl LineClassifier {
     fn classify_word(&self, word: &str) -> WordClass {
         let is_monitor =
             word.len() == 1 || word.starts_with("mon.") || self.monitor_names.iter().any(|name| name == word);
-        let is_number = Number::parse(word.trim_start_matches(['#', '+', '-'])).is_some();
+        let is_number = word.trim_start_matches(['#', '+', '-']).split(',').all(|part| Number::parse(part).is_some());
         let is_literal = word.starts_with('"') || word.chars().all(|c| "-<>=|*".contains(c));
         if is_monitor || is_number || is_literal || word.split("..").all(is_time) {
             WordClass::Value
@@ -218,25 +225,36 @@ impl LineClassifier {
             let has_quoted_text = line.words.iter().any(|word| word.starts_with('"'));
             return !line.is_sentence && (has_quoted_text || line.has_only_known_words());
         }
+        // A valid line can resemble a sentence, as `mon a location us` does. But some statements accept any words.
+        let is_valid = line.has_valid_syntax
+            && match first_word {
+                "monitors" => false,
+                "mon" => line.words.get(2).is_some_and(|word| keywords::MON_FIELDS.contains(&word.as_str())),
+                "only" | "forbid" => line.looks_like_code(),
+                _ => {
+                    line.looks_like_code()
+                        || line.words.iter().any(|word| word.starts_with(|c: char| c == '"' || c.is_ascii_digit()))
+                }
+            };
         // A note with missing quotes looks like a sentence, so accept any text after the keyword and time.
         let takes_quoted_text = statement
             .is_some_and(|statement| statement.syntax.terms.iter().any(|term| matches!(term.1, Form::Quoted(_))));
-        if takes_quoted_text && line.words.get(1).is_some_and(|word| is_time(word)) {
+        if is_valid || takes_quoted_text && line.words.get(1).is_some_and(|word| is_time(word)) {
             return true;
         }
-        let looks_like_code = !line.is_capitalized && !line.has_final_punctuation;
         if line.is_sentence {
-            return looks_like_code && line.begins_with_value();
+            return line.looks_like_code() && line.begins_with_value();
         }
         let is_complete_statement = match statement {
             Some(_) if first_word == "monitors" && line.is_capitalized => false,
-            Some(_) => line.parses_with_keyword(first_word) && (line.has_label_colon || !line.has_final_punctuation),
+            Some(_) => line.has_valid_syntax && (line.has_label_colon || !line.has_final_punctuation),
             None => line.argument_classes.is_empty(),
         };
         is_complete_statement
             || line.begins_with_value()
             || line.has_only_known_words()
-            || looks_like_code && line.unknown_word_count() <= 1
+            || line.looks_like_code()
+                && (line.unknown_word_count() <= 1 || line.argument_classes.contains(&WordClass::Value))
     }
 
     /// Whether the first word is a mistyped keyword or action: `sede 42`, `monitors5`, `kil 0`, `kill(0)`.
@@ -258,6 +276,28 @@ impl LineClassifier {
                 line.has_only_known_words() || line.parses_with_keyword(corrected_start)
             }
         })
+    }
+}
+
+/// Whether a line that begins with `at` or `expect` could be meant as a statement. Skipping it would change the run, or
+/// let an expectation pass unchecked.
+fn could_be_timed_statement(line: &LineFeatures) -> bool {
+    let (first_word, rest) = (line.words[0].as_str(), &line.words[1..]);
+    let has_value = line.argument_classes.contains(&WordClass::Value);
+    let has_action = (0..rest.len()).any(|index| starts_with_action_name(&rest[index..]));
+    let starts_with_digit = rest.first().is_some_and(|word| word.starts_with(|c: char| c.is_ascii_digit()));
+    match first_word {
+        // A full sentence without an action or a monitor is narration: "At 12s the leader dies."
+        "at" if line.is_sentence && line.is_capitalized && line.has_final_punctuation && !has_action => {
+            rest.iter().take(2).any(|word| is_time(word)) && line.argument_classes[1..].contains(&WordClass::Value)
+        }
+        "at" => {
+            rest.iter().any(|word| is_time(word))
+                || has_action && has_value
+                || starts_with_digit && !line.is_capitalized
+        }
+        "expect" => !line.is_capitalized || has_value || rest.iter().any(|word| CONDITIONS.contains(&word.as_str())),
+        _ => false,
     }
 }
 
@@ -305,19 +345,20 @@ pub(super) fn is_prose_word(word: &str) -> bool {
 }
 
 /// Returns up to `MAX_WORDS` words of a line, in lowercase. A quoted string becomes `""`, even if it is not closed.
-fn split_words(line: &str) -> Vec<String> {
+fn split_words(text: &str) -> Vec<String> {
     const MAX_WORDS: usize = 64;
-    let before_quote = line.split('"').next().unwrap_or(line);
-    let Ok(mut tokens) = Line::tokenize(&mut Cursor::new(line)) else {
-        return split_words(before_quote).into_iter().chain(["\"\"".to_owned()]).collect();
+    let mut line = Line::detached(text);
+    // Split `seed:42`, but not the time `00:12`.
+    let is_label = line.peek().is_some_and(|token| token.source.starts_with(char::is_alphabetic));
+    let label = is_label.then(|| line.next_label(Phrase::DocStatement).ok()).flatten().map(|token| token.text);
+    let mut words: Vec<String> = label.into_iter().chain(standard_words(&mut line)).take(MAX_WORDS).collect();
+    words.extend(line.cursor.rest.starts_with('"').then(|| "\"".to_owned()));
+    let simplify = |word: &String| {
+        if word.starts_with('"') {
+            "\"\"".to_owned()
+        } else {
+            word.trim_matches(['(', ')', '`', ':', '!', '?']).to_lowercase()
+        }
     };
-    let normalize_token = |token: super::line::Token| match token.kind {
-        TokenKind::Quoted => "\"\"".to_owned(),
-        _ => token.text.trim_matches(['(', ')', '`', ',', ':', '!', '?']).to_lowercase(),
-    };
-    std::iter::from_fn(|| tokens.advance())
-        .map(normalize_token)
-        .filter(|word| !word.is_empty())
-        .take(MAX_WORDS)
-        .collect()
+    words.iter().map(simplify).filter(|word| !word.is_empty()).collect()
 }

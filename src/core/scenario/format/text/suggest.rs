@@ -1,18 +1,37 @@
 //! Suggests a statement for a line that does not begin with a keyword.
 
-use super::line::Token;
 use super::recognize::is_prose_word;
-use super::{Line, STATEMENTS, TokenKind, quote, statement_keywords};
+use super::{Line, TokenKind, has_valid_syntax, quote, statement_keywords, take_keyword};
 use crate::mon::release::options::OPTIONS;
-use crate::scenario::format::grammar::actions;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
-use crate::scenario::syntax::{Cursor, DocError, closest_match, parse_time, shorten};
+use crate::scenario::format::grammar::{Form, actions};
+use crate::scenario::format::keywords::all_keywords;
+use crate::scenario::syntax::characters::plain_chars;
+use crate::scenario::syntax::{DocError, closest_match, parse_time, shorten};
 use crate::text::{Phrase, Said};
 
-fn source_words(line: &Line) -> Vec<String> {
-    let to_source =
-        |token: &Token| if token.kind == TokenKind::Quoted { quote(&token.text) } else { token.text.clone() };
-    line.tokens().iter().map(to_source).collect()
+/// Returns the rest of a line as words in their standard spelling. A time is one word.
+pub(super) fn standard_words(line: &mut Line<'_>) -> impl Iterator<Item = String> {
+    let keywords = all_keywords();
+    std::iter::from_fn(move || {
+        let rest = line.cursor.rest;
+        // After `kill`, `0 d` is two monitors.
+        let is_time = line.fork().parse_time(Phrase::DocTime).ok().filter(|time| !time.source_text().ends_with(" d"));
+        if let Some(time) = is_time.and_then(|_| line.parse_time(Phrase::DocTime).ok()) {
+            return Some(
+                plain_chars(time.source_text()).filter(|c| !c.is_whitespace()).collect::<String>().to_lowercase(),
+            );
+        }
+        if rest.starts_with('#') {
+            return line.parse_ordinal().ok().map(|ordinal| format!("#{}", Form::Words.format(&ordinal)));
+        }
+        let token = line.advance()?;
+        Some(match token.kind {
+            TokenKind::Quoted => quote(&token.text),
+            _ if keywords.contains(&token.keyword().as_str()) && !line.is_name(&token.text) => token.keyword(),
+            _ => token.text,
+        })
+    })
 }
 
 /// Builds a "did you mean" message that suggests `replacement`. The message's `near` placeholder gets a shortened copy
@@ -24,38 +43,43 @@ fn suggestion_message(phrase: Phrase, replacement: String) -> Said {
 
 /// Returns the keyword that a line begins with, even if it is misspelled.
 pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
-    closest_match(line.split_whitespace().next().filter(|word| !word.starts_with('#'))?, &statement_keywords())
+    closest_match(&Line::detached(line).next_label(Phrase::DocStatement).ok()?.text, &statement_keywords())
 }
 
 /// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
-pub(super) fn misplaced_keyword_error(line: &Line) -> Option<DocError> {
-    let words = source_words(line);
-    let [first_word, time, keyword, rest @ ..] = &words[..] else { return None };
-    let corrected_prefix = match (first_word.as_str(), keyword.as_str()) {
-        ("at", "note" | "ask") => keyword,
-        ("at", "expect") => "expect at",
+pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
+    take_keyword(&mut line).filter(|statement| statement.keyword == "at")?;
+    let (time, token) = (line.parse_time(Phrase::DocTime).ok()?, line.advance()?);
+    let prefix = match token.keyword().as_str() {
+        "note" => "note",
+        "ask" => "ask",
+        "expect" => "expect at",
         _ => return None,
     };
-    let message = suggestion_message(Phrase::DocUnknownNear, [corrected_prefix, time, &rest.join(" ")].join(" "));
-    is_time(time).then(|| {
-        DocError::new(line.tokens()[2].position, message.with("word", keyword).with("kind", Phrase::DocAction))
-    })
+    let rest = standard_words(&mut line).collect::<Vec<_>>().join(" ");
+    let message = suggestion_message(Phrase::DocUnknownNear, [prefix, time.source_text(), &rest].join(" "));
+    Some(DocError::new(token.position, message.with("word", token.typed()).with("kind", Phrase::DocAction)))
 }
 
 /// Returns the error for a line whose first token is not a keyword.
-pub(super) fn unknown_statement_error(first_token: &Token, line: &Line) -> DocError {
-    let message = match find_suggestion(&source_words(line)) {
+pub(super) fn unknown_statement_error(mut line: Line<'_>) -> DocError {
+    let first_token = line.fork().next_label(Phrase::DocStatement).ok();
+    let Some(first_token) = first_token.filter(|token| token.kind == TokenKind::Unquoted) else {
+        return line.expected_error(Phrase::DocStatementSuch);
+    };
+    let message = match find_suggestion(&standard_words(&mut line).collect::<Vec<_>>()) {
         Some((phrase, replacement)) => suggestion_message(phrase, replacement),
         None => Phrase::DocNoStatement.into(),
     };
     DocError::new(
         first_token.position,
-        message.with("word", shorten(&first_token.text)).with("kind", Phrase::DocStatement),
+        message.with("word", shorten(first_token.source)).with("kind", Phrase::DocStatement),
     )
 }
 
 fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
-    let (first_word, line) = (words[0].as_str(), words.join(" "));
+    let (first_word, line) = (words.first()?.to_ascii_lowercase(), words.join(" "));
+    let first_word = first_word.as_str();
     let suggest = |statement: String| Some((Phrase::DocUnknownNear, statement));
     if let Some(time) = extract_time(first_word) {
         let keyword = if words.get(1).is_some_and(|word| word.starts_with('"')) { "note" } else { "at" };
@@ -73,9 +97,7 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
     if has_valid_syntax(&format!("expect {line}")) {
         return suggest(format!("expect {line}"));
     }
-    if let Some(keyword) =
-        closest_match(first_word, &statement_keywords()).filter(|_| !is_prose_word(&first_word.to_lowercase()))
-    {
+    if let Some(keyword) = closest_match(first_word, &statement_keywords()).filter(|_| !is_prose_word(first_word)) {
         return suggest(keyword.to_owned());
     }
     if let Some(action_index) =
@@ -125,11 +147,4 @@ pub(crate) fn begins_with_action(line: &str) -> bool {
 
 pub(super) fn closest_action_name(word: &str) -> Option<&'static str> {
     closest_match(word, &actions::names())
-}
-
-/// Whether a line has the syntax of a statement. Its values may still be invalid.
-pub(crate) fn has_valid_syntax(line: &str) -> bool {
-    let Ok(mut line) = Line::tokenize(&mut Cursor::new(line)) else { return false };
-    let statement = STATEMENTS.iter().find(|statement| line.eat(statement.keyword));
-    statement.is_some_and(|statement| statement.syntax.parse(&mut line).is_ok() && line.at_end())
 }
