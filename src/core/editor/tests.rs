@@ -60,6 +60,16 @@ fn a_fix_makes_its_line_valid() {
         ("  at 7s restrat a # why", "  at 7s restart a # why"),
         ("kill a # why", "at 10s kill a # why"),
         ("sede 4", "seed 4"),
+        ("at 7s unpause a", "at 7s resume a"),
+        ("AT 7 S UNPUASE a", "AT 7 S resume a"),
+        ("at 7s uncut a-b", "at 7s heal a-b"),
+        ("at 7s reboot a", "at 7s restart a"),
+        ("at 7s revive a", "at 7s restart a"),
+        ("unpause a", "at 10s resume a"),
+        ("expect at 7s lease a invalid", "expect at 7s lease a expired"),
+        ("// at 10s kill a # why", "# at 10s kill a # why"),
+        ("--at 10s kill a", "# at 10s kill a"),
+        ("mon election timeout = 10", "option mon_election_timeout 10"),
         ("option mon_leas 2s", "option mon_lease 2s"),
         ("at 10 kill a", "at 10s kill a"),
         ("at 12s note \"Look.\"", "note 12s \"Look.\""),
@@ -75,6 +85,15 @@ fn a_fix_makes_its_line_valid() {
     }
     for text in ["", r#"{"monscope": 1, "monitors": 3}"#] {
         assert_eq!(draft(text).analysis.problems[0].fix.as_ref().expect("a fix").apply(text), "monitors 3\n");
+    }
+}
+
+#[test]
+fn no_fix_reverses_the_intent() {
+    let lines = "do not kill a|undo cut a - b|-at 1s kill a|at 1s unwipe a|at 1s enable_stretch_mode|at 1s pause_off a|\
+        expect at 1s !serving|expect at 1s no_leader|expect at 1s leaderless|expect at 1s no_two_leaders";
+    for line in lines.split('|') {
+        assert_eq!(draft(&format!("monitors 3\n{line}")).analysis.problems[0].fix, None, "{line}");
     }
 }
 

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::ops::Deref;
 
+use super::spelling::intended_word;
 use crate::text::{Arg, Lang, Phrase, Said};
 
 /// A position in a document, as a 1-based line and column. Line 0 marks a value that has no source text.
@@ -59,7 +60,7 @@ impl DocError {
     /// Creates the error for a word that is not one of `valid_words`. `kind` describes what was expected, such as "an
     /// action".
     pub fn unknown(position: Place, kind: impl Into<Said>, word: &str, valid_words: &[&str]) -> Self {
-        let message = match closest_match(word, valid_words) {
+        let message = match intended_word(word, valid_words) {
             Some(candidate) => Phrase::DocUnknownNear.with("near", candidate),
             // Omit the valid choices if there are too many to read in one message.
             None if valid_words.is_empty() || valid_words.len() > 14 => Phrase::DocUnknown.into(),
@@ -119,45 +120,9 @@ pub(crate) fn shorten(word: &str) -> String {
     excerpt
 }
 
-/// Returns the entry of `valid_words` that `word` is most likely a misspelling of.
-pub(crate) fn closest_match<'a>(word: &str, valid_words: &[&'a str]) -> Option<&'a str> {
-    let max_distance = match word.chars().count() {
-        0 | 1 => return None,
-        2..=4 => 1,
-        5..=8 => 2,
-        _ => 3,
-    };
-    let lowercase_word = word.to_ascii_lowercase();
-    let edit_distance_to = |candidate: &&str| strsim::osa_distance(&lowercase_word, &candidate.to_ascii_lowercase());
-    let closest_word = valid_words
-        .iter()
-        .filter(|candidate| candidate.len().abs_diff(word.len()) <= max_distance)
-        .copied()
-        .min_by_key(edit_distance_to);
-    if let Some(closest_word) = closest_word.filter(|closest_word| edit_distance_to(closest_word) <= max_distance) {
-        return Some(closest_word);
-    }
-    let is_prefix_match = |candidate: &&str| {
-        candidate.len() > 2 && word.starts_with(*candidate) || word.len() > 2 && candidate.starts_with(word)
-    };
-    valid_words.iter().copied().find(is_prefix_match)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn suggests_closest_known_word() {
-        let valid_words = ["monitors", "title", "kill", "heal"];
-        assert_eq!(closest_match("monitor", &valid_words), Some("monitors"));
-        assert_eq!(closest_match("Tilte", &valid_words), Some("title"));
-        assert_eq!(closest_match("kil", &valid_words), Some("kill"));
-        assert_eq!(closest_match("healing", &valid_words), Some("heal"));
-        assert_eq!(closest_match("xyzzy", &valid_words), None);
-        assert_eq!(closest_match("", &valid_words), None);
-        assert_eq!(closest_match(&"k".repeat(500), &valid_words), None);
-    }
 
     #[test]
     fn message_includes_available_position_and_path() {

@@ -6,11 +6,13 @@ pub(crate) mod error;
 pub mod json;
 pub(crate) mod node;
 pub(crate) mod number;
+mod spelling;
 pub(crate) mod time;
 pub mod value;
 
 pub(crate) use cursor::Cursor;
-pub(crate) use error::{DocError, Place, closest_match, quoted, shorten};
+pub(crate) use error::{DocError, Place, quoted, shorten};
 pub(crate) use node::Node;
+pub(crate) use spelling::{closest_match, intended_word};
 pub(crate) use time::{format_duration, parse_time};
 pub(crate) use value::{Data, Field, Number, Value};

@@ -3,7 +3,7 @@
 //! A line counts as a statement if it consists of keywords and values, even if it has an error, which the parser
 //! reports later. Checking only the first word is not enough, because many keywords can also begin a sentence.
 
-use super::suggest::{closest_action_name, is_time, standard_words, starts_with_action_name};
+use super::suggest::{closest_action_name, intended_action_name, is_time, standard_words, starts_with_action_name};
 use super::{Line, STATEMENTS, has_valid_syntax, is_continuation, statement_keywords};
 use crate::mon::Kind as MessageKind;
 use crate::mon::release::feature::RELEASES;
@@ -268,7 +268,13 @@ impl LineClassifier {
             return line.has_only_known_words();
         }
         let keyword = closest_match(first_word, &self.keywords).map(str::to_owned);
-        let action = closest_action_name(first_word).map(|action| format!("at 1s {action}"));
+        // Synonyms are common words, so they need plausible arguments.
+        let action = if line.has_only_known_words() {
+            intended_action_name(first_word)
+        } else {
+            closest_action_name(first_word)
+        };
+        let action = action.map(|action| format!("at 1s {action}"));
         keyword.iter().chain(&action).any(|corrected_start| {
             if line.is_capitalized || line.has_final_punctuation {
                 line.has_only_known_words() && line.parses_with_keyword(corrected_start)
@@ -307,7 +313,7 @@ fn has_timed_action(line: &LineFeatures) -> bool {
     let Some(time_index) = line.words.iter().take(3).position(|word| is_time(word)) else { return false };
     let action_words = &line.words[time_index + 1..];
     if line.argument_classes.get(time_index + 1) == Some(&WordClass::Value) {
-        starts_with_action_name(action_words) || closest_action_name(&action_words[0]).is_some()
+        starts_with_action_name(action_words) || intended_action_name(&action_words[0]).is_some()
     } else {
         starts_with_action_name(action_words) && (!line.is_sentence || time_index == 0 || line.words[0] == "at")
     }

@@ -7,22 +7,24 @@ use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{Form, actions};
 use crate::scenario::format::keywords::all_keywords;
 use crate::scenario::syntax::characters::plain_chars;
-use crate::scenario::syntax::{DocError, closest_match, parse_time, shorten};
+use crate::scenario::syntax::{DocError, closest_match, intended_word, parse_time, shorten};
 use crate::text::{Phrase, Said};
+
+/// What begins a comment in other languages.
+const COMMENT_MARKERS: [&str; 7] = ["//", "--", "/*", "<!--", ";", "%", "~~"];
 
 /// Returns the rest of a line as words in their standard spelling. A time is one word.
 pub(super) fn standard_words(line: &mut Line<'_>) -> impl Iterator<Item = String> {
     let keywords = all_keywords();
     std::iter::from_fn(move || {
-        let rest = line.cursor.rest;
         // After `kill`, `0 d` is two monitors.
-        let is_time = line.fork().parse_time(Phrase::DocTime).ok().filter(|time| !time.source_text().ends_with(" d"));
-        if let Some(time) = is_time.and_then(|_| line.parse_time(Phrase::DocTime).ok()) {
+        let time = line.fork().parse_time(Phrase::DocTime).ok().filter(|time| !time.source_text().ends_with(" d"));
+        if let Some(time) = time.and_then(|_| line.parse_time(Phrase::DocTime).ok()) {
             return Some(
                 plain_chars(time.source_text()).filter(|c| !c.is_whitespace()).collect::<String>().to_lowercase(),
             );
         }
-        if rest.starts_with('#') {
+        if line.cursor.rest.starts_with('#') {
             return line.parse_ordinal().ok().map(|ordinal| format!("#{}", Form::Words.format(&ordinal)));
         }
         let token = line.advance()?;
@@ -46,8 +48,18 @@ pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
     closest_match(&Line::detached(line).next_label(Phrase::DocStatement).ok()?.text, &statement_keywords())
 }
 
-/// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
+/// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`, or for an option that is
+/// written as in `ceph.conf`.
 pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
+    if let Some((name, value)) = line.cursor.rest.split('#').next()?.split_once('=')
+        && let Some(option) = OPTIONS.iter().find(|option| option.name.split('_').eq(name.split_whitespace()))
+    {
+        let message = suggestion_message(Phrase::DocUnknownNear, ["option", option.name, value.trim()].join(" "));
+        return Some(DocError::new(
+            line.position(),
+            message.with("word", name.trim()).with("kind", Phrase::DocStatement),
+        ));
+    }
     take_keyword(&mut line).filter(|statement| statement.keyword == "at")?;
     let (time, token) = (line.parse_time(Phrase::DocTime).ok()?, line.advance()?);
     let prefix = match token.keyword().as_str() {
@@ -64,6 +76,11 @@ pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
 /// Returns the error for a line whose first token is not a keyword.
 pub(super) fn unknown_statement_error(mut line: Line<'_>) -> DocError {
     let first_token = line.fork().next_label(Phrase::DocStatement).ok();
+    let source = line.cursor.rest.split(" #").next().unwrap_or_default().trim_end();
+    if let Some(marker) = COMMENT_MARKERS.iter().find(|marker| source.starts_with(*marker)) {
+        let message = suggestion_message(Phrase::DocUnknownNear, ["# ", source[marker.len()..].trim_start()].concat());
+        return DocError::new(line.position(), message.with("word", *marker).with("kind", Phrase::DocStatement));
+    }
     let Some(first_token) = first_token.filter(|token| token.kind == TokenKind::Unquoted) else {
         return line.expected_error(Phrase::DocStatementSuch);
     };
@@ -100,12 +117,17 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
     if let Some(keyword) = closest_match(first_word, &statement_keywords()).filter(|_| !is_prose_word(first_word)) {
         return suggest(keyword.to_owned());
     }
-    if let Some(action_index) =
-        (1..words.len().min(8)).find(|action_index| starts_with_action_name(&words[*action_index..]))
-    {
+    // Drop only words that cannot reverse the action, unlike those in `do not kill a` or `undo cut a - b`.
+    let is_lead_in = |word: &&String| {
+        const LEAD_INS: [&str; 12] =
+            ["at", "after", "then", "and", "now", "next", "step", "please", "在", ">", "+", "•"];
+        word.contains(|c: char| c.is_ascii_digit()) || LEAD_INS.contains(&word.to_lowercase().as_str())
+    };
+    let action_index = words.iter().take_while(is_lead_in).count();
+    if starts_with_action_name(&words[action_index..]) {
         return suggest(format_at_statement(words, action_index));
     }
-    let action = closest_action_name(first_word)?;
+    let action = intended_action_name(first_word)?;
     // Split off a rank that was typed without a space, as in `kill0`.
     let attached_rank = first_word.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
     let words = [action].into_iter().chain(attached_rank).map(str::to_owned).chain(words[1..].iter().cloned());
@@ -143,6 +165,10 @@ pub(super) fn starts_with_action_name(words: &[String]) -> bool {
 
 pub(crate) fn begins_with_action(line: &str) -> bool {
     starts_with_action_name(&line.split_whitespace().take(2).map(str::to_lowercase).collect::<Vec<_>>())
+}
+
+pub(super) fn intended_action_name(word: &str) -> Option<&'static str> {
+    intended_word(word, &actions::names())
 }
 
 pub(super) fn closest_action_name(word: &str) -> Option<&'static str> {
