@@ -6,7 +6,7 @@ use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
 use monscope_core::input::Evidence;
-use monscope_core::internal::{self, Document, FILE_MAX, source_errors};
+use monscope_core::internal::{self, Document, FILE_MAX, source_errors, source_warnings};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
 use monscope_core::text::{Lang, Phrase};
@@ -71,12 +71,12 @@ pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8
     prompt_if_interactive(path, "a scenario");
     let bytes = read(path, lang)?;
     let document = parse(&bytes, &label(path), lang)?;
-    print_warnings(&document.scenario, &label(path), lang);
+    print_warnings(&document, &bytes, &label(path), lang);
     Ok((document, bytes))
 }
 
-pub(crate) fn print_warnings(scenario: &Scenario, label: &str, lang: Lang) {
-    for warning in scenario.remarks() {
+pub(crate) fn print_warnings(document: &Document, bytes: &[u8], label: &str, lang: Lang) {
+    for warning in source_warnings(bytes, document) {
         output::warn(format!("{label}: {}", warning.text(lang)));
     }
 }

@@ -21,7 +21,7 @@ pub use crate::input::document::Document;
 pub use crate::input::logs::{LoggedRole, is_log, logged_roles};
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::reader::Reading;
-pub use crate::input::source_errors::{SourceError, source_errors, syntax_tree};
+pub use crate::input::source_errors::{SourceError, source_errors, source_warnings, syntax_tree};
 pub use crate::input::status::FILE_MAX;
 pub use crate::input::warnings::file_warnings;
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};

@@ -9,6 +9,7 @@ mod lessons;
 mod limits;
 mod links;
 mod manual;
+mod mistakes;
 mod neutral;
 mod pasted;
 mod printed;

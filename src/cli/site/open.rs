@@ -131,9 +131,10 @@ fn load_inputs(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
         files.first().filter(|_| !reader.into_reading().cluster.is_ok_and(|document| document.is_status()))
     {
         let label = input::label(&first_file.path);
-        let document = input::parse(&read_contents(first_file)?, &label, lang)?;
+        let bytes = read_contents(first_file)?;
+        let document = input::parse(&bytes, &label, lang)?;
         if !document.is_status() {
-            input::print_warnings(&document.scenario, &label, lang);
+            input::print_warnings(&document, &bytes, &label, lang);
         }
         if files.len() > 1 {
             output::warn(format!("opening only `{label}`: multiple inputs must be status output or logs"));

@@ -1,11 +1,13 @@
-//! Collects all errors in a scenario file, each with its source line.
+//! Collects the errors and warnings of a scenario file.
 
 use super::decode::{encoding, strip_colors};
-use super::document::mask_secret_keys;
+use super::document::{Document, mask_secret_keys};
 use super::prose;
+use crate::scenario::mistakes::probable_mistakes;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Value, json};
 use crate::scenario::{self, DocError};
+use crate::text::{Phrase, Said};
 
 pub struct SourceError {
     pub error: DocError,
@@ -31,9 +33,24 @@ pub fn source_errors(bytes: &[u8], first_error: DocError) -> Vec<SourceError> {
     errors.into_iter().map(quote_line).collect()
 }
 
+/// Lists the warnings for the author of the file that `document` was read from.
+pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<Said> {
+    let mut warnings = document.scenario.remarks();
+    if document.is_status() {
+        return warnings;
+    }
+    let is_extracted = || encoding::decode(bytes).is_ok_and(|text| scenario::parse(&text).is_err());
+    if document.scenario.import_remarks.is_empty() && is_extracted() {
+        warnings.push(Phrase::MistakeMarkup.into());
+    }
+    warnings.extend(syntax_tree(bytes).iter().flat_map(|tree| probable_mistakes(&document.scenario, tree)));
+    warnings
+}
+
 /// The syntax tree of a valid scenario file, which has the line number of each value.
 pub fn syntax_tree(bytes: &[u8]) -> Option<Value> {
     let text = encoding::decode(bytes).ok()?;
+    let text = mask_secret_keys(&text).unwrap_or(text);
     let parse_from_prose = || parse_with_recovery(&prose::extract_statements(&strip_colors(&text))?.0).tree;
     scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok().or_else(parse_from_prose)
 }

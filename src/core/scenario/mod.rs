@@ -15,6 +15,7 @@ pub mod gallery;
 pub(crate) mod lesson_spec;
 pub mod limits;
 pub mod links;
+pub(crate) mod mistakes;
 mod model;
 mod overlays;
 mod rank_order;

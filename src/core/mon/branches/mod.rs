@@ -11,6 +11,8 @@ mod table;
 
 pub use table::{BRANCHES, Branch, Procedure};
 
+use super::Edition;
+
 /// Whether an id marks a decision or an intermediate step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
@@ -83,6 +85,21 @@ impl Branch {
 
     pub const fn procedure(self) -> Procedure {
         self.row().procedure
+    }
+
+    /// Returns the edition that this branch belongs to, or `None` if both have it.
+    pub(crate) fn only_edition(self) -> Option<Edition> {
+        use Procedure::{Ack, Bump, Defer, Expire, Init, Propose, Start, Victory, VictoryClaim};
+        match (self, self.procedure(), self.id().as_bytes()) {
+            (Self::TimerFire | Self::RequestRules1, ..) => None,
+            (_, Init | Bump | Start | Defer | Victory | Expire | Propose | Ack | VictoryClaim, _) => {
+                Some(Edition::Luminous)
+            }
+            (Self::MonInit | Self::Boot4 | Self::Boot5b, ..)
+            | (_, Procedure::RequestRules, _)
+            | (.., [b'A', b'-', ..] | [b'B'..=b'D', b'0'..=b'9', ..]) => Some(Edition::Modern),
+            _ => None,
+        }
     }
 
     pub const fn level(self) -> Level {

@@ -1,0 +1,143 @@
+//! Finds the actions that the script alone shows to have no effect, whatever the seed.
+
+use std::collections::BTreeSet;
+
+use crate::mon::MonId;
+use crate::scenario::{Action, By, HealLink, Scenario, Starts};
+use crate::text::{Phrase, Said};
+
+const MAX_WARNINGS: usize = 20;
+
+pub(super) fn check(scenario: &Scenario) -> Vec<Said> {
+    let timeline = scenario.timeline();
+    // From here on, an answer or the second run of a comparison can give an action its effect.
+    let compared_times = scenario.compare.iter().filter_map(|change| Some(change.action()?.0));
+    let end = scenario.asks.iter().map(|ask| ask.at).chain(compared_times).min();
+    let mut state = ScriptState::new(scenario);
+    let entries = timeline.iter().take_while(|entry| end.is_none_or(|end| entry.at < end));
+    let results: Vec<_> = entries.map(|entry| (entry, state.apply(&entry.action))).collect();
+    let (mut seen, mut warnings) = (Vec::new(), Vec::new());
+    for (entry, reason) in &results {
+        let is_new = |_: &&Said| entry.by == By::Author && seen.len() < MAX_WARNINGS && !seen.contains(&&entry.action);
+        let Some(reason) = reason.as_ref().filter(is_new) else { continue };
+        seen.push(&entry.action);
+        // An `every` line is useful if any repetition is.
+        let is_ever_useful = results.iter().any(|(other, reason)| other.action == entry.action && reason.is_none());
+        if scenario.script.contains(entry) || !is_ever_useful {
+            let line = scenario.action_line_with_names(entry.at, &entry.action);
+            warnings.push(Phrase::MistakeNoEffect.with("action", line).with("reason", reason.clone()));
+        }
+    }
+    warnings
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Process {
+    Down,
+    Running,
+    Paused,
+    /// The monitor may have exited by itself.
+    Unknown,
+}
+
+/// What the actions so far have done to the processes and the links.
+struct ScriptState<'a> {
+    scenario: &'a Scenario,
+    processes: Vec<Process>,
+    faulty_links: BTreeSet<(MonId, MonId)>,
+    /// Whether a monitor can exit by itself, because it is incompatible or has been removed.
+    can_exit: bool,
+}
+
+impl<'a> ScriptState<'a> {
+    fn new(scenario: &'a Scenario) -> Self {
+        let can_exit = scenario.monitors.iter().any(|mon| {
+            mon.release.is_some() || mon.features.or(mon.required_features).is_some() || !mon.own_map.is_empty()
+        });
+        let processes = vec![Process::Down; scenario.monitors.len()];
+        Self { scenario, processes, faulty_links: BTreeSet::new(), can_exit }
+    }
+
+    /// Applies an action. Returns the reason if it has no effect.
+    fn apply(&mut self, action: &Action) -> Option<Said> {
+        use Process::{Down, Paused, Running, Unknown};
+        match action {
+            Action::Boot(mons) if mons.is_empty() => {
+                let specs = (0..).map(MonId).zip(&self.scenario.monitors);
+                let members = specs.filter(|(_, mon)| mon.seat && mon.starts == Starts::Up).map(|(id, _)| id);
+                self.boot(&members.collect::<Vec<_>>())
+            }
+            Action::Boot(mons) => self.boot(mons),
+            Action::Restart(mons) | Action::Wipe(mons) => self.change(mons, &[], |_| Running),
+            Action::Kill(mons) | Action::KillHost(mons) => self.change(mons, &[Down], |_| Down),
+            Action::Terminate(mons) => self.change(mons, &[Down], |old| if old == Running { Down } else { Unknown }),
+            Action::Pause(mons) => self.change(mons, &[Down, Paused], |old| if old == Running { Paused } else { old }),
+            Action::Resume(mons) => {
+                self.change(mons, &[Down, Running], |old| if old == Paused { Running } else { old })
+            }
+            Action::QuorumExit(mon) | Action::QuorumEnter(mon) | Action::Commit { mon: Some(mon), .. } => {
+                self.change(&[*mon], &[Down, Paused], |old| old)
+            }
+            Action::Add(mon) => {
+                let spec = &self.scenario.monitors[mon.index()];
+                (spec.seat && !self.can_exit && !self.scenario.is_new())
+                    .then(|| Phrase::MistakeMember.with("name", &spec.name))
+            }
+            Action::Remove(_) => {
+                self.can_exit = true;
+                None
+            }
+            _ => self.change_links(action),
+        }
+    }
+
+    fn boot(&mut self, mons: &[MonId]) -> Option<Said> {
+        let ignored_in: &[_] = if self.can_exit { &[] } else { &[Process::Running, Process::Paused] };
+        let reason = self.change(mons, ignored_in, |old| if old == Process::Down { Process::Running } else { old });
+        reason.map(|_| Phrase::MistakeStarted.with("name", &self.scenario.monitors[mons[0].index()].name))
+    }
+
+    /// Changes the state of `mons`. Returns the reason if the action is ignored in the state of each.
+    fn change(&mut self, mons: &[MonId], ignored_in: &[Process], next: fn(Process) -> Process) -> Option<Said> {
+        let mut has_effect = false;
+        for mon in mons {
+            let process = &mut self.processes[mon.index()];
+            if !ignored_in.contains(process) {
+                (*process, has_effect) = (next(*process), true);
+            }
+        }
+        let index = mons.first().filter(|_| !has_effect)?.index();
+        let phrase = match self.processes[index] {
+            Process::Down => Phrase::MistakeDown,
+            Process::Paused => Phrase::MistakePaused,
+            Process::Running | Process::Unknown => Phrase::MistakeNotPaused,
+        };
+        Some(phrase.with("name", &self.scenario.monitors[index].name))
+    }
+
+    fn change_links(&mut self, action: &Action) -> Option<Said> {
+        let directions = |from: &MonId, to: &MonId, both: &bool| {
+            [(*from, *to), (*to, *from)].into_iter().take(1 + usize::from(*both))
+        };
+        let fault_count = self.faulty_links.len();
+        match action {
+            Action::Cut { from, to, both, .. } | Action::Filter { from, to, both, .. } => {
+                self.faulty_links.extend(directions(from, to, both));
+            }
+            Action::Partition { groups, .. } => {
+                for (index, group) in groups.iter().enumerate() {
+                    for to in groups[..index].iter().flatten() {
+                        self.faulty_links.extend(group.iter().flat_map(|from| directions(from, to, &true)));
+                    }
+                }
+            }
+            Action::Heal(None) => self.faulty_links.clear(),
+            Action::Heal(Some(HealLink { from, to, both })) => {
+                directions(from, to, both).for_each(|link| _ = self.faulty_links.remove(&link));
+            }
+            _ => {}
+        }
+        (matches!(action, Action::Heal(_)) && self.faulty_links.len() == fault_count)
+            .then(|| Phrase::MistakeNotCut.into())
+    }
+}

@@ -1,0 +1,29 @@
+//! Warnings for the author of a valid scenario. Unlike its remarks, they are not shown to the people who watch it.
+
+mod actions;
+mod names;
+
+use super::syntax::Value;
+use super::{Condition, Origin, Scenario};
+use crate::text::{Phrase, Said};
+
+/// Returns the probable mistakes in `scenario`, which was read from `tree`.
+pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<Said> {
+    let mut warnings = Vec::new();
+    if scenario.origin == Origin::Written {
+        warnings.extend(names::check_members(scenario, tree));
+    }
+    warnings.extend(names::check_references(scenario, tree));
+    warnings.extend(actions::check(scenario));
+    warnings.extend(check_branches(scenario));
+    warnings.dedup();
+    warnings
+}
+
+fn check_branches(scenario: &Scenario) -> impl Iterator<Item = Said> {
+    scenario.expects.iter().flat_map(|expect| &expect.what).filter_map(|condition| {
+        let Condition::BranchTaken(branch, _) = condition else { return None };
+        let edition = branch.only_edition().filter(|edition| *edition != scenario.edition)?;
+        Some(Phrase::MistakeBranch.with("id", branch.id()).with("edition", edition.name()))
+    })
+}

@@ -1,0 +1,102 @@
+//! Words that were read as monitors, but were probably meant otherwise. The `mon.` prefix marks a name as intended.
+
+use std::collections::BTreeSet;
+
+use crate::scenario::Scenario;
+use crate::scenario::format::keywords::strip_mon_prefix;
+use crate::scenario::syntax::{Data, Value};
+use crate::text::{Phrase, Said};
+
+const NUMBER_WORDS: &str = "one two three four five six seven eight nine ten eleven twelve";
+const CONNECTIVES: &str =
+    "and or to through with plus the are is at again now mon mons monitor monitors nodes + .. ...";
+const GROUP_WORDS: &str = "all both everyone everything rest others leader cluster";
+
+/// The JSON fields whose values refer to monitors.
+const MONITOR_FIELDS: &str =
+    "mon from to groups leader quorum clock_warning disallowed_leaders tiebreaker marked_down monmap seed_map";
+
+fn is_listed(word: &str, list: &str) -> bool {
+    list.split(' ').any(|entry| entry.eq_ignore_ascii_case(word))
+}
+
+/// Checks the `monitors` line.
+pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<Said> {
+    let value = &tree.fields().iter().find(|field| field.name == "monitors")?.value;
+    let words: Vec<&str> = value.items().iter().filter_map(text_of).collect();
+    let is_count = |word: &str| is_listed(word, NUMBER_WORDS) || word.trim_matches('x').starts_with(char::is_numeric);
+    let is_suspect = |word: &&&str| {
+        is_listed(word, CONNECTIVES)
+            || word.contains("..")
+            || words.len() == 1 && (is_count(word) || is_range(word) || word.starts_with("abc"))
+    };
+    if let Some(word) = words.iter().find(is_suspect) {
+        let count = scenario.monitors.iter().filter(|mon| mon.seat).count() as u64;
+        return Some(Phrase::MistakeName.with("word", *word).with("count", count));
+    }
+    let last = value.items().last().unwrap_or(value);
+    let has_lost_period = last.source_text().ends_with('.') && text_of(last) != Some(last.source_text());
+    has_lost_period.then(|| Phrase::MistakePeriod.with("word", last.source_text()))
+}
+
+/// Whether a word looks like `a-e` or `mon1-mon3`.
+fn is_range(word: &str) -> bool {
+    let mut parts = word.split('-').map(|part| part.trim_end_matches(char::is_numeric));
+    match (parts.next(), parts.next()) {
+        (Some(from), Some(to)) => from == to || [from, to].iter().all(|part| strip_mon_prefix(part).len() == 1),
+        _ => false,
+    }
+}
+
+/// Checks the monitors that the other lines refer to.
+pub(super) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<Said> {
+    let (mut references, mut seen) = (Vec::new(), BTreeSet::new());
+    collect_references(tree, false, &mut references);
+    let check = |value: &Value| match &value.data {
+        Data::Number(rank) if seen.insert(rank.to_string()) => check_rank(scenario, rank.as_whole()?),
+        Data::Text(word) if seen.insert(word.clone()) => check_new_name(scenario, word),
+        _ => None,
+    };
+    references.into_iter().filter_map(check).collect()
+}
+
+fn collect_references<'a>(value: &'a Value, is_reference: bool, references: &mut Vec<&'a Value>) {
+    references.extend(is_reference.then_some(value));
+    for item in value.items() {
+        collect_references(item, is_reference, references);
+    }
+    for field in value.fields() {
+        collect_references(&field.value, is_listed(&field.name, MONITOR_FIELDS), references);
+    }
+}
+
+fn check_rank(scenario: &Scenario, rank: u64) -> Option<Said> {
+    let (number, name) = (rank.to_string(), &scenario.monitors[scenario.by_rank().get(rank as usize)?.index()].name);
+    let is_other_name = *name != number && scenario.monitors.iter().any(|mon| mon.name == number);
+    is_other_name.then(|| Phrase::MistakeRank.with("number", number).with("name", name))
+}
+
+/// Checks a name that `boot` or `add` introduces.
+fn check_new_name(scenario: &Scenario, word: &str) -> Option<Said> {
+    let name = &scenario.monitors.iter().find(|mon| !mon.seat && mon.name == strip_mon_prefix(word))?.name;
+    let members = || scenario.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.name.as_str());
+    if let Some(member) = members().find(|member| is_misspelling(name, member)) {
+        return Some(Phrase::MistakeSimilarName.with("word", word).with("name", member));
+    }
+    let is_member_range = (is_range(word) || word.contains("..")) && !members().any(is_range);
+    let is_suspect = is_listed(word, GROUP_WORDS) || is_listed(word, CONNECTIVES) || is_member_range;
+    is_suspect.then(|| Phrase::MistakeNewName.with("word", word))
+}
+
+fn is_misspelling(name: &str, member: &str) -> bool {
+    let (name, member) = (name.to_ascii_lowercase(), member.to_ascii_lowercase());
+    // The next name of a series has a different digit, or one different letter: `node10`, `node-d`.
+    let is_series = name.contains(char::is_numeric) || strsim::hamming(&name, &member) == Ok(1);
+    name == member
+        || name.strip_prefix("mon").is_some_and(|rest| rest.trim_start_matches(['.', '-', '_']) == member)
+        || member.len() > 3 && !is_series && strsim::osa_distance(&name, &member) == 1
+}
+
+fn text_of(value: &Value) -> Option<&str> {
+    if let Data::Text(text) = &value.data { Some(text) } else { None }
+}
