@@ -17,7 +17,7 @@ pub use crate::figure::layout::figure_layout;
 pub use crate::figure::links::{PlayTarget, ProseLink, badge_colors};
 pub use crate::figure::spec::{FigureSpec, FigureView};
 pub use crate::input::anonymize::format_name_mapping;
-pub use crate::input::document::Document;
+pub use crate::input::document::{Document, parse_scenario_only};
 pub use crate::input::logs::{LoggedRole, is_log, logged_roles};
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::reader::Reading;

@@ -118,6 +118,29 @@ class Figures(FigureDocumentation):
             ("other.rst:3", "this page has no figure for this link"),
         ]))
 
+    def test_times_and_actions_have_the_grammar_of_scenarios(self) -> None:
+        self.write("index", f"{BUILT_IN}   :from: 0.5m\n   :to: 1 min\n   :actions: Kill a, b\n\n:mon-play:`40,5 s`\n")
+        self.assertIn('from="0.5m"', self.html())
+        self.write("other", f":orphan:\n{BUILT_IN}   :from: 1.5m\n   :to: 80s\n\n:mon-play:`12,000ms`\n")
+        self.html("to: expected a time after `1.5m`", "found `12,000ms`")
+
+    def test_text_that_only_the_cli_can_run_is_refused(self) -> None:
+        for name in ("mon-figure", "monscope"):
+            self.write(name, f":orphan:\n\n.. {name}::\n\n   monitors 3\n   Thanks a lot.\n")
+        self.write("index", ".. mon-figure::\n\n   monitors 3\n   > at 1s kill a\n")
+        self.html(
+            "mon-figure.rst:6: WARNING: monscope: `Thanks` is not a keyword",
+            "monscope.rst:3: WARNING: monscope: line 2: `Thanks` is not a keyword",
+            "index.rst:4: WARNING: monscope: `>` is not a keyword",
+        )
+
+    def test_a_probable_mistake_is_logged_without_failing_the_build(self) -> None:
+        self.write("index", ".. mon-figure::\n\n   monitors five\n")
+        self.html()
+        with mock.patch.object(files.logger, "info") as info:
+            directive.check_scenario("monitors five", location="index.rst:1")
+        self.assertIn("`five` is read as", str(info.call_args_list))
+
     def test_each_error_in_a_scenario_gets_its_own_warning(self) -> None:
         self.write("index", ".. mon-figure::\n\n   monitors 3\n   at 1s kill z\n   at 2s kil a\n")
         self.html(

@@ -103,7 +103,7 @@ export function titleOf(text) {
     return JSON.parse(text).title;
   } catch {
     // It may stand in quotes, and ends before a comment: a # after a blank that no digit follows.
-    const title = /^\s*title[ \t]+("(?:[^"\\]|\\.)*"|.*?)(?:\s+#(?!\d).*)?\s*$/m.exec(text)?.[1];
+    const title = /^\s*title[:： \t]+("(?:[^"\\]|\\.)*"|.*?)(?:\s+#(?!\d).*)?\s*$/im.exec(text)?.[1];
     return title?.startsWith('"') ? title.slice(1, -1).replace(/\\(.)/g, "$1") : title;
   }
 }

@@ -47,7 +47,7 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
 }
 
 /// Parses a scenario, but not Ceph output. Secret keys are masked in any error message that quotes the text.
-pub(crate) fn parse_scenario_only(document: &str) -> Result<Scenario, DocError> {
+pub fn parse_scenario_only(document: &str) -> Result<Scenario, DocError> {
     scenario::parse(document)
         .map_err(|error| mask_secret_keys(document).and_then(|masked| scenario::parse(&masked).err()).unwrap_or(error))
 }

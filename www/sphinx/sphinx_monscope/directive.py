@@ -126,9 +126,10 @@ class Monscope(ScenarioDirective):
             arguments = ["-", "--moving", "--notes", "--theme", self.attributes.get("theme", "auto")]
             try:
                 # A missing CLI is not a warning here: existing projects build with -W and without it.
-                poster = files.draw(self.env, arguments, self.scenario)
+                poster = files.draw(self.env, arguments, self.scenario, self.tag, self.get_location())
             except files.CommandError as error:
-                warn("scenario", error, self.get_location())
+                for line, message in split_errors(error):
+                    warn("scenario", f"line {line}: {message}" if line else message, self.get_location())
         page = self.config.monscope_page_url or public_address(self.config)
         link = page and page + wishes(self.attributes, self.scenario)
         return monscope("", *instead(self.text, poster or self.still, link), has_poster=bool(poster))
@@ -155,7 +156,8 @@ class MonFigure(ScenarioDirective):
             if self.attributes.get(flag) in ("0", "false"):
                 del self.attributes[flag]
         start, end = self.attributes.get("from", "0s"), self.attributes.get("to")
-        if end and milliseconds(end) <= milliseconds(start):
+        start_ms, end_ms = milliseconds(start), milliseconds(end) if end else None
+        if start_ms is not None and end_ms is not None and end_ms <= start_ms:
             self.reject_option("to", f"to: expected a time after `{start}`, found `{end}`")
             del self.attributes["to"]
         if self.config.monscope_page_url:
@@ -204,7 +206,7 @@ class MonFigure(ScenarioDirective):
         source = self.attributes.get("scenario", "-")
         try:
             # Checked separately, in English, so that the line number can be read from an error.
-            if not check_scenario(self.scenario, source):
+            if not check_scenario(self.scenario, source, self.get_location()):
                 # Installing the CLI then takes effect without a clean build.
                 self.env.note_reread()
                 if self.scenario:
@@ -225,7 +227,8 @@ class MonFigure(ScenarioDirective):
         page = self.attributes.get("page", public_address(self.config))
         query = {name: value for name, value in self.attributes.items() if name in ("scenario", "seed", "lang")}
         if "from" in self.attributes:
-            query["t"] = f"{milliseconds(self.attributes['from']).normalize():f}"
+            start_ms = milliseconds(self.attributes["from"])
+            query["t"] = self.attributes["from"] if start_ms is None else f"{start_ms.normalize():f}"
         return page + wishes(query, self.scenario) if "://" in page else ""
 
 
@@ -270,9 +273,9 @@ def bind_links(_app: Sphinx, doctree: nodes.document) -> None:
             check_actions(figure["text"], node["attributes"]["data-do"], node)
 
 
-def check_scenario(text: str, source: str = "-") -> bool:
-    """Raises ``CommandError`` if the CLI rejects the scenario. Returns False without the CLI."""
-    return files.run("monscope", ["picture", source, "--at=0s", "--lang=en"], text) is not None
+def check_scenario(text: str, source: str = "-", location: str = "") -> bool:
+    """Raises ``CommandError`` if a figure would reject the scenario. Returns False without the CLI."""
+    return files.run("monscope", ["picture", source, "--at=0s", "--lang=en"], text, MonFigure.tag, location) is not None
 
 
 def check_actions(text: str, actions: str, location: str | nodes.Node) -> None:
@@ -310,7 +313,7 @@ def built_in(env: BuildEnvironment, name: str) -> tuple[str, str]:
 
 
 #: A title in quotes, or the rest of its line up to a comment: that begins after a blank, and `Rack #4` has none.
-TITLE = re.compile(r'^[ \t]*title[ \t]+(?:("(?:[^"\\]|\\.)*")|(.*?))(?:[ \t]+#(?!\d).*)?[ \t]*$', re.MULTILINE)
+TITLE = re.compile(r'(?im)^[ \t]*title[:\uff1a \t]+(?:("(?:[^"\\]|\\.)*")|(.*?))(?:[ \t]+#(?!\d).*)?[ \t]*$')
 
 
 def title_of(text: str) -> str:

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from decimal import Decimal, InvalidOperation
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
 from sphinx.errors import SphinxError
 from sphinx.util import logging
+
+from . import files
 
 if TYPE_CHECKING:
     from docutils.nodes import Node
@@ -61,10 +65,15 @@ def _parts(value: str) -> str:
     return ",".join(one_of("a part of the page", part.strip(), PARTS) for part in value.split(","))
 
 
-def milliseconds(time: str) -> Decimal:
-    found = re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)(s|ms|us)", time)
-    if found and (number := Decimal(found[1]) * UNIT_MS[found[2]]) <= TEN_DAYS_MS:
-        return number
+def milliseconds(time: str) -> Decimal | None:
+    """The CLI parses all but the plainest spellings, so the result is None for them if it is not installed."""
+    if found := re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)(s|ms|us)", time):
+        if (number := Decimal(found[1]) * UNIT_MS[found[2]]) <= TEN_DAYS_MS:
+            return number
+    elif _has_unit(time):
+        with suppress(files.CommandError):
+            output = files.run("monscope", ["run", "-", f"--until={time}"], "monitors 1\nmon a starts down")
+            return Decimal(str(json.loads(output.splitlines()[-1])["at_ms"])) if output else None
     raise ValueError(f"expected a time such as `10s` or `350ms`, up to 10 days, found `{time}`")
 
 
@@ -73,8 +82,18 @@ def _time(value: str) -> str:
     return value
 
 
+def _has_unit(time: str) -> bool:
+    return time[:1].isdigit() and time[-1].isalpha()
+
+
+def _start_time(value: str) -> str:
+    if _has_unit(value):
+        return _time(value)
+    return _number(value, "0", str(TEN_DAYS_MS), "a time in milliseconds, up to 10 days")
+
+
 def _actions(value: str) -> str:
-    actions = [" ".join(action.split()) for action in value.split(";") if action.strip()]
+    actions = [" ".join(action.split()) for action in re.split("[;\uff1b]", value) if action.strip()]
     if not actions:
         raise ValueError("expected actions such as `kill a; restart a`")
     return "; ".join(actions)
@@ -88,7 +107,7 @@ def _monitor(value: str) -> str:
 
 ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "seed": _seed,
-    "t": lambda value: _number(value, "0", str(TEN_DAYS_MS), "a time in milliseconds, up to 10 days"),
+    "t": _start_time,
     "autoplay": _flag,
     "speed": lambda value: _number(value, "0.01", "100", SPEED_RANGE),
     "show": _parts,
