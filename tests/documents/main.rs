@@ -8,6 +8,7 @@ mod glossary;
 mod lessons;
 mod limits;
 mod links;
+mod loose;
 mod manual;
 mod mistakes;
 mod neutral;

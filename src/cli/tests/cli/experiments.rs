@@ -231,3 +231,11 @@ mod interruption {
         assert!(output.stderr.contains("of 5000000 runs") && output.stderr.contains("Runs searched"), "{output:?}");
     }
 }
+
+#[test]
+fn times_in_options_have_the_grammar_of_scenarios() {
+    let sweep = stdout_of("sweep leader-dies --runs 1 --vary mon_lease=0.1m --format json");
+    assert_eq!(sweep.replace("0.1m", "6s"), stdout_of("sweep leader-dies --runs 1 --vary mon_lease=6s --format json"));
+    let find = |time| stdout_of(&format!("find leader-dies --violate unwritable<={time}"));
+    assert_eq!(find("0.1m"), find("6s"));
+}

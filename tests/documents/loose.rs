@@ -1,0 +1,47 @@
+//! Loosely typed scenarios, and what release `18415e13` made of them.
+//!
+//! In `loose.jsonl`, `released` is the scenario that the release read, or null if it refused the text. `now` is present
+//! where the result has changed on purpose; those entries are model-labelled.
+
+use monscope_core::internal::{Document, source_errors};
+use monscope_core::scenario::links::page_options::PageOptions;
+use serde_json::Value;
+
+use super::text::read;
+
+#[test]
+fn loose_texts_keep_their_released_meaning() {
+    for line in include_str!("loose.jsonl").lines() {
+        let record: Value = serde_json::from_str(line).expect("a record");
+        let text = record["text"].as_str().expect("a text");
+        let expected = record.get("now").unwrap_or(&record["released"]).as_str().map(|text| read(text).to_text());
+        assert_eq!(
+            Document::open(text.as_bytes()).ok().map(|document| document.scenario.to_text()),
+            expected,
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn an_error_quotes_what_was_typed() {
+    for (line, column, message) in [
+        ("at 12,000ms kill 0", 4, "the comma in `12,000ms` is ambiguous"),
+        ("> Latency: 1,000ms", 12, "the comma in `1,000ms` is ambiguous"),
+        ("At 1 min, Kil a", 11, "`Kil` is not an action"),
+        ("at 11 days kill a", 4, "found `11 days`"),
+    ] {
+        let text = format!("monitors 3\n{line}");
+        let errors = source_errors(text.as_bytes(), Document::open(text.as_bytes()).err().expect(line));
+        assert_eq!((errors[0].line.as_deref(), errors[0].error.column), (Some(line), column));
+        assert!(errors[0].error.to_string().contains(message), "{}", errors[0].error);
+    }
+}
+
+#[test]
+fn the_start_time_of_a_page_is_in_milliseconds_unless_it_has_a_unit() {
+    for time in ["90000", "1.5m", "1 min 30 s"] {
+        let mut options = PageOptions::default();
+        assert_eq!(options.set("t", time).map(|()| options.at.map(|at| at.0)), Ok(Some(90_000_000)), "{time}");
+    }
+}
