@@ -7,7 +7,9 @@ const ASIDE = "a, figure, img, nav, noscript, picture, svg, template";
 export async function fetchText(url) {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url}: ${response.status} ${response.statusText}`);
-  return response.text();
+  const bytes = new Uint8Array(await response.arrayBuffer());
+  // Windows tools save UTF-16 with a byte order mark, whose first byte never occurs in UTF-8.
+  return new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]]).decode(bytes);
 }
 
 /**
