@@ -20,6 +20,7 @@ pub use crate::input::anonymize::format_name_mapping;
 pub use crate::input::document::{Document, parse_scenario_only};
 pub use crate::input::logs::{LoggedRole, is_log, logged_roles};
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
+pub use crate::input::prose::is_lone_sentence;
 pub use crate::input::reader::Reading;
 pub use crate::input::source_errors::{SourceError, source_errors, source_warnings, syntax_tree};
 pub use crate::input::status::FILE_MAX;

@@ -83,6 +83,8 @@ pub mod scenario;
 mod shell;
 #[doc(hidden)]
 pub mod sim;
+#[cfg(test)]
+mod spelling_test;
 #[doc(hidden)]
 pub mod text;
 #[doc(hidden)]

@@ -80,7 +80,7 @@ fn a_line_that_resembles_a_statement_is_refused_with_a_suggestion() {
         ("mon_lease 2s", "`option mon_lease 2s`"),
         ("at12s", "`at 12s`"),
         ("**kill 0**", "`at 10s kill 0`"),
-        ("第12秒 kill 0", "`at 10s kill 0`"),
+        ("第12秒 kill 0", "`at 12秒 kill 0`"),
         ("kill(0)", "`at 10s kill"),
         ("two_leaders", "`expect by 30s two_leaders`"),
         ("stop 0", "`at 10s kill 0`"),
@@ -138,6 +138,7 @@ fn prose_is_skipped_with_its_line_number() {
         Seed 42 shows it best.|Compare this with yours.|Kill the leader and see what happens.|\
         Restart it.|Add me to the ticket|Drop me a line.|Option 2:|Subject: kill 0 hangs forever|Any ideas?|\
         After 12s, restart it.|I tried at 12s kill 0 and it hung.|monitors are down again, any ideas?|\
+        At 10s the leader dies, and I wonder why.|expect a reply by Monday.|at 10:32, Bob wrote:|\
         mon.a never comes back.|3 monitors are down|\
         你好，|谢谢！|请看下面的场景：|monitors 都正常。|mon 挂了怎么办？|kill 之后没有恢复。|张三";
     for line in lines.split('|') {
@@ -157,9 +158,29 @@ fn a_sentence_about_the_title_of_a_message_is_prose() {
 
 #[test]
 fn a_line_that_could_be_meant_as_an_action_or_expectation_is_never_skipped() {
-    let lines = "expect leader is b|Expect the leader to be b.|expect b to win|at 12s the leader dies|at 12s 杀死 a|\
-        At 12s we kill the leader.|At 12s mon.a is gone.|at twelve seconds kill 0|mon election timeout = 10";
+    let lines = "expect leader is b|expect b to win|Expect recovery|at 12s the leader dies|at 12s 杀死 a|at30秒kill a|\
+        at the end heal|at twelve seconds kill 0|never two_leaders|mon election timeout = 10";
     lines.split('|').for_each(|line| assert_refused(line, ""));
+    for sentence in ["Expect the leader to be b.", "At 12s, stop the leader.", "At 12s mon.a is gone.", "At 9s a dies."]
+    {
+        assert!(open(&format!("{BODY}\n{sentence}")).is_err(), "{sentence}");
+        // Outside a code block, it is a remark about the scenario.
+        assert!(open(&format!("```\n{BODY}\n```\n{sentence}")).is_ok(), "{sentence}");
+    }
+}
+
+#[test]
+fn a_request_for_help_is_not_a_scenario() {
+    let log = "2026-12-01T10:00:00.000+0000 7f00 1 mon.a@0(probing) e3 get_health_metrics reporting 1 slow ops\n";
+    for sentence in ["Monitors are stuck in probing.", "Hi,\nmonitors are down, here is the log"] {
+        for text in [sentence.to_owned(), format!("{sentence}\n{log}")] {
+            let mut reader = Reader::default();
+            reader.feed(text.as_bytes());
+            assert!(!reader.finish().cluster.is_ok_and(|opened| opened.found.is_empty()), "{text}");
+        }
+    }
+    let config = "[global]\nfsid = 3f1c\nmon initial members = a, b, c\nmon host = 10.0.0.1";
+    assert!(open_text(config).is_err_and(|error| error.to_string().contains("configuration file")));
 }
 
 #[test]
@@ -177,7 +198,7 @@ fn a_message_does_not_change_valid_lines() {
         "monitors East West Tiebreaker",
         "monitors 1m 2m 3m",
         "monitors 3\noption mon_initial_members a,b,c",
-        "monitors 3\ntitle A **bold** **title**\nnote 1s \"5\u{a0}s, 👩\u{200d}💻\"",
+        "monitors 3\ntitle A **bold** **title**\nnote 1s \"5\u{202f}s, 👩\u{200d}💻\"",
     ] {
         let expected = read(&format!("{text}\nat 60s kill 0"));
         assert_eq!(open(&format!("Hi,\n{text}\nat 1m kill 0")).map(|(scenario, _)| scenario), Ok(expected), "{text}");

@@ -64,6 +64,9 @@ fn a_fix_makes_its_line_valid() {
         ("AT 7 S UNPUASE a", "AT 7 S resume a"),
         ("at 7s uncut a-b", "at 7s heal a-b"),
         ("at 7s reboot a", "at 7s restart a"),
+        ("at 7s recover a", "at 7s restart a"),
+        ("kill a after 30s", "at 30s kill a"),
+        ("mon lease = 4", "option mon_lease 4"),
         ("at 7s revive a", "at 7s restart a"),
         ("unpause a", "at 10s resume a"),
         ("expect at 7s lease a invalid", "expect at 7s lease a expired"),
@@ -91,7 +94,8 @@ fn a_fix_makes_its_line_valid() {
 #[test]
 fn no_fix_reverses_the_intent() {
     let lines = "do not kill a|undo cut a - b|-at 1s kill a|at 1s unwipe a|at 1s enable_stretch_mode|at 1s pause_off a|\
-        expect at 1s !serving|expect at 1s no_leader|expect at 1s leaderless|expect at 1s no_two_leaders";
+        expect at 1s !serving|expect at 1s no_leader|expect at 1s leaderless|expect at 1s no_two_leaders|\
+        at 1s partition_heal|expect at 1s quorum_loss";
     for line in lines.split('|') {
         assert_eq!(draft(&format!("monitors 3\n{line}")).analysis.problems[0].fix, None, "{line}");
     }

@@ -11,6 +11,7 @@ use super::logs::{Assumed, LogReader, Run, Trouble, Window};
 use super::masked_copy::MaskedCopy;
 use super::observation::{Evidence, Fact, Observation, Period, Source, parse_rank_placeholder};
 use super::own_report::ReportFilter;
+use super::prose::is_lone_sentence;
 use super::reader::{Progress, Reading};
 use super::status::refusal::with_next_step;
 use super::status::{Outputs, scenario_evidence};
@@ -171,6 +172,9 @@ impl Sink for Collector {
                 // Report the input as too long: lines were dropped, so the remaining text is not a complete document.
                 _ if file.status_text.has_dropped_lines && outputs.is_empty() => {
                     error = Some(unusable_input_error(Phrase::InputLongText))
+                }
+                Ok(FoundScenario::Written(_)) if is_lone_sentence(&text) => {
+                    error = Some(unusable_input_error(Phrase::InputUnknownLine.with("count", 1_u64)));
                 }
                 Ok(FoundScenario::Written(scenario)) => {
                     observations = scenario_evidence::scenario_observations(&scenario);

@@ -23,7 +23,7 @@ pub(crate) mod logs;
 pub(crate) mod masked_copy;
 pub(crate) mod observation;
 mod own_report;
-mod prose;
+pub(crate) mod prose;
 pub(crate) mod reader;
 pub(crate) mod source_errors;
 pub(crate) mod status;

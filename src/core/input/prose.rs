@@ -61,6 +61,12 @@ impl<'a> MixedText<'a> {
     }
 }
 
+/// Whether a text is one sentence that also happens to be a valid scenario, such as "Monitors are down."
+pub fn is_lone_sentence(text: &str) -> bool {
+    let text = text.trim();
+    text.starts_with("Monitors ") && !text.contains(is_line_break) && !MixedText::new(text).is_scenario()
+}
+
 /// Parses the scenario in a text, and adds a remark that lists the lines of prose. `None` if there is no scenario.
 pub(super) fn parse_scenario(text: &str) -> Option<Result<Scenario, DocError>> {
     let (document, skipped_lines) = extract_statements(text)?;
@@ -82,11 +88,19 @@ pub(super) fn extract_statements(text: &str) -> Option<(String, Vec<usize>)> {
     for (index, (line, classified)) in text.lines.iter().zip(classified_lines).enumerate() {
         let is_between_statements =
             statement_ranges[line.block_index].as_ref().is_some_and(|span| span.contains(&index));
-        match classified {
-            Some(kind) if kind == LineKind::Statement || kind == LineKind::Ambiguous && is_between_statements => {
-                document.extend([&" ".repeat(line.indent), line.content]);
-            }
-            Some(_) => skipped_lines.push(index + 1),
+        // Beside a fenced scenario, a sentence is a remark about it.
+        let is_remark = text.lines.last()?.block_index > 1
+            && line.block_index % 2 == 0
+            && line.content.ends_with(['.', '?', '。', '？']);
+        let is_kept = classified.map(|kind| match kind {
+            LineKind::Statement => true,
+            LineKind::Attempt => !is_remark,
+            LineKind::Ambiguous => is_between_statements,
+            LineKind::Prose => false,
+        });
+        match is_kept {
+            Some(true) => document.extend([&" ".repeat(line.indent), line.content]),
+            Some(false) => skipped_lines.push(index + 1),
             None => {}
         }
         document.push('\n');
@@ -101,7 +115,7 @@ pub(super) fn check_text_around_json(scenario: Scenario, text: &str) -> Result<S
     for (line_number, line) in (1..).zip(&text.lines) {
         match text.classify(line) {
             // Allow a `monscope` command line, which is often pasted together with the scenario.
-            Some(LineKind::Statement) if line.keyword != Some("monscope") => {
+            Some(LineKind::Statement | LineKind::Attempt) if line.keyword != Some("monscope") => {
                 return Err(DocError::new(Place { line: line_number as u32, column: 1 }, Phrase::DocBesideJson));
             }
             Some(_) => skipped_lines.push(line_number),
@@ -146,20 +160,22 @@ fn has_keyword(line: &str) -> bool {
 struct Markup {
     has_line_numbers: bool,
     is_diff: bool,
-    /// Whether the `monitors` line begins with a dash too, so that a dash does not single out a line.
-    is_dashed: bool,
+    /// The number of dashes before the only `monitors` line. That many dashes do not single out a line.
+    bullet_dashes: usize,
 }
 
 impl Markup {
     fn detect(text: &str) -> Self {
         let lines = || source_lines(text).map(|line| line.trim_start_matches(|c| c == '>' || is_blank(c)));
         let is_added = |line: &str| line.strip_prefix('+').is_some_and(has_keyword);
+        let is_monitors = |line: &&str| statement_keyword(line.trim_start_matches(['-', '+'])) == Some("monitors");
         Self {
             has_line_numbers: lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit())).nth(1).is_some(),
             is_diff: lines().any(|line| line.starts_with("@@ ") || line.starts_with("```diff") || is_added(line)),
-            is_dashed: lines().any(|line| {
-                line.starts_with('-') && statement_keyword(line.trim_start_matches('-')) == Some("monitors")
-            }),
+            bullet_dashes: match lines().filter(is_monitors).collect::<Vec<_>>()[..] {
+                [line] => line.len() - line.trim_start_matches('-').len(),
+                _ => 0,
+            },
         }
     }
 
@@ -179,8 +195,10 @@ impl Markup {
         let markers = &source[..source.len() - content.len()];
         // A dash can also disable a line, in a diff or as the comment marker `--`. Such a line must not run.
         if let Some(dash) = markers.find('-').filter(|_| has_keyword(content)) {
-            let is_bullet = self.is_dashed || markers[dash + 1..].starts_with(|c| c == '>' || is_blank(c));
-            if self.is_diff || !is_bullet {
+            let is_bullet = markers[dash + 1..].starts_with(is_blank)
+                || markers.contains("->")
+                || markers.contains(char::is_numeric);
+            if markers.matches('-').count() != self.bullet_dashes && (self.is_diff || !is_bullet) {
                 return &source[dash..];
             }
         }

@@ -65,6 +65,8 @@ phrases! {
     DocRangeSuch = "{what} such as `20ms..60ms`",
     DocAmbiguousComma = "the comma in `{word}` is ambiguous; remove it if it separates thousands, or use a decimal \
         point",
+    DocDashedLine = "a leading `-` can be a bullet or a removed line of a diff; delete the `-` or the whole line",
+    DocAmbiguousLink = "the comma in `{word}` is ambiguous; put a space after a link, or use a decimal point",
     DocOptionSuch = "an option name such as `mon_lease`",
     DocOptionValueSuch = "a value for the option, such as `5s`",
     DocMonsOrNames = "a monitor count or a list of monitor names",
@@ -148,22 +150,22 @@ phrases! {
     RemarkNewOnly = "{option} applies only to a cluster that is created during the simulation. For an existing \
         cluster, use `strategy`.",
     RemarkNotes = "There are several notes at {time} s; only the last one is shown.",
-    MistakeName = "`{word}` is read as a monitor's name, so the number of monitors is {count}. Write a count \
-        (`monitors 5`) or only the names (`monitors a b c`).",
-    MistakePeriod = "The period in `{word}` is read as punctuation. Remove it, or quote the name if it ends with a \
-        period.",
-    MistakeNewName = "`{word}` is read as the name of a new monitor. List each monitor by name, or use `boot` alone to \
-        start all of them.",
+    MistakeName = "The word `{word}` is read as a monitor's name, so the number of monitors is {count}. Write a count \
+        (`monitors 5`) or only the names (`monitors a b c`). If it is a name, write `mon.{word}`.",
+    MistakePeriod = "The period in `{word}` is read as punctuation, not as part of a monitor's name. Remove it.",
+    MistakeNewName = "The word `{word}` is read as the name of a new monitor. List each monitor by name, or use `boot` \
+        alone to start all of them.",
     MistakeSimilarName = "`{word}` is a new monitor, not mon.{name}. Check its spelling and letter case.",
     MistakeRank = "`{number}` is a rank, which means mon.{name}. For the monitor with that name, write \
         `mon.{number}`.",
     MistakeBranch = "Branch `{id}` exists only in `edition {edition}`, so no monitor in this scenario can take it.",
-    MistakeNoEffect = "`{action}` has no effect: {reason}.",
+    MistakeNoEffect = "The action `{action}` has no effect: {reason}.",
     MistakeDown = "mon.{name} is down at that time; `restart` starts it",
     MistakePaused = "mon.{name} is paused at that time",
     MistakeNotPaused = "mon.{name} is not paused at that time",
     MistakeStarted = "mon.{name} has already been started; use `restart` to start it again",
     MistakeMember = "mon.{name} is already in the monmap",
+    MistakeAllowed = "mon.{name} has not been disallowed",
     MistakeNotCut = "there is no cut, partition or filter for it to undo at that time",
     MistakeMarkup = "Markup around the statements, such as bullets, quote markers or code fences, was ignored. Remove \
         it before you use the text in the editor or an element.",

@@ -4,6 +4,7 @@
 use js_sys::Array;
 use monscope_core::experiment::{NO_LEADER_AT, as_printed};
 use monscope_core::input::read;
+use monscope_core::internal::is_lone_sentence;
 use monscope_core::mon::Time;
 use monscope_core::scenario::limits::DOCUMENT_MAX;
 use monscope_core::scenario::{ENGINE, Origin, Scenario};
@@ -66,7 +67,8 @@ pub(super) fn text_file(name: &str, text: &str) -> Option<File> {
 fn try_open_scenario(page: &PageHandle, text: &str) -> bool {
     // The browser decodes a file as UTF-8. Only the worker detects other encodings.
     let is_decoded = !text.contains(char::REPLACEMENT_CHARACTER);
-    let scenario = read(text).ok().filter(|scenario| is_decoded && scenario.origin == Origin::Written);
+    let scenario =
+        read(text).ok().filter(|scenario| is_decoded && !is_lone_sentence(text) && scenario.origin == Origin::Written);
     page.editor.set_source(scenario.is_some().then(|| text.to_owned()));
     scenario.map(|scenario| open_scenario(page, scenario, Vec::new())).is_some()
 }

@@ -8,7 +8,5 @@ pub(crate) mod read;
 pub(crate) mod round_trip_test;
 #[cfg(test)]
 pub(crate) mod samples_test;
-#[cfg(test)]
-mod spelling_test;
 pub(crate) mod text;
 pub(crate) mod usage;

@@ -353,7 +353,7 @@ fn arb_origin(mon_count: usize) -> impl Strategy<Value = Origin> {
     ]
 }
 
-pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
+pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
     arb_monitors().prop_flat_map(|monitors| {
         let mon_count = monitors.len();
         let rank_order = prop_oneof![Just(RankOrder::ByAddress), Just(RankOrder::AsListed)];

@@ -45,6 +45,7 @@ struct ScriptState<'a> {
     scenario: &'a Scenario,
     processes: Vec<Process>,
     faulty_links: BTreeSet<(MonId, MonId)>,
+    ever_disallowed: BTreeSet<MonId>,
     /// Whether a monitor can exit by itself, because it is incompatible or has been removed.
     can_exit: bool,
 }
@@ -55,7 +56,13 @@ impl<'a> ScriptState<'a> {
             mon.release.is_some() || mon.features.or(mon.required_features).is_some() || !mon.own_map.is_empty()
         });
         let processes = vec![Process::Down; scenario.monitors.len()];
-        Self { scenario, processes, faulty_links: BTreeSet::new(), can_exit }
+        Self {
+            scenario,
+            processes,
+            faulty_links: BTreeSet::new(),
+            ever_disallowed: scenario.disallowed.iter().copied().collect(),
+            can_exit,
+        }
     }
 
     /// Applies an action. Returns the reason if it has no effect.
@@ -82,6 +89,14 @@ impl<'a> ScriptState<'a> {
                 let spec = &self.scenario.monitors[mon.index()];
                 (spec.seat && !self.can_exit && !self.scenario.is_new())
                     .then(|| Phrase::MistakeMember.with("name", &spec.name))
+            }
+            Action::Disallow(mon) => {
+                self.ever_disallowed.insert(*mon);
+                None
+            }
+            // Stretch mode disallows leaders too.
+            Action::Allow(mon) if self.scenario.tiebreaker.is_none() && !self.ever_disallowed.contains(mon) => {
+                Some(Phrase::MistakeAllowed.with("name", &self.scenario.monitors[mon.index()].name))
             }
             Action::Remove(_) => {
                 self.can_exit = true;

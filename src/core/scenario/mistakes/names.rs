@@ -1,15 +1,15 @@
-//! Words that were read as monitors, but were probably meant otherwise. The `mon.` prefix marks a name as intended.
+//! Words that were read as monitors, but were probably meant otherwise.
 
 use std::collections::BTreeSet;
 
 use crate::scenario::Scenario;
-use crate::scenario::format::keywords::strip_mon_prefix;
+use crate::scenario::format::keywords::{all_keywords, strip_mon_prefix};
 use crate::scenario::syntax::{Data, Value};
 use crate::text::{Phrase, Said};
 
 const NUMBER_WORDS: &str = "one two three four five six seven eight nine ten eleven twelve";
-const CONNECTIVES: &str =
-    "and or to through with plus the are is at again now mon mons monitor monitors nodes + .. ...";
+const CONNECTIVES: &str = "and und etc or to through with plus the are is at in not down again now \
+    mon mons monitor monitors nodes hosts + .. ...";
 const GROUP_WORDS: &str = "all both everyone everything rest others leader cluster";
 
 /// The JSON fields whose values refer to monitors.
@@ -20,15 +20,25 @@ fn is_listed(word: &str, list: &str) -> bool {
     list.split(' ').any(|entry| entry.eq_ignore_ascii_case(word))
 }
 
+/// Whether a word belongs to a sentence or to another statement, as in `monitors a b c; edition modern`.
+fn is_connective(word: &str) -> bool {
+    is_listed(word, CONNECTIVES) || all_keywords().contains(&word) && !is_listed(word, "tiebreaker leader new")
+}
+
 /// Checks the `monitors` line.
 pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<Said> {
     let value = &tree.fields().iter().find(|field| field.name == "monitors")?.value;
     let words: Vec<&str> = value.items().iter().filter_map(text_of).collect();
-    let is_count = |word: &str| is_listed(word, NUMBER_WORDS) || word.trim_matches('x').starts_with(char::is_numeric);
+    let is_count = |word: &str| {
+        is_listed(word, NUMBER_WORDS)
+            || word.trim_matches(char::is_alphabetic).parse::<u8>().is_ok()
+                && word.trim_start_matches('x').starts_with(char::is_numeric)
+    };
     let is_suspect = |word: &&&str| {
-        is_listed(word, CONNECTIVES)
+        is_connective(word)
             || word.contains("..")
-            || words.len() == 1 && (is_count(word) || is_range(word) || word.starts_with("abc"))
+            || words.len() == 1
+                && (is_count(word) || is_range(word) || word.len() > 2 && "abcdefghi".starts_with(**word))
     };
     if let Some(word) = words.iter().find(is_suspect) {
         let count = scenario.monitors.iter().filter(|mon| mon.seat).count() as u64;
@@ -39,10 +49,11 @@ pub(super) fn check_members(scenario: &Scenario, tree: &Value) -> Option<Said> {
     has_lost_period.then(|| Phrase::MistakePeriod.with("word", last.source_text()))
 }
 
-/// Whether a word looks like `a-e` or `mon1-mon3`.
+/// Whether a word looks like `a-e`, `mon1-3` or `mon1-mon3`.
 fn is_range(word: &str) -> bool {
     let mut parts = word.split('-').map(|part| part.trim_end_matches(char::is_numeric));
     match (parts.next(), parts.next()) {
+        (Some(from), Some("")) => word[from.len()..].starts_with(char::is_numeric),
         (Some(from), Some(to)) => from == to || [from, to].iter().all(|part| strip_mon_prefix(part).len() == 1),
         _ => false,
     }
@@ -84,7 +95,7 @@ fn check_new_name(scenario: &Scenario, word: &str) -> Option<Said> {
         return Some(Phrase::MistakeSimilarName.with("word", word).with("name", member));
     }
     let is_member_range = (is_range(word) || word.contains("..")) && !members().any(is_range);
-    let is_suspect = is_listed(word, GROUP_WORDS) || is_listed(word, CONNECTIVES) || is_member_range;
+    let is_suspect = is_listed(word, GROUP_WORDS) || is_connective(word) || is_member_range;
     is_suspect.then(|| Phrase::MistakeNewName.with("word", word))
 }
 
@@ -92,7 +103,8 @@ fn is_misspelling(name: &str, member: &str) -> bool {
     let (name, member) = (name.to_ascii_lowercase(), member.to_ascii_lowercase());
     // The next name of a series has a different digit, or one different letter: `node10`, `node-d`.
     let is_series = name.contains(char::is_numeric) || strsim::hamming(&name, &member) == Ok(1);
-    name == member
+    name.replace('0', "") == member.replace('0', "") && name.ends_with('0') == member.ends_with('0')
+        || member.rsplit('-').next() == Some(&name)
         || name.strip_prefix("mon").is_some_and(|rest| rest.trim_start_matches(['.', '-', '_']) == member)
         || member.len() > 3 && !is_series && strsim::osa_distance(&name, &member) == 1
 }

@@ -3,11 +3,11 @@
 /// Words of the format, each with other words that mean the same.
 const SYNONYMS: [(&str, &str); 10] = [
     ("resume", "unpause unfreeze unsuspend continue wake"),
-    ("heal", "uncut unpartition unfilter unblock reconnect"),
-    ("restart", "reboot unkill revive start"),
+    ("heal", "uncut unpartition unfilter unblock reconnect resolve"),
+    ("restart", "reboot unkill revive recover restore start"),
     ("kill", "stop crash"),
     ("pause", "freeze hang suspend"),
-    ("cut", "disconnect"),
+    ("cut", "disconnect block"),
     ("allow", "undisallow"),
     ("disallow", "unallow"),
     ("serving", "writable"),
@@ -54,10 +54,13 @@ pub(crate) fn closest_match<'a>(word: &str, valid_words: &[&'a str]) -> Option<&
     closest.map(|(_, candidate)| candidate).or_else(|| candidates().find(is_prefix_match))
 }
 
-/// Whether `word` has a sign or a suffix that may reverse `candidate`, as in `!serving` or `leaderless`.
+/// Whether `word` has a sign or a suffix that may reverse `candidate`, as in `!serving`, `leaderless` or `quorum_loss`.
 fn could_negate(word: &str, candidate: &str) -> bool {
-    let suffix = word.strip_prefix(candidate).unwrap_or_default().trim_start_matches(['_', '-']);
-    word.starts_with(['!', '-', '~', '/', '%', '\'']) || ["less", "off", "end", "lost", "down"].contains(&suffix)
+    let suffix = word.strip_prefix(candidate).unwrap_or_default();
+    word.starts_with(['!', '-', '~', '/', '%', '\''])
+        || suffix.starts_with(['_', '-'])
+        || word.ends_with("less") && !candidate.ends_with("less")
+        || ["off", "end", "lost", "down"].contains(&suffix)
 }
 
 #[cfg(test)]

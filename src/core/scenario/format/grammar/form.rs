@@ -125,6 +125,7 @@ impl Form {
             (Self::Latency, Data::List(bounds)) if bounds[0].data == bounds[1].data => self.format(&bounds[0]),
             (Self::Latency, Data::List(bounds)) => format_list(self, bounds, ".."),
             (Self::MonGroups, Data::List(groups)) => format_list(Self::Mon, groups, " | "),
+            (Self::Words, Data::List(items)) => format_list(Self::Word(Phrase::DocAnyWord), items, " "),
             (_, Data::List(items)) => format_list(self, items, " "),
             (Self::Text(_) | Self::Quoted(_), Data::Text(text)) => quote(text),
             (Self::Mon | Self::MonOrNone | Self::Mons(_) | Self::MonsOrAll, Data::Text(name)) => {

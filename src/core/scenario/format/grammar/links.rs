@@ -33,7 +33,7 @@ pub const OPTIONAL_LINK: Term<Option<HealLink>> = Term::new(
 
 /// An optional link that must be bidirectional. `None` means the whole network.
 pub const TWO_WAY_LINK: Term<Option<(MonId, MonId)>> = Term::new(
-    link_form(|line| if line.is_at_link() { parse_link(line) } else { Ok(Vec::new()) }),
+    link_form(|line| if line.is_at_link()? { parse_link(line) } else { Ok(Vec::new()) }),
     |node, mons| {
         if let Some(both_node) = node.get("both")
             && !both_node.bool()?

@@ -121,9 +121,14 @@ pub(super) fn format_answer(text: &Value) -> String {
     let text = Form::Words.format(text);
     let is_plain_char = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'.';
     // A unit would join the number before it.
-    let is_unit =
-        !"dhm".contains(&text) && text.starts_with(char::is_alphabetic) && parse_time(&format!("1{text}")).is_some();
-    if !matches!(text.as_str(), "" | ".") && !is_unit && text.bytes().all(is_plain_char) { text } else { quote(&text) }
+    let is_unit = !matches!(text.as_str(), "d" | "h" | "m")
+        && text.starts_with(char::is_alphabetic)
+        && parse_time(&format!("1{text}")).is_some();
+    if !text.is_empty() && !text.ends_with('.') && !is_unit && text.bytes().all(is_plain_char) {
+        text
+    } else {
+        quote(&text)
+    }
 }
 
 /// Formats the continuation lines of the statement with this `keyword` and these `fields`.

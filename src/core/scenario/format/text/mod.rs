@@ -256,6 +256,7 @@ impl Parser {
         if start.at_end() {
             return start.require_end();
         }
+        suggest::ceph_conf_error(&start).map_or(Ok(()), Err)?;
         let (statement, fields) =
             parse_statement(&mut start.fork()).ok_or_else(|| suggest::unknown_statement_error(start.fork()))?;
         let fields = fields.map_err(|error| suggest::misplaced_keyword_error(start.fork()).unwrap_or(error))?;

@@ -163,7 +163,7 @@ pub const FOLLOW_UPS: Form = Form::Fields {
 /// The answer that a `because`, `on` or `label` line refers to.
 pub const ANSWER: Form = Form::Fields {
     names: &["text"],
-    parse: |line| Ok(vec![Field::new("text", line.parse_answer()?)]),
+    parse: |line| Ok(vec![Field::new("text", line.parse_answer(false)?)]),
     format: |fields| find_field(fields, "text").map(format_answer),
 };
 
@@ -172,9 +172,11 @@ pub const ANSWERS: Form = Form::Fields {
     names: &["answers"],
     parse: |line| {
         let position = line.position();
+        // `a,b,c*` is three answers, but `a,b* b,c` is two.
+        let ends_at_comma = line.cursor.rest.split_whitespace().nth(1).is_none_or(|word| word.starts_with('#'));
         let mut answers = Vec::new();
         while answers.is_empty() || !line.at_end() {
-            answers.push(parse_answer(line)?);
+            answers.push(parse_answer(line, ends_at_comma)?);
         }
         let answers = Value::new(position, Data::List(answers));
         Ok(vec![Field::new("answers", answers)])
@@ -190,9 +192,9 @@ pub const ANSWERS: Form = Form::Fields {
     },
 };
 
-fn parse_answer(line: &mut Line<'_>) -> Result<Value, DocError> {
+fn parse_answer(line: &mut Line<'_>, ends_at_comma: bool) -> Result<Value, DocError> {
     let position = line.position();
-    let mut fields = vec![Field::new("text", line.parse_answer()?)];
+    let mut fields = vec![Field::new("text", line.parse_answer(ends_at_comma)?)];
     let star_position = line.position();
     if line.eat("*") {
         fields.push(Field::new("right", Value::new(star_position, Data::Bool(true))));

@@ -3,6 +3,8 @@
 //! A line counts as a statement if it consists of keywords and values, even if it has an error, which the parser
 //! reports later. Checking only the first word is not enough, because many keywords can also begin a sentence.
 
+use std::collections::BTreeSet;
+
 use super::suggest::{closest_action_name, intended_action_name, is_time, standard_words, starts_with_action_name};
 use super::{Line, STATEMENTS, has_valid_syntax, is_continuation, statement_keywords};
 use crate::mon::Kind as MessageKind;
@@ -25,6 +27,9 @@ const PROSE_WORDS: &str = "about again also an and any are as be been but can ch
 pub(crate) enum LineKind {
     /// A statement or an action, possibly with an error.
     Statement,
+    /// An invalid line that could be meant as a statement. It must not be skipped, but it is no evidence that the text
+    /// is a scenario.
+    Attempt,
     Prose,
     /// A line that could be either. It counts as an invalid statement if it is between statements, and otherwise as
     /// prose.
@@ -69,6 +74,10 @@ struct LineFeatures {
 impl LineFeatures {
     const fn looks_like_code(&self) -> bool {
         !self.is_capitalized && !self.has_final_punctuation
+    }
+
+    fn has_number(&self) -> bool {
+        self.words.iter().any(|word| word.starts_with(|c: char| c.is_ascii_digit()))
     }
 
     fn unknown_word_count(&self) -> usize {
@@ -119,8 +128,14 @@ impl LineClassifier {
             lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
         // Any word can be a monitor name, so use a line such as "Monitors keep flapping" as the monitor list only if
         // there is no more plausible one.
-        let monitors_lines = lines.into_iter().filter(|line| {
-            line.words[0] == "monitors" && (!line.is_sentence || line.looks_like_code() || line.has_label_colon)
+        let (monitors_lines, others): (Vec<_>, Vec<_>) =
+            lines.into_iter().partition(|line| line.words[0] == "monitors");
+        let statements = others.iter().filter(|line| line.has_valid_syntax && line.has_number());
+        let used_words: BTreeSet<&String> = statements.flat_map(|line| &line.words).collect();
+        let is_used = |word: &String| used_words.contains(word) && !classifier.grammar_words.contains(&word.as_str());
+        let monitors_lines = monitors_lines.into_iter().filter(|line| {
+            let is_list = line.looks_like_code() || line.has_label_colon || line.words.iter().any(is_used);
+            !line.is_sentence || is_list && !used_words.is_empty()
         });
         let likeliest_line =
             monitors_lines.min_by_key(|line| (line.is_sentence, line.is_capitalized && line.unknown_word_count() > 0));
@@ -133,12 +148,12 @@ impl LineClassifier {
         let first_word = line.words[0].as_str();
         let starts_with_keyword = self.keywords.contains(&first_word) || starts_with_action_name(&line.words);
         let is_statement = if strsim::osa_distance(first_word, "title") <= 1 {
-            // Any text can follow `title`, so only a complete sentence such as "Title says it all." is prose.
+            // Any text can follow `title`, so in a message, only a sentence such as "Title says it all." is prose.
             let continues_lowercase =
                 raw.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
             !(line.is_capitalized && !line.has_label_colon && continues_lowercase && line.has_final_punctuation)
         } else if starts_with_keyword {
-            has_timed_action(&line) || could_be_timed_statement(&line) || self.has_plausible_arguments(&line)
+            has_timed_action(&line) || self.has_plausible_arguments(&line)
         } else {
             has_timed_action(&line)
                 || !line.has_final_punctuation && ends_with_action(&line, 1)
@@ -154,6 +169,7 @@ impl LineClassifier {
         };
         match (is_statement, is_prose) {
             (true, _) => LineKind::Statement,
+            _ if could_be_attempt(&line) => LineKind::Attempt,
             (false, true) => LineKind::Prose,
             (false, false) => LineKind::Ambiguous,
         }
@@ -178,7 +194,8 @@ impl LineClassifier {
             // Treat `a` before a noun as an article rather than a monitor name, as in "Expect a delay."
             let is_next_word_noun = argument_classes[index + 1] == WordClass::Unrecognized
                 || has_sentence_form && argument_classes[index + 1] != WordClass::Value;
-            if pair[0] == "a" && is_next_word_noun && (is_capitalized || has_final_punctuation) {
+            let is_pronoun = pair[0] == "i" && raw.contains("I ");
+            if is_pronoun || pair[0] == "a" && is_next_word_noun && (is_capitalized || has_final_punctuation) {
                 argument_classes[index] = WordClass::Prose;
             }
         }
@@ -233,7 +250,7 @@ impl LineClassifier {
                 "only" | "forbid" => line.looks_like_code(),
                 _ => {
                     line.looks_like_code()
-                        || line.words.iter().any(|word| word.starts_with(|c: char| c == '"' || c.is_ascii_digit()))
+                        || line.words.iter().any(|word| word.contains(|c: char| matches!(c, '"' | '_' | '0'..='9')))
                 }
             };
         // A note with missing quotes looks like a sentence, so accept any text after the keyword and time.
@@ -253,8 +270,7 @@ impl LineClassifier {
         is_complete_statement
             || line.begins_with_value()
             || line.has_only_known_words()
-            || line.looks_like_code()
-                && (line.unknown_word_count() <= 1 || line.argument_classes.contains(&WordClass::Value))
+            || line.looks_like_code() && line.unknown_word_count() <= 1
     }
 
     /// Whether the first word is a mistyped keyword or action: `sede 42`, `monitors5`, `kil 0`, `kill(0)`.
@@ -285,25 +301,29 @@ impl LineClassifier {
     }
 }
 
-/// Whether a line that begins with `at` or `expect` could be meant as a statement. Skipping it would change the run, or
-/// let an expectation pass unchecked.
-fn could_be_timed_statement(line: &LineFeatures) -> bool {
+/// Whether a line could be meant as an action, an expectation or an option. Skipping it would change the run, or let an
+/// expectation pass unchecked.
+fn could_be_attempt(line: &LineFeatures) -> bool {
     let (first_word, rest) = (line.words[0].as_str(), &line.words[1..]);
-    let has_value = line.argument_classes.contains(&WordClass::Value);
-    let has_action = (0..rest.len()).any(|index| starts_with_action_name(&rest[index..]));
-    let starts_with_digit = rest.first().is_some_and(|word| word.starts_with(|c: char| c.is_ascii_digit()));
-    match first_word {
+    let has_word = |words: &[&str]| rest.iter().any(|word| words.contains(&word.as_str()));
+    let has_value_from = |index| line.argument_classes.iter().skip(index).any(|class| *class == WordClass::Value);
+    let has_action = || rest.iter().take(3).any(|word| !is_prose_word(word) && intended_action_name(word).is_some());
+    let starts_with_number = rest.first().is_some_and(|word| word.starts_with(char::is_numeric) && !word.contains(':'));
+    match first_word.split(char::is_numeric).next().unwrap_or_default() {
+        "at" if starts_with_number && has_action() => true,
+        _ if !line.looks_like_code() && has_word(&["i", "why", "wrote"]) => false,
+        keyword @ ("at" | "expect") if keyword != first_word => true,
         // A full sentence without an action or a monitor is narration: "At 12s the leader dies."
-        "at" if line.is_sentence && line.is_capitalized && line.has_final_punctuation && !has_action => {
-            rest.iter().take(2).any(|word| is_time(word)) && line.argument_classes[1..].contains(&WordClass::Value)
+        "at" if line.is_capitalized
+            && line.has_final_punctuation
+            && rest.get(1).is_some_and(|word| is_prose_word(word)) =>
+        {
+            has_action() || starts_with_number && has_value_from(1)
         }
-        "at" => {
-            rest.iter().any(|word| is_time(word))
-                || has_action && has_value
-                || starts_with_digit && !line.is_capitalized
-        }
-        "expect" => !line.is_capitalized || has_value || rest.iter().any(|word| CONDITIONS.contains(&word.as_str())),
-        _ => false,
+        "at" => starts_with_number || rest.iter().any(|word| is_time(word)) || has_action(),
+        "expect" => line.looks_like_code() || !line.is_sentence || has_value_from(0) || has_word(CONDITIONS),
+        "never" => !line.is_sentence && has_word(CONDITIONS),
+        _ => OPTIONS.iter().any(|option| option.name.split('_').eq(line.words.iter().take_while(|word| *word != "="))),
     }
 }
 

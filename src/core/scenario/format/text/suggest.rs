@@ -11,14 +11,17 @@ use crate::scenario::syntax::{DocError, closest_match, intended_word, parse_time
 use crate::text::{Phrase, Said};
 
 /// What begins a comment in other languages.
-const COMMENT_MARKERS: [&str; 7] = ["//", "--", "/*", "<!--", ";", "%", "~~"];
+const COMMENT_MARKERS: [&str; 8] = ["//", "REM ", "--", "/*", "<!--", ";", "%", "~~"];
 
 /// Returns the rest of a line as words in their standard spelling. A time is one word.
 pub(super) fn standard_words(line: &mut Line<'_>) -> impl Iterator<Item = String> {
     let keywords = all_keywords();
     std::iter::from_fn(move || {
+        // Splitting a long word into times would take quadratic time.
+        let is_short = line.peek().is_some_and(|token| token.source.len() < 64);
         // After `kill`, `0 d` is two monitors.
-        let time = line.fork().parse_time(Phrase::DocTime).ok().filter(|time| !time.source_text().ends_with(" d"));
+        let time =
+            line.fork().parse_time(Phrase::DocTime).ok().filter(|time| is_short && !time.source_text().ends_with(" d"));
         if let Some(time) = time.and_then(|_| line.parse_time(Phrase::DocTime).ok()) {
             return Some(
                 plain_chars(time.source_text()).filter(|c| !c.is_whitespace()).collect::<String>().to_lowercase(),
@@ -48,18 +51,16 @@ pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
     closest_match(&Line::detached(line).next_label(Phrase::DocStatement).ok()?.text, &statement_keywords())
 }
 
-/// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`, or for an option that is
-/// written as in `ceph.conf`.
+/// Returns the error for an option that is written as in `ceph.conf`, such as `mon lease = 4`.
+pub(super) fn ceph_conf_error(line: &Line<'_>) -> Option<DocError> {
+    let (name, value) = line.cursor.rest.split('#').next()?.split_once('=')?;
+    let option = OPTIONS.iter().find(|option| option.name.split('_').eq(name.split_whitespace()))?;
+    let message = suggestion_message(Phrase::DocUnknownNear, ["option", option.name, value.trim()].join(" "));
+    Some(DocError::new(line.position(), message.with("word", name.trim()).with("kind", Phrase::DocStatement)))
+}
+
+/// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
 pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
-    if let Some((name, value)) = line.cursor.rest.split('#').next()?.split_once('=')
-        && let Some(option) = OPTIONS.iter().find(|option| option.name.split('_').eq(name.split_whitespace()))
-    {
-        let message = suggestion_message(Phrase::DocUnknownNear, ["option", option.name, value.trim()].join(" "));
-        return Some(DocError::new(
-            line.position(),
-            message.with("word", name.trim()).with("kind", Phrase::DocStatement),
-        ));
-    }
     take_keyword(&mut line).filter(|statement| statement.keyword == "at")?;
     let (time, token) = (line.parse_time(Phrase::DocTime).ok()?, line.advance()?);
     let prefix = match token.keyword().as_str() {
@@ -77,9 +78,14 @@ pub(super) fn misplaced_keyword_error(mut line: Line<'_>) -> Option<DocError> {
 pub(super) fn unknown_statement_error(mut line: Line<'_>) -> DocError {
     let first_token = line.fork().next_label(Phrase::DocStatement).ok();
     let source = line.cursor.rest.split(" #").next().unwrap_or_default().trim_end();
-    if let Some(marker) = COMMENT_MARKERS.iter().find(|marker| source.starts_with(*marker)) {
+    if let Some(marker) =
+        COMMENT_MARKERS.iter().find(|marker| source.starts_with(*marker) && !source.starts_with("-->"))
+    {
         let message = suggestion_message(Phrase::DocUnknownNear, ["# ", source[marker.len()..].trim_start()].concat());
-        return DocError::new(line.position(), message.with("word", *marker).with("kind", Phrase::DocStatement));
+        return DocError::new(line.position(), message.with("word", marker.trim()).with("kind", Phrase::DocStatement));
+    }
+    if source.starts_with('-') {
+        return DocError::new(line.position(), Phrase::DocDashedLine);
     }
     let Some(first_token) = first_token.filter(|token| token.kind == TokenKind::Unquoted) else {
         return line.expected_error(Phrase::DocStatementSuch);
@@ -138,7 +144,7 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
 /// one, and otherwise `10s`.
 fn format_at_statement(words: &[String], action_index: usize) -> String {
     let (time, action) = match &words[action_index..] {
-        [action @ .., at, time] if at == "at" && is_time(time) => (extract_time(time), action),
+        [action @ .., at, time] if (at == "at" || at == "after") && is_time(time) => (extract_time(time), action),
         action => (words[..action_index].iter().find_map(|word| extract_time(word)), action),
     };
     format!("at {} {}", time.unwrap_or("10s"), action.join(" "))
@@ -147,7 +153,7 @@ fn format_at_statement(words: &[String], action_index: usize) -> String {
 /// Extracts the time from `12s`, `at12s`, `12s:`, `t=12s`, `@12s` or `[12s]`.
 fn extract_time(word: &str) -> Option<&str> {
     let time = ["at", "t="].iter().find_map(|prefix| word.strip_prefix(prefix)).unwrap_or(word);
-    let time = time.trim_matches(['@', '+', '-', '[', ']', ':', ',']);
+    let time = time.trim_matches(['@', '+', '-', '[', ']', ':', ',', '在', '第', '后']);
     parse_time(time).map(|_| time)
 }
 

@@ -5,7 +5,7 @@ use super::token::{OPERATORS, Token, TokenKind, closing_quotes, is_separator, is
 use crate::scenario::syntax::characters::{is_invisible, plain_chars, to_plain};
 use crate::scenario::syntax::number::has_ambiguous_comma;
 use crate::scenario::syntax::time::{take_range_start, take_time};
-use crate::scenario::syntax::{Cursor, Data, DocError, Number, Value, shorten};
+use crate::scenario::syntax::{Cursor, Data, DocError, Number, Value, format_duration, shorten};
 use crate::text::{Phrase, Said};
 
 impl<'a> Line<'a> {
@@ -105,10 +105,17 @@ impl<'a> Line<'a> {
     }
 
     /// Whether a link comes next, and not a value such as `20-60ms` or `1e-3`.
-    pub fn is_at_link(&self) -> bool {
-        let Some(token) = self.peek() else { return false };
+    pub fn is_at_link(&self) -> Result<bool, DocError> {
+        let Some(token) = self.peek() else { return Ok(false) };
+        let start = plain_chars(self.cursor.rest).take(8).collect::<String>().replace(" - ", "-");
+        if matches!(start.as_bytes(), [b'0'..=b'9', b'-', b'0'..=b'9', b',', b'0'..=b'9', ..]) {
+            return Err(DocError::new(
+                token.position,
+                Phrase::DocAmbiguousLink.with("word", shorten(self.cursor.rest)),
+            ));
+        }
         let is_range = !self.is_name(&token.text) && take_range_start(&mut self.cursor.clone()).is_some();
-        !is_range && (self.is_before_operator() || self.link_hyphen().is_some())
+        Ok(!is_range && (self.is_before_operator() || self.link_hyphen().is_some()))
     }
 
     /// Parses a link's first monitor and its operator. Also returns whether the link has both directions.
@@ -150,8 +157,8 @@ impl<'a> Line<'a> {
         splits.next().filter(|_| splits.next().is_none())
     }
 
-    /// Parses an answer to a question. An unquoted answer is text too, so it keeps its characters and inner commas.
-    pub fn parse_answer(&mut self) -> Result<Value, DocError> {
+    /// Parses an answer to a question. An unquoted answer is text too, so it keeps its characters.
+    pub fn parse_answer(&mut self, ends_at_comma: bool) -> Result<Value, DocError> {
         let Some(first) = self.peek().cloned().filter(|token| token.kind != TokenKind::Quoted) else {
             return Ok(self.next_word(Phrase::DocAnswer)?.text_value());
         };
@@ -160,24 +167,28 @@ impl<'a> Line<'a> {
         }
         // `10 s` is one answer, but `d`, `h` and `m` are also default names of monitors.
         let mut end = self.cursor.clone();
-        if take_time(&mut end).is_some()
+        if let Some(micros) = take_time(&mut end)
             && is_word_end(&end)
-            && let Some((number, unit)) = end.since(&self.cursor).split_once(' ')
+            && let Some((_, unit)) = end.since(&self.cursor).split_once(' ')
             && unit.chars().all(char::is_alphabetic)
-            && !("dhm".contains(unit) || self.is_name(unit))
+            && !(matches!(unit, "d" | "h" | "m") || self.is_name(unit))
         {
             let token = self.consume_bytes(end.since(&self.cursor).len());
-            return Ok(token.positioned_value(Data::Text([number, unit].concat())));
+            return Ok(token.positioned_value(Data::Text(format_duration(micros))));
         }
         let rest = self.cursor.rest;
         let is_end = |(offset, c): &(usize, char)| {
             c.is_whitespace()
+                || ends_at_comma && is_separator(*c)
                 || "\"#＊".contains(*c)
                 || c.is_ascii() && OPERATORS.iter().any(|operator| rest[*offset..].starts_with(operator))
         };
         let len = rest.char_indices().skip(1).find(is_end).map_or(rest.len(), |(offset, _)| offset);
         let token = self.consume_bytes(len);
-        Ok(token.positioned_value(Data::Text(token.source.trim_end_matches(is_separator).to_owned())))
+        let text = token.source.trim_end_matches(is_separator);
+        let is_monitor = |word: &&str| matches!(word.as_bytes(), [b'a'..=b'z']) || self.is_name(word);
+        let text = text.strip_suffix(['.', '。']).filter(is_monitor).unwrap_or(text);
+        Ok(token.positioned_value(Data::Text(text.to_owned())))
     }
 
     /// Parses a title, which is either quoted or runs up to a comment. `start` is the start of the statement, because

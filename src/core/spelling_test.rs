@@ -3,12 +3,12 @@
 use proptest::prelude::*;
 use proptest::test_runner::{RngSeed, TestRng};
 
-use super::round_trip_test::scenario;
-use super::text::outline::{TokenRole, highlight_tokens};
 use crate::editor::Draft;
 use crate::figure::spec::FigureSpec;
 use crate::input::document::Document;
 use crate::input::{Reader, read};
+use crate::scenario::format::round_trip_test::scenario;
+use crate::scenario::format::text::outline::{TokenRole, highlight_tokens};
 use crate::scenario::links::share_link::read_in_part;
 use crate::scenario::syntax::{Number, parse_time};
 use crate::scenario::{DocError, Scenario};
@@ -22,13 +22,17 @@ impl Speller {
 
     fn document(&mut self, text: &str) -> String {
         let line_end = self.pick(&["\n", "\r\n", "\r", " \n\n", " # it's a comment\n"]);
-        text.lines().map(|line| self.pick(&["", "  ", "\t"]).to_owned() + &self.line(line) + line_end).collect()
+        text.lines().map(|line| self.pick(&["", "  ", "\t"]).to_owned() + &self.line(line, text) + line_end).collect()
     }
 
-    fn line(&mut self, line: &str) -> String {
+    fn line(&mut self, line: &str, document: &str) -> String {
         let tokens: Vec<_> = highlight_tokens(line).into_iter().map(|(range, role)| (&line[range], role)).collect();
         let keyword = tokens[0].0;
         let mut text = self.keyword(keyword) + self.pick(&[" ", ": ", "：", "\u{a0}", "\t "]);
+        if keyword == "title" && line.ends_with(|c: char| !c.is_alphanumeric() && c != '"') {
+            // In a message, "Title says it all." is a sentence.
+            text = self.keyword(keyword) + ": ";
+        }
         // Titles and answers are text, even without quotes.
         if ["title", "ask"].contains(&keyword) {
             return text + line[keyword.len()..].trim_start();
@@ -42,6 +46,8 @@ impl Speller {
                 _ => (*word).to_owned(),
             };
             text += match tokens.get(index + 1) {
+                // With a period, the word would be the name of another monitor.
+                None if document.contains(&format!("\"{word}.\"")) => "",
                 None => self.pick(&["", ";", ".", "。"]),
                 Some((next, _)) if has_compact_link && [*word, *next].contains(&"-") => "",
                 Some((_, next_role)) if keyword == "monitors" || [*role, *next_role] == [TokenRole::Monitor; 2] => {
@@ -102,6 +108,9 @@ impl Speller {
 }
 
 fn with_spelling(scenarios: impl Strategy<Value = Scenario>) -> impl Strategy<Value = (String, Scenario)> {
+    let scenarios = scenarios.prop_filter("decoding a file replaces no-break spaces, even in notes", |scenario| {
+        !scenario.to_text().contains('\u{a0}')
+    });
     scenarios.prop_perturb(|scenario, rng| (Speller(rng).document(&scenario.to_text()), scenario)).no_shrink()
 }
 
