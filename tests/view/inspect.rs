@@ -183,7 +183,12 @@ fn every_monitor_of_the_gallery_can_be_inspected() {
                 assert!(!view.disk.is_empty());
                 if print(&player, MonId(mon), Command::MonStatus).is_some() {
                     printed(&player, mon, Command::MonStatus);
-                    printed(&player, mon, Command::QuorumStatus);
+                    if player.world().monitor(MonId(mon)).state.in_quorum() {
+                        printed(&player, mon, Command::QuorumStatus);
+                    } else {
+                        let output = print(&player, MonId(mon), Command::QuorumStatus).expect("it is running");
+                        assert!(output[0].text.contains("timed out"));
+                    }
                 }
             }
         }

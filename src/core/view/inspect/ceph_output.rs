@@ -31,7 +31,12 @@ impl Command {
 
     /// Returns the part of the command line before [`Self::name`], such as `ceph daemon mon.a`.
     pub fn prefix(self, mon: &str) -> String {
-        if self == Self::HealthDetail { String::from("ceph") } else { ["ceph daemon ", mon].concat() }
+        if self.needs_quorum() { String::from("ceph") } else { ["ceph daemon ", mon].concat() }
+    }
+
+    /// Whether the command is sent to the cluster. The admin socket of current releases has no `quorum_status`.
+    const fn needs_quorum(self) -> bool {
+        !matches!(self, Self::MonStatus)
     }
 
     pub const fn name(self) -> &'static str {
@@ -60,6 +65,10 @@ pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printe
     let monitor = player.world().monitor(mon);
     if monitor.state == State::Down {
         return None;
+    }
+    if command.needs_quorum() && !monitor.state.in_quorum() {
+        let text = "[errno 110] RADOS timed out (error connecting to the cluster)".to_owned();
+        return Some(vec![Printed { text, strong: false }]);
     }
     let release = match monitor.edition {
         Edition::Luminous => Release::LUMINOUS,
@@ -197,12 +206,11 @@ impl<'a> StatusPrinter<'a> {
             let owner = monitor.monmap.addr(rank).and_then(|addr| self.player.world().owner(addr));
             owner.map_or("", |owner| name(self.player, owner))
         };
-        let leader = monitor.leader.filter(|_| monitor.state.in_quorum());
         let mut status = vec![
             Field::new("election_epoch", monitor.elector.epoch()),
             self.quorum_field(),
             Field::new("quorum_names", monitor.quorum.iter().map(name_of_rank).collect::<Value>()),
-            Field::new("quorum_leader_name", leader.map_or("", name_of_rank)),
+            Field::new("quorum_leader_name", monitor.leader.map_or("", name_of_rank)),
         ];
         status.extend(self.quorum_age_field());
         if self.release >= Release::OCTOPUS {
@@ -214,9 +222,6 @@ impl<'a> StatusPrinter<'a> {
 
     fn health_detail(&self) -> Vec<Printed> {
         let plain_line = |text: String| Printed { text, strong: false };
-        if !self.monitor.state.in_quorum() {
-            return vec![plain_line("[errno 110] RADOS timed out (error connecting to the cluster)".into())];
-        }
         let checks: Vec<HealthCheck> = [self.clock_skew_check(), self.mon_down_check()].into_iter().flatten().collect();
         let summaries: Vec<&str> = checks.iter().map(|check| check.summary.as_str()).collect();
         let status =
