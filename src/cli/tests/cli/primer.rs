@@ -16,7 +16,7 @@ use monscope_core::scenario;
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
-const EDITIONS: [&str; 2] = ["luminous", "modern"];
+const EDITIONS: [&str; 3] = ["luminous", "modern", "modern\nmin_mon_release tentacle"];
 /// Delays before the reader's first click. They span one lease renewal interval, including the moments when a lease or
 /// its ack is in flight.
 const CLICK_DELAYS_S: [f64; 8] = [0.0, 0.5, 1.0, 1.5, 2.0, 2.26, 2.3, 2.5];
