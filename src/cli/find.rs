@@ -10,6 +10,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use clap::ArgGroup;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use monscope_core::experiment::{FaultKind, Found, Scan, Search, SearchSpec};
+use monscope_core::internal::clock_jump_caveat;
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase, Said};
 use rayon::prelude::*;
@@ -104,6 +105,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if !scenario.compare.is_empty() {
         output::note(lang.say(Phrase::FindFirstRunOnly));
     }
+    output::note(Phrase::SimulatedRelease.with("release", scenario.release_name()).text(lang));
     let scan = scan_until_match(&search, &workers);
     let Some(matching_run_index) = scan.hit else {
         let was_interrupted = scan.runs < args.runs;
@@ -124,6 +126,9 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let found = found_run.ok_or_else(|| Error::new(format!("cannot reproduce run {}; this is a bug", scan.runs)))?;
     output::print_raw(output::escape_lines(&found.scenario.to_text()).as_bytes())?;
     output::note(summarize(&found, scan).text(lang));
+    if let Some(caveat) = clock_jump_caveat(&found.scenario, found.at) {
+        output::note(lang.say(caveat));
+    }
     Ok(ExitCode::SUCCESS)
 }
 

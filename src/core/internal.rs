@@ -37,6 +37,7 @@ pub use crate::text::xml::escape_xml;
 pub use crate::view::narration::{highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment};
 pub use crate::view::phase_sentence::Claim;
+pub use crate::view::release_caveat::{clock_jump_caveat, release_caveat};
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
 };

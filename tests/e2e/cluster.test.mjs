@@ -22,7 +22,7 @@ test("a real ceph mon dump elects its rank 0 with the full quorum, and rank 1 wh
   withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
     await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c d e" }));
-    await page.region.getByRole("button", { name: /^Settings of this run: .*modern/ }).waitFor();
+    await page.region.getByRole("button", { name: /^Settings of this run: .*Pacific/ }).waitFor();
 
     await page.button("Kill").click();
     await page.monitor("a").click();
@@ -129,7 +129,7 @@ test("a pasted map elects in its own edition, by its own strategy", () =>
     await page.open();
     await simulateCluster(page, await pasted("mon_dump.connectivity.json"));
     await page.hurry();
-    await page.region.getByRole("button", { name: /^Settings of this run: .*modern · connectivity/ }).waitFor();
+    await page.region.getByRole("button", { name: /^Settings of this run: .*Pacific · connectivity/ }).waitFor();
     await page.expectVerdict("mon.a leads in epoch");
     page.assertNoComplaints();
   }));

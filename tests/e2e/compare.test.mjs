@@ -135,11 +135,11 @@ test("a monitor that only the second run has can be selected and partitioned", (
 test("the second run catches up after a fault late in a long run", () =>
   withPage({}, async (page) => {
     await page.open(at(3_600_000, "monitors 5\ncompare edition modern"));
-    const position = () => timeline(page, "modern").getAttribute("aria-valuenow");
+    const position = () => timeline(page, "Pacific").getAttribute("aria-valuenow");
     await page.until(async () => (await position()) === "3600000", "the second run is at 1 hour");
-    await monitor(page, "luminous", "a").press("Enter");
+    await monitor(page, "Luminous", "a").press("Enter");
     await page.region.getByRole("menuitem", { name: "Kill", exact: true }).press("Enter");
-    await monitor(page, "modern", "a, .*down").waitFor();
+    await monitor(page, "Pacific", "a, .*down").waitFor();
     assert.equal(await page.now(), 3_600_000);
     page.assertNoComplaints();
   }));
@@ -160,7 +160,7 @@ test("the form changes the strategy, the edition, the monitors, an option or an 
   withPage({}, async (page) => {
     for (const [what, runs] of [
       ["Election strategy", ["classic", "connectivity"]],
-      ["Edition", ["luminous", "modern"]],
+      ["Ceph release", ["Luminous", "Pacific"]],
       ["Number of monitors", ["3 monitors", "5 monitors"]],
       ["Ceph option", ["mon_lease 5s", "mon_lease 2s"]],
       ["One action", ["kill mon.a", "quorum exit mon.a"]],

@@ -82,7 +82,7 @@ test("connection scores are unavailable in the classic edition", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&t=10000&autoplay=0");
     await openOverlays(page);
-    const scores = overlayItem(page, "Connection scores (modern edition only)");
+    const scores = overlayItem(page, "Connection scores (Pacific and later)");
     assert.ok(await scores.isDisabled());
     await scores.press("Enter");
     assert.equal(await scores.isChecked(), false);

@@ -40,8 +40,8 @@ test("seven monitors by connectivity, a longer lease, a slow and lossy network, 
     await field(page, "Loss").fill("2");
     await field(page, "mon_lease").fill("10");
     await start(page).click();
-    // Only modern has connectivity: it came along.
-    await expectFacts(page, "7 monitors · modern · connectivity · seed 7");
+    // Luminous has no connectivity strategy, so the release changes too.
+    await expectFacts(page, "7 monitors · Pacific · connectivity · seed 7");
     await page.hurry();
     await page.expectMonitor("g", "peon");
     assert.equal(await field(page, "mon_lease").inputValue(), "10");
@@ -50,7 +50,7 @@ test("seven monitors by connectivity, a longer lease, a slow and lossy network, 
 
     await panel(page).getByRole("button", { name: "Discard changes" }).click();
     await panel(page).getByRole("button", { name: "Back to the previous run" }).click();
-    await expectFacts(page, "5 monitors · luminous · classic · seed 42");
+    await expectFacts(page, "5 monitors · Luminous · classic · seed 42");
     page.assertNoComplaints();
   }));
 
@@ -84,7 +84,7 @@ test("bad input is explained beside its field, and nothing is lost", () =>
     await panel(page).getByText("Message loss cannot be set for lossless sessions.").waitFor();
     await panel(page).getByRole("button", { name: "Use messenger" }).click();
     await start(page).click();
-    await expectFacts(page, "3 monitors · luminous · classic · seed 42");
+    await expectFacts(page, "3 monitors · Luminous · classic · seed 42");
     page.assertNoComplaints();
   }));
 
@@ -101,7 +101,7 @@ test("the settings go by keyboard alone, and give the focus back", () =>
     await keyboard.press("ControlOrMeta+A");
     await keyboard.type("9");
     await keyboard.press("Enter");
-    await expectFacts(page, "9 monitors · luminous · classic · seed 42");
+    await expectFacts(page, "9 monitors · Luminous · classic · seed 42");
     await keyboard.press("Escape");
     await panel(page).waitFor({ state: "detached" });
     assert.equal(await facts(page).evaluate((button) => button.matches(":focus")), true);
@@ -118,13 +118,13 @@ test("what was done by hand is done again, and what no longer fits is named", ()
     await panel(page).getByRole("checkbox", { name: "Repeat my action" }).waitFor();
     await field(page, "Monitors").fill("4");
     await start(page).click();
-    await expectFacts(page, "4 monitors · luminous · classic · seed 1");
+    await expectFacts(page, "4 monitors · Luminous · classic · seed 1");
     await page.region.getByRole("status").filter({ hasText: "were removed from the script" }).waitFor();
     await page.region.getByText("kill mon.e").first().waitFor();
     await panel(page).getByRole("button", { name: "Back to the previous run" }).click();
-    await expectFacts(page, "5 monitors · luminous · classic · seed 1");
+    await expectFacts(page, "5 monitors · Luminous · classic · seed 1");
     await page.region.getByRole("button", { name: "Run again with seed 2" }).first().click();
-    await expectFacts(page, "5 monitors · luminous · classic · seed 2");
+    await expectFacts(page, "5 monitors · Luminous · classic · seed 2");
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(9_500));
     await page.expectMonitor("e", "down");
     page.assertNoComplaints();
@@ -134,7 +134,7 @@ test("the settings start a run with the next seed", () =>
   withPage({ clock: "manual" }, async (page) => {
     await withSettings(page);
     await page.region.getByRole("button", { name: "Run again with seed 43" }).click();
-    await expectFacts(page, "5 monitors · luminous · classic · seed 43");
+    await expectFacts(page, "5 monitors · Luminous · classic · seed 43");
     await page.region.getByText("Each circle is a Ceph monitor.").first().waitFor();
     page.assertNoComplaints();
   }));
@@ -147,10 +147,45 @@ test("on a telephone the settings cover the stage until the run begins", () =>
     await field(page, "Monitors").fill("3");
     await start(page).tap();
     await panel(page).waitFor({ state: "detached" });
-    await expectFacts(page, "3 monitors · luminous · classic · seed 42");
+    await expectFacts(page, "3 monitors · Luminous · classic · seed 42");
     await page.monitor("c").waitFor();
     await page.pressInBar(/^Settings of this run/);
     await panel(page).getByRole("button", { name: "Run again with seed 43" }).tap();
-    await expectFacts(page, "3 monitors · luminous · classic · seed 43");
+    await expectFacts(page, "3 monitors · Luminous · classic · seed 43");
+    page.assertNoComplaints();
+  }));
+
+const release = (page) => panel(page).getByRole("combobox", { name: "Ceph release" });
+
+test("the release follows the strategy and a discard, and survives a reload", () =>
+  withPage({}, async (page) => {
+    await withSettings(page, "?mode=sandbox&autoplay=0");
+    assert.equal(await release(page).inputValue(), "Luminous");
+    for (const name of ["Pacific", "Luminous"]) await release(page).selectOption(name);
+    await panel(page).getByRole("radio", { name: "connectivity" }).check();
+    assert.equal(await release(page).inputValue(), "Pacific");
+    await panel(page).getByRole("button", { name: "Discard changes" }).click();
+    assert.equal(await release(page).inputValue(), "Luminous");
+    for (let step = 0; step < 5; step++) await release(page).press("ArrowDown");
+    await start(page).click();
+    await page.region.getByTitle("Simulated release: Tentacle.").waitFor();
+    await page.page.reload();
+    await page.region.getByTitle("Simulated release: Tentacle.").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("a phone shows the release, and that a clock jump causes an election only in old ones", () =>
+  withPage(PHONE, async (page) => {
+    const expectRelease = async (name) => {
+      const label = page.region.getByTitle(`Simulated release: ${name}.`);
+      await label.waitFor();
+      assert.ok(await label.evaluate((element) => element.scrollWidth <= element.clientWidth), `${name} is cut off`);
+    };
+    await page.open("?scenario=leader-dies&autoplay=0");
+    await expectRelease("Luminous");
+    const scenario = "monitors 3\nedition modern\nmon a release reef\nat 11s clock c +8s";
+    await page.open(`?t=20000&autoplay=0&s=${encodeURIComponent(scenario)}`);
+    await expectRelease("Pacific + Reef");
+    await page.region.getByText("only in releases before Quincy").waitFor();
     page.assertNoComplaints();
   }));

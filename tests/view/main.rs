@@ -12,6 +12,7 @@ mod menus;
 mod narration;
 mod outage;
 mod overlays;
+mod releases;
 mod sentences;
 mod source;
 mod stage;

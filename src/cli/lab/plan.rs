@@ -206,7 +206,7 @@ fn ignored_setting_notes(original: &Scenario) -> Vec<String> {
     ];
     let ignored_names: Vec<&str> =
         ignored_settings.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
-    let general_note = "the lab ignores `edition`, `seed` and `latency`, and simulates `modern` at loopback latency";
+    let general_note = "the lab ignores `edition`, `seed` and `latency`, and simulates Pacific at loopback latency";
     let extra_note = (!ignored_names.is_empty()).then(|| format!("the lab also ignores {}", ignored_names.join(", ")));
     [general_note.to_owned()].into_iter().chain(extra_note).collect()
 }

@@ -5,6 +5,7 @@ use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
+use monscope_core::internal::release_caveat;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
@@ -54,6 +55,7 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
     let mut timeline = Timeline::default();
     let mut last_leader = None;
     let mut skewed_mons = Vec::new();
+    let mut caveats = Vec::new();
     let Ok(mut outcome) = simulation::play(player, until, lang, progress, |player, events| {
         for action in events.iter().filter_map(|event| player.action(event)) {
             timeline.push(action.at, PLAIN, Names { player, lang }.did(action));
@@ -65,6 +67,7 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
                 if last_leader.is_some() { SUCCESS } else { FAILURE },
                 describe_state(player, lang),
             );
+            caveats.extend(release_caveat(player, lang).filter(|caveat| !caveats.contains(caveat)));
         }
         for timecheck in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
             if !timecheck.skewed().eq(skewed_mons.iter().copied()) {
@@ -88,6 +91,9 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
     let world = player.world();
     let totals = Phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
     report.line(PLAIN, totals.text(lang));
+    for caveat in caveats {
+        report.line(WARNING, caveat);
+    }
     if !outcome.expectations.is_empty() {
         let count_with_status =
             |wanted_status| outcome.expectations.iter().filter(|(_, status)| *status == wanted_status).count() as u64;

@@ -177,15 +177,15 @@ impl SweepResults<'_> {
         self.tallies.iter().any(|tally| tally.unwritable_ms.lower_bound_flags().contains(&true))
     }
 
-    /// Returns the lines shown below the title: the run count, then a note if the scenario's `compare` lines were
-    /// ignored.
+    /// Returns the lines shown below the title: the run count, the release, and a note if the scenario's `compare`
+    /// lines were ignored.
     fn subtitles(&self, lang: Lang) -> Vec<String> {
         let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
         let run_count_line =
             self.fill_run_counts(phrase).with("until", values::format_seconds(self.sweep.until())).text(lang);
         let comparison_note =
             self.sweep.omits_compared_changes().then(|| lang.say(Phrase::SweepFirstRunOnly).to_owned());
-        [run_count_line].into_iter().chain(comparison_note).collect()
+        [run_count_line, self.sweep.release_note().text(lang)].into_iter().chain(comparison_note).collect()
     }
 
     fn fill_run_counts(&self, phrase: Phrase) -> Said {

@@ -143,6 +143,14 @@ fn settings_change_only_their_own_lines() {
 }
 
 #[test]
+fn a_new_release_replaces_the_releases_of_single_monitors() {
+    let mut draft = draft("monitors 3\nedition modern\nmon c release reef\nmon b epoch 4\n");
+    let upgraded = parse("monitors 3\nedition modern\nmin_mon_release tentacle\nmon b epoch 4").expect("a scenario");
+    draft.set_settings(&upgraded);
+    assert_eq!(parse(&draft.text), Ok(upgraded));
+}
+
+#[test]
 fn current_line_and_expectation_results_have_the_right_indexes() {
     let draft = draft("monitors 3\nexpect at 40s leader a\nat 10s kill a\nnote 30s \"x\"\nexpect by 9s leader a");
     let current_line_at = |ms| draft.analysis.current_line(&player_at(draft.run(), Time::from_ms(ms)));

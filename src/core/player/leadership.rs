@@ -3,7 +3,7 @@
 
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
-use crate::scenario::Scripted;
+use crate::scenario::{Action, Scripted};
 use crate::sim::{EventId, EventKind, Trace, World};
 
 /// A period during which one leader is serving, or none is. It lasts from `at` until the next period starts.
@@ -109,11 +109,20 @@ impl Player {
     /// Returns the action that caused the current outage, if any, and how long map updates have been blocked since that
     /// action.
     pub fn unwritable_because(&self) -> Option<(&Scripted, Span)> {
-        let started_period_count =
-            self.leader_history.periods.partition_point(|period| period.start_event_id <= self.world.last_event());
-        let period = &self.leader_history.periods[started_period_count.checked_sub(1)?];
+        let period = self.started_periods().last()?;
         let action_index = period.action_index.filter(|_| period.leader.is_none())?;
         let action = self.timeline.entries.get(action_index as usize)?;
         Some((action, self.world.unwritable() - self.leader_history.blocked_time_before(action.at)))
+    }
+
+    /// Returns the action, if any, that caused each outage so far, oldest first.
+    pub(crate) fn outage_causes(&self) -> impl DoubleEndedIterator<Item = Option<&Action>> {
+        let outages = self.started_periods().iter().filter(|period| period.leader.is_none());
+        outages.map(|outage| Some(&self.timeline.entries.get(outage.action_index? as usize)?.action))
+    }
+
+    fn started_periods(&self) -> &[Reign] {
+        let periods = &self.leader_history.periods;
+        &periods[..periods.partition_point(|period| period.start_event_id <= self.world.last_event())]
     }
 }

@@ -20,6 +20,7 @@ mod model;
 mod overlays;
 mod rank_order;
 pub(crate) mod recovery;
+mod release;
 mod remarks;
 pub mod settings;
 pub mod syntax;

@@ -198,6 +198,8 @@ impl Scenario {
                 return Err(Phrase::VariantNeedsModern.into());
             }
             Change::Edition(edition) => self.apply_setting(Setting::Edition, edition.name())?,
+            // Unlike the settings form, keep a release that predates strategies, so that only the strategy differs.
+            Change::Strategy(strategy) if self.edition == Edition::Modern => self.strategy = *strategy,
             Change::Strategy(strategy) => self.apply_setting(Setting::Strategy, strategy.name())?,
             Change::Monitors(count) => {
                 let old_count = self.seats();

@@ -27,7 +27,7 @@ phrases! {
     CompareNotInSecond = "the second run does not support this action, and a fault must apply to both runs",
     CompareWhat = "What to change",
     CompareStrategy = "Election strategy",
-    CompareEdition = "Edition",
+    CompareEdition = "Ceph release",
     CompareMonitors = "Number of monitors",
     CompareOption = "Ceph option",
     CompareAction = "One action",
@@ -40,7 +40,8 @@ phrases! {
     CompareActionTime = "Time",
     CompareActionHint = "Use scenario syntax, such as `kill mon.a` or `cut mon.a - mon.b`. Leave it empty for \
         no action.",
-    CompareUsesModern = "Both runs will use the modern edition, because luminous has only the classic strategy.",
+    CompareUsesModern = "Both runs will simulate Pacific, because Luminous has only the classic strategy.",
+    CompareOtherRelease = "To compare Luminous with another release, first select that release in the settings.",
     CompareNoDifference = "the two runs would be the same; choose another value for the second run",
     CompareError = "Cannot compare: {reason}.",
     CompareStart = "Run side by side",

@@ -8,7 +8,7 @@ phrases! {
     OverlayPaxos = "Paxos versions",
     OverlayLeases = "Leases",
     OverlayScores = "Connection scores",
-    OverlayScoresUnavailable = "Connection scores (modern edition only)",
+    OverlayScoresUnavailable = "Connection scores (Pacific and later)",
     DocOverlay = "an overlay",
     DocReplayTooEarly = "the replay starts before the question is asked; use a time at or after the time of the \
         question",

@@ -377,7 +377,7 @@ phrases! {
     SetByHand = "Repeat my {n} actions",
     SetUsual = "default {value}",
     SetBack = "reset",
-    SetModern = "modern only",
+    SetModern = "Pacific and later",
     SetUseMessenger = "Use messenger",
     SetUseLossy = "Use lossy",
     SetWrongWhole = "Enter a whole number from {lowest} to {highest}.",
@@ -392,8 +392,8 @@ phrases! {
     SetWrongNobody = "No monitor is named {name}.",
     SetLeftScript = "These actions no longer apply and were removed from the script: {deeds}.",
     SetLeftMore = "{n} more",
-    SetLeftRules = "The luminous edition does not support disallowed leaders or per-monitor releases, so those \
-        settings were removed.",
+    SetLeftRules = "Luminous does not support disallowed leaders or per-monitor releases, so those settings were \
+        removed.",
     SetLeftTiebreaker = "Without a tiebreaker, this is no longer a stretch cluster.",
     SetLeftStory = "The story's notes are hidden because they describe the original run.",
 

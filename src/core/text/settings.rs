@@ -20,7 +20,7 @@ phrases! {
     // Setting names.
     SetNameMonitors = "Monitors",
     SetNameNames = "Names",
-    SetNameEdition = "Edition",
+    SetNameEdition = "Ceph release",
     SetNameStrategy = "Strategy",
     SetNameSeed = "Seed",
     SetNameShortest = "Latency from",
@@ -32,7 +32,7 @@ phrases! {
     // Setting descriptions.
     SetDoesMonitors = "From 1 to 31 monitors. A quorum needs a majority.",
     SetDoesNames = "Listed in rank order. Edit a name to rename a monitor.",
-    SetDoesEdition = "luminous is Ceph v12; modern adds election strategies.",
+    SetDoesEdition = "Election strategies require Pacific (v16) or later.",
     SetDoesStrategy = "Whether the leader is chosen by rank or by score.",
     SetDoesSeed = "The random seed. The same seed gives the same run.",
     SetDoesShortest = "Minimum time to deliver a message.",

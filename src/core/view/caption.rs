@@ -44,15 +44,14 @@ fn slugify(title: &str) -> String {
     String::from(if slug.is_empty() { "monscope" } else { slug })
 }
 
-/// Returns the settings shown in the caption: the monitor count, edition, election strategy and seed.
+/// Returns the settings shown in the caption: the monitor count, release, election strategy and seed.
 pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
     let monitor_count_text = match scenario.seats() {
         1 => lang.owned(Phrase::PageFactMonitor),
         count => Phrase::PageFactMonitors.with("n", count as u64).text(lang),
     };
     let seed_text = Phrase::PageFactSeed.with("seed", scenario.seed).text(lang);
-    let (edition, strategy) = (scenario.edition.name(), scenario.strategy.name());
-    [monitor_count_text, edition.to_owned(), strategy.to_owned(), seed_text]
+    [monitor_count_text, scenario.release_name(), scenario.strategy.name().to_owned(), seed_text]
 }
 
 #[cfg(test)]

@@ -52,7 +52,7 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
 
 fn change_label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
     match change {
-        Change::Edition(edition) => edition.name().to_owned(),
+        Change::Edition(edition) => scenario.release_name_in(*edition),
         Change::Strategy(strategy) => strategy.name().to_owned(),
         Change::Monitors(1) => lang.owned(Phrase::PageFactMonitor),
         Change::Monitors(count) => Phrase::PageFactMonitors.with("n", *count as u64).text(lang),

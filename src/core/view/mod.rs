@@ -25,6 +25,7 @@ pub(crate) mod phase_bar;
 pub(crate) mod phase_sentence;
 mod real_comparison;
 pub(crate) mod recording;
+pub(crate) mod release_caveat;
 pub(crate) mod sequence;
 mod source;
 pub mod stage;

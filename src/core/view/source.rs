@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::real_comparison::simulated_caption_prefix;
+use super::release_caveat::release_caveat;
 use super::stage::headline::stage_verdict;
 use super::stage::scene::Scene;
 use super::timeline::{Facts, Notes, facts_of};
@@ -205,7 +206,11 @@ impl Source for Player {
     }
 
     fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
-        stage_verdict(scene, Self::now(self), lang)
+        let mut verdict = stage_verdict(scene, Self::now(self), lang);
+        if let Some(caveat) = release_caveat(self, lang) {
+            verdict.add_sentence(&caveat, lang);
+        }
+        verdict
     }
 
     fn clock_text(&self, lang: Lang) -> String {

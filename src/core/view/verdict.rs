@@ -3,7 +3,7 @@
 
 pub use super::action_text::{Telling, action, did, loss_words, range_words};
 use super::stage::scene::{MonScene, Scene};
-use super::wording::{Lang, Line, Phrase, Said, Tone, rounded_seconds};
+use super::wording::{Lang, Line, Phrase, Role, Said, Tone, rounded_seconds};
 use crate::mon::{Kind, MonId, Rank, Span, Time};
 use crate::scenario::{Action, StateName};
 
@@ -27,6 +27,19 @@ pub struct Verdict {
     pub line: Line,
     /// The action that caused the outage or, if there is a leader, any warning from Ceph.
     pub since: Line,
+}
+
+impl Verdict {
+    /// Appends a sentence to the second line, which a phone also shows. That line does not always end in a period.
+    pub(super) fn add_sentence(&mut self, sentence: &str, lang: Lang) {
+        let separator = lang.say(Phrase::VerdictStop);
+        if let Some(last_span) = self.line.0.pop() {
+            let text = last_span.text.trim_end().trim_end_matches(separator.trim_end());
+            self.line.push(last_span.role, text);
+            self.line.push(Role::Plain, separator);
+        }
+        self.line.push(Role::Plain, sentence);
+    }
 }
 
 /// Returns the verdict for a scene at `now`, which must not precede the scene's time.
@@ -152,7 +165,7 @@ impl VerdictBuilder<'_> {
                 phrase.with("mons", self.format_names(&out_of_quorum)).line(self.lang)
             }
         };
-        line.push(super::wording::Role::Plain, self.lang.say(Phrase::VerdictStop));
+        line.push(Role::Plain, self.lang.say(Phrase::VerdictStop));
         line.append(&detail);
         line
     }

@@ -31,6 +31,13 @@ fn settings_button(page: &PageHandle) -> Html {
     }
 }
 
+/// Renders the simulated release. The style sheet hides it while the settings button shows its summary.
+fn release_label(page: &PageHandle) -> Html {
+    let name = page.run.with_player(|player| player.scenario().release_name());
+    let title = Phrase::SimulatedRelease.with("release", &name).text(page.lang);
+    html! { <span class="release" {title}>{ name }</span> }
+}
+
 #[derive(PartialEq, Properties)]
 pub struct TopBarProps {
     pub standalone: bool,
@@ -46,7 +53,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
     let shows_settings_button = page.view == View::Run && (!props.in_story || page.shows_all_tools);
-    let shows_overlay_menu = page.view == View::Run && !page.run.is_recorded();
+    let shows_simulation = page.view == View::Run && !page.run.is_recorded();
     let (theme_label, theme_icon) = theme_label_and_icon(page.theme);
     let cycle_theme = page.on_click(Change::Theme(page.next_theme()));
     let (help, open_help) = (lang.say(Phrase::PageHelp), page.on_click(Change::Dialog(Dialog::Help)));
@@ -71,11 +78,14 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             if shows_settings_button {
                 <span class="wide">{ settings_button(page) }</span>
             }
+            if shows_simulation {
+                { release_label(page) }
+            }
             <span class="grow"></span>
             if let Some((label, onclick)) = resume_item.clone() {
                 <button type="button" class="wide last-run" {onclick}><span>{ label }</span></button>
             }
-            if shows_overlay_menu {
+            if shows_simulation {
                 <MenuButton menu={Menu::Overlays} name={lang.say(Phrase::OverlayMenu)} icon={icon::LAYERS}
                     class="wide overlays">{ overlays::menu_items(page) }</MenuButton>
             }
@@ -99,7 +109,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 }
                 { menu_item(lang.say(theme_label), cycle_theme) }
                 { menu_item(help, open_help) }
-                if shows_overlay_menu {
+                if shows_simulation {
                     <div role="group" aria-label={lang.say(Phrase::OverlayMenu)}>
                         <span aria-hidden="true">{ lang.say(Phrase::OverlayMenu) }</span>
                         { overlays::menu_items(page) }

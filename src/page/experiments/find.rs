@@ -1,6 +1,7 @@
 //! The Find tab, which searches for a sequence of faults that produces a chosen outcome, such as two leaders.
 
 use monscope_core::experiment::{FaultKind, GoalPreset, SearchSpec};
+use monscope_core::internal::clock_jump_caveat;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario;
@@ -85,6 +86,8 @@ pub struct FindResults {
     finished_runs: u32,
     max_runs: u32,
     is_comparison: bool,
+    release_name: String,
+    release_caveat: Option<Phrase>,
     report: Option<SearchReport>,
 }
 
@@ -94,7 +97,12 @@ impl JobResults for FindResults {
     fn receive(&mut self, response: Response) {
         match response {
             Response::Scanned(runs) => self.finished_runs = runs,
-            Response::Searched(report) => (self.finished_runs, self.report) = (report.runs, Some(report)),
+            Response::Searched(report) => {
+                let caveat_for =
+                    |found: &FoundRun| clock_jump_caveat(&scenario::parse(&found.scenario).ok()?, found.at);
+                self.release_caveat = report.found.as_ref().ok().and_then(caveat_for);
+                (self.finished_runs, self.report) = (report.runs, Some(report));
+            }
             _ => {}
         }
     }
@@ -117,7 +125,16 @@ fn start_search(handle: &FindHandle) -> Result<(), Said> {
     let preset = handle.state().form.preset;
     let scenario = handle.page.run.with_player(Player::as_made);
     let is_comparison = !scenario.compare.is_empty();
-    let results = FindResults { goal, preset, finished_runs: 0, max_runs: spec.runs, is_comparison, report: None };
+    let results = FindResults {
+        goal,
+        preset,
+        finished_runs: 0,
+        max_runs: spec.runs,
+        is_comparison,
+        release_name: scenario.release_name(),
+        release_caveat: None,
+        report: None,
+    };
     // Leave validation of the condition and limits to the worker, to keep the search code out of the page's wasm
     // module.
     handle.start(&scenario, Job::Find { scenario: scenario.to_text(), spec }, results);
@@ -213,6 +230,10 @@ fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
             if report.found.is_ok() && results.preset == Some(GoalPreset::TwoLeaders) {
                 <p>{ lang.say(Phrase::FindNoSplitBrain) }</p>
             }
+            if let Some(caveat) = results.release_caveat {
+                <p>{ lang.say(caveat) }</p>
+            }
+            <p class="aside">{ Phrase::SimulatedRelease.with("release", &results.release_name).text(lang) }</p>
             if results.is_comparison {
                 <p class="aside">{ with_code(lang.say(Phrase::FindFirstRunOnly)) }</p>
             }

@@ -45,7 +45,10 @@ pub fn select(
         }
     });
     let render_option = |(index, label): (usize, String)| {
-        html! { <option selected={index == selected_index}>{ label }</option> }
+        // The key replaces an option whose state changes, because a browser ignores changes to the `selected`
+        // attribute of an option that the user has chosen before.
+        let is_selected = index == selected_index;
+        html! { <option key={2 * index + usize::from(is_selected)} selected={is_selected}>{ label }</option> }
     };
     html! {
         <select class={class.into()} aria-label={accessible_name} title={accessible_name} {onchange}>

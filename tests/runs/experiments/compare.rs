@@ -16,7 +16,7 @@ fn comparison(player: &Player) -> Comparison {
 fn each_change_is_read_printed_and_applied() {
     for (lines, second, names) in [
         ("compare strategy connectivity", "strategy connectivity", ["classic", "connectivity"]),
-        ("compare edition luminous", "monitors 3\nengine 1\nsession", ["modern", "luminous"]),
+        ("compare edition luminous", "monitors 3\nengine 1\nsession", ["Pacific", "Luminous"]),
         ("compare monitors 4", "monitors 4", ["3 monitors", "4 monitors"]),
         ("compare option mon_lease 2s", "option mon_lease 2s", ["mon_lease 5s", "mon_lease 2s"]),
         ("compare latency 10ms..20ms", "latency 10ms..20ms", ["latency 1ms..5ms", "latency 10ms..20ms"]),

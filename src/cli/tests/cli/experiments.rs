@@ -239,3 +239,21 @@ fn times_in_options_have_the_grammar_of_scenarios() {
     let find = |time| stdout_of(&format!("find leader-dies --violate unwritable<={time}"));
     assert_eq!(find("0.1m"), find("6s"));
 }
+
+#[test]
+fn results_name_the_release_and_qualify_a_clock_jump() {
+    let releases = [
+        ("", "Luminous", true),
+        ("edition modern", "Pacific", true),
+        ("edition modern\nmin_mon_release tentacle", "Tentacle", false),
+    ];
+    for (settings, name, has_caveat) in releases {
+        let scenario = format!("monitors 3\n{settings}\nat 11s clock c +8s\n");
+        let search = run_with_stdin("find - --faults clock --violate serving --runs 100", &scenario);
+        for text in [run_with_stdin("run - --format text", &scenario).stdout, search.stderr] {
+            assert!(text.contains(name), "{text}");
+            assert_eq!(text.matches("before Quincy").count(), usize::from(has_caveat), "{text}");
+        }
+        assert!(run_with_stdin("sweep - --runs 1", &scenario).stdout.contains(name));
+    }
+}

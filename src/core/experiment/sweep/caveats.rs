@@ -9,6 +9,18 @@ impl Sweep {
         &self.warnings
     }
 
+    /// Names the simulated release or, if the variants differ in it, each one in order.
+    #[doc(hidden)]
+    pub fn release_note(&self) -> Said {
+        let mut names = Vec::new();
+        for name in self.variants.iter().map(|variant| variant.scenario.release_name()) {
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        Phrase::SimulatedRelease.with("release", names.join(" / "))
+    }
+
     /// Whether the scenario's `compare` lines make a change that the sweep does not include.
     pub const fn omits_compared_changes(&self) -> bool {
         self.omits_compared_changes

@@ -109,7 +109,7 @@ impl Edition {
 
     /// Returns whether timers use the wall clock. Since Quincy, they use a monotonic clock.
     pub const fn has_wall_clock_timers(self, release: Release) -> bool {
-        matches!(self, Self::Luminous) || release.0 <= Release::PACIFIC.0
+        matches!(self, Self::Luminous) || release.0 < Release::QUINCY.0
     }
 
     /// Returns whether the monmap has an election strategy and disallowed leaders.

@@ -83,6 +83,9 @@ impl Release {
     /// Pacific clusters.
     pub const PACIFIC: Self = Self(16);
 
+    /// The first release whose timers use a monotonic clock.
+    pub(crate) const QUINCY: Self = Self(17);
+
     /// The first release that prints the keys `disallowed_leaders` and `removed_ranks` without a stray colon.
     pub const REEF: Self = Self(18);
 
@@ -106,6 +109,12 @@ impl Release {
 
     pub fn name(self) -> &'static str {
         RELEASES.get(usize::from(self.0.wrapping_sub(Self::LUMINOUS.0))).copied().unwrap_or("")
+    }
+
+    /// Returns the name with a capital letter, as it is written in prose.
+    pub(crate) fn title(self) -> String {
+        let (initial, rest) = self.name().split_at_checked(1).unwrap_or_default();
+        initial.to_ascii_uppercase() + rest
     }
 
     /// Returns whether this release can start in a cluster whose `min_mon_release` is `min_release`.

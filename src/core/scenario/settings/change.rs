@@ -3,7 +3,7 @@
 use super::members::MonitorRemapping;
 use super::{Setting, Settings, split_names};
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{Edition, MonId, Span, Time};
+use crate::mon::{Edition, MonId, Release, Span, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
 use crate::scenario::{
     Action, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
@@ -15,8 +15,8 @@ pub struct Left {
     /// The dropped actions, with their original monitor ids. Each refers to a removed monitor, needs the modern
     /// edition, or sets packet loss on a lossless session.
     pub script: Vec<Scripted>,
-    /// Whether disallowed leaders, marked-down monitors or releases were dropped, because Luminous does not support
-    /// them.
+    /// Whether disallowed leaders, marked-down monitors or per-monitor releases were dropped, because Luminous does not
+    /// support them.
     pub rules: bool,
     /// Whether the stretch mode tiebreaker was dropped.
     pub tiebreaker: bool,
@@ -84,7 +84,7 @@ impl Settings {
         Some((scenario, dropped_parts))
     }
 
-    /// Sets the election strategy and the edition. For Luminous, also drops the settings that it does not support.
+    /// Sets the strategy, edition and release. For Luminous, also drops the settings that it does not support.
     fn apply_strategy_and_edition(&self, scenario: &mut Scenario, dropped: &mut Left) {
         let has_default_order = scenario.rank_order == scenario.usual_rank_order();
         let is_selected = |strategy: &Strategy| strategy.name() == self.text(Setting::Strategy);
@@ -95,19 +95,27 @@ impl Settings {
             scenario.rank_order = scenario.usual_rank_order();
         }
         if scenario.edition == Edition::Modern {
+            if let Some(release) = self.new_release() {
+                set_cluster_release(scenario, Some(release));
+            }
             return;
         }
         dropped.rules = !scenario.disallowed.is_empty()
             || !scenario.marked_down.is_empty()
-            || scenario.min_release.is_some()
             || scenario.monitors.iter().any(|mon| mon.release.is_some());
         dropped.tiebreaker |= scenario.tiebreaker.is_some();
         scenario.disallowed.clear();
         scenario.marked_down.clear();
-        (scenario.tiebreaker, scenario.min_release) = (None, None);
-        for monitor in &mut scenario.monitors {
-            monitor.release = None;
-        }
+        scenario.tiebreaker = None;
+        set_cluster_release(scenario, None);
+    }
+}
+
+/// Makes every monitor run `release`, or the edition's default release.
+fn set_cluster_release(scenario: &mut Scenario, release: Option<Release>) {
+    scenario.min_release = release;
+    for monitor in &mut scenario.monitors {
+        monitor.release = None;
     }
 }
 

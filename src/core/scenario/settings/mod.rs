@@ -7,6 +7,7 @@
 mod change;
 mod groups;
 mod members;
+mod release;
 #[cfg(test)]
 mod tests;
 
@@ -19,6 +20,7 @@ use crate::mon::RankSet;
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::scenario::syntax::{Number, parse_time};
 use crate::scenario::{Edition, MonSpec, Scenario, Session, Share, Strategy, limits};
+use release::ReleaseChoice;
 
 /// A field of the settings form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,6 +28,7 @@ pub enum Setting {
     /// The number of monitors in the initial monmap.
     Monitors,
     Names,
+    /// The edition. The form shows it as a choice of releases.
     Edition,
     Strategy,
     Seed,
@@ -195,6 +198,7 @@ pub struct Settings {
     removed_names: Vec<String>,
     /// The names of the scenario's monitors that are not in the initial monmap.
     non_member_names: Vec<String>,
+    release: ReleaseChoice,
 }
 
 impl Settings {
@@ -203,6 +207,7 @@ impl Settings {
             field_texts: Setting::all().map(|setting| setting.format_value(scenario)).collect(),
             removed_names: Vec::new(),
             non_member_names: monitor_names(&scenario.monitors[scenario.seats()..]),
+            release: ReleaseChoice::new(scenario),
         }
     }
 
@@ -231,6 +236,7 @@ impl Settings {
             Setting::Edition if text == Edition::Luminous.name() => {
                 self.set(Setting::Strategy, Strategy::Classic.name());
             }
+            Setting::Strategy => self.release.suspended_strategy = None,
             _ => {}
         }
     }

@@ -3,7 +3,7 @@
 pub mod ceph_output;
 pub mod fields;
 pub mod flight;
-mod mon_down;
+pub(super) mod mon_down;
 mod names;
 
 use super::draw::glyph;

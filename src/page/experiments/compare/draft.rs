@@ -55,6 +55,14 @@ impl ChangeKind {
             _ => &[],
         }
     }
+
+    /// Returns the label of each of the [`choices`](Self::choices).
+    pub fn choice_labels(self, scenario: &Scenario) -> Vec<String> {
+        match self {
+            Self::Edition => Edition::ALL.map(|edition| scenario.release_name_in(edition)).to_vec(),
+            _ => self.choices().iter().map(|choice| (*choice).to_owned()).collect(),
+        }
+    }
 }
 
 /// The values entered in the Compare form.
@@ -138,7 +146,7 @@ impl Draft {
     pub fn first_run_value(&self, scenario: &Scenario) -> Option<String> {
         let current_setting = match self.kind {
             ChangeKind::Strategy => Change::Strategy(scenario.strategy),
-            ChangeKind::Edition => Change::Edition(scenario.edition),
+            ChangeKind::Edition => return Some(scenario.release_name()),
             ChangeKind::Monitors => Change::Monitors(scenario.seats()),
             ChangeKind::Option => Change::Option(self.option_index, OPTIONS[self.option_index].get(&scenario.options)),
             ChangeKind::Action => return None,

@@ -153,7 +153,7 @@ impl Form<'_> {
                 self.on_edit(|draft, _, index: usize| Draft { value: choices[index].to_owned(), ..draft.clone() });
             self.select_field(
                 Phrase::CompareSecondValue,
-                choices.iter().map(|choice| (*choice).to_owned()).collect(),
+                draft.kind.choice_labels(self.scenario),
                 selected_index,
                 on_select,
             )
@@ -172,6 +172,8 @@ impl Form<'_> {
                 <key={draft.kind as u8}>{ second_value_field }</>
                 if draft.kind == ChangeKind::Strategy && self.scenario.edition == Edition::Luminous {
                     <p>{ lang.say(Phrase::CompareUsesModern) }</p>
+                } else if draft.kind == ChangeKind::Edition {
+                    <p>{ lang.say(Phrase::CompareOtherRelease) }</p>
                 }
             </>
         }

@@ -41,7 +41,7 @@ impl SweepResults {
             (sweep.omits_compared_changes(), Phrase::SweepFirstRunOnly),
         ];
         let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| Said::from(note));
-        let notes = notes.chain(sweep.warnings().iter().cloned()).collect();
+        let notes = notes.chain([sweep.release_note()]).chain(sweep.warnings().iter().cloned()).collect();
         Self { tallies: vec![Tally::default(); sweep.variants().len()], sweep, notes }
     }
 

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::{FormController, SettingsDraft};
 use crate::page::browser::icon;
 use crate::page::state::Change;
-use crate::page::widgets::icon_button;
+use crate::page::widgets::{icon_button, select};
 
 /// Returns the DOM id of a setting's field or, with a `suffix`, of its description or error.
 fn id(setting: Setting, suffix: &str) -> String {
@@ -127,6 +127,7 @@ impl SettingsForm<'_> {
         let paired_setting = match setting {
             Setting::Shortest => Some(Setting::Longest),
             Setting::Longest => return Html::default(),
+            Setting::Edition => return self.release_row(),
             _ => None,
         };
         let label = lang.setting(setting);
@@ -158,6 +159,21 @@ impl SettingsForm<'_> {
                     { self.default_hint(setting, paired_setting) }
                 </div>
                 { for [Some(setting), paired_setting].into_iter().flatten().map(|setting| self.error_message(setting)) }
+            </div>
+        }
+    }
+
+    fn release_row(&self) -> Html {
+        let (label, settings) = (self.lang.setting(Setting::Edition), &self.draft.settings);
+        let names = settings.release_choices();
+        let selected_index = names.iter().position(|name| *name == settings.release_name()).unwrap_or_default();
+        let on_select = self.controller.callback(|controller, index: usize| {
+            controller.update_draft(|draft| draft.settings.select_release(&draft.settings.release_choices()[index]));
+        });
+        html! {
+            <div class="set">
+                <div><span>{ label }</span>{ select("", label, names, selected_index, on_select) }</div>
+                <div><p>{ self.lang.setting_does(Setting::Edition) }</p></div>
             </div>
         }
     }

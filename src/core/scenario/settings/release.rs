@@ -1,0 +1,74 @@
+//! The choice of a Ceph release, which sets the edition, `min_mon_release` and each monitor's release together.
+
+use super::{Setting, Settings};
+use crate::mon::Release;
+use crate::scenario::{Edition, Scenario, Strategy};
+
+/// The releases whose election code is modeled. Mimic to Octopus have neither Luminous's elector nor Pacific's pings.
+const MODELED_RELEASES: [Release; 6] =
+    [Release::LUMINOUS, Release::PACIFIC, Release::QUINCY, Release::REEF, Release::SQUID, Release::TENTACLE];
+
+/// The release to use while the edition is modern.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct ReleaseChoice {
+    /// The release for all monitors, or `None` to keep the scenario's own releases.
+    selected: Option<Release>,
+    own_name: String,
+    /// Whether the scenario's own releases are too old for a change of strategy.
+    own_lacks_strategies: bool,
+    /// The strategy that selecting an older release has reset. Selecting a newer release restores it.
+    pub(super) suspended_strategy: Option<String>,
+}
+
+impl ReleaseChoice {
+    pub(super) fn new(scenario: &Scenario) -> Self {
+        Self {
+            selected: None,
+            own_name: scenario.release_name_in(Edition::Modern),
+            own_lacks_strategies: scenario.strategy == Strategy::Classic
+                && scenario.min_release.is_some_and(|release| release < Release::PACIFIC),
+            suspended_strategy: None,
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Settings {
+    /// Returns the names of the modeled releases, followed by the scenario's own if it is mixed or not among them.
+    pub fn release_choices(&self) -> Vec<String> {
+        let mut names = MODELED_RELEASES.map(Release::title).to_vec();
+        if !names.contains(&self.release.own_name) {
+            names.push(self.release.own_name.clone());
+        }
+        names
+    }
+
+    /// Returns the selected item of [`Self::release_choices`].
+    pub fn release_name(&self) -> String {
+        if self.text(Setting::Edition) == Edition::Luminous.name() {
+            return Release::LUMINOUS.title();
+        }
+        self.new_release().map_or_else(|| self.release.own_name.clone(), Release::title)
+    }
+
+    /// Selects an item of [`Self::release_choices`].
+    pub fn select_release(&mut self, name: &str) {
+        let release = MODELED_RELEASES.into_iter().find(|release| release.title() == name);
+        let (is_luminous, is_own) = (release == Some(Release::LUMINOUS), name == self.release.own_name);
+        let strategy = self.release.suspended_strategy.take().unwrap_or_else(|| self.text(Setting::Strategy).into());
+        self.release.selected = release.filter(|_| !is_luminous && !is_own);
+        self.set(Setting::Edition, if is_luminous { Edition::Luminous } else { Edition::Modern }.name());
+        if is_luminous || is_own && self.release.own_lacks_strategies {
+            self.set(Setting::Strategy, Strategy::Classic.name());
+            self.release.suspended_strategy = Some(strategy).filter(|name| name != Strategy::Classic.name());
+        } else {
+            self.set(Setting::Strategy, &strategy);
+        }
+    }
+
+    /// Returns the release that replaces the scenario's own releases in the modern edition, if any.
+    pub(super) fn new_release(&self) -> Option<Release> {
+        let is_classic = self.text(Setting::Strategy) == Strategy::Classic.name();
+        self.release.selected.or((self.release.own_lacks_strategies && !is_classic).then_some(Release::PACIFIC))
+    }
+}

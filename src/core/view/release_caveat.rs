@@ -1,0 +1,44 @@
+//! Points out results that occur only in older Ceph releases.
+//!
+//! These are not scenario warnings: the scenario is correct, and only its run shows whether the release matters.
+
+use super::inspect::fields::Names;
+use super::inspect::mon_down::time_added;
+use crate::mon::{Edition, MonId, Time};
+use crate::player::Player;
+use crate::scenario::{Action, Scenario};
+use crate::text::{Lang, Phrase};
+
+/// Returns a sentence if the latest election, or its winner, would be different in a current release.
+pub fn release_caveat(player: &Player, lang: Lang) -> Option<String> {
+    if player.outage_causes().next_back().is_some_and(|cause| is_clock_jump(player, cause)) {
+        return Some(lang.owned(Phrase::CaveatClockJump));
+    }
+    let leader = leader_by_address(player)?;
+    Some(Phrase::CaveatRankByAddress.with("mon", Names { player, lang }.mon(leader)).text(lang))
+}
+
+/// Returns the caveat for a search result in which a clock jump causes an election by `until`.
+pub fn clock_jump_caveat(scenario: &Scenario, until: Time) -> Option<Phrase> {
+    scenario.script.iter().find(|entry| matches!(entry.action, Action::Clock { .. }))?;
+    let mut player = Player::new(scenario.clone());
+    player.advance_to(until);
+    player.outage_causes().any(|cause| is_clock_jump(&player, cause)).then_some(Phrase::CaveatClockJump)
+}
+
+fn is_clock_jump(player: &Player, action: Option<&Action>) -> bool {
+    matches!(action, Some(Action::Clock { mon, .. }) if player.world().monitor(*mon).has_wall_clock_timers())
+}
+
+/// Returns the leader if Luminous ranked it ahead of a peon that was added to the monmap earlier.
+fn leader_by_address(player: &Player) -> Option<MonId> {
+    let world = player.world();
+    let leader = world.monitor(world.serving()?);
+    // Every release ranks the members of a cluster's first monmap by address.
+    if leader.edition != Edition::Luminous || leader.monmap.epoch <= player.scenario().monmap_epoch.max(1) {
+        return None;
+    }
+    let added_at = time_added(player, leader.id)?;
+    let mut members = leader.quorum.iter().filter_map(|rank| world.owner(leader.monmap.addr(rank)?));
+    members.any(|mon| time_added(player, mon) < Some(added_at)).then_some(leader.id)
+}
