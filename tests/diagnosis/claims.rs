@@ -92,6 +92,15 @@ fn unexplained_trouble_gets_no_all_clear() {
 }
 
 #[test]
+fn monitors_are_not_called_healthy_if_evidence_is_unreadable() {
+    let complete = format!("HEALTH_WARN 1 osds down\n{}", healthy(10));
+    assert!(markdown(&pasted(&complete)).contains("monitors are healthy"));
+    let truncated = complete + &healthy(12)[..200];
+    let text = markdown(&pasted(&truncated));
+    assert!(!has_plan(&truncated) && !text.contains("healthy") && text.contains("health checks about"), "{text}");
+}
+
+#[test]
 fn other_warnings_raise_no_alarm() {
     for warning in [
         "health: HEALTH_OK services: mon: 3 daemons, quorum dock1,dock2,dock3 (age 3h)",

@@ -122,7 +122,7 @@ fn build_reports<const N: usize>(
     add_details: &dyn Fn(&mut Report),
 ) -> [Report; N] {
     let cluster = Cluster::new(&evidence.observations);
-    let matches = rules::apply(&cluster);
+    let matches = rules::apply(&cluster, evidence.gap.is_some());
     let writer = FindingWriter { cluster: &cluster, files: &evidence.files, options };
     let mut report = assemble_report(evidence, &matches, &writer);
     add_details(&mut report);

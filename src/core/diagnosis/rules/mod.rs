@@ -267,6 +267,8 @@ pub(super) type RuleMatch<'a> = (&'static Rule, Detection<'a>);
 struct Context<'a, 'b> {
     cluster: &'b Cluster<'a>,
     matches: &'b [RuleMatch<'a>],
+    /// Whether part of the evidence is missing, so that finding no fault does not show that there is none.
+    lacks_evidence: bool,
 }
 
 impl Context<'_, '_> {
@@ -304,10 +306,10 @@ pub(super) fn all() -> impl Iterator<Item = &'static Rule> {
 }
 
 /// Applies every rule. The most severe findings come first.
-pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<RuleMatch<'a>> {
+pub(super) fn apply<'a>(cluster: &Cluster<'a>, lacks_evidence: bool) -> Vec<RuleMatch<'a>> {
     let mut matches: Vec<RuleMatch<'a>> = Vec::new();
     for rule in all() {
-        let context = Context { cluster, matches: &matches };
+        let context = Context { cluster, matches: &matches, lacks_evidence };
         let rule_applies_to = |monitor: &&Monitor<'_>| {
             rule.role != FindingRole::Explanation || rule.is_independent || !context.is_explained(monitor.name)
         };

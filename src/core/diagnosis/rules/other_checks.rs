@@ -154,8 +154,11 @@ fn detect_non_monitor_checks<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>
     let has_unknown_topic = topics.contains(&HealthTopic::Unknown);
     let lacks_details =
         has_unknown_topic && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
-    let are_monitors_healthy =
-        cluster.has_quorum() && cluster.health_lines().next().is_some() && !context.has_faults() && !has_unknown_topic;
+    let are_monitors_healthy = cluster.has_quorum()
+        && cluster.health_lines().next().is_some()
+        && !context.has_faults()
+        && !context.lacks_evidence
+        && !has_unknown_topic;
     let title = match cluster.quorum() {
         Some(quorum) if are_monitors_healthy && quorum.size == Some(quorum.members.len()) => Phrase::OtherChecksHealthy,
         None if are_monitors_healthy && !topics.contains(&HealthTopic::Authentication) => Phrase::OtherChecksOnly,
