@@ -3,6 +3,7 @@
 use monscope_test_support::cluster;
 
 use cluster::scenario;
+use monscope_core::mon::branches::VOTE;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, Edition, Scenario, Strategy};
@@ -114,4 +115,28 @@ fn a_start_is_calm_until_something_goes_wrong() {
     assert_eq!(headline("monitors 5", 10), "Starting up: electing a leader");
     assert_eq!(headline("monitors 5\nat 5ms kill 0", 10), "No quorum yet");
     assert_eq!(headline("monitors 5\nat 0s boot 0 1", 3_000), "No quorum yet");
+}
+
+#[test]
+fn votes_are_counted_against_the_monmap_of_their_election() {
+    let of_three = ["2 of 2 votes", "vote 3: unanimous"];
+    let of_five = ["2 of 3 votes", "3 of 3 votes", "4 votes (3 needed)", "vote 5: unanimous"];
+    for edition in ["luminous", "modern"] {
+        for (changes, before, after) in [
+            ("monitors 3\nat 30s boot d\nat 50s boot e", &of_three[..], &of_five[..]),
+            ("monitors 5\nat 30s remove e\nat 50s remove d", &of_five, &of_three),
+        ] {
+            let text = format!("edition {edition}\n{changes}\nat 20s quorum enter a\nat 90s quorum enter a");
+            let mut player = Player::new(monscope_core::scenario::parse(&text).expect(&text));
+            player.advance_to(Time::from_ms(100_000));
+            for (from_ms, expected) in [(20_000, before), (90_000, after)] {
+                let period = Time::from_ms(from_ms)..Time::from_ms(from_ms + 9_000);
+                let acks = player.events().iter().filter(|event| {
+                    period.contains(&event.at) && event.branch().is_some_and(|branch| branch.outcome() == VOTE)
+                });
+                let counts: Vec<String> = acks.map(|event| log::outcome(&player, event, &[], Lang::En)).collect();
+                assert_eq!(counts, expected, "{text}");
+            }
+        }
+    }
 }

@@ -53,7 +53,7 @@ impl FaultQuestion {
             let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
             questions.push(make_question(FaultQuestionKind::BrokenLink, Phrase::AskBrokenLink.into(), cut));
         }
-        let crash_count = members.len().saturating_sub(scenario.seats() / 2);
+        let crash_count = members.len().saturating_sub(world.monitor(leader).monmap.len() / 2);
         if crash_count > 1 {
             let text = Phrase::AskCrashes.with("n", crash_count as u64);
             questions.push(make_question(
@@ -70,6 +70,13 @@ impl FaultQuestion {
 mod tests {
     use super::*;
     use crate::scenario::parse;
+
+    #[test]
+    fn a_majority_is_counted_in_the_current_monmap() {
+        let scenario = parse("monitors 3\nat 5s boot d\nat 25s boot e").expect("a valid scenario");
+        let question = FaultQuestion::offered_for(&scenario).pop().expect("a question");
+        assert!(matches!(&question.fault.action, Action::Kill(mons) if mons.len() == 3), "{question:?}");
+    }
 
     #[test]
     fn only_applicable_faults_are_offered() {

@@ -2,6 +2,7 @@
 
 use std::num::NonZeroU32;
 
+use crate::mon::decision::Step;
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{Branch, Kind, MonId, RankSet, State, Time, Timer, named};
 
@@ -114,6 +115,8 @@ pub struct Event {
     /// - [`EventKind::User`]: the action's index in the script.
     /// - [`EventKind::Violation`]: the discriminant of the violated property.
     /// - [`EventKind::Timecheck`]: a bit mask of the monitors with clock skew.
+    /// - [`EventKind::Deliver`] of a counted vote: the votes so far in the upper 16 bits, and the size of the
+    ///   candidate's monmap in the lower 16.
     pub index: u32,
 }
 
@@ -124,6 +127,17 @@ impl Event {
 
     pub fn branch(&self) -> Option<Branch> {
         self.branches().last()
+    }
+
+    /// For the delivery of a counted vote, the candidate's votes so far and the size of its monmap.
+    pub(crate) const fn vote_tally(&self) -> (u32, u32) {
+        (self.index >> 16, self.index & 0xffff)
+    }
+
+    /// Returns the `index` that records the vote counted in `step`, if it counts one.
+    pub(super) fn pack_vote_tally(step: &Step) -> Option<u32> {
+        let [voters, member_count, _] = step.values;
+        matches!(step.branch, Branch::Hack6 | Branch::AAck3).then(|| voters.count_ones() << 16 | member_count as u32)
     }
 
     /// The monitors that a time check found to have clock skew. Empty for other events.

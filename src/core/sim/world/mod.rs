@@ -301,6 +301,7 @@ impl World {
             epoch: monitor.elector.epoch(),
             active: is_paxos_active,
             path,
+            index: outcome.path.steps().iter().rev().find_map(Event::pack_vote_tally).unwrap_or(draft_event.index),
             ..draft_event
         };
         let event = self.record(input_event, trace);

@@ -63,6 +63,7 @@ impl World {
             message_epoch: 0,
             timer: None,
             path: [None; PATH_MAX],
+            index: 0,
             kind,
             ..*event
         };

@@ -1,7 +1,7 @@
 //! Formats events as lines of the log.
 
 use crate::mon::branches::VOTE;
-use crate::mon::{Branch, Kind, MonId, RankSet, State};
+use crate::mon::{Branch, Kind, MonId, State};
 use crate::player::Player;
 use crate::scenario::{By, MonSpec};
 use crate::sim::invariants::Property;
@@ -31,7 +31,7 @@ pub struct LogLine {
 
 /// Formats an event as a line of the Log panel.
 pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
-    let formatter = EventFormatter { player, event, future_events: &[], lang };
+    let formatter = EventFormatter { player, event, lang };
     let mut description = formatter.describe_event();
     let outcome = formatter.describe_outcome();
     if !outcome.is_empty() {
@@ -57,12 +57,11 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
     }
 }
 
-/// Briefly describes an event's outcome. For an event that has not happened yet, `future_events` must contain the
-/// events from now until then.
-pub fn outcome(player: &Player, event: &Event, future_events: &[Event], lang: Lang) -> String {
-    let formatter = EventFormatter { player, event, future_events, lang };
-    formatter.describe_outcome()
+/// Briefly describes an event's outcome. `_future_events` is unused, but is part of the released signature.
+pub fn outcome(player: &Player, event: &Event, _future_events: &[Event], lang: Lang) -> String {
+    EventFormatter { player, event, lang }.describe_outcome()
 }
+
 /// The longest name that fits the log's column.
 const MAX_NAME_LEN: usize = 9;
 
@@ -138,8 +137,6 @@ pub fn branches(event: &Event) -> String {
 struct EventFormatter<'a> {
     player: &'a Player,
     event: &'a Event,
-    /// The events from now until `event`, if it has not happened yet.
-    future_events: &'a [Event],
     lang: Lang,
 }
 
@@ -239,30 +236,16 @@ impl EventFormatter<'_> {
         Phrase::verbatim(self.lang.outcome_template(branch)).with("state", state).text(self.lang)
     }
 
-    /// Describes the candidate's vote count, as reconstructed from the trace: `vote 2 of 3`.
+    /// Describes the candidate's vote count: `2 of 3 votes`.
     fn describe_vote_count(&self) -> String {
-        let event = self.event;
-        let member_count = self.player.scenario().seats();
-        let mut voters = RankSet::EMPTY;
-        let known_events = self.player.known_between(0, event.id.get());
-        let future_newest_first = self.future_events.iter().rev();
-        let events_newest_first =
-            future_newest_first.skip_while(|entry| entry.id > event.id).chain(known_events.iter().rev());
-        let candidate_events = events_newest_first.filter(|entry| entry.mon == event.mon);
-        for earlier_event in
-            candidate_events.take_while(|entry| entry.epoch_before == event.epoch_before || entry.id == event.id)
-        {
-            if earlier_event.branch().is_some_and(|branch| branch.outcome() == VOTE) {
-                voters.0 |= earlier_event.peer.map_or(0, |peer| 1 << peer.0);
-            }
-        }
-        let (vote_count, majority) = (voters.len() + 1, member_count / 2 + 1);
+        let (vote_count, member_count) = self.event.vote_tally();
+        let majority = member_count / 2 + 1;
         let phrase = match vote_count {
             count if count == member_count => Phrase::OutcomeVoteAll,
             count if count > majority => Phrase::OutcomeVoteMore,
             _ => Phrase::OutcomeVote,
         };
-        phrase.with("votes", vote_count as u64).with("need", majority as u64).text(self.lang)
+        phrase.with("votes", u64::from(vote_count)).with("need", u64::from(majority)).text(self.lang)
     }
 }
 
