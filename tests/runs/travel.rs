@@ -194,6 +194,19 @@ fn what_is_so_already_stops_nothing_until_it_becomes_so_again() {
 }
 
 #[test]
+fn a_breakpoint_over_the_limit_is_refused() {
+    let mut player = Player::new(read("leader-dies"));
+    for count in (1..=20).chain([1]) {
+        player.stop_when(&format!("victories >= {count}")).expect("within the limit, or already set");
+    }
+    let error = player.stop_when("leader none").expect_err("over the limit").to_string();
+    assert!(error.contains("at most 20 breakpoints"), "{error}");
+    player.remove_stop(0);
+    assert!(player.stop_when("leader none").is_ok());
+    assert_eq!(player.stops().len(), 20);
+}
+
+#[test]
 fn a_break_point_that_is_none_is_explained() {
     let mut player = Player::new(read("leader-dies"));
     for (text, wanted) in [

@@ -160,16 +160,18 @@ impl Player {
     /// Adds a breakpoint.
     ///
     /// # Errors
-    /// Fails if the text is invalid; see [`Breakpoint::read`].
+    /// Fails if the text is invalid (see [`Breakpoint::read`]), or if there are already [`STOPS_MAX`] others.
     pub fn stop_when(&mut self, text: &str) -> Result<(), DocError> {
         let breakpoint = Breakpoint::read(text, &self.scenario)?;
         let stops = &mut self.stop_conditions;
-        if stops.breakpoints.len() < STOPS_MAX
-            && stops.breakpoints.iter().all(|existing| existing.words != breakpoint.words)
-        {
-            stops.breakpoints.push(breakpoint);
-            stops.reset(&self.world, &self.trace);
+        if stops.breakpoints.iter().any(|existing| existing.words == breakpoint.words) {
+            return Ok(());
         }
+        if stops.breakpoints.len() >= STOPS_MAX {
+            return Err(DocError::new(Place::NOWHERE, Phrase::StopTooMany.with("most", STOPS_MAX as u64)));
+        }
+        stops.breakpoints.push(breakpoint);
+        stops.reset(&self.world, &self.trace);
         Ok(())
     }
 

@@ -193,6 +193,7 @@ phrases! {
 
     // Errors in expectations and breakpoints.
     ExpectNever = "to expect that `{name}` is never true, use `never` instead of `false`",
+    StopTooMany = "a run can have at most {most} breakpoints; remove one before you add another",
     StopLonger = "`{name}` is a duration, so the stop condition needs a threshold; for example, write `{name} >= 10s`",
 
     // Message outcomes in the log.

@@ -1,7 +1,7 @@
 //! The form for setting breakpoints and the loop range.
 
 use monscope_core::mon::Time;
-use monscope_core::view::wording::{Lang, Line, Phrase};
+use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -78,7 +78,7 @@ fn preset_buttons(page: &PageHandle, presets: &[String]) -> Html {
         let onclick = page.callback(move |page, _: MouseEvent| match index {
             Some(index) => page.run.remove_breakpoint(index),
             None => {
-                add_breakpoint(page, &condition);
+                page.add_breakpoint(&condition);
             }
         });
         html! {
@@ -102,7 +102,7 @@ pub fn view(page: &PageHandle) -> Html {
         if let Some(input) = input {
             // The cast is safe, because the selector matches only `input` elements.
             let input = input.unchecked_into::<HtmlInputElement>();
-            if add_breakpoint(page, &input.value()) {
+            if page.add_breakpoint(&input.value()) {
                 input.set_value("");
             }
         }
@@ -146,18 +146,6 @@ pub fn view(page: &PageHandle) -> Html {
             </span>
         </form>
     }
-}
-
-/// Adds a breakpoint, or shows an error if `text` is invalid. Returns whether it was added.
-fn add_breakpoint(page: &PageHandle, text: &str) -> bool {
-    match page.run.add_breakpoint(text) {
-        Ok(()) => page.dispatch(Change::Notice(None)),
-        Err(error) => {
-            page.notify(true, Line::plain(error.text(page.lang)));
-            return false;
-        }
-    }
-    true
 }
 
 /// Moves the start or the end of the loop to the playhead. The other bound is kept if it is still valid.

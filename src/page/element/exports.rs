@@ -82,7 +82,7 @@ impl Run {
         self.run.story().return_to_story();
     }
 
-    /// Adds a breakpoint, in the syntax of an `expect` condition. Returns `false` if `text` is invalid.
+    /// Adds a breakpoint, in the syntax of an `expect` condition. Returns `false` if it is invalid or over the limit.
     #[wasm_bindgen(js_name = stopWhen)]
     pub fn stop_when(&self, text: &str) -> bool {
         self.run.add_breakpoint(text).is_ok()

@@ -265,8 +265,7 @@ pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'sta
     });
     let onclick = page.callback(move |page, _: MouseEvent| {
         let condition = breakpoint.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
-        // The condition is always valid, because the monitor and the branch exist.
-        if condition.is_some_and(|condition| page.run.add_breakpoint(&condition).is_ok()) {
+        if condition.is_some_and(|condition| page.add_breakpoint(&condition)) {
             page.dispatch(Change::ShowBreakpoints(true));
         }
     });

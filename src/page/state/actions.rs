@@ -5,13 +5,23 @@ use monscope_core::scenario::gallery::Entry;
 use monscope_core::scenario::{Action, HealLink, How, Scenario};
 use monscope_core::view::menu;
 use monscope_core::view::still::title;
-use monscope_core::view::wording::{Phrase, Said};
+use monscope_core::view::wording::{Line, Phrase, Said};
 
 use super::PageHandle;
 use super::ui_state::{Change, Menu, Tool};
 use crate::page::browser::prefers_reduced_motion;
 
 impl PageHandle {
+    /// Adds a breakpoint, or shows why it is refused. Returns whether it was added.
+    pub fn add_breakpoint(&self, text: &str) -> bool {
+        let result = self.run.add_breakpoint(text);
+        match &result {
+            Ok(()) => self.dispatch(Change::Notice(None)),
+            Err(error) => self.notify(true, Line::plain(error.text(self.lang))),
+        }
+        result.is_ok()
+    }
+
     /// Applies an action to the cluster, or shows an error if it is invalid.
     pub fn apply(&self, action: Action) {
         self.deselect_future_event();
