@@ -34,6 +34,7 @@ pub use crate::scenario::format::usage::{action_usages, condition_usages};
 pub use crate::scenario::syntax::time::{parse_time, parse_time_with_default_unit};
 pub use crate::text::lang::install_embedded_catalogs;
 pub use crate::text::xml::escape_xml;
+pub use crate::view::film::slides::SlideDeck;
 pub use crate::view::narration::{highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment};
 pub use crate::view::phase_sentence::Claim;

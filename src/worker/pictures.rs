@@ -3,12 +3,14 @@
 use std::io::{Cursor, Write};
 
 use js_sys::{Float32Array, Uint8Array};
+use monscope_core::internal::SlideDeck;
+use monscope_core::mon::Time;
 use monscope_core::scenario::{self, Scenario};
 use monscope_core::view::draw::Palette;
 use monscope_core::view::draw::canvas::Commands;
 use monscope_core::view::draw::film::{Colours, svg};
-use monscope_core::view::film::{Shot, busiest, film, slides, whole_story};
-use monscope_core::view::job::Drawing;
+use monscope_core::view::film::{Shot, busiest, film, whole_story};
+use monscope_core::view::job::{Drawing, Response};
 
 use monscope_core::view::wording::Lang;
 use wasm_bindgen_futures::JsFuture;
@@ -24,9 +26,13 @@ const ANIMATION_WIDTH_PX: f32 = 760.0;
 const SLIDE_SCALE: f32 = 2.4;
 
 /// Parses the scenario, and chooses the part of its run to draw.
-fn prepare_export(drawing: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
+fn prepare_export(
+    drawing: &Drawing,
+    period: fn(&Scenario) -> (Time, Time),
+    lang: Lang,
+) -> Result<(Scenario, Shot), String> {
     let scenario = scenario::parse(&drawing.scenario).map_err(|error| error.text(lang))?;
-    let (from, to) = whole_story(&scenario);
+    let (from, to) = period(&scenario);
     let export_options = Shot {
         from,
         to,
@@ -48,7 +54,7 @@ pub fn render_animation(
     dark_colors: Vec<String>,
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
-    let (scenario, export_options) = prepare_export(drawing, lang)?;
+    let (scenario, export_options) = prepare_export(drawing, whole_story, lang)?;
     let [light_palette, dark_palette] =
         [light_colors, dark_colors].map(|colours| Palette { colours, font: drawing.font.clone() });
     Ok(svg(&film(&scenario, &export_options), Colours::Own(&light_palette, Some(&dark_palette))).into_bytes())
@@ -62,17 +68,21 @@ pub async fn render_slide_archive(
     host: &Host,
     lang: Lang,
 ) -> Result<Vec<u8>, String> {
-    let (scenario, export_options) = prepare_export(drawing, lang)?;
+    let (scenario, export_options) = prepare_export(drawing, SlideDeck::default_period, lang)?;
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     // PNG files are already compressed.
     let zip_options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
-    for (slide, number) in slides(&scenario, &export_options).into_iter().zip(1..) {
+    let deck = SlideDeck::new(&scenario, &export_options);
+    if let Some(warning) = &deck.warning {
+        host.report_progress(&Response::Failed(warning.text(lang)));
+    }
+    for (number, slide) in deck.numbered() {
         let mut commands = Commands::new(slide.size, SLIDE_SCALE, (0.0, slide.size.0));
         commands.add(&slide.shapes);
         let promise =
             host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colors.to_vec(), &drawing.font);
         let png = JsFuture::from(promise).await.map_err(|error| format!("{error:?}"))?;
-        archive.start_file(format!("{file_stem}-{number:02}.png"), zip_options).map_err(|error| error.to_string())?;
+        archive.start_file(format!("{file_stem}-{number}.png"), zip_options).map_err(|error| error.to_string())?;
         archive.write_all(&Uint8Array::new(&png).to_vec()).map_err(|error| error.to_string())?;
     }
     Ok(archive.finish().map_err(|error| error.to_string())?.into_inner())

@@ -131,6 +131,14 @@ test("a picture that moves is a file of its own, for light pages and dark ones",
     page.assertNoComplaints();
   }));
 
+test("an export that reaches the limit of 100 slides says where to continue", () =>
+  withPage({}, async (page) => {
+    await page.open(address("title Mine\nmonitors 1\nat 10s heal\nevery 1s from 11s to 119s heal\n"));
+    const { bytes } = await save(page, "One image per step (ZIP)");
+    assert.ok(bytes.includes("mine-001.png") && bytes.includes("mine-100.png"));
+    await page.region.getByRole("alert").filter({ hasText: /first 100 slides.*--from 110s/ }).waitFor();
+  }));
+
 for (const [run, search, count] of [
   ["a story: one of each note", "?scenario=leader-dies&autoplay=0", 11],
   ["any other run: one of each deed and each leader", address("title Mine\nmonitors 3\nat 12s kill 0\n"), 2],

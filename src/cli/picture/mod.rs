@@ -34,6 +34,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         let slides = renderer.render_slides()?;
         drop(progress);
         write_slides(folder, &slides)?;
+        renderer.warnings.extend(old_slides_warning(folder, &slides));
     } else {
         let svg = output::escape_lines(&renderer.render()?) + "\n";
         drop(progress);
@@ -51,13 +52,30 @@ pub(crate) fn render_preview(scenario: &Scenario, is_animated: bool) -> Result<S
     Renderer::new(scenario, &Args { for_page: is_animated, ..Args::default() }, Lang::En).render()
 }
 
-fn write_slides(folder: &Path, slides: &[String]) -> Result<()> {
+fn write_slides(folder: &Path, slides: &[(String, String)]) -> Result<()> {
     fs::create_dir_all(folder).map_err(|error| Error::cannot_write(folder, error))?;
     let mut slide_paths = Vec::new();
-    for (index, svg) in slides.iter().enumerate() {
-        let path = folder.join(format!("{:02}.svg", index + 1));
+    for (name, svg) in slides {
+        let path = folder.join(name);
         output::write_file(&path, svg)?;
         slide_paths.push(output::escape(&path.to_string_lossy()));
     }
     output::print_raw((slide_paths.join("\n") + "\n").as_bytes())
+}
+
+/// Warns about other files in `folder` that are named like slides. They are not deleted, because they may be the
+/// user's own.
+fn old_slides_warning(folder: &Path, slides: &[(String, String)]) -> Option<String> {
+    let names = fs::read_dir(folder).ok()?.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
+    let mut old_slides: Vec<(u32, String)> = names
+        .filter(|name| slides.iter().all(|(written_name, _)| written_name != name))
+        .filter_map(|name| Some((name.strip_suffix(".svg")?.parse().ok()?, name)))
+        .collect();
+    old_slides.sort();
+    let (description, pronoun) = match &old_slides[..] {
+        [] => return None,
+        [(_, name)] => (format!("an older slide ({name})"), "it"),
+        [(_, first), .., (_, last)] => (format!("{} older slides ({first} to {last})", old_slides.len()), "them"),
+    };
+    Some(format!("`{}` still contains {description}; delete {pronoun}, or use an empty folder", folder.display()))
 }

@@ -1,6 +1,6 @@
 //! Turns a scenario and picture options into SVG.
 
-use monscope_core::internal::{LeadIn, Sequence, SequenceLayout, SequenceOptions};
+use monscope_core::internal::{LeadIn, Sequence, SequenceLayout, SequenceOptions, SlideDeck};
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -52,13 +52,15 @@ impl<'a> Renderer<'a> {
         Ok(self.to_svg(&image))
     }
 
-    pub fn render_slides(&mut self) -> Result<Vec<String>> {
+    /// Returns each slide's file name and SVG.
+    pub fn render_slides(&mut self) -> Result<Vec<(String, String)>> {
         let clip = self.requested_clip()?;
-        let slides = film::slides(self.scenario, &clip);
-        if slides.is_empty() {
+        let deck = SlideDeck::new(self.scenario, &clip);
+        if deck.slides.is_empty() {
             self.warnings.push(format!("there are no steps to draw from {} s to {} s", clip.from, clip.to));
         }
-        Ok(slides.iter().map(|slide| self.to_svg(slide)).collect())
+        self.warnings.extend(deck.warning.iter().map(|warning| warning.text(self.lang)));
+        Ok(deck.numbered().map(|(number, slide)| (number + ".svg", self.to_svg(slide))).collect())
     }
 
     fn to_svg(&self, picture: &Picture) -> String {
@@ -182,7 +184,10 @@ impl<'a> Renderer<'a> {
 
     /// Returns the time range and drawing options for an animation or slides, as set on the command line.
     fn requested_clip(&self) -> Result<Shot> {
-        let (start, end) = film::whole_story(self.scenario);
+        let (start, end) = match self.args.kind() {
+            PictureKind::Slides => SlideDeck::default_period(self.scenario),
+            _ => film::whole_story(self.scenario),
+        };
         let (from, to) = (self.args.from.unwrap_or(start), self.args.to.unwrap_or(end));
         check_time_range(from, to)?;
         Ok(self.clip_options(from, to, self.args.at.unwrap_or_else(|| film::busiest(self.scenario)).clamp(from, to)))

@@ -33,6 +33,8 @@ phrases! {
     ExportCopyTrace = "Copy the trace",
     ExportCopyScenario = "Copy the scenario",
     ExportCopied = "Copied.",
+    ExportSlidesOmitted = "Only the first {most} slides were drawn. For the next ones, run \
+        `monscope picture` with `--steps` and `--from {time}`.",
     ExportStopped = "The trace was not saved.",
     ExportTooLong = "The trace is too long to copy. Save it as a file instead.",
     ExportFailed = "Your browser blocked this action.",

@@ -52,6 +52,7 @@ pub enum Response {
     Diagnosed(Outcome),
     Section(Section),
     File(Vec<u8>),
+    /// Why the job failed or, as a progress report, why its result will be incomplete.
     Failed(String),
     /// For each variant of a sweep, the tally of the runs completed since the previous response.
     Swept(Vec<Tally>),

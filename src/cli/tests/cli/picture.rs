@@ -96,3 +96,25 @@ fn characters_that_xml_forbids_are_never_written() -> io::Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn slides_are_limited_within_the_period_and_nothing_is_omitted_silently() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    // Simultaneous actions share a slide, and the last action follows a long quiet period.
+    let actions = "every 1s from 10s to 119s restart a\n".repeat(2);
+    fs::write(folder.path().join("in.txt"), format!("monitors 1\n{actions}at 9000s kill a"))?;
+    let draw = |args: &str| capture(monscope(&format!("picture in.txt --steps {args}")).current_dir(&folder));
+
+    let first = draw("slides");
+    assert!(first.status == 0 && first.stdout.lines().count() == 100 && first.stdout.lines().is_sorted());
+    assert!(first.stderr.contains("first 100 slides") && first.stderr.contains("110s`"), "{}", first.stderr);
+    assert_eq!(draw("slides --to 109s").stderr, "");
+
+    fs::write(folder.path().join("slides/logo.svg"), "")?;
+    let rest = draw("slides --from 110s");
+    assert_eq!(rest.stdout.lines().count(), 11);
+    assert!(rest.stderr.contains("100 older slides (001.svg to 100.svg)"), "{}", rest.stderr);
+    assert!(folder.path().join("slides/01.svg").exists());
+    assert_eq!(fs::read_dir(folder.path().join("slides"))?.count(), 112);
+    Ok(())
+}

@@ -4,7 +4,7 @@ mod layers;
 mod moment;
 mod pace;
 mod recorder;
-mod slides;
+pub(crate) mod slides;
 
 use super::draw::film::Film;
 use super::note::reading_ms;
@@ -49,9 +49,14 @@ const MAX_DURATION: Span = Span::from_secs(300);
 /// Returns the default time range: from the first note, or just before the first action, until the cluster settles
 /// after the last note or action.
 pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
+    let actions = scenario.script.iter().filter(|entry| !matches!(entry.action, Action::Boot(_)));
+    period_around(scenario, &actions.map(|entry| entry.at).collect::<Vec<_>>())
+}
+
+/// Returns the period that covers the scenario's notes, the actions at the given times, and their effects.
+fn period_around(scenario: &Scenario, action_times: &[Time]) -> (Time, Time) {
     let note_times = || scenario.notes.iter().map(|note| note.at);
-    let action_times =
-        || scenario.script.iter().filter(|entry| !matches!(entry.action, Action::Boot(_))).map(|entry| entry.at);
+    let action_times = || action_times.iter().copied();
     let last_scripted_at = note_times().chain(action_times()).max().unwrap_or_default();
     let mut player = Player::new(scenario.clone());
     player.advance_to(last_scripted_at);

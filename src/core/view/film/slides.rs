@@ -1,10 +1,12 @@
 //! Exports a run as a series of static slides.
 
-use super::Shot;
 use super::recorder::Recorder;
+use super::{Shot, period_around, whole_story};
 use crate::mon::Time;
-use crate::player::{Player, Target};
+use crate::player::{Player, is_mark};
 use crate::scenario::Scenario;
+use crate::scenario::syntax::format_duration;
+use crate::text::{Phrase, Said};
 use crate::view::still::Picture;
 
 /// The width and height of a slide, in pixels.
@@ -14,18 +16,70 @@ const SLIDE_SIZE: (f32, f32) = (800.0, 450.0);
 const MAX_SLIDES: usize = 100;
 
 /// Returns a slide for each note between `options.from` and `options.to`. If the scenario has no notes, returns a slide
-/// for each action and each newly elected leader.
+/// for each action and each newly elected leader, up to 100.
 pub fn slides(scenario: &Scenario, options: &Shot) -> Vec<Picture> {
-    let mut player = Player::new(scenario.clone());
-    let mut slide_times: Vec<Time> = player.steps().collect();
-    if slide_times.is_empty() {
-        while player.next_of(Target::Mark).is_some() && player.now() <= options.to && slide_times.len() < MAX_SLIDES {
-            slide_times.push(player.now());
+    SlideDeck::new(scenario, options).slides
+}
+
+/// The result of [`slides`], with what an export needs to name the files and report the limit.
+pub struct SlideDeck {
+    pub slides: Vec<Picture>,
+    /// Says where to continue, if the period has more steps than the limit.
+    pub warning: Option<Said>,
+}
+
+impl SlideDeck {
+    pub fn new(scenario: &Scenario, options: &Shot) -> Self {
+        let mut player = Player::new(scenario.clone());
+        let mut times: Vec<Time> = player.steps().collect();
+        let mut first_omitted = None;
+        if times.is_empty() {
+            (times, first_omitted) = mark_times(&mut player, options);
+            player.restart();
         }
-        player.restart();
+        times.dedup();
+        times.retain(|at| (options.from..=options.to).contains(at));
+        let warning = first_omitted
+            .map(|at| Phrase::ExportSlidesOmitted.with("most", MAX_SLIDES as u64).with("time", format_duration(at.0)));
+        Self { slides: render_slides(player, times, options), warning }
     }
-    slide_times.dedup();
-    slide_times.retain(|at| (options.from..=options.to).contains(at));
+
+    /// Returns a period with every step. [`whole_story`] omits repeated actions, boots and the start of a long run.
+    pub fn default_period(scenario: &Scenario) -> (Time, Time) {
+        let (from, to) = whole_story(scenario);
+        let action_times: Vec<Time> =
+            scenario.timeline().iter().map(|entry| entry.at).filter(|at| *at > Time::ZERO).collect();
+        match action_times.first().filter(|_| scenario.notes.is_empty()) {
+            Some(first_at) => (from.min(*first_at), to.max(period_around(scenario, &action_times).1)),
+            None => (from, to),
+        }
+    }
+
+    /// Returns each slide with its number, padded so that file names sort in order.
+    pub fn numbered(&self) -> impl Iterator<Item = (String, &Picture)> {
+        let width = self.slides.len().to_string().len().max(2);
+        self.slides.iter().zip(1..).map(move |(slide, number)| (format!("{number:0width$}"), slide))
+    }
+}
+
+/// Returns the distinct times of the timeline's marks in the period, and the first such time that exceeds the limit.
+fn mark_times(player: &mut Player, options: &Shot) -> (Vec<Time>, Option<Time>) {
+    let mut times = Vec::new();
+    while let Some(at) = player.next_at().filter(|at| *at <= options.to) {
+        let previous_event_id = player.world().last_event();
+        player.go_on();
+        let events = player.known_between(previous_event_id, player.world().last_event());
+        if at >= options.from && times.last() != Some(&at) && events.iter().any(is_mark) {
+            if times.len() == MAX_SLIDES {
+                return (times, Some(at));
+            }
+            times.push(at);
+        }
+    }
+    (times, None)
+}
+
+fn render_slides(mut player: Player, slide_times: Vec<Time>, options: &Shot) -> Vec<Picture> {
     let (width, height) = SLIDE_SIZE;
     let render_slide = |at| {
         player.advance_to(at);

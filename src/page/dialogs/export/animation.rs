@@ -1,17 +1,22 @@
 //! Exports a whole run as an animation or as slides, which the worker renders.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use js_sys::{Array, Uint8Array};
 use monscope_core::view::job::{Drawing, Job, Response};
 use monscope_core::view::still::run_name;
+use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;
 use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 
 use super::file;
 use crate::page::browser::scripts;
 use crate::page::stage::canvas::{measure_text_scale, read_palette};
-use crate::page::state::{RunHandle, UiHandle};
+use crate::page::state::{Change, Notice, RunHandle, UiHandle};
 
 /// Downloads the run as an animated SVG, or as a ZIP archive with one PNG per step. Returns `None` on failure.
+/// Otherwise clears the progress notice, or replaces it with a warning if the file is incomplete.
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, is_animated: bool, page_root: &Element) -> Option<()> {
     let file_stem = run.with_player(|player| run_name(player, ui.lang));
     let palette = read_palette(page_root)?;
@@ -33,8 +38,16 @@ pub(super) async fn save(run: &RunHandle, ui: &UiHandle, is_animated: bool, page
     } else {
         (Job::Slides { run: render_input, colours: palette.colours, name: file_stem.clone() }, "zip", "application/zip")
     };
-    let response = scripts::run_job(job, Vec::new(), ui.lang, &AbortController::new().ok()?, |_| {}).await?;
+    let warning = Rc::new(Cell::new(None));
+    let reported_warning = warning.clone();
+    let on_progress = move |progress| {
+        if let Response::Failed(text) = progress {
+            reported_warning.set(Some(Notice { is_error: true, lines: vec![Line::plain(text)] }));
+        }
+    };
+    let response = scripts::run_job(job, Vec::new(), ui.lang, &AbortController::new().ok()?, on_progress).await?;
     let Response::File(bytes) = response else { return None };
+    ui.dispatch(Change::Notice(warning.take()));
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
     let blob = Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(&bytes[..])), &options);

@@ -89,7 +89,6 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page_root: E
         ExportAction::Animation | ExportAction::Slides => {
             notify(&ui, Phrase::ExportDrawing, false);
             let is_saved = animation::save(&run, &ui, action == ExportAction::Animation, &page_root).await.is_some();
-            ui.dispatch(Change::Notice(None));
             to_result(is_saved)
         }
         ExportAction::Scenario => {
