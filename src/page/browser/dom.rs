@@ -6,6 +6,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect};
 use monscope_core::view::draw::svg::tenths;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{
     Element, Event, HtmlElement, IntersectionObserver, IntersectionObserverEntry, MediaQueryList, Navigator, Node,
     ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window, window,
@@ -122,13 +123,12 @@ pub fn scroll_into_view(element: &Element) {
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// Copies `text` to the clipboard. Returns `false` if the Clipboard API is unavailable.
-pub fn write_to_clipboard(text: &str) -> bool {
+/// Copies `text` to the clipboard. Returns `false` if the Clipboard API is unavailable or the browser refuses.
+pub async fn write_to_clipboard(text: &str) -> bool {
     let navigator = window().map(|window| window.navigator());
     let has_clipboard = |navigator: &Navigator| Reflect::has(navigator, &"clipboard".into()) == Ok(true);
-    // The promise is not awaited, because there is no way to recover from a rejection.
-    let promise = navigator.filter(has_clipboard).map(|navigator| navigator.clipboard().write_text(text));
-    promise.is_some()
+    let Some(navigator) = navigator.filter(has_clipboard) else { return false };
+    JsFuture::from(navigator.clipboard().write_text(text)).await.is_ok()
 }
 
 /// Positions the top left corner of `element` in its container, in CSS pixels. Uses the CSSOM, because a content

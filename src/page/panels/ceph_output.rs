@@ -6,15 +6,13 @@ use monscope_core::view::inspect::ceph_output::{Command, Printed, print};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::write_to_clipboard;
 use crate::page::state::PageHandle;
-use crate::page::widgets::select;
+use crate::page::widgets::{CopyButton, select};
 
 pub(super) fn ceph_output(
     page: &PageHandle,
     (mon, view): (MonId, &Inspect),
     selected_command: &UseStateHandle<Option<Command>>,
-    is_copied: &UseStateHandle<bool>,
 ) -> Html {
     let lang = page.lang;
     let command = selected_command.unwrap_or(Command::ALL[0]);
@@ -22,17 +20,8 @@ pub(super) fn ceph_output(
         return html! { <p class="say">{ Phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
     };
     let output_text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
-    let on_copy = {
-        let is_copied = is_copied.setter();
-        Callback::from(move |_: MouseEvent| is_copied.set(write_to_clipboard(&output_text)))
-    };
-    let on_select = {
-        let (selected_command, is_copied) = (selected_command.setter(), is_copied.setter());
-        Callback::from(move |index: usize| {
-            is_copied.set(false);
-            selected_command.set(Command::ALL.get(index).copied());
-        })
-    };
+    let command_setter = selected_command.setter();
+    let on_select = Callback::from(move |index: usize| command_setter.set(Command::ALL.get(index).copied()));
     let selected_index = Command::ALL.iter().position(|candidate| *candidate == command);
     let command_names = Command::ALL.map(|command| command.name().to_owned());
     let render_line = |line: &Printed| {
@@ -43,13 +32,12 @@ pub(super) fn ceph_output(
             html! { <>{ &line.text }{ "\n" }</> }
         }
     };
-    let copy_label = if **is_copied { Phrase::CephCopied } else { Phrase::CephCopy };
     html! {
         <>
             <div class="prompt">
                 <code>{ "$ " }{ command.prefix(&view.name) }{ " " }</code>
                 { select("", lang.say(Phrase::CephCommand), command_names, selected_index.unwrap_or(0), on_select) }
-                <button type="button" onclick={on_copy}>{ lang.say(copy_label) }</button>
+                <CopyButton text={output_text} label={Phrase::CephCopy} />
             </div>
             <pre class="printed" tabindex="0">{ for lines.iter().map(render_line) }</pre>
             <p class="dim">{ lang.say(Phrase::CephNote) }</p>

@@ -33,7 +33,6 @@ fn InspectView() -> Html {
     let lang = page.lang;
     // The Ceph command whose output is shown, or `None` for the field view.
     let selected_command = use_state(|| None::<Command>);
-    let is_copied = use_state(|| false);
     let event = explained_event(page);
     let mon = page.run.with_player(|player| {
         let selected_mon = page.selected_monitor();
@@ -69,7 +68,7 @@ fn InspectView() -> Html {
             </div>
             { toggle_group(&formats, selected_command.is_some(), &on_select_format) }
             if selected_command.is_some() {
-                { ceph_output(page, (mon, &view), &selected_command, &is_copied) }
+                { ceph_output(page, (mon, &view), &selected_command) }
             } else {
                 { fields_view(page, &view) }
             }

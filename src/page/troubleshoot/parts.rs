@@ -5,10 +5,9 @@ use monscope_core::view::case::Variant;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::write_to_clipboard;
 use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{select, with_code};
+use crate::page::state::{Change, PageHandle};
+use crate::page::widgets::{CopyButton, select, with_code};
 
 pub(super) fn render_steps(steps: &[NextStep]) -> Html {
     let step = |step: &NextStep| html! { <li><p>{ with_code(&step.text) }</p>{ commands(&step.commands) }</li> };
@@ -65,31 +64,4 @@ pub(super) fn method_selector(page: &PageHandle) -> Html {
     let label = page.lang.say(Phrase::CaseMethod);
     let names = Method::ALL.map(|method| method_name(method).to_owned());
     html! { <label class="method">{ label }{ select("", label, names, selected_index, on_select) }</label> }
-}
-
-#[derive(PartialEq, Properties)]
-pub(super) struct CopyButtonProps {
-    pub text: AttrValue,
-    pub label: Phrase,
-    pub class: &'static str,
-}
-
-#[component]
-pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
-    let lang = use_page().lang;
-    // The text that was copied, and whether that worked.
-    let copy_result = use_state(|| None::<(AttrValue, bool)>);
-    let label = match copy_result.as_ref().filter(|(text, _)| *text == props.text) {
-        Some((_, true)) => Phrase::CephCopied,
-        Some((_, false)) => Phrase::CaseCopyFailed,
-        None => props.label,
-    };
-    let (text, copy_setter, blur_setter) = (props.text.clone(), copy_result.setter(), copy_result.setter());
-    html! {
-        <button type="button" class={classes!("copy", props.class)} data-label={lang.say(props.label)}
-            onblur={move |_| blur_setter.set(None)}
-            onclick={move |_| copy_setter.set(Some((text.clone(), write_to_clipboard(&text))))}>
-            <span>{ lang.say(label) }</span>
-        </button>
-    }
 }

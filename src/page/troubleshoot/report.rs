@@ -10,13 +10,13 @@ use web_sys::{Element, window};
 use yew::prelude::*;
 
 use super::banner::simulate;
-use super::parts::{CopyButton, collection_section, method_selector, render_steps};
+use super::parts::{collection_section, method_selector, render_steps};
 use super::{evidence, finding};
 use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::panels::recorded_log::RecordedLog;
 use crate::page::state::case::{CaseChange, OpenCase};
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{focus, render_blocks, toggle_group, with_code};
+use crate::page::widgets::{CopyButton, focus, render_blocks, toggle_group, with_code};
 
 #[component]
 pub(super) fn Report() -> Html {

@@ -94,7 +94,7 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page_root: E
         ExportAction::Scenario => {
             to_result(file::save_text(scenario_text(&PageHandle::new(&run, &ui)), "text/plain", &file_name("txt")))
         }
-        ExportAction::CopyScenario => to_result(write_to_clipboard(&scenario_text(&PageHandle::new(&run, &ui))))
+        ExportAction::CopyScenario => to_result(write_to_clipboard(&scenario_text(&PageHandle::new(&run, &ui))).await)
             .map(|_| Some(Phrase::ExportCopied)),
         // Ignore the request if a trace export is already running.
         ExportAction::Trace | ExportAction::CopyTrace if run.export_progress().is_some() => Ok(None),

@@ -55,7 +55,7 @@ pub(super) async fn copy(run: &RunHandle) -> ExportOutcome {
         true
     };
     match stream_trace(run, now_ms() + CLIPBOARD_TIMEOUT_MS, write_chunk).await {
-        ExportOutcome::Done if !write_to_clipboard(&trace) => ExportOutcome::Failed,
+        ExportOutcome::Done if !write_to_clipboard(&trace).await => ExportOutcome::Failed,
         outcome => outcome,
     }
 }

@@ -15,12 +15,12 @@ use yew::prelude::*;
 pub use self::link::{apply_selection, fragment, page_url, short_link};
 use self::link::{base_url, folder_url, has_standalone_page, share_options, use_link};
 use super::export;
-use crate::page::browser::{icon, use_element, write_to_clipboard};
+use crate::page::browser::{icon, use_element};
 use crate::page::navigation::{self, Params};
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
 use crate::page::troubleshoot;
-use crate::page::widgets::{MenuButton, Modal, menu_item, page_link};
+use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
 
 pub use embed::EmbedDialog;
 
@@ -87,20 +87,13 @@ fn is_imported_from_ceph(page: &PageHandle) -> bool {
 /// Renders a Copy button with its own status message, because the dialog covers the page's notifications.
 #[hook]
 fn use_copy_button(page: &PageHandle, text: &str) -> Html {
-    let status = use_state(|| None::<(Phrase, String)>);
-    let onclick = {
-        let (status, text) = (status.clone(), text.to_owned());
-        Callback::from(move |_: MouseEvent| {
-            let was_copied = write_to_clipboard(&text);
-            let phrase = if was_copied { Phrase::ExportCopied } else { Phrase::ExportFailed };
-            status.set(Some((phrase, text.clone())));
-        })
-    };
-    let current_status = status.as_ref().filter(|(_, copied_text)| copied_text == text);
+    let handle = use_copy(text.to_owned().into());
+    let status =
+        handle.was_copied.map(|was_copied| if was_copied { Phrase::ExportCopied } else { Phrase::ExportFailed });
     html! {
         <div class="row">
-            <span class="grow" role="status">{ current_status.map_or("", |(phrase, _)| page.lang.say(*phrase)) }</span>
-            <button type="button" class="solid" {onclick}>{ page.lang.say(Phrase::ShareCopy) }</button>
+            <span class="grow" role="status">{ status.map_or("", |phrase| page.lang.say(phrase)) }</span>
+            <button type="button" class="solid" onclick={handle.copy}>{ page.lang.say(Phrase::ShareCopy) }</button>
         </div>
     }
 }

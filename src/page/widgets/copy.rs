@@ -1,0 +1,56 @@
+//! Buttons that copy text, and show whether the browser allowed it.
+
+use monscope_core::text::Phrase;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::page::browser::write_to_clipboard;
+use crate::page::state::use_page;
+
+pub struct CopyHandle {
+    /// Whether the last copy succeeded. `None` before a copy, and after a successful copy of another text.
+    pub was_copied: Option<bool>,
+    pub copy: Callback<MouseEvent>,
+    reset: Callback<FocusEvent>,
+}
+
+#[hook]
+pub fn use_copy(text: AttrValue) -> CopyHandle {
+    let result = use_state(|| None::<(AttrValue, bool)>);
+    let current_result = result.as_ref().filter(|(copied_text, was_copied)| *copied_text == text || !was_copied);
+    let (was_copied, setter) = (current_result.map(|(_, was_copied)| *was_copied), result.setter());
+    let copy = Callback::from(move |_| {
+        let (text, setter) = (text.clone(), setter.clone());
+        spawn_local(async move {
+            let was_copied = write_to_clipboard(&text).await;
+            setter.set(Some((text, was_copied)));
+        });
+    });
+    CopyHandle { was_copied, copy, reset: Callback::from(move |_| result.set(None)) }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct CopyButtonProps {
+    pub text: AttrValue,
+    pub label: Phrase,
+    #[prop_or_default]
+    pub class: &'static str,
+}
+
+/// A button whose label shows the result.
+#[component]
+pub fn CopyButton(props: &CopyButtonProps) -> Html {
+    let lang = use_page().lang;
+    let CopyHandle { was_copied, copy, reset } = use_copy(props.text.clone());
+    let label = match was_copied {
+        Some(true) => Phrase::CephCopied,
+        Some(false) => Phrase::CaseCopyFailed,
+        None => props.label,
+    };
+    html! {
+        <button type="button" class={classes!("copy", props.class)} data-label={lang.say(props.label)}
+            onblur={reset} onclick={copy}>
+            <span>{ lang.say(label) }</span>
+        </button>
+    }
+}
