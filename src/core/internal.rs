@@ -5,6 +5,7 @@ pub use crate::diagnosis::report::{diagnose_for, full_reports};
 pub use crate::editor::analysis::Analysis;
 pub use crate::editor::assist::{Completion, TextEdit, highlight, time_at_caret};
 pub use crate::editor::expectations::ExpectationCheck;
+pub use crate::editor::history::TextHistory;
 pub use crate::editor::problems::EditorProblem;
 pub use crate::editor::{Draft, rounded_now};
 pub use crate::experiment::opening::opening_time;

@@ -184,7 +184,7 @@ test("an element numbers its listing as its error does", () =>
 
 test("the editor is not in the figure's wasm", async () => {
   const [page, figure] = await Promise.all(["page", "figure-app"].map((it) => read(`dist/monscope-${it}_bg.wasm`)));
-  for (const marker of ["monscope-drafts", "execCommand", "EditorNoMonitors", "DocTooManyErrors"]) {
+  for (const marker of ["monscope-drafts", "historyUndo", "EditorNoMonitors", "DocTooManyErrors"]) {
     assert.deepEqual([marker, page.includes(marker), figure.includes(marker)], [marker, true, false]);
   }
 });

@@ -4,6 +4,7 @@
 pub(crate) mod analysis;
 pub(crate) mod assist;
 pub(crate) mod expectations;
+pub(crate) mod history;
 mod lines;
 pub(crate) mod problems;
 #[cfg(test)]

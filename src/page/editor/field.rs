@@ -1,26 +1,26 @@
-//! Changes the `textarea` in a way that keeps the browser's undo history.
+//! Reads and changes the `textarea`, and groups keystrokes into undo steps.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::ops::Range;
 
-use monscope_core::internal::TextEdit;
-use wasm_bindgen::JsCast;
-use web_sys::{FocusOptions, HtmlDocument, HtmlElement, HtmlTextAreaElement, ShadowRoot};
+use monscope_core::internal::{TextEdit, TextHistory};
+use web_sys::{FocusOptions, HtmlElement, HtmlTextAreaElement, InputEvent};
 use yew::NodeRef;
 
-use crate::page::browser::has_coarse_pointer;
 use crate::page::state::PageHandle;
 
-/// The maximum size of an edit that is inserted as typed input. Larger edits replace the whole value instead, because
-/// browsers process typed input slowly.
-const MAX_TYPED_BYTES: usize = 2_000;
+/// The input types of which an uninterrupted series is one undo step.
+const GROUPED_INPUT_TYPES: [&str; 4] =
+    ["insertText", "insertCompositionText", "deleteContentBackward", "deleteContentForward"];
 
 /// A handle to the editor's `textarea`.
 #[derive(Default, PartialEq)]
 pub(super) struct EditorField {
     pub node: NodeRef,
-    /// Whether a programmatic edit is in progress. Handlers ignore the `input` and `blur` events that it causes.
-    pub is_applying_edit: Cell<bool>,
+    /// The type of the last keystroke, and the selection after it.
+    last_keystroke: RefCell<Option<(String, Range<u32>)>>,
+    /// Whether the input in progress continues that keystroke.
+    extends_undo_step: Cell<bool>,
 }
 
 impl EditorField {
@@ -42,62 +42,63 @@ impl EditorField {
 
     /// Focuses the text box, and selects a range of bytes.
     pub fn select(&self, range: &Range<usize>) {
+        self.text_area().inspect(|text_area| focus_without_scrolling(text_area));
+        self.set_selection(range);
+    }
+
+    fn set_selection(&self, range: &Range<usize>) {
         let (Some(text_area), text) = (self.text_area(), self.text()) else { return };
         let to_utf16_offset = |byte_offset| text.get(..byte_offset).unwrap_or(&text).encode_utf16().count() as u32;
-        focus_without_scrolling(&text_area);
         let _ = text_area.set_selection_range(to_utf16_offset(range.start), to_utf16_offset(range.end));
+    }
+
+    pub fn on_before_input(&self, page: &PageHandle, event: &InputEvent) {
+        // The browser's Edit menu sends these two types.
+        if let input_type @ ("historyUndo" | "historyRedo") = event.input_type().as_str() {
+            event.prevent_default();
+            return self.undo_or_redo(page, input_type == "historyRedo");
+        }
+        self.extends_undo_step.set(self.last_keystroke.take().is_some_and(|last| Some(last) == self.keystroke(event)));
+    }
+
+    pub fn on_input(&self, page: &PageHandle, event: &InputEvent) {
+        self.last_keystroke.replace(self.keystroke(event));
+        page.on_text_input(&self.text(), self.extends_undo_step.take());
+    }
+
+    fn keystroke(&self, event: &InputEvent) -> Option<(String, Range<u32>)> {
+        let (text_area, input_type) = (self.text_area()?, event.input_type());
+        let selection = text_area.selection_start().ok()??..text_area.selection_end().ok()??;
+        GROUPED_INPUT_TYPES.contains(&input_type.as_str()).then_some((input_type, selection))
+    }
+
+    pub fn undo_or_redo(&self, page: &PageHandle, is_redo: bool) {
+        page.finish_typing();
+        // The edit applies to the draft's text, which may not have been rendered yet.
+        page.with_draft(|draft| self.sync_text(draft.text(), true));
+        if let Some(edit) = page.editor.step_history(if is_redo { TextHistory::redo } else { TextHistory::undo }) {
+            self.apply_edit(page, &edit);
+        }
     }
 
     /// Makes an edit as if the user had typed it.
     pub fn apply_edit(&self, page: &PageHandle, edit: &TextEdit) {
-        self.write_edit(edit);
+        let text = self.text();
+        if text.get(edit.range.clone()).is_some() {
+            self.sync_text(&edit.apply(&text), true);
+        }
         self.select(&edit.selection);
-        page.on_text_input(&self.text());
+        page.on_text_input(&self.text(), false);
         page.finish_typing();
     }
 
-    /// Replaces the contents with `text` after a change made outside the text box, without moving the focus.
-    pub fn sync_text(&self, text: &str, is_undoable: bool) {
-        let Some(text_area) = self.text_area().filter(|text_area| text_area.value() != text || !is_undoable) else {
-            return;
-        };
-        let focused_element =
-            text_area.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|root| root.active_element());
-        // An undoable edit must focus the text box. Set the value directly instead if focusing could open the on-screen
-        // keyboard or take the focus from the host page.
-        match focused_element.filter(|_| is_undoable && !has_coarse_pointer()) {
-            Some(focused_element) => {
-                self.write_edit(&TextEdit::between(&text_area.value(), text));
-                // The cast is also valid for SVG elements, which have the same `focus` method.
-                focus_without_scrolling(focused_element.unchecked_ref());
-            }
-            None => {
-                text_area.set_value(text);
-                let _ = text_area.set_selection_range(0, 0);
-            }
-        }
-    }
-
-    fn write_edit(&self, edit: &TextEdit) {
-        let Some(text_area) = self.text_area().filter(|text_area| text_area.value().get(edit.range.clone()).is_some())
-        else {
-            return;
-        };
-        let expected_text = edit.apply(&text_area.value());
-        self.is_applying_edit.set(true);
-        self.select(&edit.range);
-        // `execCommand` is deprecated, but nothing else adds to the undo history. It acts on the focused element.
-        if edit.text.len() <= MAX_TYPED_BYTES
-            && text_area.matches(":focus").unwrap_or_default()
-            && let Some(document) = text_area.owner_document().map(JsCast::unchecked_into::<HtmlDocument>)
-        {
-            let command = if edit.text.is_empty() { "delete" } else { "insertText" };
-            let _ = document.exec_command_with_show_ui_and_value(command, false, &edit.text);
-        }
-        if text_area.value() != expected_text {
-            text_area.set_value(&expected_text);
-        }
-        self.is_applying_edit.set(false);
+    /// Replaces the contents without moving the focus. The caret goes after the change, or to the start of a new draft.
+    pub fn sync_text(&self, text: &str, is_same_draft: bool) {
+        let old_text = self.text();
+        let Some(text_area) = self.text_area().filter(|_| old_text != text || !is_same_draft) else { return };
+        self.last_keystroke.take();
+        text_area.set_value(text);
+        self.set_selection(&if is_same_draft { TextEdit::between(&old_text, text).selection } else { 0..0 });
     }
 }
 

@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use monscope_core::internal::{Completion, TextEdit};
 use monscope_core::text::Phrase;
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::field::EditorField;
 use super::layer::{CodeLine, LineProps, reveal_line, scroll_into_view};
-use crate::page::browser::{has_coarse_pointer, use_element};
+use crate::page::browser::{has_coarse_pointer, listen, use_element};
 use crate::page::state::PageHandle;
 
 const PLACEHOLDER: &str = "monitors 3\nat 10s kill a\nnote 10s \"…\"";
@@ -60,10 +61,7 @@ impl Controller {
     }
 
     fn on_input(&self, event: InputEvent) {
-        if self.field.is_applying_edit.get() {
-            return;
-        }
-        self.page.on_text_input(&self.field.text());
+        self.field.on_input(&self.page, &event);
         self.report_caret();
         let is_typing = match event.input_type().as_str() {
             "insertText" => event.data().is_some_and(|data| data.len() == 1 && data != "\n"),
@@ -100,7 +98,14 @@ impl Controller {
             return event.stop_propagation();
         }
         let has_no_modifier = !(event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key());
+        // Unlike `key`, the key code is a Latin letter on every keyboard layout.
+        let shortcut =
+            char::from_u32(event.key_code()).filter(|_| (event.ctrl_key() || event.meta_key()) && !event.alt_key());
         match (event.key().as_str(), (*self.suggestions).clone().filter(|_| has_no_modifier)) {
+            _ if shortcut == Some('Z') || shortcut == Some('Y') && event.ctrl_key() => {
+                self.update_suggestions(false);
+                self.field.undo_or_redo(&self.page, event.shift_key() || shortcut == Some('Y'));
+            }
             (" ", _) if event.ctrl_key() => self.update_suggestions(true),
             (key @ ("ArrowDown" | "ArrowUp"), Some(popup)) => {
                 let count = popup.completion.words.len();
@@ -154,8 +159,13 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
     let popup = (*controller.suggestions).clone();
     let (shown_draft_id, field_for_sync) = (use_mut_ref(|| None), field.clone());
     use_effect_with((text.clone(), page.editor.draft_id()), move |(text, draft_id)| {
-        // Make the change undoable only within the same draft, so that Undo cannot restore another draft's text.
         field_for_sync.sync_text(text, shown_draft_id.replace(Some(*draft_id)) == Some(*draft_id));
+    });
+    let (input_page, input_field) = (page.clone(), field.clone());
+    use_element(&field.node, page.clone(), move |text_area: Element| {
+        listen(&text_area, &["beforeinput"], move |event| {
+            input_field.on_before_input(&input_page, event.unchecked_ref())
+        })
     });
     let current_line = *current_line;
     use_element(&field.node, current_line, move |text_area: Element| {

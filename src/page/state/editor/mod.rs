@@ -7,7 +7,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Draft, rounded_now};
+use monscope_core::internal::{Draft, TextEdit, TextHistory, rounded_now};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -57,6 +57,7 @@ struct EditorState {
 /// The draft being edited. It is kept while the page temporarily shows a story or a report instead.
 struct EditSession {
     draft: Draft,
+    history: TextHistory,
     /// The run's load count when this draft was loaded. A different count means that the run was replaced.
     load_count: u32,
     resume_at: Time,
@@ -98,6 +99,14 @@ impl EditorHandle {
         self.0.session.borrow().as_ref().is_some_and(|session| session.is_private)
     }
 
+    /// Takes a step in the open draft's undo history, and returns the edit to make.
+    pub fn step_history(&self, step: fn(&mut TextHistory) -> Option<TextEdit>) -> Option<TextEdit> {
+        self.with_session(|EditSession { draft, history, .. }| {
+            history.record(draft.text(), false);
+            step(history)
+        })?
+    }
+
     fn start_session(&self, session: EditSession) {
         self.0.session.replace(Some(session));
         self.0.draft_id.set(self.draft_id() + 1);
@@ -121,7 +130,8 @@ impl PageHandle {
     }
 
     /// Handles an edit. The update is deferred until a pause in typing if it would be slow.
-    pub fn on_text_input(&self, text: &str) {
+    pub fn on_text_input(&self, text: &str, extends_undo_step: bool) {
+        self.editor.with_session(|session| session.history.record(text, extends_undo_step));
         let (page, run) = (self.clone(), self.run.first());
         let timer = Timeout::new(TYPING_PAUSE_MS, move || page.finish_typing());
         self.editor.0.pending_edit.replace(Some((text.into(), timer)));
@@ -207,7 +217,8 @@ impl PageHandle {
 
     fn save_draft(&self) {
         let state = &self.editor.0;
-        self.editor.with_session(|EditSession { draft, saved_text, is_private, .. }| {
+        self.editor.with_session(|EditSession { draft, history, saved_text, is_private, .. }| {
+            history.record(draft.text(), false);
             *is_private |= draft.analysis().is_sensitive;
             let saved_draft = SavedDraft {
                 title: title(draft.run(), self.lang).to_owned(),

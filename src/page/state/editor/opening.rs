@@ -1,6 +1,6 @@
 //! Finds the draft that matches the current run, and switches between editing and previewing it.
 
-use monscope_core::internal::Draft;
+use monscope_core::internal::{Draft, TextHistory};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -15,7 +15,8 @@ use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenar
 
 impl EditSession {
     fn new(draft: Draft) -> Self {
-        Self { draft, load_count: u32::MAX, resume_at: SANDBOX_START, saved_text: None, is_private: false }
+        let history = TextHistory::new(draft.text());
+        Self { draft, history, load_count: u32::MAX, resume_at: SANDBOX_START, saved_text: None, is_private: false }
     }
 
     fn from_saved(saved_draft: &SavedDraft, fallback_scenario: &Scenario) -> Self {
