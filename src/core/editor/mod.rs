@@ -7,6 +7,7 @@ pub(crate) mod expectations;
 pub(crate) mod history;
 mod lines;
 pub(crate) mod problems;
+pub(crate) mod store;
 #[cfg(test)]
 mod tests;
 

@@ -45,6 +45,7 @@ mod figure;
 mod files;
 mod findings;
 pub mod glossary;
+pub(crate) mod hash;
 mod history;
 pub(crate) mod lang;
 mod lesson;

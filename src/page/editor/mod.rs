@@ -25,12 +25,21 @@ use text_box::TextBox;
 /// saves the run.
 #[hook]
 pub fn use_editor(page: &PageHandle) {
-    let (page_for_sync, page_for_unload) = (page.clone(), page.clone());
+    let (page_for_sync, page_for_unload, page_for_storage) = (page.clone(), page.clone(), page.clone());
     use_effect(move || page_for_sync.sync_editor());
     use_effect_with((), move |()| {
-        let listener =
-            window().map(|window| EventListener::new(&window, "pagehide", move |_| page_for_unload.finish_typing()));
-        move || drop(listener)
+        let on_storage = move |_: &Event| {
+            if page_for_storage.editor.refresh_drafts() {
+                page_for_storage.run.first().refresh();
+            }
+        };
+        let listeners = window().map(|window| {
+            [
+                EventListener::new(&window, "pagehide", move |_| page_for_unload.finish_typing()),
+                EventListener::new(&window, "storage", on_storage),
+            ]
+        });
+        move || drop(listeners)
     });
 }
 
@@ -55,7 +64,7 @@ pub fn EditorPanel() -> Html {
     html! {
         <div class="editor">
             <div class="editor-bar">
-                { draft_picker(page, &text) }
+                { draft_picker(page) }
                 <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
                     onclick={move |_| shows_help.set(!is_help_open)}>{ page.lang.say(Phrase::EditorSyntax) }</button>
                 <>{ caret_time.map(|at| go_to_button(page, at)) }</>
@@ -80,21 +89,20 @@ fn go_to_button(page: &PageHandle, at: Time) -> Html {
 }
 
 /// Renders the controls that open a new or saved draft.
-fn draft_picker(page: &PageHandle, open_text: &str) -> Html {
-    let (lang, drafts) = (page.lang, page.editor.drafts());
-    let other_drafts = drafts.iter().enumerate().filter(|(_, draft)| !draft.text.is_empty() && draft.text != open_text);
-    let options: Vec<Html> = other_drafts
-        .map(|(index, draft)| {
-            let name = Phrase::EditorDraftName.with("title", lang.told(&draft.title));
-            let name = name.with("count", draft.text.lines().count() as u64).text(lang);
-            html! { <option value={index.to_string()}>{ name }</option> }
-        })
-        .collect();
+fn draft_picker(page: &PageHandle) -> Html {
+    let lang = page.lang;
+    let options = page.editor.map_other_drafts(|draft, is_refused| {
+        let phrase = if is_refused { Phrase::EditorDraftNotStored } else { Phrase::EditorDraftName };
+        let name = phrase.with("title", lang.told(&draft.content.title));
+        let name = name.with("count", draft.content.text.lines().count() as u64).text(lang);
+        html! { <option value={draft.id.to_string()}>{ name }</option> }
+    });
     let onchange = page.callback(move |page, event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        let chosen_draft = select.value().parse().ok().and_then(|index: usize| drafts.get(index));
+        let chosen_draft =
+            select.value().parse().ok().and_then(|id: u64| page.editor.find_draft(|draft| draft.id == id));
         select.set_selected_index(0);
-        chosen_draft.into_iter().for_each(|draft| page.open_draft(Some(draft)));
+        chosen_draft.iter().for_each(|draft| page.open_draft(Some(draft)));
     });
     html! {
         <>
@@ -115,12 +123,21 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
         draft.analysis().scenario.as_ref().map(|scenario| scenario.notes.len() > 1 || !scenario.asks.is_empty())
     });
     let (can_run, has_steps) = (has_steps.flatten().is_some(), has_steps.flatten() == Some(true));
-    let field = field.clone();
+    let (field, field_for_focus) = (field.clone(), field.clone());
     let on_add_note = page.callback(move |page, _| {
         page.run.set_playing(false);
         let note_time = page.seek_to_rounded_time();
         let edit = page.with_draft(|draft| draft.add_note(note_time, page.lang.say(Phrase::EditorNoteText)));
         edit.iter().for_each(|edit| field.apply_edit(page, edit));
+    });
+    let can_delete = page.editor.has_draft() && page.with_draft(|draft| !draft.text().is_empty()) == Some(true);
+    let on_delete = page.callback(move |page, _| {
+        let question = page.lang.say(Phrase::EditorDeleteQuestion);
+        if window().is_some_and(|window| window.confirm_with_message(question) == Ok(true)) {
+            page.delete_draft();
+            // The button is about to be disabled, so it cannot keep the focus.
+            field_for_focus.select(&(0..0));
+        }
     });
     let render_button = |class: &'static str, label: Phrase, onclick: Callback<MouseEvent>| {
         html! { <button type="button" {class} disabled={!can_run} {onclick}>{ page.lang.say(label) }</button> }
@@ -131,6 +148,8 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
             if has_steps {
                 { render_button("line", Phrase::EditorTry, page.callback(|page, _| page.preview_draft())) }
             }
+            <button type="button" disabled={!can_delete} onclick={on_delete}>
+                { page.lang.say(Phrase::EditorDelete) }</button>
             if asset_base_url().is_some() {
                 { render_button("solid end", Phrase::EditorCopyEmbed, page.on_click(Change::Dialog(Dialog::Embed))) }
             }

@@ -8,6 +8,7 @@ pub use state::RealState;
 use super::Outcome;
 use crate::mon::{MonId, Span, State, Time};
 use crate::scenario::Scenario;
+use crate::text::hash::stable_hash;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RealRun {
@@ -105,9 +106,4 @@ impl RealRun {
             longest_blocked: outage_durations.max().unwrap_or_default(),
         }
     }
-}
-
-/// Returns the FNV-1a hash of `text`. Unlike the standard library's hash, it never changes and so can be stored.
-pub fn stable_hash(text: &str) -> u32 {
-    text.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }

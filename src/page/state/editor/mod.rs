@@ -7,7 +7,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Draft, TextEdit, TextHistory, rounded_now};
+use monscope_core::internal::{Draft, DraftContent, DraftStore, SavedDraft, TextEdit, TextHistory, rounded_now};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -16,7 +16,7 @@ use monscope_core::view::still::title;
 
 use super::{Change, PageHandle};
 use crate::page::browser::now_ms;
-use drafts::{Drafts, SavedDraft, fingerprint};
+use drafts::{BrowserStorage, fingerprint};
 
 /// The id of the editor's panel.
 pub const EDITOR_TAB: &str = "editor";
@@ -41,14 +41,13 @@ impl PartialEq for EditorHandle {
 #[derive(Default)]
 struct EditorState {
     session: RefCell<Option<EditSession>>,
-    drafts: RefCell<Drafts>,
+    drafts: RefCell<DraftStore<BrowserStorage>>,
     /// The text that a run was last loaded from.
     source_text: RefCell<Option<String>>,
     /// Text that was typed but not parsed yet.
     pending_edit: RefCell<Option<(Rc<str>, Timeout)>>,
     /// The durations of the last two updates. Two are kept because a single slow update may be an outlier.
     recent_update_ms: Cell<[f64; 2]>,
-    is_unsaved: Cell<bool>,
     draft_id: Cell<u32>,
     /// The run's load count at the last search for a matching draft.
     last_checked_load_count: Cell<Option<u32>>,
@@ -61,13 +60,14 @@ struct EditSession {
     /// The run's load count when this draft was loaded. A different count means that the run was replaced.
     load_count: u32,
     resume_at: Time,
-    saved_text: Option<String>,
+    /// Whether this is the store's current draft. A run that is only viewed in the editor is not saved.
+    is_saved: bool,
     is_private: bool,
 }
 
 impl EditorHandle {
     pub fn new(uses_storage: bool, source_text: Option<String>) -> Self {
-        let drafts = if uses_storage { Drafts::load() } else { Drafts::default() };
+        let drafts = DraftStore::load(BrowserStorage { is_enabled: uses_storage });
         Self(Rc::new(EditorState { drafts: drafts.into(), source_text: source_text.into(), ..EditorState::default() }))
     }
 
@@ -76,8 +76,28 @@ impl EditorHandle {
         self.0.source_text.replace(text);
     }
 
-    pub fn drafts(&self) -> Rc<Vec<SavedDraft>> {
-        self.0.drafts.borrow().list.clone()
+    /// Calls `read` with each draft that the user can switch to, and whether the browser has refused to store it.
+    pub fn map_other_drafts<T>(&self, read: impl Fn(&SavedDraft, bool) -> T) -> Vec<T> {
+        let store = self.0.drafts.borrow();
+        let drafts = store.drafts().skip(usize::from(self.has_draft())).filter(|draft| !draft.content.text.is_empty());
+        drafts.map(|draft| read(draft, store.storage().is_enabled && !draft.is_stored)).collect()
+    }
+
+    pub fn find_draft(&self, predicate: impl Fn(&SavedDraft) -> bool) -> Option<SavedDraft> {
+        self.0.drafts.borrow().drafts().find(|draft| predicate(draft)).cloned()
+    }
+
+    /// Whether the open text is one of the drafts, even if only in memory.
+    pub fn has_draft(&self) -> bool {
+        self.0.session.borrow().as_ref().is_some_and(|session| session.is_saved)
+    }
+
+    /// Reads what other tabs have stored. Returns whether the drafts have changed.
+    pub fn refresh_drafts(&self) -> bool {
+        let mut store = self.0.drafts.borrow_mut();
+        let old_drafts: Vec<SavedDraft> = store.drafts().cloned().collect();
+        store.refresh();
+        store.drafts().ne(&old_drafts)
     }
 
     pub fn pending_text(&self) -> Option<Rc<str>> {
@@ -91,7 +111,8 @@ impl EditorHandle {
 
     /// Whether the browser has refused to store the draft.
     pub fn is_unsaved(&self) -> bool {
-        self.0.is_unsaved.get()
+        let store = self.0.drafts.borrow();
+        self.has_draft() && store.storage().is_enabled && store.current().is_some_and(|draft| !draft.is_stored)
     }
 
     /// Whether the open draft contains data from a real cluster, and so may be saved only in session storage.
@@ -107,7 +128,12 @@ impl EditorHandle {
         })?
     }
 
-    fn start_session(&self, session: EditSession) {
+    fn start_session(&self, mut session: EditSession, saved_draft: Option<&SavedDraft>) {
+        if let Some(saved_draft) = saved_draft {
+            self.0.drafts.borrow_mut().open(saved_draft);
+            session.is_saved = true;
+            session.is_private |= saved_draft.content.is_private;
+        }
         self.0.session.replace(Some(session));
         self.0.draft_id.set(self.draft_id() + 1);
         self.0.recent_update_ms.take();
@@ -216,18 +242,21 @@ impl PageHandle {
     }
 
     fn save_draft(&self) {
-        let state = &self.editor.0;
-        self.editor.with_session(|EditSession { draft, history, saved_text, is_private, .. }| {
+        let mut store = self.editor.0.drafts.borrow_mut();
+        self.editor.with_session(|EditSession { draft, history, is_saved, is_private, .. }| {
             history.record(draft.text(), false);
             *is_private |= draft.analysis().is_sensitive;
-            let saved_draft = SavedDraft {
+            let content = DraftContent {
                 title: title(draft.run(), self.lang).to_owned(),
                 text: draft.text().to_owned(),
                 run: fingerprint(draft.run()),
                 is_private: *is_private,
             };
-            state.is_unsaved.set(!state.drafts.borrow_mut().save(&saved_draft, saved_text.as_deref()));
-            *saved_text = Some(saved_draft.text);
+            if std::mem::replace(is_saved, true) {
+                store.update(content);
+            } else {
+                store.create(content);
+            }
         });
     }
 }

@@ -16,12 +16,7 @@ use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenar
 impl EditSession {
     fn new(draft: Draft) -> Self {
         let history = TextHistory::new(draft.text());
-        Self { draft, history, load_count: u32::MAX, resume_at: SANDBOX_START, saved_text: None, is_private: false }
-    }
-
-    fn from_saved(saved_draft: &SavedDraft, fallback_scenario: &Scenario) -> Self {
-        let session = Self::new(Draft::new(&saved_draft.text, fallback_scenario));
-        Self { saved_text: Some(saved_draft.text.clone()), is_private: saved_draft.is_private, ..session }
+        Self { draft, history, load_count: u32::MAX, resume_at: SANDBOX_START, is_saved: false, is_private: false }
     }
 
     fn matches_scenario(&self, scenario: &Scenario) -> bool {
@@ -58,12 +53,13 @@ impl PageHandle {
             }
         } else if prefers_draft && self.resume_editor() {
             return;
-        } else if let Some(latest_draft) = self.editor.drafts().first().filter(|_| prefers_draft) {
-            return self.open_draft(Some(latest_draft));
+        } else if let Some(latest_draft) = self.editor.find_draft(|_| prefers_draft) {
+            return self.open_draft(Some(&latest_draft));
         } else {
             let draft = run.with_player(|player| Draft::from_run(player, state.source_text.borrow().as_deref()));
             let is_private = self.case.derived_cluster_keys.contains(&cluster_key(draft.run()));
-            self.editor.start_session(EditSession { is_private, ..EditSession::new(draft) });
+            let saved_draft = self.editor.find_draft(|saved_draft| saved_draft.content.text == draft.text());
+            self.editor.start_session(EditSession { is_private, ..EditSession::new(draft) }, saved_draft.as_ref());
         }
         // Save now: the editor's run omits questions, so after a reload only the saved draft can restore them.
         if run.story().has_questions() || run.with_player(Player::by_hand) > 0 {
@@ -75,14 +71,19 @@ impl PageHandle {
     /// Opens a saved draft, or else an empty one.
     pub fn open_draft(&self, saved_draft: Option<&SavedDraft>) {
         self.finish_typing();
-        let fallback_scenario = sandbox_scenario();
-        let empty_session = || EditSession::new(Draft::new("", &fallback_scenario));
-        self.editor.start_session(
-            saved_draft
-                .map_or_else(empty_session, |saved_draft| EditSession::from_saved(saved_draft, &fallback_scenario)),
-        );
+        let text = saved_draft.map_or("", |saved_draft| &saved_draft.content.text);
+        self.editor.start_session(EditSession::new(Draft::new(text, &sandbox_scenario())), saved_draft);
         self.save_draft();
         self.show_draft(SANDBOX_START);
+    }
+
+    /// Deletes the open draft, and opens an empty one.
+    pub fn delete_draft(&self) {
+        self.finish_typing();
+        if self.editor.has_draft() {
+            self.editor.0.drafts.borrow_mut().delete_current();
+        }
+        self.open_draft(None);
     }
 
     /// Returns to the open draft, if there is one.
@@ -129,7 +130,7 @@ impl PageHandle {
             self.editor.with_session(|session| session.load_count = self.run.revision().loads);
             self.run.refresh();
         } else if self.case.simulation_label(self.run.revision().loads).is_none() {
-            let was_edited = self.editor.0.session.take().is_some_and(|session| session.saved_text.is_some());
+            let was_edited = self.editor.0.session.take().is_some_and(|session| session.is_saved);
             if was_edited && self.notice.is_none() {
                 self.notify(false, self.lang.plain(Phrase::EditorLeft));
             }
@@ -143,22 +144,23 @@ impl PageHandle {
         if self.editor.with_session(|session| session.matches_scenario(&scenario)) == Some(true) {
             return true;
         }
-        let (drafts, run_hash) = (self.editor.drafts(), fingerprint(&scenario.without_questions()));
+        let (store, run_hash) = (self.editor.0.drafts.borrow(), fingerprint(&scenario.without_questions()));
         // Many drafts may match the default sandbox cluster. Consider only the latest, so that an old one is not
         // reopened.
-        let candidates = drafts.iter().take(if self.is_default_sandbox() { 1 } else { drafts.len() });
+        let candidates = store.drafts().take(if self.is_default_sandbox() { 1 } else { usize::MAX });
         // Prefer a link's own text to another tab's draft of the same run, whose comments or questions may differ.
         let is_overridden_by_link = |saved_draft: &SavedDraft| {
             let source = self.editor.0.source_text.borrow().as_deref().map(|text| Draft::new(text, &scenario));
-            source.is_some_and(|source| fingerprint(source.run()) == run_hash) && !saved_draft.is_from_this_tab()
+            source.is_some_and(|source| fingerprint(source.run()) == run_hash) && store.current() != Some(saved_draft)
         };
-        let mut sessions = candidates
-            .filter(|saved_draft| saved_draft.run == run_hash && !is_overridden_by_link(saved_draft))
-            .map(|saved_draft| EditSession::from_saved(saved_draft, &scenario));
-        sessions
-            .find(|session| session.matches_scenario(&scenario))
-            .map(|session| self.editor.start_session(session))
-            .is_some()
+        let found = candidates
+            .filter(|saved_draft| saved_draft.content.run == run_hash && !is_overridden_by_link(saved_draft))
+            .map(|saved_draft| {
+                (EditSession::new(Draft::new(&saved_draft.content.text, &scenario)), saved_draft.clone())
+            })
+            .find(|(session, _)| session.matches_scenario(&scenario));
+        drop(store);
+        found.map(|(session, saved_draft)| self.editor.start_session(session, Some(&saved_draft))).is_some()
     }
 
     fn is_default_sandbox(&self) -> bool {
