@@ -45,3 +45,14 @@ fn the_start_time_of_a_page_is_in_milliseconds_unless_it_has_a_unit() {
         assert_eq!(options.set("t", time).map(|()| options.at.map(|at| at.0)), Ok(Some(90_000_000)), "{time}");
     }
 }
+
+/// Drafts and recordings store a hash of the printed text.
+#[test]
+fn the_printer_adds_quotes_only_where_a_loose_reading_would_differ() {
+    for text in [
+        "title “Split” brain\nmonitors 3\nask 1s \"Which?\" first* second Yes. 0 d\n",
+        "title \"“Split”\"\nmonitors a \"b.\"\nask 1s \"Which?\" 1 \"second\"* \"a.\"\n",
+    ] {
+        assert_eq!(read(text).to_text(), text);
+    }
+}

@@ -2,7 +2,7 @@
 
 use super::{format_statement, object, push_field, quote};
 use crate::scenario::format::grammar::{Form, find_field};
-use crate::scenario::syntax::{Data, DocError, Field, Place, Value, parse_time};
+use crate::scenario::syntax::{Data, DocError, Field, Place, Value};
 use crate::text::Phrase;
 
 /// Identifies which preceding text a translation line, such as `in zh "…"`, applies to.
@@ -120,15 +120,8 @@ fn items_mut<'a>(fields: &'a mut [Field], name: &str) -> Option<&'a mut Vec<Valu
 pub(super) fn format_answer(text: &Value) -> String {
     let text = Form::Words.format(text);
     let is_plain_char = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'.';
-    // A unit would join the number before it.
-    let is_unit = !matches!(text.as_str(), "d" | "h" | "m")
-        && text.starts_with(char::is_alphabetic)
-        && parse_time(&format!("1{text}")).is_some();
-    if !text.is_empty() && !text.ends_with('.') && !is_unit && text.bytes().all(is_plain_char) {
-        text
-    } else {
-        quote(&text)
-    }
+    let could_lose_period = text.ends_with('.') && text.starts_with(|c: char| c == '.' || c.is_ascii_lowercase());
+    if !text.is_empty() && !could_lose_period && text.bytes().all(is_plain_char) { text } else { quote(&text) }
 }
 
 /// Formats the continuation lines of the statement with this `keyword` and these `fields`.

@@ -1,13 +1,12 @@
 //! Statement arguments that have their own parser and formatter.
 
 use super::continuation::format_answer;
-use super::token::closing_quotes;
 use super::{Line, object, push_field, quote, quote_if_punctuated};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::scenario::default_name;
 use crate::scenario::format::grammar::{Form, actions, find_field};
 use crate::scenario::format::keywords;
-use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration};
+use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration, parse_time};
 use crate::text::Phrase;
 
 /// A title, printed without quotes if possible.
@@ -21,7 +20,7 @@ pub const TITLE: Form = Form::Fields {
         let title = Form::Words.format(find_field(fields, "title")?);
         let can_omit_quotes = title.trim() == title
             && !title.contains(['#', '"', '\n'])
-            && !title.starts_with(|c| closing_quotes(c).is_some());
+            && !Line::detached(&title).is_at_last_quoted_text();
         Some(if can_omit_quotes { title } else { quote(&title) })
     },
 };
@@ -182,13 +181,18 @@ pub const ANSWERS: Form = Form::Fields {
         Ok(vec![Field::new("answers", answers)])
     },
     format: |fields| {
-        let answers = find_field(fields, "answers")?.items().iter().map(|answer| {
-            Some(
-                format_answer(find_field(answer.fields(), "text")?)
-                    + find_field(answer.fields(), "right").map_or("", |_| "*"),
-            )
-        });
-        Some(answers.collect::<Option<Vec<_>>>()?.join(" "))
+        let mut words: Vec<String> = Vec::new();
+        for answer in find_field(fields, "answers")?.items() {
+            let text = format_answer(find_field(answer.fields(), "text")?);
+            // A unit would join the number before it.
+            let is_unit = text.chars().all(char::is_alphabetic)
+                && !matches!(text.as_str(), "d" | "h" | "m")
+                && words.last().is_some_and(|last| parse_time(&format!("{last} {text}")).is_some());
+            words.push(
+                if is_unit { quote(&text) } else { text } + find_field(answer.fields(), "right").map_or("", |_| "*"),
+            );
+        }
+        Some(words.join(" "))
     },
 };
 

@@ -186,20 +186,24 @@ impl<'a> Line<'a> {
         let len = rest.char_indices().skip(1).find(is_end).map_or(rest.len(), |(offset, _)| offset);
         let token = self.consume_bytes(len);
         let text = token.source.trim_end_matches(is_separator);
-        let is_monitor = |word: &&str| matches!(word.as_bytes(), [b'a'..=b'z']) || self.is_name(word);
+        let is_monitor =
+            |word: &&str| word.starts_with(|c: char| c.is_ascii_lowercase()) && (word.len() == 1 || self.is_name(word));
         let text = text.strip_suffix(['.', '。']).filter(is_monitor).unwrap_or(text);
         Ok(token.positioned_value(Data::Text(text.to_owned())))
+    }
+
+    pub(super) fn is_at_last_quoted_text(&self) -> bool {
+        let mut ahead = self.fork();
+        ahead.advance().is_some_and(|token| token.kind == TokenKind::Quoted) && ahead.at_end()
     }
 
     /// Parses a title, which is either quoted or runs up to a comment. `start` is the start of the statement, because
     /// punctuation after the keyword can belong to the title.
     pub(super) fn parse_title(&mut self, mut start: Cursor<'a>) -> Result<Value, DocError> {
-        let mut ahead = self.fork();
-        let is_enclosed = ahead.advance().is_some_and(|token| token.kind == TokenKind::Quoted) && ahead.at_end();
         start.take_while(|c| c.is_alphabetic() || is_invisible(c) || to_plain(c) == '.');
         let _ = start.eat_plain(":") || start.eat_plain("=");
         start.skip_whitespace();
-        if start.peek().is_some_and(|c| c == '"' || is_enclosed && closing_quotes(c).is_some()) {
+        if start.peek().is_some_and(|c| c == '"' || self.is_at_last_quoted_text() && closing_quotes(c).is_some()) {
             return Ok(self.next_word(Phrase::DocTitle)?.text_value());
         }
         // A `#` starts a comment only after whitespace and not before a digit, so `Rack #4` is kept intact.
