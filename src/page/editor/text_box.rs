@@ -157,9 +157,14 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         can_suggest: lines.is_some(),
     };
     let popup = (*controller.suggestions).clone();
-    let (shown_draft_id, field_for_sync) = (use_mut_ref(|| None), field.clone());
+    let (shown_draft_id, controller_for_sync) = (use_mut_ref(|| None), controller.clone());
     use_effect_with((text.clone(), page.editor.draft_id()), move |(text, draft_id)| {
-        field_for_sync.sync_text(text, shown_draft_id.replace(Some(*draft_id)) == Some(*draft_id));
+        controller_for_sync.field.sync_text(text, shown_draft_id.replace(Some(*draft_id)) == Some(*draft_id));
+        // A fix or a completion moves the caret without an input event.
+        let text_area = controller_for_sync.field.node.cast::<Element>();
+        if text_area.is_some_and(|text_area| text_area.matches(":focus") == Ok(true)) {
+            controller_for_sync.report_caret();
+        }
     });
     let (input_page, input_field) = (page.clone(), field.clone());
     use_element(&field.node, page.clone(), move |text_area: Element| {
