@@ -65,10 +65,7 @@ pub(super) fn text_file(name: &str, text: &str) -> Option<File> {
 
 /// Opens `text` without waiting for the worker if it is a valid, non-imported scenario. Returns whether it did.
 fn try_open_scenario(page: &PageHandle, text: &str) -> bool {
-    // The browser decodes a file as UTF-8. Only the worker detects other encodings.
-    let is_decoded = !text.contains(char::REPLACEMENT_CHARACTER);
-    let scenario =
-        read(text).ok().filter(|scenario| is_decoded && !is_lone_sentence(text) && scenario.origin == Origin::Written);
+    let scenario = read(text).ok().filter(|scenario| !is_lone_sentence(text) && scenario.origin == Origin::Written);
     page.editor.set_source(scenario.is_some().then(|| text.to_owned()));
     scenario.map(|scenario| open_scenario(page, scenario, Vec::new())).is_some()
 }
