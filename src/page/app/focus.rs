@@ -18,6 +18,8 @@ const FOCUS_FALLBACKS: [(&str, &str); 5] = [
 #[derive(Clone)]
 struct FocusedControl {
     element: Element,
+    /// Recorded when the control gets the focus, because any later key press makes it match `:focus-visible`.
+    is_keyboard_focus: bool,
     /// The selector of the element to focus if this control disappears. It depends on the control's ancestors, so it is
     /// chosen while the control is still in the DOM.
     fallback_selector: Option<&'static str>,
@@ -31,19 +33,19 @@ impl FocusedControl {
         let fallback_rule = FOCUS_FALLBACKS
             .iter()
             .find(|(container, _)| is_keyboard_focus && matches!(element.closest(container), Ok(Some(_))));
-        Self { fallback_selector: fallback_rule.map(|(_, selector)| *selector), element }
+        Self { fallback_selector: fallback_rule.map(|(_, selector)| *selector), element, is_keyboard_focus }
     }
 }
 
 /// Moves the focus to a fallback control, or else to `root`, when the focused control is removed, disabled or hidden.
-/// Returns the handlers for `focusin` and `focusout`.
+/// Returns the handlers for `focusin` and `focusout`, and a check for whether the keyboard placed the current focus.
 ///
 /// A change of `layout` triggers the check for a hidden control, so include all state that can hide one through CSS.
 #[hook]
 pub fn use_focus_retention<T: PartialEq + 'static>(
     root: &NodeRef,
     layout: T,
-) -> (Callback<FocusEvent>, Callback<FocusEvent>) {
+) -> (Callback<FocusEvent>, Callback<FocusEvent>, Callback<(), bool>) {
     // Track the focused control on `focusin`, because Firefox and Safari fire no `focusout` for a removed element.
     let focused_control = use_mut_ref(|| None::<FocusedControl>);
     {
@@ -67,6 +69,10 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
             }
         });
     }
+    let is_keyboard_focus = {
+        let focused_control = focused_control.clone();
+        Callback::from(move |()| focused_control.borrow().as_ref().is_none_or(|control| control.is_keyboard_focus))
+    };
     let onfocusin = {
         let focused_control = focused_control.clone();
         Callback::from(move |event: FocusEvent| {
@@ -86,7 +92,7 @@ pub fn use_focus_retention<T: PartialEq + 'static>(
             }
         });
     });
-    (onfocusin, onfocusout)
+    (onfocusin, onfocusout, is_keyboard_focus)
 }
 
 fn is_removed_or_disabled(element: &Element) -> bool {

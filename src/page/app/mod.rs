@@ -150,10 +150,11 @@ pub fn App(props: &AppProps) -> Html {
     use_editor(&page);
     use_history(&page, standalone, initial.is_restored);
     transfer::use_paste(&page, &root, standalone);
-    let (onfocusin, onfocusout) = focus::use_focus_retention(
+    let (onfocusin, onfocusout, is_keyboard_focus) = focus::use_focus_retention(
         &root,
         (column, is_question_open, page.is_presenting, page.open_sheet_name(), page.is_screen_blank),
     );
+    let onkeydown = page.callback(move |page, event| keyboard::on_key(page, event, is_keyboard_focus.emit(())));
     use_scroll_on_open(&root, ".tools", page.shows_all_tools);
     use_scroll_on_open(&root, ".transport", page.shows_time_controls);
     use_scroll_on_open(&root, ".stops", page.shows_breakpoints);
@@ -197,7 +198,7 @@ pub fn App(props: &AppProps) -> Html {
             data-blank={bool_attr(page.is_screen_blank)}
             data-presents={page.is_presenting.then_some(if page.has_presenter_panel { "panel" } else { "" })}
             data-time={if shown_parts.has(Panel::Timeline) { "strip" } else { "row" }}
-            {ontransitionend} {onfocusin} {onfocusout} onkeydown={page.callback(keyboard::on_key)}
+            {ontransitionend} {onfocusin} {onfocusout} {onkeydown}
             ondragover={page.callback(transfer::on_drag_over)} ondragleave={page.callback(transfer::on_drag_leave)}
             ondrop={page.callback(transfer::on_drop)}>
             if shown_parts.has_top_bar() {
@@ -304,7 +305,7 @@ fn on_monitor(page: &PageHandle, mon: MonId) {
 
 fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
     match page.tool {
-        Tool::Cut => page.cut_or_heal(a, b),
+        Tool::Cut => page.cut(a, b),
         Tool::Select if page.view == View::Run && !page.run.story().is_question_open() => {
             page.dispatch(Change::OpenMenu(Menu::Link(a, b, Some((x, y)))));
         }

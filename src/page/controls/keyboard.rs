@@ -16,7 +16,7 @@ use crate::page::stage::monitor_at;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
 use crate::page::story;
 
-pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
+pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {
     let key = match event.key().as_str() {
         // Treat arrows as Page Down and Page Up while presenting, because some presentation remotes send arrow keys.
         "ArrowRight" if page.is_presenting => "PageDown".to_owned(),
@@ -57,8 +57,8 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         return;
     }
     match key.as_str() {
-        // Let Space activate the focused control instead of toggling playback.
-        " " if matches!(tag.as_str(), "BUTTON" | "INPUT" | "SUMMARY") => return,
+        // Space activates a control only if the user moved to it with the keyboard. After a click, it pauses or plays.
+        " " if is_keyboard_focus && target.matches("button, summary, input:not([type=range])") == Ok(true) => return,
         " " => toggle_playback(&page.run),
         "Home" if tag != "INPUT" => page.run.restart(),
         "." => page.run.skip(Stride::Event, Direction::Forward),
@@ -112,7 +112,8 @@ fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, has_shif
                 page.dispatch(Change::Tab(panel.id));
                 return true;
             }
-            let Some((tool, ..)) = TOOLS.iter().find(|(.., key)| *key == letter) else {
+            let shifted_tool = TOOLS.iter().find(|(.., key)| has_shift && key.strip_prefix("Shift+") == Some(letter));
+            let Some((tool, ..)) = shifted_tool.or_else(|| TOOLS.iter().find(|(.., key)| *key == letter)) else {
                 return false;
             };
             // If a monitor has the focus, apply the tool to it immediately.

@@ -9,16 +9,18 @@ use yew::prelude::*;
 use crate::page::browser::icon;
 use crate::page::stage::svg;
 use crate::page::state::{Change, Experiment, PageHandle, Tool, use_page, use_run};
-use crate::page::widgets::{arrow_key_target, focus, tooltip_text, with_shortcut};
+use crate::page::widgets::{arrow_key_target, focus, is_repeated_click, tooltip_text, with_shortcut};
 
 /// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
-pub const TOOLS: [(Tool, Phrase, &str); 7] = [
+pub const TOOLS: [(Tool, Phrase, &str); 9] = [
     (Tool::Kill, Phrase::ToolKill, "K"),
     (Tool::Restart, Phrase::ToolRestart, "R"),
     (Tool::Partition, Phrase::ToolPartition, "G"),
     (Tool::Exit, Phrase::ToolExit, "E"),
     (Tool::Cut, Phrase::ToolCut, "C"),
     (Tool::Pause, Phrase::ToolPause, "P"),
+    (Tool::Resume, Phrase::ToolResume, "Shift+P"),
+    (Tool::Enter, Phrase::ToolEnter, "Shift+E"),
     (Tool::Select, Phrase::ToolSelect, "S"),
 ];
 const COMMON_TOOL_COUNT: usize = 5;
@@ -36,6 +38,8 @@ const fn default_hint(tool: Tool) -> Phrase {
         Tool::Cut => Phrase::HintCut,
         Tool::Partition => Phrase::HintPartition,
         Tool::Exit => Phrase::HintExit,
+        Tool::Resume => Phrase::HintResume,
+        Tool::Enter => Phrase::HintEnter,
     }
 }
 
@@ -70,11 +74,16 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let on_key = |event: KeyboardEvent| focus(arrow_key_target(&event));
     let tool_button = |&(tool, name, key): &(Tool, Phrase, &'static str)| {
         let is_pressed = page.tool == tool;
+        let onclick = page.callback(move |page, event: MouseEvent| {
+            if !is_repeated_click(&event) {
+                page.dispatch(Change::Tool(tool));
+            }
+        });
         html! {
             <button type="button" class={if is_pressed { "solid" } else { "line" }}
                 tabindex={if tool == tabbable_tool { "0" } else { "-1" }}
                 aria-pressed={is_pressed.to_string()} aria-keyshortcuts={key}
-                title={tooltip_text(lang, name, key, default_hint(tool))} onclick={page.on_click(Change::Tool(tool))}>
+                title={tooltip_text(lang, name, key, default_hint(tool))} {onclick}>
                 { lang.say(name) }
             </button>
         }

@@ -63,7 +63,10 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
     let (lang, node) = (page.lang, use_node_ref());
     use_popup_focus(&node, tab, "[role=tab].on");
     let onkeydown = page.callback(|page, event: KeyboardEvent| {
-        event.stop_propagation();
+        // Space still pauses the run beside the sheet.
+        if event.key() != " " {
+            event.stop_propagation();
+        }
         if event.key() == "Escape" {
             page.dispatch(Change::Experiment(None));
         }

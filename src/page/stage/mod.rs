@@ -20,7 +20,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::state::{Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, use_page, use_run};
-use super::widgets::{Tooltip, position_popup};
+use super::widgets::{Tooltip, is_repeated_click, position_popup};
 use partition::PartitionButtons;
 use pointer::{PointerHandler, use_pointer_handler};
 use ring::{Highlights, Ring};
@@ -91,10 +91,16 @@ pub fn Stage(props: &StageProps) -> Html {
         page.dispatch(Change::InspectSecond(page.run.is_second()));
         on_down.emit(event);
     });
+    // Moving the focus would close a menu that the first click opened.
+    let onmousedown = |event: MouseEvent| {
+        if is_repeated_click(&event) {
+            event.prevent_default();
+        }
+    };
     html! {
         <div class={classes!("ring", run.is_second().then_some("second"), cursor_class)}
             role={label.as_ref().map(|_| "group")} aria-label={label} onmousemove={on_hover} onmouseleave={on_leave}
-            {onpointerdown} onpointermove={pointer.callback(PointerHandler::on_move)}
+            {onmousedown} {onpointerdown} onpointermove={pointer.callback(PointerHandler::on_move)}
             onpointerup={pointer.callback(PointerHandler::on_up)}
             onpointercancel={pointer.callback(PointerHandler::on_cancel)}
             onclick={on_click(props, run, ui, &pointer, false)} oncontextmenu={on_click(props, run, ui, &pointer, true)}
@@ -118,7 +124,7 @@ fn on_click(
     let (run, ui, pointer) = (run.clone(), ui.clone(), pointer.clone());
     let (on_monitor_click, on_link_click) = (props.on_monitor_click.clone(), props.on_link_click.clone());
     Callback::from(move |event: MouseEvent| {
-        if pointer.consume_click() {
+        if pointer.consume_click() || ui.tool != Tool::Select && !is_context_menu && is_repeated_click(&event) {
             return event.prevent_default();
         }
         let Some(target) = event.target_dyn_into::<Element>() else {
@@ -166,7 +172,7 @@ fn on_key(on_monitor_click: &Callback<MonId>) -> Callback<KeyboardEvent> {
             return;
         };
         match event.key().as_str() {
-            "Enter" | " " => {
+            "Enter" => {
                 event.prevent_default();
                 event.stop_propagation();
                 on_monitor_click.emit(mon);

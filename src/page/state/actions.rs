@@ -2,7 +2,7 @@
 
 use monscope_core::mon::{MonId, State, Time};
 use monscope_core::scenario::gallery::Entry;
-use monscope_core::scenario::{Action, HealLink, How, Scenario};
+use monscope_core::scenario::{Action, How, Scenario};
 use monscope_core::view::menu;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::{Line, Phrase, Said};
@@ -65,7 +65,8 @@ impl PageHandle {
         }
     }
 
-    /// Applies `tool` to a monitor. Returns `false` for the Select tool or an unknown monitor.
+    /// Applies `tool` to a monitor. A tool never reverses its own effect, so a repeated click is harmless.
+    /// Returns `false` for the Select tool or an unknown monitor.
     pub fn apply_to_monitor(&self, tool: Tool, id: MonId) -> bool {
         let scene = self.run.scene();
         let Some(monitor) = scene.mon(id) else {
@@ -73,13 +74,14 @@ impl PageHandle {
         };
         self.apply(match tool {
             Tool::Select => return false,
-            Tool::Kill if monitor.state == Some(State::Down) => Action::Restart(vec![id]),
+            Tool::Kill if monitor.state == Some(State::Down) => return true,
             Tool::Kill => Action::Kill(vec![id]),
             Tool::Restart => Action::Restart(vec![id]),
-            Tool::Pause if monitor.paused => Action::Resume(vec![id]),
-            Tool::Pause => Action::Pause(vec![id]),
+            Tool::Pause if !monitor.paused => Action::Pause(vec![id]),
+            Tool::Resume if monitor.paused => Action::Resume(vec![id]),
             Tool::Exit if monitor.participating => Action::QuorumExit(id),
-            Tool::Exit => Action::QuorumEnter(id),
+            Tool::Enter if !monitor.participating => Action::QuorumEnter(id),
+            Tool::Pause | Tool::Resume | Tool::Exit | Tool::Enter => return true,
             Tool::Partition => {
                 self.dispatch(Change::Pick(id));
                 return true;
@@ -99,17 +101,12 @@ impl PageHandle {
         true
     }
 
-    /// Cuts a link in both directions, or heals it if it is already cut.
-    pub fn cut_or_heal(&self, from: MonId, to: MonId) {
-        let both = true;
+    /// Cuts a link in both directions, unless it is already cut.
+    pub fn cut(&self, from: MonId, to: MonId) {
         let scene = self.run.scene();
-        let cuts = &scene.cuts;
-        self.apply(if cuts.contains(&(from, to)) || cuts.contains(&(to, from)) {
-            Action::Heal(Some(HealLink { from, to, both }))
-        } else {
-            let how = How::Drop;
-            Action::Cut { from, to, both, how }
-        });
+        if !scene.cuts.contains(&(from, to)) || !scene.cuts.contains(&(to, from)) {
+            self.apply(Action::Cut { from, to, both: true, how: How::Drop });
+        }
     }
 
     /// Partitions `side` from the remaining monitors, if there are any.

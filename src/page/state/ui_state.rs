@@ -43,14 +43,15 @@ pub enum Tool {
     Select,
     Kill,
     Restart,
-    /// Pauses or resumes a monitor.
     Pause,
-    /// Cuts a link, or heals it.
+    Resume,
     Cut,
     /// Picks the monitors for one side of a partition.
     Partition,
-    /// Makes a monitor exit or reenter the quorum.
+    /// Makes a monitor exit the quorum.
     Exit,
+    /// Makes a monitor reenter the quorum.
+    Enter,
 }
 
 /// Identifies the open menu.

@@ -7,6 +7,11 @@ use yew::prelude::*;
 
 use crate::page::browser::{Icon, icon};
 
+/// Whether the event belongs to the second or a later click of a double click.
+pub fn is_repeated_click(event: &MouseEvent) -> bool {
+    event.detail() > 1
+}
+
 pub fn icon_button(icon: Icon, label: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="icon-only" aria-label={label.to_owned()} title={label.to_owned()} {onclick}>

@@ -90,7 +90,10 @@ fn SettingsSheet(props: &SettingsSheetProps) -> Html {
     let node = use_node_ref();
     use_popup_focus(&node, (), "h2");
     let onkeydown = page.callback(|page, event: KeyboardEvent| {
-        event.stop_propagation();
+        // Space still pauses the run beside the sheet.
+        if event.key() != " " {
+            event.stop_propagation();
+        }
         if event.key() == "Escape" {
             page.dispatch(Change::ShowSettings(false));
         }
