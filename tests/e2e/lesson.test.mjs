@@ -139,3 +139,19 @@ test("on a phone, a lesson shows both compared clusters with its note and its qu
       await control.click();
     }
   }));
+
+test("a second click on Continue does not choose the answer that has appeared under the pointer", () =>
+  withPage({ clock: "manual", viewport: { width: 1366, height: 768 } }, async (page) => {
+    await page.open("?src=course/01-who-leads/lesson.en.txt");
+    const { button, goOn } = lessonOf(page);
+    const { x, y, width, height } = await goOn.boundingBox();
+    const click = () => page.page.mouse.click(x + width / 2, y + height / 2);
+    await click();
+    await page.advance(400);
+    await button("Just show me").waitFor();
+    await click();
+    assert.ok(await button("Just show me").isVisible(), "the question is still open");
+    await page.advance(1_100);
+    await click();
+    await button("Just show me").waitFor({ state: "detached" });
+  }));

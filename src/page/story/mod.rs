@@ -1,5 +1,6 @@
 //! Stories, lessons and the list of lessons. The logic is in `monscope_core::lesson`.
 
+mod click_guard;
 mod content;
 mod course;
 mod cover;
@@ -155,7 +156,11 @@ fn send_command(page: &PageHandle, command: Command) {
 }
 
 fn command_callback(page: &PageHandle, command: Command) -> Callback<MouseEvent> {
-    page.callback(move |page, _| send_command(page, command))
+    page.callback(move |page, event| {
+        if click_guard::accept(&event, command) {
+            send_command(page, command);
+        }
+    })
 }
 
 /// Answers the open question with a monitor, if that is one of its answers.
