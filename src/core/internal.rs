@@ -9,7 +9,7 @@ pub use crate::editor::history::TextHistory;
 pub use crate::editor::problems::EditorProblem;
 pub use crate::editor::store::{DraftContent, DraftStorage, DraftStore, SavedDraft, StorageArea};
 pub use crate::editor::{Draft, rounded_now};
-pub use crate::experiment::opening::opening_time;
+pub use crate::experiment::opening::{SANDBOX_START, opening_time};
 pub use crate::experiment::question::{FaultQuestion, FaultQuestionKind};
 pub use crate::experiment::real_run::{RealEvent, RealRun, RealState};
 pub use crate::experiment::simulation::Simulation;

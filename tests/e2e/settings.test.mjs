@@ -115,7 +115,7 @@ test("what was done by hand is done again, and what no longer fits is named", ()
     await page.page.keyboard.press("k");
     await page.expectMonitor("e", "down");
     await facts(page).click();
-    await panel(page).getByRole("checkbox", { name: "Repeat my action" }).waitFor();
+    await panel(page).getByRole("checkbox", { name: "Repeat my action" }).check();
     await field(page, "Monitors").fill("4");
     await start(page).click();
     await expectFacts(page, "4 monitors · Luminous · classic · seed 1");
@@ -128,6 +128,21 @@ test("what was done by hand is done again, and what no longer fits is named", ()
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(9_500));
     await page.expectMonitor("e", "down");
     page.assertNoComplaints();
+  }));
+
+test("a restart opens as Sandbox does, and repeats no action unless asked to", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?mode=sandbox&autoplay=0");
+    await page.monitor("a").press("k");
+    await facts(page).click();
+    assert.equal(await panel(page).getByRole("checkbox", { name: "Repeat my action" }).isChecked(), false);
+    for (const count of ["3", "1"]) {
+      await field(page, "Monitors").fill(count);
+      await start(page).click();
+      assert.equal(await page.now(), 9_000);
+      await page.advance(2_000);
+      await page.expectMonitor("a", "leader");
+    }
   }));
 
 test("the settings start a run with the next seed", () =>

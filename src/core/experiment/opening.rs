@@ -1,9 +1,13 @@
 //! Chooses the playback start time of a run that is derived from another run, or from logs.
 
-use super::Baseline;
+use super::settle::{STARTUP_TIMEOUT, SettlingRun};
+use super::simulation::Simulation;
 use crate::mon::{Span, Time};
 use crate::player::lead_in::LeadIn;
 use crate::scenario::Scenario;
+
+/// The time at which Sandbox opens, chosen to be after its first election.
+pub const SANDBOX_START: Time = Time::from_ms(9_000);
 
 const SECOND_US: u64 = 1_000_000;
 /// The time between the start of playback and the run's first action.
@@ -20,6 +24,32 @@ pub fn opening_time(scenario: &Scenario) -> Time {
     }
     match scenario.timeline().iter().find(|entry| entry.at > Time::ZERO) {
         Some(first_action) => Time(first_action.at.0.saturating_sub(LEAD_IN.0)),
-        None => Time(Baseline::new(scenario).at().0.next_multiple_of(SECOND_US)),
+        None => {
+            let run = SettlingRun::new(Simulation::from_scenario(scenario), STARTUP_TIMEOUT).finish();
+            let elected_at = run.stable_quorum().map_or(Time::ZERO, |_| run.quorum_changed_at);
+            Time(elected_at.0.next_multiple_of(SECOND_US)).max(SANDBOX_START)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::Player;
+    use crate::scenario::parse;
+
+    #[test]
+    fn a_cluster_without_actions_opens_like_sandbox() {
+        for monitor_count in [1, 2, 5, 9] {
+            assert_eq!(opening_time(&Scenario::of(monitor_count)), SANDBOX_START, "{monitor_count} monitors");
+        }
+    }
+
+    #[test]
+    fn a_slow_cluster_opens_after_its_first_election() {
+        let scenario = parse("monitors 3\noption mon_election_timeout 20\nat 0s boot a b").expect("a scenario");
+        let mut player = Player::new(scenario.clone());
+        player.advance_to(opening_time(&scenario));
+        assert!(player.now() > SANDBOX_START && player.world().serving().is_some());
     }
 }

@@ -1,11 +1,8 @@
 //! The cluster that Sandbox starts with.
 
-use monscope_core::mon::Time;
+pub use monscope_core::internal::SANDBOX_START;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
-
-/// The time at which the sandbox opens, chosen to be after its first election.
-pub const SANDBOX_START: Time = Time::from_ms(9_000);
 
 /// The default cluster. Like a built-in scenario, it is the same in every language, and its title is translated when it
 /// is displayed.

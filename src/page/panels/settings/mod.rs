@@ -42,7 +42,7 @@ impl SettingsDraft {
             load_count: page.run.revision().loads,
             settings: applied_settings.clone(),
             applied_settings,
-            keeps_actions: true,
+            keeps_actions: false,
             previous_run,
         }
     }
@@ -161,7 +161,9 @@ impl FormController {
 
     /// Resets the draft after a restart, and closes the sheet if it covers the stage.
     fn after_restart(&self, previous_run: Scenario, sheet: Option<Element>) {
-        *self.draft.borrow_mut() = SettingsDraft::new(&self.page, Some(previous_run));
+        let keeps_actions = self.draft.borrow().keeps_actions;
+        *self.draft.borrow_mut() =
+            SettingsDraft { keeps_actions, ..SettingsDraft::new(&self.page, Some(previous_run)) };
         let is_stage_visible = sheet.is_some_and(|sheet| {
             let page = sheet.parent_element();
             page.is_some_and(|page| sheet.client_width() + 8 < page.client_width())
