@@ -155,3 +155,11 @@ test("a second click on Continue does not choose the answer that has appeared un
     await click();
     await button("Just show me").waitFor({ state: "detached" });
   }));
+
+test("idle time between steps is short, also after the first step", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?src=course/02-count-the-seats/lesson.en.txt");
+    await lessonOf(page).goOn.click();
+    await page.advance(1_300);
+    assert.equal(await page.now(), 20_000);
+  }));

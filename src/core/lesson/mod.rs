@@ -23,10 +23,13 @@ pub use progress::Progress;
 pub use steps::Step;
 pub use task::TaskStatus;
 
-use crate::mon::Time;
+use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::scenario::{By, Scenario};
 use task::{Solution, TaskAttempt};
+
+/// The simulated time that ordinary fast-forwarding covers in about a second.
+const IDLE_SPAN: Span = Span::from_secs(5);
 
 /// The state of a lesson as the learner sees it. Each `usize` is an index into [`Scenario::asks`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -194,6 +197,15 @@ impl Lesson {
         let pause_time = next_step_at.filter(|_| !self.is_looping() && self.follows_script(player));
         player.pause_at(pause_time);
         pause_time
+    }
+
+    /// Returns how much faster than ordinary fast-forwarding to play idle time, so that the wait for the next step is
+    /// short however far away that step is. Returns `None` before the first step and after the last.
+    #[doc(hidden)]
+    pub fn idle_speedup(&self, player: &Player) -> Option<u64> {
+        let index = self.step_index(player)?;
+        let gap = self.steps.get(index + 1)?.at.since(self.steps[index].at);
+        Some((gap.0 / IDLE_SPAN.0).max(1))
     }
 
     /// Drains the reports of answered questions and solved tasks, which the page emits as `monscope-answer` events.

@@ -440,3 +440,12 @@ fn first_story_notes_match_the_simulated_state() {
     assert!(matches!(state_at_note(25_000), (Some(1), 4, "leader", _)));
     assert!(matches!(state_at_note(40_500), (Some(0), 5, "peon", _)));
 }
+
+#[test]
+fn idle_time_is_sped_up_by_the_distance_between_steps() {
+    let mut session = Session::new("monitors 3\nnote 10s \"A.\"\nnote 70s \"B.\"\nnote 71s \"C.\"");
+    for (ms, speedup) in [(5_000, None), (10_000, Some(12)), (69_000, Some(12)), (70_000, Some(1)), (71_000, None)] {
+        session.player.seek(Time::from_ms(ms));
+        assert_eq!(session.lesson.idle_speedup(&session.player), speedup, "{ms} ms");
+    }
+}

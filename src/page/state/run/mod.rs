@@ -499,25 +499,22 @@ impl PlaybackTarget for RunState {
 
     fn advance(&self, frame: Frame) {
         let (is_stepped, is_recorded) = (prefers_reduced_motion(), self.is_recorded());
-        let (stop_time, fast_forward) = match self.playback.stop_time.get() {
-            _ if is_recorded => (None, false),
-            Some(stop_time) => (Some(stop_time), self.prepare_stop(stop_time)),
+        let (stop_time, speedup) = match self.playback.stop_time.get() {
+            _ if is_recorded => (None, None),
+            Some(stop_time) => (Some(stop_time), self.prepare_stop(stop_time).then_some(1)),
             None => {
                 let story_stop_time = self.next_story_stop();
                 let recording_end = self
                     .real_run_end()
                     .filter(|_| story_stop_time.is_none())
                     .inspect(|end| _ = self.prepare_stop(*end));
-                (
-                    story_stop_time.or(recording_end),
-                    story_stop_time.is_some() && self.player.borrow().step_told() > Some(0),
-                )
+                (story_stop_time.or(recording_end), story_stop_time.and_then(|_| self.story_speedup(is_stepped)))
             }
         };
         let has_moved = {
             let mut clock = self.playback.clock.borrow_mut();
-            clock.hurries = fast_forward;
-            self.play(&mut clock, frame.elapsed_us(), is_stepped)
+            clock.hurries = speedup.is_some();
+            self.play(&mut clock, frame.elapsed_us() * speedup.unwrap_or(1), is_stepped)
         };
         if !has_moved {
             return;

@@ -230,6 +230,16 @@ impl RunState {
         self.with_lesson_mut(|lesson, player| lesson.arm_next_stop(player, pause_after))
     }
 
+    /// Returns the factor by which to lengthen a frame while fast-forwarding to the story's next step, or `None` if
+    /// the story has not begun. Elections, stepped playback and real-time playback keep their pace.
+    pub(super) fn story_speedup(&self, is_stepped: bool) -> Option<u64> {
+        let speedup = self.with_lesson(Lesson::idle_speedup)?;
+        let mut runs = self.weak_self.upgrade().map(RunHandle).into_iter().chain(self.second());
+        let is_idle =
+            |run: RunHandle| run.phases(|phases, player| phases.all()[phases.current_index(player)].kind.is_steady());
+        Some(if !is_stepped && !self.playback.is_real_time.get() && runs.all(is_idle) { speedup } else { 1 })
+    }
+
     fn is_question_open(&self) -> bool {
         self.has_questions() && matches!(self.with_lesson(Lesson::phase), Phase::Question(_))
     }
