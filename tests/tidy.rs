@@ -37,7 +37,7 @@ const IN_PAGE: Arrows = &[
     ("figure", &["browser", "sequence", "stage", "state", "widgets"]),
     ("editor", &["browser", "state", "widgets"]),
     ("panels", &["browser", "editor", "sequence", "stage", "state", "widgets"]),
-    ("experiments", &["browser", "state", "widgets"]),
+    ("experiments", &["browser", "panels", "stage", "state", "widgets"]),
     ("story", &["browser", "stage", "state", "widgets"]),
     ("troubleshoot", &["browser", "panels", "stage", "state", "widgets"]),
     ("navigation", &["browser", "state", "story", "troubleshoot"]),

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { openExperiment } from "./states/experiments.mjs";
 import { reportOf, simulateCluster } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
@@ -40,7 +41,7 @@ test("a cluster opens as it was printed, and says what it would lose with each m
     await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c d" }));
     await page.expectMonitor("e", "down");
 
-    await page.region.getByRole("tab", { name: "What if" }).click();
+    await openExperiment(page, "What if");
     const name = /^Open the simulation in which the cluster loses mon\.a \(mon\.b leads/;
     const answer = page.region.getByRole("button", { name });
     await page.expectVisible(answer);

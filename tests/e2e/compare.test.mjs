@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { openExperiment } from "./states/experiments.mjs";
 import { lessonOf } from "./states/lesson.mjs";
 
 const withPage = harness();
@@ -166,12 +167,12 @@ test("the form changes the strategy, the edition, the monitors, an option or an 
       ["One action", ["kill mon.a", "quorum exit mon.a"]],
     ]) {
       await page.open(at(40_000, `title ${what}\nmonitors 3\nat 12s kill 0`));
-      await (await page.tool("Compare")).press("Enter");
+      await openExperiment(page, "Compare");
       await field(page, "What to change").selectOption({ label: what });
       await page.button("Run side by side").press("Enter");
       for (const run of runs) await expectRow(page, run, "mon.b");
     }
-    await (await page.tool("Compare")).press("Enter");
+    await openExperiment(page, "Compare");
     await page.button("Continue with “quorum exit mon.a” only").press("Enter");
     await page.expectVerdict("mon.b leads");
     await page.expectMonitor("a", "exited");
@@ -186,7 +187,7 @@ test("the form adds a fault to a healthy cluster, so that the runs differ at onc
       ["Number of monitors", "3 monitors crash"],
       ["One action", "the leader crashes"],
     ]) {
-      await (await page.tool("Compare")).click();
+      await openExperiment(page, "Compare");
       await field(page, "What to change").selectOption({ label });
       await sheet(page).getByRole("radio", { name: `What if ${question}?`, checked: true }).waitFor();
       await page.button("Run side by side").click();
@@ -199,7 +200,7 @@ test("the form adds a fault to a healthy cluster, so that the runs differ at onc
 test("the form explains what is wrong", () =>
   withPage({}, async (page) => {
     await page.open(at(0, "monitors 5\nat 12s kill 4"));
-    await (await page.tool("Compare")).click();
+    await openExperiment(page, "Compare");
     await field(page, "What to change").selectOption({ label: "Number of monitors" });
     for (const [value, message] of [
       ["3", "names mon.e, which does not exist"],

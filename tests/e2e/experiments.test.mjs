@@ -67,7 +67,7 @@ test("a sweep of a healthy cluster adds a fault, and its results replace the clu
     assert.ok((await sheet.boundingBox()).width > page.page.viewportSize().width - 4);
     await page.monitor("a").waitFor({ state: "hidden" });
     await page.page.keyboard.press("Escape");
-    await expectFocus(page, await page.tool("Sweep"));
+    await expectFocus(page, page.button("Experiments"));
     await page.expectMonitor("a", "leader");
     page.assertNoComplaints();
   }));
@@ -188,8 +188,8 @@ test("the sheet works by keyboard, and returns the focus", () =>
       for (const key of keys) await keyboard.press(key);
     };
     const sheet = page.region.getByRole("region", { name: "Experiments" });
-    await (await page.tool("Kill")).focus();
-    await press("End", "Enter", "End", "ArrowLeft", "Enter");
+    await page.button("Experiments").focus();
+    await press("Enter", "ArrowRight", "ArrowRight");
     await expectFocus(page, sheet.getByRole("tab", { name: "Sweep" }));
     await press("Tab", "Tab", "Tab");
     await keyboard.type("60");
@@ -204,9 +204,9 @@ test("the sheet works by keyboard, and returns the focus", () =>
     await press("Tab");
     await expectFocus(page, bars(sheet, /elections: /).first());
     await press("Escape");
-    await expectFocus(page, await page.tool("Sweep"));
+    await expectFocus(page, page.button("Experiments"));
 
-    await press("Enter");
+    await press("Enter", "ArrowRight", "ArrowRight");
     await expectFocus(page, sheet.getByRole("tab", { name: "Sweep" }));
     await press("ArrowRight", "Tab", "Tab", "ArrowDown", "ArrowDown", "Tab", "Tab", "Enter");
     await sheet.getByText("Goal reached: A quorum that leaves out").waitFor();
@@ -313,7 +313,7 @@ test("stories and lessons have no experiment controls", () =>
       await page.open(url);
       await page.button("More tools").click();
       await page.button("Heal all").waitFor();
-      assert.equal(await page.region.getByRole("button", { name: /^(Compare|Sweep|Find)$/ }).count(), 0);
+      assert.equal(await page.region.getByRole("button", { name: "Experiments" }).count(), 0);
     }
   }));
 
@@ -341,9 +341,13 @@ test("only one sheet is open, and the tools fit their row in both languages", ()
 test("in Chinese on a phone, opening a result closes the sheet", () =>
   withPage({ viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page, ...rest }) => {
     await page.goto(`${rest.origin}/docs/monscope/?lang=zh&${urlOf(CRASH).slice(1)}`);
-    await button(page, "更多工具").tap();
     const sheet = page.getByRole("region", { name: "实验" });
-    await button(page, "扫描").tap();
+    const open = async (name) => {
+      await button(page, "更多").tap();
+      await page.getByRole("menuitem", { name: "实验" }).tap();
+      await sheet.getByRole("tab", { name }).tap();
+    };
+    await open("扫描");
     await fill(sheet, { 每个变体的运行次数: "20" });
     await button(sheet, "开始扫描").tap();
     await summary(sheet, "扫描完成：共运行 20 次");
@@ -351,7 +355,7 @@ test("in Chinese on a phone, opening a result closes the sheet", () =>
     await bars(sheet, /^全部运行，受阻/).first().tap();
     await sheet.waitFor({ state: "detached" });
 
-    await button(page, "查找").tap();
+    await open("查找");
     await button(sheet, "开始搜索").tap();
     await sheet.getByText("达到目标：同一个 epoch 出现两个 leader").waitFor();
     await button(sheet, "打开这次运行").tap();

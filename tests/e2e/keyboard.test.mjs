@@ -74,11 +74,11 @@ test("arrow keys go round the ring, the tools and the panels", () =>
     assert.match(await press("ArrowLeft", "ArrowLeft", "ArrowLeft"), /^mon\.e, /);
     await (await page.tool("Kill")).focus();
     assert.match(await press("ArrowRight"), /^Restart/);
-    assert.match(await press("End", "Enter", "End"), /^Find/, "there is nothing to undo");
+    assert.match(await press("End", "Enter", "End"), /^Heal all/, "there is nothing to undo");
     assert.match(await press("ArrowRight"), /^Kill/);
     await page.region.getByRole("tab", { name: "Why" }).focus();
-    assert.equal(await press("ArrowLeft"), "What if");
-    await page.region.getByRole("tabpanel", { name: "What if" }).waitFor();
+    assert.equal(await press("ArrowLeft"), "Log");
+    await page.region.getByRole("tabpanel", { name: "Log" }).waitFor();
   }));
 
 test("what is closed gives the focus back to who had it", () =>

@@ -249,7 +249,7 @@ export class MonscopePage {
   async tool(name) {
     const tools = this.region.getByRole("toolbar", { name: "Tools" });
     const more = tools.getByRole("button", { name: "More tools", expanded: false });
-    if (/^(Pause|Resume|Quorum enter|Heal all|Compare|Sweep|Find)$/.test(name) && (await more.count())) await more.press("Enter");
+    if (/^(Pause|Resume|Quorum enter|Heal all)$/.test(name) && (await more.count())) await more.press("Enter");
     return tools.getByRole("button", { name });
   }
 

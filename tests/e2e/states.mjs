@@ -1,6 +1,6 @@
 // Everything that can stand on the page, each entered as a person enters it. What must hold everywhere (axe.test.mjs,
 // touch.test.mjs) goes through this list: a new panel, menu or window is one more entry.
-import { STATES as EXPERIMENT_STATES } from "./states/experiments.mjs";
+import { STATES as EXPERIMENT_STATES, openExperiment } from "./states/experiments.mjs";
 import { STATES as COMPARE_STATES } from "./states/compare.mjs";
 import { STATES as LESSON_STATES } from "./states/lesson.mjs";
 import { STATES as OVERLAY_STATES } from "./states/overlays.mjs";
@@ -48,9 +48,9 @@ export const STATES = [
   { name: "the log", part: ".log", enter: (page) => page.panel("Log") },
   {
     name: "what a loss would come to",
-    part: ".panel",
+    part: ".experiments",
     search: "?scenario=peon-dies&t=40000&autoplay=0",
-    enter: async (page) => (await page.panel("What if")).getByText("You can lose one more monitor").waitFor(),
+    enter: async (page) => (await openExperiment(page, "What if")).getByText("You can lose one more monitor").waitFor(),
   },
   {
     name: "a link with a mistake",

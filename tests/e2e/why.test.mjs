@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { openExperiment } from "./states/experiments.mjs";
 import { pasted, simulateCluster } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
@@ -212,11 +213,11 @@ test("timers count while time passes", () =>
 test("a cluster says what a loss would come to, and each answer can be opened", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&autoplay=0");
-    await tab(page, "What if").click();
+    await openExperiment(page, "What if");
     const said = panel(page, "What if").getByText("You can lose 2 more monitors and keep a quorum.");
     await page.expectVisible(said);
     await simulateCluster(page, await pasted("quorum_status.peon_down.json"));
-    await tab(page, "What if").click();
+    await openExperiment(page, "What if");
     const whatIf = panel(page, "What if");
     await page.expectVisible(whatIf.getByText("You can lose one more monitor and keep a quorum."));
     const row = whatIf.getByRole("row", { name: /^mon\.a/ });
@@ -225,7 +226,7 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
     const pairName = "Open the simulation in which the cluster loses mon.b and mon.d: no leader, 2 left";
     const pair = whatIf.getByRole("button", { name: pairName });
     await page.expectVisible(pair);
-    await tab(page, "Why").click();
+    await page.button("Close").click();
     await page.monitor("d").click();
     await page.region.getByRole("menuitem", { name: "What if it is lost?" }).click();
     await page.expectVisible(whatIf.getByRole("row", { name: /^mon\.d/ }).and(page.region.locator(".here")));
@@ -243,7 +244,7 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
 test("What if uses the moment on screen", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&t=30000&autoplay=0");
-    await tab(page, "What if").click();
+    await openExperiment(page, "What if");
     const whatIf = panel(page, "What if");
     await whatIf.getByText("You can lose one more monitor").waitFor();
     await whatIf.getByRole("row", { name: /^mon\.b\s*leader/ }).waitFor();

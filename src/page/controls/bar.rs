@@ -13,7 +13,7 @@ use super::overlays;
 use crate::page::browser::{Icon, icon};
 use crate::page::dialogs::share;
 use crate::page::navigation::{self, Mode, SavedRun};
-use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
+use crate::page::state::{Change, Dialog, Experiment, Menu, PageHandle, Theme, View, use_page, use_run};
 use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
 
 /// Renders a button that summarizes the run and opens its settings.
@@ -54,6 +54,8 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     let lang = page.lang;
     let shows_settings_button = page.view == View::Run && (!props.in_story || page.shows_all_tools);
     let shows_simulation = page.view == View::Run && !page.run.is_recorded();
+    let shows_experiments = shows_simulation && !props.in_story && page.parts.has_all();
+    let toggle_experiments = page.on_click(Change::Experiment(page.experiment.is_none().then_some(Experiment::WhatIf)));
     let (theme_label, theme_icon) = theme_label_and_icon(page.theme);
     let cycle_theme = page.on_click(Change::Theme(page.next_theme()));
     let (help, open_help) = (lang.say(Phrase::PageHelp), page.on_click(Change::Dialog(Dialog::Help)));
@@ -85,6 +87,10 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             if let Some((label, onclick)) = resume_item.clone() {
                 <button type="button" class="wide last-run" {onclick}><span>{ label }</span></button>
             }
+            if shows_experiments {
+                <button type="button" class="wide unfold" aria-expanded={page.experiment.is_some().to_string()}
+                    onclick={toggle_experiments.clone()}>{ lang.say(Phrase::ExperimentsTitle) }</button>
+            }
             if shows_simulation {
                 <MenuButton menu={Menu::Overlays} name={lang.say(Phrase::OverlayMenu)} icon={icon::LAYERS}
                     class="wide overlays">{ overlays::menu_items(page) }</MenuButton>
@@ -103,6 +109,9 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 { resume_item.map(|(label, onclick)| menu_item(&label, onclick)) }
                 if shows_settings_button {
                     { menu_item(lang.say(Phrase::SetTitle), page.on_click(Change::ShowSettings(true))) }
+                }
+                if shows_experiments {
+                    { menu_item(lang.say(Phrase::ExperimentsTitle), toggle_experiments) }
                 }
                 if props.standalone {
                     { menu_item(lang.say(Phrase::PageSwitchName), switch_language) }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::menu_position::{highlight_message, link_element, position_menu};
 use crate::page::browser::{SizeObserver, icon, use_element};
-use crate::page::panels::what_if;
+use crate::page::experiments::what_if;
 use crate::page::stage::ring::Ring;
 use crate::page::stage::svg::{glyph, line};
 use crate::page::state::{Change, Menu, PageHandle, use_page};

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::page::browser::icon;
 use crate::page::stage::svg;
-use crate::page::state::{Change, Experiment, PageHandle, Tool, use_page, use_run};
+use crate::page::state::{Change, PageHandle, Tool, use_page, use_run};
 use crate::page::widgets::{arrow_key_target, focus, is_repeated_click, tooltip_text, with_shortcut};
 
 /// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
@@ -45,7 +45,7 @@ const fn default_hint(tool: Tool) -> Phrase {
 
 #[derive(PartialEq, Properties)]
 pub struct ToolbarProps {
-    /// Whether a story is shown, which hides the experiment buttons.
+    /// Whether a story is shown, which hides Undo until there is an action to undo.
     pub in_story: bool,
 }
 
@@ -107,9 +107,6 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                             onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
                             { lang.say(Phrase::ToolHeal) }
                         </button>
-                        if !props.in_story {
-                            { for Experiment::ALL.map(|experiment| experiment_button(page, experiment)) }
-                        }
                     </div>
                 }
                 if !props.in_story || page.shows_all_tools || action_text.is_some() {
@@ -121,17 +118,6 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 }
             </div>
         </div>
-    }
-}
-
-fn experiment_button(page: &PageHandle, experiment: Experiment) -> Html {
-    let is_open = page.experiment == Some(experiment);
-    html! {
-        <button type="button" class={if is_open { "solid" } else { "line" }} tabindex="-1"
-            aria-expanded={is_open.to_string()} title={page.lang.say(experiment.purpose())}
-            onclick={page.on_click(Change::Experiment((!is_open).then_some(experiment)))}>
-            { page.lang.say(experiment.title()) }
-        </button>
     }
 }
 

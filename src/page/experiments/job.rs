@@ -16,9 +16,6 @@ use crate::page::browser::scripts::run_job;
 use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::focus;
 
-/// The page width in pixels below which the Experiments sheet covers the cluster view. Must match `experiments.css`.
-const MIN_TWO_COLUMN_WIDTH_PX: i32 = 960;
-
 /// The results that a job has produced so far.
 pub trait JobResults: 'static {
     /// Describes a job that was canceled after `{done}` of `{total}` runs.
@@ -185,9 +182,7 @@ impl<F: 'static, R: JobResults> JobHandle<F, R> {
 
     /// Plays a scenario from the results. The Experiments sheet stays open unless it covers the cluster view.
     pub fn open_result(&self, scenario: Scenario, at: Time) {
-        let root = self.ui.start_button.cast::<Element>().and_then(|button| button.closest(".monscope").ok()?);
-        let has_two_columns = root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH_PX);
-        let tab_to_keep_open = self.page.experiment.filter(|_| has_two_columns);
+        let tab_to_keep_open = self.page.experiment.filter(|_| super::is_beside_cluster(&self.ui.start_button));
         self.page.open_playing(scenario, at);
         let load_count = self.page.run.revision().loads;
         self.update(|state| state.job.iter_mut().for_each(|job| job.result_load_count = Some(load_count)));

@@ -1,4 +1,4 @@
-//! The Experiments sheet, a side panel with the Compare, Sweep and Find tabs.
+//! The Experiments sheet, a side panel with the What if, Compare, Sweep and Find tabs.
 
 mod compare;
 mod find;
@@ -6,11 +6,13 @@ mod form;
 mod job;
 mod subject;
 mod sweep;
+pub mod what_if;
 
 use std::rc::Rc;
 
 use monscope_core::player::Player;
 use monscope_core::text::Phrase;
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::icon;
@@ -20,6 +22,15 @@ use compare::CompareForm;
 use job::use_job;
 use subject::Subject;
 
+/// The page width in pixels below which the Experiments sheet covers the cluster view. Must match `experiments.css`.
+const MIN_TWO_COLUMN_WIDTH_PX: i32 = 960;
+
+/// Whether the sheet that contains `node` leaves the cluster view visible.
+fn is_beside_cluster(node: &NodeRef) -> bool {
+    let root = node.cast::<Element>().and_then(|element| element.closest(".monscope").ok()?);
+    root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH_PX)
+}
+
 /// The Experiments sheet. Stays mounted while closed, so that forms, jobs and results are kept.
 #[component]
 pub fn Experiments() -> Html {
@@ -28,21 +39,23 @@ pub fn Experiments() -> Html {
     let revision = use_run(&page.run, |run| (run.revision().loads, run.revision().history));
     // Rebuild the `Subject` only when the scenario changes, because building it runs a simulation. The revision alone
     // would be a poor cache key, because every seek changes it.
+    let form_tab = page.experiment.filter(|tab| *tab != Experiment::WhatIf);
     let scenario =
-        use_memo(page.experiment.map(|_| revision), |revision| revision.map(|_| page.run.with_player(Player::as_made)));
+        use_memo(form_tab.map(|_| revision), |revision| revision.map(|_| page.run.with_player(Player::as_made)));
     let subject = use_memo(scenario, |scenario| scenario.is_some().then(|| Rc::new(Subject::from_page(&page))));
-    let Some((tab, subject)) = page.experiment.zip((*subject).clone()) else {
+    let Some(tab) = page.experiment else {
         return Html::default();
     };
-    let content = match tab {
+    let content = match (tab, (*subject).clone()) {
+        (Experiment::WhatIf, _) | (_, None) => what_if::view(&page),
         // Change the key to reset the form when the scenario gains a fault of its own. The form's values may refer to a
         // suggested fault that is no longer added.
-        Experiment::Compare => {
+        (Experiment::Compare, Some(subject)) => {
             let key = u8::from(subject.scripted_fault().is_some());
             html! { <CompareForm {key} {subject} /> }
         }
-        Experiment::Sweep => sweep::view(&sweep_job, &subject),
-        Experiment::Find => find::view(&find_job),
+        (Experiment::Sweep, Some(subject)) => sweep::view(&sweep_job, &subject),
+        (Experiment::Find, _) => find::view(&find_job),
     };
     let is_wide = tab == Experiment::Sweep && sweep_job.state().job.is_some() && !sweep_job.is_result_loaded();
     html! { <Sheet {tab} {is_wide}>{ content }</Sheet> }
@@ -82,13 +95,15 @@ fn Sheet(&SheetProps { tab, is_wide, ref children }: &SheetProps) -> Html {
             </button>
         }
     };
+    // In a story, only a monitor's menu opens the sheet. The other experiments could reveal a lesson's answers.
+    let tabs = Experiment::ALL.into_iter().filter(|experiment| *experiment == tab || !page.run.story().is_shown());
     let label = lang.say(Phrase::ExperimentsTitle);
     html! {
         <section class="settings experiments" data-wide={is_wide.then_some("")} aria-label={label} ref={node}
             {onkeydown}>
             <div class="head">
                 <div role="tablist" aria-label={label} onkeydown={Callback::from(on_tab_list_key)}>
-                    { for Experiment::ALL.map(render_tab) }
+                    { for tabs.map(render_tab) }
                 </div>
                 { icon_button(icon::CROSS, lang.say(Phrase::PageClose), page.on_click(Change::Experiment(None))) }
             </div>

@@ -12,8 +12,6 @@ pub mod reference;
 mod scores;
 mod sequence;
 pub mod settings;
-
-pub mod what_if;
 pub mod why;
 
 use monscope_core::scenario::links::page_options::{PANELS as URL_PANELS, Panel};
@@ -38,8 +36,7 @@ pub struct PanelEntry {
     pub view: fn(&PageHandle) -> Html,
 }
 
-pub const PANELS: [&PanelEntry; 6] =
-    [&why::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
+pub const PANELS: [&PanelEntry; 5] = [&why::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL];
 
 /// Returns the value that selects this panel in the `panel` and `show` URL parameters, if there is one.
 pub fn url_panel_for_id(id: &str) -> Option<Panel> {
@@ -55,7 +52,7 @@ pub fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static Pane
 
 #[derive(PartialEq, Properties)]
 pub struct PanelsProps {
-    /// Whether a story is shown, which hides all but the essential tabs.
+    /// Whether a story is shown, which collapses the panel until the user opens a tab.
     pub in_story: bool,
 }
 
@@ -74,10 +71,7 @@ pub fn Panels(props: &PanelsProps) -> Html {
     let node = use_node_ref();
     let width_class = use_width_class(&node);
 
-    let hides_what_if = page.run.story().has_unanswered_questions()
-        || props.in_story && !page.shows_all_tools && page.tab != what_if::PANEL.id;
-    let mut panels: Vec<&PanelEntry> =
-        available_panels(page).filter(|panel| panel.id != what_if::PANEL.id || !hides_what_if).collect();
+    let mut panels: Vec<&PanelEntry> = available_panels(page).collect();
     let Some(first_panel) = panels.first().copied() else {
         return Html::default();
     };
@@ -185,7 +179,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
 
 /// Renders a selector for which of two compared runs the panel describes. Beside a story or a recording, renders only
 /// the run's name.
-fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
+pub fn inspected_run_selector(page: &PageHandle, in_story: bool) -> Html {
     let Some(second_page) = page.for_second_run() else {
         return Html::default();
     };

@@ -144,7 +144,7 @@ pub struct UiState {
     pub parts: VisibleParts,
     /// The id of the open panel, or empty for the first one.
     pub tab: &'static str,
-    /// The monitors that fail in the row selected in the What if panel.
+    /// The monitors that fail in the row selected in the What if tab.
     pub failed_mons: Vec<MonId>,
 
     pub is_dragging: bool,

@@ -11,13 +11,15 @@ export const urlOf = (text) => `?autoplay=0#s=${encodeURIComponent(text)}`;
 export const CRASH = "title Crash\nmonitors 5\nat 12s kill a\n";
 
 /**
- * Opens a tab of the sheet from the tools, and returns the sheet.
+ * Opens a tab of the sheet from the top bar, and returns the sheet.
  * @param {MonscopePage} page
  * @param {string} name
  */
 export async function openExperiment(page, name) {
-  await (await page.tool(name)).click();
-  return page.region.getByRole("region", { name: "Experiments" });
+  const sheet = page.region.getByRole("region", { name: "Experiments" });
+  if (!(await sheet.isVisible())) await page.pressInBar("Experiments");
+  await sheet.getByRole("tab", { name }).click();
+  return sheet;
 }
 
 /**

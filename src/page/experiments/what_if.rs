@@ -1,6 +1,6 @@
-//! The What if panel: the outcome of losing each monitor and each pair of monitors.
+//! The What if tab: the outcome of losing each monitor and each pair of monitors.
 //!
-//! The results are computed while the panel is open, for a few milliseconds in each frame.
+//! The results are computed while the tab is open, for a few milliseconds in each frame.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -13,21 +13,23 @@ use monscope_core::view::wording::{Lang, Phrase, tenths};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::PanelEntry;
+use super::is_beside_cluster;
 use crate::page::browser::{icon, now_ms, scroll_into_view, use_element};
+use crate::page::panels::inspected_run_selector;
 use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::state::{Change, Experiment, PageHandle, RunHandle, use_page, use_run};
 
-pub const PANEL: PanelEntry = PanelEntry {
-    id: "what-if",
-    title: Phrase::WhatIfTitle,
-    shortcut_key: "4",
-    view: |page| html! { <WhatIfView cache_key={CacheKey::from_page(page)} /> },
-};
+pub(super) fn view(page: &PageHandle) -> Html {
+    if page.run.story().has_unanswered_questions() {
+        return html! { <p>{ page.lang.say(Phrase::QuestionHidden) }</p> };
+    }
+    // The key discards the results when the user inspects the other run of a comparison.
+    html! { <WhatIfView key={u8::from(page.for_inspected_run().run.is_second())} /> }
+}
 
-/// Opens the panel and highlights the case in which `failed_mons` fail.
+/// Opens the tab and highlights the case in which `failed_mons` fail.
 pub fn show_case(page: &PageHandle, failed_mons: Vec<MonId>) {
-    page.dispatch(Change::Tab(PANEL.id));
+    page.dispatch(Change::Experiment(Some(Experiment::WhatIf)));
     page.dispatch(Change::SelectFailure(failed_mons));
 }
 
@@ -48,11 +50,6 @@ const AXIS_SPAN: Span = Span::from_secs(20);
 /// Maximum cluster size for which the table of pairs shows text. Larger clusters get icons.
 const MAX_LABELED_MONITORS: usize = 6;
 
-#[derive(PartialEq, Properties)]
-struct WhatIfProps {
-    cache_key: CacheKey,
-}
-
 /// Identifies the cluster state that was analyzed, so that the analysis is not repeated in every frame.
 #[derive(Clone, Copy, PartialEq)]
 struct CacheKey {
@@ -62,12 +59,12 @@ struct CacheKey {
 }
 
 impl CacheKey {
-    fn from_page(page: &PageHandle) -> Self {
-        let run_revision = page.run.revision();
+    fn from_run(run: &RunHandle) -> Self {
+        let run_revision = run.revision();
         Self {
             load_count: run_revision.loads,
             history_revision: run_revision.history,
-            cluster_revision: page.run.with_player(WhatIf::revision),
+            cluster_revision: run.with_player(WhatIf::revision),
         }
     }
 }
@@ -75,15 +72,21 @@ impl CacheKey {
 type AnalysisCell = RefCell<WhatIf>;
 
 #[component]
-fn WhatIfView(props: &WhatIfProps) -> Html {
-    let page = &use_page();
-    let analysis = use_memo(props.cache_key, |_| RefCell::new(page.run.with_player(WhatIf::at)));
-    use_background_analysis(&analysis, props.cache_key);
-    let on_open = {
-        let analysis = analysis.clone();
-        page.callback(move |page, failed_mons: Vec<MonId>| open_run(page, &analysis, failed_mons))
-    };
+fn WhatIfView() -> Html {
+    let page = &use_page().for_inspected_run();
+    let cache_key = use_run(&page.run, CacheKey::from_run);
+    let analysis = use_memo(cache_key, |_| RefCell::new(page.run.with_player(WhatIf::at)));
+    use_background_analysis(&analysis, cache_key);
     let panel = use_node_ref();
+    let on_open = {
+        let (analysis, panel) = (analysis.clone(), panel.clone());
+        page.callback(move |page, failed_mons: Vec<MonId>| {
+            open_run(page, &analysis, &failed_mons);
+            if is_beside_cluster(&panel) {
+                show_case(page, failed_mons);
+            }
+        })
+    };
     let what_if = &*analysis.borrow();
     // Depend on `is_empty`, so that the selected case is scrolled into view once the cases have been rendered.
     let is_empty = what_if.cases().is_empty();
@@ -95,8 +98,8 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
     });
     let view = ResultsView { page, what_if, lang: page.lang, on_open: &on_open };
     html! {
-        <div class="panel what-if" ref={panel}>
-            <h2 class="what">{ view.lang.say(Phrase::WhatIfHead) }</h2>
+        <div class="what-if" ref={panel}>
+            { inspected_run_selector(page, page.run.story().is_shown()) }
             { view.summary() }
             if !what_if.cases().is_empty() {
                 { view.single_failures_table() }
@@ -150,7 +153,7 @@ fn schedule_slice(
 }
 
 /// Opens the representative run of a case, shortly before the failure.
-fn open_run(page: &PageHandle, analysis: &AnalysisCell, failed_mons: Vec<MonId>) {
+fn open_run(page: &PageHandle, analysis: &AnalysisCell, failed_mons: &[MonId]) {
     let what_if = analysis.borrow();
     let case_run = what_if.cases().iter().find(|case| case.lost == failed_mons).and_then(|case| {
         let answer_run = case.answer().map(|answer| answer.run);
@@ -165,7 +168,6 @@ fn open_run(page: &PageHandle, analysis: &AnalysisCell, failed_mons: Vec<MonId>)
             scenario.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
         }
         page.open_playing(scenario, Time(at.0.saturating_sub(LEAD_IN.0)));
-        show_case(page, failed_mons);
     }
 }
 
@@ -346,7 +348,7 @@ impl ResultsView<'_> {
         let columns = live_mons[..live_mons.len() - 1].iter();
         html! {
             <section class="sect">
-                <h3>{ lang.say(Phrase::WhatIfPairs) }</h3>
+                <h2>{ lang.say(Phrase::WhatIfPairs) }</h2>
                 <table class={classes!("pairs", (!has_labels).then_some("dense"))}>
                     <tbody>{ for live_mons.iter().enumerate().skip(1).map(render_row) }</tbody>
                     <tfoot><tr><td></td>
