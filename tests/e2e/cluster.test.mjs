@@ -148,8 +148,7 @@ test("the gallery opens, plays and steps by keyboard alone", () =>
     await page.monitor("a").focus();
     await page.page.keyboard.press(".");
     const stepped = await clock();
-    await page.page.keyboard.press("n");
-    await page.page.keyboard.press("n");
+    for (let i = 0; i < 12; i++) await page.page.keyboard.press(".");
     assert.notEqual(await clock(), stepped, "time goes on from event to event");
     await page.page.keyboard.press("?");
     await page.region.getByRole("dialog").waitFor();

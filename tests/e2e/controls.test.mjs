@@ -47,3 +47,21 @@ test("a tool acts once on a double click, and never reverses its own effect", ()
     await page.button("Undo: resume mon.d").waitFor();
     page.assertNoComplaints();
   }));
+
+test("the digits open the tabs in order, N and B step, and Help starts with the legend", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=leader-dies&t=13000&autoplay=0");
+    for (const [index, tab] of (await page.region.getByRole("tab").all()).entries()) {
+      await page.region.press(String(index + 1));
+      assert.equal(await tab.getAttribute("aria-selected"), "true");
+    }
+    await page.region.press("n");
+    await page.until(async () => (await page.now()) > 13_000, "N goes forward");
+    await page.button("Play").waitFor();
+    const later = await page.now();
+    await page.region.press("b");
+    await page.until(async () => (await page.now()) < later, "B goes back");
+    await page.region.press("?");
+    const headings = await page.region.getByRole("dialog").getByRole("heading", { level: 3 }).allTextContents();
+    assert.deepEqual(headings, ["Legend", "Keyboard shortcuts", "Glossary"]);
+  }));

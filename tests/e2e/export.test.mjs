@@ -175,7 +175,7 @@ test("the scenario holds what was done, and gives the same run again", () =>
     await page.monitor("c").focus();
     await page.page.keyboard.press("k");
     await page.expectMonitor("c", "down");
-    for (let i = 0; i < 3; i++) await page.page.keyboard.press("m");
+    await page.seek(40_000);
     const scenario = (await save(page, /^Scenario/)).bytes.toString();
     assert.match(scenario, /^at 9s kill 2 by user$/m);
     const trace = await save(page, /^Trace/);

@@ -162,7 +162,7 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
     assert.equal(new Set(lines).size, lines.length);
 
     await page.region.press("Space");
-    await page.region.press("b");
+    await page.region.getByRole("slider", { name: "Timeline" }).press("PageDown");
     await hear(" from b, ");
     page.assertNoComplaints();
   }));

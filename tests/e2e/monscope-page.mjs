@@ -173,6 +173,11 @@ export class MonscopePage {
     return this.page.evaluate(() => document.querySelector("mon-scope").cluster.snapshot().at_ms);
   }
 
+  /** Moves the run to a time in milliseconds. */
+  seek(ms) {
+    return this.page.evaluate((at) => void document.querySelector("mon-scope").cluster.seek(at), ms);
+  }
+
   /** By how many pixels the page could be scrolled sideways. */
   overhang() {
     return this.page.evaluate(() => {
@@ -271,6 +276,13 @@ export class MonscopePage {
     const toggle = this.button("Time controls");
     if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.press("Enter");
     await this.region.getByRole("slider", { name: "Speed" }).waitFor();
+  }
+
+  /** Opens the form for breakpoints and the loop. */
+  async openBreakpoints() {
+    await this.openTimeControls();
+    await this.button(/^Stop when/).click();
+    await this.button("Time controls").press("Enter");
   }
 
   /** What takes minutes of virtual time passes in a moment: highest speed, never slowed down. */

@@ -68,8 +68,13 @@ test("a recording plays at the chosen speed, stops at its end, and loops", () =>
     await page.until(async () => (await position()) === end, "it reaches the end");
     await page.button("Play").waitFor();
 
-    await timeline.press("PageDown");
-    await timeline.press("[");
+    const [{ x, y, width, height }, { keyboard, mouse }] = [await timeline.boundingBox(), page.page];
+    await keyboard.down("Alt");
+    await mouse.move(x + width / 2, y + height / 2);
+    await mouse.down();
+    await mouse.move(x + width, y + height / 2, { steps: 3 });
+    await mouse.up();
+    await keyboard.up("Alt");
     const loop = page.region.getByRole("button", { name: /^looping from 03:2\d:\d\d to 03:2\d:\d\d$/ });
     await loop.waitFor();
     await page.button("Play").click();

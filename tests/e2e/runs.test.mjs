@@ -69,7 +69,7 @@ test("what somebody made is there again after a reload", () =>
     await page.page.reload();
     await clock(page, "9.000 s");
     await kill(page, "c");
-    for (let i = 0; i < 3; i++) await page.page.keyboard.press("n");
+    for (let i = 0; i < 3; i++) await page.page.keyboard.press(".");
     const time = await page.region.locator(".clock").textContent();
     assert.notEqual(time, "9.000 s");
     for (let again = 0; again < 2; again++) {
@@ -182,7 +182,7 @@ test("a run that makes way for another one comes back", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=peon-dies&t=9000&autoplay=0");
     await kill(page, "c");
-    await page.page.keyboard.press("n");
+    await page.page.keyboard.press(".");
     const time = await page.region.locator(".clock").textContent();
     const gallery = await page.gallery();
     await gallery.getByRole("link", { name: "Cold start" }).click();

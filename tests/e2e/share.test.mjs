@@ -36,7 +36,7 @@ test("a shared link shows the same picture, with all that was done", () =>
     await page.monitor("d").focus();
     await page.page.keyboard.press("k");
     await page.expectMonitor("d", "down");
-    for (let i = 0; i < 4; i++) await page.page.keyboard.press("n");
+    for (let i = 0; i < 4; i++) await page.page.keyboard.press(".");
     await page.button("Theme: system").click();
     await page.button("Theme: light").click();
     await page.panel("Log");

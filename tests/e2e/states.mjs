@@ -161,8 +161,7 @@ export const STATES = [
     name: "break points",
     part: ".time",
     enter: async (page) => {
-      await page.openTimeControls();
-      await page.button("Stop when …").click();
+      await page.openBreakpoints();
       await page.region.getByRole("combobox", { name: "Stop when …" }).fill("two_leaders");
       await page.button("Add").click();
       await page.region.getByRole("button", { name: "Remove two_leaders" }).waitFor();
@@ -172,15 +171,16 @@ export const STATES = [
     name: "the panels beside break points",
     part: ".tabs",
     enter: async (page) => {
-      await page.openTimeControls();
-      await page.button("Stop when …").click();
+      await page.openBreakpoints();
     },
   },
   {
     name: "a loop, and a run that was left",
     part: ".time",
     enter: async (page) => {
-      for (const key of ["[", "b", "h", "]"]) await page.region.press(key);
+      await page.openBreakpoints();
+      await page.button("to here").click();
+      for (const key of ["Escape", ",", "h"]) await page.region.press(key);
       await page.button("Return to the previous run").waitFor();
     },
   },

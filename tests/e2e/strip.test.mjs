@@ -75,20 +75,6 @@ test("a failover plays by phase, and the bar and the buttons move through it", (
     page.assertNoComplaints();
   }));
 
-test("marks and events of interest are jumped to, both ways", () =>
-  withPage({}, async (page) => {
-    const { clock, keys } = await at(page, 20_000);
-    await keys.press("Shift+M");
-    assert.equal(await clock(), 12, "mon.a is killed");
-    await keys.press("m");
-    assert.ok((await clock()) > 24, "mon.b wins");
-    await keys.press("b");
-    assert.ok((await clock()) < 24);
-    await page.button("Go to the next election event").click();
-    assert.ok((await clock()) > 24);
-    page.assertNoComplaints();
-  }));
-
 test("dragging the axis travels, and so does a drag in the lanes", () =>
   withPage({}, async (page) => {
     const { clock, box, mouse } = await at(page, 25_000);
@@ -218,7 +204,7 @@ test("acting in the past leaves the old run, which is offered back", () =>
     await page.expectVerdict("mon.b leads in epoch 6");
     await strip.focus();
     await keys.press("Home");
-    for (let i = 0; i < 3; i++) await keys.press("m");
+    await page.seek(12_000);
     const then = await clock();
     assert.ok(then < 30);
     await page.monitor("c").focus();
@@ -235,7 +221,7 @@ test("a break point stops the run where it becomes so; a bad one is explained", 
   withPage({}, async (page) => {
     const { clock } = await at(page, 11_000);
     await page.hurry();
-    await page.button("Stop when …").click();
+    await page.openBreakpoints();
     const field = page.region.getByRole("combobox", { name: "Stop when …" });
     await field.fill("outage <= 10s");
     await field.press("Enter");
@@ -257,7 +243,7 @@ test("what most people want to see stops the run by a button", () =>
   withPage({}, async (page) => {
     const { clock } = await at(page, 11_000);
     await page.hurry();
-    await page.button("Stop when …").click();
+    await page.openBreakpoints();
     await page.button("a leader is elected").click();
     await page.button("Play").click();
     await page.region.getByText("stopped: a leader is elected").waitFor();
@@ -273,10 +259,12 @@ test("what most people want to see stops the run by a button", () =>
 test("a section is played again and again", () =>
   withPage({ clock: "manual" }, async (page) => {
     const { strip, clock, keys, box, mouse } = await at(page, 14_000);
-    await keys.press("]");
+    await page.openBreakpoints();
+    await page.button("to here").click();
     await strip.focus();
     for (let i = 0; i < 6; i++) await keys.press("ArrowLeft");
-    await keys.press("[");
+    await page.button("from here").click();
+    await keys.press("Escape");
     const from = await clock();
     await page.region.getByRole("button", { name: /^looping .* to 14\.0 s$/ }).waitFor();
     await page.button("Play").click();

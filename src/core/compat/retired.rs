@@ -53,6 +53,7 @@ retired! {
     CaseStartPaste: PasteHint;
     CaseDiagnose: PasteRun CaseShowExample;
     PrintedNoAddresses: PrintedNoAddress;
+    HelpStep: HelpNext HelpMarks HelpLoop;
     CaseReading: PasteReading;
     CaseRefused: PasteFolder PasteUnreadable;
     CaseOneScenario: PasteFirst;

@@ -330,18 +330,15 @@ phrases! {
     TourReturn = "Return to your run",
 
     // Help.
-    HelpTitle = "Keyboard shortcuts and legend",
+    HelpTitle = "Legend and keyboard shortcuts",
     HelpKeys = "Keyboard shortcuts",
     HelpRead = "Legend",
     HelpWords = "Glossary",
     HelpPlay = "play / pause",
     HelpStep = "one event back / forward",
-    HelpNext = "previous / next election event",
     HelpStory = "previous / next step of a story",
     HelpPresent = "presenter mode: enlarge the cluster and the narration (press B to blank the screen)",
     StoryPresent = "Present",
-    HelpMarks = "next mark on the timeline (with Shift: the previous one)",
-    HelpLoop = "start / end a loop here",
     HelpStrip = "When the timeline has focus, press ←/→ to step, +/− to zoom, 0 to show the whole run, Shift+←/→ to \
         scroll, and Enter to select. Drag to move through time, Shift-drag to scroll, and Alt-drag to select a range \
         to loop. Use the mouse wheel to zoom.",

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::page::browser::icon;
 use crate::page::state::{Change, PageHandle, RunHandle};
-use crate::page::widgets::{icon_button, with_shortcut};
+use crate::page::widgets::icon_button;
 
 /// The label and condition of each common breakpoint.
 const PRESETS: [(Phrase, &str); 3] = [
@@ -121,9 +121,9 @@ pub fn view(page: &PageHandle) -> Html {
             .map(|(index, breakpoint)| render_item(index, &breakpoint.words))
             .collect::<Html>()
     });
-    let loop_bound_button = |label: Phrase, hint: Phrase, key: &'static str, is_start: bool| {
+    let loop_bound_button = |label: Phrase, hint: Phrase, is_start: bool| {
         html! {
-            <button type="button" aria-keyshortcuts={key} title={with_shortcut(lang, lang.say(hint), key)}
+            <button type="button" title={lang.say(hint)}
                 onclick={page.callback(move |page, _| set_loop_bound(&page.run, is_start))}>{ lang.say(label) }</button>
         }
     };
@@ -140,8 +140,8 @@ pub fn view(page: &PageHandle) -> Html {
             <span class="loop" role="group" aria-label={lang.say(Phrase::TimeLoop)}>
                 { lang.say(Phrase::TimeLoop) }
                 <span class="choice">
-                    { loop_bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, "[", true) }
-                    { loop_bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, "]", false) }
+                    { loop_bound_button(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, true) }
+                    { loop_bound_button(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, false) }
                 </span>
             </span>
         </form>
@@ -149,7 +149,7 @@ pub fn view(page: &PageHandle) -> Html {
 }
 
 /// Moves the start or the end of the loop to the playhead. The other bound is kept if it is still valid.
-pub fn set_loop_bound(run: &RunHandle, is_start: bool) {
+fn set_loop_bound(run: &RunHandle, is_start: bool) {
     let (now, end) = run.with_source(|source| (source.now(), source.end()));
     let (from, to) = run.loop_range().unwrap_or((Time::ZERO, end));
     run.set_loop_range(Some(if is_start {

@@ -5,7 +5,6 @@ use monscope_core::view::{Direction, Stride};
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use super::breakpoints;
 use super::toolbar::{HEAL_KEY, TOOLS, UNDO_KEY};
 use super::transport::{SPEEDS_MILLI, toggle_playback};
 use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
@@ -66,8 +65,6 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
         "PageDown" if has_story_steps => story::next_step(page),
         "PageUp" if has_story_steps => story::previous_step(page),
         "b" | "B" if page.is_presenting => page.dispatch(Change::BlankScreen(!page.is_screen_blank)),
-        "[" => breakpoints::set_loop_bound(&page.run, true),
-        "]" => breakpoints::set_loop_bound(&page.run, false),
         // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
         "Escape" if !page.handles_escape() => return,
         "Escape" => page.dispatch(Change::Escape),
@@ -95,11 +92,11 @@ fn is_timeline_key(target: &Element, key: &str) -> bool {
 /// Runs the shortcut for an uppercase `letter`. Returns whether the key was handled.
 fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, has_shift: bool) -> bool {
     match letter {
-        "N" if has_shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Forward),
-        "B" if has_shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Back),
+        "N" if !page.run.is_recorded() => page.run.skip_phase(Direction::Forward),
+        "B" if !page.run.is_recorded() => page.run.skip_phase(Direction::Back),
+        // A recording has no phases.
         "N" => page.run.skip(Stride::Election, Direction::Forward),
         "B" => page.run.skip(Stride::Election, Direction::Back),
-        "M" => page.run.skip(Stride::Mark, if has_shift { Direction::Back } else { Direction::Forward }),
         // The remaining shortcuts act on the simulation, so they apply only in the run view.
         _ if page.view != View::Run => return false,
         PRESENTER_MODE_KEY => page.dispatch(Change::SetPresenting(!page.is_presenting)),

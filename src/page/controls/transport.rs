@@ -101,9 +101,9 @@ fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
     html! {
         <div class="phase-row">
             <div class="moves">
-                { playback_button(page, "icon-only", Phrase::PhasesPrevious, "Shift+B", icon::STEP_BACK, skip_back) }
+                { playback_button(page, "icon-only", Phrase::PhasesPrevious, "B", icon::STEP_BACK, skip_back) }
                 { play_button }
-                { playback_button(page, "icon-only", Phrase::PhasesNext, "Shift+N", icon::STEP, skip_forward) }
+                { playback_button(page, "icon-only", Phrase::PhasesNext, "N", icon::STEP, skip_forward) }
             </div>
             // Hide the description of the current phase in a comparison, because it applies to only one of the runs.
             if page.for_second_run().is_none() {

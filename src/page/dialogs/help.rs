@@ -1,4 +1,4 @@
-//! The help dialog: keyboard shortcuts, a legend and the glossary.
+//! The help dialog: a legend, keyboard shortcuts and the glossary.
 
 use monscope_core::text::glossary::TERMS;
 use monscope_core::view::wording::Phrase;
@@ -13,15 +13,12 @@ use crate::page::widgets::Modal;
 pub const PRESENTER_MODE_KEY: &str = "V";
 pub const PASTE_KEY: &str = "O";
 
-const SHORTCUTS: [(&str, Phrase); 18] = [
+const SHORTCUTS: [(&str, Phrase); 15] = [
     ("Space", Phrase::HelpPlay),
-    ("Shift+B Shift+N", Phrase::PhasesHelp),
+    ("B N", Phrase::PhasesHelp),
     (", .", Phrase::HelpStep),
-    ("B N", Phrase::HelpNext),
-    ("M", Phrase::HelpMarks),
     ("PageUp PageDown", Phrase::HelpStory),
     (PRESENTER_MODE_KEY, Phrase::HelpPresent),
-    ("[ ]", Phrase::HelpLoop),
     ("Home", Phrase::HelpRestart),
     ("− +", Phrase::HelpSpeed),
     ("K R P C G E H", Phrase::HelpTools),
@@ -57,6 +54,8 @@ pub fn view(page: &PageHandle) -> Html {
                     </a>
                 </p>
             }
+            <h3>{ lang.say(Phrase::HelpRead) }</h3>
+            <ul>{ for LEGEND.iter().map(|phrase| html! { <li>{ lang.say(*phrase) }</li> }) }</ul>
             <h3>{ lang.say(Phrase::HelpKeys) }</h3>
             <dl>{ for shortcuts.map(|(key, phrase)| html! {
                 <><dt>{ for key.split(' ').map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
@@ -64,8 +63,6 @@ pub fn view(page: &PageHandle) -> Html {
             }) }</dl>
             <p>{ lang.say(Phrase::HelpFocused) }</p>
             <p>{ lang.say(Phrase::HelpStrip) }</p>
-            <h3>{ lang.say(Phrase::HelpRead) }</h3>
-            <ul>{ for LEGEND.iter().map(|phrase| html! { <li>{ lang.say(*phrase) }</li> }) }</ul>
             <h3>{ lang.say(Phrase::HelpWords) }</h3>
             <ul>{ for TERMS.iter().map(|term| html! {
                 <li><b>{ term.title(lang) }</b>{ ": " }{ term.means(lang) }</li>

@@ -17,7 +17,7 @@ use crate::page::state::{Change, PageHandle, use_page, use_run};
 use crate::page::widgets::{select, toggle_group};
 
 pub const PANEL: PanelEntry =
-    PanelEntry { id: "inspect", title: Phrase::InspectTitle, shortcut_key: "2", view: |_| html! { <InspectView /> } };
+    PanelEntry { id: "inspect", title: Phrase::InspectTitle, shortcut_key: "4", view: |_| html! { <InspectView /> } };
 
 const TIMER_BAR_WIDTH_PX: u32 = 132;
 

@@ -9,6 +9,6 @@ use crate::page::sequence::SequenceDiagram;
 pub const PANEL: PanelEntry = PanelEntry {
     id: "sequence",
     title: Phrase::SequenceTitle,
-    shortcut_key: "5",
+    shortcut_key: "2",
     view: |page| html! { <SequenceDiagram run={page.run.clone()} lang={page.lang} /> },
 };
