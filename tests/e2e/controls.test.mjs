@@ -65,3 +65,33 @@ test("the digits open the tabs in order, N and B step, and Help starts with the 
     const headings = await page.region.getByRole("dialog").getByRole("heading", { level: 3 }).allTextContents();
     assert.deepEqual(headings, ["Legend", "Keyboard shortcuts", "Glossary"]);
   }));
+
+test("the time controls move nothing, stay open during playback, and close on a click elsewhere", () =>
+  withPage({ clock: "manual", viewport: LAPTOP }, async (page) => {
+    await page.open(SANDBOX);
+    const before = await page.button("Play").boundingBox();
+    await page.button("Time controls").click();
+    assert.deepEqual(await page.button("Play").boundingBox(), before);
+    await page.button("Play").click();
+    assert.ok(await page.button("Real time").isVisible());
+    await page.button("Kill").click();
+    await page.button("Real time").waitFor({ state: "detached" });
+    assert.equal(await page.region.getByRole("status", { name: "Virtual time" }).textContent(), "9.000 s");
+  }));
+
+test("the way back to the previous run covers nothing, and a phone has the caption under the cluster", () =>
+  withPage({}, async (page) => {
+    await page.open(SANDBOX);
+    await page.seek(5_000);
+    await page.monitor("a").press("k");
+    for (const viewport of [LAPTOP, { width: 360, height: 740 }]) {
+      await page.page.setViewportSize(viewport);
+      await page.settle();
+      const row = await page.region.getByRole("group", { name: "Time", exact: true }).boundingBox();
+      const { y, height } = await page.button("Return to the previous run").boundingBox();
+      assert.ok(y >= row.y && y + height <= row.y + row.height);
+    }
+    const parts = [page.monitor("c"), page.region.getByRole("note"), page.button("Kill")];
+    const [monitor, caption, tool] = await Promise.all(parts.map((part) => part.boundingBox()));
+    assert.ok(monitor.y < caption.y && caption.y + caption.height <= tool.y);
+  }));

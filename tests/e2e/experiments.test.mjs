@@ -57,8 +57,8 @@ test("a sweep includes faults injected by hand, and a bar opens a run that can b
 test("a sweep of a healthy cluster adds a fault, and its results replace the cluster", () =>
   withPage({}, async (page) => {
     await page.open(SANDBOX);
-    await page.button("Time controls").click();
     const sheet = await openExperiment(page, "Sweep");
+    await page.button("Time controls").click();
     await page.button("To scale").waitFor();
     await sheet.getByText(/adds a fault.*kill mon\.a/).waitFor();
     await sweepLease(sheet);

@@ -40,6 +40,7 @@ test("the Tab key goes through the page once, and one sees where it is", () =>
     for (const name of ["Help", "Play", "Next phase", "Time controls", "Timeline"]) {
       assert.ok(names.includes(name), name);
     }
+    assert.ok(names.indexOf("Play") < Math.min(16, names.indexOf("Inspect")), names.join(" | "));
     // Rows and rings are one stop each: arrow keys go on from there.
     for (const group of [/^mon\.\w, /, /^(Select|Kill|Undo)/, /^(Why|Inspect|Log)$/]) {
       assert.equal(names.filter((name) => group.test(name)).length, 1, `${group} in ${names.join(" | ")}`);
@@ -186,13 +187,14 @@ test("a control that disappears passes the focus to one nearby", () =>
     page.assertNoComplaints();
   }));
 
-test("Escape closes the break points, then the time controls", () =>
+test("Escape closes the time controls, then the break points", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
     await page.button("Time controls").press("Enter");
     await page.button(/^Stop when/).press("Enter");
     await page.button("from here").press("Escape");
-    await expectFocus(page, /^Stop when/);
+    await page.button(/^Stop when/).waitFor({ state: "detached" });
+    await expectFocus(page, /^from here$/);
     await page.page.keyboard.press("Escape");
     await expectFocus(page, /^Time controls$/);
     assert.equal(await page.button("Time controls").getAttribute("aria-expanded"), "false");

@@ -182,7 +182,7 @@ test("on a phone, controls come into view when they unfold, and the hint covers 
 test("on a phone, Sandbox shows its faults and playback in one row each, and the sequence diagram gets room", () =>
   withPage({ viewport: PHONE, hasTouch: true }, async (page) => {
     await page.open("?mode=sandbox&autoplay=0");
-    for (const row of [[...FAULTS, "More tools", "Undo"], ["Play", "Real time", "Time controls"]]) {
+    for (const row of [[...FAULTS, "More tools", "Undo"], ["Play", "Time controls"]]) {
       const tops = await Promise.all(row.map(async (name) => (await page.button(name).boundingBox()).y));
       assert.equal(new Set(tops).size, 1, row.join());
       for (const name of row) await assertInView(page, page.button(name));

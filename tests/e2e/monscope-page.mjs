@@ -271,7 +271,7 @@ export class MonscopePage {
 
   // -- what a person does
 
-  /** Unfolds the controls that step by event, and set the speed and the timeline's scale. */
+  /** Opens the menu with the controls that step by event, and set the speed and the timeline's scale. */
   async openTimeControls() {
     const toggle = this.button("Time controls");
     if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.press("Enter");
@@ -289,9 +289,12 @@ export class MonscopePage {
   async hurry() {
     await this.openTimeControls();
     const realTime = this.button("Real time");
-    if ((await realTime.getAttribute("aria-pressed")) === "false") await realTime.click();
-    await this.region.getByRole("checkbox", { name: "slow down for messages" }).uncheck();
+    if (await realTime.count()) {
+      if ((await realTime.getAttribute("aria-pressed")) === "false") await realTime.click();
+      await this.region.getByRole("checkbox", { name: "slow down for messages" }).uncheck();
+    }
     await this.region.getByRole("slider", { name: "Speed" }).press("End");
+    await this.button("Time controls").click();
   }
 
   /** Drops a file of that text on the page. */

@@ -223,7 +223,8 @@ test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&notes=wait&t=12000");
     const { keyboard, mouse } = page.page;
-    await page.share("Present");
+    await page.openTimeControls();
+    await page.button("Present").click();
     const exit = page.button("Exit presenter mode");
     const isShown = () => exit.evaluate((button) => getComputedStyle(button.parentElement).opacity === "1");
     await exit.waitFor();

@@ -88,7 +88,7 @@ async function reachable(page) {
     await tab.press("Enter");
     for (const name of await pressable(page.region)) all.add(name);
   }
-  for (const menu of ["Share", "More"]) {
+  for (const menu of ["Share", "More", "Time controls"]) {
     if (!(await page.button(menu).isVisible())) continue;
     await page.button(menu).click();
     for (const name of await pressable(page.region)) all.add(name);

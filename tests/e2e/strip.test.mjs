@@ -12,6 +12,7 @@ async function at(page, ms, query = "", scale = "Compressed") {
   if (scale !== "Phases") {
     await page.openTimeControls();
     await page.button(scale).click();
+    await page.button("Time controls").click();
     await page.settle();
   }
   const strip = page.region.getByRole("slider", { name: "Timeline" });
@@ -68,6 +69,7 @@ test("a failover plays by phase, and the bar and the buttons move through it", (
     await expectPhase("Propose", "epoch 5");
 
     await bar.getByRole("button", { name: /^Detect/ }).click();
+    await page.openTimeControls();
     await page.button("Real time").click();
     await page.button("Play").click();
     await page.advance(2_000);
@@ -157,6 +159,7 @@ test("wheel and keys look closer, elsewhere, and at all of it", () =>
     await keys.press("0");
     assert.deepEqual(await times(300, 500, 700), [left, middle, right], "all of it, as in the beginning");
 
+    await page.openTimeControls();
     await page.button("To scale").click();
     await strip.focus();
     await keys.press("0");
@@ -298,7 +301,7 @@ for (const colorScheme of ["light", "dark"]) {
       await page.page.touchscreen.tap(box.x + box.width / 2, box.y + 1);
       assert.ok((await clock()) < 25);
       assert.equal(await strip.getAttribute("aria-valuemax"), "25000");
-      for (const name of ["Previous phase", "Play", "Next phase", "Real time", "Time controls"]) {
+      for (const name of ["Previous phase", "Play", "Next phase", "Time controls"]) {
         const button = await page.button(name).boundingBox();
         assert.ok(button.width >= 44 && button.height >= 44, name);
         assert.ok(button.x >= 0 && button.x + button.width <= 360 && button.y + button.height <= 740, name);
@@ -312,11 +315,12 @@ test("a story folds the time controls behind one button, which keeps the focus",
     await at(page, 22_500, "&notes=wait", "Phases");
     const transport = page.region.getByRole("group", { name: "Time", exact: true });
     const toggle = page.button("Time controls");
-    assert.equal(await transport.getByRole("button").count(), 5, "Previous, Play, Next, Real time and the toggle");
+    assert.equal(await transport.getByRole("button").count(), 4, "Previous, Play, Next and the toggle");
     assert.equal(await transport.getByRole("slider").count(), 0);
     await toggle.press("Enter");
     await transport.getByRole("slider", { name: "Speed" }).waitFor();
     await page.button("Step forward one event").waitFor();
+    assert.equal(await page.button("Real time").count(), 0);
     assert.equal(await toggle.getAttribute("aria-expanded"), "true");
     await page.page.keyboard.press("Enter");
     await page.button("Step forward one event").waitFor({ state: "detached" });

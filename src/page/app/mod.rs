@@ -17,8 +17,8 @@ use super::browser::{VisibilityObserver, icon, prefers_reduced_motion, scroll_in
 use super::controls::bar::TopBar;
 use super::controls::presenter::PresenterHelp;
 use super::controls::toolbar::Toolbar;
-use super::controls::transport::{Transport, playback_status, use_clock};
-use super::controls::{breakpoints, context_menu, keyboard, timeline_options};
+use super::controls::transport::{Transport, close_menu_on_click, playback_status, use_clock};
+use super::controls::{breakpoints, context_menu, keyboard};
 use super::dialogs::export::PrintSheet;
 use super::dialogs::share::{EmbedDialog, ShareDialog};
 use super::dialogs::{help, notifications, share};
@@ -27,12 +27,12 @@ use super::experiments::Experiments;
 use super::navigation::{SavedRun, mode_name, use_history};
 use super::panels::reference::ReferenceDialog;
 use super::panels::settings::SettingsView;
-use super::panels::{self, Panels};
+use super::panels::{self, Panels, WidthClass, use_width_class};
 use super::stage::announcements::LiveRegion;
 use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, legend, verdict};
 
-use super::phases::PhaseButtons;
+use super::phases::{PhaseButtons, PhaseSentence};
 use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
 use super::story::{self, Course, Story, TimelineCover};
 use super::timeline::{Timeline, has_phase_axis};
@@ -156,11 +156,12 @@ pub fn App(props: &AppProps) -> Html {
     );
     let onkeydown = page.callback(move |page, event| keyboard::on_key(page, event, is_keyboard_focus.emit(())));
     use_scroll_on_open(&root, ".tools", page.shows_all_tools);
-    use_scroll_on_open(&root, ".transport", page.shows_time_controls);
+    use_scroll_on_open(&root, ".time-menu", page.shows_time_controls);
     use_scroll_on_open(&root, ".stops", page.shows_breakpoints);
     // Scroll only on the standalone page. An embedded element that starts with one of these panels open would otherwise
     // scroll its host page.
     use_scroll_on_open(&root, ".body", standalone && (panels::shows_sequence(&page) || shows_editor));
+    let width_class = use_width_class(&root);
     let initial_load_count = *use_memo((), |()| load_count);
     let last_run = initial.last_run.clone().filter(|_| load_count == initial_load_count && in_story);
 
@@ -181,8 +182,12 @@ pub fn App(props: &AppProps) -> Html {
         _ => "panels",
     };
     let uses_phase_axis = has_phase_axis(&page);
-    // In a story, hide the button that ends a playback loop until the time controls are expanded.
-    let hides_time_controls = in_story && !page.shows_time_controls;
+    // A comparison has no caption, because it would apply to only one of the runs.
+    let mut caption =
+        (is_run_view && second_page.is_none()).then(|| html! { <PhaseSentence run={run.clone()} lang={page.lang} /> });
+    // On a phone, the tools would otherwise separate the caption from the cluster.
+    let stage_caption = caption
+        .take_if(|_| width_class == WidthClass::Phone && shown_parts.has_all() && !in_story && !page.is_presenting);
     let bool_attr = |is_set: bool| is_set.then_some("");
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
@@ -198,7 +203,7 @@ pub fn App(props: &AppProps) -> Html {
             data-blank={bool_attr(page.is_screen_blank)}
             data-presents={page.is_presenting.then_some(if page.has_presenter_panel { "panel" } else { "" })}
             data-time={if shown_parts.has(Panel::Timeline) { "strip" } else { "row" }}
-            {ontransitionend} {onfocusin} {onfocusout} {onkeydown}
+            {ontransitionend} {onfocusin} {onfocusout} {onkeydown} onclick={page.callback(close_menu_on_click)}
             ondragover={page.callback(transfer::on_drag_over)} ondragleave={page.callback(transfer::on_drag_leave)}
             ondrop={page.callback(transfer::on_drop)}>
             if shown_parts.has_top_bar() {
@@ -221,6 +226,7 @@ pub fn App(props: &AppProps) -> Html {
                         { comparison::run_heading(second) }
                         { with_page_context(second, render_stage(second, ring)) }
                     }
+                    { stage_caption.unwrap_or_default() }
                     if column == ColumnContent::Sandbox && !run.is_playing() && run.now() == Time::ZERO {
                         { render_start_button(&page) }
                     }
@@ -232,19 +238,14 @@ pub fn App(props: &AppProps) -> Html {
             if shown_parts.has_all() && is_run_view {
                 <Toolbar {in_story} />
             }
-            if has_panels {
-                { with_page_context(&inspected_page, html! { <Panels {in_story} /> }) }
-            }
             if has_time_bar {
-                <div class={classes!("time", uses_phase_axis.then_some("by-phase"))} part="time">
+                <div class={classes!("time", uses_phase_axis.then_some("by-phase"), (!has_panels).then_some("alone"))}
+                    part="time">
                     if shown_parts.has(Panel::Transport) {
-                        <Transport {clock} state={playback_status(run, page.lang)} />
+                        <Transport {clock} {caption} state={playback_status(run, page.lang)} />
                     }
                     if page.shows_breakpoints && is_run_view {
                         { breakpoints::view(&page) }
-                    }
-                    if shown_parts.has(Panel::Transport) && !hides_time_controls && !is_question_open {
-                        { timeline_options::corner_buttons(&page) }
                     }
                     if uses_phase_axis {
                         <PhaseButtons run={run.clone()} lang={page.lang} />
@@ -254,6 +255,10 @@ pub fn App(props: &AppProps) -> Html {
                         { with_page_context(second, render_second_timeline(second)) }
                     }
                 </div>
+            }
+            // The panels come after the playback controls, so that Tab reaches Pause before their many links.
+            if has_panels {
+                { with_page_context(&inspected_page, html! { <Panels {in_story} {width_class} /> }) }
             }
             if shown_parts.has_top_bar() {
                 <SettingsView />

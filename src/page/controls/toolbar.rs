@@ -55,14 +55,10 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
     let undo_text = undo_description(page);
-    // Extend the visible Undo label only when undoing an action. Undo can also restore the previous run, but that run's
-    // title may not fit in the row.
-    let action_text = undo_text.as_ref().filter(|_| page.last_action().is_some());
-    let format_undo_label = |description: Option<&String>| match description {
+    let undo_aria_label = match &undo_text {
         Some(description) => Phrase::ToolUndoWhat.with("what", description).text(lang),
         None => lang.owned(Phrase::ToolUndo),
     };
-    let undo_aria_label = format_undo_label(undo_text.as_ref());
     let undo_tooltip = if undo_text.is_some() {
         with_shortcut(lang, &undo_aria_label, UNDO_KEY)
     } else {
@@ -109,11 +105,11 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                         </button>
                     </div>
                 }
-                if !props.in_story || page.shows_all_tools || action_text.is_some() {
+                if !props.in_story || page.shows_all_tools || page.last_action().is_some() {
                     <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
                         aria-label={undo_aria_label} title={undo_tooltip} disabled={undo_text.is_none()}
                         onclick={page.callback(|page, _| page.undo())}>
-                        { icon::UNDO.view() }<span>{ format_undo_label(action_text) }</span>
+                        { icon::UNDO.view() }<span>{ lang.say(Phrase::ToolUndo) }</span>
                     </button>
                 }
             </div>
@@ -145,7 +141,7 @@ fn render_hint(page: &PageHandle) -> Html {
     let can_partition = tool == Tool::Partition && (1..monitor_count).contains(&picked_names.len());
     html! {
         <div class="hint">
-            <span role="status">{ svg::line(&text) }</span>
+            <span role="status">{ (tool != Tool::Select).then(|| svg::line(&text)) }</span>
             if can_partition {
                 <button type="button" class="solid"
                     onclick={page.callback(|page, _| page.for_inspected_run().partition(&page.picked_mons))}>

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::breakpoints::breakpoint_label;
 use super::timeline_options;
 use crate::page::browser::{Icon, icon, prefers_reduced_motion};
-use crate::page::phases::PhaseSentence;
 use crate::page::stage::svg::provenance_mark;
 use crate::page::state::{Change, PageHandle, RunHandle, UpdateRate, use_page, use_run};
 use crate::page::widgets::with_shortcut;
@@ -26,10 +25,11 @@ pub struct TransportProps {
     pub clock: NodeRef,
     /// The playback status to show beside the clock, such as "paused".
     pub state: Option<String>,
+    pub caption: Option<Html>,
 }
 
-/// The playback controls. A simulation has a row of buttons that step by election phase, and an optional row that steps
-/// by event. A recording has only the event row.
+/// The playback controls. A simulation has one row, and a menu for the less common controls. A recording has no
+/// caption, which leaves room for all of its controls in the row.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let page = &use_page();
@@ -51,25 +51,57 @@ pub fn Transport(props: &TransportProps) -> Html {
     };
     html! {
         <div class="playback" role="group" aria-label={lang.say(Phrase::TimeLabel)}>
-            if !is_recorded {
-                { phase_row(page, play_button.clone(), clock.clone()) }
-            }
-            if is_recorded || page.shows_time_controls {
-                <div class={classes!("transport", is_recorded.then_some("recorded"))}>
-                    { event_buttons(page, is_recorded.then_some(play_button)) }
-                    if is_recorded {
-                        { clock }{ provenance_legend(lang) }
-                    }
-                    <div class="pace">
-                        { speed_slider(page) }
-                        if !is_recorded && page.run.real_time_speed().is_some() {
-                            { slow_down_checkbox(page) }
-                        }
-                    </div>
+            if is_recorded {
+                <div class="transport recorded">
+                    { event_buttons(page, Some(play_button)) }{ clock }{ timeline_options::corner_buttons(page) }
+                    { provenance_legend(lang) }
+                    <div class="pace">{ speed_slider(page) }</div>
                     <div class="more">{ timeline_options::view(page) }</div>
                 </div>
+            } else {
+                { phase_row(page, play_button, props.caption.clone(), clock) }
+                if page.shows_time_controls { { time_menu(page) } }
             }
         </div>
+    }
+}
+
+/// Renders the less common controls. They stay open while the user steps or adjusts the speed.
+fn time_menu(page: &PageHandle) -> Html {
+    let (lang, is_real_time) = (page.lang, page.run.real_time_speed().is_some());
+    let toggle_real_time = page.callback(move |page, _| {
+        page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME_SPEED_MILLI));
+        page.run.set_clock(|clock| clock.slow_down = false);
+    });
+    html! {
+        <div class="time-menu" role="group" aria-label={lang.say(Phrase::RecordedControls)}>
+            <div>
+                { event_buttons(page, None) }
+                if page.parts.has_top_bar() {
+                    <button type="button" class="line" onclick={page.on_click(Change::SetPresenting(true))}>
+                        { lang.say(Phrase::StoryPresent) }</button>
+                }
+            </div>
+            { speed_slider(page) }
+            // A story sets its own pace, unless its link has a `speed`.
+            if is_real_time || !page.run.story().is_followed() {
+                <div>
+                    <button type="button" class={if is_real_time { "solid" } else { "line" }}
+                        aria-pressed={is_real_time.to_string()} title={lang.say(Phrase::PhasesRealTimeHint)}
+                        onclick={toggle_real_time}>{ lang.say(Phrase::PhasesRealTime) }</button>
+                    if is_real_time { { slow_down_checkbox(page) } }
+                </div>
+            }
+            <div>{ timeline_options::view(page) }</div>
+        </div>
+    }
+}
+
+/// Closes the menu when the user clicks outside the playback controls.
+pub fn close_menu_on_click(page: &PageHandle, event: MouseEvent) {
+    let is_outside = |target: Element| matches!(target.closest(".playback"), Ok(None));
+    if page.shows_time_controls && event.target_dyn_into().is_some_and(is_outside) {
+        page.dispatch(Change::ShowTimeControls(false));
     }
 }
 
@@ -89,15 +121,10 @@ fn playback_button(
     }
 }
 
-fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
+fn phase_row(page: &PageHandle, play_button: Html, caption: Option<Html>, clock: Html) -> Html {
     let (lang, speed_milli) = (page.lang, page.run.clock().speed_milli());
-    let is_real_time = page.run.real_time_speed().is_some();
     let skip_back = |run: &RunHandle| run.skip_phase(Direction::Back);
     let skip_forward = |run: &RunHandle| run.skip_phase(Direction::Forward);
-    let toggle_real_time = page.callback(move |page, _| {
-        page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME_SPEED_MILLI));
-        page.run.set_clock(|clock| clock.slow_down = false);
-    });
     html! {
         <div class="phase-row">
             <div class="moves">
@@ -105,17 +132,15 @@ fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
                 { play_button }
                 { playback_button(page, "icon-only", Phrase::PhasesNext, "N", icon::STEP, skip_forward) }
             </div>
-            // Hide the description of the current phase in a comparison, because it applies to only one of the runs.
-            if page.for_second_run().is_none() {
-                <PhaseSentence run={page.run.clone()} {lang} />
+            { caption.unwrap_or_default() }
+            // A story starts and ends its own loops.
+            if !page.run.story().is_shown() || page.shows_time_controls {
+                { timeline_options::corner_buttons(page) }
             }
             { clock }
-            if speed_milli != REAL_TIME_SPEED_MILLI && !page.shows_time_controls {
+            if speed_milli != REAL_TIME_SPEED_MILLI {
                 <span class="speed-note">{ lang.say(Phrase::TimeSpeedLabel) }{ format_speed(speed_milli) }</span>
             }
-            <button type="button" class={classes!("line", "real-time", is_real_time.then_some("on"))}
-                aria-pressed={is_real_time.to_string()} title={lang.say(Phrase::PhasesRealTimeHint)}
-                onclick={toggle_real_time}>{ lang.say(Phrase::PhasesRealTime) }</button>
             <button type="button" class="icon-only unfold" aria-expanded={page.shows_time_controls.to_string()}
                 aria-label={lang.say(Phrase::RecordedControls)} title={lang.say(Phrase::RecordedControls)}
                 onclick={page.on_click(Change::ShowTimeControls(!page.shows_time_controls))}>
@@ -124,17 +149,22 @@ fn phase_row(page: &PageHandle, play_button: Html, clock: Html) -> Html {
     }
 }
 
-/// Renders the buttons that restart the run or step through it, with `play_button` in the middle.
+/// Renders the buttons that restart the run or step through it, with `play_button` in the middle. Only a recording,
+/// which has no phases, steps by election event.
 fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
     let step = |name, key, icon, action| playback_button(page, "icon-only", name, key, icon, action);
     html! {
         <div class="moves">
             { step(Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
-            { step(Phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip(Stride::Election, Direction::Back)) }
+            if page.run.is_recorded() {
+                { step(Phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip(Stride::Election, Direction::Back)) }
+            }
             { step(Phrase::TimeStepBack, ",", icon::STEP_BACK, |run| run.skip(Stride::Event, Direction::Back)) }
             { for play_button }
             { step(Phrase::TimeStep, ".", icon::STEP, |run| run.skip(Stride::Event, Direction::Forward)) }
-            { step(Phrase::TimeNext, "N", icon::NEXT, |run| run.skip(Stride::Election, Direction::Forward)) }
+            if page.run.is_recorded() {
+                { step(Phrase::TimeNext, "N", icon::NEXT, |run| run.skip(Stride::Election, Direction::Forward)) }
+            }
         </div>
     }
 }
@@ -148,8 +178,7 @@ fn slow_down_checkbox(page: &PageHandle) -> Html {
     html! {
         <label class="check">
             <input type="checkbox" checked={page.run.clock().slow_down} {onchange} />
-            <span>{ page.lang.say(Phrase::TimeSlowDown) }<span class="rest">
-                { page.lang.say(Phrase::TimeWhileFlying) }</span></span>
+            <span>{ page.lang.say(Phrase::TimeSlowDown) }{ page.lang.say(Phrase::TimeWhileFlying) }</span>
         </label>
     }
 }

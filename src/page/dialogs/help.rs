@@ -56,6 +56,7 @@ pub fn view(page: &PageHandle) -> Html {
             }
             <h3>{ lang.say(Phrase::HelpRead) }</h3>
             <ul>{ for LEGEND.iter().map(|phrase| html! { <li>{ lang.say(*phrase) }</li> }) }</ul>
+            <p>{ lang.say(Phrase::HintSelect) }</p>
             <h3>{ lang.say(Phrase::HelpKeys) }</h3>
             <dl>{ for shortcuts.map(|(key, phrase)| html! {
                 <><dt>{ for key.split(' ').map(|key| html! { <kbd>{ key }</kbd> }) }</dt>

@@ -27,6 +27,7 @@ use super::widgets::{icon_button, on_tab_list_key};
 const MIN_WIDE_WIDTH_PX: i32 = 1600;
 /// Maximum page width at which the panels are below the cluster view. Must match the style sheet.
 const MAX_NARROW_WIDTH_PX: i32 = 959;
+const MAX_PHONE_WIDTH_PX: i32 = 639;
 
 pub struct PanelEntry {
     /// Identifies the panel in the DOM and, where supported, in the `panel` and `show` URL parameters.
@@ -54,10 +55,12 @@ pub fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static Pane
 pub struct PanelsProps {
     /// Whether a story is shown, which collapses the panel until the user opens a tab.
     pub in_story: bool,
+    pub width_class: WidthClass,
 }
 
-#[derive(Clone, Copy, Default, PartialEq)]
-enum WidthClass {
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum WidthClass {
+    Phone,
     Narrow,
     #[default]
     Medium,
@@ -68,8 +71,7 @@ enum WidthClass {
 pub fn Panels(props: &PanelsProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
-    let node = use_node_ref();
-    let width_class = use_width_class(&node);
+    let width_class = props.width_class;
 
     let mut panels: Vec<&PanelEntry> = available_panels(page).collect();
     let Some(first_panel) = panels.first().copied() else {
@@ -82,7 +84,7 @@ pub fn Panels(props: &PanelsProps) -> Html {
         let log_panel = panels.iter().find(|panel| panel.id == log::PANEL.id);
         let second_panel = second_panel.or(log_panel.copied()).unwrap_or(panels[0]);
         return html! {
-            <aside ref={node} class="two">
+            <aside class="two">
                 <div class="side">{ tab_group(page, &[first_panel], first_panel, TabStyle::default()) }</div>
                 <div class="side">{ tab_group(page, &panels, second_panel, TabStyle::default()) }</div>
             </aside>
@@ -91,9 +93,9 @@ pub fn Panels(props: &PanelsProps) -> Html {
     // Also use the narrow style when all tabs are shown, because they leave no room for buttons beside them.
     let style = TabStyle {
         in_story: props.in_story,
-        is_narrow: width_class == WidthClass::Narrow || panels.len() == PANELS.len(),
+        is_narrow: matches!(width_class, WidthClass::Phone | WidthClass::Narrow) || panels.len() == PANELS.len(),
     };
-    html! { <aside ref={node}>{ tab_group(page, &panels, open_panel.unwrap_or(first_panel), style) }</aside> }
+    html! { <aside>{ tab_group(page, &panels, open_panel.unwrap_or(first_panel), style) }</aside> }
 }
 
 #[derive(Clone, Copy, Default)]
@@ -114,15 +116,15 @@ pub fn shows_sequence(page: &PageHandle) -> bool {
 
 /// Returns the page's width class, and rerenders when it changes.
 #[hook]
-fn use_width_class(node: &NodeRef) -> WidthClass {
-    let width_class = use_state(WidthClass::default);
+pub fn use_width_class(root: &NodeRef) -> WidthClass {
+    let width_class = use_state_eq(WidthClass::default);
     let setter = width_class.setter();
-    use_element(node, (), move |aside: Element| {
-        let page_root = aside.closest(".monscope").ok()??;
+    use_element(root, (), move |page_root: Element| {
         let observed_root = page_root.clone();
         SizeObserver::new(&page_root, move || {
             setter.set(match observed_root.client_width() {
-                ..=MAX_NARROW_WIDTH_PX => WidthClass::Narrow,
+                ..=MAX_PHONE_WIDTH_PX => WidthClass::Phone,
+                width if width <= MAX_NARROW_WIDTH_PX => WidthClass::Narrow,
                 MIN_WIDE_WIDTH_PX.. => WidthClass::Wide,
                 _ => WidthClass::Medium,
             });

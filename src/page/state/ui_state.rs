@@ -162,7 +162,7 @@ pub struct UiState {
     pub shows_all_tools: bool,
     /// Whether the Why panel lists every step of a decision.
     pub shows_all_steps: bool,
-    /// Whether the second row of playback controls is shown.
+    /// Whether the menu of the playback controls is open.
     pub shows_time_controls: bool,
     pub view: View,
     /// The search text that filters the list of lessons and stories.
@@ -284,7 +284,7 @@ impl Reducible for UiState {
             Change::CollapseWhy => (ui.tab, ui.is_why_expanded, ui.selected_event) = ("", false, None),
             Change::SetPresenting(is_presenting) => {
                 if is_presenting {
-                    (ui.view, ui.experiment) = (View::Run, None);
+                    (ui.view, ui.experiment, ui.shows_time_controls) = (View::Run, None, false);
                 }
                 (ui.is_presenting, ui.has_presenter_panel, ui.is_screen_blank, ui.menu) =
                     (is_presenting, false, false, None);
@@ -379,7 +379,9 @@ impl UiState {
         if std::mem::take(&mut self.is_screen_blank) || self.close_menu() || self.dialog.take().is_some() {
             return;
         }
-        if self.tool != Tool::Select {
+        if self.shows_time_controls {
+            self.shows_time_controls = false;
+        } else if self.tool != Tool::Select {
             self.tool = Tool::Select;
             self.picked_mons.clear();
         } else if self.open_sheet_name().is_some() {
@@ -392,8 +394,6 @@ impl UiState {
             self.shows_breakpoints = false;
         } else if self.selected_event.is_some() {
             self.selected_event = None;
-        } else if self.shows_time_controls && !self.is_presenting {
-            self.shows_time_controls = false;
         } else if self.selected.take().is_none() {
             // Close the presenter's panel first. The next Escape leaves presenter mode.
             self.is_presenting = std::mem::take(&mut self.has_presenter_panel);

@@ -44,9 +44,6 @@ pub fn menu(page: &PageHandle) -> Html {
                 if has_standalone_page() && has_scenario && has_run {
                     { render_item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
                 }
-                if !is_troubleshooting {
-                    { render_item(Phrase::StoryPresent, Change::SetPresenting(true)) }
-                }
                 if has_run {
                     <div role="group" aria-label={lang.say(Phrase::ExportTitle)}>
                         <span aria-hidden="true">{ lang.say(Phrase::ExportTitle) }</span>
