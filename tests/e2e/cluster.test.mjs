@@ -69,6 +69,7 @@ test("quorum exit leaves a monitor outside, quorum enter brings it back", () =>
     await page.monitor("d").click();
     await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c e" }));
     await page.expectVisible(page.verdictLines.filter({ hasText: "mon.d is out of quorum" }));
+    await (await page.tool("Quorum enter")).click();
     await page.monitor("d").click();
     await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c d e" }));
     page.assertNoComplaints();
@@ -190,3 +191,22 @@ test("in every frame of a failover, the headline and the sentence agree with the
     await page.until(checkFrame, "mon.b has won", 16);
     assert.ok(compared.has("2") && compared.has("3"), `vote counts compared: ${[...compared]}`);
   }));
+
+for (const name of ["Embed", "Export"]) {
+  test(`${name} replaces the names of an imported cluster on request, and stays open`, () =>
+    withPage({}, async (page) => {
+      await page.open("?autoplay=0");
+      await simulateCluster(page, await pasted("quorum_status.peon_down.json"));
+      await page.share(name);
+      const dialog = page.region.getByRole("dialog", { name });
+      await dialog.getByRole("button", { name: "Replace all names, addresses and sites" }).click();
+      const readText = async () => {
+        if (name === "Embed") return dialog.getByRole("textbox").inputValue();
+        const saved = page.page.waitForEvent("download");
+        await dialog.getByRole("button", { name: /^Scenario/ }).click();
+        return readFile(await (await saved).path(), "utf8");
+      };
+      assert.match(await readText(), /MON_5/);
+      page.assertNoComplaints();
+    }));
+}

@@ -9,15 +9,9 @@ import { harness } from "./harness.mjs";
 
 const withPage = harness();
 
-/** Chooses an item of the Share menu. */
-async function choose(page, item) {
-  await page.button("Share").click();
-  await page.region.getByRole("menuitem", { name: item }).click();
-}
-
 /** What is saved then: its name and its bytes. */
 async function save(page, item) {
-  const [download] = await Promise.all([page.page.waitForEvent("download"), choose(page, item)]);
+  const [download] = await Promise.all([page.page.waitForEvent("download"), page.export(item)]);
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
@@ -201,9 +195,12 @@ test("texts can be copied, and the menu goes by keyboard", () =>
     await keys.press("Enter");
     // Nobody goes along a menu before it is there.
     await focused(page.region.getByRole("menuitem").first());
+    assert.deepEqual(await page.region.getByRole("menuitem").allTextContents(), ["Link", "Embed", "Export"]);
     await keys.press("End");
-    await keys.press("ArrowUp");
-    await focused(page.region.getByRole("menuitem", { name: "Copy the scenario" }));
+    await keys.press("Enter");
+    await focused(page.button("Close"));
+    for (let i = 0; i < 8; i++) await keys.press("Tab");
+    await focused(page.button("Copy the scenario"));
     await keys.press("Enter");
     await page.region.getByRole("status").filter({ hasText: "Copied." }).waitFor();
     assert.match(await page.page.evaluate(() => navigator.clipboard.readText()), /^title The leader dies\n/);

@@ -209,9 +209,10 @@ test("two languages on one page: questions", () =>
 test("two languages on one page: exports from the shared worker", () =>
   inBothLanguages(FULL, "", async (element, texts) => {
     await element.getByRole("button", { name: texts.export, exact: true }).click();
+    await element.getByRole("menuitem").last().click();
     const [download] = await Promise.all([
       element.page().waitForEvent("download"),
-      element.getByRole("menuitem", { name: texts.animation }).click(),
+      element.getByRole("button", { name: texts.animation }).click(),
     ]);
     const text = (await readFile(await download.path(), "utf8")).replace(/<[^>]*>/g, "");
     for (const expected of [texts.title, texts.leads]) assert.ok(text.includes(expected), expected);

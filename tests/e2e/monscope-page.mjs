@@ -243,6 +243,12 @@ export class MonscopePage {
     await this.region.getByRole("menuitem", { name, exact: true }).click();
   }
 
+  /** Chooses a format in the Export dialog. */
+  async export(name) {
+    await this.share("Export");
+    await this.region.getByRole("dialog", { name: "Export" }).getByRole("button", { name }).click();
+  }
+
   /** Presses a button of the top bar, which a narrow page keeps in its More menu. */
   async pressInBar(name) {
     if (await this.button(name).isVisible()) return this.button(name).click();

@@ -115,8 +115,8 @@ test("a recorded monitor filters the event log, and opens no menu", () =>
 test("a recording is exported as an image, but not as a scenario or trace", () =>
   withPage({}, async (page) => {
     const { clock } = await openRecording(page);
-    await page.button("Share").click();
-    const items = page.region.getByRole("menuitem");
+    await page.share("Export");
+    const items = page.region.getByRole("dialog").getByRole("button");
     await items.first().waitFor();
     assert.equal(await items.filter({ hasText: /scenario|trace|step/i }).count(), 0);
     const saved = page.page.waitForEvent("download");

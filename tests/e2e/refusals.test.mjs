@@ -24,8 +24,8 @@ for (const route of ["Add", "Stop here next time"]) {
 }
 
 const COPY_ACTIONS = {
-  "a scenario": (page) => page.share("Copy the scenario"),
-  "a trace": (page) => page.share("Copy the trace"),
+  "a scenario": (page) => page.export("Copy the scenario"),
+  "a trace": (page) => page.export("Copy the trace"),
   async "a link"(page) {
     await page.share("Link");
     await page.button("Copy").click();

@@ -157,8 +157,7 @@ test("the trace of a long run is written while the page goes on, or given up", (
     await clock(page, "3600.000 s");
     await page.page.evaluate(slowDownJobs);
     const choose = async () => {
-      await page.button("Share").click();
-      await page.region.getByRole("menuitem", { name: "Trace so far" }).click();
+      await page.export("Trace so far");
       await page.region.getByRole("progressbar").filter({ hasText: "Writing the trace" }).waitFor();
     };
     await choose();

@@ -122,6 +122,7 @@ export const STATES = [
   { name: "the gallery", part: ".learn", enter: (page) => page.gallery() },
   { name: "the Share menu", part: ".menu", enter: (page) => page.button("Share").click() },
   { name: "a link to this moment", part: "dialog", enter: (page) => page.share("Link") },
+  { name: "the export formats", part: "dialog", enter: (page) => page.share("Export") },
   { name: "the front page", search: "?autoplay=0", enter: (page) => page.button("Continue").waitFor() },
   {
     name: "a story with all tools and time controls",

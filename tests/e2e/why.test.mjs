@@ -289,10 +289,9 @@ test("the sequence diagram follows the clock, seeks, expands and is exported", (
     await row(/Paxos: 3 collect/).press("Enter");
     await current(/Paxos: 3 collect/).waitFor();
     await row(/collect from mon\.b/).waitFor();
-    await page.button("Share").click();
     const [download] = await Promise.all([
       page.page.waitForEvent("download"),
-      page.region.getByRole("menuitem", { name: "Sequence diagram (SVG)" }).click(),
+      page.export("Sequence diagram (SVG)"),
     ]);
     assert.equal(download.suggestedFilename(), "leader-dies-sequence.svg");
     page.assertNoComplaints();

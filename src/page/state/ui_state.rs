@@ -78,6 +78,7 @@ pub enum Dialog {
     Help,
     Share,
     Embed,
+    Export,
     /// The manual's section about a branch of the election code.
     Reference(Branch),
 }

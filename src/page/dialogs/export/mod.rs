@@ -34,7 +34,7 @@ enum ExportAction {
     CopyScenario,
 }
 
-const MENU_ITEMS: [(ExportAction, Phrase); 9] = [
+const EXPORTS: [(ExportAction, Phrase); 9] = [
     (ExportAction::Svg, Phrase::ExportSvg),
     (ExportAction::Png, Phrase::ExportPng),
     (ExportAction::SequenceDiagram, Phrase::SequenceExport),
@@ -46,10 +46,9 @@ const MENU_ITEMS: [(ExportAction, Phrase); 9] = [
     (ExportAction::CopyTrace, Phrase::ExportCopyTrace),
 ];
 
-pub fn menu_items(run: &RunHandle, ui: &UiHandle) -> Html {
+pub fn buttons(run: &RunHandle, ui: &UiHandle) -> Html {
     let render_item = |(action, phrase): &(ExportAction, Phrase)| {
         let (run, ui, action) = (run.clone(), ui.clone(), *action);
-        let item_class = (action == ExportAction::CopyScenario).then_some("last");
         let label = ui.lang.say(*phrase);
         let onclick = Callback::from(move |event: MouseEvent| {
             let clicked_item = event.target_dyn_into::<Element>();
@@ -57,15 +56,15 @@ pub fn menu_items(run: &RunHandle, ui: &UiHandle) -> Html {
             if let Some(page_root) = page_root {
                 spawn_local(export(run.clone(), ui.clone(), action, page_root));
             }
-            ui.dispatch(Change::CloseMenu);
+            ui.dispatch(Change::CloseDialog);
         });
-        html! { <button type="button" role="menuitem" class={item_class} tabindex="-1" {onclick}>{ label }</button> }
+        html! { <button type="button" class="line" {onclick}>{ label }</button> }
     };
     // A recording can be exported only as SVG or PNG. The other formats need a scenario to replay.
     let is_available = |(action, _): &&(ExportAction, Phrase)| {
         !run.is_recorded() || matches!(action, ExportAction::Svg | ExportAction::Png)
     };
-    MENU_ITEMS.iter().filter(is_available).map(render_item).collect()
+    EXPORTS.iter().filter(is_available).map(render_item).collect()
 }
 
 /// Runs an export, and reports its outcome in a notification if necessary.

@@ -7,9 +7,11 @@ use web_sys::Element;
 use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
-use super::{ShareProps, folder_url, has_questions, select_on_focus, share_options, use_copy_button, use_link};
+use super::{
+    ShareProps, anonymize_button, folder_url, has_questions, select_on_focus, share_options, use_copy_button, use_link,
+};
 use crate::page::browser::{listen, use_element};
-use crate::page::state::{PageHandle, View, use_page};
+use crate::page::state::{Dialog, PageHandle, View, use_page, use_run};
 use crate::page::widgets::{Modal, toggle_group};
 
 /// The kinds of page that a snippet can be generated for, each with its label and usage hint.
@@ -77,8 +79,10 @@ fn render_preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
 pub fn EmbedDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let options = use_memo((), |()| element_options(page));
-    let iframe_options = use_memo((), |()| PageOptions {
+    // Anonymizing loads another run.
+    let load_count = use_run(&page.run, |run| run.revision().loads);
+    let options = use_memo(load_count, |_| element_options(page));
+    let iframe_options = use_memo(load_count, |_| PageOptions {
         embed: true,
         autoplay: Some(options.autoplay.is_some()),
         ..(*options).clone()
@@ -93,7 +97,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let is_figure = supports_figure && *prefers_figure;
     let element_choices = [(true, lang.say(Phrase::EmbedFigure)), (false, lang.say(Phrase::EmbedApplication))];
     let on_choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
-    let figure_options = use_memo((), |()| figure_options(page));
+    let figure_options = use_memo(load_count, |_| figure_options(page));
     let options = if is_figure { figure_options } else { options };
     let embed_code = match is_figure {
         true => host.figure_snippet(&folder_url(), &options, true),
@@ -122,8 +126,11 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
                 aria-label={lang.say(Phrase::EmbedLines)} value={embed_code}
                 onfocus={Callback::from(select_on_focus)} />
             { copy_button }
+            if page.view != View::Troubleshoot {
+                { anonymize_button(page, Dialog::Embed) }
+            }
             <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={preview_node}>
-                { render_preview(&options, is_figure, lang) }
+                <div key={load_count}>{ render_preview(&options, is_figure, lang) }</div>
             </div>
         </div>
     };

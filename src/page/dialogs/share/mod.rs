@@ -24,7 +24,7 @@ use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
 
 pub use embed::EmbedDialog;
 
-/// The Share menu: link, embed, presenter mode and exports.
+/// The Share menu: Link, Embed and Export.
 pub fn menu(page: &PageHandle) -> Html {
     let lang = page.lang;
     let render_item = |label: Phrase, change: Change| menu_item(lang.say(label), page.on_click(change));
@@ -45,16 +45,23 @@ pub fn menu(page: &PageHandle) -> Html {
                     { render_item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
                 }
                 if has_run {
-                    <div role="group" aria-label={lang.say(Phrase::ExportTitle)}>
-                        <span aria-hidden="true">{ lang.say(Phrase::ExportTitle) }</span>
-                        { export::menu_items(&page.run, &page.ui) }
-                    </div>
-                }
-                if !is_troubleshooting {
-                    { anonymize_button(page, Some("menuitem"), None) }
+                    { render_item(Phrase::ExportTitle, Change::Dialog(Dialog::Export)) }
                 }
             }
         </MenuButton>
+    }
+}
+
+pub fn export_dialog(page: &PageHandle) -> Html {
+    html! {
+        <Modal title={page.lang.say(Phrase::ExportTitle)} is_sticky=false>
+            <div class="paste">
+                <div class="exports">{ export::buttons(&page.run, &page.ui) }</div>
+                if page.view != View::Troubleshoot {
+                    { anonymize_button(page, Dialog::Export) }
+                }
+            </div>
+        </Modal>
     }
 }
 
@@ -122,8 +129,8 @@ pub struct ShareProps {
 }
 
 /// Replaces the cluster's real names with neutral ones, so that links and exports do not reveal them. Keeps the
-/// playback position.
-fn anonymize(page: &PageHandle, next_dialog: Option<Dialog>) {
+/// playback position, and leaves `dialog` open.
+fn anonymize(page: &PageHandle, dialog: Dialog) {
     page.dispatch(Change::Case(CaseChange::Anonymize(true)));
     if page.view == View::Troubleshoot {
         return;
@@ -133,22 +140,18 @@ fn anonymize(page: &PageHandle, next_dialog: Option<Dialog>) {
     page.run.go_to_moment(at, events);
     page.run.set_playing(false);
     page.dispatch(Change::RunLoaded);
-    next_dialog.into_iter().for_each(|dialog| page.dispatch(Change::Dialog(dialog)));
+    page.dispatch(Change::Dialog(dialog));
 }
 
 /// Renders the button that anonymizes the cluster, if it was imported.
-pub fn anonymize_button(page: &PageHandle, role: Option<&'static str>, next_dialog: Option<Dialog>) -> Html {
+fn anonymize_button(page: &PageHandle, dialog: Dialog) -> Html {
     if !is_imported_from_ceph(page) {
         return Html::default();
     }
-    let on_anonymize = page.callback(move |page, _: MouseEvent| {
-        page.dispatch(Change::CloseMenu);
-        anonymize(page, next_dialog.clone());
-    });
+    let on_anonymize = page.callback(move |page, _: MouseEvent| anonymize(page, dialog.clone()));
     html! {
         <>
-            <button type="button" {role} tabindex={role.map(|_| "-1")} class={role.is_none().then_some("line")}
-                onclick={on_anonymize}>{ page.lang.say(Phrase::ShareNameless) }</button>
+            <button type="button" class="line" onclick={on_anonymize}>{ page.lang.say(Phrase::ShareNameless) }</button>
             <span class="reason">{ page.lang.say(Phrase::ShareNamelessRemoves) }</span>
         </>
     }
@@ -187,7 +190,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
                 value={link} onfocus={Callback::from(select_on_focus)} />
             { copy_button }
             if mode_fragment.is_none() {
-                { anonymize_button(page, None, Some(Dialog::Share)) }
+                { anonymize_button(page, Dialog::Share) }
             }
         </div>
     };
