@@ -87,7 +87,7 @@ for (const viewport of [
 
 test("the first story leads to the list, and the last story and lesson lead to Sandbox", () =>
   withPage({}, async (page) => {
-    const finish = () => page.button(/^Step \d+ of/).last().click();
+    const finish = () => page.steps.press("End");
     await page.open("?autoplay=0");
     await finish();
     await page.button("All topics").click();

@@ -175,7 +175,8 @@ const expectFocus = (page, name) =>
 test("a control that disappears passes the focus to one nearby", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
-    await page.button("What led to this").press("Enter");
+    await page.panel("Log");
+    await page.button("Collapse the panel").press("Enter");
     await expectFocus(page, /^Why$/);
     await (await page.tool("Partition")).press("Enter");
     await page.monitor("e").press("Enter");
@@ -209,7 +210,7 @@ test("Escape in the preview closes the Embed dialog", () =>
     await dialog.waitFor({ state: "detached" });
     await page.share("Embed");
     await page.button("Application").click();
-    await dialog.getByRole("button", { name: /^Step 1 of/ }).press("Escape");
+    await dialog.getByRole("slider", { name: "Story step" }).press("Escape");
     await dialog.waitFor({ state: "detached" });
   }));
 

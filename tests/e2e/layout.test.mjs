@@ -10,14 +10,13 @@ const STORY = "?scenario=leader-dies&notes=wait&t=22500";
 const FAULTS = ["Kill", "Restart", "Partition", "Quorum exit", "Cut link"];
 const MAX_CONTROLS = 30;
 
-/** The names of the visible controls, without monitors, step dots, phases and glossary terms. */
+/** The names of the visible controls, without monitors, phases and glossary terms. */
 const controls = (page) =>
   page.region.evaluate((region) =>
     [...region.querySelectorAll("a[href], button, input, select, summary, [role=button], [role=slider]")]
       .filter((control) => control.checkVisibility({ visibilityProperty: true }))
       .filter((control) => !control.closest(".mon, .term, .phase-bar"))
-      .map((control) => control.ariaLabel ?? control.textContent.trim())
-      .filter((name) => !/^Step \d+ of/.test(name)));
+      .map((control) => control.ariaLabel ?? control.textContent.trim()));
 
 async function assertInView(page, locator) {
   const { x, y, width, height } = await locator.boundingBox();
@@ -41,8 +40,7 @@ for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
         await assertInView(page, control);
       }
       assert.equal(await tab("Why").getAttribute("aria-selected"), "true");
-      assert.equal(await page.region.getByRole("tabpanel").getByRole("paragraph").count(), 0);
-      await assertInView(page, page.button("What led to this"));
+      assert.equal(await page.region.getByRole("tabpanel").count(), 0);
       const size = await page.region.locator(".story .note").evaluate((note) => getComputedStyle(note).fontSize);
       assert.ok(parseFloat(size) >= 22, size);
       await page.button("More tools").click();
@@ -59,7 +57,7 @@ test("an expanded panel gets 300 px, and moves neither the cluster nor Continue"
     const positions = async () => [await discs(page), await page.button("Continue").boundingBox()];
     const before = await positions();
     const panel = page.region.getByRole("tabpanel");
-    for (const expand of [() => page.button("What led to this").click(), () => page.panel("Log")]) {
+    for (const expand of [() => page.panel("Why"), () => page.panel("Log")]) {
       await expand();
       await page.settle();
       assert.ok((await panel.boundingBox()).height >= 300);
@@ -67,7 +65,7 @@ test("an expanded panel gets 300 px, and moves neither the cluster nor Continue"
       assert.deepEqual(await positions(), before);
     }
     await page.button("Collapse the panel").click();
-    await page.button("What led to this").waitFor();
+    await panel.waitFor({ state: "hidden" });
   }));
 
 for (const viewport of [LAPTOP, { width: 360, height: 740 }, { width: 740, height: 360 }]) {
@@ -78,10 +76,11 @@ for (const viewport of [LAPTOP, { width: 360, height: 740 }, { width: 740, heigh
       const positions = async () => [await discs(page), await page.button("Continue").boundingBox()];
       const first = await positions();
       for (const label of ["Continue", ...FAULTS, "Play"]) await assertInView(page, page.button(label));
-      const dots = await page.region.getByRole("button", { name: /^Step \d+ of/ }).all();
-      assert.ok(dots.length > 5);
-      for (const dot of dots.slice(1, -1)) {
-        await dot.click();
+      const [count, { width }] = [Number(await page.steps.getAttribute("max")), await page.steps.boundingBox()];
+      assert.ok(count > 5);
+      for (let step = 2; step < count; step++) {
+        await page.steps.click({ position: { x: ((step - 0.5) * width) / count, y: 12 } });
+        assert.equal(await page.steps.getAttribute("aria-valuetext"), `Step ${step} of ${count}`);
         await page.settle();
         assert.deepEqual(await positions(), first);
       }

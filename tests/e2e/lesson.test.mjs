@@ -77,10 +77,11 @@ test("a lesson is taken by keyboard, and the focus follows its steps", () =>
     await expectFocus(button("in 0 to 2 s"));
     await keyboard.press("Enter");
     await expectFocus(goOn);
-    await button("Step 1 of 8").press("Enter");
+    await page.steps.press("Home");
     await page.until(async () => (await page.now()) === 10_000, "a dot goes to its step");
-    await expectFocus(button("Step 1 of 8"));
-    assert.ok(await button("Step 5 of 8").isDisabled(), "no dot leads past an open question");
+    await expectFocus(page.steps);
+    await page.steps.press("End");
+    assert.equal(await page.steps.inputValue(), "4", "no dot leads past an open question");
     await button("All lessons").press("Enter");
     await expectFocus(page.region.getByRole("searchbox"));
     await page.region.getByRole("link", { name: "Quorum and the monmap" }).press("Enter");

@@ -203,6 +203,11 @@ export class MonscopePage {
     return this.region.getByRole("paragraph");
   }
 
+  /** The slider over a story's step dots. Its value is the step's number. */
+  get steps() {
+    return this.region.getByRole("slider", { name: "Story step" });
+  }
+
   /** A monitor on the stage; its name tells rank, state and epoch. */
   monitor(name) {
     return this.region.getByRole("group", { name: "The cluster" }).getByRole("button", { name: `mon.${name},` });

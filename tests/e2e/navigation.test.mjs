@@ -10,8 +10,7 @@ const withPage = harness();
 const hasTitle = (page, title) =>
   page.page.waitForFunction((expected) => document.title === expected, `${title} · monscope`);
 const fragment = (page) => new URL(page.page.url()).hash;
-const step = (page, number) => page.region.getByRole("button", { name: new RegExp(`^Step ${number} of`) });
-const isAtStep = (page, number) => step(page, number).and(page.region.locator("[aria-current]")).waitFor();
+const isAtStep = (page, number) => page.steps.and(page.region.locator(`[aria-valuetext^="Step ${number} "]`)).waitFor();
 const isInMode = (page, name) => page.mode(name).and(page.region.locator("[aria-current=page]")).waitFor();
 const hasFocus = (page) => page.region.evaluate((region) => region.matches(":focus-within"));
 
@@ -55,14 +54,14 @@ test("each mode has a URL and a title, and Back and Forward go through them", ()
 test("reload, Back and Forward return to the same step of a story", () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0&theme=dark");
-    await step(page, 4).click();
+    await page.steps.fill("4");
     await isAtStep(page, 4);
     assert.match(page.page.url(), /theme=dark#scenario=leader-dies&t=\d+&notes=wait$/);
     await reload(page);
     await isAtStep(page, 4);
     await (await page.gallery()).getByRole("link", { name: "A peon dies" }).click();
     await hasTitle(page, "A peon dies");
-    await step(page, 2).click();
+    await page.steps.fill("2");
     await isAtStep(page, 2);
     await reload(page);
     await page.page.goBack();
@@ -209,7 +208,7 @@ for (const [name, html] of [
       const before = await host();
       await page.page.evaluate((markup) => document.body.insertAdjacentHTML("beforeend", markup), html);
       const scope = name === "a frame" ? page.page.frameLocator("iframe") : page.page;
-      await scope.getByRole("button", { name: /^Step 3 of/ }).click();
+      await scope.getByRole("slider", { name: "Story step" }).fill("3");
       await scope.getByRole("link", { name: "Learn", exact: true }).click();
       await scope.getByRole("link", { name: "A peon dies" }).click();
       await scope.getByRole("link", { name: "Sandbox" }).click();
@@ -237,7 +236,7 @@ test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
     await mouse.move(310, 400);
     assert.ok(await isShown());
     await exit.click();
-    await step(page, 2).click();
+    await page.steps.fill("2");
     await keyboard.press("v");
     await exit.waitFor();
     await keyboard.press("ArrowLeft");

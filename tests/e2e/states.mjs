@@ -125,10 +125,11 @@ export const STATES = [
   { name: "the export formats", part: "dialog", enter: (page) => page.share("Export") },
   { name: "the front page", search: "?autoplay=0", enter: (page) => page.button("Continue").waitFor() },
   {
-    name: "a story with all tools and time controls",
+    name: "a story with all tools and an open panel",
     search: "?scenario=leader-dies&notes=wait&t=22500",
     enter: async (page) => {
-      for (const name of ["More tools", "Time controls", "What led to this"]) await page.button(name).click();
+      await page.panel("Why");
+      await page.button("More tools").click();
     },
   },
   { name: "presenter mode", search: "?scenario=leader-dies&notes=wait&t=22500&present", enter: () => {} },

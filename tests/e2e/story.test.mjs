@@ -15,7 +15,6 @@ function storyOf({ region }) {
     note: story.getByRole("paragraph").first(),
     goOn: button("Continue"),
     back: button("Previous step"),
-    step: (n) => story.getByRole("button", { name: new RegExp(`^Step ${n} of`) }),
     button,
   };
 }
@@ -23,7 +22,7 @@ function storyOf({ region }) {
 test("time stops at each note until its reader goes on", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
-    const { note, goOn, back, step, story } = storyOf(page);
+    const { note, goOn, back } = storyOf(page);
     await note.getByText("elect a leader").waitFor();
     await goOn.waitFor();
     const first = await page.now();
@@ -40,17 +39,17 @@ test("time stops at each note until its reader goes on", () =>
     await page.until(async () => (await page.now()) === 19_300, "a clicker's key goes on, too");
     await back.click();
     await page.until(async () => (await page.now()) === 12_000, "and back");
-    await step(9).click();
+    await page.steps.fill("9");
     await page.until(async () => (await page.now()) === 25_000, "a dot leads to its note");
-    assert.equal(await story.locator("[aria-current=step]").getAttribute("aria-label"), "Step 9 of 11");
+    assert.equal(await page.steps.getAttribute("aria-valuetext"), "Step 9 of 11");
     page.assertNoComplaints();
   }));
 
 test("the last note offers two stories to go on with", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
-    const { step, button, note } = storyOf(page);
-    await step(11).click();
+    const { button, note } = storyOf(page);
+    await page.steps.fill("11");
     await button(/^Related: /).waitFor();
     await button("Next: A peon dies").click();
     await note.getByText("mon.e").waitFor();
@@ -61,7 +60,7 @@ test("the last note offers two stories to go on with", () =>
 test("the front page opens on a settled cluster, and offers Continue within 3 s", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open();
-    const { note, goOn, back, step } = storyOf(page);
+    const { note, goOn, back } = storyOf(page);
     assert.match(await page.verdict.innerText(), /^mon\.a leads/);
     assert.match(await note.innerText(), /^Each circle/);
     assert.ok(await page.button("Pause the run").isVisible());
@@ -70,7 +69,7 @@ test("the front page opens on a settled cluster, and offers Continue within 3 s"
     assert.match(await note.innerText(), /^Each circle/);
     assert.doesNotMatch(page.page.url(), /[?#]/);
     const firstStep = await page.now();
-    await step(2).click();
+    await page.steps.fill("2");
     await page.page.reload();
     await page.ready();
     await back.click();
@@ -95,16 +94,16 @@ for (const lang of ["en", "zh"]) {
   test(`each note of the first story fits its box in large type (${lang})`, () =>
     withPage({ viewport: { width: 1366, height: 768 } }, async (page) => {
       await page.open(`${STORY}&lang=${lang}`);
-      const dots = page.page.locator("[part=story]").getByRole("list").getByRole("button");
-      assert.equal(await dots.count(), 11);
-      for (const dot of await dots.all()) {
-        await dot.click();
-        await dot.and(page.page.locator("[aria-current]")).waitFor();
+      const slider = page.page.locator("[part=story]").getByRole("slider");
+      assert.equal(await slider.getAttribute("max"), "11");
+      for (let step = 1; step <= 11; step++) {
+        await slider.fill(String(step));
+        await slider.and(page.page.locator(`[aria-valuetext*=" ${step} "]`)).waitFor();
         const { size, hidden } = await page.page.locator(".story .note").evaluate((note) => ({
           size: Number.parseFloat(getComputedStyle(note).fontSize),
           hidden: note.parentElement.scrollHeight - note.parentElement.clientHeight,
         }));
-        assert.ok(size >= 22 && hidden === 0, `${await dot.getAttribute("title")}: ${size} px, ${hidden} px hidden`);
+        assert.ok(size >= 22 && hidden === 0, `step ${step}: ${size} px, ${hidden} px hidden`);
       }
     }));
 }
@@ -150,13 +149,13 @@ test("without notes=wait a run goes through its notes", () =>
 test("whoever acts leaves the story, and can return", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open(STORY);
-    const { step, button, story } = storyOf(page);
-    await step(2).click();
+    const { button, story } = storyOf(page);
+    await page.steps.fill("2");
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.apply({ do: "kill", mon: 1 }));
     await story.getByText("You now control the simulation, so the story is on hold").waitFor();
     await page.until(async () => (await page.now()) > 6_000, "the run plays, to show what comes of it");
     await button("Return to the story").click();
-    await step(2).waitFor();
+    await page.steps.waitFor();
     const up = await page.page.evaluate(() => document.querySelector("mon-scope").cluster.snapshot().monitors[1].state);
     assert.notEqual(up, "down");
   }));
@@ -164,8 +163,8 @@ test("whoever acts leaves the story, and can return", () =>
 test("a story goes on by itself once there was time to read", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open(STORY);
-    const { step, story } = storyOf(page);
-    await step(9).click();
+    const { story } = storyOf(page);
+    await page.steps.fill("9");
     await story.getByLabel("autoplay").check();
     await page.until(async () => (await page.now()) === 40_000, "the note is short");
   }));
@@ -174,7 +173,7 @@ test("a word explains itself, and shows what it means", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
     const { story } = storyOf(page);
-    await storyOf(page).step(2).click();
+    await page.steps.fill("2");
     await story.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
     await story.getByRole("tooltip").getByText("starting from 0").waitFor();
   }));

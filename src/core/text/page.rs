@@ -68,6 +68,7 @@ phrases! {
     StoryTitle = "Story",
     StoryPlace = "{n} of {all}",
     StoryStep = "Step {n} of {all}",
+    StorySteps = "Story step",
     StoryContinue = "Continue",
     StorySkip = "Skip ahead",
     StoryBack = "Previous step",

@@ -106,8 +106,14 @@ struct TabStyle {
 
 /// Whether the panel beside a story is shown in full, instead of collapsed to a one-sentence summary.
 pub fn is_expanded(page: &PageHandle) -> bool {
-    let is_other_tab = available_panels(page).any(|panel| panel.id == page.tab && panel.id != why::PANEL.id);
-    is_other_tab || page.is_why_expanded || page.selected_event.is_some() || !page.parts.has(Panel::Why)
+    available_panels(page).any(|panel| panel.id == page.tab)
+        || page.selected_event.is_some()
+        || !page.parts.has(Panel::Why)
+}
+
+/// Whether only the tabs are shown, because the story's note already explains the run.
+fn is_closed(page: &PageHandle) -> bool {
+    page.run.story().is_followed() && !is_expanded(page)
 }
 
 pub fn shows_sequence(page: &PageHandle) -> bool {
@@ -136,20 +142,21 @@ pub fn use_width_class(root: &NodeRef) -> WidthClass {
 /// Renders a row of tabs and the open panel. The Why panel also gets buttons for the previous and next event.
 fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry, style: TabStyle) -> Html {
     let is_summary = style.in_story && !is_expanded(page);
+    let is_closed = is_closed(page);
     let event_buttons = (open_panel.id == why::PANEL.id && !is_summary).then(|| why::navigation_buttons(page));
     let render_tab = |&&PanelEntry { id, title, shortcut_key, .. }: &&PanelEntry| {
         let is_selected = id == open_panel.id;
         html! {
             <button type="button" role="tab" id={["tab-", id].concat()} aria-controls={["panel-", id].concat()}
                 class={is_selected.then_some("on")} aria-selected={is_selected.to_string()}
-                aria-keyshortcuts={shortcut_key}
+                aria-keyshortcuts={shortcut_key} aria-expanded={is_closed.then_some("false")}
                 tabindex={if is_selected { "0" } else { "-1" }} onclick={page.on_click(Change::Tab(id))}>
                 { page.lang.say(title) }</button>
         }
     };
     html! {
         <>
-            <div class="tabs" part="tabs">
+            <div class={classes!("tabs", is_closed.then_some("closed"))} part="tabs">
                 <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)}
                     onkeydown={Callback::from(on_tab_list_key)}>
                     { for panels.iter().map(render_tab) }
@@ -163,14 +170,14 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
                 }
             </div>
             <div class="body" part="panel" role="tabpanel" id={["panel-", open_panel.id].concat()}
-                aria-labelledby={["tab-", open_panel.id].concat()}>
+                aria-labelledby={["tab-", open_panel.id].concat()} hidden={is_closed}>
                 if open_panel.id != editor::PANEL.id {
                     { inspected_run_selector(page, style.in_story) }
                 }
                 { event_buttons.filter(|_| style.is_narrow).unwrap_or_default() }
-                if is_summary {
+                if is_summary && !is_closed {
                     <why::Summary key={u32::from(page.run.is_second())} />
-                } else {
+                } else if !is_summary {
                     // The key recreates the panel when the inspected run changes, which clears its cached results.
                     <key={u32::from(page.run.is_second())}>{ (open_panel.view)(page) }</>
                 }

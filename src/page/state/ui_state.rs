@@ -151,8 +151,6 @@ pub struct UiState {
     pub is_dragging: bool,
     /// Whether a story advances automatically, after enough time to read each note.
     pub auto_advance: bool,
-    /// Whether the user has expanded the Why panel beside a story.
-    pub is_why_expanded: bool,
     /// Whether presenter mode is on, in which the cluster and the note fill the page.
     pub is_presenting: bool,
     /// Whether a panel has been opened in presenter mode.
@@ -205,7 +203,7 @@ pub enum Change {
     Escape,
     AutoAdvance(bool),
     ExpandWhy,
-    /// Folds the panel beside a story back to one sentence.
+    /// Collapses the panel beside a story.
     CollapseWhy,
     SetPresenting(bool),
     BlankScreen(bool),
@@ -281,8 +279,8 @@ impl Reducible for UiState {
 
             Change::SetDragging(is_dragging) => ui.is_dragging = is_dragging,
             Change::AutoAdvance(auto_advance) => ui.auto_advance = auto_advance,
-            Change::ExpandWhy => ui.is_why_expanded = true,
-            Change::CollapseWhy => (ui.tab, ui.is_why_expanded, ui.selected_event) = ("", false, None),
+            Change::ExpandWhy => ui.tab = "why",
+            Change::CollapseWhy => (ui.tab, ui.selected_event) = ("", None),
             Change::SetPresenting(is_presenting) => {
                 if is_presenting {
                     (ui.view, ui.experiment, ui.shows_time_controls) = (View::Run, None, false);
@@ -327,7 +325,6 @@ impl Reducible for UiState {
                     axis: ui.axis,
                     shows_all_tools: ui.shows_all_tools,
                     auto_advance: ui.auto_advance,
-                    is_why_expanded: ui.is_why_expanded,
                     shows_all_steps: ui.shows_all_steps,
                     is_presenting: ui.is_presenting,
                     case: ui.case,

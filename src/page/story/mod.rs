@@ -13,6 +13,7 @@ use monscope_core::lesson::{Command, Lesson, Phase, answer_labels};
 use monscope_core::mon::MonId;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::page::state::{Change, PageHandle, View, use_page, use_run};
@@ -86,20 +87,18 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
     let format_counter = |phrase: Phrase, index: usize, total: usize| {
         phrase.with("n", index as u64 + 1).with("all", total as u64).text(lang)
     };
-    let (current_step, last_reachable_step) =
-        (position.step_index.unwrap_or(0), page.run.story().with_lesson(|lesson, _| lesson.last_reachable()));
+    let current_step = position.step_index.unwrap_or(0);
     // Use the longer label in presenter mode, which hides the step dots that explain the bare numbers.
     let step_phrase = if page.is_presenting { Phrase::StoryStep } else { Phrase::StoryPlace };
     let render_step_dot = |step: usize| {
-        let label = format_counter(Phrase::StoryStep, step, position.step_count);
-        html! {
-            <li class={classes!((step < current_step).then_some("been"), (step == current_step).then_some("current"))}>
-                <button type="button" aria-label={label.clone()} title={label}
-                    aria-current={(step == current_step).then_some("step")} disabled={step > last_reachable_step}
-                    onclick={command_callback(page, Command::GoTo(step))}></button>
-            </li>
-        }
+        let class = classes!((step < current_step).then_some("been"), (step == current_step).then_some("current"));
+        html! { <li {class}></li> }
     };
+    let oninput = page.callback(|page, event: InputEvent| {
+        if let Some(slider) = event.target_dyn_into::<HtmlInputElement>() {
+            send_command(page, Command::GoTo((slider.value_as_number() as usize).saturating_sub(1)));
+        }
+    });
     let has_course = page.run.story().has_questions() && (placement.is_some() || course::built_in_path(lang).is_some());
     let is_draft = placement.is_none() && page.is_previewing_draft();
     let show_lesson_list = page.callback(|page, _: MouseEvent| {
@@ -127,7 +126,12 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
             </div>
             if position.follows_script() {
                 <div class="steps-bar">
-                    <ol>{ for (0..position.step_count).map(render_step_dot) }</ol>
+                    <div class="dots">
+                        <ol aria-hidden="true">{ for (0..position.step_count).map(render_step_dot) }</ol>
+                        <input type="range" min="1" max={position.step_count.to_string()} {oninput}
+                            value={(current_step + 1).to_string()} aria-label={lang.say(Phrase::StorySteps)}
+                            aria-valuetext={format_counter(Phrase::StoryStep, current_step, position.step_count)} />
+                    </div>
                     <span>{ format_counter(step_phrase, current_step, position.step_count) }</span>
                     if content::is_takeaway(page, position) {
                         <b>{ lang.say(Phrase::LessonTakeaway) }</b>
