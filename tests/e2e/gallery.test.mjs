@@ -13,7 +13,13 @@ test("the gallery opens at once, and then gets its pictures", () =>
     const pictures = stories.locator("svg circle:first-of-type");
     const count = await stories.count();
     assert.ok(count >= 50, `${count}`);
-    await page.until(async () => (await pictures.count()) === count, "each story has its picture");
+    const urls = await stories.filter({ visible: true }).evaluateAll((links) => links.map((link) => link.href));
+    assert.equal(new Set(urls).size, count, "each entry has one visible link");
+    const nested = page.region.getByRole("listitem").getByRole("listitem");
+    const cardCount = count - (await nested.count());
+    await page.until(async () => (await pictures.count()) === cardCount, "each card has its picture");
+    const lesson = page.region.getByRole("listitem").filter({ hasText: "Lesson 3" });
+    await lesson.getByRole("link", { name: "The leader dies Story" }).waitFor();
     assert.match(await stories.first().getAttribute("href"), /primer\.html$/);
     assert.deepEqual(await stories.locator("small:empty").all(), [], "each entry has a summary");
     assert.equal(await page.region.getByRole("heading", { name: "Lessons" }).count(), 0, "each lesson has a topic");

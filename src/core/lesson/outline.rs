@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{LessonPath, Progress};
 use crate::mon::Time;
 use crate::scenario::Scenario;
-use crate::scenario::gallery::{Entry, GALLERY, Group, matches_query};
+use crate::scenario::gallery::{Entry, GALLERY, Group, find, matches_query};
 use crate::text::{Lang, Phrase, Said, parse_catalog};
 
 /// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
@@ -46,11 +46,12 @@ pub struct ListedLesson {
     number: u64,
     topic: Phrase,
     summary: String,
+    stories: Vec<&'static Entry>,
 }
 
 impl ListedLesson {
     /// Creates a numbered lesson for each path. `topics_text` is the content of the course's `topics.txt`, whose lines
-    /// are `NAME.topic = ID` or `NAME.LANG = SUMMARY`. Both are optional.
+    /// are `NAME.topic = ID`, `NAME.stories = SLUG …` or `NAME.LANG = SUMMARY`. All are optional.
     pub fn list(paths: Vec<LessonPath>, topics_text: &str, lang: Lang) -> Vec<Self> {
         let build_lesson = |(number, path): (u64, LessonPath)| {
             let lookup_field = |name: &str| {
@@ -59,7 +60,8 @@ impl ListedLesson {
             };
             let (_, topic) = TOPICS.into_iter().find(|(id, _)| Some(*id) == lookup_field("topic")).unwrap_or(TOPICS[0]);
             let summary = lookup_field(lang.tag()).or_else(|| lookup_field("en")).unwrap_or_default().to_owned();
-            Self { path, scenario: None, number, topic, summary }
+            let stories = lookup_field("stories").unwrap_or_default().split_whitespace().filter_map(find).collect();
+            Self { path, scenario: None, number, topic, summary, stories }
         };
         (1..).zip(paths).map(build_lesson).collect()
     }
@@ -72,15 +74,27 @@ pub enum LearnEntry {
 }
 
 impl LearnEntry {
-    /// Returns the entries that match `query`, grouped by topic heading, with lessons before stories.
+    /// Returns the entries that match `query`, grouped by topic heading, with lessons before stories. Without a query,
+    /// a story that belongs to a lesson is only among the [`Self::stories`] of that lesson.
     pub fn by_topic(lessons: &[ListedLesson], query: &str, lang: Lang) -> Vec<(Phrase, Vec<Self>)> {
+        let is_nested =
+            |story: &Entry| query.is_empty() && lessons.iter().any(|lesson| lesson.stories.contains(&story));
         let build_section = |(_, topic): (&str, Phrase)| {
             let lessons = lessons.iter().filter(|lesson| lesson.topic == topic).cloned().map(Self::Lesson);
-            let stories = GALLERY.iter().filter(|story| story_topic(story) == topic).map(Self::Story);
+            let stories =
+                GALLERY.iter().filter(|story| story_topic(story) == topic && !is_nested(story)).map(Self::Story);
             let entries: Vec<_> = lessons.chain(stories).filter(|entry| entry.matches(query, lang)).collect();
             (!entries.is_empty()).then_some((topic, entries))
         };
         TOPICS.into_iter().filter_map(build_section).collect()
+    }
+
+    /// Returns the stories to list under this entry. A search lists its matches separately instead.
+    pub fn stories(&self, query: &str) -> Vec<Self> {
+        match self {
+            Self::Lesson(lesson) if query.is_empty() => lesson.stories.iter().copied().map(Self::Story).collect(),
+            _ => Vec::new(),
+        }
     }
 
     /// The URL of a lesson, or the slug of a story.
@@ -193,6 +207,17 @@ mod tests {
             let sections = LearnEntry::by_topic(&lessons(topics), "zebra", Lang::En);
             assert_eq!((sections.len(), sections[0].0, sections[0].1[0].summary(Lang::En)), (1, heading, summary));
         }
+    }
+
+    #[test]
+    fn a_story_is_listed_under_its_lesson_except_in_a_search() {
+        let lessons = lessons("quiz.stories = wrong-mtu no-such-story");
+        let story = LearnEntry::Story(find("wrong-mtu").expect("a story"));
+        let list = |query| LearnEntry::by_topic(&lessons, query, Lang::En).into_iter().flat_map(|(_, entries)| entries);
+        assert!(list("").all(|entry| entry != story));
+        assert!(list("mtu").any(|entry| entry == story));
+        assert!(list("zebra").all(|entry| entry.stories("zebra").is_empty()));
+        assert_eq!(list("").flat_map(|entry| entry.stories("")).collect::<Vec<_>>(), [story]);
     }
 
     #[test]

@@ -24,7 +24,7 @@ pub struct Entry {
     pub line: &'static str,
     /// The time shown in the preview image.
     pub moment: Time,
-    /// The slugs of two follow-up stories: the next one in the page's Learn mode, and a related one.
+    /// The slugs of two follow-up stories: the next one in the order of topics, and a related one.
     pub next: [&'static str; 2],
     /// The scenario's source text.
     pub text: &'static str,

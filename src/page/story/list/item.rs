@@ -22,7 +22,8 @@ pub(super) struct ItemContext<'a> {
     pub(super) current_id: Option<String>,
 }
 
-pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry) -> Html {
+/// Renders an entry with its stories. A nested story is a single line, without a thumbnail or summary.
+pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: bool) -> Html {
     let ItemContext { page, story_url, progress, current_id } = context;
     let (lang, id) = (page.lang, entry.id());
     let (class, title, url) = match entry {
@@ -38,9 +39,10 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry) -> Html {
     let status_labels = [entry.kind_label()].into_iter().chain(finished_label).chain(entry.scores(progress));
     let content = html! {
         <>
-            <Thumbnail entry={entry.clone()} />
+            if !is_nested { <Thumbnail entry={entry.clone()} /> }
             <span class="grow">
-                <b>{ title }</b>{ " " }<small>{ entry.summary(lang) }</small>{ " " }
+                <b>{ title }</b>{ " " }
+                if !is_nested { <small>{ entry.summary(lang) }</small>{ " " } }
                 <small class="progress">
                     { for status_labels.map(|label| html! { <span>{ label.text(lang) }</span> }) }
                 </small>
@@ -48,10 +50,14 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry) -> Html {
             { is_finished.then(|| icon::CHECK.view()) }
         </>
     };
+    let stories = entry.stories(&page.query);
     let (aria_current, entry) = ((current_id.as_ref() == Some(&id)).then_some("true"), entry.clone());
     html! {
         <li key={id} {class}>
             { link(url, aria_current, page.callback(move |page, ()| open(page, &entry)), content) }
+            if !stories.is_empty() {
+                <ul class="stories">{ for stories.iter().map(|story| view(context, story, true)) }</ul>
+            }
         </li>
     }
 }

@@ -62,14 +62,17 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
     });
     let context = item::ItemContext { page, story_url, progress: &progress, current_id: super::course::entry_id(page) };
     let render_topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
-        let finished_count = entries.iter().filter(|entry| entry.is_finished(&progress)).count();
-        let count_label = Phrase::LearnFinishedCount.with("n", finished_count as u64).with("all", entries.len() as u64);
+        let stories: Vec<_> = entries.iter().flat_map(|entry| entry.stories(&page.query)).collect();
+        let finished_count = entries.iter().chain(&stories).filter(|entry| entry.is_finished(&progress)).count();
+        let count_label = Phrase::LearnFinishedCount
+            .with("n", finished_count as u64)
+            .with("all", (entries.len() + stories.len()) as u64);
         html! {
             <div key={title.id()}>
                 <h2>
                     { lang.say(*title) }{ " " }<small>{ (finished_count > 0).then(|| count_label.text(lang)) }</small>
                 </h2>
-                <ul>{ for entries.iter().map(|entry| item::view(&context, entry)) }</ul>
+                <ul>{ for entries.iter().map(|entry| item::view(&context, entry, false)) }</ul>
             </div>
         }
     };
@@ -139,7 +142,7 @@ fn use_list_focus(page: &PageHandle, heading: &NodeRef, search_field: &NodeRef) 
 fn on_key(event: KeyboardEvent) {
     let Some(target) = event.target_dyn_into::<Element>() else { return };
     let focusable_nodes =
-        target.closest(".learn").ok().flatten().and_then(|list| list.query_selector_all("input, li > *").ok());
+        target.closest(".learn").ok().flatten().and_then(|list| list.query_selector_all("input, li > :not(ul)").ok());
     let Some(focusable_nodes) = focusable_nodes else { return };
     let focusable_at = |index: u32| focusable_nodes.item(index)?.dyn_into::<Element>().ok();
     let focused_index =
