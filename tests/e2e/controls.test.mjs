@@ -95,3 +95,10 @@ test("the way back to the previous run covers nothing, and a phone has the capti
     const [monitor, caption, tool] = await Promise.all(parts.map((part) => part.boundingBox()));
     assert.ok(monitor.y < caption.y && caption.y + caption.height <= tool.y);
   }));
+
+test("the first screen says what Ceph is, and defines a monitor", () =>
+  withPage({}, async (page) => {
+    await page.open();
+    await page.region.getByRole("region", { name: "Story" }).getByText("Ceph is a storage system.").waitFor();
+    await page.button(/^Ceph monitors: A daemon/).waitFor();
+  }));

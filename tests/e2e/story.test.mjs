@@ -62,11 +62,11 @@ test("the front page opens on a settled cluster, and offers Continue within 3 s"
     await page.open();
     const { note, goOn, back } = storyOf(page);
     assert.match(await page.verdict.innerText(), /^mon\.a leads/);
-    assert.match(await note.innerText(), /^Each circle/);
+    assert.match(await note.innerText(), /^Ceph is a storage system/);
     assert.ok(await page.button("Pause the run").isVisible());
     await page.advance(2_500);
     assert.ok(await goOn.isVisible());
-    assert.match(await note.innerText(), /^Each circle/);
+    assert.match(await note.innerText(), /^Ceph is a storage system/);
     assert.doesNotMatch(page.page.url(), /[?#]/);
     const firstStep = await page.now();
     await page.steps.fill("2");

@@ -64,7 +64,7 @@ terms! {
     candidate "Candidate" ["candidate", "candidates"] "cold-start":
         "A monitor that has proposed itself as leader and is collecting votes. It withdraws if it receives a proposal \
          from a better candidate (by default, one with a lower rank).",
-    monitor "Ceph Monitor" ["ceph monitor"] "cold-start":
+    monitor "Ceph Monitor" ["ceph monitor", "ceph monitors"] "cold-start":
         "A daemon (ceph-mon) that keeps the master copy of the cluster maps and authenticates clients. A cluster \
          usually has three or five monitors so that it can tolerate failures.",
     clients "Clients" ["client", "clients", "blocked"] "no-majority":
