@@ -13,7 +13,7 @@ use crate::text::{Lang, Phrase};
 use crate::view::draw::text_width::{text_width, wrapped};
 use crate::view::draw::{Anchor, Form, Palette, Pen, Shape, Type, glyph, svg};
 use crate::view::still::Picture;
-use crate::view::wording::Line;
+use crate::view::wording::{Line, Tone};
 
 const MIN_WIDTH: f32 = 300.0;
 /// The minimum diagram width at which times and phase names are shown.
@@ -154,9 +154,9 @@ impl DiagramBuilder<'_> {
         (((x_range.0 + x_range.1 - width) / 2.0).min(self.right - width).max(self.left), width)
     }
 
+    /// Draws the names and ranks. They show no state, because the header stays in view above any row.
     fn header_shapes(&self) -> Vec<Shape> {
         let Labels { sequence, lang } = self.labels;
-        let states: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
         let mut shapes = Vec::new();
         for lane in &self.lanes.all {
             let name = match (lane.sole_member(), lane.role) {
@@ -178,16 +178,13 @@ impl DiagramBuilder<'_> {
             };
             let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
             shapes.push(Shape::text(Line::plain(name), (lane.x, 19.0), style));
-            let state = lane.common_state(&states);
-            shapes.extend(lifeline_segment(state, lane.x, 40.0, HEADER_HEIGHT));
-            let [outline_color, fill_color, text_color] = state_colors(state);
-            shapes.push(Shape::circle(Pen::fill(fill_color).edged(outline_color, 2.0), (lane.x, 40.0), 12.0));
+            shapes.push(Shape::circle(Pen::fill("bg").edged("edge", 1.5), (lane.x, 40.0), 12.0));
             let rank = match lane.sole_member() {
                 Some(monitor) => sequence.participants[monitor.index()].rank.map(|rank| rank.to_string()),
                 None => Some("…".to_owned()),
             };
             let rank = rank.map_or_else(|| lang.plain(Phrase::PageNone), Line::plain);
-            shapes.push(Shape::text(rank, (lane.x, 44.0), Type { hue: text_color, ..style }));
+            shapes.push(Shape::text(rank, (lane.x, 44.0), style));
         }
         shapes
     }
@@ -482,23 +479,9 @@ impl DiagramBuilder<'_> {
     }
 }
 
-/// Returns the outline, fill and text colors for a state. Pass `None` for a lifeline whose monitors are in different
-/// states.
-const fn state_colors(state: Option<State>) -> [&'static str; 3] {
-    match state {
-        Some(State::Leader) => ["leader", "leader", "on-leader"],
-        Some(State::Peon) => ["peon", "peon-soft", "peon-ink"],
-        Some(State::Electing) => ["electing", "electing-soft", "electing-ink"],
-        Some(State::Probing) => ["probing", "probing-soft", "probing-ink"],
-        Some(State::Synchronizing) => ["sync", "sync-soft", "sync-ink"],
-        Some(State::Down) => ["down", "down-soft", "down-ink"],
-        None => ["ink-3", "bg", "ink-2"],
-    }
-}
-
 /// Returns one segment of a lifeline. Each state has its own line style, so that color is not the only cue.
 fn lifeline_segment(state: Option<State>, x: f32, top: f32, bottom: f32) -> Option<Shape> {
-    let [color, ..] = state_colors(state);
+    let color = state.map_or("ink-3", |state| Tone::of(state).name());
     let pen = match state {
         _ if bottom <= top => return None,
         Some(State::Electing) => {

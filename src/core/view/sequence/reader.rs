@@ -78,6 +78,28 @@ impl Sequence {
     }
 }
 
+/// Adds up a candidate's votes in row order. Rows are in order of sending, and acks can arrive in another order.
+#[derive(Clone, Default)]
+struct Tally {
+    epoch: u32,
+    /// The votes before the first of `acks` arrived.
+    initial: Votes,
+    /// The message index and the sender of each counted ack, in row order.
+    acks: Vec<(usize, MonId)>,
+    total: Votes,
+}
+
+impl Tally {
+    fn add_ack(&mut self, message_index: usize, voter: MonId, messages: &mut [Message]) {
+        self.acks.insert(self.acks.partition_point(|ack| ack.0 <= message_index), (message_index, voter));
+        self.total.clone_from(&self.initial);
+        for &(index, voter) in &self.acks {
+            self.total.voters.insert(voter);
+            messages[index].votes = Some(self.total.clone());
+        }
+    }
+}
+
 /// Converts simulation steps into diagram rows. A step is one triggering event and its immediate effects.
 struct SequenceBuilder<'a> {
     player: &'a Player,
@@ -87,6 +109,8 @@ struct SequenceBuilder<'a> {
     states: Vec<State>,
     /// The votes that each monitor had received before the current step.
     votes: Vec<Votes>,
+    /// The acks that each monitor has counted in its latest candidacy.
+    tallies: Vec<Tally>,
     /// The index of the first row whose `states` have not been filled in yet.
     first_unfilled_row: usize,
     /// Each monitor's state after the step recorded in `last_activity`.
@@ -113,6 +137,7 @@ impl<'a> SequenceBuilder<'a> {
             sequence: Sequence { participants, omits_earlier_rounds, omits_later_rounds, ..Sequence::default() },
             states: world.monitors().iter().map(|monitor| monitor.state).collect(),
             votes: world.monitors().iter().map(|monitor| votes_of(world, monitor.id)).collect(),
+            tallies: vec![Tally::default(); world.monitors().len()],
             first_unfilled_row: 0,
             states_after_activity: Vec::new(),
             epoch: 0,
@@ -211,9 +236,12 @@ impl<'a> SequenceBuilder<'a> {
         transfer.outcome =
             if message.kind == Kind::Propose { DeliveryOutcome::Unanswered } else { DeliveryOutcome::Received };
         if message.kind == Kind::Ack && event.branches().any(|branch| branch.outcome() == VOTE) {
-            let mut votes = self.votes[transfer.to.index()].clone();
-            votes.voters.insert(transfer.from);
-            message.votes = Some(votes);
+            let (voter, candidate, epoch) = (transfer.from, transfer.to.index(), message.epoch);
+            let (tally, votes) = (&mut self.tallies[candidate], &self.votes[candidate]);
+            if tally.epoch != epoch || tally.total != *votes {
+                *tally = Tally { epoch, initial: votes.clone(), ..Tally::default() };
+            }
+            tally.add_ack(message_index, voter, &mut self.sequence.messages);
         }
         if is_shown {
             self.record_activity(trigger);

@@ -103,7 +103,7 @@ pub(super) struct Message {
     /// Whether the message is highlighted. True for victories, naks, the leading candidate's proposals and the acks to
     /// that candidate.
     pub is_emphasized: bool,
-    /// The candidate's votes after this ack arrived, if the candidate accepted the ack as a vote.
+    /// The candidate's votes up to and including this row, if the candidate accepted the ack as a vote.
     pub votes: Option<Votes>,
     /// The index of the proposal that this ack answers.
     pub in_reply_to: Option<usize>,

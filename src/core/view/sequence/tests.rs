@@ -255,3 +255,31 @@ fn nothing_after_a_question_is_shown() {
     assert_eq!(proposals.len(), 4);
     assert!(proposals.iter().all(|proposal| proposal.is_emphasized), "emphasis would give away the winner");
 }
+
+#[test]
+fn vote_count_rises_even_if_acks_arrive_out_of_order() {
+    for seed in 0..20 {
+        let scenario = parse_scenario(&format!("monitors 5\nseed {seed}\nlatency 20ms..60ms\nat 12s kill a"));
+        let sequence = Sequence::from_scenario(&scenario, None, None);
+        let mut counts = [1; 5];
+        for message in &sequence.messages {
+            // A candidate that starts over discards its votes.
+            if message.kind == Kind::Propose {
+                counts[message.sender.index()] = 1;
+            }
+            if let Some(votes) = &message.votes {
+                let previous = std::mem::replace(&mut counts[message.transfers[0].to.index()], votes.voters.len());
+                assert!(votes.voters.len() >= previous, "seed {seed}: {:#?}", describe_rows(&sequence));
+            }
+        }
+        assert_eq!(counts[1], 4, "seed {seed}");
+    }
+}
+
+#[test]
+fn header_draws_the_former_leader_like_the_other_monitors() {
+    let layout = build_layout(&Sequence::from_scenario(&gallery::first(), None, None), 416.0, Lang::En, false);
+    let circles: Vec<_> = layout.header.iter().filter(|shape| !matches!(shape.form, Form::Text(..))).collect();
+    assert_eq!(circles.len(), 5);
+    assert!(circles.iter().all(|circle| circle.pen == circles[0].pen));
+}
