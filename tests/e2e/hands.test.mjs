@@ -25,8 +25,7 @@ async function at(page, ms = 19_450, query = "") {
   };
   /** The messages on their way, as the list has them. */
   const flights = async () => {
-    await page.region.getByRole("button", { name: "Messages in flight" }).focus();
-    await keys.press("Enter");
+    await page.button("More tools").press("f");
     const all = await menu("Messages in flight").getByRole("menuitem").allTextContents();
     await keys.press("Escape");
     return all;
@@ -274,7 +273,8 @@ test("on a telephone the menus come from below, and a thumb finds everything in 
     await choice("Latency 100–200 ms").tap();
     await undo("latency b–c 100–200 ms").waitFor();
 
-    await page.region.getByRole("button", { name: "Messages in flight" }).tap();
+    await page.button("More tools").tap();
+    await page.button("Messages in flight").tap();
     await menu("Messages in flight").getByRole("menuitem").nth(1).tap();
     await menu(/^Actions on propose 5/).waitFor();
     await check();

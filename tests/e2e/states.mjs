@@ -78,7 +78,7 @@ export const STATES = [
   {
     name: "the messages on their way",
     part: ".card",
-    enter: (page) => page.button("Messages in flight").press("Enter"),
+    enter: (page) => page.button("More tools").press("f"),
   },
   {
     name: "what can be done with a message",

@@ -177,6 +177,7 @@ fn an_image_has_the_phase_bar_as_its_axis() {
     for label in ["\"Detect 7.", "\"Vote\"", "\"Recover\""] {
         assert!(shown.contains(label), "{label}");
     }
+    assert!(shown.contains("\"ack\"") && !shown.contains("In flight"), "the legend has no counts");
 }
 
 #[test]

@@ -21,6 +21,7 @@ retired! {
     SummaryQuorum: DiagnosisBestHeard DiagnosisLowest DiagnosisLowestAllowed DiagnosisSeat;
     DiagnosisCure: DiagnosisWouldLead DiagnosisWouldLeadAlone;
     AddressChanged: DiagnosisAnotherAddress;
+    InspectWire: PageInFlight;
     WrongFsid: DiagnosisAnotherCluster;
     Joining: DiagnosisNotInMap;
     StaleMonmap: DiagnosisOlderMap;

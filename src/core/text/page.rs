@@ -39,7 +39,6 @@ phrases! {
     PageLinkCutOneWay = "Link {mon} – {peer}: messages to {to} are blocked",
     PageLinkFilter = "Link {mon} – {peer}: dropping {messages}",
     PageLinkFilterOneWay = "Link {mon} – {peer}: dropping {messages} sent to {to}",
-    PageInFlight = "In flight",
     PageNone = "–",
     PageNoDocument = "the element is not attached to a document",
 

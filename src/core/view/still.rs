@@ -18,7 +18,7 @@ use super::timeline::picture::GUTTER;
 use super::timeline::scale::{SUB, ZOOM_ONE};
 use super::timeline::{Scale, Strip, VERTICAL_MARGINS};
 use super::verdict::Verdict;
-use super::wording::{Lang, Line, Phrase};
+use super::wording::{Lang, Line};
 use super::{Known, Provenance, Source};
 use crate::mon::{MonId, Time};
 use crate::player::Player;
@@ -284,29 +284,17 @@ fn provenance_legend(options: &Still) -> Vec<Shape> {
     (0..).zip(Known::ALL).flat_map(draw_row).collect()
 }
 
+/// Draws the glyph and the name of each kind of message in flight.
 fn message_legend(scene: &Scene, options: &Still) -> Vec<Shape> {
-    let (left, right) = (options.width - 152.0, options.width - 20.0);
-    let counts = counts(scene);
-    let format_count = |count: u32| Line::plain(count.to_string());
-    let heading_style = Type::new("ink-3", 12.0).weight(600);
-    let translate = |phrase| options.lang.plain(phrase);
-    let total = format_count(counts.iter().sum());
-    let mut shapes = vec![
-        Shape::text(translate(Phrase::PageInFlight), (left, 30.0), heading_style),
-        Shape::text(total, (right, 30.0), heading_style.anchor(Anchor::End)),
-        Shape::filled_box("line", [left, 36.0, right - left, 1.0]),
-    ];
-    for (row, (kind, count)) in ROWS.into_iter().zip(counts).filter(|(_, count)| *count > 0).enumerate() {
-        let (y, glyph) = (54.0 + 20.0 * row as f32, glyph::of(kind));
-        shapes.push(Shape::path(glyph.pen(), glyph.path, [left + 7.0, y - 4.0, 0.0, 0.7]));
-        shapes.push(Shape::text(Line::plain(word(kind, options.lang)), (left + 20.0, y), SMALL_STYLE));
-        shapes.push(Shape::text(
-            format_count(count),
-            (right, y),
-            Type::new("ink", 12.0).weight(600).anchor(Anchor::End),
-        ));
-    }
-    shapes
+    let draw_row = |(index, kind): (u8, _)| {
+        let (x, y, glyph) = (options.width - 145.0, 30.0 + 20.0 * f32::from(index), glyph::of(kind));
+        [
+            Shape::path(glyph.pen(), glyph.path, [x, y - 4.0, 0.0, 0.7]),
+            Shape::text(Line::plain(word(kind, options.lang)), (x + 14.0, y), SMALL_STYLE),
+        ]
+    };
+    let kinds = ROWS.into_iter().zip(counts(scene)).filter_map(|(kind, count)| (count > 0).then_some(kind));
+    (0..).zip(kinds).flat_map(draw_row).collect()
 }
 
 fn timeline_shapes(source: &dyn Source, phase_bar: Option<&PhaseBar>, options: &Still, height: f32) -> Vec<Shape> {

@@ -30,7 +30,7 @@ use super::panels::settings::SettingsView;
 use super::panels::{self, Panels, WidthClass, use_width_class};
 use super::stage::announcements::LiveRegion;
 use super::stage::ring::Ring;
-use super::stage::{Stage, comparison, legend, verdict};
+use super::stage::{Stage, comparison, verdict};
 
 use super::phases::{PhaseButtons, PhaseSentence};
 use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
@@ -217,9 +217,6 @@ pub fn App(props: &AppProps) -> Html {
                         { comparison::run_heading(&page) }
                     } else {
                         { verdict::view_with_note(&page, has_notes) }
-                        if shown_parts.has_all() && is_run_view {
-                            <legend::Legend />
-                        }
                     }
                     { render_stage(&page, &initial.ring) }
                     if let Some((second, ring)) = second_page.as_ref().zip(second_ring.as_ref()) {

@@ -5,12 +5,11 @@ use monscope_core::view::{Direction, Stride};
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use super::toolbar::{HEAL_KEY, TOOLS, UNDO_KEY};
+use super::toolbar::{HEAL_KEY, MESSAGE_LIST_KEY, TOOLS, UNDO_KEY};
 use super::transport::{SPEEDS_MILLI, toggle_playback};
 use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
 use crate::page::navigation::Mode;
 use crate::page::panels;
-use crate::page::stage::legend::MESSAGE_LIST_KEY;
 use crate::page::stage::monitor_at;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
 use crate::page::story;

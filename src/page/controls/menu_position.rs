@@ -23,7 +23,7 @@ fn menu_anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
         Menu::Message(id) => ring.message(id).map(|message_icon| (message_icon.x, message_icon.y, 18.0)),
         Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
     };
-    // Default to the top right corner, where the message list opens over the legend.
+    // Default to the top right corner, where the message list opens.
     position.unwrap_or((ring.element().client_width() as f32 - MESSAGE_LIST_WIDTH_PX, 0.0, 0.0))
 }
 

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::page::browser::icon;
 use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle, Tool, use_page, use_run};
+use crate::page::state::{Change, Menu, PageHandle, Tool, use_page, use_run};
 use crate::page::widgets::{arrow_key_target, focus, is_repeated_click, tooltip_text, with_shortcut};
 
 /// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
@@ -26,6 +26,7 @@ pub const TOOLS: [(Tool, Phrase, &str); 9] = [
 const COMMON_TOOL_COUNT: usize = 5;
 
 pub const HEAL_KEY: &str = "H";
+pub const MESSAGE_LIST_KEY: &str = "F";
 pub const UNDO_KEY: &str = "Z";
 
 /// Returns the hint that is shown for a tool before any monitor is picked.
@@ -102,6 +103,12 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                             title={tooltip_text(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
                             onclick={page.callback(|page, _| page.apply(Action::Heal(None)))}>
                             { lang.say(Phrase::ToolHeal) }
+                        </button>
+                        <button type="button" class="line" tabindex="-1" aria-haspopup="menu"
+                            aria-keyshortcuts={MESSAGE_LIST_KEY}
+                            title={tooltip_text(lang, Phrase::MenuFlights, MESSAGE_LIST_KEY, Phrase::HintFlights)}
+                            onclick={page.on_click(Change::OpenMenu(Menu::MessageList))}>
+                            { lang.say(Phrase::MenuFlights) }
                         </button>
                     </div>
                 }

@@ -3,7 +3,6 @@
 pub mod announcements;
 pub mod canvas;
 pub mod comparison;
-pub mod legend;
 mod partition;
 pub mod pointer;
 pub mod prose;

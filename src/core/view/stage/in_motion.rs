@@ -119,7 +119,7 @@ pub struct Moving {
 /// avoids both the monitor and the icon of a cut.
 const QUEUE_OFFSET_FRACTION: f32 = 0.26;
 
-/// The largest cluster in which dimmed messages are drawn. In larger ones, they appear only in the legend's totals.
+/// The largest cluster in which dimmed messages are drawn.
 const MAX_MONITORS_WITH_DIMMED_MESSAGES: usize = 15;
 /// The largest cluster in which all emphasized messages are labeled. Larger ones get one label per message kind.
 const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;

@@ -1,4 +1,4 @@
-//! The legend of message glyphs, with the number of messages of each kind in flight.
+//! The legend of message glyphs in an exported image.
 
 use super::scene::Scene;
 use crate::mon::Kind;

@@ -362,12 +362,12 @@ impl RingInner {
                 clear: if self.is_clear_of_headline.get() {
                     Vec::new()
                 } else if self.run.is_recorded() {
-                    // A recording has no message legend to leave room for.
                     overlays(width, false).into_iter().filter(|_| width >= OVERLAYS_FROM).take(1).collect()
                 } else if self.run.story().is_followed() {
                     overlay_of_story(width)
                 } else {
-                    overlays(width, self.run.with_player(has_notes))
+                    // Reserve only the headline's area, because only exported images have a legend.
+                    overlays(width, self.run.with_player(has_notes)).into_iter().take(1).collect()
                 },
             },
             monitors: monitors
