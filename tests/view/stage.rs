@@ -186,3 +186,28 @@ fn long_names_are_shortened_only_if_they_stay_unique() {
     let names = [0, 1, 2, 3].map(|id| log::short_name(&player, MonId(id)));
     assert_eq!(names, ["node1", "…-node-02", "pve3", "east-monitor-1"]);
 }
+
+#[test]
+fn a_probing_monitor_says_how_many_peers_it_needs() {
+    for (killed, start) in [("a b c", "needs 1 more peer · retry in "), ("a b c d", "needs 2 more peers · retry in ")]
+    {
+        let texts = texts(&gather(&player(&format!("monitors 5\nat 10s kill {killed}"), 30_500)));
+        assert!(texts.iter().any(|text| text.starts_with(start)), "{texts:?}");
+    }
+}
+
+#[test]
+fn an_exited_monitor_that_is_acked_says_that_it_ignores_votes() {
+    let scene = gather(&player("monitors 5\nat 10s quorum exit a", 12_000));
+    assert!(scene.monitors[1..].iter().all(|mon| mon.leader_acked == scene.monitors[0].rank));
+    assert!(shows(&scene, "ignores all votes"));
+}
+
+#[test]
+fn a_monitor_without_room_for_a_label_shows_its_name() {
+    for (monitors, name) in [("5", "\"c\""), ("node1 node2 node3 node4 node5", "\"…3\"")] {
+        let scene = gather(&player(&format!("monitors {monitors}\nat 5s partition 0 1 | 2 3 4"), 40_000));
+        let disc = &StagePicture::new(&scene, &layout(&scene, (360.0, 200.0)), Lang::En).discs[2];
+        assert!(disc.label.lines.is_empty() && format!("{:?}", disc.shapes).contains(name), "{disc:?}");
+    }
+}

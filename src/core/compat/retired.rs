@@ -22,6 +22,7 @@ retired! {
     DiagnosisCure: DiagnosisWouldLead DiagnosisWouldLeadAlone;
     AddressChanged: DiagnosisAnotherAddress;
     InspectWire: PageInFlight;
+    LabelNeedsPeers: LabelFound LabelFoundAlone;
     WrongFsid: DiagnosisAnotherCluster;
     Joining: DiagnosisNotInMap;
     StaleMonmap: DiagnosisOlderMap;

@@ -239,7 +239,7 @@ impl StagePainter<'_> {
                 r: layout.disc,
                 look: Look::from_monitor(mon),
                 name: self.accessible_name(mon, state_word(mon, self.lang), true),
-                shapes: monitor_shapes(mon, (position.x, position.y), layout),
+                shapes: monitor_shapes(mon, (position.x, position.y), scene, layout),
                 words: text_shapes,
                 label,
                 place: label_position,
@@ -293,7 +293,7 @@ impl StagePainter<'_> {
 }
 
 /// Draws a monitor's circle, rank numeral, crown and state badge.
-fn monitor_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
+fn monitor_shapes(mon: &MonScene, (x, y): Point, scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let (style, radius, is_small) = (Look::from_monitor(mon), layout.disc, layout.small());
     let mut shapes = vec![Shape::circle(style.pen(is_small), (x, y), radius)];
     if style == Look::Synchronizing {
@@ -302,14 +302,13 @@ fn monitor_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> 
         let pen = Pen::fill("sync").opacity(0.28);
         shapes.push(Shape::path(pen, lower_half_path, [x, y, 0.0, 1.0]));
     }
-    let circle_text = match mon.rank {
+    // Without a label, show the name instead of the rank, because explanations refer to monitors by name.
+    let name = (layout.detail == Detail::Bare).then(|| name_in_circle(mon, scene)).flatten();
+    let circle_text = name.unwrap_or_else(|| match mon.rank {
         _ if style == Look::Unknown => String::from("?"),
-        // Show the name instead of the rank: explanations refer to monitors by name, and a large cluster has no room
-        // for labels.
-        Some(_) if layout.detail == Detail::Bare && layout.spots.len() > 9 && mon.name.len() <= 2 => mon.name.clone(),
         Some(rank) => rank.0.to_string(),
         None => String::from("–"),
-    };
+    });
     let font_size = (radius * 0.74).clamp(11.0, 28.0);
     let font = Type::new(style.hues()[1], font_size.floor()).weight(700);
     let font = font.anchor(Anchor::Middle);
@@ -337,6 +336,18 @@ fn monitor_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> 
         Pen::line(icon_color, 1.75),
     ));
     shapes
+}
+
+/// Returns a name that fits in a monitor's circle: `a`, or `…2` for `node2` if all names start with `node`.
+fn name_in_circle(mon: &MonScene, scene: &Scene) -> Option<String> {
+    const MAX_CHARS: usize = 2;
+    if mon.name.len() <= MAX_CHARS {
+        return Some(mon.name.clone());
+    }
+    (1..=MAX_CHARS).find_map(|length| {
+        let (prefix, suffix) = mon.name.split_at_checked(mon.name.len() - length)?;
+        scene.monitors.iter().all(|other| other.name.starts_with(prefix)).then(|| ["…", suffix].concat())
+    })
 }
 
 /// Draws a glyph in a circle.

@@ -362,7 +362,9 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
         StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,
         StateName::Peon if time_left.is_some() && is_full_detail => Phrase::LabelLease,
         StateName::Peon if time_left.is_some() && detail == Detail::Short => Phrase::ShortLease,
-        StateName::Probing if detail != Detail::Tiny => choose_phrase(Phrase::LabelFound, Phrase::LabelFoundAlone),
+        StateName::Probing if detail != Detail::Tiny => {
+            return probing_line(mon, time_left.filter(|_| is_full_detail), context);
+        }
         StateName::Electing if !mon.participating => Phrase::LabelNoPart,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny && context.all() > 5 => Phrase::TinyVotes,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny => return Line::default(),
@@ -375,13 +377,27 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
     phrase
         .with("left", time_left.unwrap_or_default())
         .with("votes", mon.acked_me.len() as u64)
-        .with("found", mon.outside_quorum as u64)
         .with("need", context.need() as u64)
         .with("all", context.all() as u64)
         .with("n", mon.quorum.len() as u64)
         .with("quorum", &quorum_names)
         .with("mon", acked_name.unwrap_or_default())
         .toned_line(state_tone(mon), lang)
+}
+
+/// Says how many more monitors must answer a probe before this one can call an election.
+fn probing_line(mon: &MonScene, time_left: Option<&str>, context: Around<'_>) -> Line {
+    let status = match context.need().saturating_sub(mon.outside_quorum) {
+        0 => return Line::default(),
+        1 => Phrase::LabelNeedsPeer.into(),
+        count => Phrase::LabelNeedsPeers.with("count", count as u64),
+    };
+    match time_left {
+        Some(left) => {
+            Phrase::LabelRetry.with("status", status.text(context.lang)).with("left", left).line(context.lang)
+        }
+        None => status.line(context.lang),
+    }
 }
 
 fn down_reason_line(mon: &MonScene, is_full_detail: bool, lang: Lang) -> Line {
