@@ -4,7 +4,7 @@ use monscope_core::internal::PartitionControls;
 use monscope_core::mon::{Kind, MonId};
 use monscope_core::view::draw::{Form, glyph};
 use monscope_core::view::wording::Lang;
-use monscope_core::view::{Layout, Moving, Room, Scene, Shape, Source, StagePicture, gather, log, still};
+use monscope_core::view::{Layout, Moving, Rect, Room, Scene, Shape, Source, StagePicture, gather, log, still};
 use monscope_core::{Player, Time, parse_scenario};
 
 const LAPTOP: (f32, f32) = (950.0, 516.0);
@@ -209,5 +209,42 @@ fn a_monitor_without_room_for_a_label_shows_its_name() {
         let scene = gather(&player(&format!("monitors {monitors}\nat 5s partition 0 1 | 2 3 4"), 40_000));
         let disc = &StagePicture::new(&scene, &layout(&scene, (360.0, 200.0)), Lang::En).discs[2];
         assert!(disc.label.lines.is_empty() && format!("{:?}", disc.shapes).contains(name), "{disc:?}");
+    }
+}
+
+fn placements(shapes: &[Shape], path: &'static str) -> Vec<[f32; 4]> {
+    shapes.iter().filter(|shape| shape.form == Form::Path(path.into())).map(|shape| shape.at[0]).collect()
+}
+
+#[test]
+fn the_icon_of_a_one_way_cut_points_in_the_blocked_direction() {
+    // mon.e is to the left of mon.b.
+    for (link, degrees) in [("e -> b", 0.0), ("b -> e", 180.0)] {
+        let shapes = shapes(&gather(&player(&format!("monitors 5\nat 5s cut {link}"), 6_000)));
+        assert_eq!(placements(&shapes, glyph::STOP)[0][2].abs().round(), degrees);
+        assert!(placements(&shapes, glyph::CROSS).is_empty());
+    }
+}
+
+#[test]
+fn queued_messages_do_not_cover_the_icon_of_a_cut() {
+    for links in [&["a - b"][..], &["a -> c"], &["e - a"], &["a - b", "c - e"], &["c - d", "a - d"]] {
+        let lines: Vec<_> = links.iter().map(|link| format!("at 5s cut {link}")).collect();
+        for (size, at_ms) in [(LAPTOP, 7_000), (LAPTOP, 90_000), (PHONE, 7_000), (PHONE, 90_000)] {
+            let scene = gather(&player(&format!("monitors 5\n{}", lines.join("\n")), at_ms));
+            let (layout, mut moving) = (layout(&scene, size), Moving::default());
+            moving.update(&scene, &layout, scene.now, false);
+            let shapes = StagePicture::new(&scene, &layout, Lang::En).shapes(&moving);
+            let icons = [placements(&shapes, glyph::CROSS), placements(&shapes, glyph::STOP)].concat();
+            assert!(icons.len() == links.len() && !moving.marks.is_empty());
+            for [x, y, ..] in icons {
+                let is_covered_by = |shape: &Shape| {
+                    let [left, bottom, ..] = shape.at[0];
+                    matches!(&shape.form, Form::Text(line, ..) if line.text().starts_with('×'))
+                        && Rect { left, top: bottom - 9.0, right: left + 30.0, bottom }.meets_disc((x, y), 8.0)
+                };
+                assert!(moving.hit(x, y, 15.0).is_none() && !shapes.iter().any(is_covered_by), "{links:?} in {size:?}");
+            }
+        }
     }
 }

@@ -202,6 +202,10 @@ impl StagePainter<'_> {
             _ => return None,
         };
         let target = self.monitor_by_rank(rank).filter(|other| other.id != mon.id)?;
+        // On a cut link, the arrow would cover the icon and could be mistaken for the working direction.
+        if self.scene.has_cut_icon(mon.id, target.id) {
+            return None;
+        }
         // Omit the arrow unless the candidate has counted the vote. Otherwise it would cover an ack in flight, or point
         // to a candidate that has withdrawn.
         let is_vote_counted = target.electing_me && mon.rank.is_some_and(|rank| target.acked_me.contains(&rank));

@@ -81,6 +81,12 @@ pub(in crate::view) struct QueueSize {
 }
 
 impl QueueSize {
+    /// Returns the area that a message at the origin and its label occupy.
+    fn bounds(self, scale: f32) -> Rect {
+        let (radius, label_width) = (10.5 * scale, if self.length > 1 { 28.0 } else { 0.0 });
+        Rect { left: -radius, top: -radius, right: radius + label_width, bottom: radius }
+    }
+
     /// Draws the queue length beside a message at `(x, y)`. Returns `None` unless several messages are queued.
     pub(in crate::view) fn label(self, (x, y): Point, scale: f32) -> Option<Shape> {
         let text = || Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
@@ -115,8 +121,7 @@ pub struct Moving {
     held_queues: Vec<((MonId, MonId), u32, QueueSize)>,
 }
 
-/// Where stuck messages are drawn: their distance from the end of the link, as a fraction of its length. The value
-/// avoids both the monitor and the icon of a cut.
+/// The distance of queued messages from the end of a link that has no cut icon, as a fraction of its length.
 const QUEUE_OFFSET_FRACTION: f32 = 0.26;
 
 /// The largest cluster in which dimmed messages are drawn.
@@ -164,6 +169,11 @@ impl Moving {
         for (flight, emphasis) in visible_flights(scene, layout) {
             let progress = flight_progress(flight, now, reduced_motion);
             match self.queue_of(flight) {
+                Some((id, queue_size)) if id == flight.id && scene.has_cut_icon(flight.from, flight.to) => {
+                    let position = layout.queue_position(link_of(flight), queue_size.bounds(self.scale), scene);
+                    let message = place_message(flight, emphasis, layout, progress, false).zip(position);
+                    self.marks.extend(message.map(|(message, (x, y))| FlyingMessage { x, y, queue_size, ..message }));
+                }
                 None | Some((_, QueueSize { length: 1, .. })) => {
                     self.marks.extend(place_message(flight, emphasis, layout, progress, show_epochs))
                 }
