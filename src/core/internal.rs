@@ -45,6 +45,7 @@ pub use crate::view::release_caveat::{clock_jump_caveat, release_caveat};
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
 };
+pub use crate::view::stage::annotations::{Annotations, MemberAnnotation};
 pub use crate::view::stage::emphasis::picture_with_phases;
 pub use crate::view::stage::partition::{PartitionControls, SideControl};
 pub use crate::view::thumbnail::entry_thumbnail;

@@ -140,3 +140,12 @@ test("a monitor is not drawn until it exists", () =>
     await monmapBox(page).filter({ hasText: "majority 3 of 5" }).waitFor();
     page.assertNoComplaints();
   }));
+
+test("an outdated leader and the tiebreaker are labeled", () =>
+  withPage({}, async (page) => {
+    await page.open(`?t=40s&autoplay=0&s=${encodeURIComponent("monitors 3\nat 10s pause a")}`);
+    await page.region.getByRole("button", { name: /^mon\.a, .*, outdated/ }).waitFor();
+    await stageText(page, "outdated leader").waitFor();
+    await page.open("?scenario=two-sites&t=19s&autoplay=0");
+    await page.region.getByRole("button", { name: /^mon\.e, .*dc3 · tiebreaker/ }).waitFor();
+  }));

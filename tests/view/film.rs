@@ -172,3 +172,18 @@ fn the_picture_of_the_readme_is_what_the_command_draws() {
     let kept = std::fs::read_to_string(path).unwrap_or_default();
     assert!(kept == drawn, "`UPDATE=1 cargo test --test view film` writes docs/leader-dies.svg");
 }
+
+#[test]
+fn an_animation_shows_a_short_pulse_for_each_lease() {
+    let scenario = read("monitors 3").expect("a good scenario");
+    let film = film(&scenario, &Shot { from: Time::from_ms(5_000), to: Time::from_ms(11_000), ..shot(&scenario) });
+    let pulses = film.acts.iter().filter_map(|act| match act {
+        Act::Rests(shape, ranges) if shape.pen.stroke == "leader" && shape.pen.round => Some(ranges),
+        _ => None,
+    });
+    let pulses: Vec<_> = pulses.collect();
+    assert_eq!(pulses.len(), 2, "one for each peon: {:?}", film.clock);
+    for ranges in pulses {
+        assert!(ranges.len() == 2 && ranges[0].len() < (ranges[0].end..ranges[1].start).len(), "{ranges:?}");
+    }
+}

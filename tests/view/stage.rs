@@ -2,6 +2,7 @@
 
 use monscope_core::internal::PartitionControls;
 use monscope_core::mon::{Kind, MonId};
+use monscope_core::scenario::gallery;
 use monscope_core::view::draw::{Form, glyph};
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{Layout, Moving, Rect, Room, Scene, Shape, Source, StagePicture, gather, log, still};
@@ -247,4 +248,89 @@ fn queued_messages_do_not_cover_the_icon_of_a_cut() {
             }
         }
     }
+}
+
+fn pulses(scene: &Scene, now: Time, reduced_motion: bool) -> Vec<Shape> {
+    let mut moving = Moving::default();
+    moving.update(scene, &layout(scene, LAPTOP), now, reduced_motion);
+    let is_pulse = |shape: &Shape| shape.form == Form::Lines && shape.pen.stroke == "leader" && shape.pen.round;
+    moving.shapes().into_iter().filter(is_pulse).collect()
+}
+
+#[test]
+fn a_pulse_reaches_only_the_peons_that_receive_the_lease() {
+    for (fault, expected) in
+        [("cut c -> a", "bcde"), ("cut a -> c", "bde"), ("kill d", "bce"), ("pause e", "bcd"), ("kill a", "")]
+    {
+        let scene = gather(&player(&format!("monitors 5\nat 11s {fault}"), 12_700));
+        let layout = layout(&scene, LAPTOP);
+        let receiver = |pulse: &Shape| {
+            let [.., x, y] = pulse.at[0];
+            let spot = layout.spots.iter().find(|spot| f32::hypot(spot.x - x, spot.y - y) < layout.arc() + 5.0);
+            scene.monitors[spot.expect("a pulse ends at a monitor").id.index()].name.as_str()
+        };
+        assert_eq!(pulses(&scene, scene.now, false).iter().map(receiver).collect::<String>(), expected, "{fault}");
+        assert_eq!(shows(&scene, "lease"), !expected.is_empty());
+    }
+}
+
+#[test]
+fn a_pulse_depends_only_on_simulated_time() {
+    let mut player = player("monitors 5", 30_000);
+    player.seek(Time::from_ms(12_700));
+    let (scene, later) = (gather(&player), Time::from_ms(12_900));
+    player.advance_to(later);
+    assert_eq!(pulses(&scene, later, false), pulses(&gather(&player), later, false));
+    assert_ne!(pulses(&scene, later, false), pulses(&scene, scene.now, false));
+    assert_eq!(pulses(&scene, later, true), pulses(&scene, scene.now, true), "reduced motion");
+    assert!(pulses(&scene, Time::from_ms(14_000), false).is_empty());
+}
+
+#[test]
+fn a_replaced_leader_is_hollow_and_labeled_except_during_a_question() {
+    let mut scene = gather(&player("monitors 5\nat 10s pause a", 40_000));
+    let discs = StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).discs;
+    assert_eq!([0, 1].map(|id| discs[id].shapes[0].pen.fill), ["bg", "leader-soft"]);
+    assert_eq!([0, 1].map(|id| discs[id].name.contains("outdated")), [true, false]);
+    assert!(shows(&scene, "outdated leader") && shows(&scene, "leader"));
+    scene.conceal_answer();
+    assert!(!shows(&scene, "outdated leader"));
+}
+
+#[test]
+fn neither_a_new_winner_nor_a_leader_that_lost_a_peon_is_outdated() {
+    let mut winner = failover(5, Kind::Victory);
+    for _ in 0..30 {
+        assert!(!shows(&gather(&winner), "outdated leader"));
+        winner.step();
+    }
+    assert!(!shows(&gather(&player("monitors 5\nat 10s kill e", 14_000)), "outdated leader"));
+}
+
+#[test]
+fn in_a_storm_only_the_working_leader_is_solid() {
+    let (mut player, mut rival_count) = (player("monitors 5\nat 10s cut a - b", 10_000), 0);
+    let layout = layout(&gather(&player), LAPTOP);
+    while player.step().is_some() && player.now() < Time::from_ms(90_000) {
+        let scene = gather(&player);
+        let Some(leader) = scene.leader else { continue };
+        for disc in StagePicture::new(&scene, &layout, Lang::En).discs {
+            assert_eq!(disc.shapes[0].pen.fill == "leader-soft", disc.id == leader, "{:?}", scene.now);
+            rival_count += usize::from(disc.name.contains("outdated"));
+        }
+    }
+    assert!(rival_count > 0);
+}
+
+#[test]
+fn labels_show_sites_the_tiebreaker_and_disallowed_leaders() {
+    let story = |slug, at_ms| gather(&player(gallery::find(slug).expect("a built-in story").text, at_ms));
+    let scene = story("two-sites", 19_000);
+    assert!(["site dc1", "site dc2", "dc3 · tiebreaker"].iter().all(|text| shows(&scene, text)), "{:?}", texts(&scene));
+    let tiebreaker = &StagePicture::new(&scene, &layout(&scene, PHONE), Lang::En).discs[4];
+    let lines: Vec<_> = tiebreaker.label.lines.iter().map(|line| line.line.text()).collect();
+    assert!(["mon.e", "peon", "tiebreaker"].iter().all(|text| lines.iter().any(|line| line == text)), "{lines:?}");
+    assert!(tiebreaker.name.ends_with("dc3 · tiebreaker"));
+    assert!(shows(&story("disallowed-leader", 10_000), "disallowed as leader"));
+    assert!(!shows(&story("disallowed-leader", 25_000), "disallowed as leader"));
 }

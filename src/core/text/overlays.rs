@@ -25,8 +25,17 @@ phrases! {
     ScoreOfLink = "{link}, connection score {score}",
     OverlayInName = ", {detail}",
     ClockOffsetLabel = "clock {=fault}{offset}{/}",
+    MemberSite = "site {=strong}{site}{/}",
+    MemberRole = "{=strong}{role}{/}",
+    MemberSiteAndRole = "{=strong}{site} · {role}{/}",
+    MemberTiebreaker = "tiebreaker",
+    MemberDisallowed = "disallowed as leader",
+    LabelOutdated = "outdated leader",
+    OutdatedInName = ", outdated",
 
     // For narrow labels.
+    MemberDisallowedTerse = "disallowed",
+    TinyOutdated = "outdated",
     ClockOffsetTerse = "{=fault}{offset}{/}",
     LeaseExpiredTerse = "{=fault}expired{/}",
     LeaseTimedOutTerse = "{=fault}timed out{/}",

@@ -353,7 +353,8 @@ phrases! {
     HelpLog = "in the log: move between lines and go to the selected event",
     HelpEscape = "deselect the tool, or close a menu or dialog",
     HelpFocused = "When a monitor has focus, K, R, P and E act on it directly.",
-    HelpLeader = "The leader is drawn as a filled circle with a crown. Thick arrows connect the leader to its peons.",
+    HelpLeader = "The leader is drawn as a filled circle with a crown. Thick arrows connect the leader to its peons, \
+        and a gold pulse shows each lease renewal. An outdated leader is hollow, and its crown is crossed out.",
     HelpElecting = "A monitor that is in an election is drawn as a hollow circle. The boxes show the votes that it has \
         received, and the tick mark shows how many it needs for a majority. A dashed arrow points to the candidate \
         that the monitor voted for.",

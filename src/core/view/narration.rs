@@ -16,6 +16,7 @@ impl Scene {
         for mon in &mut self.monitors {
             mon.timer = None;
         }
+        self.annotations.outdated_leaders.clear();
         // Hide messages sent at this instant, because they show the reaction that the question asks about.
         let now = self.now;
         self.flights.retain(|flight| flight.sent < now);

@@ -15,6 +15,7 @@ use crate::view::real_comparison::simulated_caption_prefix;
 use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
 use crate::view::stage::in_motion::{MessageLabel, Moving, QueueSize};
+use crate::view::stage::lease_pulse::{LeasePulse, PULSE_DURATION, lease_pulses};
 use crate::view::stage::partition::queue_label;
 use crate::view::still::{HEADLINE_STYLE, text_bounds, title};
 use crate::view::wording::Line;
@@ -77,6 +78,7 @@ pub(super) struct Recorder<'a> {
     queue_labels: Layers,
     background: Layers,
     leader_arrows: Layers,
+    lease_pulses: Layers,
     foreground: Layers,
     /// The paths of messages, ordered by kind as the page draws them, and then by send order.
     messages: BTreeMap<(Kind, u32), RecordedMessage>,
@@ -122,6 +124,7 @@ impl<'a> Recorder<'a> {
             queue_labels: Layers::default(),
             background: Layers::default(),
             leader_arrows: Layers::default(),
+            lease_pulses: Layers::default(),
             foreground: Layers::default(),
             messages: BTreeMap::new(),
             held_messages: BTreeMap::new(),
@@ -152,6 +155,12 @@ impl<'a> Recorder<'a> {
         self.moving_parts.update(&frame.scene, &frame.layout, now, false);
         let partition_label = queue_label(&frame.scene, &frame.layout, self.options.lang);
         self.queue_labels.show_in_any_order(step, partition_label.as_slice());
+        // The page's preview omits the pulses, because it has a size budget.
+        if !self.options.as_on_page {
+            let pulses: Vec<_> =
+                lease_pulses(&frame.scene, &frame.layout, now, true).flat_map(LeasePulse::shapes).collect();
+            self.lease_pulses.show(step, &pulses);
+        }
         let note_time = player.note().map(|note| note.at);
         let needs_fallback = self.fallback_image.is_none() && now >= self.options.still;
         if is_new_frame || needs_fallback || note_time != self.note_time {
@@ -270,6 +279,15 @@ impl<'a> Recorder<'a> {
         let layers = [self.background, self.leader_arrows, self.queue_labels];
         let mut elements: Vec<Act> =
             layers.into_iter().flat_map(Layers::into_shapes).map(to_stationary_element).collect();
+        for (shape, ranges) in self.lease_pulses.into_shapes() {
+            let ranges = ranges.into_iter().map(|steps| {
+                // A pulse usually ends between two steps.
+                let end_ms = playback_ms(self.step_times[steps.start] + PULSE_DURATION, &self.step_times, step_ms);
+                step_ms(steps.start)..end_ms.min(step_ms(steps.end))
+            });
+            // Omit fast-forwarded pulses, which would flicker.
+            elements.push(Act::Rests(shape, ranges.filter(|ms| ms.end >= ms.start + TICK_MS).collect()));
+        }
         for ((x, y, color), (radius, fractions)) in self.timer_arcs {
             let circle = Shape::circle(Pen::line(color, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
             let mut keyframes = Vec::new();
@@ -339,7 +357,15 @@ impl<'a> Recorder<'a> {
     }
 }
 
-/// Returns a copy of the scene without countdowns and messages in flight.
+/// Returns the playback time of a simulated time after the first step, by interpolating between the steps around it.
+fn playback_ms(at: Time, step_times: &[Time], step_ms: impl Fn(usize) -> u32) -> u32 {
+    let next = step_times.partition_point(|step_time| *step_time < at);
+    let Some(&[from, to]) = step_times.get(next - 1..=next) else { return step_ms(next) };
+    let step_length_ms = u64::from(step_ms(next) - step_ms(next - 1));
+    step_ms(next - 1) + (step_length_ms * at.since(from).0 / to.since(from).0) as u32
+}
+
+/// Returns a copy of the scene without countdowns, lease pulses and messages in flight.
 fn without_motion(scene: &Scene) -> Scene {
     let now = scene.now;
     let mut scene = Scene {
@@ -351,6 +377,7 @@ fn without_motion(scene: &Scene) -> Scene {
         focus: Focus::default(),
         ..scene.clone()
     };
+    scene.annotations.renewals.clear();
     for mon in &mut scene.monitors {
         mon.overlay = mon.overlay.without_countdown(now);
         mon.timer = mon.timer.map(|timer| crate::view::TimerScene { at: None, ..timer });

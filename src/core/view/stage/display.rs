@@ -167,6 +167,8 @@ impl StagePicture {
     }
 }
 
+const OUTDATED_LEADER_PEN: Pen = Pen::fill("bg").edged("leader", 2.5).dashed(6.0, 4.0);
+
 /// The largest cluster in which intact links are drawn.
 pub(super) const MAX_MONITORS_WITH_ALL_LINKS: usize = 15;
 /// The largest cluster in which every link's score is drawn. Larger clusters show only the scores of dead links.
@@ -272,6 +274,9 @@ impl StagePainter<'_> {
         if mon.state == Some(StateName::Electing) && !mon.electing_me && acked_peer.is_some() {
             phrases.push(Phrase::PageMonitorAcked);
         }
+        if self.scene.annotations.is_outdated(mon.id) {
+            phrases.push(Phrase::OutdatedInName);
+        }
         if mon.paused {
             phrases.push(Phrase::PageMonitorPaused);
         }
@@ -299,7 +304,10 @@ impl StagePainter<'_> {
 /// Draws a monitor's circle, rank numeral, crown and state badge.
 fn monitor_shapes(mon: &MonScene, (x, y): Point, scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let (style, radius, is_small) = (Look::from_monitor(mon), layout.disc, layout.small());
-    let mut shapes = vec![Shape::circle(style.pen(is_small), (x, y), radius)];
+    let is_outdated = scene.annotations.is_outdated(mon.id);
+    let (pen, text_color) =
+        if is_outdated { (OUTDATED_LEADER_PEN, "leader-ink") } else { (style.pen(is_small), style.hues()[1]) };
+    let mut shapes = vec![Shape::circle(pen, (x, y), radius)];
     if style == Look::Synchronizing {
         let radius = tenths(radius);
         let lower_half_path = ["M-", &radius, " 0A", &radius, " ", &radius, " 0 0 0 ", &radius, " 0Z"].concat();
@@ -314,15 +322,21 @@ fn monitor_shapes(mon: &MonScene, (x, y): Point, scene: &Scene, layout: &Layout)
         None => String::from("–"),
     });
     let font_size = (radius * 0.74).clamp(11.0, 28.0);
-    let font = Type::new(style.hues()[1], font_size.floor()).weight(700);
+    let font = Type::new(text_color, font_size.floor()).weight(700);
     let font = font.anchor(Anchor::Middle);
     let position = (x, y + font_size * 0.36);
     shapes.push(Shape::text(Line::plain(circle_text), position, font));
     if style == Look::Leader {
         let gap = if mon.timer.is_some() && !is_small { 10.0 } else { 4.0 };
         let crown_transform = [x, y - radius - gap, 0.0, (radius / 34.0).clamp(0.55, 1.0)];
-        let pen = Pen::fill("leader").edged("bg", 1.0);
+        let pen = if is_outdated {
+            Pen::fill("bg").edged("ink-3", 1.5).round()
+        } else {
+            Pen::fill("leader").edged("bg", 1.0)
+        };
         shapes.push(Shape::path(pen, glyph::CROWN, crown_transform));
+        shapes
+            .extend(is_outdated.then(|| Shape::path(Pen::line("fault", 3.0).round(), "M-17 2L17-16", crown_transform)));
     }
     let (icon_path, edge_color, icon_color) = match mon.down {
         Some(down) if style == Look::Down && down.killed => (glyph::KILLED, "fault", "fault"),

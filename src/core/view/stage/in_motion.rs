@@ -1,11 +1,12 @@
-//! The parts of the cluster view that change every frame: messages in flight and timer arcs. Their buffers are reused
-//! between frames.
+//! The parts of the cluster view that change every frame: messages in flight, lease pulses and timer arcs. Their
+//! buffers are reused between frames.
 
 use super::crowd::vote_card_bounds;
 use super::display::arrowhead;
 use super::emphasis::Emphasis;
 use super::label::Detail;
 use super::layout::{Layout, Rect};
+use super::lease_pulse::{LeasePulse, lease_pulses};
 use super::scene::{FlightScene, Scene};
 use super::scene_of_player::MAX_HELD_PER_LINK;
 use crate::mon::{Kind, MonId, Time};
@@ -111,6 +112,7 @@ pub struct Moving {
     /// The messages, in the order of the scene.
     pub marks: Vec<FlyingMessage>,
     pub(in crate::view) timer_arcs: Vec<TimerArc>,
+    lease_pulses: Vec<LeasePulse>,
     /// The radius of the timers' arcs.
     pub(in crate::view) arc_radius: f32,
     /// The width and opacity of the trails, which get fainter as the number of messages grows.
@@ -186,6 +188,8 @@ impl Moving {
             }
         }
         self.omit_overlapping_labels(layout, scene.focus.candidate.and_then(|mon| vote_card_bounds(mon, layout)));
+        self.lease_pulses.clear();
+        self.lease_pulses.extend(lease_pulses(scene, layout, now, reduced_motion));
         self.timer_arcs.clear();
         for mon in &scene.monitors {
             let (Some(timer), Some(position)) = (mon.timer, layout.spot(mon.id)) else {
@@ -281,11 +285,12 @@ impl Moving {
         self.timer_arcs.len() == other.timer_arcs.len()
             && self.timer_arcs.iter().zip(&other.timer_arcs).all(is_close)
             && self.marks == other.marks
+            && self.lease_pulses == other.lease_pulses
             && (self.arc_radius, self.scale) == (other.arc_radius, other.scale)
     }
 
-    /// Returns the shapes in drawing order: timer arcs, then messages with their trails, with emphasized messages on
-    /// top.
+    /// Returns the shapes in drawing order: timer arcs, lease pulses, then messages with their trails, with emphasized
+    /// messages on top.
     pub fn shapes(&self) -> Vec<Shape> {
         let arc_geometry = |timer: &TimerArc, fraction| [timer.center.0, timer.center.1, self.arc_radius, fraction];
         let background_rings = self.timer_arcs.iter().map(|timer| arc_geometry(timer, 1.0)).collect();
@@ -294,6 +299,7 @@ impl Moving {
             let instances = vec![arc_geometry(timer, timer.remaining_fraction)];
             shapes.push(Shape::new(Form::Circles, Pen::line(timer.color, 2.0), instances));
         }
+        shapes.extend(self.lease_pulses.iter().flat_map(|pulse| pulse.shapes()));
         for emphasis in [Emphasis::Dimmed, Emphasis::Normal, Emphasis::Strong] {
             self.add_message_shapes(emphasis, &mut shapes);
         }

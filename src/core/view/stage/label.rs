@@ -2,7 +2,6 @@
 
 use super::findings;
 use super::gauge::Gauge;
-use super::overlay::MonitorOverlay;
 use super::overlay_drawing::{has_room_for_overlays, overlay_lines};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, Rank, Span};
@@ -233,9 +232,11 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
         // Put the state and the epoch on separate lines, because they do not fit side by side.
         let ack_line = Some(status_line(mon, detail, context)).filter(|line| !line.is_empty() && is_voter(mon));
         // Omit the word "candidate" if an overlay needs its line. The vote boxes already show that state.
-        if candidate_votes(mon).is_none() || has_room_for_overlays(context) || mon.overlay == MonitorOverlay::default()
+        if candidate_votes(mon).is_none()
+            || has_room_for_overlays(context)
+            || overlay_lines(mon, detail, context).is_empty()
         {
-            label.add_line(false, ack_line.unwrap_or_else(|| state_only_line(mon, detail, lang)));
+            label.add_line(false, ack_line.unwrap_or_else(|| label_state_line(mon, detail, context)));
         }
         if shows_epoch(mon) {
             label.add_epoch_badge(epoch_badge_text(mon, lang), detail);
@@ -244,7 +245,7 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
         // In a crowded ring, show either the state or the epoch, because only one fits.
         let has_epoch_badge = shows_epoch(mon) && !(is_crowded && mon.state == Some(StateName::Probing));
         if !(is_crowded && has_epoch_badge) {
-            label.add_line(false, state_only_line(mon, detail, lang));
+            label.add_line(false, label_state_line(mon, detail, context));
         }
         if has_epoch_badge {
             label.add_epoch_badge(epoch_badge_text(mon, lang), detail);
@@ -293,6 +294,14 @@ fn is_voter(mon: &MonScene) -> bool {
 /// Whether the label shows an epoch. Epoch 0 means that the monitor has not read one from its store yet.
 fn shows_epoch(mon: &MonScene) -> bool {
     !matches!(mon.state, None | Some(StateName::Down | StateName::Synchronizing)) && mon.epoch > Some(0)
+}
+
+fn label_state_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
+    if !context.scene.annotations.is_outdated(mon.id) || mon.state != Some(StateName::Leader) {
+        return state_only_line(mon, detail, context.lang);
+    }
+    let phrase = if detail == Detail::Tiny { Phrase::TinyOutdated } else { Phrase::LabelOutdated };
+    Phrase::LabelStateAlone.with("state", context.lang.say(phrase)).toned_line(Tone::Fault, context.lang)
 }
 
 fn state_only_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
@@ -357,6 +366,7 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
         _ if mon.paused => Phrase::LabelPaused,
         StateName::Down => return down_reason_line(mon, is_full_detail, lang),
         StateName::Synchronizing if detail == Detail::Full => Phrase::LabelCopies,
+        StateName::Leader if context.scene.annotations.is_outdated(mon.id) => Phrase::LabelStale,
         StateName::Leader if mon.active && context.scene.leader != Some(mon.id) => Phrase::LabelStale,
         StateName::Leader if detail != Detail::Tiny && quorum_names_fit => Phrase::LabelQuorum,
         StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,

@@ -1,5 +1,6 @@
 //! The cluster view: the ring of monitors with their labels, links and messages in flight.
 
+pub(crate) mod annotations;
 mod crowd;
 pub mod display;
 pub(crate) mod emphasis;
@@ -10,6 +11,7 @@ pub mod in_motion;
 pub mod label;
 mod label_drawing;
 pub mod layout;
+pub(super) mod lease_pulse;
 pub mod legend;
 mod links;
 pub mod overlay;

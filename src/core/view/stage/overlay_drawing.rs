@@ -24,7 +24,7 @@ pub(super) fn has_room_for_overlays(context: Around<'_>) -> bool {
     context.all() <= 3
 }
 
-/// Returns the lines that overlays add to a monitor's label, each with the gauge to draw below it, if any.
+/// Returns the lines that the monmap and overlays add to a monitor's label, each with the gauge below it, if any.
 pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
     let (overlay, lang) = (mon.overlay, context.lang);
     let is_up = mon.state != Some(StateName::Down);
@@ -34,6 +34,7 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>)
     let has_gauges = detail <= Detail::Short || detail <= Detail::Name && context.all() <= 5 && has_at_most_one_gauge;
     let choose_phrase = |full: Phrase, terse: Phrase| if is_abbreviated { terse } else { full };
     let mut lines = Vec::new();
+    lines.extend(context.scene.annotations.member_line(mon.id, detail, lang).map(|line| (line, None)));
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
         let phrase = choose_phrase(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
         lines.push((phrase.with("offset", lang.signed_clock_offset(offset)).line(lang), None));

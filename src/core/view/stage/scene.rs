@@ -1,5 +1,6 @@
 //! The known state of the cluster and its network at one instant, taken from a player or from real monitors' logs.
 
+use super::annotations::Annotations;
 use super::overlay::{ClusterOverlay, MonitorOverlay};
 use crate::mon::{Kind, MonId, Rank, RankSet, Span, Time, Timer};
 use crate::player::phases::Focus;
@@ -32,6 +33,8 @@ pub struct Scene {
     pub overlay: ClusterOverlay,
     /// The current phase and its leading candidate. [`gather`](crate::view::gather) leaves it empty.
     pub focus: Focus,
+    /// Lease renewals, outdated leaders, sites and monmap roles. Empty for a recording.
+    pub annotations: Annotations,
 }
 
 impl Scene {

@@ -1,5 +1,6 @@
 //! Builds a [`Scene`] from a player's current state.
 
+use super::annotations::Annotations;
 use super::overlay::{ClusterOverlay, MonitorOverlay};
 use super::scene::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
 use crate::mon::paxos::Phase;
@@ -38,6 +39,7 @@ pub fn gather(player: &Player) -> Scene {
         last_deed: player.last_deed().map(to_action_scene),
         overlay: ClusterOverlay::from_player(player),
         focus: Focus::default(),
+        annotations: Annotations::from_player(player),
     }
 }
 

@@ -9,7 +9,7 @@ use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::rc::{Rc, Weak};
 
-use monscope_core::internal::{PartitionControls, figure_layout};
+use monscope_core::internal::{MemberAnnotation, PartitionControls, figure_layout};
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Look;
@@ -93,6 +93,7 @@ struct DrawState {
 struct LayoutKey {
     available_space: Room,
     monitors: Vec<(MonId, Option<Rank>, String, MonitorOverlay)>,
+    members: Vec<MemberAnnotation>,
     footer_rows: u8,
     findings: Vec<(u8, String, bool)>,
     partition_sides: Vec<Vec<MonId>>,
@@ -373,6 +374,7 @@ impl RingInner {
             monitors: monitors
                 .map(|monitor| (monitor.id, monitor.rank, monitor.name.clone(), monitor.overlay.widest()))
                 .collect(),
+            members: scene.annotations.members.clone(),
             footer_rows: scene.overlay.footer_rows(),
             findings: scene
                 .focus

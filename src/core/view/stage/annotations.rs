@@ -1,0 +1,88 @@
+//! The parts of a scene that only a simulation provides: lease renewals, outdated leaders, sites and monmap roles.
+
+use super::label::Detail;
+use super::lease_pulse::{LeaseRenewal, recent_renewals};
+use crate::mon::{MonId, Monitor, State, Strategy};
+use crate::player::Player;
+use crate::sim::World;
+use crate::view::wording::{Lang, Line, Phrase};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Annotations {
+    /// The members of the newest monmap that have a site or may not lead.
+    pub members: Vec<MemberAnnotation>,
+    pub(in crate::view) outdated_leaders: Vec<MonId>,
+    pub(in crate::view) renewals: Vec<LeaseRenewal>,
+}
+
+/// A monitor's site and role in the monmap.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MemberAnnotation {
+    mon: MonId,
+    site: Option<String>,
+    is_tiebreaker: bool,
+    is_disallowed: bool,
+}
+
+impl Annotations {
+    pub(super) fn from_player(player: &Player) -> Self {
+        let world = player.world();
+        let outdated_leaders = world.monitors().iter().filter(|monitor| is_outdated_leader(world, monitor));
+        Self {
+            members: annotate_members(world),
+            outdated_leaders: outdated_leaders.map(|monitor| monitor.id).collect(),
+            renewals: recent_renewals(player),
+        }
+    }
+
+    pub(super) fn is_outdated(&self, mon: MonId) -> bool {
+        self.outdated_leaders.contains(&mon)
+    }
+
+    /// Returns the line of a monitor's label that gives its site and role. A narrow label has room for only one.
+    pub(super) fn member_line(&self, mon: MonId, detail: Detail, lang: Lang) -> Option<Line> {
+        let member = self.members.iter().find(|member| member.mon == mon)?;
+        let site = member.site.as_deref();
+        let role = if member.is_tiebreaker {
+            Phrase::MemberTiebreaker
+        } else if !member.is_disallowed {
+            return Some(Phrase::MemberSite.with("site", site?).line(lang));
+        } else if detail == Detail::Full {
+            Phrase::MemberDisallowed
+        } else {
+            Phrase::MemberDisallowedTerse
+        };
+        let site = site.filter(|_| detail <= Detail::Short);
+        let phrase = if site.is_some() { Phrase::MemberSiteAndRole } else { Phrase::MemberRole };
+        Some(phrase.with("site", site.unwrap_or_default()).with("role", lang.say(role)).line(lang))
+    }
+}
+
+fn annotate_members(world: &World) -> Vec<MemberAnnotation> {
+    let Some(map) = world.newest_map() else { return Vec::new() };
+    let disallowed_ranks = map.disallowed_leaders();
+    let annotations = world.members(map).map(|(rank, mon)| {
+        let member = &map.members[usize::from(rank.0)];
+        MemberAnnotation {
+            mon,
+            site: member.site.and_then(|site| world.location(site)).map(str::to_owned),
+            is_tiebreaker: map.rules.tiebreaker == Some(member.name),
+            // The classic strategy ignores the list.
+            is_disallowed: map.rules.strategy != Strategy::Classic && disallowed_ranks.contains(rank),
+        }
+    });
+    annotations.filter(|member| member.site.is_some() || member.is_tiebreaker || member.is_disallowed).collect()
+}
+
+/// Whether a leader has lost its majority to a later epoch or another leader. A voter that has not received the victory
+/// yet is in an earlier epoch, so it still counts for the winner.
+fn is_outdated_leader(world: &World, leader: &Monitor) -> bool {
+    let epoch = leader.elector.epoch();
+    let has_left = |member: &Monitor| {
+        member.elector.epoch() > epoch
+            || member.elector.epoch() == epoch && member.state.in_quorum() && member.leader != leader.leader
+    };
+    let members = world.members(&leader.monmap);
+    let remaining = members.filter(|(rank, mon)| leader.quorum.contains(*rank) && !has_left(world.monitor(*mon)));
+    leader.state == State::Leader && remaining.count() < leader.monmap.majority().min(leader.quorum.len())
+}

@@ -1,0 +1,99 @@
+//! Draws a pulse for each lease that a peon accepts. The message itself is in flight too briefly to be seen.
+
+use super::layout::Layout;
+use super::scene::Scene;
+use crate::mon::paxos::Phase;
+use crate::mon::{Branch, Kind, MonId, Span, Time};
+use crate::player::Player;
+use crate::sim::EventKind;
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
+use crate::view::wording::Line;
+
+/// How long a pulse lasts, in simulated time. Reduced motion shows one picture per second, so it also shows each pulse.
+pub(in crate::view) const PULSE_DURATION: Span = Span::from_secs(1);
+/// The shortest link that has room for the word "lease", in pixels.
+const MIN_LABELED_LENGTH: f32 = 40.0;
+
+/// A lease that a peon has accepted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::view) struct LeaseRenewal {
+    leader: MonId,
+    peon: MonId,
+    at: Time,
+}
+
+/// Returns each peon's latest renewal, if its pulse has not ended. A fault, election or update ends a pulse early.
+pub(super) fn recent_renewals(player: &Player) -> Vec<LeaseRenewal> {
+    let (world, now) = (player.world(), player.now());
+    let is_active = |mon| world.monitor(mon).state.in_quorum() && world.monitor(mon).paxos.phase == Phase::Active;
+    let mut renewals: Vec<LeaseRenewal> = Vec::new();
+    // An election can have thousands of events per second, and needs no search.
+    if !world.monitors().iter().any(|monitor| is_active(monitor.id)) {
+        return renewals;
+    }
+    for event in player.events().iter().rev().take_while(|event| now.since(event.at) < PULSE_DURATION) {
+        if let (EventKind::Deliver, Some(Kind::Lease), Some(peon), Some(leader)) =
+            (event.kind, event.message, event.mon, event.peer)
+            && event.branches().any(|branch| branch == Branch::HandleLease2)
+            && is_active(peon)
+            && is_active(leader)
+            && world.wire().link(leader, peon).cut_by.is_none()
+            && let Err(index) = renewals.binary_search_by_key(&peon, |renewal| renewal.peon)
+        {
+            renewals.insert(index, LeaseRenewal { leader, peon, at: event.at });
+        }
+    }
+    renewals
+}
+
+/// The trail of a lease, which shrinks toward the peon and fades.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(in crate::view) struct LeasePulse {
+    path: (Point, Point),
+    width: f32,
+    has_label: bool,
+    /// The elapsed fraction of the pulse.
+    progress: f32,
+}
+
+/// Returns the pulses at `now`. With `reduced_motion`, they neither shrink nor fade.
+pub(in crate::view) fn lease_pulses(
+    scene: &Scene,
+    layout: &Layout,
+    now: Time,
+    reduced_motion: bool,
+) -> impl Iterator<Item = LeasePulse> {
+    let renewals = scene.annotations.renewals.iter().filter(move |renewal| now.since(renewal.at) < PULSE_DURATION);
+    renewals.filter_map(move |renewal| {
+        let (from, to) = layout.way(renewal.leader, renewal.peon, 0.0, layout.arc() - layout.disc + 4.0)?;
+        // Label the same link in every renewal, whichever lease arrives first.
+        let leader = scene.mon(renewal.leader)?;
+        let is_first_peon =
+            leader.quorum.iter().find(|rank| Some(*rank) != leader.rank) == scene.mon(renewal.peon)?.rank;
+        let has_room = f32::hypot(to.0 - from.0, to.1 - from.1) >= MIN_LABELED_LENGTH;
+        Some(LeasePulse {
+            path: (from, to),
+            width: if layout.spots.len() > 9 { 2.0 } else { 4.0 },
+            has_label: is_first_peon && has_room && scene.overlay.link_scores.is_empty(),
+            progress: if reduced_motion { 0.0 } else { now.since(renewal.at).0 as f32 / PULSE_DURATION.0 as f32 },
+        })
+    })
+}
+
+impl LeasePulse {
+    pub(in crate::view) fn shapes(self) -> impl Iterator<Item = Shape> {
+        let (from, to) = self.path;
+        let point_at = |fraction: f32| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
+        let opacity = (2.5 * (1.0 - self.progress)).min(1.0);
+        let pen = Pen::line("leader", self.width).round().opacity(0.8 * opacity);
+        let label = self.has_label.then(|| {
+            let ((x, y), pen) = (point_at(0.5), Pen::fill("leader-ink").edged("bg", 4.0).round().opacity(opacity));
+            Shape::new(
+                Form::Text(Line::plain(Kind::Lease.name()), 600, Anchor::Middle),
+                pen,
+                vec![[x, y + 4.0, 12.0, 0.0]],
+            )
+        });
+        std::iter::once(Shape::line(pen, point_at(self.progress), to)).chain(label)
+    }
+}
