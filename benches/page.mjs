@@ -47,7 +47,7 @@ const flapping = (monitors, more = "") =>
 /** Everybody asks everybody, again and again, over links so slow that hundreds of messages are always on their way. */
 const crowded = "monitors 31\nseed 7\nlatency 900ms..1100ms\nevery 400ms from 0s to 900s restart 30\n";
 
-const text = (scenario) => `?autoplay=1#s=${encodeURIComponent(scenario)}`;
+const text = (scenario, options = "") => `?autoplay=1${options}#s=${encodeURIComponent(scenario)}`;
 
 /**
  * What is measured at a steady pace: name, address, how much slower the processor is made.
@@ -56,6 +56,7 @@ const text = (scenario) => `?autoplay=1#s=${encodeURIComponent(scenario)}`;
 const STEADY = [
   ["blank page", "blank", 1],
   ["5 monitors", text(flapping(5)), 1],
+  ["5 monitors, election storm", text("monitors 5\nat 10s cut a - b\n", "&t=100s"), 1],
   ["31 monitors, hundreds of messages", text(crowded), 1],
   ["5 monitors, processor / 4", text(flapping(5)), 4],
   ["31 monitors, processor / 4", text(crowded), 4],

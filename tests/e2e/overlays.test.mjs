@@ -141,6 +141,14 @@ test("a monitor is not drawn until it exists", () =>
     page.assertNoComplaints();
   }));
 
+test("a countdown changes its text without replacing its element", () =>
+  withPage({}, async (page) => {
+    await page.open(MODERN);
+    const countdown = await stageText(page, /^lease timeout 9\.\d s$/).first().elementHandle();
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(11_000));
+    assert.match(await countdown.textContent(), /^lease timeout 8\.\d s$/);
+  }));
+
 test("an outdated leader and the tiebreaker are labeled", () =>
   withPage({}, async (page) => {
     await page.open(`?t=40s&autoplay=0&s=${encodeURIComponent("monitors 3\nat 10s pause a")}`);

@@ -13,31 +13,34 @@ let isThere = false;
 /** The page's own painter. */
 let Painter;
 
-/** Has a `Painter` elsewhere do what it is told. */
+let nextId = 0;
+
+/**
+ * A proxy for a `Painter` in the worker. It posts copies to the worker itself, because a `MessageChannel` and
+ * transferred buffers take more main-thread time per frame.
+ */
 class RemotePainter {
-  #port;
+  #id = nextId++;
 
   constructor(canvas) {
     const control = canvas.transferControlToOffscreen();
-    const { port1, port2 } = new MessageChannel();
-    worker.postMessage(control, [control, port2]);
-    this.#port = port1;
+    worker.postMessage([this.#id, "start", control], [control]);
   }
 
   dress(...dress) {
-    this.#port.postMessage(["dress", ...dress]);
+    worker.postMessage([this.#id, "dress", ...dress]);
   }
 
   pulse(...pulse) {
-    this.#port.postMessage(["pulse", ...pulse]);
+    worker.postMessage([this.#id, "pulse", ...pulse]);
   }
 
   paint(numbers, words) {
-    this.#port.postMessage(["paint", numbers, words], [numbers.buffer]);
+    worker.postMessage([this.#id, "paint", numbers, words]);
   }
 
   end() {
-    this.#port.postMessage(["end"]);
+    worker.postMessage([this.#id, "end"]);
   }
 }
 

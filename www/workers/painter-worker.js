@@ -1,12 +1,12 @@
 // The thread that paints (see apart.js): one for all clusters of a page.
 import { Painter } from "./painter.js";
 
-onmessage = ({ data: canvas, ports: [port] }) => {
-  const painter = new Painter(canvas);
-  port.onmessage = ({ data: [what, ...data] }) => {
-    painter[what](...data);
-    if (what === "end") port.close();
-  };
+const painters = new Map();
+
+onmessage = ({ data: [id, method, ...data] }) => {
+  if (method === "start") painters.set(id, new Painter(data[0]));
+  else painters.get(id)[method](...data);
+  if (method === "end") painters.delete(id);
 };
 
 postMessage("ready");

@@ -1,6 +1,7 @@
 //! Renders display lists as SVG elements, for shapes that must be clickable, focusable or accessible.
 
 use monscope_core::view::Shape;
+use monscope_core::view::draw::Form;
 use monscope_core::view::draw::svg::element;
 use web_sys::Element;
 
@@ -40,6 +41,7 @@ impl ShapeGroup {
                 continue;
             }
             match children.item(index as u32) {
+                Some(old_element) if replace_text(&old_element, self.shapes.get(index), shape).is_some() => {}
                 Some(old_element) => old_element.set_outer_html(&element(shape)),
                 // Cannot fail, because the core generates valid SVG.
                 None => drop(self.group.insert_adjacent_html("beforeend", &element(shape))),
@@ -50,4 +52,21 @@ impl ShapeGroup {
         }
         self.shapes = shapes;
     }
+}
+
+/// Changes the text of `element` in place, which is much cheaper than parsing and styling a new element. Returns `None`
+/// unless the shapes differ only in the text of their single run, as a countdown does.
+fn replace_text(element: &Element, old_shape: Option<&Shape>, shape: &Shape) -> Option<()> {
+    let old_shape = old_shape.filter(|old| old.pen == shape.pen && old.at == shape.at && shape.at.len() == 1)?;
+    let (Form::Text(old_line, old_weight, old_anchor), Form::Text(line, weight, anchor)) =
+        (&old_shape.form, &shape.form)
+    else {
+        return None;
+    };
+    let ([old_run], [run]) = (&old_line.0[..], &line.0[..]) else { return None };
+    let child =
+        element.first_child().filter(|_| (old_run.role, old_weight, old_anchor) == (run.role, weight, anchor))?;
+    // A styled run is inside a `tspan`.
+    child.first_child().unwrap_or(child).set_node_value(Some(&run.text));
+    Some(())
 }
