@@ -238,6 +238,7 @@ fn queued_messages_do_not_cover_the_icon_of_a_cut() {
             let shapes = StagePicture::new(&scene, &layout, Lang::En).shapes(&moving);
             let icons = [placements(&shapes, glyph::CROSS), placements(&shapes, glyph::STOP)].concat();
             assert!(icons.len() == links.len() && !moving.marks.is_empty());
+            assert_eq!(format!("{shapes:?}").contains('×'), (size, at_ms) == (LAPTOP, 90_000), "{links:?}");
             for [x, y, ..] in icons {
                 let is_covered_by = |shape: &Shape| {
                     let [left, bottom, ..] = shape.at[0];

@@ -126,6 +126,9 @@ pub struct Moving {
 /// The distance of queued messages from the end of a link that has no cut icon, as a fraction of its length.
 const QUEUE_OFFSET_FRACTION: f32 = 0.26;
 
+/// The smallest ring, in pixels, in which queues show their length. In a smaller one, the text would cover other links.
+const MIN_RING_RADIUS_FOR_COUNTS: f32 = 100.0;
+
 /// The largest cluster in which dimmed messages are drawn.
 const MAX_MONITORS_WITH_DIMMED_MESSAGES: usize = 15;
 /// The largest cluster in which all emphasized messages are labeled. Larger ones get one label per message kind.
@@ -170,8 +173,11 @@ impl Moving {
         self.marks.clear();
         for (flight, emphasis) in visible_flights(scene, layout) {
             let progress = flight_progress(flight, now, reduced_motion);
+            let has_count = || layout.ring_of(flight.from).1 >= MIN_RING_RADIUS_FOR_COUNTS;
+            let shown_size = |queue_size| if has_count() { queue_size } else { QueueSize::default() };
             match self.queue_of(flight) {
                 Some((id, queue_size)) if id == flight.id && scene.has_cut_icon(flight.from, flight.to) => {
+                    let queue_size = shown_size(queue_size);
                     let position = layout.queue_position(link_of(flight), queue_size.bounds(self.scale), scene);
                     let message = place_message(flight, emphasis, layout, progress, false).zip(position);
                     self.marks.extend(message.map(|(message, (x, y))| FlyingMessage { x, y, queue_size, ..message }));
@@ -182,7 +188,8 @@ impl Moving {
                 Some((id, queue_size)) if id == flight.id => {
                     let progress = if progress < 0.5 { QUEUE_OFFSET_FRACTION } else { 1.0 - QUEUE_OFFSET_FRACTION };
                     let message = place_message(flight, emphasis, layout, progress, false);
-                    self.marks.extend(message.map(|message| FlyingMessage { queue_size, ..message }));
+                    self.marks
+                        .extend(message.map(|message| FlyingMessage { queue_size: shown_size(queue_size), ..message }));
                 }
                 Some(_) => {}
             }
