@@ -105,6 +105,7 @@ fn the_sides_of_a_partition_say_whether_they_have_a_quorum() {
         let captions: Vec<_> = texts(&scene).into_iter().filter(|text| text.contains(" of 5: ")).collect();
         assert_eq!(captions, ["2 of 5: no majority", caption]);
     }
+    assert!(!shows(&gather(&player(&text.replace("kill", "pause"), 51_000)), "3 of 5: no quorum"));
     let scene = gather(&player(text, 45_000));
     let queued = scene.flights.iter().filter(|it| it.due.is_none()).count() + scene.more.iter().sum::<u32>() as usize;
     assert!(shows(&scene, &format!("{queued} messages queued")), "{:?}", texts(&scene));

@@ -86,7 +86,7 @@ pub(super) fn max_caption_size(viewport: &Room, side_count: usize, monitor_count
 fn caption_lines(side: &PartitionSide, scene: &Scene, lang: Lang) -> [Line; 2] {
     let members = || scene.monitors.iter().filter(|mon| mon.rank.is_some());
     let running_count =
-        members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down)).count();
+        members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down) && !mon.paused).count();
     let member_count = members().count();
     let (status, tone): (Phrase, _) = match scene.leader {
         Some(leader) if side.members.contains(&leader) => (Phrase::SideQuorum, Tone::Leader),
