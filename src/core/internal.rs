@@ -13,7 +13,7 @@ pub use crate::experiment::opening::{SANDBOX_START, opening_time};
 pub use crate::experiment::question::{FaultQuestion, FaultQuestionKind};
 pub use crate::experiment::real_run::{RealEvent, RealRun, RealState};
 pub use crate::experiment::simulation::Simulation;
-pub use crate::figure::actions::{action_label, is_redundant};
+pub use crate::figure::actions::action_label;
 pub use crate::figure::clip::{Clip, ClipSegment};
 pub use crate::figure::layout::figure_layout;
 pub use crate::figure::links::{PlayTarget, ProseLink, badge_colors};
@@ -28,6 +28,12 @@ pub use crate::input::source_errors::{SourceError, source_errors, source_warning
 pub use crate::input::status::FILE_MAX;
 pub use crate::input::warnings::file_warnings;
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};
+pub use crate::player::episodes::conclusion::{
+    Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
+};
+pub use crate::player::episodes::fault::Fault;
+pub use crate::player::episodes::step::{Contest, Decision, ProbeReason, ProposalReason, Step, StepKind};
+pub use crate::player::episodes::{Episode, Episodes, MonSet};
 pub use crate::player::lead_in::LeadIn;
 pub use crate::player::phases::clock::PhaseClock;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
@@ -37,16 +43,18 @@ pub use crate::scenario::syntax::time::{parse_time, parse_time_with_default_unit
 pub use crate::text::hash::stable_hash;
 pub use crate::text::lang::install_embedded_catalogs;
 pub use crate::text::xml::escape_xml;
+pub use crate::view::announcements::Announcer;
+pub use crate::view::episodes::row::{ChipKind, EpisodeChip};
+pub use crate::view::episodes::{ConclusionText, EpisodeText, EpisodeView, StepText};
 pub use crate::view::film::slides::SlideDeck;
 pub use crate::view::narration::{highlighted_monitor, icon_state, lane_count, task_summary};
-pub use crate::view::phase_bar::{PhaseBar, PhaseSegment};
-pub use crate::view::phase_sentence::Claim;
+pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
 pub use crate::view::release_caveat::{clock_jump_caveat, release_caveat};
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
 };
 pub use crate::view::stage::annotations::{Annotations, MemberAnnotation};
 pub use crate::view::stage::emphasis::picture_with_phases;
+pub use crate::view::stage::headline::stage_verdict;
 pub use crate::view::stage::partition::{PartitionControls, SideControl};
 pub use crate::view::thumbnail::entry_thumbnail;
-pub use crate::view::why::milestones::milestones;

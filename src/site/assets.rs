@@ -14,7 +14,7 @@ use crate::{Sources, course};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The style sheets that are concatenated into `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 16] = [
+const ELEMENT_STYLES: [&str; 17] = [
     "monscope",
     "controls",
     "bar",
@@ -23,6 +23,7 @@ const ELEMENT_STYLES: [&str; 16] = [
     "prose",
     "layout",
     "phases",
+    "episodes",
     "comparison",
     "lesson",
     "learn",

@@ -1,6 +1,6 @@
 //! The built-in scenarios do what they say: every expectation is met, and not only with the seed they are shown with.
 
-use monscope_core::mon::{MonId, Rank, RankSet, Span, State, Time};
+use monscope_core::mon::{MonId, Rank, RankSet, Span, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
 use monscope_core::scenario::{self, Action, Scenario, When};
@@ -211,11 +211,6 @@ fn what_is_said_of_an_outage_is_true_at_every_second() {
             }
             let number = said[1].strip_prefix("for ");
             assert!(number.is_none_or(|number| !said[3].contains(number)), "said twice: {here}");
-            let crowns = player.world().monitors().iter().filter(|m| m.state == State::Leader);
-            if scene.unwritable_since.is_some() && crowns.count() == 2 {
-                let paused = scene.monitors.iter().any(|m| m.paused);
-                assert!(paused || said[2] == "There are two leaders, but neither has its whole quorum.", "{here}");
-            }
         }
     }
 }

@@ -4,6 +4,7 @@
 mod broken_links;
 mod comparisons;
 mod course;
+mod episodes;
 mod exhaustive;
 mod field;
 mod gallery;

@@ -1,16 +1,13 @@
-//! Phases, their sentences and their pacing, on every story and on seeded random runs.
+//! Phases and their pacing.
 
 use std::collections::BTreeSet;
 
-use monscope_core::internal::{Claim, LeadIn, PhaseBar, PhaseClock, PhaseKind, Phases};
-use monscope_core::mon::{Kind, MonId, Span, State, Time, Timer};
+use monscope_core::internal::{LeadIn, Outcome, PhaseBar, PhaseClock, PhaseKind, Phases, SegmentKind};
+use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, How, Scenario, gallery, read};
+use monscope_core::scenario::{Action, How, gallery, read};
 use monscope_core::sim::EventKind;
 use monscope_core::text::Lang;
-use monscope_core::view::gather;
-
-use crate::soak::faults;
 
 const FRAME_US: u64 = 16_000;
 
@@ -55,7 +52,7 @@ fn the_phases_can_follow_the_minority() {
     phases.follow_side_of(Some(MonId(1)));
     assert!(phases.update(&player));
     assert_eq!(phases.focus(&player).side, [MonId(0), MonId(1)]);
-    assert!(matches!(Claim::current(&player, &phases), Claim::TooFewVotes { mon: MonId(0), votes: 2, needed: 3, .. }));
+    assert_eq!(phases.caption(&player, Lang::En).text(), "This side has 2 of the 3 monitors that a quorum needs.");
 
     // The next partition starts with its largest side again.
     let (minority, majority) = (vec![MonId(1)], [0, 2, 3, 4].map(MonId).to_vec());
@@ -77,6 +74,19 @@ fn an_action_and_its_undo_change_the_phases() {
     player.undo();
     assert!(phases.update(&player));
     assert_eq!(phases.all().last().map(|it| (it.kind, it.end)), Some((PhaseKind::Quorum, None)));
+}
+
+#[test]
+fn phases_that_are_updated_after_an_action_match_new_ones() {
+    let mut player = player("monitors 5\nedition modern");
+    let mut phases = Phases::new(&player);
+    for (seconds, mon) in [(40, 0), (43, 1), (90, 2), (70, 4), (30, 3)] {
+        player.seek(Time::from_ms(seconds * 1_000));
+        phases.update(&player);
+        player.apply(Action::Kill(vec![MonId(mon)])).expect("a valid action");
+        while phases.update(&player) | !phases.work_slice(&player) {}
+        assert_eq!(phases.all(), Phases::new(&player).all(), "at {seconds} s");
+    }
 }
 
 /// Seconds of playback from an action at 12 s to the next victory.
@@ -153,10 +163,10 @@ fn the_bar_hides_the_phases_after_a_question() {
     let mut player = player("monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*");
     player.ask_from(Time::ZERO);
     player.seek(Time::from_ms(12_000));
-    let last = |player: &Player| PhaseBar::new(player, &Phases::new(player)).segments.last().map(|it| it.kind);
-    assert_eq!(last(&player), Some(PhaseKind::Blocked), "Detect would foretell the timeout");
+    let last = |player: &Player| PhaseBar::new(player, &Phases::analyzed(player)).segments.last().map(|it| it.kind);
+    assert_eq!(last(&player), Some(SegmentKind::Phase(PhaseKind::Blocked)), "Detect would foretell the timeout");
     player.ask_from(Time::from_ms(13_000));
-    assert_eq!(last(&player), Some(PhaseKind::Quorum));
+    assert_eq!(last(&player), Some(SegmentKind::Rest(Outcome::Quorum)));
 }
 
 #[test]
@@ -178,8 +188,12 @@ fn every_story_that_is_not_about_starting_up_opens_on_a_settled_cluster() {
         };
         let mut player = Player::new(entry.scenario());
         player.seek(start);
-        let bar = PhaseBar::new(&player, &Phases::new(&player));
-        assert!(bar.segments.iter().map(|it| it.kind).eq([PhaseKind::Quorum]), "{}: {bar:?}", entry.slug);
+        let bar = PhaseBar::new(&player, &Phases::analyzed(&player));
+        assert!(
+            bar.segments.iter().map(|it| it.kind).eq([SegmentKind::Rest(Outcome::Quorum)]),
+            "{}: {bar:?}",
+            entry.slug
+        );
         assert!(first_note_at.since(start) <= Span::from_secs(3), "{}", entry.slug);
         player.seek(first_note_at);
         assert_eq!(player.step_told(), Some(0), "{}", entry.slug);
@@ -191,137 +205,8 @@ fn every_story_that_is_not_about_starting_up_opens_on_a_settled_cluster() {
     );
 }
 
-/// Checks a claim against the scene that is drawn beside it, and its forecast against what then happens.
-fn check_claim(claim: &Claim, player: &Player, side: &[MonId]) -> bool {
-    let scene = gather(player);
-    let mon = |id: &MonId| scene.mon(*id).expect("a monitor");
-    let on_side = || scene.monitors.iter().filter(|it| side.is_empty() || side.contains(&it.id));
-    let is = |id: &MonId, state| mon(id).state == Some(state) && !mon(id).paused;
-    let fires = |id: &MonId, timer, left: &Span| {
-        mon(id).timer.is_some_and(|it| it.timer == timer && it.at == Some(scene.now + *left))
-    };
-    let is_candidate = |id: &MonId| is(id, State::Electing) && mon(id).electing_me;
-    let members = |id: &MonId| player.world().monitor(*id).monmap.len();
-    match claim {
-        Claim::Leading { mon: id, size, total } => {
-            scene.leader == Some(*id) && mon(id).quorum.len() == *size && members(id) == *total
-        }
-        Claim::NoneRunning { .. } => on_side().all(|it| it.down.is_some()),
-        Claim::Blocked { .. } => on_side().all(|it| scene.leader != Some(it.id)),
-        Claim::Undetected { mon: id, timer, remaining } => {
-            let future = player.foresee(scene.now + *remaining);
-            let is_timeout = |it: &monscope_core::sim::Event| {
-                (it.kind, it.mon, it.timer, it.at)
-                    == (EventKind::Timer, Some(*id), Some(*timer), scene.now + *remaining)
-            };
-            mon(id).state.is_some_and(State::in_quorum) && future.iter().any(is_timeout)
-        }
-        Claim::Probing { mon: id, count } => {
-            is(id, State::Probing)
-                && on_side().filter(|it| is(&it.id, State::Probing) && it.participating).count() == *count
-        }
-        Claim::ProbingAgain { mon: id, remaining } => is(id, State::Probing) && fires(id, Timer::Probe, remaining),
-        Claim::Synchronizing { mon: id } => is(id, State::Synchronizing),
-        Claim::Nak { mon, peer } => {
-            scene.flights.iter().any(|it| (it.kind, it.from, it.to) == (Kind::Nak, *mon, *peer))
-        }
-        Claim::Proposing { mon: id, epoch } => is_candidate(id) && mon(id).epoch == Some(*epoch) && epoch % 2 == 1,
-        Claim::Voting { mon: id, votes, needed, total, .. } => {
-            let has_own_vote = mon(id).rank.is_some_and(|rank| mon(id).acked_me.contains(&rank));
-            is_candidate(id)
-                && has_own_vote
-                && (mon(id).acked_me.len(), members(id)) == (*votes, *total)
-                && *needed == total / 2 + 1
-        }
-        Claim::AwaitingVotes { mon: id, missing, remaining } => {
-            let votes = mon(id).acked_me.len();
-            is_candidate(id)
-                && votes > members(id) / 2
-                && votes + missing.len() == members(id)
-                && fires(id, Timer::Election, remaining)
-        }
-        Claim::TooFewVotes { mon: id, votes, needed, remaining } => {
-            is_candidate(id)
-                && mon(id).acked_me.len() == *votes
-                && votes < needed
-                && fires(id, Timer::Election, remaining)
-        }
-        Claim::AwaitingVictory { mon: id, remaining } => {
-            is(id, State::Electing) && mon(id).leader_acked.is_some() && fires(id, Timer::Election, remaining)
-        }
-        Claim::Won { mon: id, epoch } => is(id, State::Leader) && mon(id).epoch == Some(*epoch) && epoch % 2 == 0,
-        Claim::TwoLeaders { mon: one, peer, epoch } => {
-            one != peer && [one, peer].iter().all(|id| is(id, State::Leader) && mon(id).epoch == Some(*epoch))
-        }
-        Claim::Recovering { mon: id } => is(id, State::Leader) && !mon(id).active,
-        Claim::Committing if player.world().monitors().iter().any(|it| it.paxos.phase.is_writing()) => true,
-        Claim::Committing => scene
-            .flights
-            .iter()
-            .any(|it| matches!(it.kind, Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join)),
-    }
-}
-
-/// Visits the start and the middle of every phase, and returns the kinds of claim that were made.
-fn check_run(name: &str, scenario: Scenario, until: Time) -> BTreeSet<String> {
-    let mut player = Player::new(scenario);
-    let (mut phases, mut claims) = (Phases::new(&player), BTreeSet::new());
-    let mut check = |player: &Player, phases: &Phases| {
-        let claim = Claim::current(player, phases);
-        assert!(check_claim(&claim, player, &phases.focus(player).side), "{name} at {}: {claim:?}", player.now());
-        for lang in Lang::ALL {
-            let text = claim.sentence(player, *lang).text();
-            assert!(text.ends_with(['.', '。']) && !text.contains("  ") && !text.contains(" 0.0 s"), "{name}: {text}");
-        }
-        let bar = PhaseBar::new(player, phases);
-        assert!(
-            bar.segments.iter().any(|it| it.index == bar.current_index && (it.start..=it.end).contains(&player.now()))
-        );
-        claims.insert(format!("{:?}", std::mem::discriminant(&claim)));
-    };
-    loop {
-        let index = phases.current_index(&player);
-        let phase = phases.all()[index];
-        check(&player, &phases);
-        let Some(end) = phase.end.filter(|end| *end < until && player.world().last_event() < 20_000) else { break };
-        if end > phase.start + Span(1) {
-            player.seek(phase.start + Span(end.since(phase.start).0 / 2));
-            check(&player, &phases);
-        }
-        phases.seek_next(&mut player);
-        assert_eq!(
-            (phases.current_index(&player), player.now()),
-            (index + 1, end),
-            "{name}: the phase after {phase:?}"
-        );
-        phases.update(&player);
-    }
-    claims
-}
-
 #[test]
-fn every_sentence_of_every_story_is_true() {
-    let until = |scenario: &Scenario| scenario.expects.iter().map(|it| it.when.time()).max().unwrap_or_default();
-    let claims: BTreeSet<_> = gallery::GALLERY
-        .iter()
-        .flat_map(|entry| check_run(entry.slug, entry.scenario(), until(&entry.scenario()) + Span::from_secs(10)))
-        .collect();
-    assert_eq!(claims.len(), 17, "the stories include storms, two leaders, naks and sync, so they make every claim");
-}
-
-#[test]
-fn every_sentence_of_a_random_run_is_true() {
-    for flavour in faults::flavours() {
-        for seed in 0..6 {
-            let scenario = faults::scenario(flavour, seed);
-            let until = faults::end(&scenario);
-            assert!(check_run(&format!("{flavour:?}, seed {seed}"), scenario, until).len() > 3);
-        }
-    }
-}
-
-#[test]
-fn previous_visits_every_phase_and_every_victory_has_one() {
+fn seeking_visits_every_phase_and_every_victory_has_one() {
     for entry in gallery::GALLERY {
         let mut player = Player::new(entry.scenario());
         player.seek(Time::from_ms(60_000));
@@ -331,9 +216,8 @@ fn previous_visits_every_phase_and_every_victory_has_one() {
         // A lone monitor wins without an election.
         let elected = player.events().iter().filter(|it| it.kind == EventKind::Victory && it.quorum.len() > 1);
         assert_eq!(victories, elected.count(), "{}", entry.slug);
-        phases.seek(all.len() - 1, &mut player);
         for index in (0..all.len() - 1).rev() {
-            phases.seek_previous(&mut player);
+            player.seek_phase(all[index].first_event, all[index].start);
             assert_eq!(phases.current_index(&player), index, "{}", entry.slug);
         }
     }

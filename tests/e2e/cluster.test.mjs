@@ -177,19 +177,21 @@ test("an address is opened where it says, and what it gets wrong is named", () =
 test("in every frame of a failover, the headline and the sentence agree with the cluster", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&t=19250");
+    const sentence = page.region.getByRole("note", { name: "Current phase" });
     const compared = new Set();
     const checkFrame = async () => {
-      const [text, cluster] = [await page.region.innerText(), await page.region.locator(".ring").textContent()];
-      const [, votes] = /mon\.b has (?:a majority: )?(\d) (?:of 5 )?votes/.exec(text) ?? [];
-      if (votes) assert.match(cluster, new RegExp(`${votes} of 5 votes`));
-      compared.add(votes);
+      const [text, cluster] = [await sentence.innerText(), await page.region.locator(".ring").textContent()];
+      const [caption] = /mon\.b has (proposed|a majority|declared victory)/.exec(text) ?? [];
+      if (caption === "mon.b has a majority") assert.match(cluster, /4 of 5 votes/);
+      if (caption) compared.add(caption);
       const hasWon = cluster.includes("leader");
       assert.equal(/epoch 6/.test(await page.verdict.innerText()), hasWon);
+      assert.equal(caption === "mon.b has declared victory", hasWon);
       return hasWon;
     };
     // Two acks arrive within one default frame, so use the frames of a 60 Hz screen.
     await page.until(checkFrame, "mon.b has won", 16);
-    assert.ok(compared.has("2") && compared.has("3"), `vote counts compared: ${[...compared]}`);
+    assert.equal(compared.size, 3, `captions compared: ${[...compared]}`);
   }));
 
 for (const name of ["Embed", "Export"]) {

@@ -149,9 +149,9 @@ test("the panels explain the chosen run", () =>
   withPage({}, async (page) => {
     await page.open(at(22_000, LEASES));
     const why = await page.panel("Why");
-    await why.getByText(/Map updates are/).first().waitFor();
+    await why.locator("[aria-current]").getByText(/waited up to 5 s/).waitFor();
     await why.getByRole("button", { name: "mon_lease 2s" }).press("Enter");
-    await why.getByText(/is the leader because/).first().waitFor();
+    await why.getByText(/leads, because/).first().waitFor();
     await monitor(page, "mon_lease 5s", "c").focus();
     await why.getByRole("button", { name: "mon_lease 5s", pressed: true }).waitFor();
     page.assertNoComplaints();

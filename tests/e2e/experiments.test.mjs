@@ -59,7 +59,7 @@ test("a sweep of a healthy cluster adds a fault, and its results replace the clu
     await page.open(SANDBOX);
     const sheet = await openExperiment(page, "Sweep");
     await page.button("Time controls").click();
-    await page.button("To scale").waitFor();
+    await page.button("Compressed").waitFor();
     await sheet.getByText(/adds a fault.*kill mon\.a/).waitFor();
     await sweepLease(sheet);
     await sheet.getByRole("heading", { name: "Results for: What if the leader crashes?" }).waitFor();

@@ -65,7 +65,7 @@ test("links apply an action, play a phase and show a monitor, by keyboard", () =
 
     await link("proposals").press("Enter");
     await stopped();
-    assert.match(await caption(), /proposes itself/);
+    assert.match(await caption(), /proposed itself/);
     await link("votes").press("Enter");
     await stopped();
     assert.match(await slider.getAttribute("aria-valuetext"), /^Vote, /);

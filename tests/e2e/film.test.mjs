@@ -149,7 +149,7 @@ test("with load=click, a picture is all until somebody wants more", async () => 
   assert.equal(asked(), 0);
   await start.click();
   await page.getByRole("region", { name: "Monitor cluster" }).waitFor();
-  assert.equal(await start.count(), 0);
+  assert.equal(await start.and(page.locator(":not(.episode-row *)")).count(), 0);
   await page.close();
 });
 

@@ -37,7 +37,7 @@ test("the Tab key goes through the page once, and one sees where it is", () =>
     const found = await stops(page);
     assert.deepEqual(found.filter((stop) => !stop.visible), []);
     const names = found.map((stop) => stop.name);
-    for (const name of ["Help", "Play", "Next phase", "Time controls", "Timeline"]) {
+    for (const name of ["Help", "Play", "Next election step", "Time controls", "Timeline"]) {
       assert.ok(names.includes(name), name);
     }
     assert.ok(names.indexOf("Play") < Math.min(16, names.indexOf("Inspect")), names.join(" | "));
@@ -75,7 +75,7 @@ test("arrow keys go round the ring, the tools and the panels", () =>
     assert.match(await press("ArrowLeft", "ArrowLeft", "ArrowLeft"), /^mon\.e, /);
     await (await page.tool("Kill")).focus();
     assert.match(await press("ArrowRight"), /^Restart/);
-    assert.match(await press("End", "Enter", "End"), /^Heal all/, "there is nothing to undo");
+    assert.match(await press("End", "Enter", "End"), /^Messages in flight/, "there is nothing to undo");
     assert.match(await press("ArrowRight"), /^Kill/);
     await page.region.getByRole("tab", { name: "Why" }).focus();
     assert.equal(await press("ArrowLeft"), "Log");
@@ -153,18 +153,18 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
       page.until(() => heard.evaluate((lines, words) => lines.some((line) => line.includes(words)), text), text);
 
     await page.monitor("a").press("k");
-    await hear("11.000 seconds. you killed mon.a. Map updates blocked.");
+    await hear("11.000 seconds. You killed mon.a.");
     await said();
     await page.region.press("Space");
-    await hear("called an election in epoch");
-    await hear("mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.");
+    await hear("acked mon.b");
+    await hear("mon.b leads, because it has the lowest rank in the quorum. mon.a is down.");
     const lines = await said();
     assert.ok(lines.length <= 8, lines.join("\n"));
     assert.equal(new Set(lines).size, lines.length);
 
     await page.region.press("Space");
     await page.region.getByRole("slider", { name: "Timeline" }).press("PageDown");
-    await hear(" from b, ");
+    await hear("declared victory in epoch 6");
     page.assertNoComplaints();
   }));
 
@@ -215,16 +215,16 @@ test("Escape in the preview closes the Embed dialog", () =>
   }));
 
 test("a definition that closes leaves its sentence in view", () =>
-  withPage({ viewport: { width: 1366, height: 500 } }, async (page) => {
-    await page.open("?scenario=leader-dies&notes=wait&t=6000");
-    // Beside a note, Why has no sentence. It returns once the user leaves the story.
-    await page.monitor("a").press("k");
-    await page.button("Pause the run").click();
-    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(6_000));
+  withPage({ viewport: { width: 1000, height: 500 } }, async (page) => {
+    // The conclusion is at the bottom of the panel.
+    await page.open("?mode=sandbox");
     const why = page.region.getByRole("tabpanel", { name: "Why" });
-    const isScrolled = () => why.evaluate((panel) => panel.firstElementChild.scrollTop > 0);
-    await why.getByRole("button", { name: /^leader:/ }).focus();
+    await why.getByText("mon.a leads, because").waitFor();
+    const scrollTop = () => why.evaluate((panel) => panel.firstElementChild.scrollTop);
+    const restingTop = await scrollTop();
+    const isScrolled = async () => (await scrollTop()) > restingTop;
+    await why.getByRole("button", { name: /^rank:/ }).focus();
     await page.until(isScrolled, "the panel scrolls to the definition");
-    await page.button("Play").focus();
-    await page.until(async () => !(await isScrolled()), "the panel is back at its top");
+    await page.button("Pause the run").focus();
+    await page.until(async () => !(await isScrolled()), "the panel is back where it was");
   }));

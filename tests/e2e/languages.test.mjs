@@ -17,7 +17,7 @@ test("the address asks for Chinese, and all around the cluster is", () =>
     await region.getByRole("heading", { level: 1, name: "mon.b 是 epoch 6 的 leader" }).waitFor();
     for (const name of ["杀掉", "分享", "播放"]) await region.getByRole("button", { name }).first().waitFor();
     await region.getByRole("tab", { name: "为什么" }).click();
-    await region.getByRole("tabpanel").filter({ hasText: "因为在运行中的 monitor 里它的" }).waitFor();
+    await region.getByRole("tabpanel").filter({ hasText: "最小，因此是 leader" }).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -81,7 +81,7 @@ test("the front page is Chinese, and so are the built-in stories; their document
   withPage({ locale: "zh-CN" }, async (page) => {
     await page.page.goto(`${page.origin}/docs/monscope/`);
     const region = chinese(page);
-    await region.getByText("每个圆圈是一个 Ceph monitor。").first().waitFor();
+    await region.getByText("Ceph 是一个存储系统。").first().waitFor();
     await region.getByRole("link", { name: "学习", exact: true }).click();
     await region.getByRole("searchbox").fill("宕机 peon");
     await region.getByRole("link", { name: "peon 宕机" }).click();
@@ -189,6 +189,7 @@ for (const order of [["zh", "en"], ["en", "zh"]]) {
     inBothLanguages(FULL, "", async (element, texts) => {
       await element.getByRole("heading", { name: texts.leads }).waitFor();
       await element.getByRole("tab", { name: texts.why }).click();
+      await element.getByRole("button", { name: /Explain the latest event|解释最近的事件/ }).click();
       await element.getByText(texts.steps).click();
       await element.getByRole("button", { name: texts.reference }).first().click();
       await element.getByRole("dialog").getByText(texts.branch).first().waitFor();

@@ -94,7 +94,7 @@ test("branch ids appear only under Every step", () =>
     for (const name of ["Inspect", "Log", "Why"]) {
       assert.doesNotMatch(await (await page.panel(name)).innerText(), branchId, name);
     }
-    await page.region.getByText("Every step").click();
+    await (await page.eventDetails()).getByText("Every step").click();
     await page.region.getByRole("tabpanel").getByText(branchId).first().waitFor();
   }));
 

@@ -122,7 +122,7 @@ test("a task can be skipped ahead to its goal, and then explains the result", ()
     await page.monitor("a").click();
     await button("Skip ahead").click();
     await story.getByText(/The goal was reached 11\.\d+\ss after you told mon.a to leave/).waitFor();
-    await story.getByText("mon.b is the leader because").waitFor();
+    await story.getByText(/mon\.b (leads, because|had \d of \d votes)/).waitFor();
     page.assertNoComplaints();
   }));
 

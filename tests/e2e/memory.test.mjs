@@ -40,7 +40,7 @@ for (const [name, monitors, lines] of [
       const hour = await bytes();
       await page.region.getByRole("tab", { name: "Log" }).click();
       await strip.focus();
-      for (const key of ["0", "Home", "m", "m", "End", "PageDown"]) await page.page.keyboard.press(key);
+      for (const key of ["0", "Home", "PageUp", "PageUp", "End", "PageDown"]) await page.page.keyboard.press(key);
       await page.hurry();
       await page.button("Play").click();
       // The way back to the end of the hour takes its time first.

@@ -229,6 +229,13 @@ export class MonscopePage {
     return this.region.getByRole("tabpanel", { name });
   }
 
+  /** The Why panel, showing the details of the latest event. */
+  async eventDetails() {
+    const why = await this.panel("Why");
+    if (!(await this.button("Back to the steps").count())) await this.button("Explain the latest event").click();
+    return why;
+  }
+
   /** A link of the top bar: Learn, Sandbox or Troubleshoot. */
   mode(name) {
     return this.region.getByRole("link", { name, exact: true });

@@ -65,7 +65,7 @@ function countCallbacks() {
 /** @type {[string, string, (page: import("./monscope-page.mjs").MonscopePage) => Promise<unknown>][]} */
 const IDLE_STATES = [
   ["is paused", "?scenario=leader-dies&t=19400", (page) => page.button("Pause the run").click()],
-  ["has been stepped", "?scenario=leader-dies&t=19400", (page) => page.button("Next phase").click()],
+  ["has been stepped", "?scenario=leader-dies&t=19400", (page) => page.button("Next election step").click()],
   ["waits at a note", "?scenario=leader-dies&t=11900&notes=wait", (page) => page.expectVisible(page.button("Play"))],
 ];
 

@@ -30,6 +30,7 @@ for (const [lang, texts] of Object.entries(LANGUAGES)) {
     withPage({}, async (page) => {
       await page.open(`?scenario=leader-dies&seed=21&t=24600&autoplay=0&lang=${lang}`);
       const why = page.page.getByRole("tabpanel", { name: texts.why });
+      await why.getByRole("button", { name: /Explain the latest event|解释最近的事件/ }).click();
       await why.getByText(texts.steps).click();
       await why.getByRole("button", { name: texts.step }).click();
       const dialog = page.page.getByRole("dialog", { name: texts.dialog });

@@ -30,7 +30,7 @@ export const STATES = [
   {
     name: "every step of a decision",
     part: ".panel",
-    enter: async (page) => (await page.panel("Why")).getByText("Every step").click(),
+    enter: async (page) => (await page.eventDetails()).getByText("Every step").click(),
   },
   { name: "what a monitor knows", part: ".panel", enter: (page) => page.panel("Inspect") },
   {
@@ -154,7 +154,7 @@ export const STATES = [
     name: "the reference",
     part: "dialog",
     enter: async (page) => {
-      await (await page.panel("Why")).getByText("Every step").click();
+      await (await page.eventDetails()).getByText("Every step").click();
       const ids = (await page.panel("Why")).getByRole("button", { name: "in the election reference" });
       await ids.first().press("Enter");
     },

@@ -57,15 +57,17 @@ test("a failover plays by phase, and the bar and the buttons move through it", (
     await expectPhase("Detect", "has not detected the fault yet");
     await page.button("Play").click();
     await page.advance(7_000);
-    await expectPhase("Wait", "mon.b has a majority, but needs every vote to win early");
+    await expectPhase("Wait", "mon.b has a majority, and is waiting for mon.a");
     await page.advance(1_000);
     assert.equal(await page.region.getByRole("button", { name: /^mon\.b, .*leader/ }).count(), 1, "crowned after 8 s");
 
     await bar.getByRole("button", { name: /^Propose/ }).click();
-    await expectPhase("Propose", "proposes itself as leader in epoch 5");
-    await page.button("Next phase").click();
-    await expectPhase("Vote", "Each monitor acks the lowest-ranked candidate");
-    await page.button("Previous phase").click();
+    await page.button("Next election step").click();
+    await page.expectVisible(page.button("Play"));
+    await expectPhase("Propose", "proposed itself as leader in epoch 5");
+    await page.button("Next election step").click();
+    await expectPhase("Vote", "Acks go to mon.b");
+    await page.button("Previous election step").click();
     await expectPhase("Propose", "epoch 5");
 
     await bar.getByRole("button", { name: /^Detect/ }).click();
@@ -159,21 +161,14 @@ test("wheel and keys look closer, elsewhere, and at all of it", () =>
     await keys.press("0");
     assert.deepEqual(await times(300, 500, 700), [left, middle, right], "all of it, as in the beginning");
 
-    await page.openTimeControls();
-    await page.button("To scale").click();
-    await strip.focus();
-    await keys.press("0");
-    const [first, second, third] = await times(300, 500, 700);
-    near(third - second, second - first, "every second is as wide as another");
-
     await keys.down("Shift");
     await mouse.move(box.x + 500, box.y + 60);
     await mouse.down();
     await mouse.move(box.x + 300, box.y + 60, { steps: 3 });
     await mouse.up();
     await keys.up("Shift");
-    assert.equal(await page.now(), third, "who looks elsewhere doesn't travel");
-    near((await times(300))[0], second, "what was dragged goes along");
+    assert.equal(await page.now(), right, "who looks elsewhere doesn't travel");
+    near((await times(300))[0], middle, "what was dragged goes along");
     page.assertNoComplaints();
   }));
 
@@ -301,7 +296,7 @@ for (const colorScheme of ["light", "dark"]) {
       await page.page.touchscreen.tap(box.x + box.width / 2, box.y + 1);
       assert.ok((await clock()) < 25);
       assert.equal(await strip.getAttribute("aria-valuemax"), "25000");
-      for (const name of ["Previous phase", "Play", "Next phase", "Time controls"]) {
+      for (const name of ["Previous election step", "Play", "Next election step", "Time controls"]) {
         const button = await page.button(name).boundingBox();
         assert.ok(button.width >= 44 && button.height >= 44, name);
         assert.ok(button.x >= 0 && button.x + button.width <= 360 && button.y + button.height <= 740, name);

@@ -35,9 +35,12 @@ test("Why says who leads and why, what happened last, because of what, and every
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
     const why = panel(page, "Why");
-    await why.getByRole("heading", { name: "mon.e received victory 6 from mon.b" }).waitFor();
     const answer = await why.locator(".answer").innerText();
-    assert.match(answer, /mon\.b is the leader because it has the lowest rank among the running monitors\./);
+    assert.match(answer, /mon\.b leads, because it has the lowest rank in the quorum\./);
+    await why.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
+    await why.getByRole("tooltip").filter({ hasText: "starting from 0" }).waitFor();
+    await page.eventDetails();
+    await why.getByRole("heading", { name: "mon.e received victory 6 from mon.b" }).waitFor();
     const outcome = await why.locator(".say").innerText();
     assert.match(outcome, /mon\.b has won the election, and mon\.e becomes its peon in epoch 6\./);
     assert.equal(await why.getByText("Elector::handle_victory").count(), 0, "the tests come only when asked for");
@@ -49,33 +52,6 @@ test("Why says who leads and why, what happened last, because of what, and every
     assert.match(said[4], /message epoch = my epoch \+ 1\s+yes\s+→ adopt epoch 6\s+HVIC-5/);
     await why.getByText("electing → peon").waitFor();
     await why.getByRole("button", { name: /the scenario killed mon\.a/ }).waitFor();
-    await why.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
-    await why.getByRole("tooltip").filter({ hasText: "starting from 0" }).waitFor();
-    page.assertNoComplaints();
-  }));
-
-test("what somebody does is told with what will come of it", () =>
-  withPage({}, async (page) => {
-    await page.open("?scenario=leader-dies&seed=42&t=11900&autoplay=0");
-    await page.monitor("a").focus();
-    await page.page.keyboard.press("k");
-    const why = panel(page, "Why");
-    await why.getByRole("heading", { name: "you killed mon.a" }).waitFor();
-    const said = new RegExp(
-      String.raw`^The other monitors will detect the loss of \d?mon\.a at 19\.3 s, ` +
-        String.raw`and \d?mon\.b will become the leader at 24\.4 s\.$`,
-    );
-    assert.match((await why.locator(".answer").innerText()).replaceAll("\n", ""), said);
-    await why.getByRole("heading", { name: /Effects\s*none yet/ }).waitFor();
-    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(25_000));
-    await page.expectVerdict("mon.b leads");
-    assert.match(await why.locator(".answer").innerText(), /mon\.b is the leader because/);
-    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(24_350));
-    await page.button("Play").click();
-    await why.getByRole("button", { name: "mon.b sent victory 6" }).waitFor();
-    assert.deepEqual(await why.getByRole("heading").allInnerTexts(), ["So far"], "no earlier event is explained");
-    const lines = (await why.getByRole("listitem").allInnerTexts()).join(" ");
-    assert.match(lines, /you killed mon\.a.*no lease.*mon\.b sent propose 5(.*received ack 5){3}.*victory 6/s);
     page.assertNoComplaints();
   }));
 
@@ -96,21 +72,18 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
     const step = panel(page, "Why").getByRole("list", { name: "LEASE-TIMEOUT" }).getByRole("listitem");
     assert.match(await step.innerText(), /no new lease from mon\.a: probe again\s+LEASE-TIMEOUT/);
     assert.ok((await step.boundingBox()).height < 36, "a decision of one step stands in one line");
-    // What was known of the future is known still: the next event of this monitor is one step away.
-    await page.button("Next event on mon.b").click();
-    await panel(page, "Why").getByRole("heading", { name: "mon.b received probe reply from mon.c" }).waitFor();
-    await page.button("Previous event on mon.b").click();
     await page.button("Back to 19.5 s").click();
     await panel(page, "Why").getByRole("heading", { name: "mon.c received propose 5 from mon.b" }).waitFor();
     assert.match(await clock(page).textContent(), /^19\.46/);
-    await page.button("Follow the latest event").click();
+    await page.button("Back to the steps").click();
+    await panel(page, "Why").getByRole("heading", { name: "The scenario killed mon.a" }).waitFor();
     page.assertNoComplaints();
   }));
 
 test("an id leads to its entry in the reference, and back", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
-    await panel(page, "Why").getByText("Every step").click();
+    await (await page.eventDetails()).getByText("Every step").click();
     await panel(page, "Why").getByRole("button", { name: "See HVIC-4 in the election reference" }).click();
     const reference = page.region.getByRole("dialog", { name: "How the election works" });
     await reference.waitFor();
@@ -259,7 +232,7 @@ test("What if uses the moment on screen", () =>
 test("what happened can stop the run when it happens again", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
-    await panel(page, "Why").getByRole("button", { name: "Stop here next time" }).click();
+    await (await page.eventDetails()).getByRole("button", { name: "Stop here next time" }).click();
     await page.region.getByText("branch HVIC-5 mon 4", { exact: true }).waitFor();
     page.assertNoComplaints();
   }));
@@ -267,7 +240,7 @@ test("what happened can stop the run when it happens again", () =>
 test("on a phone each panel gets 300 px, and nothing scrolls sideways", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open(LEADER_DIES);
-    await panel(page, "Why").getByText("Every step").click();
+    await (await page.eventDetails()).getByText("Every step").click();
     assert.ok((await panel(page, "Why").boundingBox()).height >= 300);
     assert.equal(await page.overhang(), 0);
     for (const name of ["Inspect", "Log", "Sequence"]) {
@@ -305,5 +278,5 @@ test("during playback, Why names the new leader in the same frame as the headlin
     for (let frame = 0; frame < 300 && !(await page.verdict.innerText()).includes("mon.b leads"); frame++) {
       await page.advance(32);
     }
-    assert.match(await why.innerText(), /mon\.b is the leader/);
+    assert.match(await why.innerText(), /mon\.b had 4 of 5 votes when its timer fired, so it declared victory/);
   }));

@@ -55,31 +55,30 @@ impl Listener {
 const FIVE: &str = "monitors 5\nseed 21\nlatency 20ms..60ms\nat 0s boot";
 
 #[test]
-fn who_kills_the_leader_hears_three_sentences() {
+fn a_failover_is_announced_as_its_action_steps_and_conclusion() {
     let mut listener = Listener::new(FIVE);
-    assert_eq!(
-        listener.play(12),
-        ["mon.d called an election in epoch 3.", "mon.a leads in epoch 4. Quorum a b c d e.",]
-    );
+    assert_eq!(listener.play(12).last().expect("an announcement"), "mon.a leads, because it has the lowest rank.");
     listener.act(Action::Kill(vec![MonId(0)]));
-    assert_eq!(
-        listener.play(60),
-        [
-            "you killed mon.a. Map updates blocked. The peons of mon.a will not detect the failure until \
-             their lease timeouts fire.",
-            "mon.c called an election in epoch 5.",
-            "mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.",
-        ]
-    );
+    let said = listener.play(60);
+    let parts = [
+        "You killed mon.a.",
+        "no lease for 10 s",
+        "in epoch 5",
+        "acked mon.b",
+        "waited up to 5 s",
+        "victory in epoch 6",
+        "mon.b leads",
+    ];
+    assert!(said.len() == parts.len() && said.iter().zip(parts).all(|(text, part)| text.contains(part)), "{said:#?}");
 }
 
 #[test]
-fn a_peon_behind_a_filter_that_blocks_updates_is_named() {
+fn a_filter_that_blocks_updates_is_named() {
     for kind in ["begin", "accept"] {
         let mut listener = Listener::new(&format!("{FIVE}\nat 11s filter 0 - 2 {kind}\nat 11s filter 0 - 3 sync"));
         listener.player.advance_to(Time::from_ms(12_000));
         let text = listener.arrive();
-        assert!(text.contains("but its quorum is missing mon.c"), "{text}");
+        assert!(text.contains("A filter drops some messages on a–c. mon.a keeps its peons"), "{text}");
     }
 }
 
@@ -88,13 +87,13 @@ fn a_cluster_without_a_majority_is_told_once() {
     let mut listener = Listener::new(FIVE);
     listener.play(12);
     listener.act(Action::Kill(vec![MonId(0), MonId(1), MonId(2)]));
-    assert_eq!(
-        listener.play(300),
-        [
-            "you killed mon.a, mon.b and mon.c. No quorum. Monitors running: 2 of 5. A quorum needs 3.",
-            "Map updates are still blocked after 30 seconds. Monitors running: 2 of 5. A quorum needs 3.",
-        ]
+    let said = listener.play(30);
+    assert!(said[0].starts_with("You killed mon.a, mon.b and mon.c."));
+    assert!(
+        said.last().expect("an announcement").starts_with("There is no working quorum. A quorum needs 3 of the 5"),
+        "{said:#?}"
     );
+    assert!(listener.play(300).is_empty());
 }
 
 #[test]
@@ -104,27 +103,29 @@ fn who_steps_hears_where_they_are_and_what_happened() {
     listener.act(Action::Kill(vec![MonId(0)]));
     assert_eq!(
         listener.arrive(),
-        "12.000 seconds. you killed mon.a. Map updates blocked. The peons of mon.a will not detect the failure until \
-             their lease timeouts fire."
+        "12.000 seconds. You killed mon.a. mon.e did not react at first: a monitor acts on a fault only when a timeout \
+         fires."
     );
     let mut said = Vec::new();
-    while said.last().is_none_or(|last: &String| !last.contains("leads")) {
+    while said.last().is_none_or(|last: &String| !last.starts_with("24.489")) {
         listener.player.next_of(Target::Election);
         said.push(listener.arrive());
     }
     let all = said.join("\n");
     for line in [
-        "19.319 seconds. mon.e: no lease for 10 s.",
+        "19.319 seconds. mon.e received no lease for 10 s, so it started probing for other monitors.",
         "19.467 seconds. mon.c: propose 5 from b, acked.",
         "19.494 seconds. mon.b: ack 5 from e, 2 of 3 votes.",
-        "24.438 seconds. mon.b: victory 6: quorum b c d e.",
-        "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6. mon.b leads in epoch 6. Quorum b c d e. \
-         mon.a is out of quorum.",
+        "24.438 seconds. mon.b had 4 of 5 votes when its timer fired, so it declared victory in epoch 6.",
+        "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6.",
     ] {
         assert!(said.iter().any(|said| said == line), "{line} in:\n{all}");
     }
     assert!(listener.player.undo());
-    assert_eq!(listener.arrive(), "12.000 seconds. mon.a: lease ack from b. mon.a leads in epoch 4. Quorum a b c d e.");
+    assert_eq!(
+        listener.arrive(),
+        "12.000 seconds. The scenario started the monitors. mon.a leads, because it has the lowest rank."
+    );
 }
 
 #[test]
@@ -134,7 +135,7 @@ fn nothing_is_said_twice_and_no_number_counts() {
         let said = listener.play(120);
         assert!(said.windows(2).all(|two| two[0] != two[1]), "{}: {said:#?}", entry.slug);
         let notes = listener.player.scenario().notes.len();
-        let reigns = listener.player.reigns().len();
-        assert!(said.len() <= notes + 2 * reigns + 1, "{}: {said:#?}", entry.slug);
+        let episode_count = monscope_core::internal::Episodes::new(&listener.player).begun(&listener.player).len();
+        assert!(said.len() <= notes + listener.player.script().len() + 8 * episode_count, "{}: {said:#?}", entry.slug);
     }
 }

@@ -87,11 +87,7 @@ fn the_verdict_says_who_leads_or_why_nobody_does() {
     assert_eq!(say(10_000, false)[..3], ["mon.a leads in epoch 4", "", "Quorum a b c d e"]);
     let dead = say(12_000, true);
     assert_eq!(dead[0], "Map updates blocked ");
-    assert_eq!(
-        dead[2],
-        "The peons of mon.a will not detect the failure until \
-             their lease timeouts fire."
-    );
+    assert_eq!(dead[2], "Monitors running: 4 of 5. A quorum needs 3.");
     let later = say(15_000, false);
     assert_eq!(later[1], "for 3.0 s");
     assert_eq!(later[3], "Cause: you killed mon.a.");

@@ -8,9 +8,9 @@ use monscope_core::lesson::Lesson;
 use monscope_core::mon::{Kind, MonId, State, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{self, Action, Scenario};
+use monscope_core::scenario::{self, Scenario};
 use monscope_core::sim::{Event, EventKind};
-use monscope_core::view::why::{Ahead, answer, explain};
+use monscope_core::view::why::{answer, explain};
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{Layout, Room, Scene, StagePicture, gather, log, verdict};
 
@@ -59,26 +59,14 @@ fn the_first_story_stops_on_each_message_that_it_names() {
 }
 
 #[test]
-fn a_victory_counts_delivered_messages_and_lists_its_acks() {
+fn a_victory_lists_its_acks() {
     let player = story("leader-dies", 24_380);
-    let line = |lang| verdict(&gather(&player), player.now(), lang).line.text();
-    assert_eq!(line(Lang::En), "mon.b won the election in epoch 6. Victory messages delivered: 0 of 3.");
-    assert_eq!(line(Lang::Zh), "mon.b 在 epoch 6 当选；3 条 victory 消息中已送达 0 条。");
     let why = |lang| explain(&player, last_victory(&player).id, lang).expect("it has happened");
     assert_eq!(why(Lang::En).head.before, "mon.b won the election in epoch 6");
     assert_eq!(why(Lang::Zh).head.before, "mon.b 在 epoch 6 当选");
     let causes: Vec<String> = why(Lang::En).causes.into_iter().map(|cause| cause.words).collect();
     assert_eq!(causes[..3], ["e", "d", "c"].map(|mon| format!("mon.b received ack 5 from mon.{mon}")));
     assert_eq!(causes.last().map(String::as_str), Some("the scenario killed mon.a"));
-}
-
-#[test]
-fn the_forecast_of_a_short_election_names_no_time() {
-    let mut player = story("leader-dies", 30_000);
-    player.apply(Action::Restart(vec![MonId(0)])).expect("mon.a is down");
-    let forecast = |lang| Ahead::of(&player, lang).and_then(|ahead| ahead.say(player.now(), lang));
-    assert_eq!(forecast(Lang::En).as_deref(), Some("mon.a will become the leader after a short election."));
-    assert_eq!(forecast(Lang::Zh).as_deref(), Some("经过一次短暂的选举，mon.a 会成为 leader。"));
 }
 
 #[test]
@@ -98,18 +86,12 @@ fn the_headline_names_both_winners_of_an_epoch() {
 const TWO_WINNERS: &str = "monitors 3\nlatency 40ms\nat 0s cut 0 - 1\nat 1s boot 1 2\nat 2s boot 0";
 
 #[test]
-fn why_names_the_scores_that_the_overlay_shows() {
+fn why_attributes_the_leader_to_the_scores_that_the_overlay_shows() {
     let player = play(lesson("11-the-best-heard"), 60_000);
-    let scene = gather(&player);
-    for lang in LANGS {
-        let sentence = answer(&player, lang).sentence;
-        for mon in &scene.monitors[..3] {
-            let score = f64::from(mon.overlay.score.expect("the overlay is on")) / 1e4;
-            assert!(sentence.contains(&format!("mon.{}", mon.name)), "{sentence}");
-            assert!(sentence.contains(&score.to_string()), "{score}: {sentence}");
-        }
-    }
-    assert!(answer(&player, Lang::En).sentence.contains("the best connection score (4): mon.a has 3"));
+    let scores: Vec<_> =
+        gather(&player).monitors.iter().map(|mon| mon.overlay.score.expect("the overlay is on")).collect();
+    assert!(scores[0].max(scores[1]) < scores[2]);
+    assert_eq!(answer(&player, Lang::En).sentence, "mon.c leads, elected by connection score and then by rank.");
 }
 
 #[test]

@@ -69,7 +69,7 @@ impl Host {
         Ok(self.find("output.clock")?.text_content().unwrap_or_default())
     }
 
-    /// Presses Next phase until time has passed. The first phases start at 0 s.
+    /// Presses Next election step until time has passed. The first phases start at 0 s.
     async fn go_on(&self) -> Result<(), JsValue> {
         let before = self.clock()?;
         for _ in 0..20 {

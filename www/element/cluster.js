@@ -100,6 +100,10 @@ export class Cluster {
     return this.#collect((last) => this.#ask("events", last ? { ...options, after: last.id } : options));
   }
 
+  episodes() {
+    return this.#ask("episodes");
+  }
+
   scenario() {
     return this.#ask("scenario");
   }

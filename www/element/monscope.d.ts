@@ -75,6 +75,9 @@ export class Cluster {
    */
   events(options?: { from_ms?: number; to_ms?: number; after?: number }): ClusterEvent[];
 
+  /** The episodes that have begun, oldest first, with their text in the element's language. */
+  episodes(): Episode[];
+
   /** The document that replays all of this, with what was done by hand. */
   scenario(): SavedScenario;
 
@@ -425,6 +428,21 @@ export interface Scenario {
 export interface SavedScenario extends Scenario {
   monitors: number | ({ name: string } & Monitor)[];
   seed: number | string;
+}
+
+/** An action, the steps in which the monitors have reacted so far, and the conclusion. */
+export interface Episode {
+  from_ms: number;
+  /** The actions that began the episode. */
+  title: string;
+  /** At `at_ms`, the step's messages are in flight. */
+  steps: { at_ms: number; text: string }[];
+  /** `undecided` until the conclusion, and if the next action came first. */
+  outcome: "quorum" | "no_quorum" | "repeated_elections" | "undecided";
+  /** The starting rank of the leader, if the outcome is `quorum`. */
+  leader_mon: number | null;
+  quorum_mons: number[];
+  conclusion: string | null;
 }
 
 /** Everything at an instant. */

@@ -1,79 +1,74 @@
-//! The text summary of a run: actions, changes of leadership and the result.
+//! The text summary of a run: its episodes and notes, and the result.
 
-use std::collections::VecDeque;
 use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::release_caveat;
+use monscope_core::internal::{Episodes, Phases, release_caveat, stage_verdict};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
 use monscope_core::sim::EventKind;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::comparison::ComparisonSummary;
-use monscope_core::view::inspect::fields::Names;
-use monscope_core::view::verdict::verdict;
-use monscope_core::view::{gather, log, still};
+use monscope_core::view::{Scene, gather, log, still};
 
 use super::simulation::{self, Outcome, Status};
 use crate::output::{BOLD, FAILURE, PLAIN, Report, SUCCESS, WARNING};
 use crate::progress::Progress;
 
 /// The maximum number of timeline rows. Excess rows are omitted from the middle.
-const MAX_ROWS: usize = 40;
+const MAX_ROWS: usize = 100;
 
-#[derive(Default)]
-struct Timeline {
-    rows: VecDeque<(Time, Style, String)>,
-    omitted_row_count: u64,
+type Row = (Time, Style, String);
+
+/// Returns a row for each action, step and conclusion.
+fn episode_rows(player: &Player, episodes: &Episodes, lang: Lang) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for episode in episodes.begun(player) {
+        let text = episode.text(player, lang);
+        rows.push((text.start, BOLD, text.title));
+        rows.extend(text.steps.iter().map(|step| (step.at, PLAIN, format!("  {}", step.text.text()))));
+        rows.extend(text.conclusion.map(|conclusion| {
+            let style = if conclusion.outcome.is_stuck() { FAILURE } else { SUCCESS };
+            (conclusion.at, style, format!("  {}", conclusion.text()))
+        }));
+    }
+    rows
 }
 
-impl Timeline {
-    fn push(&mut self, at: Time, style: Style, text: String) {
-        if self.rows.len() == MAX_ROWS {
-            self.rows.remove(MAX_ROWS / 2);
-            self.omitted_row_count += 1;
-        }
-        self.rows.push_back((at, style, text));
+/// Writes the rows and the scenario's notes in time order. Notes are never omitted.
+fn write_timeline(report: &mut Report, mut rows: Vec<Row>, player: &Player, lang: Lang) {
+    rows.sort_by_key(|(at, ..)| *at);
+    if rows.len() > MAX_ROWS {
+        let omitted = MAX_ROWS / 2..rows.len() - MAX_ROWS / 2;
+        let row = (rows[omitted.start].0, PLAIN, Phrase::CliOmitted.with("n", omitted.len() as u64).text(lang));
+        rows.splice(omitted, [row]);
     }
-
-    fn write(&self, report: &mut Report, lang: Lang) {
-        for (index, (at, style, text)) in self.rows.iter().enumerate() {
-            if index == MAX_ROWS / 2 && self.omitted_row_count > 0 {
-                report.line(
-                    PLAIN,
-                    format!("{:>12}  {}", "...", Phrase::CliOmitted.with("n", self.omitted_row_count).text(lang)),
-                );
-            }
-            report.span(PLAIN, format!("{:10.3} s  ", at.0 as f64 / 1e6)).line(*style, text);
-        }
+    for (index, at) in player.steps().enumerate().filter(|(_, at)| *at <= player.now()) {
+        rows.push((at, PLAIN, Phrase::EpisodeNote.with("text", player.scenario().note_in(index, lang)).text(lang)));
+    }
+    rows.sort_by_key(|(at, ..)| *at);
+    for (at, style, text) in rows {
+        report.span(PLAIN, format!("{:10.3} s  ", at.0 as f64 / 1e6)).line(style, text);
     }
 }
 
 pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: &Progress) -> (Outcome, Report) {
-    let mut timeline = Timeline::default();
+    let mut timechecks = Vec::new();
     let mut last_leader = None;
     let mut skewed_mons = Vec::new();
     let mut caveats = Vec::new();
     let Ok(mut outcome) = simulation::play(player, until, lang, progress, |player, events| {
-        for action in events.iter().filter_map(|event| player.action(event)) {
-            timeline.push(action.at, PLAIN, Names { player, lang }.did(action));
-        }
         if last_leader != player.world().serving() {
             last_leader = player.world().serving();
-            timeline.push(
-                player.now(),
-                if last_leader.is_some() { SUCCESS } else { FAILURE },
-                describe_state(player, lang),
-            );
             caveats.extend(release_caveat(player, lang).filter(|caveat| !caveats.contains(caveat)));
         }
         for timecheck in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
             if !timecheck.skewed().eq(skewed_mons.iter().copied()) {
                 skewed_mons = timecheck.skewed().collect();
                 let style = if skewed_mons.is_empty() { SUCCESS } else { WARNING };
-                timeline.push(timecheck.at, style, log::timecheck(player, timecheck, lang).text());
+                timechecks.push((timecheck.at, style, log::timecheck(player, timecheck, lang).text()));
             }
         }
         Ok::<(), Infallible>(())
@@ -85,9 +80,16 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
     if player.scenario().origin != Origin::Written {
         report.line(PLAIN, lang.say(Phrase::CliSimulated));
     }
-    timeline.write(report.newline(), lang);
-    let end_message = Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe_state(player, lang));
+    let mut phases = Phases::new(player);
+    phases.episodes.complete(player, usize::MAX);
+    write_timeline(report.newline(), [episode_rows(player, &phases.episodes, lang), timechecks].concat(), player, lang);
+    let end_message =
+        Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe_state(player, &phases, lang));
     report.newline().line(BOLD, end_message.text(lang));
+    while !phases.episodes.search_repair_slice(player) {}
+    if let Some(repair) = phases.episodes.repair_label(player, lang) {
+        report.line(PLAIN, format!("{} {repair}", lang.say(Phrase::EpisodeRepair)));
+    }
     let world = player.world();
     let totals = Phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
     report.line(PLAIN, totals.text(lang));
@@ -134,8 +136,8 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     comparison.warnings().iter().chain(&limit_warning).map(|warning| warning.text(lang)).collect()
 }
 
-fn describe_state(player: &Player, lang: Lang) -> String {
-    let verdict = verdict(&gather(player), player.now(), lang);
+fn describe_state(player: &Player, phases: &Phases, lang: Lang) -> String {
+    let verdict = stage_verdict(&Scene { focus: phases.focus(player), ..gather(player) }, player.now(), lang);
     let state =
         Phrase::CliState.with("headline", verdict.headline.text().trim_end()).with("detail", verdict.line.text());
     state.text(lang).trim_end().to_owned()

@@ -32,6 +32,7 @@ pub mod paste;
 mod experiment;
 pub(crate) mod input;
 pub(crate) mod mon;
+pub(crate) mod narrators;
 pub(crate) mod report;
 mod retired;
 pub(crate) mod scenario;

@@ -1,6 +1,6 @@
 //! Links in the surrounding text that control a figure through the `data-do`, `data-play` and `data-mon` attributes.
 
-use super::actions::{is_redundant, parse_actions};
+use super::actions::parse_actions;
 use super::clip::Clip;
 use super::spec::{FigureSpec, attribute_error, check_reachable, parse_time};
 use crate::mon::{MonId, Time};
@@ -69,7 +69,7 @@ impl ProseLink {
             check_reachable("data-play", at, &mut player.clone())?;
         }
         if let Some(first_action) = self.actions.first() {
-            return Ok(is_redundant(first_action, player).then(|| replay_links(earlier_links, spec)));
+            return Ok(player.world().is_redundant(first_action).then(|| replay_links(earlier_links, spec)));
         }
         let Some(target) = self.play else { return Ok(None) };
         let has_target = |player: &Player| match target {

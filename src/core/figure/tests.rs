@@ -1,6 +1,6 @@
 //! Tests of figure attributes, clips and prose links.
 
-use super::actions::{action_label, is_redundant};
+use super::actions::action_label;
 use super::clip::Clip;
 use super::links::ProseLink;
 use super::spec::FigureSpec;
@@ -31,7 +31,7 @@ fn clip_after_a_user_action_ends_at_the_new_quorum() -> Result<(), DocError> {
     let mut player = spec.new_player();
     assert_eq!(Clip::new(&spec, &player).end(), Time::from_ms(12_000));
     assert_eq!(action_label(&spec.actions[0], &spec.scenario, Lang::En), "Kill mon.a");
-    assert!(!is_redundant(&spec.actions[0], &player) && is_redundant(&spec.actions[1], &player));
+    assert!(!player.world().is_redundant(&spec.actions[0]) && player.world().is_redundant(&spec.actions[1]));
 
     player.apply(spec.actions[0].clone()).expect("a valid action");
     let clip = Clip::new(&spec, &player);
@@ -39,7 +39,7 @@ fn clip_after_a_user_action_ends_at_the_new_quorum() -> Result<(), DocError> {
     assert_eq!(kinds, [Detect, Probe, Propose, Vote, Wait, Victory, Recover, Quorum]);
     player.seek(clip.end());
     assert_eq!(player.snapshot().leader, Some(1));
-    assert!(is_redundant(&spec.actions[0], &player));
+    assert!(player.world().is_redundant(&spec.actions[0]));
     Ok(())
 }
 

@@ -82,7 +82,7 @@ macro_rules! bit_set {
     };
 }
 
-pub(super) use bit_set;
+pub(crate) use bit_set;
 
 bit_set!(RankSet of Rank);
 

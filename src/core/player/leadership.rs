@@ -121,6 +121,13 @@ impl Player {
         outages.map(|outage| Some(&self.timeline.entries.get(outage.action_index? as usize)?.action))
     }
 
+    /// Returns the time and event at which the working leader first changed after `event_id`.
+    pub(super) fn leader_change_after(&self, event_id: u32) -> Option<(Time, u32)> {
+        let periods = self.reigns();
+        let period = periods.get(periods.partition_point(|period| period.start_event_id <= event_id))?;
+        Some((period.at, period.start_event_id))
+    }
+
     fn started_periods(&self) -> &[Reign] {
         let periods = &self.leader_history.periods;
         &periods[..periods.partition_point(|period| period.start_event_id <= self.world.last_event())]

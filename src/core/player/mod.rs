@@ -5,6 +5,7 @@
 //! * `rerun`: restarts a run with different settings.
 //! * [`clock`]: maps real time to virtual time.
 //! * `phases`: divides a run into election phases.
+//! * `episodes`: explains each action as a few steps and a conclusion.
 //! * [`expectations`] and [`breakpoints`]: evaluate conditions during a run.
 //! * [`leadership`]: the history of leaders and outages.
 //! * [`api`]: the programmatic interface.
@@ -15,6 +16,7 @@ pub mod api;
 pub mod breakpoints;
 pub mod clock;
 pub(crate) mod conditions;
+pub(crate) mod episodes;
 pub mod expectations;
 pub mod history;
 pub(crate) mod lead_in;
@@ -296,6 +298,13 @@ impl Player {
         }
         self.history.record_if_due(&self.world, self.timeline.applied_count, &self.expectations);
         Some(event_id)
+    }
+
+    /// Like [`Self::go_on`], but keeps only this step's events in the trace. For copies that look ahead.
+    fn step_without_history(&mut self) {
+        self.trace.begin_after(self.world.last_event());
+        self.trace.marks.clear();
+        self.go_on();
     }
 
     /// Applies the script's next action, which is due at `at`.

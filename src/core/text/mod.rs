@@ -38,6 +38,7 @@ mod comparison;
 mod diagnosis;
 mod document;
 mod editor;
+mod episodes;
 mod errors;
 mod experiment;
 mod experiment_forms;
@@ -104,6 +105,7 @@ pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
     ("errors", errors::ALL),
     ("history", history::ALL),
     ("peers", peers::ALL),
+    ("episodes", episodes::ALL),
 ];
 
 /// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts

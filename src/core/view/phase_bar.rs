@@ -1,128 +1,161 @@
-//! The phase bar, which shows the phases of one election round and serves as the timeline's axis.
+//! The phase bar, which shows the phases of the current episode and serves as the timeline's axis.
 
-use std::ops::Range;
-
+use super::episodes::capitalize;
+use super::wording::{Lang, Phrase};
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
+use crate::player::episodes::Outlook;
+use crate::player::episodes::conclusion::Outcome;
 use crate::player::lead_in::SETTLE_TIME;
-use crate::player::phases::{PhaseKind, Phases};
+use crate::player::phases::{Phase, PhaseKind, Phases};
 
-/// The playback time assumed for a steady phase (Quorum or Blocked). Segment widths are proportional to playback time.
-const STEADY_PHASE_PLAYBACK_US: u64 = 800_000;
-
-/// The duration first assumed for a phase whose end is unknown. The duration doubles whenever the phase outlasts it, so
-/// that the timeline rarely needs rescaling.
+/// The duration first assumed for a segment whose end is unknown. The duration doubles whenever the segment outlasts
+/// it, so that the timeline rarely needs rescaling.
 const INITIAL_ASSUMED_DURATION: Span = Span::from_secs(8);
+/// The number of phases above which rounds are folded.
+const MAX_PHASES: usize = 9;
+/// The width of the outcome relative to that of a phase.
+const OUTCOME_WIDTH: f32 = 2.0;
 
-/// The maximum number of election rounds for which the bar is shown without an overview of the whole run.
-const MAX_ROUNDS_WITHOUT_OVERVIEW: usize = 3;
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SegmentKind {
+    Phase(PhaseKind),
+    /// This many rounds, folded into one segment.
+    Rounds(usize),
+    /// The rest of the episode, from its conclusion on.
+    Rest(Outcome),
+}
 
-/// One phase in the bar.
+impl SegmentKind {
+    pub fn label(self, lang: Lang) -> String {
+        match self {
+            Self::Phase(kind) => lang.owned(kind.label()),
+            Self::Rounds(count) => Phrase::EpisodeRounds.with("n", count as u64).text(lang),
+            Self::Rest(Outcome::Quorum) => lang.owned(Phrase::PhaseQuorum),
+            Self::Rest(Outcome::NoQuorum) => capitalize(lang.owned(Phrase::EpisodeNoQuorum), lang),
+            Self::Rest(Outcome::RepeatedElections) => capitalize(lang.owned(Phrase::EpisodeRepeated), lang),
+            Self::Rest(Outcome::Undecided) => String::new(),
+        }
+    }
+
+    const fn weight(self) -> f32 {
+        if matches!(self, Self::Rest(_)) { OUTCOME_WIDTH } else { 1.0 }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PhaseSegment {
-    /// The index in [`Phases::all`].
-    pub index: usize,
-    pub kind: PhaseKind,
+    pub kind: SegmentKind,
+    pub first_event: u32,
     pub start: Time,
     pub end: Time,
+    /// The monitor whose proposals and acks the timeline draws.
+    pub candidate: Option<MonId>,
     /// The segment's fraction of the bar's width, from 0 to 1.
     pub width_fraction: f32,
+}
+
+impl PhaseSegment {
+    const fn new(kind: SegmentKind, first_event: u32, start: Time) -> Self {
+        Self { kind, first_event, start, end: start, candidate: None, width_fraction: 0.0 }
+    }
+
+    const fn from_phase(phase: &Phase) -> Self {
+        Self { candidate: phase.candidate, ..Self::new(SegmentKind::Phase(phase.kind), phase.first_event, phase.start) }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PhaseBar {
     pub segments: Vec<PhaseSegment>,
-    /// The index of the current phase in [`Phases::all`].
     pub current_index: usize,
-    /// The monitor whose proposals and acks the timeline draws.
-    pub candidate: Option<MonId>,
     /// The monitors on the side of the partition that the bar describes. Empty if there is no partition.
     pub side: Vec<MonId>,
-    /// Whether the run so far has so many rounds that it needs an overview.
-    pub is_long_run: bool,
 }
 
 impl PhaseBar {
-    /// Builds the bar for the current election round and the steady phases (Quorum or Blocked) around it. During a
-    /// steady phase, the bar shows the preceding round. Phases after the next unanswered question are left out.
+    /// Builds the bar for the current episode, up to the next action or unanswered question.
     pub fn new(player: &Player, phases: &Phases) -> Self {
-        let (all_phases, current_index) = (phases.all(), phases.current_index(player));
-        let question_time = player.question_time();
-        let is_hidden =
-            |index: usize| index > current_index && question_time.is_some_and(|at| all_phases[index].start >= at);
-        let visible_indices = visible_phase_range(player, phases).filter(|index| !is_hidden(*index));
-        let is_question_open = question_time == Some(player.now());
-        // While a question is open, show Detect and Wait as Quorum or Blocked, because their names reveal an upcoming
-        // timeout.
-        let displayed_kind_of = |index: usize| match all_phases[index].kind {
-            PhaseKind::Detect | PhaseKind::Wait if is_question_open && index == current_index => {
-                if player.world().serving().is_some() { PhaseKind::Quorum } else { PhaseKind::Blocked }
-            }
-            kind => kind,
+        let (now, position) = (player.now(), player.world().last_event());
+        let episode = phases.episodes.current(player);
+        let start = episode.map_or(Time::ZERO, |episode| episode.start);
+        let mut segments = match phases.episodes.outlook(player) {
+            Some(outlook) => outlook_segments(outlook, start, now),
+            None => vec![PhaseSegment::new(SegmentKind::Rest(Outcome::Undecided), 0, start)],
         };
-        let width_weight_of =
-            |index: usize| all_phases[index].kind.default_screen_time_us().unwrap_or(STEADY_PHASE_PLAYBACK_US) as f32;
-        let total_weight: f32 = visible_indices.clone().map(width_weight_of).sum();
-        let build_segment = |index: usize| {
-            let phase = all_phases[index];
-            let min_duration_multiple = player.now().since(phase.start).0 / INITIAL_ASSUMED_DURATION.0 + 1;
-            let assumed_end =
-                phase.start + Span(INITIAL_ASSUMED_DURATION.0 * min_duration_multiple.next_power_of_two());
-            // Hide the future end of a steady phase, which would reveal the time of the script's next fault.
-            let end = phase
-                .end
-                .filter(|end| !displayed_kind_of(index).is_steady() || *end <= player.known_until())
-                .unwrap_or(assumed_end);
-            PhaseSegment {
-                index,
-                kind: displayed_kind_of(index),
-                start: phase.start,
-                end,
-                width_fraction: width_weight_of(index) / total_weight,
-            }
-        };
-        let known_phases = all_phases.iter().take_while(|phase| phase.start <= player.known_until());
-        let mut round_numbers: Vec<u32> =
-            known_phases.filter(|phase| !phase.kind.is_steady()).map(|phase| phase.round).collect();
-        round_numbers.dedup();
-        // Hide the candidate during a question asked before the first ack, because it would reveal the answer.
-        let hides_candidate = is_question_open && all_phases[current_index].kind == PhaseKind::Propose;
-        Self {
-            candidate: visible_indices
-                .clone()
-                .find_map(|index| all_phases[index].candidate)
-                .filter(|_| !hides_candidate),
-            segments: visible_indices.map(build_segment).collect(),
-            current_index,
-            side: phases.followed_side(player.world()).to_vec(),
-            is_long_run: round_numbers.len() > MAX_ROUNDS_WITHOUT_OVERVIEW,
+        let next_action_at = player.script().get(player.applied_action_count()).map(|entry| entry.at);
+        let limit = next_action_at
+            .filter(|_| !episode.is_some_and(|episode| episode.is_periodic))
+            .into_iter()
+            .chain(player.question_time())
+            .min();
+        let current_index = segments.iter().rposition(|segment| segment.first_event <= position).unwrap_or(0);
+        let is_reached = |segment: &PhaseSegment| limit.is_none_or(|limit| segment.start < limit);
+        let visible_count = segments.partition_point(is_reached).max(current_index + 1);
+        if player.question_time() == Some(now) {
+            conceal_answer(&mut segments[current_index], player);
         }
+        let total_weight: f32 = segments[..visible_count].iter().map(|segment| segment.kind.weight()).sum();
+        let mut next_start = None;
+        for segment in segments.iter_mut().rev() {
+            let multiple = now.since(segment.start).0 / INITIAL_ASSUMED_DURATION.0 + 1;
+            let assumed_end = segment.start + Span(INITIAL_ASSUMED_DURATION.0 * multiple.next_power_of_two());
+            let end = next_start.replace(segment.start).or(episode.and_then(|episode| episode.end));
+            // The end of a steady phase would reveal when the next timeout fires.
+            let is_steady = matches!(segment.kind, SegmentKind::Phase(kind) if kind.is_steady());
+            segment.end = end
+                .filter(|end| !is_steady || player.question_time().is_none_or(|at| *end <= at))
+                .unwrap_or(assumed_end);
+            segment.width_fraction = segment.kind.weight() / total_weight;
+        }
+        segments.truncate(visible_count);
+        Self { segments, current_index, side: phases.followed_side(player.world()).to_vec() }
     }
 
-    /// Returns the simulated duration to show in a segment, or `None` if its phase is steady or has not ended.
-    pub fn duration(&self, segment: &PhaseSegment) -> Option<Span> {
-        (segment.index < self.current_index && !segment.kind.is_steady()).then(|| segment.end.since(segment.start))
+    /// Returns the simulated duration to show in a segment, or `None` if it has not ended.
+    pub fn duration(&self, index: usize) -> Option<Span> {
+        self.segments[..self.current_index].get(index).map(|segment| segment.end.since(segment.start))
     }
 }
 
-/// Returns the indices of the phases to show: one election round and the steady phases on either side of it.
-fn visible_phase_range(player: &Player, phases: &Phases) -> Range<usize> {
-    let (all_phases, current_index) = (phases.all(), phases.current_index(player));
-    let is_steady = |index: usize| all_phases.get(index).is_some_and(|phase| phase.kind.is_steady());
-    let mut round_range = phases.round_indices(current_index);
-    if is_steady(current_index) {
-        let previous_index = current_index.checked_sub(1).filter(|index| !is_steady(*index));
-        let is_settled = player.now().since(all_phases[current_index].start) >= SETTLE_TIME;
-        match previous_index.map(|index| phases.round_indices(index)) {
-            Some(previous_round) if !(is_settled && all_phases[previous_round.start].start == Time::ZERO) => {
-                round_range = previous_round
-            }
-            _ => return round_range,
-        }
+fn outlook_segments(Outlook { phases, conclusion }: Outlook<'_>, start: Time, now: Time) -> Vec<PhaseSegment> {
+    let outcome = conclusion.outcome();
+    // An uneventful startup is not what the reader came to see.
+    let hides_phases = start == Time::ZERO && outcome == Outcome::Quorum && now.since(conclusion.at) >= SETTLE_TIME;
+    let mut segments = if hides_phases { Vec::new() } else { fold_rounds(phases, outcome) };
+    segments.push(PhaseSegment::new(SegmentKind::Rest(outcome), conclusion.event, conclusion.at));
+    segments[0].start = segments[0].start.max(start);
+    segments
+}
+
+/// Returns a segment for each phase. If they are too many, keeps the round that ends in a quorum, or else the first
+/// round, and folds the others.
+fn fold_rounds(phases: &[Phase], outcome: Outcome) -> Vec<PhaseSegment> {
+    let mut segments: Vec<_> = phases.iter().map(PhaseSegment::from_phase).collect();
+    if phases.len() > MAX_PHASES {
+        let starts_round = |index: &usize| phases[*index].round != phases[index - 1].round;
+        let folded = if outcome == Outcome::Quorum {
+            let start = usize::from(phases[0].kind == PhaseKind::Detect);
+            start..(phases.len() + start + 1 - MAX_PHASES..phases.len()).find(starts_round).unwrap_or(phases.len())
+        } else {
+            (1..MAX_PHASES).rfind(starts_round).unwrap_or(0)..phases.len()
+        };
+        let rounds = phases[folded.clone()].chunk_by(|a, b| a.round == b.round);
+        let kind = SegmentKind::Rounds(rounds.filter(|round| !round[0].kind.is_steady()).count());
+        segments[folded.start] = PhaseSegment { kind, candidate: None, ..segments[folded.start] };
+        segments.drain(folded.start + 1..folded.end);
     }
-    // Include the preceding steady phase, unless the round starts at time 0, which leaves that phase empty.
-    let has_preceding_steady_phase =
-        round_range.start > 0 && is_steady(round_range.start - 1) && all_phases[round_range.start].start > Time::ZERO;
-    round_range.start - usize::from(has_preceding_steady_phase)
-        ..round_range.end + usize::from(is_steady(round_range.end))
+    segments
+}
+
+/// Removes what the current segment would reveal during a question: a coming timeout, the winner or the outcome.
+fn conceal_answer(segment: &mut PhaseSegment, player: &Player) {
+    match segment.kind {
+        SegmentKind::Phase(PhaseKind::Propose) => segment.candidate = None,
+        SegmentKind::Phase(PhaseKind::Detect | PhaseKind::Wait) | SegmentKind::Rounds(_) | SegmentKind::Rest(_) => {
+            let has_leader = player.world().serving().is_some();
+            segment.kind = SegmentKind::Phase(if has_leader { PhaseKind::Quorum } else { PhaseKind::Blocked });
+        }
+        SegmentKind::Phase(_) => {}
+    }
 }

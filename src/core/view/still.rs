@@ -121,18 +121,19 @@ const SMALL_STYLE: Type = Type::new("ink-2", 12.0);
 
 /// Renders a simulation at the player's current time.
 pub fn picture(player: &Player, image_options: &Still) -> Picture {
-    picture_with_phases(player, &Phases::new(player), image_options)
+    picture_with_phases(player, &Phases::analyzed(player), image_options)
 }
 
 /// Renders a simulated or recorded run at its current time, without a phase bar.
 pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
-    render_scene(source, &source.scene(), None, still)
+    render_scene(source, &source.scene(), None, "", still)
 }
 
 pub(super) fn render_scene(
     source: &dyn Source,
     scene: &Scene,
     phase_bar: Option<&PhaseBar>,
+    caption: &str,
     options: &Still,
 ) -> Picture {
     let provenance = source.provenance();
@@ -161,6 +162,11 @@ pub(super) fn render_scene(
     shapes.push(Shape::text(Line::plain(clock_text), (20.0, baseline), HEADLINE_STYLE));
 
     let right = options.width - RIGHT_MARGIN;
+    let baseline = if caption.is_empty() { baseline } else { baseline + 8.0 };
+    if !caption.is_empty() {
+        let caption = Line::plain(truncate_to_width(caption, right - name_x, options.text));
+        shapes.push(Shape::text(caption, (name_x, baseline - 18.0), Type::new("ink", 13.0)));
+    }
     let max_name_width = right - text_width(&details, 12.0, false, options.text) - 20.0 - name_x;
     let name = Line::plain(truncate_to_width(&name, max_name_width, options.text));
     shapes.push(Shape::text(name, (name_x, baseline), Type::new("ink", 13.0)));

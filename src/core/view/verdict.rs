@@ -4,7 +4,7 @@
 pub use super::action_text::{Telling, action, did, loss_words, range_words};
 use super::stage::scene::{MonScene, Scene};
 use super::wording::{Lang, Line, Phrase, Role, Said, Tone, rounded_seconds};
-use crate::mon::{Kind, MonId, Rank, Span, Time};
+use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, StateName};
 
 /// The time after which an unfinished first election is reported as an outage.
@@ -23,7 +23,7 @@ pub struct Verdict {
     pub headline: Line,
     /// The duration of the outage so far, shown after the headline: `for 0.04 s`.
     pub count: Line,
-    /// The quorum, or the reason why map updates are blocked.
+    /// The quorum, or the state of the monitors while map updates are blocked.
     pub line: Line,
     /// The action that caused the outage or, if there is a leader, any warning from Ceph.
     pub since: Line,
@@ -55,7 +55,7 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
         (verdict.headline, verdict.line) = builder
             .describe_double_victory(leader)
-            .unwrap_or_else(|| (builder.leader_line(Phrase::VerdictLeader, leader), builder.describe_quorum(leader)));
+            .unwrap_or_else(|| (leader_headline(leader, lang), quorum_line(scene, leader, lang)));
         return verdict;
     }
     let outage_start = scene.unwritable_since.filter(|since| *since > Time::ZERO);
@@ -71,20 +71,20 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     };
     verdict.headline = Said::from(phrase).line(lang);
     verdict.count = outage_duration_line(outage_start, now, lang);
-    verdict.line = builder.blocked_reason();
+    verdict.line = builder.count_running();
     verdict
 }
 
 /// The progress of a cluster toward its first leader.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum StartupStatus {
+enum StartupStatus {
     NotStarted,
     Electing,
 }
 
 /// Returns the progress of a leaderless cluster's first election, or `None` if startup is over, overdue or disrupted by
 /// a fault.
-pub(super) fn startup_status(scene: &Scene, now: Time) -> Option<StartupStatus> {
+fn startup_status(scene: &Scene, now: Time) -> Option<StartupStatus> {
     let is_first_election = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= STARTUP_DEADLINE;
     let has_fault = scene.last_deed.as_ref().is_some_and(|last| !matches!(last.action, Action::Boot(_)));
     if !is_first_election || has_fault || !scene.cuts.is_empty() || now >= BOOT_DEADLINE && lacks_majority(scene) {
@@ -110,9 +110,22 @@ pub(super) fn outage_duration_line(since: Option<Time>, now: Time, lang: Lang) -
     duration_text.map(|duration_text| Phrase::VerdictFor.with("span", &duration_text).line(lang)).unwrap_or_default()
 }
 
-/// Lists the quorum and the monitors that are out of it.
+pub(super) fn leader_headline(leader: &MonScene, lang: Lang) -> Line {
+    leader_line(Phrase::VerdictLeader, leader, lang)
+}
+
+fn leader_line(phrase: Phrase, mon: &MonScene, lang: Lang) -> Line {
+    phrase.with("mon", &mon.name).with("epoch", format_or_unknown(mon.epoch)).toned_line(Tone::Leader, lang)
+}
+
+/// Lists the quorum and the monitors that are out of it, whatever their states.
+pub(super) fn membership_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
+    VerdictBuilder { scene, lang }.describe_quorum(leader, false)
+}
+
+/// Lists the quorum, followed by either a stale leader or the monitors that are out of quorum.
 pub(super) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
-    VerdictBuilder { scene, lang }.describe_quorum(leader)
+    VerdictBuilder { scene, lang }.describe_quorum(leader, true)
 }
 
 struct VerdictBuilder<'a> {
@@ -131,10 +144,6 @@ fn format_or_unknown(n: Option<u32>) -> String {
 }
 
 impl VerdictBuilder<'_> {
-    fn leader_line(&self, phrase: Phrase, mon: &MonScene) -> Line {
-        phrase.with("mon", &mon.name).with("epoch", format_or_unknown(mon.epoch)).toned_line(Tone::Leader, self.lang)
-    }
-
     /// Returns the headline and detail line if `leader` and one other monitor both won the same epoch.
     fn describe_double_victory(&self, leader: &MonScene) -> Option<(Line, Line)> {
         let epoch = leader.epoch?;
@@ -149,16 +158,15 @@ impl VerdictBuilder<'_> {
         })
     }
 
-    /// Lists the quorum, followed by either a stale leader or the monitors that are out of quorum.
-    fn describe_quorum(&self, leader: &MonScene) -> Line {
+    fn describe_quorum(&self, leader: &MonScene, names_stale_leader: bool) -> Line {
         let is_out_of_quorum = |mon: &&MonScene| mon.rank.is_some_and(|rank| !leader.quorum.contains(rank));
         let out_of_quorum: Vec<&MonScene> = self.scene.monitors.iter().filter(is_out_of_quorum).collect();
         let names = self.scene.names_of(leader.quorum);
         let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
         let mut line = phrase.with("quorum", names).with("n", leader.quorum.len() as u64).line(self.lang);
         let stale_leader = out_of_quorum.iter().find(|mon| mon.state == Some(StateName::Leader) && mon.epoch.is_some());
-        let detail = match stale_leader {
-            Some(mon) => self.leader_line(Phrase::VerdictLost, mon),
+        let detail = match stale_leader.filter(|_| names_stale_leader) {
+            Some(mon) => leader_line(Phrase::VerdictLost, mon, self.lang),
             None if out_of_quorum.is_empty() => return line,
             None => {
                 let phrase = if out_of_quorum.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside };
@@ -175,106 +183,17 @@ impl VerdictBuilder<'_> {
         self.lang.list(&mons.iter().map(format_name).collect::<Vec<_>>())
     }
 
-    /// Explains why map updates are blocked.
-    fn blocked_reason(&self) -> Line {
-        let monitors_in_state =
-            |state: StateName| self.scene.monitors.iter().filter(move |mon| mon.state == Some(state));
-        let member_count = self.scene.monitors.iter().filter(|mon| mon.rank.is_some()).count();
-        let running_count = self
-            .scene
-            .monitors
-            .iter()
-            .filter(|mon| mon.rank.is_some() && mon.state != Some(StateName::Down) && !mon.paused)
-            .count();
-        let candidate_count =
-            monitors_in_state(StateName::Electing).filter(|mon| mon.electing_me && mon.participating).count();
-        let (electing_count, probing_count) =
-            (monitors_in_state(StateName::Electing).count(), monitors_in_state(StateName::Probing).count());
-        if let Some(description) = self.describe_blocked_leaders() {
-            return description;
-        }
-        let (phrase, count) = match (candidate_count, electing_count, probing_count) {
-            _ if running_count == 0 => (Phrase::VerdictNothingRuns, 0),
-            _ if running_count < member_count / 2 + 1 => (Phrase::VerdictTooFew, running_count),
-            (0, 0, 0) => return self.describe_undetected_failure(),
-            (1, _, _) => (Phrase::VerdictCandidate, 1),
-            (2.., _, _) => (Phrase::VerdictCandidates, candidate_count),
-            (0, 0, 1) => (Phrase::VerdictProbingOne, 1),
-            (0, 0, _) => (Phrase::VerdictProbing, probing_count),
-            (0, 1, _) => (Phrase::VerdictElectingOne, 1),
-            (0, _, _) => (Phrase::VerdictElecting, electing_count),
-        };
+    /// Compares the number of running monitors with the number that a quorum needs.
+    fn count_running(&self) -> Line {
+        let members = self.scene.monitors.iter().filter(|mon| mon.rank.is_some());
+        let running_count = members.clone().filter(|mon| mon.state != Some(StateName::Down) && !mon.paused).count();
+        let member_count = members.count() as u64;
+        let phrase = if running_count == 0 { Phrase::VerdictNothingRuns } else { Phrase::VerdictTooFew };
         phrase
-            .with("count", self.lang.number(count))
-            .with("need", member_count as u64 / 2 + 1)
-            .with("all", member_count as u64)
+            .with("need", member_count / 2 + 1)
+            .with("all", member_count)
             .with("up", running_count as u64)
             .line(self.lang)
-    }
-
-    /// Describes the monitors that are in the leader state but lack part of their quorum, if there are any.
-    fn describe_blocked_leaders(&self) -> Option<Line> {
-        let is_leader = |mon: &&MonScene| mon.state == Some(StateName::Leader) && !mon.paused;
-        let leaders: Vec<&MonScene> = self.scene.monitors.iter().filter(is_leader).collect();
-        match leaders[..] {
-            [] => None,
-            [leader] => Some(self.describe_incomplete_quorum(leader)),
-            [_, _] => Some(Said::from(Phrase::VerdictTwoLeaders).line(self.lang)),
-            _ => {
-                let count = self.lang.number(leaders.len());
-                Some(Phrase::VerdictLeaders.with("count", &count).line(self.lang))
-            }
-        }
-    }
-
-    /// Explains why a leader's quorum is incomplete: its peons are unreachable, have not yet received the victory, or
-    /// are in a newer epoch.
-    fn describe_incomplete_quorum(&self, leader: &MonScene) -> Line {
-        let members: Vec<&MonScene> = leader.quorum.iter().filter_map(|rank| self.monitor_by_rank(rank)).collect();
-        let is_blocked = |from, to, kind: Kind| {
-            let drops_kind =
-                |&(a, b, kind_mask): &(MonId, MonId, u32)| (a, b) == (from, to) && kind_mask & (1 << kind as u32) != 0;
-            self.scene.cuts.contains(&(from, to)) || self.scene.filters.iter().any(drops_kind)
-        };
-        let is_unreachable = |mon: &&MonScene| {
-            mon.paused
-                || mon.state == Some(StateName::Down)
-                || is_blocked(leader.id, mon.id, Kind::Begin)
-                || is_blocked(mon.id, leader.id, Kind::Accept)
-        };
-        let is_following =
-            |mon: &&MonScene| mon.epoch == leader.epoch && mon.leader == leader.rank && !is_unreachable(mon);
-        let missing_members: Vec<&MonScene> = members.iter().copied().filter(|mon| !is_following(mon)).collect();
-        let phrase = if members.iter().any(|mon| mon.epoch > leader.epoch) {
-            Phrase::VerdictLost
-        } else if !leader.active && !missing_members.iter().any(is_unreachable) {
-            Phrase::VerdictWon
-        } else {
-            Phrase::VerdictWithout
-        };
-        // Exclude the leader from the count, because it sends no victory message to itself.
-        let peon_count = leader.quorum.len().saturating_sub(1);
-        phrase
-            .with("mon", &leader.name)
-            .with("epoch", format_or_unknown(leader.epoch))
-            .with("have", peon_count.saturating_sub(missing_members.len()) as u64)
-            .with("all", peon_count as u64)
-            .with("mons", self.format_names(&missing_members))
-            .line(self.lang)
-    }
-
-    fn monitor_by_rank(&self, rank: Rank) -> Option<&MonScene> {
-        self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))
-    }
-
-    /// Names the failed leader that the peons are still following.
-    fn describe_undetected_failure(&self) -> Line {
-        let peon = self.scene.monitors.iter().find(|mon| mon.state == Some(StateName::Peon));
-        let leader_rank = peon.and_then(|peon| peon.leader);
-        match leader_rank.and_then(|rank| self.scene.monitors.iter().find(|mon| mon.rank == Some(rank))) {
-            Some(leader) => self.leader_line(Phrase::VerdictUnnoticed, leader),
-            None => Line::default(),
-        }
     }
 
     /// Returns Ceph's warning about monitors that cannot reach each other, if there is one.

@@ -32,10 +32,10 @@ use super::stage::announcements::LiveRegion;
 use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, verdict};
 
-use super::phases::{PhaseButtons, PhaseSentence};
+use super::phases::{EpisodeRow, PhaseButtons, PhaseSentence};
 use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
 use super::story::{self, Course, Story, TimelineCover};
-use super::timeline::{Timeline, has_phase_axis};
+use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
 
 /// The state that the page starts with.
@@ -183,8 +183,8 @@ pub fn App(props: &AppProps) -> Html {
     };
     let uses_phase_axis = has_phase_axis(&page);
     // A comparison has no caption, because it would apply to only one of the runs.
-    let mut caption =
-        (is_run_view && second_page.is_none()).then(|| html! { <PhaseSentence run={run.clone()} lang={page.lang} /> });
+    let mut caption = (is_run_view && second_page.is_none() && !story.is_followed())
+        .then(|| html! { <PhaseSentence run={run.clone()} lang={page.lang} /> });
     // On a phone, the tools would otherwise separate the caption from the cluster.
     let stage_caption = caption
         .take_if(|_| width_class == WidthClass::Phone && shown_parts.has_all() && !in_story && !page.is_presenting);
@@ -243,6 +243,10 @@ pub fn App(props: &AppProps) -> Html {
                     }
                     if page.shows_breakpoints && is_run_view {
                         { breakpoints::view(&page) }
+                    }
+                    // A story has its own steps.
+                    if has_episode_row(&page) && !story.is_followed() && !story.is_task_open() {
+                        <EpisodeRow />
                     }
                     if uses_phase_axis {
                         <PhaseButtons run={run.clone()} lang={page.lang} />

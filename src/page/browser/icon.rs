@@ -14,7 +14,6 @@ pub const STEP_BACK: Icon = Icon("M9.5 2.5L4 7L9.5 11.5", "");
 pub const PREVIOUS: Icon = Icon("M12 2.5L7 7L12 11.5M7 2.5L2 7L7 11.5", "");
 pub const NEXT: Icon = Icon("M2 2.5L7 7L2 11.5M7 2.5L12 7L7 11.5", "");
 pub const BACK: Icon = Icon("M9.5 2.5L4 7L9.5 11.5", "");
-pub const FOLLOW: Icon = Icon("M12 7A5 5 0 1 1 2 7A5 5 0 1 1 12 7Z", "M8.7 7A1.7 1.7 0 1 1 5.3 7A1.7 1.7 0 1 1 8.7 7Z");
 pub const DOWN: Icon = Icon("M3.5 5.5L7 9L10.5 5.5", "");
 pub const THEME: Icon = Icon("M12 7A5 5 0 1 1 2 7A5 5 0 1 1 12 7Z", "M7 2A5 5 0 0 1 7 12Z");
 pub const SUN: Icon = Icon(

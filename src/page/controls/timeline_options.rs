@@ -10,7 +10,11 @@ use crate::page::state::{Axis, Change, PageHandle};
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let is_recorded = page.run.is_recorded();
-    let current_axis = if is_recorded && page.axis == Axis::Phases { Axis::Compressed } else { page.axis };
+    let current_axis = match page.axis {
+        Axis::Phases if is_recorded => Axis::Compressed,
+        Axis::ToScale if !is_recorded => Axis::Phases,
+        axis => axis,
+    };
     let scale_button = |axis: Axis, phrase: Phrase| {
         let is_selected = current_axis == axis;
         html! {
@@ -26,7 +30,7 @@ pub fn view(page: &PageHandle) -> Html {
                 <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
                     if !is_recorded { { scale_button(Axis::Phases, Phrase::PhasesLabel) } }
                     { scale_button(Axis::Compressed, Phrase::StripSqueezed) }
-                    { scale_button(Axis::ToScale, Phrase::StripReal) }
+                    if is_recorded { { scale_button(Axis::ToScale, Phrase::StripReal) } }
                 </span>
             }
         </>

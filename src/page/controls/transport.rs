@@ -123,8 +123,8 @@ fn playback_button(
 
 fn phase_row(page: &PageHandle, play_button: Html, caption: Option<Html>, clock: Html) -> Html {
     let (lang, speed_milli) = (page.lang, page.run.clock().speed_milli());
-    let skip_back = |run: &RunHandle| run.skip_phase(Direction::Back);
-    let skip_forward = |run: &RunHandle| run.skip_phase(Direction::Forward);
+    let skip_back = |run: &RunHandle| run.skip_step(Direction::Back);
+    let skip_forward = |run: &RunHandle| run.skip_step(Direction::Forward);
     html! {
         <div class="phase-row">
             <div class="moves">

@@ -122,6 +122,10 @@ impl Run {
 impl Run {
     /// Executes the API method named `call` and returns its result.
     pub fn ask(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
+        // Episodes are not a `Call`, because their text comes from the view layer.
+        if call == "episodes" {
+            return Ok(to_js(&self.run.episode_views(self.lang)));
+        }
         let parsed_call = from_js(argument)
             .and_then(|value| self.run.with_player(|player| Call::read(call, &value, player.scenario())));
         let answer = parsed_call.and_then(|call| self.run.handle_call(call));

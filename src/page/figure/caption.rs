@@ -1,6 +1,5 @@
-//! The caption of a figure: the scenario's current note, or a description of the current election phase.
+//! The caption of a figure: the scenario's current note, or the caption of the current episode.
 
-use monscope_core::internal::Claim;
 use monscope_core::view::note;
 use monscope_core::view::wording::Line;
 use web_sys::HtmlElement;
@@ -14,9 +13,7 @@ use crate::page::widgets::with_code;
 fn caption_line(controller: &Controller) -> Line {
     match controller.current_note() {
         Some(text) => note::line(&text),
-        None => {
-            controller.run.phases(|phases, player| Claim::current(player, phases).sentence(player, controller.lang))
-        }
+        None => controller.run.phases(|phases, player| phases.caption(player, controller.lang)),
     }
 }
 

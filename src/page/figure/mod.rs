@@ -7,7 +7,7 @@ mod scrubber;
 
 use std::rc::Rc;
 
-use monscope_core::internal::{PhaseKind, action_label, is_redundant};
+use monscope_core::internal::action_label;
 use monscope_core::scenario::Action;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::text::Phrase;
@@ -129,15 +129,14 @@ fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
     let (time_text, is_fast_forward) = use_controller(controller, |controller| {
         let run = &controller.run;
         let is_fast_forward = run.phases(|phases, player| {
-            let index = phases.current_index(player);
-            let phase = phases.all()[index];
-            match phase.kind {
-                PhaseKind::Quorum | PhaseKind::Blocked => run.clock().hurries,
-                _ => phase
-                    .end
-                    .zip(phases.screen_time_us(index))
-                    .is_some_and(|(end, screen_us)| end.since(phase.start).0 > screen_us),
+            let phase = phases.all()[phases.current_index(player)];
+            if phases.is_idle(player) {
+                return run.clock().hurries;
             }
+            phase
+                .end
+                .zip(phases.screen_time_us(player))
+                .is_some_and(|(end, screen_us)| end.since(phase.start).0 > screen_us)
         });
         (run.with_source(|source| source.clock_text(controller.lang)), is_fast_forward && run.is_playing())
     });
@@ -174,7 +173,7 @@ fn Playback(ControllerProps { controller }: &ControllerProps) -> Html {
 #[component]
 fn Actions(ControllerProps { controller }: &ControllerProps) -> Html {
     let is_redundant_by_action: Vec<bool> = use_controller(controller, |Controller { run, spec, .. }| {
-        run.with_player(|player| spec.actions.iter().map(|action| is_redundant(action, player)).collect())
+        run.with_player(|player| spec.actions.iter().map(|action| player.world().is_redundant(action)).collect())
     });
     let render_button = |(action, is_redundant): (&Action, bool)| {
         let actions = [action.clone()];

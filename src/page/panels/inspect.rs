@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use super::PanelEntry;
 use super::ceph_output::ceph_output;
+use super::event_details::explained_event;
 use super::scores::heat_map;
-use super::why::explained_event;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
 use crate::page::state::{Change, PageHandle, use_page, use_run};
@@ -120,7 +120,7 @@ fn fields_view(page: &PageHandle, view: &Inspect) -> Html {
 pub(super) fn section(lang: Lang, title: Phrase, note: &str, content: Html) -> Html {
     html! {
         <section class="sect">
-            <h3>{ lang.say(title) }<span>{ note.to_owned() }</span></h3>
+            <h2>{ lang.say(title) }<span>{ note.to_owned() }</span></h2>
             { content }
         </section>
     }
@@ -136,7 +136,7 @@ fn belief_table(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     let render_row = |belief: &Belief| {
         html! {
             <tr>
-                <th scope="row">{ with_terms( belief.what, "") }</th>
+                <th scope="row">{ with_terms(belief.what) }</th>
                 <td>{ &belief.believes }</td>
                 <td>{ svg::line(&belief.truth) }</td>
             </tr>

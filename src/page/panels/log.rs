@@ -8,7 +8,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::PanelEntry;
-use super::why::{breakpoint_button, select_event};
+use super::event_details::{breakpoint_button, select_event};
 use crate::page::browser::{SizeObserver, has_coarse_pointer, use_element};
 use crate::page::stage::svg;
 use crate::page::state::{PageHandle, RunHandle, use_page, use_run};

@@ -5,6 +5,7 @@
 mod ceph_output;
 mod decision;
 mod editor;
+mod event_details;
 mod inspect;
 mod log;
 pub mod recorded_log;
@@ -25,8 +26,6 @@ use super::widgets::{icon_button, on_tab_list_key};
 
 /// Minimum page width at which two panels are shown side by side. Must match the style sheet.
 const MIN_WIDE_WIDTH_PX: i32 = 1600;
-/// Maximum page width at which the panels are below the cluster view. Must match the style sheet.
-const MAX_NARROW_WIDTH_PX: i32 = 959;
 const MAX_PHONE_WIDTH_PX: i32 = 639;
 
 pub struct PanelEntry {
@@ -61,7 +60,6 @@ pub struct PanelsProps {
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum WidthClass {
     Phone,
-    Narrow,
     #[default]
     Medium,
     Wide,
@@ -85,23 +83,12 @@ pub fn Panels(props: &PanelsProps) -> Html {
         let second_panel = second_panel.or(log_panel.copied()).unwrap_or(panels[0]);
         return html! {
             <aside class="two">
-                <div class="side">{ tab_group(page, &[first_panel], first_panel, TabStyle::default()) }</div>
-                <div class="side">{ tab_group(page, &panels, second_panel, TabStyle::default()) }</div>
+                <div class="side">{ tab_group(page, &[first_panel], first_panel, false) }</div>
+                <div class="side">{ tab_group(page, &panels, second_panel, false) }</div>
             </aside>
         };
     }
-    // Also use the narrow style when all tabs are shown, because they leave no room for buttons beside them.
-    let style = TabStyle {
-        in_story: props.in_story,
-        is_narrow: matches!(width_class, WidthClass::Phone | WidthClass::Narrow) || panels.len() == PANELS.len(),
-    };
-    html! { <aside>{ tab_group(page, &panels, open_panel.unwrap_or(first_panel), style) }</aside> }
-}
-
-#[derive(Clone, Copy, Default)]
-struct TabStyle {
-    in_story: bool,
-    is_narrow: bool,
+    html! { <aside>{ tab_group(page, &panels, open_panel.unwrap_or(first_panel), props.in_story) }</aside> }
 }
 
 /// Whether the panel beside a story is shown in full, instead of collapsed to a one-sentence summary.
@@ -130,7 +117,6 @@ pub fn use_width_class(root: &NodeRef) -> WidthClass {
         SizeObserver::new(&page_root, move || {
             setter.set(match observed_root.client_width() {
                 ..=MAX_PHONE_WIDTH_PX => WidthClass::Phone,
-                width if width <= MAX_NARROW_WIDTH_PX => WidthClass::Narrow,
                 MIN_WIDE_WIDTH_PX.. => WidthClass::Wide,
                 _ => WidthClass::Medium,
             });
@@ -139,11 +125,10 @@ pub fn use_width_class(root: &NodeRef) -> WidthClass {
     *width_class
 }
 
-/// Renders a row of tabs and the open panel. The Why panel also gets buttons for the previous and next event.
-fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry, style: TabStyle) -> Html {
-    let is_summary = style.in_story && !is_expanded(page);
+/// Renders a row of tabs and the open panel.
+fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry, in_story: bool) -> Html {
+    let is_summary = in_story && !is_expanded(page);
     let is_closed = is_closed(page);
-    let event_buttons = (open_panel.id == why::PANEL.id && !is_summary).then(|| why::navigation_buttons(page));
     let render_tab = |&&PanelEntry { id, title, shortcut_key, .. }: &&PanelEntry| {
         let is_selected = id == open_panel.id;
         html! {
@@ -161,8 +146,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
                     onkeydown={Callback::from(on_tab_list_key)}>
                     { for panels.iter().map(render_tab) }
                 </div>
-                { event_buttons.clone().filter(|_| !style.is_narrow).unwrap_or_default() }
-                if style.in_story && !is_summary && page.parts.has(Panel::Why) {
+                if in_story && !is_summary && page.parts.has(Panel::Why) {
                     <span class="fold">
                         { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse),
                             page.on_click(Change::CollapseWhy)) }
@@ -172,9 +156,8 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
             <div class="body" part="panel" role="tabpanel" id={["panel-", open_panel.id].concat()}
                 aria-labelledby={["tab-", open_panel.id].concat()} hidden={is_closed}>
                 if open_panel.id != editor::PANEL.id {
-                    { inspected_run_selector(page, style.in_story) }
+                    { inspected_run_selector(page, in_story) }
                 }
-                { event_buttons.filter(|_| style.is_narrow).unwrap_or_default() }
                 if is_summary && !is_closed {
                     <why::Summary key={u32::from(page.run.is_second())} />
                 } else if !is_summary {

@@ -1,6 +1,8 @@
-//! The phase bar, and the sentence that describes the current phase.
+//! The caption, the row of episodes and the phase bar.
 
-use monscope_core::internal::{Claim, PhaseBar, PhaseKind, PhaseSegment};
+mod episode_row;
+
+use monscope_core::internal::{PhaseBar, PhaseKind, PhaseSegment, SegmentKind};
 use monscope_core::mon::Kind;
 use monscope_core::text::Phrase;
 use monscope_core::view::draw::glyph;
@@ -12,6 +14,7 @@ use yew::prelude::*;
 use super::browser::{icon, use_element};
 use super::stage::svg;
 use super::state::{RunHandle, UpdateRate, use_run_at};
+pub use episode_row::EpisodeRow;
 
 #[derive(PartialEq, Properties)]
 pub struct PhaseProps {
@@ -21,9 +24,10 @@ pub struct PhaseProps {
 
 #[component]
 pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
-    let phase_summary =
-        use_run_at(UpdateRate::ClusterRedraw, run, |run| run.phases(|phases, player| Claim::current(player, phases)));
-    let line = run.with_player(|player| phase_summary.sentence(player, *lang));
+    let lang = *lang;
+    let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| {
+        run.phases(|phases, player| phases.caption(player, lang))
+    });
     html! {
         <div class="phase-sentence" role="note" aria-label={lang.say(Phrase::PhasesSentence)}>
             <span>{ svg::line(&line) }</span>
@@ -43,26 +47,34 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     use_element(&root, columns.clone(), move |root: Element| {
         let _ = root.unchecked_into::<HtmlElement>().style().set_property("grid-template-columns", &columns);
     });
-    let phase_button = |segment: &PhaseSegment| {
-        let (index, run) = (segment.index, run.clone());
+    let phase_button = |(index, &segment): (usize, &PhaseSegment)| {
+        if bar.segments.len() == 1 {
+            return html! { <p key={index}>{ segment.kind.label(*lang) }</p> };
+        }
+        let run = run.clone();
         let (is_past, is_current) = (index < bar.current_index, index == bar.current_index);
-        let duration_text = bar.duration(segment).map(|span| lang.span_fine(span));
+        let is_outcome = matches!(segment.kind, SegmentKind::Rest(_));
+        let has_icon = matches!(segment.kind, SegmentKind::Phase(kind) if !kind.is_steady());
+        let class =
+            classes!(is_past.then_some("past"), is_outcome.then_some("final"), (!has_icon).then_some("no-icon"));
+        let duration_text = bar.duration(index).map(|span| lang.span_fine(span));
         html! {
-            <button key={index} type="button" class={is_past.then_some("past")}
+            <button key={index} type="button" {class}
                 aria-current={is_current.then_some("step")} disabled={is_locked}
-                onclick={move |_| run.go_to_phase(index)}>
-                { phase_icon(segment.kind) }<b>{ lang.say(segment.kind.label()) }</b>
+                onclick={move |_| run.go_to_phase(segment)}>
+                { phase_icon(segment.kind) }<b>{ segment.kind.label(*lang) }</b>
                 if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
             </button>
         }
     };
     html! {
-        <div class={classes!("phase-bar", bar.is_long_run.then_some("long-run"))} ref={root} role="group"
-            aria-label={lang.say(Phrase::PhasesLabel)}>{ for bar.segments.iter().map(phase_button) }</div>
+        <div class="phase-bar" ref={root} role="group"
+            aria-label={lang.say(Phrase::PhasesLabel)}>{ for bar.segments.iter().enumerate().map(phase_button) }</div>
     }
 }
 
-fn phase_icon(kind: PhaseKind) -> Html {
+fn phase_icon(kind: SegmentKind) -> Html {
+    let SegmentKind::Phase(kind) = kind else { return Html::default() };
     let message_kind = match kind {
         PhaseKind::Quorum | PhaseKind::Blocked => return Html::default(),
         PhaseKind::Detect | PhaseKind::Wait => return icon::NEXT.view(),

@@ -1,7 +1,7 @@
 //! A live region for screen readers. It announces elections during playback, and each event when the user steps.
 
+use monscope_core::internal::Announcer;
 use monscope_core::mon::Time;
-use monscope_core::view::Aloud;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ pub struct LiveRegionProps {
 
 #[derive(Default)]
 struct AnnouncerState {
-    narrator: Aloud,
+    announcer: Announcer,
     text: String,
     last_announced_ms: f64,
     /// Whether announcements have started.
@@ -43,14 +43,17 @@ impl AnnouncerState {
             return;
         }
         let now = now_ms();
-        let (scene, lang) = (run.scene(), ui.lang);
-        let text = run.with_player(|player| {
+        let text = run.phases(|phases, player| {
             if is_playing {
                 let is_due = has_history_changed || now - self.last_announced_ms >= MIN_ANNOUNCEMENT_INTERVAL_MS;
-                is_due.then(|| self.narrator.passes(player, &scene, lang))?
+                is_due.then(|| self.announcer.announce_progress(player, &phases.episodes, ui.lang))?
             } else {
                 let has_stepped = has_moved || was_playing;
-                has_stepped.then(|| self.narrator.arrives(player, &scene, lang))
+                if has_stepped {
+                    return Some(self.announcer.announce_position(player, &phases.episodes, ui.lang));
+                }
+                // In a large cluster, the analysis finishes some frames after a seek.
+                self.announcer.announce_progress(player, &phases.episodes, ui.lang)
             }
         });
         if let Some(text) = text {

@@ -131,16 +131,11 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     }
 }
 
-/// Renders `text` with tooltips for the glossary terms that do not already occur in `preceding_text`.
-pub fn with_terms(text: &str, preceding_text: &str) -> Html {
-    let earlier_pieces = pieces(preceding_text, &[]);
-    let is_repeated = |term| {
-        let is_same_term = |piece: &Piece<'_>| matches!(piece, Piece::Term(other, _) if *other == term);
-        earlier_pieces.iter().any(is_same_term)
-    };
+/// Renders `text` with tooltips for the glossary terms.
+pub fn with_terms(text: &str) -> Html {
     let render_piece = |piece: Piece<'_>| match piece {
-        Piece::Term(term, word) if !is_repeated(term) => glossary_term(term, word),
-        Piece::Text(text) | Piece::Code(text) | Piece::Mon(_, text) | Piece::Term(_, text) => {
+        Piece::Term(term, word) => glossary_term(term, word),
+        Piece::Text(text) | Piece::Code(text) | Piece::Mon(_, text) => {
             html! { { text.to_owned() } }
         }
     };

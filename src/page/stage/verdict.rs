@@ -1,6 +1,7 @@
 //! The headline above the stage: which monitor leads, or how long there has been no leader.
 
 use monscope_core::text::glossary::Term;
+use monscope_core::view::wording::Role;
 use monscope_core::view::{Verdict, note};
 use yew::prelude::*;
 
@@ -25,7 +26,7 @@ fn Headline() -> Html {
     let lang = page.lang;
     let verdict = use_run_at(UpdateRate::ClusterRedraw, &page.run.clone(), move |_| current(&page));
     let headline = verdict.headline.text();
-    let is_unstyled = verdict.headline.0.len() == 1;
+    let is_unstyled = verdict.headline.0.iter().all(|run| run.role == Role::Plain);
     // Definitions go in an attribute, so that screen readers do not read them as part of the headline.
     let term_span = |word: &str| {
         let meaning = Term::of(word).map(|term| term.means(lang)).filter(|_| is_unstyled);

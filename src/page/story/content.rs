@@ -3,7 +3,6 @@
 use monscope_core::internal::task_summary;
 use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Verdict, answer_labels};
 use monscope_core::scenario::gallery::{self, Entry};
-use monscope_core::view::why;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
@@ -244,7 +243,7 @@ fn render_solved_task(page: &PageHandle) -> Html {
             <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</p>
             // This text changes as the run plays, so a screen reader would announce it repeatedly.
             <p class="lead" aria-live="off">
-                { prose::view_for_run(page, &page.run.with_player(|player| why::answer(player, lang).sentence)) }
+                { prose::view_for_run(page, &page.run.latest_statement(lang)) }
             </p>
         </>
     }

@@ -1,4 +1,4 @@
-//! The timeline: a lane for each monitor on a canvas, the playhead over it, and an overview of the whole run below.
+//! The timeline: a lane for each monitor on a canvas, the playhead over it, and for a recording an overview below.
 //!
 //! yew renders the markup. `canvas` paints and moves the parts between renders, and `pointer` handles input.
 
@@ -71,7 +71,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         None => Phrase::StripLabel.into(),
     };
     html! {
-        <div class={classes!("strip", is_second.then_some("second"), is_locked.then_some("locked"))} ref={root}>
+        <div class={classes!("strip", is_second.then_some("second"), is_locked.then_some("locked"),
+            (!page.run.is_recorded()).then_some("simulated"))} ref={root}>
             if let Some(run) = &run_label {
                 <span class="run-name" aria-hidden="true">{ run }</span>
             }
@@ -96,14 +97,15 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-/// Whether the phase bar is the timeline's axis. Recordings have no phases, and compared runs share a linear scale.
+/// Whether the phase bar is the timeline's axis.
 pub fn has_phase_axis(page: &PageHandle) -> bool {
+    page.axis != Axis::Compressed && has_episode_row(page)
+}
+
+/// Whether the timeline shows episodes. Recordings have none, and compared runs share a linear scale.
+pub fn has_episode_row(page: &PageHandle) -> bool {
     let is_compared = page.view == View::Run && page.run.comparison(|_| ()).is_some();
-    page.axis == Axis::Phases
-        && page.parts.has(Panel::Timeline)
-        && !page.run.is_recorded()
-        && !is_compared
-        && !page.is_presenting
+    page.parts.has(Panel::Timeline) && !page.run.is_recorded() && !is_compared && !page.is_presenting
 }
 
 fn lane_labels(page: &PageHandle, lane_total: usize) -> Html {

@@ -1,5 +1,6 @@
 //! Buttons, links, dropdowns and their tooltips.
 
+use crate::page::state::PageHandle;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::{Element, HtmlSelectElement};
@@ -10,6 +11,17 @@ use crate::page::browser::{Icon, icon};
 /// Whether the event belongs to the second or a later click of a double click.
 pub fn is_repeated_click(event: &MouseEvent) -> bool {
     event.detail() > 1
+}
+
+impl PageHandle {
+    /// Returns a handler that ignores a repeated click, for buttons whose first click changes what is under it.
+    pub fn on_single_click(&self, handler: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
+        self.callback(move |page, event: MouseEvent| {
+            if !is_repeated_click(&event) {
+                handler(page);
+            }
+        })
+    }
 }
 
 pub fn icon_button(icon: Icon, label: &str, onclick: Callback<MouseEvent>) -> Html {

@@ -54,6 +54,10 @@ impl History {
         }
     }
 
+    pub(in crate::player) const fn is_enabled(&self) -> bool {
+        self.is_enabled
+    }
+
     /// Adds a keyframe if enough events have occurred since the previous one.
     pub(in crate::player) fn record_if_due(&mut self, world: &World, applied_count: usize, score: &Score) {
         if !self.is_enabled {

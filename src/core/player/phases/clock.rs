@@ -12,11 +12,6 @@ const MAX_STEPS_PER_CALL: usize = 20_000;
 /// The minimum screen time of a Detect or Wait phase, so that even a short one is visible.
 const MIN_WAIT_SCREEN_US: u64 = 400_000;
 
-/// The number of rounds without a new action after which the run is treated as an election storm.
-const MIN_STORM_ROUNDS: usize = 3;
-/// The factor by which the rounds of an election storm are sped up.
-const STORM_SPEEDUP: u64 = 4;
-
 /// The maximum time between Commit phases that belong to the same series of updates.
 const MAX_COMMIT_SERIES_GAP: Span = Span::from_secs(1);
 
@@ -66,9 +61,15 @@ fn follows_recent_commit(commit: &Phase, earlier_phases: &[Phase]) -> bool {
 }
 
 impl Phases {
-    /// Returns how long the phase at `index` stays on screen, in microseconds, or `None` if it plays in real time.
-    pub fn screen_time_us(&self, index: usize) -> Option<u64> {
-        let phase = self.all().get(index)?;
+    /// Returns whether nothing new is happening, so that playback may fast-forward.
+    pub fn is_idle(&self, player: &Player) -> bool {
+        self.all()[self.current_index(player)].kind.is_steady() || self.episodes.is_settled(player)
+    }
+
+    /// Returns how long the current phase stays on screen, in microseconds, or `None` if it plays in real time.
+    pub fn screen_time_us(&self, player: &Player) -> Option<u64> {
+        let index = self.current_index(player);
+        let phase = self.all().get(index).filter(|_| !self.episodes.is_settled(player))?;
         let (default_screen_us, duration) = (phase.kind.default_screen_time_us()?, phase.end?.since(phase.start));
         let round_indices = self.round_indices(index);
         let (earlier_phases, round_phases) = (&self.all()[..round_indices.start], &self.all()[round_indices]);
@@ -76,7 +77,6 @@ impl Phases {
         let screen_us = match phase.kind {
             PhaseKind::Commit if follows_recent_commit(phase, earlier_phases) => return None,
             PhaseKind::Detect | PhaseKind::Commit => default_screen_us,
-            _ if self.is_election_storm(index) => default_screen_us / STORM_SPEEDUP,
             _ if has_round_failed => default_screen_us / 2,
             _ => default_screen_us,
         };
@@ -87,49 +87,28 @@ impl Phases {
         }
     }
 
-    /// Returns whether the phase at `index` is part of an election storm: at least `MIN_STORM_ROUNDS` earlier rounds
-    /// have run since the last action.
-    pub(crate) fn is_election_storm(&self, index: usize) -> bool {
-        let round_start_index = self.round_indices(index).start;
-        let (round_start_time, earlier_phases) =
-            (self.all()[round_start_index].start, &self.all()[..round_start_index]);
-        let script = self.lookahead.script();
-        let last_action = script[..script.partition_point(|entry| entry.at <= round_start_time)].last();
-        let last_action_at = last_action.map_or(Time::ZERO, |entry| entry.at);
-        let recent_phases = &earlier_phases[earlier_phases.partition_point(|phase| phase.start < last_action_at)..];
-        let rounds = recent_phases.chunk_by(|a, b| a.round == b.round);
-        rounds.filter(|round| !round[0].kind.is_steady()).nth(MIN_STORM_ROUNDS - 1).is_some()
-    }
-
-    /// Moves `player` to the start of the phase at `index`.
-    pub fn seek(&self, index: usize, player: &mut Player) {
-        let Some(phase) = self.all().get(index) else { return };
-        match phase.first_event.try_into() {
-            Err(_) => player.restart(),
-            Ok(event_id) => {
-                // Seek by event, because seeking by time would skip over phases that start at the same instant.
-                if !player.go_to_event(EventId(event_id)) {
-                    while player.world.last_event() < phase.first_event && player.go_on().is_some() {}
-                    if player.now() < phase.start {
-                        // An unanswered question lies before the phase, so advance only as far as that question.
-                        player.advance_to(phase.start);
-                    }
-                    player.finish_seek();
-                }
-            }
-        }
-    }
-
     /// Moves `player` to the start of the next phase. Does nothing if no later phase is known.
     pub fn seek_next(&self, player: &mut Player) {
-        self.seek(self.current_index(player) + 1, player);
+        if let Some(phase) = self.all().get(self.current_index(player) + 1) {
+            player.seek_phase(phase.first_event, phase.start);
+        }
     }
+}
 
-    /// Moves `player` to the start of its phase or, if it is already there, to the start of the previous one.
-    pub fn seek_previous(&self, player: &mut Player) {
-        let index = self.current_index(player);
-        let is_at_start = player.now() <= self.all()[index].start;
-        self.seek(index.saturating_sub(usize::from(is_at_start)), player);
+impl Player {
+    /// Moves to the start of the phase that begins with `first_event` at `start`.
+    #[doc(hidden)]
+    pub fn seek_phase(&mut self, first_event: u32, start: Time) {
+        let Ok(event_id) = first_event.try_into() else { return self.restart() };
+        // Seek by event, because seeking by time would skip over phases that start at the same instant.
+        if !self.go_to_event(EventId(event_id)) {
+            while self.world.last_event() < first_event && self.go_on().is_some() {}
+            self.finish_seek();
+        }
+        if self.now() < start {
+            // The phase began before its episode, or an unanswered question lies before it.
+            self.seek(start);
+        }
     }
 }
 
@@ -191,17 +170,19 @@ impl PhaseClock {
         mut second_run: Option<PhasedRun<'_>>,
     ) {
         let ((player, phases), mut remaining_us, mut step_budget) = (first_run, screen_us, MAX_STEPS_PER_CALL);
+        phases.update(player);
+        phases.work_slice(player);
         for _ in 0..max_phases {
             phases.update(player);
             let index = phases.current_index(player);
             let (phase, next_phase) = (phases.all()[index], phases.all().get(index + 1).copied());
-            let (mut rate, mut phase_end) = (self.playback_rate(phases, index), phase.end);
+            let (mut rate, mut phase_end) = (self.playback_rate(phases, player), phase.end);
             if let Some((player, phases)) = &mut second_run {
                 phases.update(player);
                 let index = phases.current_index(player);
                 // Ignore the second run's phase if it has zero duration, because that run advances by time and so skips
                 // such phases.
-                if let second_rate @ PlaybackRate { simulated_us: 1.., .. } = self.playback_rate(phases, index) {
+                if let second_rate @ PlaybackRate { simulated_us: 1.., .. } = self.playback_rate(phases, player) {
                     rate = if second_rate.is_slower_than(rate) { second_rate } else { rate };
                     phase_end = phase_end.into_iter().chain(phases.all()[index].end).min();
                 }
@@ -242,9 +223,9 @@ impl PhaseClock {
         }
     }
 
-    fn playback_rate(&self, phases: &Phases, index: usize) -> PlaybackRate {
-        let phase = phases.all()[index];
-        match (phase.end, phases.screen_time_us(index)) {
+    fn playback_rate(&self, phases: &Phases, player: &Player) -> PlaybackRate {
+        let phase = phases.all()[phases.current_index(player)];
+        match (phase.end, phases.screen_time_us(player)) {
             (Some(end), Some(screen_us)) => PlaybackRate { simulated_us: end.since(phase.start).0, screen_us },
             _ => PlaybackRate { simulated_us: if self.fast_forward { FAST_FORWARD_FACTOR } else { 1 }, screen_us: 1 },
         }

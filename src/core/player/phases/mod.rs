@@ -6,11 +6,14 @@
 mod burst;
 pub(crate) mod clock;
 pub(crate) mod finding_mark;
-mod reader;
+pub(super) mod reader;
 
 use std::ops::Range;
 
 use super::Player;
+use super::episodes::Episodes;
+use super::episodes::conclusion::Outcome;
+use super::episodes::fault::Fault;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::sim::{Trace, World};
 use crate::text::Phrase;
@@ -20,6 +23,8 @@ use reader::PhaseClassifier;
 /// How far the lookahead simulation runs ahead of the player, unless it reaches its event or phase limit first.
 const MAX_LOOKAHEAD: Span = Span::from_secs(120);
 const MAX_LOOKAHEAD_EVENTS: u32 = 60_000;
+/// After an action, the lookahead grows by this many events per frame, so that a large cluster responds at once.
+const LOOKAHEAD_SLICE_EVENTS: u32 = 6_000;
 const MAX_LOOKAHEAD_PHASES: usize = 24;
 
 /// The minimum number of past events to replay when the phases are rebuilt after a long seek or an action.
@@ -98,13 +103,20 @@ pub struct Focus {
     pub side: Vec<MonId>,
     /// The findings about a real cluster, most serious first. Empty for a simulation.
     pub findings: Vec<finding_mark::FindingMark>,
+    /// The outcome of the current episode, once it has concluded.
+    pub outcome: Outcome,
+    pub faults: Vec<Fault>,
 }
 
 /// The phases of a run around the player's position, including those that are still to come.
 #[derive(Clone, Debug)]
 pub struct Phases {
+    /// The episodes of the same run. [`Self::update`] finds where they begin, but does not analyze them.
+    pub episodes: Episodes,
     /// A copy of the simulation that runs ahead of the player.
     lookahead: Player,
+    /// The current limit on the number of events by which it runs ahead.
+    lookahead_events: u32,
     classifier: PhaseClassifier,
     phases: Vec<Phase>,
     /// The earliest event for which the phases are valid. They are rebuilt if the player moves before it.
@@ -115,10 +127,23 @@ pub struct Phases {
 
 impl Phases {
     pub fn new(player: &Player) -> Self {
-        Self::with_followed_mon(player, None)
+        Self::with_followed_mon(player, None, Episodes::default(), MAX_LOOKAHEAD_EVENTS)
     }
 
-    fn with_followed_mon(player: &Player, followed_mon: Option<MonId>) -> Self {
+    /// Like [`Self::new`], but also analyzes the current episode, however long that takes.
+    pub fn analyzed(player: &Player) -> Self {
+        let mut phases = Self::new(player);
+        phases.episodes.complete(player, 0);
+        phases
+    }
+
+    fn with_followed_mon(
+        player: &Player,
+        followed_mon: Option<MonId>,
+        mut episodes: Episodes,
+        lookahead_events: u32,
+    ) -> Self {
+        episodes.update(player);
         let current_event_id = player.world.last_event();
         let keyframe = player.history.latest_matching(|keyframe| {
             keyframe.world.last_event().saturating_add(MIN_HISTORY_EVENTS) <= current_event_id
@@ -126,8 +151,10 @@ impl Phases {
         let lookahead = player.replay_from(keyframe, Trace::default());
         let keyframe_event_id = lookahead.world.last_event();
         let mut phases = Self {
+            episodes,
             classifier: PhaseClassifier::new(&lookahead.world, followed_mon),
             lookahead,
+            lookahead_events,
             phases: Vec::new(),
             first_valid_event: if keyframe_event_id == 0 { 0 } else { keyframe_event_id + MIN_HISTORY_EVENTS / 2 },
             followed_mon,
@@ -146,13 +173,22 @@ impl Phases {
         }
         let current_event_id = player.world.last_event();
         let is_same_run = self.lookahead.timeline.revision == player.timeline.revision;
+        if !is_same_run {
+            self.lookahead_events = LOOKAHEAD_SLICE_EVENTS;
+        }
         let valid_event_ids =
             self.first_valid_event..=self.lookahead.world.last_event().saturating_add(MIN_HISTORY_EVENTS);
-        if !is_same_run || !valid_event_ids.contains(&current_event_id) {
-            *self = Self::with_followed_mon(player, self.followed_mon);
+        if !valid_event_ids.contains(&current_event_id) || !is_same_run && !self.rewind_to_change(player) {
+            *self = Self::with_followed_mon(
+                player,
+                self.followed_mon,
+                std::mem::take(&mut self.episodes),
+                self.lookahead_events,
+            );
             return true;
         }
-        if !self.advance_lookahead(player) {
+        self.episodes.update(player);
+        if !self.advance_lookahead(player) && is_same_run {
             return false;
         }
         if let Some(first_valid_event) = self.classifier.evict_old_phases() {
@@ -160,6 +196,38 @@ impl Phases {
         }
         let phases = self.classifier.phases();
         std::mem::replace(&mut self.phases, phases) != self.phases
+    }
+
+    /// Moves the lookahead back to a working quorum shortly before the script changed. Returns whether there is one.
+    fn rewind_to_change(&mut self, player: &Player) -> bool {
+        let scripts = [self.lookahead.script(), player.script()];
+        let common_count = scripts[0].iter().zip(scripts[1]).take_while(|(old, new)| old == new).count();
+        let changed_at = scripts
+            .iter()
+            .filter_map(|script| script.get(common_count))
+            .map(|entry| entry.at)
+            .fold(player.now().min(self.lookahead.now()), Time::min);
+        let quorum_index = |world: &World| {
+            let index = self.phases.iter().rposition(|phase| phase.first_event <= world.last_event())?;
+            let is_recent = world.last_event().saturating_add(MIN_HISTORY_EVENTS) > player.world.last_event();
+            (world.now() < changed_at && is_recent && self.phases[index].kind == PhaseKind::Quorum).then_some(index)
+        };
+        let keyframe = player.history.latest_matching(|keyframe| quorum_index(&keyframe.world).is_some());
+        let Some(index) = quorum_index(&keyframe.world) else { return false };
+        self.classifier.rewind_to(index);
+        self.lookahead = player.replay_from(keyframe, Trace::default());
+        true
+    }
+
+    /// Does a bounded amount of the outstanding work on the lookahead and the episodes. Returns whether none remains.
+    pub fn work_slice(&mut self, player: &Player) -> bool {
+        if self.lookahead_events < MAX_LOOKAHEAD_EVENTS {
+            let is_at_limit =
+                self.lookahead.world.last_event() >= player.world.last_event().saturating_add(self.lookahead_events);
+            self.lookahead_events =
+                if is_at_limit { self.lookahead_events + LOOKAHEAD_SLICE_EVENTS } else { MAX_LOOKAHEAD_EVENTS };
+        }
+        self.episodes.analyze_slice(player) && self.lookahead_events >= MAX_LOOKAHEAD_EVENTS
     }
 
     /// Selects the side of a partition that the phases describe: the one containing `monitor`, or the largest if
@@ -176,16 +244,13 @@ impl Phases {
         let mut has_advanced = false;
         while self.lookahead.next_at().is_some_and(|at| at <= lookahead_until) {
             let previous_event_id = self.lookahead.world.last_event();
-            if previous_event_id >= current_event_id.saturating_add(MAX_LOOKAHEAD_EVENTS)
+            if previous_event_id >= current_event_id.saturating_add(self.lookahead_events)
                 || self.classifier.has_phases_after(current_event_id, MAX_LOOKAHEAD_PHASES)
             {
                 break;
             }
-            self.lookahead.go_on();
-            let last_event = self.lookahead.world.last_event();
-            self.classifier
-                .process_step(self.lookahead.trace.between(previous_event_id, last_event), &self.lookahead.world);
-            self.lookahead.trace = Trace::default();
+            self.lookahead.step_without_history();
+            self.classifier.process_step(self.lookahead.trace.events(), &self.lookahead.world);
             has_advanced = true;
         }
         has_advanced
@@ -214,16 +279,27 @@ impl Phases {
         followed_side(world, self.followed_mon)
     }
 
+    /// If the user has selected a side without a majority, returns its number of members and the number it needs.
+    pub(crate) fn followed_minority(&self, world: &World) -> Option<(usize, usize)> {
+        let side = self.followed_mon.map(|_| self.followed_side(world)).filter(|side| !side.is_empty())?;
+        let count = world.member_set().iter().filter(|mon| side.contains(mon)).count();
+        Some((count, world.newest_map()?.majority())).filter(|(count, needed)| count < needed)
+    }
+
     pub fn focus(&self, player: &Player) -> Focus {
         let Phase { kind, candidate, epoch, .. } = self.phases[self.current_index(player)];
         let side = followed_side(&player.world, self.followed_mon).to_vec();
-        Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new() }
+        let episode = self.episodes.current(player);
+        let outcome = episode.map(|episode| episode.outcome()).unwrap_or_default();
+        // Monitors that have yet to start are not faulty.
+        let faults = episode.map(|_| player.world.faults()).unwrap_or_default();
+        Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new(), outcome, faults }
     }
 }
 
 /// Returns the side of the partition that contains `followed_mon`, or else the side with the most running monitors.
 /// Empty if there is no partition.
-fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[MonId] {
+pub(super) fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[MonId] {
     let sides = world.partition();
     let is_on_a_side = |mon| sides.iter().any(|side| side.contains(&mon));
     let count_running = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();

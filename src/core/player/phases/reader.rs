@@ -43,7 +43,10 @@ impl<'a> PartitionSide<'a> {
     /// Returns whether messages other than leases and pings are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
         let leader = self.world.serving().filter(|leader| self.contains(*leader));
-        self.messages_in_flight().next().is_some()
+        // Check the counts first, because a large cluster always has hundreds of pings in flight.
+        let has_traffic =
+            Kind::ALL.into_iter().any(|kind| is_non_periodic(kind) && self.world.wire().counts()[kind as usize] > 0);
+        has_traffic && self.messages_in_flight().next().is_some()
             || leader.is_some_and(|mon| self.world.monitor(mon).paxos.phase.is_writing())
     }
 
@@ -68,7 +71,7 @@ impl<'a> PartitionSide<'a> {
 
 /// Builds the list of phases incrementally from a run's events.
 #[derive(Clone, Debug)]
-pub(super) struct PhaseClassifier {
+pub(in crate::player) struct PhaseClassifier {
     /// The phases that precede the burst in progress.
     phases: Vec<Phase>,
     burst: Option<Burst>,
@@ -84,11 +87,26 @@ impl PhaseClassifier {
         Self { phases: vec![initial_phase], burst: None, last_action_step: None, followed_mon }
     }
 
+    /// Discards everything after the phase at `index`, which must be steady.
+    pub fn rewind_to(&mut self, index: usize) {
+        self.phases.truncate(index + 1);
+        (self.phases[index].end, self.burst, self.last_action_step) = (None, None, None);
+    }
+
     /// Returns the phases so far, including provisional phases for the burst in progress.
     pub fn phases(&self) -> Vec<Phase> {
         let mut phases = self.phases.clone();
         self.burst.iter().flat_map(Burst::phases).for_each(|phase| append_phase(&mut phases, phase));
         phases
+    }
+
+    pub const fn is_in_burst(&self) -> bool {
+        self.burst.is_some()
+    }
+
+    /// Returns the kind of the current phase, unless messages are in flight.
+    pub fn idle_kind(&self) -> Option<PhaseKind> {
+        self.phases.last().filter(|_| !self.is_in_burst()).map(|phase| phase.kind)
     }
 
     /// Returns whether at least `count` phases start after the event `event_id`.

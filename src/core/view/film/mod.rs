@@ -23,7 +23,7 @@ pub use slides::slides;
 pub struct Shot {
     pub from: Time,
     pub to: Time,
-    /// Whether to show the scenario's notes below the cluster view and pause at each one.
+    /// Whether to show notes or captions below the cluster view, and pause at each note.
     pub notes: bool,
     /// Whether to play at the interactive page's speed, so that the live simulation can replace the animation
     /// seamlessly. If false, long waits are shortened.

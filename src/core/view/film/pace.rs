@@ -2,12 +2,14 @@
 
 use crate::mon::Span;
 use crate::player::Player;
+use crate::player::episodes::conclusion::Outcome;
 use crate::player::phases::Phases;
+use crate::view::phase_bar::{PhaseBar, SegmentKind};
 
 /// The maximum screen time of a period without elections. Does not apply if the animation keeps the page's speed.
 const MAX_STEADY_PERIOD_US: u64 = 1_600_000;
 
-/// The factor by which the repeated rounds of an election storm are sped up. At normal speed, their messages would make
+/// The factor by which folded rounds and election storms are sped up. At normal speed, their messages would make
 /// the file much larger.
 const STORM_SPEEDUP: u64 = 8;
 
@@ -34,16 +36,20 @@ pub(super) struct PlaybackTiming(Vec<Interval>);
 impl PlaybackTiming {
     /// Appends a step that covers `sim_duration` of simulated time from the player's current time.
     pub fn add_step(&mut self, sim_duration: Span, player: &Player, phases: &Phases) {
-        let phase_index = phases.current_index(player);
-        let phase = phases.all()[phase_index];
-        self.0.push(match phase.end.zip(phases.screen_time_us(phase_index)) {
+        let phase = phases.all()[phases.current_index(player)];
+        let bar = PhaseBar::new(player, phases);
+        let is_storm = matches!(
+            bar.segments[bar.current_index].kind,
+            SegmentKind::Rounds(2..) | SegmentKind::Rest(Outcome::RepeatedElections)
+        );
+        self.0.push(match phase.end.zip(phases.screen_time_us(player)) {
             Some((end, screen_us)) => {
                 let scaled_us =
                     u128::from(sim_duration.0) * u128::from(screen_us) / u128::from(end.since(phase.start).0.max(1));
-                let kind =
-                    if phases.is_election_storm(phase_index) { IntervalKind::Storm } else { IntervalKind::Election };
+                let kind = if is_storm { IntervalKind::Storm } else { IntervalKind::Election };
                 Interval { duration_us: (scaled_us as u64).min(screen_us), kind }
             }
+            None if is_storm => Interval { duration_us: sim_duration.0, kind: IntervalKind::Storm },
             None => Interval { duration_us: sim_duration.0, kind: IntervalKind::Steady },
         });
     }

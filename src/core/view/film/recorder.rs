@@ -87,8 +87,8 @@ pub(super) struct Recorder<'a> {
     held_messages: BTreeMap<HeldIconKey, (Vec<Shape>, StepRanges)>,
     /// The timer arcs, keyed by their monitor's position and their color.
     timer_arcs: BTreeMap<(u32, u32, &'static str), (f32, StepSamples<f32>)>,
-    /// The time of the note that is currently shown.
-    note_time: Option<Time>,
+    /// The text that is currently shown below the cluster.
+    caption: Line,
     fallback_image: Option<Vec<Shape>>,
 }
 
@@ -101,7 +101,9 @@ impl<'a> Recorder<'a> {
         let timed_notes =
             scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, options.lang)));
         let shown_notes = timed_notes.clone().filter(|(at, _)| options.notes && *at <= options.to);
-        let max_line_count = shown_notes.map(|(_, text)| wrap_note(text, options).len()).max();
+        let max_line_count = shown_notes.map(|(_, text)| wrap_caption(&note::line(text), options).len()).max();
+        // A generated caption rarely needs a second line, which then fits in the margin.
+        let max_line_count = max_line_count.max(options.notes.then_some(1));
         let notes_height =
             max_line_count.map_or(0.0, |max_line_count| max_line_count as f32 * NOTE_LINE_HEIGHT + 1.5 * MARGIN);
         let default_stage_height = (options.width * 0.6).clamp(240.0, 480.0);
@@ -129,7 +131,7 @@ impl<'a> Recorder<'a> {
             messages: BTreeMap::new(),
             held_messages: BTreeMap::new(),
             timer_arcs: BTreeMap::new(),
-            note_time: None,
+            caption: Line::default(),
             fallback_image: None,
         }
     }
@@ -143,6 +145,7 @@ impl<'a> Recorder<'a> {
             self.record_motion(step);
         }
         self.phases.update(player);
+        self.phases.episodes.complete(player, 0);
         let scene = Scene { focus: self.phases.focus(player), ..gather(player) };
         let static_scene = without_motion(&scene);
         let (frame, is_new_frame) = match self.last_frame.take().filter(|frame| frame.static_scene == static_scene) {
@@ -161,11 +164,11 @@ impl<'a> Recorder<'a> {
                 lease_pulses(&frame.scene, &frame.layout, now, true).flat_map(LeasePulse::shapes).collect();
             self.lease_pulses.show(step, &pulses);
         }
-        let note_time = player.note().map(|note| note.at);
+        let caption = self.caption(player);
         let needs_fallback = self.fallback_image.is_none() && now >= self.options.still;
-        if is_new_frame || needs_fallback || note_time != self.note_time {
-            self.note_time = note_time;
-            let foreground = [&frame.foreground[..], &self.note_shapes(player)].concat();
+        if is_new_frame || needs_fallback || caption != self.caption {
+            self.caption = caption;
+            let foreground = [&frame.foreground[..], &self.caption_shapes()].concat();
             if needs_fallback {
                 let moving_shapes = self.moving_parts.shapes();
                 self.fallback_image = Some(
@@ -208,11 +211,20 @@ impl<'a> Recorder<'a> {
         Frame { background, leader_arrows: picture.follows, foreground, scene, static_scene, layout }
     }
 
-    fn note_shapes(&self, player: &Player) -> Vec<Shape> {
-        let Some(note) = player.note_in(self.options.lang).filter(|_| self.options.notes) else {
+    /// Returns the author's note, or else the caption of the episode.
+    fn caption(&self, player: &Player) -> Line {
+        match player.note_in(self.options.lang) {
+            _ if !self.options.notes => Line::default(),
+            Some(note) => note::line(note),
+            None => self.phases.caption(player, self.options.lang),
+        }
+    }
+
+    fn caption_shapes(&self) -> Vec<Shape> {
+        if self.caption.is_empty() {
             return Vec::new();
-        };
-        let lines = wrap_note(note, self.options).into_iter().zip(1_u8..);
+        }
+        let lines = wrap_caption(&self.caption, self.options).into_iter().zip(1_u8..);
         let baseline_y = |row: u8| self.stage_size.1 + f32::from(row) * NOTE_LINE_HEIGHT;
         lines.map(|(line, row)| Shape::text(line, (MARGIN, baseline_y(row)), NOTE_FONT)).collect()
     }
@@ -374,7 +386,7 @@ fn without_motion(scene: &Scene) -> Scene {
         more: Default::default(),
         last_deed: None,
         because: None,
-        focus: Focus::default(),
+        focus: Focus { outcome: scene.focus.outcome, ..Focus::default() },
         ..scene.clone()
     };
     scene.annotations.renewals.clear();
@@ -385,8 +397,8 @@ fn without_motion(scene: &Scene) -> Scene {
     scene
 }
 
-fn wrap_note(text: &str, options: &Shot) -> Vec<Line> {
-    wrapped(&note::line(text), options.width - 2.0 * MARGIN, NOTE_FONT.size, options.text)
+fn wrap_caption(text: &Line, options: &Shot) -> Vec<Line> {
+    wrapped(text, options.width - 2.0 * MARGIN, NOTE_FONT.size, options.text)
 }
 
 /// Returns the shapes of a message, centered on the origin.

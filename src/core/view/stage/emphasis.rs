@@ -57,7 +57,7 @@ impl Scene {
     /// Returns the player's scene with the highlights of the current phase. Do not call this for every frame, because
     /// it recomputes all phases.
     pub fn with_focus(player: &Player) -> Self {
-        Self { focus: Phases::new(player).focus(player), ..gather(player) }
+        Self { focus: Phases::analyzed(player).focus(player), ..gather(player) }
     }
 }
 
@@ -65,5 +65,12 @@ impl Scene {
 /// scale or range.
 pub fn picture_with_phases(player: &Player, phases: &Phases, image_options: &Still) -> Picture {
     let phase_bar = (image_options.window == Window::default()).then(|| PhaseBar::new(player, phases));
-    render_scene(player, &Scene { focus: phases.focus(player), ..gather(player) }, phase_bar.as_ref(), image_options)
+    let caption = phases.caption(player, image_options.lang).text();
+    render_scene(
+        player,
+        &Scene { focus: phases.focus(player), ..gather(player) },
+        phase_bar.as_ref(),
+        &caption,
+        image_options,
+    )
 }

@@ -1,35 +1,62 @@
-//! Builds the headline above the cluster view, which announces any election in progress.
+//! Builds the headline above the cluster view: the cluster's condition, and the faults in force.
 
 use super::scene::Scene;
 use crate::mon::{State, Time};
+use crate::player::episodes::conclusion::Outcome;
 use crate::player::phases::PhaseKind;
-use crate::text::Phrase;
-use crate::view::verdict::{Verdict, lacks_majority, verdict};
-use crate::view::wording::{Lang, Line, Tone};
+use crate::view::episodes::describe_faults;
+use crate::view::verdict::{Verdict, lacks_majority, leader_headline, membership_line, verdict};
+use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 
-/// Returns the [`verdict`] for the cluster view. During an election, the headline names the election, and the outage is
-/// reported on the second line.
-pub(in crate::view) fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
+/// Returns the [`verdict`] in the light of the current episode. Once that has concluded, only its numbers change.
+pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let verdict = verdict(scene, now, lang);
-    let Some(headline) = election_headline(scene, lang) else { return verdict };
-    let mut second_line = verdict.headline;
-    second_line.append(&verdict.count);
-    Verdict { headline, count: Line::default(), line: second_line, since: verdict.since }
+    if scene.focus.phase.is_none() {
+        return verdict;
+    }
+    let name_of = |mon| scene.mon(mon).map_or("?", |mon| mon.name.as_str());
+    let faults = Line::plain(describe_faults(&scene.focus.faults, &name_of, lang));
+    let with_faults = |headline, count| Verdict { headline, count, line: faults.clone(), since: Line::default() };
+    match (scene.focus.outcome, scene.leader.and_then(|leader| scene.mon(leader))) {
+        (Outcome::RepeatedElections, _) => {
+            with_faults(Said::from(Phrase::HeadlineRepeated).line(lang), Line::default())
+        }
+        // A filter can block updates without ending the quorum.
+        (Outcome::NoQuorum, _) if !scene.filters.is_empty() => with_faults(verdict.headline, verdict.count),
+        (Outcome::NoQuorum, _) => with_faults(Said::from(Phrase::VerdictNoQuorum).line(lang), verdict.count),
+        (Outcome::Quorum, Some(leader)) => Verdict {
+            headline: leader_headline(leader, lang),
+            count: Line::default(),
+            line: membership_line(scene, leader, lang),
+            since: faults,
+        },
+        (_, Some(_)) => Verdict { since: faults, ..verdict },
+        (_, None) => match election_headline(scene, lang) {
+            Some(headline) => {
+                let mut outage = verdict.headline;
+                outage.append(&verdict.count);
+                Verdict { headline, count: Line::default(), line: outage, since: faults }
+            }
+            None => with_faults(verdict.headline, verdict.count),
+        },
+    }
 }
 
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
-    // Keep the default headline if there is a working leader, the cluster is starting up, or the majority is lost.
-    if scene.leader.is_some() || scene.unwritable_since <= Some(Time::ZERO) || lacks_majority(scene) {
+    let is_election = (PhaseKind::Propose..=PhaseKind::Recover).contains(&scene.focus.phase?);
+    // Keep the default headline if the cluster is starting up, or the majority is lost.
+    if !is_election || scene.unwritable_since <= Some(Time::ZERO) || lacks_majority(scene) {
         return None;
     }
-    let (phrase, state) = match scene.focus.phase? {
-        PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait => (Phrase::HeadlineElection, State::Electing),
-        PhaseKind::Victory | PhaseKind::Recover => (Phrase::HeadlineDecided, State::Leader),
-        _ => return None,
-    };
     let side = &scene.focus.side;
-    let monitors = scene.monitors.iter().filter(|mon| side.is_empty() || side.contains(&mon.id));
-    let participants = monitors.filter(|mon| mon.state == Some(state) && mon.participating && !mon.paused);
-    let epoch = participants.filter_map(|mon| mon.epoch).max()?;
+    let monitors = scene.monitors.iter().filter(|mon| (side.is_empty() || side.contains(&mon.id)) && !mon.paused);
+    let participants = monitors.filter(|mon| match mon.state {
+        Some(State::Electing) => mon.participating || scene.focus.candidate == Some(mon.id),
+        Some(State::Leader) => scene.focus.phase >= Some(PhaseKind::Victory),
+        _ => false,
+    });
+    // The newest epoch decides, so that an outdated victory is not reported as the result.
+    let (epoch, state) = participants.filter_map(|mon| mon.epoch.zip(mon.state)).max_by_key(|(epoch, _)| *epoch)?;
+    let phrase = if state == State::Leader { Phrase::HeadlineDecided } else { Phrase::HeadlineElection };
     Some(phrase.with("epoch", u64::from(epoch)).toned_line(Tone::of(state), lang))
 }

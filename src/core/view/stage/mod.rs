@@ -6,7 +6,7 @@ pub mod display;
 pub(crate) mod emphasis;
 mod findings;
 mod gauge;
-pub(super) mod headline;
+pub(crate) mod headline;
 pub mod in_motion;
 pub mod label;
 mod label_drawing;

@@ -1,6 +1,5 @@
 //! Collects the data for overlays: optional annotations of leases, Paxos versions, scores, clocks and the monmap.
 
-pub(in crate::view) use super::overlay_drawing::score_text;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, Time, Timer};
 use crate::player::Player;
 use crate::scenario::{Action, Overlay};

@@ -9,7 +9,7 @@ use super::{Folding, Room};
 use crate::mon::{Kind, Span, Time};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Form, Pen, Shape, Type};
-use crate::view::phase_bar::{PhaseBar, PhaseSegment};
+use crate::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
 use crate::view::wording::{Lang, Line};
 
 /// The height of the phase bar in an exported image, in pixels.
@@ -38,16 +38,16 @@ impl PhaseBar {
     /// instead.
     pub(in crate::view) fn shapes(&self, viewport: Room, lang: Lang) -> Vec<Shape> {
         let (mut shapes, mut left) = (Vec::new(), GUTTER);
-        for segment in &self.segments {
+        for (index, segment) in self.segments.iter().enumerate() {
             let width = segment.width_fraction * viewport.width;
-            let (pen, text_color) = match segment.index.cmp(&self.current_index) {
+            let (pen, text_color) = match index.cmp(&self.current_index) {
                 Ordering::Less => (Pen::fill("line").opacity(0.5), "ink"),
-                Ordering::Equal => (Pen::fill("ink"), "panel"),
+                Ordering::Equal => (Pen::line("electing", 2.0), "ink"),
                 Ordering::Greater => (Pen::line("line", 1.0), "ink-2"),
             };
             shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, 0.0, (width - 2.0).max(0.0), PHASE_BAR_HEIGHT]]));
-            let name = lang.owned(segment.kind.label());
-            let name_with_duration = self.duration(segment).map(|span| format!("{name} {}", lang.span_fine(span)));
+            let name = segment.kind.label(lang);
+            let name_with_duration = self.duration(index).map(|span| format!("{name} {}", lang.span_fine(span)));
             let fits = |label: &String| text_width(label, 12.0, false, viewport.text) + 7.0 <= width;
             if let Some(label) = name_with_duration.into_iter().chain([name]).find(fits) {
                 shapes.push(Shape::text(Line::plain(label), (left + 4.0, 18.0), Type::new(text_color, 12.0)));
@@ -88,15 +88,17 @@ impl<'a> PhaseAxis<'a> {
     }
 
     /// Whether a message is drawn. This view shows only victories, proposals from the leading candidate, and acks to
-    /// that candidate.
+    /// that candidate, and none of a folded round.
     pub fn shows_message(self, flight: &Flight) -> bool {
         let is_in_view = (0..=self.width).contains(&self.time_to_x(flight.sent));
+        let segment = self.bar.segments.iter().rfind(|segment| segment.start <= flight.sent);
+        let Some(&PhaseSegment { kind: SegmentKind::Phase(_), candidate, .. }) = segment else { return false };
         // Omit messages to another side of a partition, because they do not arrive.
         is_in_view
             && (self.bar.side.is_empty() || self.bar.side.contains(&flight.to))
             && match flight.kind {
-                Kind::Propose => self.bar.candidate == Some(flight.from),
-                Kind::Ack => self.bar.candidate == Some(flight.to),
+                Kind::Propose => candidate == Some(flight.from),
+                Kind::Ack => candidate == Some(flight.to),
                 kind => kind == Kind::Victory,
             }
     }

@@ -6,21 +6,15 @@
 //! * `decision_list` lists the branches that were tested, taken and not reached.
 //! * `causes` traces an event back to an action, and forward to its effects.
 //! * `clocks` explains the effect of clock skew or a clock jump.
-//! * `answer` summarizes which monitor leads and why.
-//! * `forecast` predicts the result of a user action.
 
-mod answer;
 mod causes;
 mod clocks;
 mod decision_list;
-mod forecast;
-pub(crate) mod milestones;
 pub(in crate::view) mod values;
 
-pub use answer::{InShort, answer};
+pub use crate::compat::narrators::{Ahead, InShort, answer};
 pub use causes::{Cause, effects};
 pub use decision_list::{Answer, List, Reached, Row, ids_of, label};
-pub use forecast::Ahead;
 
 use super::draw::glyph;
 use super::draw::glyph::Glyph;

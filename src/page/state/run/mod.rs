@@ -4,6 +4,7 @@
 //! [`UpdateRate`].
 
 mod comparison;
+mod episodes;
 mod phases;
 mod playback;
 mod previous;
@@ -17,6 +18,7 @@ mod subscription;
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
 
+use gloo_render::AnimationFrame;
 use monscope_core::internal::Phases;
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
@@ -72,6 +74,8 @@ struct RunState {
     player: RefCell<Player>,
     /// The run's phases, computed on first use.
     phases: RefCell<Option<Phases>>,
+    /// The frame in which the analysis of the episodes continues.
+    analysis_frame: RefCell<Option<AnimationFrame>>,
     /// The recording that is shown instead of the player.
     recording: RefCell<Option<Rc<Recording>>>,
     /// Plays `recording`. Using a trait object lets the linker drop the replay code from `<mon-figure>`, which never
@@ -133,6 +137,7 @@ impl RunHandle {
             loop_range: Cell::new(first_scenario_loop(player.scenario())),
             player: RefCell::new(player),
             phases: RefCell::new(None),
+            analysis_frame: RefCell::new(None),
             recording: RefCell::new(None),
             replay: RefCell::new(None),
             replay_loop_range: Cell::new(None),
@@ -243,6 +248,7 @@ impl RunHandle {
             return Self(first).set_playing(is_playing);
         }
         self.0.playback.is_playing.set(is_playing);
+        self.0.playback.step_stop_time.take();
         if !self.is_recorded() {
             self.0.on_story_playback(is_playing);
         } else if is_playing && self.with_source(|source| source.now() >= source.end()) {
@@ -402,6 +408,9 @@ impl RunState {
 
     /// Invalidates cached results after a change that may have discarded the simulated future.
     fn after_edit(&self) {
+        self.playback.step_stop_time.take();
+        // Start on the new episode at once, instead of waiting for the next frame.
+        self.analysis_frame.take();
         self.update_revision(|revision| revision.history += 1);
         self.after_command();
     }
@@ -499,7 +508,7 @@ impl PlaybackTarget for RunState {
 
     fn advance(&self, frame: Frame) {
         let (is_stepped, is_recorded) = (prefers_reduced_motion(), self.is_recorded());
-        let (stop_time, speedup) = match self.playback.stop_time.get() {
+        let (stop_time, speedup) = match self.playback.stop_time.get().or(self.playback.step_stop_time.get()) {
             _ if is_recorded => (None, None),
             Some(stop_time) => (Some(stop_time), self.prepare_stop(stop_time).then_some(1)),
             None => {

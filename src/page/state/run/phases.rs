@@ -1,9 +1,8 @@
 //! Playback and seeking by election phase.
 
-use monscope_core::internal::Phases;
+use monscope_core::internal::{PhaseSegment, Phases};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{Clock, Player};
-use monscope_core::view::Direction;
 
 use super::{RunHandle, RunState};
 
@@ -22,7 +21,9 @@ impl RunHandle {
         let player = self.0.player.borrow();
         // The borrow fails in a nested call, where the outer call has already updated the phases.
         if let Ok(mut phases) = self.0.phases.try_borrow_mut() {
-            phases.get_or_insert_with(|| Phases::new(&player)).update(&player);
+            let phases = phases.get_or_insert_with(|| Phases::new(&player));
+            phases.update(&player);
+            self.0.analyze_episodes(phases, &player);
         }
         match &*self.0.phases.borrow() {
             Some(phases) => read(phases, &player),
@@ -36,20 +37,12 @@ impl RunHandle {
         self.0.after_command();
     }
 
-    /// Pauses at the start of the phase at `index`.
-    pub fn go_to_phase(&self, index: usize) {
-        self.seek_phase(|player, phases| phases.seek(index, player));
+    /// Pauses at the start of a segment of the phase bar.
+    pub fn go_to_phase(&self, segment: PhaseSegment) {
+        self.seek_phase(|player, _| player.seek_phase(segment.first_event, segment.start));
     }
 
-    /// Pauses at the start of the next or previous phase.
-    pub fn skip_phase(&self, direction: Direction) {
-        self.seek_phase(|player, phases| match direction {
-            Direction::Forward => phases.seek_next(player),
-            Direction::Back => phases.seek_previous(player),
-        });
-    }
-
-    fn seek_phase(&self, seek: impl FnOnce(&mut Player, &mut Phases)) {
+    pub(super) fn seek_phase(&self, seek: impl FnOnce(&mut Player, &mut Phases)) {
         self.pause_for_step();
         self.0.with_phases_mut(seek);
         self.0.after_seek();
@@ -74,8 +67,10 @@ impl RunState {
     pub(super) fn prepare_stop(&self, stop_time: Time) -> bool {
         self.with_phases_mut(|player, phases| {
             player.pause_at(Some(stop_time));
-            let phase_end = phases.all()[phases.current_index(player)].end.unwrap_or(stop_time);
-            player.now() + REAL_TIME_LEAD_IN < phase_end.min(stop_time)
+            let phase_end = phases.all()[phases.current_index(player)].end;
+            let phase_end =
+                if phases.episodes.is_settled(player) { phases.episodes.next_stop(player) } else { phase_end };
+            player.now() + REAL_TIME_LEAD_IN < phase_end.map_or(stop_time, |end| end.min(stop_time))
         })
     }
 
@@ -100,7 +95,7 @@ impl RunState {
         })
     }
 
-    fn with_phases_mut<T>(&self, change: impl FnOnce(&mut Player, &mut Phases) -> T) -> T {
+    pub(super) fn with_phases_mut<T>(&self, change: impl FnOnce(&mut Player, &mut Phases) -> T) -> T {
         let (mut player, mut phases) = (self.player.borrow_mut(), self.phases.borrow_mut());
         let phases = phases.get_or_insert_with(|| Phases::new(&player));
         phases.update(&player);

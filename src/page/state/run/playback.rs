@@ -48,6 +48,8 @@ pub(super) struct Playback {
     pub is_playing: Cell<bool>,
     /// An explicit time at which playback pauses. Overrides the next step of a story.
     pub stop_time: Cell<Option<Time>>,
+    /// The moment of the step that Next is playing to.
+    pub step_stop_time: Cell<Option<Time>>,
     pub is_off_screen: Cell<bool>,
     /// The number of live `PauseGuard`s.
     pub pause_guard_count: Cell<u32>,

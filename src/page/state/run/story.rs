@@ -235,8 +235,7 @@ impl RunState {
     pub(super) fn story_speedup(&self, is_stepped: bool) -> Option<u64> {
         let speedup = self.with_lesson(Lesson::idle_speedup)?;
         let mut runs = self.weak_self.upgrade().map(RunHandle).into_iter().chain(self.second());
-        let is_idle =
-            |run: RunHandle| run.phases(|phases, player| phases.all()[phases.current_index(player)].kind.is_steady());
+        let is_idle = |run: RunHandle| run.phases(|phases, player| phases.is_idle(player));
         Some(if !is_stepped && !self.playback.is_real_time.get() && runs.all(is_idle) { speedup } else { 1 })
     }
 

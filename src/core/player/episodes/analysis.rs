@@ -1,0 +1,159 @@
+//! Analyzes one episode, a few simulation steps at a time.
+
+use std::ops::Range;
+
+use super::Entry;
+use super::boundaries::truncate_script;
+use super::conclusion::{Conclusion, EndState, Outcome};
+use super::forecast::Forecast;
+use super::observer::Observer;
+use super::selection::select_steps;
+use super::step::Step;
+use crate::mon::{Span, Time};
+use crate::player::Player;
+use crate::player::phases::Phase;
+use crate::scenario::Action;
+use crate::sim::World;
+
+/// How long a conclusion waits for the messages in flight to arrive.
+const MAX_CONCLUSION_DELAY: Span = Span::from_secs(1);
+
+#[derive(Clone, Debug)]
+pub(super) struct Analysis {
+    pub steps: Vec<Step>,
+    /// The phases up to the conclusion.
+    pub phases: Vec<Phase>,
+    pub conclusion: Conclusion,
+}
+
+/// Running totals, from which a conclusion derives what changed during the episode.
+#[derive(Clone, Copy, Debug)]
+struct Totals {
+    victories: u32,
+    /// The duration of the outages that have ended.
+    blocked: Span,
+    has_leader: bool,
+    monmap_epoch: u32,
+    paxos_version: u64,
+}
+
+impl Totals {
+    fn new(world: &World) -> Self {
+        let versions = world.monitors().iter().map(|monitor| monitor.store.paxos.last_committed);
+        Self {
+            victories: world.victories(),
+            blocked: world.unwritable() - world.unwritable_since().map_or(Span::ZERO, |at| world.now().since(at)),
+            has_leader: world.leader().is_some(),
+            monmap_epoch: world.newest_map().map_or(0, |map| map.epoch),
+            paxos_version: versions.max().unwrap_or_default(),
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct AnalysisJob {
+    first_event: u32,
+    actions: Range<usize>,
+    /// A copy of the run whose script ends with this episode. It waits after `actions` for the forecast.
+    run: Player,
+    observer: Observer,
+    totals_before: Totals,
+    forecast: Option<Forecast>,
+    outcome: Option<Outcome>,
+    evident_since: Option<Time>,
+}
+
+impl AnalysisJob {
+    pub fn new(player: &Player, entry: &Entry) -> Self {
+        let mut run = player.replay_before(entry.first_event);
+        truncate_script(&mut run.timeline.entries, entry);
+        Self {
+            first_event: entry.first_event,
+            actions: opening_actions(entry),
+            observer: Observer::new(&run.world, entry.first_event),
+            totals_before: Totals::new(&run.world),
+            forecast: None,
+            outcome: None,
+            evident_since: None,
+            run,
+        }
+    }
+
+    pub fn is_for(&self, entry: &Entry) -> bool {
+        (self.first_event, &self.actions) == (entry.first_event, &opening_actions(entry))
+    }
+
+    /// Takes simulation steps until the analysis is complete or `budget` is used up.
+    pub fn advance(&mut self, budget: &mut usize) -> Option<Analysis> {
+        while *budget > 0 {
+            *budget -= 1;
+            let (position, next_at) = (self.run.world.last_event(), self.run.next_at());
+            match (&mut self.forecast, self.outcome) {
+                (None, _) if next_at.is_some() && position < self.first_event => {
+                    self.totals_before = Totals::new(&self.run.world);
+                    self.observer.step(&mut self.run);
+                }
+                (None, _) if next_at.is_some() && self.run.applied_action_count() < self.actions.end => {
+                    self.observer.step(&mut self.run);
+                }
+                (None, _) => self.forecast = Some(Forecast::new(self.run.clone())),
+                (Some(forecast), None) => self.outcome = forecast.step(),
+                (Some(forecast), Some(outcome)) => {
+                    if position >= forecast.evident_at(outcome) {
+                        let deadline = *self.evident_since.get_or_insert(self.run.now()) + MAX_CONCLUSION_DELAY;
+                        let waits = outcome != Outcome::NoQuorum && self.observer.classifier.is_in_burst();
+                        if !waits
+                            || next_at.is_none_or(|at| at > deadline)
+                            || position >= forecast.run.world.last_event()
+                        {
+                            return self.finish(outcome);
+                        }
+                    }
+                    self.observer.step(&mut self.run);
+                }
+            }
+        }
+        None
+    }
+
+    fn finish(&self, outcome: Outcome) -> Option<Analysis> {
+        let (world, forecast) = (&self.run.world, self.forecast.as_ref()?);
+        let (before, after) = (self.totals_before, Totals::new(&forecast.run.world));
+        let is_uncommitted = |action: &Action| match action {
+            Action::Commit { .. } => after.paxos_version == before.paxos_version,
+            Action::Add(_)
+            | Action::Remove(_)
+            | Action::SetStrategy(_)
+            | Action::Disallow(_)
+            | Action::Allow(_)
+            | Action::SetTiebreaker(_)
+            | Action::SetLocation { .. }
+            | Action::DisableStretch => after.monmap_epoch == before.monmap_epoch,
+            _ => false,
+        };
+        let actions = &self.run.script()[self.actions.clone()];
+        let conclusion = Conclusion {
+            at: world.now(),
+            event: world.last_event(),
+            result: EndState::new(outcome, forecast),
+            blocked: world.unwritable() - before.blocked,
+            prior_victories: before.victories,
+            had_election: after.victories > before.victories || !before.has_leader,
+            is_provisional: forecast.is_random,
+            has_recurring_faults: forecast.has_recurring_faults(),
+            has_uncommitted_request: actions.iter().any(|entry| is_uncommitted(&entry.action)),
+        };
+        let mut phases = self.observer.classifier.phases();
+        phases.drain(..phases.partition_point(|phase| phase.first_event <= self.first_event).saturating_sub(1));
+        let steps = select_steps(&self.observer.steps, &phases);
+        // The conclusion replaces a phase that begins with it.
+        let last_step_event = self.run.trace.events().first().map_or(u32::MAX, |event| event.id.get());
+        phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);
+        Some(Analysis { steps, phases, conclusion })
+    }
+}
+
+/// Returns the actions after which the forecast starts. Later repetitions are part of what it simulates.
+fn opening_actions(entry: &Entry) -> Range<usize> {
+    if entry.is_periodic { entry.actions.start..entry.actions.start + 1 } else { entry.actions.clone() }
+}

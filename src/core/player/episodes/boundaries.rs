@@ -1,0 +1,169 @@
+//! Finds where episodes begin: at an action, or where the cluster leaves a concluded state without one.
+
+use super::conclusion::Outcome;
+use super::forecast::{longest_timeout, quiet_period};
+use super::{Entry, Episodes};
+use crate::mon::{Span, State, Time};
+use crate::player::Player;
+use crate::scenario::{By, Scripted};
+use crate::sim::{Event, EventKind};
+
+/// How many script entries apart two repetitions of an action can be.
+const MAX_REPETITION_DISTANCE: usize = 64;
+/// Slower repetitions leave enough time to explain each.
+const MAX_FOLDED_PERIOD: Span = Span::from_secs(60);
+
+impl Entry {
+    const fn new(start: Time, first_event: u32, next_action: usize) -> Self {
+        Self { start, first_event, actions: next_action..next_action, is_periodic: false, analysis: None }
+    }
+}
+
+impl Episodes {
+    /// Adds the episodes that `player` has reached since the last call. It must play the same scenario as before.
+    pub(in crate::player) fn update(&mut self, player: &Player) {
+        // A copy from `Player::ahead` has no keyframes from which an episode could be replayed.
+        if !player.history.is_enabled() {
+            return;
+        }
+        if self.script_revision.replace(player.timeline.revision) != Some(player.timeline.revision) {
+            self.discard_changed(player);
+        }
+        for mark in marks_between(player, self.scanned_event, u32::MAX) {
+            let next_action = self.entries.last().map_or(0, |entry| entry.actions.end);
+            if mark.kind == EventKind::User && mark.index as usize >= next_action {
+                self.add_action(mark, player);
+            }
+        }
+        self.scanned_event = player.trace.last_id;
+        if let Some(last_index) = self.entries.len().checked_sub(1) {
+            self.split_if_outdated(last_index, player);
+        }
+    }
+
+    /// Discards the episodes that a new or undone action has changed.
+    fn discard_changed(&mut self, player: &Player) {
+        let script = player.script();
+        let common_count = self.script.iter().zip(script).take_while(|(old, new)| old == new).count();
+        let is_valid = |entry: &Entry| {
+            let follows_change = script.get(common_count).is_some_and(|changed| changed.at <= entry.start);
+            entry.actions.end <= common_count
+                && entry.first_event <= player.trace.last_id
+                && !(entry.actions.is_empty() && follows_change)
+        };
+        self.entries.truncate(self.entries.iter().take_while(|entry| is_valid(entry)).count());
+        self.scanned_event = self.entries.last().map_or(0, |entry| entry.first_event);
+        (self.script, self.job, self.repair) = (script.to_vec(), None, None);
+    }
+
+    fn add_action(&mut self, action: &Event, player: &Player) {
+        let index = action.index as usize;
+        let is_periodic = is_folded(&self.script, index);
+        let shares_episode = self.entries.last().filter(|last| !last.actions.is_empty()).is_some_and(|last| {
+            last.is_periodic == is_periodic && (is_periodic || precedes_reaction(action, last, player))
+        });
+        if !shares_episode {
+            self.entries.push(Entry { is_periodic, ..Entry::new(action.at, action.id.get(), index) });
+            if let Some(previous_index) = self.entries.len().checked_sub(2) {
+                self.split_if_outdated(previous_index, player);
+            }
+        }
+        let Some(entry) = self.entries.last_mut() else { return };
+        entry.actions.end = index + 1;
+        if !is_periodic {
+            (entry.analysis, self.repair) = (None, None);
+        }
+    }
+
+    /// Begins a new episode where the conclusion of the one at `index` stops being true, as it can under random loss.
+    pub(super) fn split_if_outdated(&mut self, index: usize, player: &Player) {
+        let entry = &self.entries[index];
+        let Some(conclusion) = entry.analysis.as_ref().map(|analysis| &analysis.conclusion) else { return };
+        let next = self.entries.get(index + 1);
+        let (end, end_event) = next.map_or((player.known_until(), u32::MAX), |next| (next.start, next.first_event));
+        let marks = marks_between(player, conclusion.event, end_event);
+        let mut victories = marks.iter().filter(|mark| mark.kind == EventKind::Victory);
+        let start = match conclusion.outcome() {
+            _ if entry.is_periodic => None,
+            Outcome::Quorum | Outcome::NoQuorum => player.leader_change_after(conclusion.event),
+            Outcome::RepeatedElections => victories
+                .next_back()
+                .filter(|victory| end.since(victory.at) > quiet_period(&player.world))
+                .map(|victory| (victory.at, victory.id.get())),
+            Outcome::Undecided => None,
+        };
+        if let Some((at, event)) = start.filter(|(_, event)| *event < end_event) {
+            self.entries.insert(index + 1, Entry::new(at, event, entry.actions.end));
+        }
+    }
+
+    /// Returns the actions that are still to come, grouped by time or repetition, and whether each group is periodic.
+    /// Omits those after an unanswered question.
+    pub fn scheduled<'a>(&'a self, player: &'a Player) -> impl Iterator<Item = (&'a [Scripted], bool)> {
+        let mut start = self.current_entry(player).map_or(0, |entry| entry.actions.end);
+        let is_visible = |entry: &Scripted| player.question_time().is_none_or(|at| entry.at < at);
+        let script = &self.script[..self.script.partition_point(is_visible)];
+        let groups = std::iter::from_fn(move || {
+            let (at, is_periodic) = (script.get(start)?.at, is_folded(script, start));
+            let belongs = |index: &usize| script[*index].at == at || is_periodic && is_folded(script, *index);
+            let group = &script[start..start + (start..script.len()).take_while(belongs).count()];
+            start += group.len();
+            Some((group, is_periodic))
+        });
+        let continues = |entry: &Entry| entry.is_periodic && is_folded(script, entry.actions.end);
+        groups.skip(usize::from(self.current_entry(player).is_some_and(continues)))
+    }
+}
+
+/// Returns the key events whose ids are strictly between two others.
+fn marks_between(player: &Player, after: u32, before: u32) -> &[Event] {
+    let marks = player.known_marks();
+    let marks = &marks[marks.partition_point(|mark| mark.id.get() <= after)..];
+    &marks[..marks.partition_point(|mark| mark.id.get() < before)]
+}
+
+/// Returns whether `action` is simultaneous with an episode's, or comes during an outage that is still undetected.
+fn precedes_reaction(action: &Event, episode: &Entry, player: &Player) -> bool {
+    let is_reaction = |mark: &Event| mark.kind == EventKind::State && mark.state != State::Down;
+    player.script()[episode.actions.end - 1].at == action.at
+        || action.at.since(episode.start) < longest_timeout(&player.world).times_milli(1_500)
+            && player.leader_change_after(episode.first_event - 1).is_some_and(|(at, _)| at == episode.start)
+            && player.reigns().iter().rfind(|period| period.at < action.at).is_some_and(|last| last.leader.is_none())
+            && !marks_between(player, episode.first_event, action.id.get()).iter().any(is_reaction)
+}
+
+/// Returns whether an action is folded. The last repetition is not, because the cluster can settle after it.
+fn is_folded(script: &[Scripted], index: usize) -> bool {
+    let repeats_later = || {
+        (index + 1..)
+            .take(MAX_REPETITION_DISTANCE)
+            .find(|later| script.get(*later).is_none_or(|entry| entry.by == By::Author))
+            .is_some_and(|later| is_repetition(script, later))
+    };
+    is_repetition(script, index) && repeats_later()
+}
+
+/// Removes the actions after an episode from `script`, except for the repetitions that continue it.
+pub(super) fn truncate_script(script: &mut Vec<Scripted>, entry: &Entry) {
+    if !entry.is_periodic {
+        return script.truncate(entry.actions.end);
+    }
+    // Leave out the user's later actions, so that they cannot change what was said before them.
+    let later_entries = script.split_off(entry.actions.start);
+    script.extend(later_entries.into_iter().filter(|later| later.by == By::Author));
+    let folded_count = (entry.actions.start + 1..).take_while(|index| is_folded(script, *index)).count();
+    script.truncate(entry.actions.start + 1 + folded_count);
+}
+
+/// Returns whether an action is the second or a later one of at least three at equal intervals. It does not consult
+/// the `every` lines, because links and exports contain their expansion.
+fn is_repetition(script: &[Scripted], index: usize) -> bool {
+    let Some(entry) = script.get(index).filter(|entry| entry.by == By::Author) else { return false };
+    let time_if_same = |other: &Scripted| (other.by == By::Author && other.action == entry.action).then_some(other.at);
+    let mut earlier = script[..index].iter().rev().take(2 * MAX_REPETITION_DISTANCE).filter_map(time_if_same);
+    let mut later = script[index + 1..].iter().take(MAX_REPETITION_DISTANCE).filter_map(time_if_same);
+    let Some(previous) = earlier.next() else { return false };
+    let period = entry.at.since(previous);
+    (Span(1)..=MAX_FOLDED_PERIOD).contains(&period)
+        && (earlier.next().is_some_and(|at| at + period == previous) || later.next() == Some(entry.at + period))
+}

@@ -1,0 +1,255 @@
+//! Simulates a cluster without further actions until its outcome is known, and collects evidence for the cause.
+
+use super::MonSet;
+use super::conclusion::Outcome;
+use super::fault::Fault;
+use crate::mon::paxos::Phase as PaxosPhase;
+use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Time, Timer};
+use crate::player::Player;
+use crate::sim::network::all_links;
+use crate::sim::{Action, Event, EventKind, World};
+
+/// The number of simulation steps after which the outcome is left undecided.
+const MAX_STEPS: usize = 600_000;
+// The following periods are multiples of the longest timeout, which is 10 s by default.
+/// How long a quorum of all running monitors must last. No monitor is left to disturb it.
+const FULL_QUORUM_TIMEOUTS: u64 = 2;
+/// How long any other state must last.
+const QUIET_TIMEOUTS: u64 = 6;
+/// How long the first reactions take. Later events are evidence for a lasting cause.
+const TRANSIENT_TIMEOUTS: u64 = 3;
+/// Connection scores drift slowly, so the connectivity strategy gets this many times longer to settle.
+const SCORE_DRIFT_FACTOR: u64 = 3;
+
+/// Returns the longest time for which a monitor waits before it reacts to a fault.
+pub(super) fn longest_timeout(world: &World) -> Span {
+    let timeouts = world.monitors().iter().flat_map(|Monitor { options, .. }| {
+        [
+            options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor)),
+            options.mon_lease.times_milli(options.mon_lease_renew_interval_factor),
+            options.mon_election_timeout.times_milli(2_000),
+            options.mon_probe_timeout,
+            options.mon_stretch_recovery_min_wait.times_milli(600),
+        ]
+    });
+    let round_trips = all_links(world.monitors().len()).map(|(a, b)| Span(world.wire().latency_of(a, b).1.0 * 2));
+    timeouts.chain(round_trips).max().unwrap_or_default()
+}
+
+pub(super) fn uses_scores(world: &World) -> bool {
+    world.newest_map().is_some_and(|map| map.rules.strategy == Strategy::Connectivity)
+}
+
+/// Returns how long a cluster must go without a victory for its elections to count as over.
+pub(super) fn quiet_period(world: &World) -> Span {
+    Span(longest_timeout(world).0 * QUIET_TIMEOUTS * if uses_scores(world) { SCORE_DRIFT_FACTOR } else { 1 })
+}
+
+/// Returns whether a backward clock jump has made a running monitor's timer longer than `timeout`.
+fn has_delayed_timer(world: &World, timeout: Span) -> bool {
+    world.by_addr().filter(|mon| world.process(*mon).jump.is_some() && world.is_running(*mon)).any(|mon| {
+        let timers = Timer::ALL.into_iter().filter(|timer| !matches!(timer, Timer::Sync | Timer::Recovery));
+        timers.filter_map(|timer| world.monitor(mon).armed(timer)).any(|armed| armed.length > timeout)
+    })
+}
+
+/// The parts of a cluster's state that a conclusion describes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Condition {
+    victories: u32,
+    /// The working leader, its Paxos version, and whether it is recovering or committing.
+    leader: Option<(MonId, Option<(u64, bool)>)>,
+    /// The monitors that are up, and the newest monmap epoch. The faults in force depend on them.
+    membership: (MonSet, u32),
+}
+
+impl Condition {
+    fn new(run: &Player) -> Self {
+        let world = &run.world;
+        // Periodic updates are part of a steady state.
+        let tracks_updates = run.timeline.next_at().is_none();
+        let describe = |leader: &Monitor| {
+            (
+                leader.id,
+                tracks_updates.then_some((leader.store.paxos.last_committed, leader.paxos.phase != PaxosPhase::Active)),
+            )
+        };
+        let up = world.by_addr().filter(|mon| world.process(*mon).up).collect();
+        Self {
+            victories: world.victories(),
+            leader: world.serving().map(|leader| describe(world.monitor(leader))),
+            membership: (up, world.newest_map().map_or(0, |map| map.epoch)),
+        }
+    }
+}
+
+/// What the monitors kept doing after their first reactions.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Evidence {
+    pub winners: MonSet,
+    /// For each monitor, the winners whose quorum it ended by proposing from outside it.
+    pub disrupted: Vec<MonSet>,
+    /// The monitors that left a quorum after a timeout.
+    pub timed_out: MonSet,
+    /// For each candidate, the monitors that acked it.
+    pub voters: Vec<MonSet>,
+    /// The monitors whose proposals were dropped because of connection scores or stretch mode.
+    pub ignored: MonSet,
+    /// The monitors that were told that they lack a required feature.
+    pub too_old: MonSet,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Forecast {
+    pub run: Player,
+    pub evidence: Evidence,
+    /// Whether chance can change the outcome later.
+    pub is_random: bool,
+    pub step_count: usize,
+    start: Time,
+    start_event: u32,
+    last_fault_index: Option<usize>,
+    timeout: Span,
+    quiet_period: Span,
+    condition: Condition,
+    changed_at: Time,
+    changed_event: u32,
+    membership_event: u32,
+    /// The first expiry of a probe or election timer since the last change.
+    failed_round_event: Option<u32>,
+    second_victory_event: Option<u32>,
+    last_victory: Option<(MonId, MonSet)>,
+}
+
+impl Forecast {
+    /// Starts a forecast for a copy of a run that has no actions left, other than periodic ones.
+    pub fn new(run: Player) -> Self {
+        let world = &run.world;
+        let empty_sets = vec![MonSet::EMPTY; world.monitors().len()];
+        Self {
+            evidence: Evidence { disrupted: empty_sets.clone(), voters: empty_sets, ..Evidence::default() },
+            is_random: world.faults().iter().any(Fault::is_random),
+            step_count: 0,
+            start: world.now(),
+            start_event: world.last_event(),
+            last_fault_index: run.script().iter().rposition(|entry| !matches!(entry.action, Action::Commit { .. })),
+            timeout: longest_timeout(world),
+            quiet_period: quiet_period(world),
+            condition: Condition::new(&run),
+            changed_at: world.now(),
+            changed_event: world.last_event(),
+            membership_event: 0,
+            failed_round_event: None,
+            second_victory_event: None,
+            last_victory: None,
+            run,
+        }
+    }
+
+    /// Takes one step of the simulation, or returns the outcome if it is known.
+    pub fn step(&mut self) -> Option<Outcome> {
+        if self.step_count == MAX_STEPS || self.run.is_full() {
+            return Some(Outcome::Undecided);
+        }
+        if self.has_recurring_faults() {
+            if self.second_victory_event.is_some() && !self.evidence.winners.is_empty() {
+                return Some(Outcome::RepeatedElections);
+            }
+            if self.run.now() > self.deadline() {
+                return Some(Outcome::Undecided);
+            }
+        } else if let Some(next_at) = self.run.next_at().filter(|_| has_delayed_timer(&self.run.world, self.timeout)) {
+            // The reaction has yet to start.
+            (self.start, self.changed_at) = (next_at, next_at);
+        } else if self.run.next_at().is_none_or(|at| self.has_lasted_until(at)) {
+            return Some(if self.condition.leader.is_some() { Outcome::Quorum } else { Outcome::NoQuorum });
+        }
+        self.step_count += 1;
+        let had_recurring_faults = self.has_recurring_faults();
+        self.run.step_without_history();
+        for index in 0..self.run.trace.events().len() {
+            let event = self.run.trace.events()[index];
+            self.record(&event);
+        }
+        let world = &self.run.world;
+        let previous = std::mem::replace(&mut self.condition, Condition::new(&self.run));
+        if previous != self.condition || had_recurring_faults {
+            (self.changed_at, self.changed_event, self.failed_round_event) = (world.now(), world.last_event(), None);
+        }
+        if previous.membership != self.condition.membership {
+            (self.membership_event, self.quiet_period) = (world.last_event(), quiet_period(world));
+        }
+        let is_late = world.now() > self.deadline();
+        (is_late && previous.victories < world.victories()).then_some(Outcome::RepeatedElections)
+    }
+
+    /// Returns the time after which a victory means that the elections are repeating.
+    fn deadline(&self) -> Time {
+        self.start + self.quiet_period + self.quiet_period
+    }
+
+    /// Returns whether the periodic actions that are still to come include anything but updates.
+    pub fn has_recurring_faults(&self) -> bool {
+        self.last_fault_index.is_some_and(|index| index >= self.run.applied_action_count())
+    }
+
+    fn has_lasted_until(&self, at: Time) -> bool {
+        let (world, duration) = (&self.run.world, at.since(self.changed_at));
+        let is_full = |leader| {
+            let is_voter = |mon: &MonId| world.is_running(*mon) && world.monitor(*mon).elector.participating();
+            world.by_addr().filter(is_voter).count() == world.monitor(leader).quorum.len()
+        };
+        duration > self.quiet_period
+            || duration.0 > self.timeout.0 * FULL_QUORUM_TIMEOUTS
+                && world.serving().is_some_and(|leader| self.is_random || is_full(leader))
+    }
+
+    fn record(&mut self, event: &Event) {
+        let (Some(mon), world) = (event.mon, &self.run.world) else { return };
+        let evidence = &mut self.evidence;
+        if event.kind == EventKind::Victory {
+            let quorum = world.resolve_ranks(world.monitor(mon), event.quorum);
+            if self.last_victory.replace((mon, quorum)).is_some() {
+                self.second_victory_event.get_or_insert(event.id.get());
+            }
+        }
+        if matches!(event.timer, Some(Timer::Probe | Timer::Election)) && world.leader().is_none() {
+            let is_unaware = |monitor: &Monitor| monitor.state.in_quorum() && world.is_running(monitor.id);
+            if !world.monitors().iter().any(is_unaware) {
+                self.failed_round_event.get_or_insert(event.id.get());
+            }
+        }
+        if event.at.since(self.start).0 < self.timeout.0 * TRANSIENT_TIMEOUTS {
+            return;
+        }
+        let left_quorum = event.state_before.in_quorum() && !event.state.in_quorum();
+        match (event.kind, event.message, event.peer) {
+            (EventKind::Victory, ..) => evidence.winners.insert(mon),
+            (EventKind::Timer, ..) if left_quorum && event.state == State::Probing => evidence.timed_out.insert(mon),
+            (EventKind::Send, Some(Kind::Ack), Some(candidate)) => evidence.voters[candidate.index()].insert(mon),
+            (EventKind::Deliver, Some(Kind::Propose), Some(peer)) => match self.last_victory {
+                Some((winner, quorum)) if left_quorum && !quorum.contains(peer) => {
+                    evidence.disrupted[peer.index()].insert(winner);
+                }
+                _ if matches!(event.branch(), Some(Branch::AConn1 | Branch::AConn2)) => evidence.ignored.insert(peer),
+                _ => {}
+            },
+            (EventKind::Deliver, ..) if event.branch() == Some(Branch::ProbeMissing) => evidence.too_old.insert(mon),
+            _ => {}
+        }
+    }
+
+    /// Returns the event by which a reader has seen the outcome: a working quorum, a failed round or a repetition.
+    pub fn evident_at(&self, outcome: Outcome) -> u32 {
+        match outcome {
+            Outcome::RepeatedElections | Outcome::Undecided if self.has_recurring_faults() => {
+                self.second_victory_event.unwrap_or(self.start_event)
+            }
+            Outcome::Quorum => self.changed_event,
+            Outcome::NoQuorum => self.failed_round_event.unwrap_or(self.changed_event),
+            Outcome::RepeatedElections | Outcome::Undecided => {
+                self.second_victory_event.unwrap_or(self.changed_event).max(self.membership_event)
+            }
+        }
+    }
+}

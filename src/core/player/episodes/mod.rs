@@ -1,0 +1,239 @@
+//! Divides a run into episodes. Each has an action, the steps in which the monitors react, and a conclusion.
+//!
+//! `boundaries` finds where episodes begin in the part of the run that has been played. `analysis` then simulates one
+//! episode as if no action followed it: first to find the outcome (`forecast`, `conclusion`), and again to record the
+//! steps (`observer`, `selection`). A later action therefore cuts an episode short, but never rewrites it.
+
+mod analysis;
+mod boundaries;
+pub(crate) mod conclusion;
+pub(crate) mod fault;
+mod forecast;
+mod observer;
+mod repair;
+mod selection;
+pub(crate) mod step;
+
+use std::ops::Range;
+
+use super::Player;
+use super::phases::Phase;
+use crate::mon::rank::bit_set;
+use crate::mon::{MonId, Time};
+use crate::scenario::{Action, Scripted};
+use analysis::{Analysis, AnalysisJob};
+use conclusion::{Conclusion, Outcome};
+use repair::RepairSearch;
+use step::Step;
+
+bit_set!(MonSet of MonId);
+
+/// The simulation steps in one slice of work, times the number of monitors. Steps are slower in a large cluster.
+const WORK_PER_SLICE: usize = 75_000;
+/// The number of episodes before the current one that the page lists.
+pub(crate) const RECENT_EPISODES: usize = 6;
+
+/// An episode's place in the run, and its analysis once that is complete.
+#[derive(Clone, Debug)]
+struct Entry {
+    start: Time,
+    first_event: u32,
+    /// The indices of its actions in the script. Empty if the episode began without an action.
+    actions: Range<usize>,
+    /// Whether the episode folds the repetitions of a periodic action. Its analysis includes those still to come.
+    is_periodic: bool,
+    analysis: Option<Analysis>,
+}
+
+/// The episodes of one run.
+#[derive(Clone, Debug, Default)]
+pub struct Episodes {
+    entries: Vec<Entry>,
+    /// The script from which `entries` were derived.
+    script: Vec<Scripted>,
+    script_revision: Option<u32>,
+    /// The last event that has been searched for actions.
+    scanned_event: u32,
+    job: Option<AnalysisJob>,
+    repair: Option<RepairSearch>,
+}
+
+/// An episode as far as the player has seen it.
+#[derive(Clone, Copy, Debug)]
+pub struct Episode<'a> {
+    pub start: Time,
+    pub first_event: u32,
+    /// The start of the next episode, if the run has been played that far.
+    pub end: Option<Time>,
+    /// The actions that have been applied.
+    pub actions: &'a [Scripted],
+    pub is_periodic: bool,
+    pub conclusion: Option<&'a Conclusion>,
+    /// The steps so far, including those that only have a caption.
+    pub all_steps: &'a [Step],
+}
+
+impl<'a> Episode<'a> {
+    /// Returns the steps so far that the explanation lists.
+    pub fn steps(&self) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
+        self.all_steps.iter().filter(|step| step.is_listed)
+    }
+
+    pub fn outcome(&self) -> Outcome {
+        self.conclusion.map_or(Outcome::Undecided, Conclusion::outcome)
+    }
+
+    /// Returns the time at which a step is best seen, before the next episode interrupts it.
+    pub fn moment_of(&self, step: &Step) -> Time {
+        if self.end.is_some_and(|end| end <= step.moment) { step.at } else { step.moment }
+    }
+}
+
+/// What the current episode will bring if no action interrupts it.
+#[derive(Clone, Copy)]
+pub(crate) struct Outlook<'a> {
+    pub phases: &'a [Phase],
+    pub conclusion: &'a Conclusion,
+}
+
+impl Episodes {
+    /// Analyzes every episode that has begun.
+    pub fn new(player: &Player) -> Self {
+        let mut episodes = Self::default();
+        episodes.complete(player, usize::MAX);
+        episodes
+    }
+
+    /// Analyzes the current episode and up to `earlier_count` before it.
+    pub fn complete(&mut self, player: &Player, earlier_count: usize) {
+        while !self.analyze(player, earlier_count) {}
+    }
+
+    /// Does a bounded amount of work on the recent episodes. Returns whether they are complete.
+    pub fn analyze_slice(&mut self, player: &Player) -> bool {
+        self.analyze(player, RECENT_EPISODES)
+    }
+
+    fn analyze(&mut self, player: &Player, earlier_count: usize) -> bool {
+        let mut budget = slice_budget(player);
+        loop {
+            self.update(player);
+            let mut indices = (0..self.begun_count(player)).rev().take(earlier_count.saturating_add(1));
+            let Some(index) = indices.find(|index| self.entries[*index].analysis.is_none()) else { return true };
+            let entry = &mut self.entries[index];
+            let job = self.job.take().filter(|job| job.is_for(entry));
+            let mut job = job.unwrap_or_else(|| AnalysisJob::new(player, entry));
+            entry.analysis = job.advance(&mut budget);
+            if entry.analysis.is_none() {
+                self.job = Some(job);
+                return false;
+            }
+            self.split_if_outdated(index, player);
+        }
+    }
+
+    /// Does a bounded amount of work on a repair, if the cluster is stuck. Returns whether no work remains.
+    pub fn search_repair_slice(&mut self, player: &Player) -> bool {
+        let Some(first_event) = self.stuck_episode(player) else { return true };
+        self.repair.take_if(|search| search.episode != first_event);
+        self.repair.get_or_insert_with(|| RepairSearch::new(player, first_event)).advance(slice_budget(player))
+    }
+
+    /// Returns actions that gave the stuck cluster a lasting quorum in simulation. Empty if none are known.
+    pub fn repair(&self, player: &Player) -> &[Action] {
+        let search = self.repair.as_ref().filter(|search| Some(search.episode) == self.stuck_episode(player));
+        search.map_or(&[], RepairSearch::result)
+    }
+
+    fn stuck_episode(&self, player: &Player) -> Option<u32> {
+        let episode = self.current(player).filter(|episode| episode.outcome().is_stuck())?;
+        (!episode.conclusion?.has_recurring_faults).then_some(episode.first_event)
+    }
+
+    fn begun_count(&self, player: &Player) -> usize {
+        self.entries.partition_point(|entry| entry.first_event <= player.world.last_event())
+    }
+
+    fn current_entry(&self, player: &Player) -> Option<&Entry> {
+        self.entries[..self.begun_count(player)].last()
+    }
+
+    /// Returns the episodes that have begun, oldest first.
+    pub fn begun<'a>(&'a self, player: &'a Player) -> impl DoubleEndedIterator<Item = Episode<'a>> + ExactSizeIterator {
+        (0..self.begun_count(player)).map(|index| self.episode(index, player))
+    }
+
+    pub fn current<'a>(&'a self, player: &'a Player) -> Option<Episode<'a>> {
+        self.begun(player).next_back()
+    }
+
+    fn episode<'a>(&'a self, index: usize, player: &'a Player) -> Episode<'a> {
+        let (entry, next) = (&self.entries[index], self.entries.get(index + 1));
+        let position = player.world.last_event();
+        let last_event = next.map_or(position, |next| position.min(next.first_event - 1));
+        // A conclusion describes the future, and a step at this instant is the reaction that the question asks about.
+        let is_concealed = last_event == position && player.question_time() == Some(player.now());
+        let steps = entry.analysis.as_ref().map_or(&[][..], |analysis| &analysis.steps);
+        let is_seen = |step: &Step| step.event.get() <= last_event && !(is_concealed && step.at == player.now());
+        // Folded repetitions are never split, so their conclusion is withdrawn if it stops being true.
+        let is_true = |conclusion: &&Conclusion| match conclusion.outcome() {
+            _ if !entry.is_periodic => true,
+            Outcome::RepeatedElections => true,
+            Outcome::Undecided => false,
+            _ => player.leader_change_after(conclusion.event).is_none_or(|(_, event)| event > last_event),
+        };
+        let conclusion = entry.analysis.as_ref().map(|analysis| &analysis.conclusion).filter(is_true);
+        Episode {
+            start: entry.start,
+            first_event: entry.first_event,
+            end: next.map(|next| next.start),
+            actions: &self.script[entry.actions.start..entry.actions.end.min(player.applied_action_count())],
+            is_periodic: entry.is_periodic,
+            conclusion: conclusion.filter(|conclusion| conclusion.event <= last_event && !is_concealed),
+            all_steps: &steps[..steps.partition_point(is_seen)],
+        }
+    }
+
+    pub fn is_analyzed(&self, player: &Player) -> bool {
+        self.current_entry(player).is_some_and(|entry| entry.analysis.is_some())
+    }
+
+    pub(crate) fn outlook(&self, player: &Player) -> Option<Outlook<'_>> {
+        let entry = self.current_entry(player)?;
+        entry.analysis.as_ref().map(|analysis| Outlook { phases: &analysis.phases, conclusion: &analysis.conclusion })
+    }
+
+    /// Returns whether the run is only repeating itself, because the episode has concluded.
+    pub fn is_settled(&self, player: &Player) -> bool {
+        let position = player.world.last_event();
+        self.outlook(player).is_some_and(|outlook| outlook.conclusion.event <= position)
+    }
+
+    /// Returns the time of the next step, conclusion, action or question.
+    pub fn next_stop(&self, player: &Player) -> Option<Time> {
+        let action_times = player.script()[player.applied_action_count()..].iter().map(|entry| entry.at);
+        let stops = self.current_entry(player).into_iter().flat_map(Entry::stops).chain(action_times);
+        let stop = stops.filter(|at| *at > player.now()).min();
+        stop.into_iter().chain(player.question_time()).min()
+    }
+
+    /// Returns the time of the previous step, conclusion or episode.
+    pub fn previous_stop(&self, player: &Player) -> Time {
+        let entry = self.entries.iter().rfind(|entry| entry.start < player.now());
+        entry.into_iter().flat_map(Entry::stops).filter(|at| *at < player.now()).max().unwrap_or_default()
+    }
+}
+
+impl Entry {
+    fn stops(&self) -> impl Iterator<Item = Time> {
+        let moments = self.analysis.iter().flat_map(|analysis| {
+            let steps = analysis.steps.iter().filter(|step| step.is_listed);
+            steps.map(|step| step.moment).chain([analysis.conclusion.at])
+        });
+        moments.chain([self.start])
+    }
+}
+
+fn slice_budget(player: &Player) -> usize {
+    WORK_PER_SLICE / player.world.monitors().len().max(3)
+}

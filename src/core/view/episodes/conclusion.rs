@@ -1,0 +1,220 @@
+//! Describes the conclusion of an episode.
+
+use super::{describe_faults, join_sentences};
+use crate::mon::{MonId, Span, Time};
+use crate::player::episodes::conclusion::{
+    Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
+};
+use crate::player::episodes::fault::Fault;
+use crate::player::episodes::{Episode, MonSet};
+use crate::view::inspect::fields::{Names, name};
+use crate::view::wording::{Phrase, Said};
+
+/// The shortest outage that is not rounded to zero.
+const MIN_REPORTED_OUTAGE: Span = Span::from_ms(5);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ConclusionText {
+    pub at: Time,
+    pub outcome: Outcome,
+    /// The outcome in a few words, if it is decided.
+    pub label: Option<String>,
+    /// One sentence that states the outcome.
+    pub summary: String,
+    pub explanation: String,
+}
+
+impl ConclusionText {
+    pub fn text(&self) -> String {
+        join_sentences(&[self.summary.clone(), self.explanation.clone()])
+    }
+}
+
+impl Names<'_> {
+    pub(super) fn conclusion_text(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> ConclusionText {
+        let (lang, player) = (self.lang, self.player);
+        let (summary, mut sentences) = match &conclusion.result {
+            EndState::Quorum(quorum) => {
+                (self.quorum_summary(quorum, conclusion), self.explain_quorum(quorum, episode, conclusion))
+            }
+            EndState::NoQuorum(obstacle) => (Phrase::EndNoQuorum.into(), self.explain_obstacle(obstacle.as_ref())),
+            EndState::RepeatedElections { winners, cause } => {
+                let mut sentences = self.explain_storm(*winners, cause.as_ref());
+                if episode.end.is_none_or(|end| player.now() < end) {
+                    let count = u64::from(player.world().victories() - conclusion.prior_victories);
+                    let elapsed = Span(player.now().since(episode.start).0.next_multiple_of(Span::from_secs(1).0));
+                    sentences
+                        .push(Phrase::EndVictories.with("n", count).with("span", lang.span_whole(elapsed)).text(lang));
+                }
+                (Phrase::EndRepeated.into(), sentences)
+            }
+            EndState::Undecided => (Phrase::EndUndecided.into(), vec![lang.owned(Phrase::EndWorkLimit)]),
+        };
+        sentences.extend(conclusion.has_uncommitted_request.then(|| lang.owned(Phrase::EndUncommitted)));
+        sentences.extend(conclusion.has_recurring_faults.then(|| lang.owned(Phrase::EndRecurring)));
+        // Chance cannot supply a missing majority.
+        let is_certain = matches!(
+            conclusion.result,
+            EndState::NoQuorum(Some(Obstacle::NoMajority { .. } | Obstacle::NoReachableMajority { .. }))
+        );
+        sentences.extend((conclusion.is_provisional && !is_certain).then(|| lang.owned(Phrase::EndProvisional)));
+        ConclusionText {
+            at: conclusion.at,
+            outcome: conclusion.outcome(),
+            label: self.conclusion_label(conclusion).map(|label| label.text(lang)),
+            summary: summary.text(lang),
+            explanation: join_sentences(&sentences),
+        }
+    }
+
+    pub(super) fn conclusion_label(&self, conclusion: &Conclusion) -> Option<Said> {
+        match &conclusion.result {
+            EndState::Quorum(quorum) => Some(Phrase::EpisodeLeads.with("mon", self.mon(quorum.leader))),
+            EndState::NoQuorum(_) => Some(Phrase::EpisodeNoQuorum.into()),
+            EndState::RepeatedElections { .. } => Some(Phrase::EpisodeRepeated.into()),
+            EndState::Undecided => None,
+        }
+    }
+
+    pub(super) fn conclusion_caption(&self, conclusion: &Conclusion) -> Said {
+        match &conclusion.result {
+            EndState::Quorum(quorum) => self.leader_caption(quorum.leader, quorum.members.len(), quorum.monmap_size),
+            EndState::NoQuorum(obstacle) => match *obstacle {
+                Some(Obstacle::NoMajority { available: MonSet::EMPTY, .. }) => Phrase::EndNoVoters.into(),
+                Some(Obstacle::NoMajority { available, monmap_size }) => {
+                    with_counts(Phrase::CaptionNoMajority, available.len(), monmap_size)
+                }
+                Some(Obstacle::NoReachableMajority { most, monmap_size, .. }) => {
+                    with_counts(Phrase::CaptionNoReachableMajority, most, monmap_size)
+                }
+                Some(Obstacle::NoEligibleLeader(_)) => Phrase::CaptionNoEligibleLeader.into(),
+                Some(Obstacle::WastedVotes { candidate, .. }) => {
+                    Phrase::CaptionWastedVotes.with("mon", self.mon(candidate))
+                }
+                _ => Phrase::CaptionBlocked.into(),
+            },
+            EndState::RepeatedElections { cause, .. } => match *cause {
+                Some(StormCause::Rivals { mons, .. }) => Phrase::CaptionRivals.with("mons", self.mons(mons)),
+                Some(StormCause::Outsider { mon, .. } | StormCause::WastedVote { mon, .. }) => {
+                    Phrase::CaptionOutsider.with("mon", self.mon(mon))
+                }
+                Some(StormCause::Timeouts { mons, .. }) => Phrase::EndTimeouts.with("mons", self.mons(mons)),
+                None => Phrase::EndRepeated.into(),
+            },
+            EndState::Undecided => Phrase::EndUndecided.into(),
+        }
+    }
+
+    fn quorum_summary(&self, quorum: &LastingQuorum, conclusion: &Conclusion) -> Said {
+        let phrase = match quorum.reason {
+            _ if !conclusion.had_election => Phrase::EndUnchanged,
+            LeaderReason::OnlyMonitor => Phrase::EndOnlyMonitor,
+            LeaderReason::LowestRank => Phrase::EndLowestRank,
+            LeaderReason::LowestRankInQuorum => Phrase::EndLowestRankInQuorum,
+            LeaderReason::LowestAllowedRank => Phrase::EndLowestAllowedRank,
+            LeaderReason::Score => Phrase::EndScore,
+        };
+        phrase.with("mon", self.mon(quorum.leader))
+    }
+
+    fn explain_quorum(&self, quorum: &LastingQuorum, episode: &Episode<'_>, conclusion: &Conclusion) -> Vec<String> {
+        let (lang, was_blocked) = (self.lang, conclusion.blocked >= MIN_REPORTED_OUTAGE);
+        let mut sentences = Vec::new();
+        if !conclusion.had_election
+            && !conclusion.is_provisional
+            && !conclusion.has_uncommitted_request
+            && quorum.monmap_size > 1
+        {
+            sentences.push(lang.owned(if was_blocked { Phrase::EndBriefFault } else { Phrase::EndLeasesArrive }));
+        }
+        for &(absence, mons) in &quorum.absent {
+            let say = |phrase: Phrase| phrase.with("mons", self.mons(mons)).text(lang);
+            let say_fault = |fault: fn(MonId) -> Fault| self.faults(&mons.iter().map(fault).collect::<Vec<_>>());
+            sentences.push(match absence {
+                Absence::Down => say_fault(Fault::Down),
+                Absence::Paused => say_fault(Fault::Paused),
+                Absence::Exited => say_fault(Fault::Exited),
+                Absence::TooOld => say(Phrase::EndTooOld),
+                Absence::Unreachable => say(Phrase::EndUnreachable),
+                Absence::UnreachableAndIgnored => {
+                    join_sentences(&[Phrase::EndUnreachable, Phrase::EndIgnored].map(say))
+                }
+                Absence::Ignored => say(Phrase::EndIgnored),
+                Absence::Unknown => say(Phrase::EndAbsent),
+            });
+        }
+        let has_won_by_score = conclusion.had_election && quorum.reason == LeaderReason::Score;
+        if has_won_by_score && !quorum.disallowed.is_empty() {
+            sentences.push(Phrase::EndDisallowed.with("mons", self.mons(quorum.disallowed)).text(lang));
+        }
+        if quorum.has_cut_between_peons {
+            sentences.push(lang.owned(if has_won_by_score {
+                Phrase::EndCutLowersScores
+            } else {
+                Phrase::EndCutBetweenPeons
+            }));
+        }
+        if !quorum.early_leases.is_empty() {
+            sentences.push(Phrase::EndEarlyLeases.with("mons", self.mons(quorum.early_leases)).text(lang));
+        }
+        // Startup is not an outage.
+        if was_blocked && conclusion.prior_victories > 0 {
+            let began_earlier = conclusion.blocked > conclusion.at.since(episode.start);
+            let phrase = if began_earlier { Phrase::EndBlockedEarlier } else { Phrase::EndBlocked };
+            sentences.push(phrase.with("span", lang.span(conclusion.blocked)).text(lang));
+        }
+        sentences
+    }
+
+    fn explain_obstacle(&self, obstacle: Option<&Obstacle>) -> Vec<String> {
+        let no_winner = self.lang.owned(Phrase::EndNoWinner);
+        let Some(obstacle) = obstacle else { return vec![no_winner] };
+        let message = match *obstacle {
+            Obstacle::NoMajority { available: MonSet::EMPTY, .. } => Phrase::EndNoVoters.into(),
+            Obstacle::NoMajority { available, monmap_size } => {
+                with_counts(Phrase::EndNoMajority, available.len(), monmap_size).with("mons", self.mons(available))
+            }
+            Obstacle::NoReachableMajority { available, most, monmap_size } => {
+                let voters =
+                    (available.len() < monmap_size).then(|| Phrase::EndOnlyVoters.with("mons", self.mons(available)));
+                let links = with_counts(Phrase::EndNoReachableMajority, most, monmap_size);
+                return voters.iter().chain([&links]).map(|message| message.text(self.lang)).collect();
+            }
+            Obstacle::NoEligibleLeader(mons) => Phrase::EndNoEligibleLeader.with("mons", self.mons(mons)),
+            Obstacle::WastedVotes { candidate, voters } => {
+                Phrase::EndWastedVotes.with("mon", self.mon(candidate)).with("mons", self.mons(voters))
+            }
+            Obstacle::StuckProbing(mons) => Phrase::EndStuckProbing.with("mons", self.mons(mons)),
+            Obstacle::FilteredUpdates(leader, ref fault) => {
+                let effect = Phrase::EndFilteredUpdates.with("mon", self.mon(leader));
+                return vec![self.faults(std::slice::from_ref(fault)), effect.text(self.lang)];
+            }
+            Obstacle::Network(ref fault) => return vec![self.faults(std::slice::from_ref(fault)), no_winner],
+        };
+        vec![message.text(self.lang)]
+    }
+
+    fn explain_storm(&self, winners: MonSet, cause: Option<&StormCause>) -> Vec<String> {
+        let with_pair = |phrase: Phrase, mon, other| phrase.with("mon", self.mon(mon)).with("other", self.mon(other));
+        let (fault, message) = match cause.cloned() {
+            Some(StormCause::Rivals { mons, fault }) => (Some(fault), Phrase::EndRivals.with("mons", self.mons(mons))),
+            Some(StormCause::Outsider { mon, leader, fault }) => {
+                (Some(fault), with_pair(Phrase::EndOutsider, mon, leader))
+            }
+            Some(StormCause::WastedVote { mon, candidate }) => (None, with_pair(Phrase::EndWastedVote, mon, candidate)),
+            Some(StormCause::Timeouts { mons, fault }) => {
+                (Some(fault), Phrase::EndTimeouts.with("mons", self.mons(mons)))
+            }
+            None => (None, Phrase::EndWinners.with("mons", self.mons(winners))),
+        };
+        vec![self.faults(fault.as_slice()), message.text(self.lang)]
+    }
+
+    fn faults(&self, faults: &[Fault]) -> String {
+        describe_faults(faults, &|mon| name(self.player, mon), self.lang)
+    }
+}
+
+fn with_counts(phrase: Phrase, count: usize, monmap_size: usize) -> Said {
+    phrase.with("count", count as u64).with("needed", monmap_size as u64 / 2 + 1).with("total", monmap_size as u64)
+}

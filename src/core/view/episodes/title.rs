@@ -1,0 +1,78 @@
+//! Describes the actions of an episode or a repair.
+
+use super::{MAX_LISTED_ITEMS, abbreviate, capitalize};
+use crate::player::Player;
+use crate::player::episodes::{Episode, Episodes};
+use crate::scenario::{Action, Scripted};
+use crate::view::inspect::fields::{Names, name};
+use crate::view::verdict::{Telling, action};
+use crate::view::wording::{Lang, Phrase};
+
+/// The number of folded repetitions that are searched for distinct actions.
+const MAX_REPETITIONS_READ: usize = 64;
+
+impl Names<'_> {
+    pub(super) fn episode_title(&self, episode: &Episode<'_>) -> String {
+        let lang = self.lang;
+        if episode.is_periodic {
+            return Phrase::EpisodePeriodic.with("actions", self.scripted_commands(episode.actions, true)).text(lang);
+        }
+        let mut entries = episode.actions.to_vec();
+        entries.dedup_by(|next, previous| next.by == previous.by && merge(&mut previous.action, &next.action));
+        let clauses = entries.iter().map(|entry| self.did(entry)).collect();
+        let title = self.join(clauses);
+        capitalize(title.unwrap_or_else(|| lang.owned(Phrase::EpisodeUnprompted)), lang)
+    }
+
+    /// Lists actions as commands. Periodic actions are listed once each.
+    pub(super) fn scripted_commands(&self, entries: &[Scripted], is_periodic: bool) -> String {
+        let mut actions = Vec::new();
+        for entry in entries.iter().take(if is_periodic { MAX_REPETITIONS_READ } else { usize::MAX }) {
+            if !is_periodic || !actions.contains(&entry.action) {
+                actions.push(entry.action.clone());
+            }
+        }
+        actions.dedup_by(|next, previous| merge(previous, next));
+        self.join(actions.iter().map(|action| self.command(action)).collect()).unwrap_or_default()
+    }
+
+    fn command(&self, command: &Action) -> String {
+        action(command, &|mon| name(self.player, *mon), Telling::Command, self.lang)
+    }
+
+    /// Joins actions with semicolons, because each can contain a list of monitors.
+    fn join(&self, actions: Vec<String>) -> Option<String> {
+        let join = |first, second| Phrase::EpisodeActions.with("first", first).with("second", second).text(self.lang);
+        abbreviate(actions, MAX_LISTED_ITEMS, Phrase::EpisodeMore, self.lang).into_iter().reduce(join)
+    }
+}
+
+impl Episodes {
+    /// Describes the repair as a command, such as "Heal a–b; restart mon.c".
+    pub fn repair_label(&self, player: &Player, lang: Lang) -> Option<String> {
+        let (names, mut actions) = (Names { player, lang }, self.repair(player).to_vec());
+        actions.dedup_by(|next, previous| merge(previous, next));
+        let commands = actions.iter().map(|action| match action {
+            Action::Loss { .. } => lang.owned(Phrase::EpisodeStopLoss),
+            Action::Latency { .. } => Phrase::EpisodeSet.with("setting", names.command(action)).text(lang),
+            _ => names.command(action),
+        });
+        names.join(commands.collect()).map(|label| capitalize(label, lang))
+    }
+}
+
+/// Adds the monitors of `next` to `action` if both do the same to different monitors. Returns whether it did.
+fn merge(action: &mut Action, next: &Action) -> bool {
+    match (action, next) {
+        (Action::Kill(mons), Action::Kill(more))
+        | (Action::Restart(mons), Action::Restart(more))
+        | (Action::Pause(mons), Action::Pause(more))
+        | (Action::Resume(mons), Action::Resume(more))
+            if !more.iter().any(|mon| mons.contains(mon)) =>
+        {
+            mons.extend(more);
+            true
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,239 @@
+//! The causes, effects and decision steps of the selected or latest event, shown in the Why panel.
+
+use monscope_core::mon::Time;
+use monscope_core::sim::EventId;
+use monscope_core::view::why::{Cause, Head, effects, explain};
+use monscope_core::view::wording::{Phrase, tenths};
+use yew::prelude::*;
+
+use super::decision::step_details;
+use crate::page::browser::icon;
+use crate::page::stage::prose::with_terms;
+use crate::page::stage::svg;
+use crate::page::state::{Change, PageHandle, use_page, use_run};
+
+/// Maximum number of rows in a collapsed list of causes.
+const MAX_COLLAPSED_CAUSES: usize = 8;
+/// Number of rows that a collapsed list reserves for the earliest causes.
+const EARLIEST_CAUSE_COUNT: usize = 2;
+
+/// A jump to a cause or effect, with the previous selection and time for the Back button.
+#[derive(Clone, Copy, PartialEq)]
+struct Jump {
+    previous_event: Option<EventId>,
+    previous_time: Time,
+    target_event: EventId,
+}
+
+/// Returns the event to explain: the selected one, or else the latest relevant one.
+pub fn explained_event(page: &PageHandle) -> Option<EventId> {
+    page.run.with_player(|player| {
+        let selected_event = page.selected_event.filter(|id| player.known_event(*id).is_some());
+        let latest_event = || player.latest_of_interest().map(|event| event.id);
+        selected_event.or_else(|| page.run.revision().explained_event).or_else(latest_event)
+    })
+}
+
+pub fn select_event(page: &PageHandle, event: EventId) {
+    page.run.go_to_event(event);
+    page.dispatch(Change::SelectEvent(Some(event)));
+}
+
+#[derive(PartialEq, Properties)]
+pub struct EventDetailsProps {
+    pub on_close: Callback<()>,
+}
+
+#[component]
+pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html {
+    let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
+    let event = explained_event(page);
+    let why = {
+        let (run, lang) = (page.run.clone(), page.lang);
+        use_memo((event, page.run.revision().history), move |(event, _)| {
+            run.with_player(|player| explain(player, (*event)?, lang))
+        })
+    };
+    let expanded_event = use_state(|| None::<EventId>);
+
+    let jumps = use_state(Vec::<Jump>::new);
+    // Playback and new actions are explained by the episode.
+    let action_count = page.run.with_player(|player| player.script().len());
+    let initial_action_count = *use_memo((), |()| action_count);
+    let should_close = page.run.is_playing() || action_count != initial_action_count || why.is_none();
+    use_effect_with((should_close, on_close.clone()), |(should_close, on_close)| {
+        if *should_close {
+            on_close.emit(());
+        }
+    });
+    let Some(why) = &*why else { return Html::default() };
+    let is_expanded = *expanded_event == Some(why.event);
+    let on_expand = {
+        let event = why.event;
+        Callback::from(move |_: MouseEvent| expanded_event.set(Some(event)))
+    };
+    let on_jump = {
+        let jumps = jumps.clone();
+        page.callback(move |page, target_event: EventId| {
+            let mut history = Vec::new();
+            if can_go_back(page, &jumps) {
+                history.clone_from(&jumps);
+            }
+            history.push(Jump { previous_event: page.selected_event, previous_time: page.run.now(), target_event });
+            jumps.set(history);
+            select_event(page, target_event);
+        })
+    };
+    let effects = page.run.with_player(|player| effects(player, why.event, page.lang));
+    html! {
+        <div class="panel why">
+            <button type="button" class="line way-back" onclick={on_close.reform(|_| ())}>
+                { icon::BACK.view() }{ page.lang.say(Phrase::EpisodeBack) }
+            </button>
+            { back_button(page, &jumps) }
+            <h2 class="what">{ render_heading(&why.head) }</h2>
+            <p class="moment">{ &why.when }</p>
+            if !why.story.is_empty() {
+                <p class="say">{ with_terms(&why.story.text()) }</p>
+            }
+            { render_causes(page, &why.causes, is_expanded, (on_expand, &on_jump)) }
+            <section class="sect">
+                <h3>
+                    { page.lang.say(Phrase::WhyEffects) }
+                    if effects.is_empty() { <span>{ page.lang.say(Phrase::WhyNoEffects) }</span> }
+                </h3>
+                <ol class="chain">{ for effects.iter().map(|effect| cause_line(page, effect, &on_jump)) }</ol>
+            </section>
+            <div class="foot">
+                { step_details(why, page) }
+                { breakpoint_button(page, Some(why.event), "stop") }
+            </div>
+        </div>
+    }
+}
+
+/// Whether the target of the last jump is still selected.
+fn can_go_back(page: &PageHandle, jumps: &[Jump]) -> bool {
+    jumps.last().is_some_and(|last_jump| page.selected_event == Some(last_jump.target_event))
+}
+
+fn back_button(page: &PageHandle, jumps: &UseStateHandle<Vec<Jump>>) -> Html {
+    let Some(last_jump) = jumps.last().copied().filter(|_| can_go_back(page, jumps)) else {
+        return Html::default();
+    };
+    let jumps = jumps.clone();
+    let onclick = page.callback(move |page, _: MouseEvent| {
+        jumps.set(jumps[..jumps.len() - 1].to_vec());
+        page.run.go_to(last_jump.previous_time);
+        page.dispatch(Change::SelectEvent(last_jump.previous_event));
+    });
+    html! {
+        <button type="button" class="line way-back" {onclick}>
+            { icon::BACK.view() }{ Phrase::WhyReturn.with("at", tenths(last_jump.previous_time.0)).text(page.lang) }
+        </button>
+    }
+}
+
+fn render_heading(heading: &Head) -> Html {
+    html! {
+        <>
+            { &heading.before }
+            if let Some((glyph, label)) = &heading.message {
+                { svg::glyph(*glyph, "16") }
+                <span class={["k-", glyph.hue].concat()}>{ label }</span>
+            }
+            { &heading.after }
+        </>
+    }
+}
+
+/// Renders a button that sets a breakpoint on the monitor and the final branch of `event`.
+pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
+    // Offer no button for the second run of a comparison, because breakpoints apply only to the first.
+    if page.run.is_second() {
+        return Html::default();
+    }
+    let lang = page.lang;
+    let breakpoint = page.run.with_player(|player| {
+        let event = player.known_event(event?)?;
+        let (mon, branch) = (event.mon?, event.branch()?);
+        Some((mon, branch.id(), player.starting_rank(mon).0))
+    });
+    let title = breakpoint.map(|(mon, id, _)| {
+        let mon_name = page.full_name(mon);
+        Phrase::WhyStopTitle.with("mon", &mon_name).with("id", id).text(lang)
+    });
+    let onclick = page.callback(move |page, _: MouseEvent| {
+        let condition = breakpoint.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
+        if condition.is_some_and(|condition| page.add_breakpoint(&condition)) {
+            page.dispatch(Change::ShowBreakpoints(true));
+        }
+    });
+    html! {
+        <button type="button" {class} {title} disabled={breakpoint.is_none()} {onclick}>
+            { lang.say(Phrase::WhyStop) }
+        </button>
+    }
+}
+
+fn render_causes(
+    page: &PageHandle,
+    causes: &[Cause],
+    is_expanded: bool,
+    (on_expand, on_jump): (Callback<MouseEvent>, &Callback<EventId>),
+) -> Html {
+    if causes.is_empty() {
+        return Html::default();
+    }
+    let lang = page.lang;
+    let count_label = match causes.len() {
+        1 => lang.owned(Phrase::WhyCause),
+        n => Phrase::WhyCauses.with("n", n as u64).text(lang),
+    };
+    // Collapse the middle, because the latest and the earliest causes are the most informative.
+    let (leading_count, hidden_count) = if is_expanded || causes.len() <= MAX_COLLAPSED_CAUSES {
+        (causes.len(), 0)
+    } else {
+        (MAX_COLLAPSED_CAUSES - 1 - EARLIEST_CAUSE_COUNT, causes.len() + 1 - MAX_COLLAPSED_CAUSES)
+    };
+    let render_cause = |cause: &Cause| cause_line(page, cause, on_jump);
+    html! {
+        <section class="sect">
+            <h3>{ lang.say(Phrase::WhyBecause) }<span>{ count_label }</span></h3>
+            <ol class="chain">
+                { for causes[..leading_count].iter().map(render_cause) }
+                if hidden_count > 0 {
+                    <li><button type="button" class="more" onclick={on_expand}>
+                        { Phrase::WhyMore.with("n", hidden_count as u64).text(lang) }
+                    </button></li>
+                }
+                { for causes[leading_count + hidden_count..].iter().map(render_cause) }
+            </ol>
+        </section>
+    }
+}
+
+fn cause_line(page: &PageHandle, cause: &Cause, on_jump: &Callback<EventId>) -> Html {
+    let (event, on_jump) = (cause.event, on_jump.clone());
+    let class = classes!(cause.missing.then_some("miss"), cause.by_hand.then_some("root"));
+    html! {
+        <li {class}>
+            <button type="button" onclick={Callback::from(move |_: MouseEvent| on_jump.emit(event))}>
+                <span class="dim">{ &cause.at }</span>
+                if let Some(icon) = cause.icon {
+                    { svg::glyph(icon, "13") }
+                } else {
+                    <i></i>
+                }
+                <span class="what">
+                    <span>{ &cause.words }</span>
+                    if cause.times > 1 {
+                        <small>{ Phrase::WhyTimes.with("n", u64::from(cause.times)).text(page.lang) }</small>
+                    }
+                </span>
+            </button>
+
+        </li>
+    }
+}

@@ -1,0 +1,37 @@
+//! The row of episodes above the phase bar.
+
+use monscope_core::internal::{ChipKind, EpisodeChip};
+use monscope_core::text::Phrase;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::page::browser::use_element;
+use crate::page::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
+
+#[component]
+pub fn EpisodeRow() -> Html {
+    let page = &use_page();
+    let (lang, has_notes) = (page.lang, page.tab == EDITOR_TAB);
+    let (chips, is_locked) = use_run_at(UpdateRate::Text, &page.run, move |run| {
+        (run.phases(|phases, player| phases.episodes.row(player, has_notes, lang)), run.story().is_question_open())
+    });
+    let root = use_node_ref();
+    use_element(&root, chips.clone(), |row: Element| {
+        let current: HtmlElement = row.query_selector("[aria-current]").ok()??.unchecked_into();
+        row.set_scroll_left(current.offset_left() - (row.client_width() - current.offset_width()).max(0) / 2);
+        Some(())
+    });
+    let button = |&EpisodeChip { at, kind, ref label }: &EpisodeChip| {
+        html! {
+            <button type="button" class={(kind == ChipKind::Past).then_some("past")} disabled={is_locked}
+                aria-current={(kind == ChipKind::Current).then_some("true")}
+                onclick={page.on_single_click(move |page| page.run.pause_at(at))}>{ label }</button>
+        }
+    };
+    html! {
+        <div class="episode-row" ref={root} role="group" aria-label={lang.say(Phrase::EpisodesLabel)}>
+            { for chips.iter().map(button) }
+        </div>
+    }
+}

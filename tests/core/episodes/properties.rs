@@ -1,0 +1,156 @@
+//! Episodes are true of every story and of seeded random runs.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use monscope_core::internal::{Absence, EndState, Episodes, Outcome, Phases};
+use monscope_core::mon::{Span, Time};
+use monscope_core::player::Player;
+use monscope_core::scenario::{Scenario, gallery, read};
+use monscope_core::text::Lang;
+
+use super::{oracle, random};
+use crate::soak::faults;
+
+#[derive(Default)]
+struct Tally {
+    counts: BTreeMap<String, usize>,
+    failures: Vec<String>,
+}
+
+impl Tally {
+    fn count(&mut self, name: &str, count: usize) {
+        *self.counts.entry(name.to_owned()).or_default() += count;
+    }
+
+    fn check_steps(&mut self, name: &str, player: &Player) {
+        let (episodes, mut replay) = (Episodes::new(player), player.clone());
+        for episode in episodes.begun(player) {
+            oracle::assert_well_formed(&episode, player);
+            self.count("steps", episode.all_steps.len());
+            let false_steps = episode.all_steps.iter().filter(|step| !oracle::is_step_true(step, &mut replay));
+            self.failures.extend(false_steps.map(|step| format!("false step {step:?}: {name}")));
+        }
+    }
+
+    fn check_run(&mut self, name: &str, scenario: Scenario) {
+        let mut player = Player::new(scenario);
+        player.advance_to(player.script().last().map_or(Time::ZERO, |entry| entry.at));
+        let mut phases = Phases::analyzed(&player);
+        while let Some(stop) = phases.episodes.next_stop(&player) {
+            player.advance_to(stop);
+            oracle::screen_text(&player, &mut phases);
+        }
+        self.check_steps(name, &player);
+        let conclusion = phases.episodes.current(&player).and_then(|it| it.conclusion).expect(name).clone();
+        let (outcome, result) = (conclusion.outcome(), &conclusion.result);
+        let is_unexplained = match result {
+            EndState::Quorum(quorum) => quorum.absent.iter().any(|(absence, _)| *absence == Absence::Unknown),
+            EndState::NoQuorum(obstacle) => obstacle.is_none(),
+            EndState::RepeatedElections { cause, .. } => cause.is_none(),
+            EndState::Undecided => true,
+        };
+        self.count(&format!("{outcome:?}"), 1);
+        self.count(&format!("{outcome:?}, cause not established"), is_unexplained.into());
+        self.count("provisional", conclusion.is_provisional.into());
+        if is_unexplained {
+            println!("unexplained {outcome:?}: {name}");
+        }
+        if !oracle::is_conclusion_true(result, player.world()) {
+            self.failures.push(format!("false conclusion {result:?}: {name}"));
+        }
+        while !phases.episodes.search_repair_slice(&player) {}
+        if !conclusion.is_provisional {
+            let actual = oracle::long_outcome(&player, Span::ZERO);
+            // A race between messages can end a storm at any time. A new episode must then report that.
+            let has_storm_ended = (outcome, actual) == (Outcome::RepeatedElections, Outcome::Undecided);
+            self.count("storms that ended later", has_storm_ended.into());
+            if has_storm_ended {
+                let mut later = player.clone();
+                later.advance_to(player.now() + oracle::LONG_RUN);
+                let reported = Episodes::new(&later).current(&later).map(|episode| episode.outcome());
+                assert_eq!(reported, Some(oracle::long_outcome(&later, Span::ZERO)), "{name}");
+            } else if actual != outcome {
+                self.failures.push(format!("{outcome:?}, but later {actual:?}: {name}"));
+            }
+            self.check_stillness(name, &mut player, &mut phases);
+        }
+        self.check_repair(name, player, &phases.episodes);
+    }
+
+    fn check_stillness(&mut self, name: &str, player: &mut Player, phases: &mut Phases) {
+        let shown = oracle::screen_text(player, phases);
+        for _ in 0..40 {
+            player.advance_to(player.now() + Span::from_ms(700));
+            player.step();
+            let later = oracle::screen_text(player, phases);
+            if later != shown {
+                return self.failures.push(format!("`{shown}` became `{later}`: {name}"));
+            }
+        }
+    }
+
+    /// Applies the repair later than it was simulated, as a reader does.
+    fn check_repair(&mut self, name: &str, mut player: Player, episodes: &Episodes) {
+        let Some(label) = episodes.repair_label(&player, Lang::En) else { return };
+        self.count("repairs", 1);
+        for action in episodes.repair(&player) {
+            player.apply(action.clone()).expect("a valid action");
+        }
+        let actual = oracle::long_outcome(&player, Span::from_secs(400));
+        if actual != Outcome::Quorum {
+            self.failures.push(format!("`{label}` led to {actual:?}: {name}"));
+        }
+    }
+
+    fn finish(self) {
+        println!("{:?}", self.counts);
+        assert!(self.counts["steps"] > 100 && self.failures.is_empty(), "{}", self.failures.join("\n"));
+    }
+}
+
+fn check_random_runs(seeds: Range<u64>) {
+    let mut tally = Tally::default();
+    for text in seeds.clone().map(random::scenario_text) {
+        tally.check_run(&text.replace('\n', "; "), read(&text).unwrap_or_else(|error| panic!("{text}: {error}")));
+    }
+    assert!(tally.counts["storms that ended later"] <= seeds.count() / 2_000);
+    assert!(["Quorum", "NoQuorum", "RepeatedElections", "repairs"].iter().all(|name| tally.counts[*name] > 5));
+    tally.finish();
+}
+
+#[test]
+fn random_runs_are_explained_truthfully() {
+    check_random_runs(0..120);
+}
+
+#[test]
+#[ignore = "slow; part of `make test-long`"]
+fn two_thousand_random_runs_are_explained_truthfully() {
+    check_random_runs(0..2_000);
+}
+
+#[test]
+fn every_story_is_explained_truthfully() {
+    let mut tally = Tally::default();
+    gallery::GALLERY.iter().for_each(|entry| tally.check_run(entry.slug, entry.scenario()));
+    tally.finish();
+}
+
+#[test]
+fn steps_are_true_among_sixty_overlapping_actions() {
+    let mut tally = Tally::default();
+    for flavour in faults::flavours() {
+        for seed in 0..3 {
+            let scenario = faults::scenario(flavour, seed);
+            let (end, mut player) = (faults::end(&scenario), Player::new(scenario));
+            let mut phases = Phases::new(&player);
+            while player.now() < end && player.world().last_event() < 20_000 {
+                player.advance_to(player.now() + Span::from_secs(5));
+                oracle::screen_text(&player, &mut phases);
+            }
+            tally.check_steps(&format!("{flavour:?}, seed {seed}"), &player);
+        }
+    }
+    tally.finish();
+}

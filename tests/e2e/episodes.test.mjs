@@ -1,0 +1,109 @@
+// Episodes on the page: the steps in Why, the conclusion and its repair, Next, and the row above the timeline.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+
+const withPage = harness();
+const open = (page, script, seconds) =>
+  page.open(`?t=${seconds}s&autoplay=0#s=${encodeURIComponent(script.replaceAll("; ", "\n"))}`);
+const why = (page) => page.region.getByRole("tabpanel", { name: "Why" });
+const caption = (page) => page.region.getByRole("note", { name: "Current phase" });
+const episodes = (page) => page.page.evaluate(() => document.querySelector("mon-scope").cluster.episodes());
+
+for (const [action, headline, repair] of [
+  ["cut a - b", "Repeated elections", "Heal a–b"],
+  ["kill a b c", "No quorum", "Restart mon.a"],
+]) {
+  test(`after "${action}", the text stays still, and the repair restores a quorum`, () =>
+    withPage({ clock: "manual" }, async (page) => {
+      await open(page, `monitors 5; at 10s ${action}`, 40);
+      await page.expectVerdict(headline);
+      await page.expectVisible(page.button(repair));
+      await page.button("Play").click();
+      const parts = [page.verdict, caption(page), why(page), page.region.getByRole("group", { name: "Phases" })];
+      const texts = new Set();
+      for (let sample = 0; sample < 20; sample++) {
+        await page.advance(600);
+        texts.add((await Promise.all(parts.map((part) => part.innerText()))).join().replace(/\d/g, ""));
+      }
+      assert.equal(texts.size, 1, [...texts].join("\n"));
+      assert.ok(Math.abs((await page.now()) - 52_000) <= 200, "playback is in real time");
+
+      await page.button(repair).dblclick();
+      await page.expectVisible(why(page).getByText(/mon\.a (still )?leads,/));
+      assert.equal((await episodes(page)).length, 3);
+      await page.button(/^Undo/).click();
+      await page.expectVerdict(headline);
+      page.assertNoComplaints();
+    }));
+}
+
+test("Next plays to each step, a double click counts twice, and a step can be revisited", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await open(page, "monitors 5; at 10s quorum exit a", 30);
+    const { steps, conclusion, ...rest } = (await episodes(page))[1];
+    assert.deepEqual(rest, {
+      from_ms: 10_000, title: "The scenario told mon.a to leave the quorum",
+      outcome: "quorum", leader_mon: 1, quorum_mons: [1, 2, 3, 4],
+    });
+    assert.match(conclusion, /^mon\.b leads.*mon\.a exited the quorum/);
+    const expectStep = async (index) => {
+      await page.expectVisible(page.button("Play"));
+      assert.equal(await page.now(), steps[index].at_ms);
+      assert.ok((await why(page).locator("[aria-current]").innerText()).includes(steps[index].text));
+    };
+    await page.button("Replay step by step").click();
+    await expectStep(0);
+    assert.equal((await episodes(page))[1].conclusion, null);
+    await page.button("Next election step").click();
+    await expectStep(1);
+    assert.match(await caption(page).innerText(), /mon\.a, which has exited and ignores them/);
+    await page.button("Next election step").dblclick();
+    await expectStep(3);
+    await why(page).getByRole("button", { name: steps[2].text }).click();
+    await expectStep(2);
+    await page.button("Show the details").click();
+    await why(page).getByText("Every step").waitFor();
+    await page.button("Play").click();
+    await page.expectVisible(why(page).getByRole("heading", { name: rest.title }));
+    page.assertNoComplaints();
+  }));
+
+test("the row leads to past and scheduled episodes, also on a phone", () =>
+  withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
+    await open(page, "monitors 5; at 10s kill a; at 40s restart a", 30);
+    const row = page.region.getByRole("group", { name: "Episodes" }).getByRole("button");
+    const labels = ["Start", "10 s · kill mon.a → mon.b leads", "40 s · restart mon.a (scheduled)"];
+    assert.deepEqual(await row.allInnerTexts(), labels);
+    await row.last().click();
+    assert.equal(await page.now(), 40_000);
+    await row.nth(1).click();
+    await page.monitor("b").press("k");
+    await why(page).getByRole("heading", { name: "The scenario killed mon.a; you killed mon.b" }).waitFor();
+    assert.equal(await page.overhang(), 0);
+    page.assertNoComplaints();
+  }));
+
+test("a reader who leaves a story gets the steps and the repair", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?scenario=leader-dies&notes=wait&t=6000");
+    for (const name of ["a", "b", "c"]) await page.monitor(name).press("k");
+    await page.expectVisible(why(page).getByRole("button", { name: "Restart mon.a" }));
+    assert.match(await why(page).innerText(), /received no lease for 10 s/);
+  }));
+
+test("the row marks the author's notes beside the editor", () =>
+  withPage({}, async (page) => {
+    await open(page, 'monitors 5; note 22s "Watch."', 9);
+    await page.panel("Scenario");
+    await page.button("22 s · note").click();
+    assert.equal(await page.now(), 22_000);
+  }));
+
+test("a large cluster is analyzed over several frames while it is paused", () =>
+  withPage({}, async (page) => {
+    await open(page, "monitors 31; at 10s cut 0 - 1", 60);
+    await page.expectVerdict("Repeated elections");
+    await why(page).getByRole("button", { name: /^Heal/ }).waitFor();
+    page.assertNoComplaints();
+  }));
