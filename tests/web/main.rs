@@ -69,12 +69,16 @@ impl Host {
         Ok(self.find("output.clock")?.text_content().unwrap_or_default())
     }
 
-    /// Presses Next election step until time has passed. The first phases start at 0 s.
+    /// Presses Next election step until time has passed. The first step starts at 0 s.
     async fn go_on(&self) -> Result<(), JsValue> {
         let before = self.clock()?;
         for _ in 0..20 {
-            self.find("[aria-keyshortcuts='Shift+N']")?.click();
+            self.find("[aria-keyshortcuts='N']")?.click();
             settled().await?;
+            // Next plays to the step, and then pauses.
+            while self.find("[aria-label='Pause the run']").is_ok() {
+                settled().await?;
+            }
             if self.clock()? != before {
                 break;
             }
