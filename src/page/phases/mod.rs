@@ -57,12 +57,13 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
         let has_icon = matches!(segment.kind, SegmentKind::Phase(kind) if !kind.is_steady());
         let class =
             classes!(is_past.then_some("past"), is_outcome.then_some("final"), (!has_icon).then_some("no-icon"));
+        let color = main_message(segment.kind).filter(|_| is_current).map(|kind| ["k-", glyph::of(kind).hue].concat());
         let duration_text = bar.duration(index).map(|span| lang.span_fine(span));
         html! {
             <button key={index} type="button" {class}
                 aria-current={is_current.then_some("step")} disabled={is_locked}
                 onclick={move |_| run.go_to_phase(segment)}>
-                { phase_icon(segment.kind) }<b>{ segment.kind.label(*lang) }</b>
+                { phase_icon(segment.kind) }<b class={color}>{ segment.kind.label(*lang) }</b>
                 if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }
             </button>
         }
@@ -74,16 +75,22 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
 }
 
 fn phase_icon(kind: SegmentKind) -> Html {
-    let SegmentKind::Phase(kind) = kind else { return Html::default() };
-    let message_kind = match kind {
-        PhaseKind::Quorum | PhaseKind::Blocked => return Html::default(),
-        PhaseKind::Detect | PhaseKind::Wait => return icon::NEXT.view(),
+    match kind {
+        SegmentKind::Phase(PhaseKind::Detect | PhaseKind::Wait) => icon::NEXT.view(),
+        _ => main_message(kind).map(|message| svg::glyph(glyph::of(message), "14")).unwrap_or_default(),
+    }
+}
+
+/// Returns the kind of message that gives a phase its icon and color.
+const fn main_message(kind: SegmentKind) -> Option<Kind> {
+    let SegmentKind::Phase(kind) = kind else { return None };
+    Some(match kind {
+        PhaseKind::Quorum | PhaseKind::Blocked | PhaseKind::Detect | PhaseKind::Wait => return None,
         PhaseKind::Probe => Kind::Probe,
         PhaseKind::Propose => Kind::Propose,
         PhaseKind::Vote => Kind::Ack,
         PhaseKind::Victory => Kind::Victory,
         PhaseKind::Recover => Kind::Collect,
         PhaseKind::Commit => Kind::Commit,
-    };
-    svg::glyph(glyph::of(message_kind), "14")
+    })
 }
