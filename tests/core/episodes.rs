@@ -38,6 +38,7 @@ fn explanations_match_the_transcript() {
         "monitors 5; at 10s kill a; at 11s kill b; at 12s kill c",
         "monitors 5; at 10s cut a -> b",
         "monitors 5; at 10s cut a - e",
+        "monitors 5; at 10s kill d; at 10s cut c -> a",
         "monitors 5; at 10s cut c - d; at 20s pause a; at 22s resume a; at 50s resume a",
         "monitors 5; at 10s partition a b | c d e; at 40s partition a c | b d e",
         "monitors 2; at 10s kill b; at 30s remove b",

@@ -88,6 +88,7 @@ phrases! {
     ReactionAckedByScore = "{mons} acked {=strong}{mon}{/}, because a vote goes to the best connection score, then the \
         lowest rank.",
     ReactionAckedInVain = "{mons} acked {=strong}{mon}{/}, which ignores acks after its exit.",
+    ReactionAckBlocked = "{mons} acked {=strong}{mon}{/}, but the network blocked acks from {blocked}.",
     ReactionAwaitingVotes = "{=strong}{mon}{/} counted {count} of {total} votes. Only a unanimous vote wins at once, \
         so it waited up to {span} for {mons}.",
     ReactionTooFewVotes = "{=strong}{mon}{/} had only {count} of the {needed} votes that it needed.",

@@ -63,10 +63,15 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                         ProposalReason::Unknown => true,
                     }
             }
-            StepKind::Acked { voters, is_ignored, .. } => {
+            StepKind::Acked { voters, blocked, is_ignored, .. } => {
                 let is_ack =
                     |it: &&Event| is_send(it, Kind::Ack) && (it.peer, it.message_epoch) == (Some(step.mon), step.epoch);
+                let is_counted = |voter| {
+                    monitor.elector.epoch() == step.epoch
+                        && resolve(world, step.mon, monitor.elector.voters()).contains(voter)
+                };
                 voters.iter().all(|voter| player.events().iter().rev().filter(is_ack).any(|it| it.mon == Some(voter)))
+                    && blocked.iter().all(|voter| voters.contains(voter) && !is_counted(voter))
                     && (!is_ignored || world.process(step.mon).exited_by.is_some())
             }
             StepKind::AwaitingVotes { votes, missing, .. } => {

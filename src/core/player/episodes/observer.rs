@@ -18,8 +18,15 @@ pub(super) struct Observer {
     first_event: u32,
     /// The monitors that were candidates before the latest simulation step.
     candidates: MonSet,
-    /// For each candidate, the epoch of its latest acks, and their senders.
-    acks: Vec<(u32, MonSet)>,
+    /// The latest acks for each candidate.
+    acks: Vec<Acks>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Acks {
+    epoch: u32,
+    voters: MonSet,
+    blocked: MonSet,
 }
 
 impl Observer {
@@ -30,7 +37,7 @@ impl Observer {
             steps: Vec::new(),
             first_event,
             candidates: MonSet::EMPTY,
-            acks: vec![(0, MonSet::EMPTY); world.monitors().len()],
+            acks: vec![Acks::default(); world.monitors().len()],
         }
     }
 
@@ -87,12 +94,17 @@ impl Observer {
         }
         if let Some(&Event { peer: Some(candidate), message_epoch: epoch, .. }) = sent(Kind::Ack) {
             let acks = &mut self.acks[candidate.index()];
-            if acks.0 != epoch {
-                *acks = (epoch, MonSet::EMPTY);
+            if acks.epoch != epoch {
+                *acks = Acks { epoch, ..Acks::default() };
             }
-            acks.1.insert(mon);
+            acks.voters.insert(mon);
+            let link = world.wire().link(mon, candidate);
+            if link.cut_by.is_some() || link.loses(Kind::Ack) {
+                acks.blocked.insert(mon);
+            }
             let kind = StepKind::Acked {
-                voters: acks.1,
+                voters: acks.voters,
+                blocked: acks.blocked,
                 strategy: monitor.elector.modern().map_or(Strategy::Classic, |elector| elector.logic.strategy),
                 is_ignored: world.process(candidate).up && !world.monitor(candidate).elector.participating(),
             };

@@ -44,6 +44,8 @@ pub enum StepKind {
     /// `voters` have sent acks. `strategy` is the last voter's.
     Acked {
         voters: MonSet,
+        /// The voters whose acks were sent over a link that is cut, or that drops acks.
+        blocked: MonSet,
         strategy: Strategy,
         is_ignored: bool,
     },

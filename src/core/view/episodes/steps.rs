@@ -27,7 +27,9 @@ impl Names<'_> {
             StepKind::FoundTooFew { found: count, needed } | StepKind::TooFewVotes { votes: count, needed } => {
                 message.with("count", count as u64).with("needed", needed as u64)
             }
-            StepKind::Acked { voters, .. } => message.with("mons", self.mons(voters)),
+            StepKind::Acked { voters, blocked, .. } => {
+                message.with("mons", self.mons(voters)).with("blocked", self.mons(blocked))
+            }
             StepKind::AwaitingVotes { votes, missing, timeout } => message
                 .with("count", votes as u64)
                 .with("total", (votes + missing.len()) as u64)
@@ -57,6 +59,7 @@ const fn phrases(kind: StepKind) -> (Phrase, Phrase) {
         StepKind::Proposed(reason @ ProposalReason::Exit) => (proposal_phrase(reason), Phrase::CaptionExit),
         StepKind::Proposed(reason) => (proposal_phrase(reason), Phrase::CaptionProposed),
         StepKind::Acked { is_ignored: true, .. } => (Phrase::ReactionAckedInVain, Phrase::CaptionAckedInVain),
+        StepKind::Acked { blocked, .. } if !blocked.is_empty() => both(Phrase::ReactionAckBlocked),
         StepKind::Acked { strategy, .. } => match strategy {
             Strategy::Classic => (Phrase::ReactionAckedByRank, Phrase::CaptionAcked),
             Strategy::Disallow => (Phrase::ReactionAckedByAllowedRank, Phrase::CaptionAckedByRule),
