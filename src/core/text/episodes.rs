@@ -58,6 +58,8 @@ phrases! {
     ReactionSyncTimeout = "{=strong}{mon}{/} received no sync data for {span}, so it started probing again.",
     ReactionEarlyTimeout = "The clock of {=strong}{mon}{/} jumped forward, so a timeout fired early and it started \
         probing.",
+    ReactionLateTimeout = "The clock of {=strong}{mon}{/} had jumped back, so a timeout fired late. It then started \
+        probing.",
     ReactionStarted = "{=strong}{mon}{/} started, and sent probes to find the other monitors.",
     ReactionNewMonmap = "{=strong}{mon}{/} adopted a new monmap, so it started probing again.",
     ReactionSynchronized = "{=strong}{mon}{/} finished synchronizing, and started probing again.",

@@ -33,9 +33,12 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
             StepKind::Undetected => monitor.state.in_quorum() && sent(Kind::Propose).is_none(),
             StepKind::TimedOut { timer, length } => {
                 let armed_at = event.cause.and_then(|id| player.known_event(id)).expect("an armed timer").at;
-                event.timer == Some(timer)
+                event.timer == Some(timer) && sent(Kind::Probe).is_some() && event.at.since(armed_at) >= length
+            }
+            StepKind::TimedOutAfterJump { is_early } => {
+                event.kind == EventKind::Timer
                     && sent(Kind::Probe).is_some()
-                    && length.is_none_or(|length| event.at.since(armed_at) >= length)
+                    && world.process(step.mon).jump.is_some_and(|jump| jump.is_forward == is_early)
             }
             StepKind::Probed(reason) => {
                 sent(Kind::Probe).is_some() && (reason == ProbeReason::Started) == (event.kind == EventKind::Boot)

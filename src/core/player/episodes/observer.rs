@@ -174,10 +174,9 @@ fn decision(event: &Event) -> Option<Decision> {
 
 fn probe_step(event: &Event, monitor: &Monitor, world: &World) -> StepKind {
     let options = &monitor.options;
-    let timed_out = |timer, length| {
-        let jump = world.process(monitor.id).jump;
-        let is_early = jump.is_some_and(|jump| jump.is_forward && Some(jump.by) > event.cause);
-        StepKind::TimedOut { timer, length: (!is_early).then_some(length) }
+    let timed_out = |timer, length| match world.process(monitor.id).jump {
+        Some(jump) if Some(jump.by) > event.cause => StepKind::TimedOutAfterJump { is_early: jump.is_forward },
+        _ => StepKind::TimedOut { timer, length },
     };
     let reason = event.branches().find_map(|branch| match branch {
         Branch::MonMonmap | Branch::Dispatch6 | Branch::Reply2 => Some(ProbeReason::NewMonmap),

@@ -55,7 +55,9 @@ fn select_in_phase(observed: &[Step], phase: &Phase, follows_probe: bool, steps:
     let is_leading = |step: &Step| (Some(step.mon), step.epoch) == (phase.candidate, phase.epoch);
     let is_proposal = |step: &Step| matches!(step.kind, StepKind::Proposed(_));
     let is_vote = |step: &Step| matches!(step.kind, StepKind::Acked { .. }) && is_leading(step);
-    let is_probe = |step: &Step| matches!(step.kind, StepKind::TimedOut { .. } | StepKind::Probed(_));
+    let is_probe = |step: &Step| {
+        matches!(step.kind, StepKind::TimedOut { .. } | StepKind::TimedOutAfterJump { .. } | StepKind::Probed(_))
+    };
     let (caption, listed) = match phase.kind {
         PhaseKind::Detect => (last(&|step| step.kind == StepKind::Undetected), None),
         PhaseKind::Probe => (first(&is_probe), None),
@@ -76,7 +78,7 @@ fn select_in_phase(observed: &[Step], phase: &Phase, follows_probe: bool, steps:
         let is_new = || !steps.iter().any(|earlier| earlier.kind == step.kind);
         let is_listed = match step.kind {
             StepKind::Won { .. } | StepKind::NoEffect(_) => true,
-            StepKind::TimedOut { .. } if is_new() => true,
+            StepKind::TimedOut { .. } | StepKind::TimedOutAfterJump { .. } if is_new() => true,
             // After an election, a monitor resends a request that may already have been committed.
             StepKind::Decided(Decision::RejectRequest)
                 if steps.iter().any(|it| it.kind == StepKind::Decided(Decision::CommitMonmap)) =>
@@ -166,7 +168,10 @@ fn importance(steps: &[Step], index: usize) -> Importance {
         }
         _ if earlier.iter().any(|step| step.kind == kind) => Importance::Repetitive,
         StepKind::Won { contest: Contest::Outdated(_), .. } | StepKind::Probed(_) => Importance::Deciding,
-        StepKind::Won { .. } | StepKind::TimedOut { .. } | StepKind::Proposed(_) => Importance::Unusual,
+        StepKind::Won { .. }
+        | StepKind::TimedOut { .. }
+        | StepKind::TimedOutAfterJump { .. }
+        | StepKind::Proposed(_) => Importance::Unusual,
         _ => Importance::Repetitive,
     }
 }

@@ -29,10 +29,14 @@ pub enum StepKind {
     NoEffect(u32),
     /// The monitor that will detect the fault has not done so yet.
     Undetected,
-    /// A timeout made the monitor probe. `length` is `None` if a clock jump made it fire early.
+    /// A timeout made the monitor probe.
     TimedOut {
         timer: Timer,
-        length: Option<Span>,
+        length: Span,
+    },
+    /// A timeout made the monitor probe, but a jump of its clock had moved the timer.
+    TimedOutAfterJump {
+        is_early: bool,
     },
     Probed(ProbeReason),
     /// The monitor's probes have found too few monitors, including itself.

@@ -23,7 +23,7 @@ impl Names<'_> {
             StepKind::NoEffect(index) => {
                 message.with("action", self.scripted_commands(&self.player.script()[index as usize..][..1], false))
             }
-            StepKind::TimedOut { length: Some(length), .. } => message.with("span", self.lang.span_fine(length)),
+            StepKind::TimedOut { length, .. } => message.with("span", self.lang.span_fine(length)),
             StepKind::FoundTooFew { found: count, needed } | StepKind::TooFewVotes { votes: count, needed } => {
                 message.with("count", count as u64).with("needed", needed as u64)
             }
@@ -52,7 +52,8 @@ const fn phrases(kind: StepKind) -> (Phrase, Phrase) {
     match kind {
         StepKind::NoEffect(_) => both(Phrase::ReactionNoEffect),
         StepKind::Undetected => (Phrase::ReactionUndetected, Phrase::CaptionUndetected),
-        StepKind::TimedOut { length: None, .. } => (Phrase::ReactionEarlyTimeout, Phrase::CaptionTimedOut),
+        StepKind::TimedOutAfterJump { is_early: false } => (Phrase::ReactionLateTimeout, Phrase::CaptionTimedOut),
+        StepKind::TimedOutAfterJump { is_early: true } => (Phrase::ReactionEarlyTimeout, Phrase::CaptionTimedOut),
         StepKind::TimedOut { timer, .. } => (timeout_phrase(timer), Phrase::CaptionTimedOut),
         StepKind::Probed(reason) => (probe_phrase(reason), Phrase::CaptionProbed),
         StepKind::FoundTooFew { .. } => (Phrase::ReactionFoundTooFew, Phrase::CaptionFoundTooFew),
