@@ -192,5 +192,5 @@ phrases! {
     EndUndecided = "The outcome is undecided.",
     EndWorkLimit = "The simulation reached its work limit while looking ahead.",
     EndProvisional = "Random loss or delay can change this at any time.",
-    EndUncommitted = "The request has not been committed.",
+    EndUncommitted = "A requested change has not been committed.",
 }

@@ -12,7 +12,7 @@ use super::step::Step;
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::Phase;
-use crate::scenario::Action;
+use crate::scenario::{Action, Scripted};
 use crate::sim::World;
 
 /// How long a conclusion waits for the messages in flight to arrive.
@@ -119,18 +119,6 @@ impl AnalysisJob {
     fn finish(&self, outcome: Outcome) -> Option<Analysis> {
         let (world, forecast) = (&self.run.world, self.forecast.as_ref()?);
         let (before, after) = (self.totals_before, Totals::new(&forecast.run.world));
-        let is_uncommitted = |action: &Action| match action {
-            Action::Commit { .. } => after.paxos_version == before.paxos_version,
-            Action::Add(_)
-            | Action::Remove(_)
-            | Action::SetStrategy(_)
-            | Action::Disallow(_)
-            | Action::Allow(_)
-            | Action::SetTiebreaker(_)
-            | Action::SetLocation { .. }
-            | Action::DisableStretch => after.monmap_epoch == before.monmap_epoch,
-            _ => false,
-        };
         let actions = &self.run.script()[self.actions.clone()];
         let conclusion = Conclusion {
             at: world.now(),
@@ -141,7 +129,7 @@ impl AnalysisJob {
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional: forecast.is_random,
             has_recurring_faults: forecast.has_recurring_faults(),
-            has_uncommitted_request: actions.iter().any(|entry| is_uncommitted(&entry.action)),
+            has_uncommitted_request: has_uncommitted_request(actions, before, after),
         };
         let mut phases = self.observer.classifier.phases();
         phases.drain(..phases.partition_point(|phase| phase.first_event <= self.first_event).saturating_sub(1));
@@ -151,6 +139,27 @@ impl AnalysisJob {
         phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);
         Some(Analysis { steps, phases, conclusion })
     }
+}
+
+/// Returns whether fewer changes were committed than `actions` requested. Each monmap change has its own epoch.
+fn has_uncommitted_request(actions: &[Scripted], before: Totals, after: Totals) -> bool {
+    let mut expected_epoch = before.monmap_epoch;
+    for entry in actions {
+        match entry.action {
+            Action::Commit { .. } if after.paxos_version == before.paxos_version => return true,
+            Action::Add(_)
+            | Action::Remove(_)
+            | Action::SetStrategy(_)
+            | Action::Disallow(_)
+            | Action::Allow(_)
+            | Action::SetTiebreaker(_)
+            | Action::SetLocation { .. }
+            | Action::DisableStretch => expected_epoch += 1,
+            _ => {}
+        }
+    }
+    // Wiping a store can lower the newest epoch.
+    after.monmap_epoch.max(before.monmap_epoch) < expected_epoch
 }
 
 /// Returns the actions after which the forecast starts. Later repetitions are part of what it simulates.

@@ -43,7 +43,7 @@ pub struct Conclusion {
     pub is_provisional: bool,
     /// Whether periodic actions keep changing the faults.
     pub has_recurring_faults: bool,
-    /// Whether an action requested a change, and no such change was committed.
+    /// Whether an action requested a change that was not committed.
     pub has_uncommitted_request: bool,
 }
 
