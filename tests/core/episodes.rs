@@ -5,7 +5,7 @@ mod properties;
 mod random;
 
 use monscope_core::internal::{ChipKind, Episodes, Outcome, PhaseBar, PhaseClock, Phases, SegmentKind, StepKind};
-use monscope_core::mon::{Kind, MonId, Span, Time};
+use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, gallery, read};
 use monscope_core::text::Lang;
@@ -122,6 +122,19 @@ fn playback_has_a_caption_per_phase_and_then_runs_in_real_time() {
         (0..300).for_each(|_| clock.play(100_000, 1_000, (&mut player, &mut phases), None));
         assert_eq!(player.now().since(start).0 / 100_000, 300, "{action}");
     }
+}
+
+#[test]
+fn the_caption_describes_a_sync() {
+    let mut player = played("monitors 3; at 10s kill c; at 30s commit 50; at 40s restart c", 40);
+    let mut captions = Vec::new();
+    for _ in 0..50 {
+        player.step();
+        if player.world().monitor(MonId(2)).state == State::Synchronizing {
+            captions.push(Phases::analyzed(&player).caption(&player, Lang::En).text());
+        }
+    }
+    assert!(!captions.is_empty() && captions.iter().all(|it| it.contains("synchronizing")), "{captions:?}");
 }
 
 #[test]

@@ -60,7 +60,11 @@ fn select_in_phase(observed: &[Step], phase: &Phase, follows_probe: bool, steps:
     };
     let (caption, listed) = match phase.kind {
         PhaseKind::Detect => (last(&|step| step.kind == StepKind::Undetected), None),
-        PhaseKind::Probe => (first(&is_probe), None),
+        PhaseKind::Probe => {
+            // A sync belongs to this phase, and takes most of it.
+            let sync = first(&|step| step.kind == StepKind::Decided(Decision::Synchronize));
+            (sync.or_else(|| first(&is_probe)), first(&is_probe))
+        }
         PhaseKind::Propose => {
             let leading = first(&|step| is_proposal(step) && is_leading(step));
             // Without a probe before it, the first proposal is the reason for the election.
