@@ -138,6 +138,18 @@ fn the_caption_describes_a_sync() {
 }
 
 #[test]
+fn the_headline_stays_while_faults_recur() {
+    let mut player = played("monitors 3; every 20s from 10s to 600s kill c then restart c after 4s", 60);
+    let mut phases = Phases::new(&player);
+    let shown = oracle::screen_text(&player, &mut phases);
+    assert!(shown.starts_with("Repeated elections"), "{shown}");
+    for _ in 0..60 {
+        player.advance_to(player.now() + Span::from_secs(1));
+        assert_eq!(oracle::screen_text(&player, &mut phases), shown);
+    }
+}
+
+#[test]
 fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
     for seed in 0..30 {
         let mut dice = Dice::new(seed);

@@ -106,6 +106,8 @@ pub struct Focus {
     /// The outcome of the current episode, once it has concluded.
     pub outcome: Outcome,
     pub faults: Vec<Fault>,
+    /// Whether the episode has concluded, and periodic actions keep changing `faults`.
+    pub has_recurring_faults: bool,
 }
 
 /// The phases of a run around the player's position, including those that are still to come.
@@ -293,7 +295,8 @@ impl Phases {
         let outcome = episode.map(|episode| episode.outcome()).unwrap_or_default();
         // Monitors that have yet to start are not faulty.
         let faults = episode.map(|_| player.world.faults()).unwrap_or_default();
-        Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new(), outcome, faults }
+        let has_recurring_faults = episode.and_then(|it| it.conclusion).is_some_and(|it| it.has_recurring_faults);
+        Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new(), outcome, faults, has_recurring_faults }
     }
 }
 

@@ -15,7 +15,11 @@ pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         return verdict;
     }
     let name_of = |mon| scene.mon(mon).map_or("?", |mon| mon.name.as_str());
-    let faults = Line::plain(describe_faults(&scene.focus.faults, &name_of, lang));
+    let faults = if scene.focus.has_recurring_faults {
+        lang.plain(Phrase::EndRecurring)
+    } else {
+        Line::plain(describe_faults(&scene.focus.faults, &name_of, lang))
+    };
     let with_faults = |headline, count| Verdict { headline, count, line: faults.clone(), since: Line::default() };
     match (scene.focus.outcome, scene.leader.and_then(|leader| scene.mon(leader))) {
         (Outcome::RepeatedElections, _) => {
