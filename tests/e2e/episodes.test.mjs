@@ -107,3 +107,15 @@ test("a large cluster is analyzed over several frames while it is paused", () =>
     await why(page).getByRole("button", { name: /^Heal/ }).waitFor();
     page.assertNoComplaints();
   }));
+
+test("the current episode stays in view when the window narrows", () =>
+  withPage({}, async (page) => {
+    await open(page, "monitors 5; at 10s kill a; at 40s restart a; at 60s kill e", 90);
+    const chip = page.button(/^60.s · kill mon\.e → mon\.a leads/);
+    await chip.waitFor();
+    await page.page.setViewportSize({ width: 360, height: 740 });
+    await page.until(async () => {
+      const box = await chip.boundingBox();
+      return box && box.x >= 0 && box.x + box.width <= 360;
+    }, "the chip is in view");
+  }));

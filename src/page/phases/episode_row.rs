@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::page::browser::use_element;
+use crate::page::browser::{SizeObserver, use_element};
 use crate::page::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
 
 #[component]
@@ -19,8 +19,9 @@ pub fn EpisodeRow() -> Html {
     let root = use_node_ref();
     use_element(&root, chips.clone(), |row: Element| {
         let current: HtmlElement = row.query_selector("[aria-current]").ok()??.unchecked_into();
-        row.set_scroll_left(current.offset_left() - (row.client_width() - current.offset_width()).max(0) / 2);
-        Some(())
+        SizeObserver::new(&row.clone(), move || {
+            row.set_scroll_left(current.offset_left() - (row.client_width() - current.offset_width()).max(0) / 2);
+        })
     });
     let button = |&EpisodeChip { at, kind, ref label }: &EpisodeChip| {
         html! {
