@@ -30,6 +30,7 @@ impl SegmentKind {
     pub fn label(self, lang: Lang) -> String {
         match self {
             Self::Phase(kind) => lang.owned(kind.label()),
+            Self::Rounds(1) => lang.owned(Phrase::EpisodeOneRound),
             Self::Rounds(count) => Phrase::EpisodeRounds.with("n", count as u64).text(lang),
             Self::Rest(Outcome::Quorum) => lang.owned(Phrase::PhaseQuorum),
             Self::Rest(Outcome::NoQuorum) => capitalize(lang.owned(Phrase::EpisodeNoQuorum), lang),
