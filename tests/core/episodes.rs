@@ -190,6 +190,15 @@ fn under_random_loss_a_later_election_begins_a_new_episode() {
 }
 
 #[test]
+fn a_chance_victory_is_the_first_step_of_a_new_episode() {
+    let player = played(&random::scenario_text(1_246), 2_100);
+    let episodes = Episodes::new(&player);
+    let episode = episodes.current(&player).expect("an episode");
+    assert!(episode.actions.is_empty() && episode.outcome() == Outcome::NoQuorum);
+    assert!(matches!(episode.steps().next().expect("a step").kind, StepKind::Won { .. }));
+}
+
+#[test]
 fn an_open_question_hides_the_conclusion_and_the_schedule() {
     let script = "monitors 3; at 10s cut b - c; ask 10s \"Who leads?\" 0* 1; at 30s kill a";
     let mut player = played(script, 10);

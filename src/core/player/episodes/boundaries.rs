@@ -83,13 +83,18 @@ impl Episodes {
         let (end, end_event) = next.map_or((player.known_until(), u32::MAX), |next| (next.start, next.first_event));
         let marks = marks_between(player, conclusion.event, end_event);
         let mut victories = marks.iter().filter(|mark| mark.kind == EventKind::Victory);
+        let position = |event: &Event| (event.at, event.id.get());
         let start = match conclusion.outcome() {
             _ if entry.is_periodic => None,
-            Outcome::Quorum | Outcome::NoQuorum => player.leader_change_after(conclusion.event),
+            Outcome::Quorum => player.leader_change_after(conclusion.event),
+            // A leader starts working only after its victory, which the new episode has to explain.
+            Outcome::NoQuorum => {
+                victories.next().map(position).into_iter().chain(player.leader_change_after(conclusion.event)).min()
+            }
             Outcome::RepeatedElections => victories
                 .next_back()
                 .filter(|victory| end.since(victory.at) > quiet_period(&player.world))
-                .map(|victory| (victory.at, victory.id.get())),
+                .map(position),
             Outcome::Undecided => None,
         };
         if let Some((at, event)) = start.filter(|(_, event)| *event < end_event) {
