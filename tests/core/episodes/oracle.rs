@@ -4,14 +4,19 @@ use monscope_core::internal::{
     Absence, Contest, Decision, EndState, Episode, LeaderReason, MonSet, Obstacle, Outcome, PhaseBar, Phases,
     ProbeReason, ProposalReason, Step, StepKind, StormCause, stage_verdict,
 };
-use monscope_core::mon::{Kind, MonId, RankSet, Span, State, Timer};
+use monscope_core::mon::{Kind, MonId, RankSet, Span, State, Strategy, Timer};
 use monscope_core::player::Player;
 use monscope_core::sim::{Event, EventKind, World};
 use monscope_core::text::Lang;
 use monscope_core::view::{Scene, gather};
 
-/// Ten times the period after which victories count as repeated elections, with default timers.
-pub(super) const LONG_RUN: Span = Span::from_secs(1_200);
+/// Returns ten times the period after which victories count as repeated elections: 1,200 s with default settings.
+pub(super) fn long_run(player: &Player) -> Span {
+    let world = player.world();
+    let timeouts = world.monitors().iter().map(|it| it.options.mon_lease.max(it.options.mon_election_timeout));
+    let uses_scores = world.monitors().iter().any(|it| it.monmap.rules.strategy == Strategy::Connectivity);
+    Span(timeouts.max().expect("a monitor").0 * 240 * if uses_scores { 3 } else { 1 })
+}
 
 fn resolve(world: &World, mon: MonId, ranks: RankSet) -> MonSet {
     ranks.iter().filter_map(|rank| world.owner(world.monitor(mon).monmap.addr(rank)?)).collect()
@@ -119,8 +124,8 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
 /// Plays on without further actions, and classifies what it sees.
 pub(super) fn long_outcome(player: &Player, settling_time: Span) -> Outcome {
     let settled = player.ahead(player.now() + settling_time);
-    let middle = settled.ahead(player.now() + LONG_RUN.times_milli(800));
-    let end = middle.ahead(player.now() + LONG_RUN);
+    let middle = settled.ahead(player.now() + long_run(player).times_milli(800));
+    let end = middle.ahead(player.now() + long_run(player));
     let [settled, middle, end] = [&settled, &middle, &end].map(Player::world);
     match end.serving() {
         _ if end.victories() > middle.victories() => Outcome::RepeatedElections,

@@ -1,7 +1,6 @@
 //! Episodes are true of every story and of seeded random runs.
 
 use std::collections::BTreeMap;
-use std::ops::Range;
 
 use monscope_core::internal::{Absence, EndState, Episodes, Outcome, Phases};
 use monscope_core::mon::{Span, Time};
@@ -11,6 +10,9 @@ use monscope_core::text::Lang;
 
 use super::{oracle, random};
 use crate::soak::faults;
+
+/// The runs in which a race between messages changes the outcome long after the forecast has ended.
+const LATE_RACE_SEEDS: [u64; 2] = [1_246, 1_901];
 
 #[derive(Default)]
 struct Tally {
@@ -62,14 +64,14 @@ impl Tally {
         while !phases.episodes.search_repair_slice(&player) {}
         if !conclusion.is_provisional {
             let actual = oracle::long_outcome(&player, Span::ZERO);
-            // A race between messages can end a storm at any time. A new episode must then report that.
-            let has_storm_ended = (outcome, actual) == (Outcome::RepeatedElections, Outcome::Undecided);
-            self.count("storms that ended later", has_storm_ended.into());
-            if has_storm_ended {
+            if LATE_RACE_SEEDS.contains(&player.scenario().seed) {
+                assert_eq!(actual, Outcome::Undecided, "{name}");
                 let mut later = player.clone();
-                later.advance_to(player.now() + oracle::LONG_RUN);
-                let reported = Episodes::new(&later).current(&later).map(|episode| episode.outcome());
+                later.advance_to(player.now() + oracle::long_run(&player));
+                let episodes = Episodes::new(&later);
+                let reported = episodes.current(&later).filter(|it| it.start > conclusion.at).map(|it| it.outcome());
                 assert_eq!(reported, Some(oracle::long_outcome(&later, Span::ZERO)), "{name}");
+                self.check_steps(name, &later);
             } else if actual != outcome {
                 self.failures.push(format!("{outcome:?}, but later {actual:?}: {name}"));
             }
@@ -109,19 +111,18 @@ impl Tally {
     }
 }
 
-fn check_random_runs(seeds: Range<u64>) {
+fn check_random_runs(seeds: impl Iterator<Item = u64>) {
     let mut tally = Tally::default();
-    for text in seeds.clone().map(random::scenario_text) {
+    for text in seeds.map(random::scenario_text) {
         tally.check_run(&text.replace('\n', "; "), read(&text).unwrap_or_else(|error| panic!("{text}: {error}")));
     }
-    assert!(tally.counts["storms that ended later"] <= seeds.count() / 2_000);
     assert!(["Quorum", "NoQuorum", "RepeatedElections", "repairs"].iter().all(|name| tally.counts[*name] > 5));
     tally.finish();
 }
 
 #[test]
 fn random_runs_are_explained_truthfully() {
-    check_random_runs(0..120);
+    check_random_runs((0..120).chain(LATE_RACE_SEEDS));
 }
 
 #[test]
