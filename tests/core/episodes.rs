@@ -45,6 +45,7 @@ fn explanations_match_the_transcript() {
         "monitors 2; at 10s remove b; at 10s remove a",
         "monitors 5; at 10s remove e; at 10s remove d",
         "monitors 5; edition modern; strategy disallow; at 10s disallow a; at 10s disallow b; at 10s disallow c",
+        "monitors 3; at 10s clock c +6s; at 60s commit 1; at 60s commit 1 mon c",
         "monitors 1; at 10s boot b",
         "monitors 3; at 10s kill c; at 30s commit 50; at 40s restart c",
         "monitors 3; edition modern; strategy disallow; disallowed b c; at 10s kill a",

@@ -141,12 +141,12 @@ impl AnalysisJob {
     }
 }
 
-/// Returns whether fewer changes were committed than `actions` requested. Each monmap change has its own epoch.
+/// Returns whether fewer changes were committed than `actions` requested. Each change has its own version.
 fn has_uncommitted_request(actions: &[Scripted], before: Totals, after: Totals) -> bool {
-    let mut expected_epoch = before.monmap_epoch;
+    let (mut updates, mut monmaps) = (0, 0);
     for entry in actions {
         match entry.action {
-            Action::Commit { .. } if after.paxos_version == before.paxos_version => return true,
+            Action::Commit { count, .. } => updates += u64::from(count),
             Action::Add(_)
             | Action::Remove(_)
             | Action::SetStrategy(_)
@@ -154,12 +154,13 @@ fn has_uncommitted_request(actions: &[Scripted], before: Totals, after: Totals) 
             | Action::Allow(_)
             | Action::SetTiebreaker(_)
             | Action::SetLocation { .. }
-            | Action::DisableStretch => expected_epoch += 1,
+            | Action::DisableStretch => monmaps += 1,
             _ => {}
         }
     }
-    // Wiping a store can lower the newest epoch.
-    after.monmap_epoch.max(before.monmap_epoch) < expected_epoch
+    // Wiping a store can lower the totals.
+    after.monmap_epoch.saturating_sub(before.monmap_epoch) < monmaps
+        || after.paxos_version.saturating_sub(before.paxos_version) < updates + u64::from(monmaps)
 }
 
 /// Returns the actions after which the forecast starts. Later repetitions are part of what it simulates.
