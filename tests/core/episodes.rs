@@ -52,6 +52,8 @@ fn explanations_match_the_transcript() {
         "monitors 5; edition modern; strategy connectivity; at 10s cut a - b",
         "monitors 3; at 10s latency 3s; at 20s restart c",
         "monitors 3; at 11s clock c +8s",
+        "monitors 3; at 20s kill a; at 21s clock b +5s; at 21.5s clock b +4s",
+        "monitors 2; at 20s kill a; at 21s clock b -1ms",
         "monitors 3; every 10s from 10s to 60s kill c then restart c after 4s",
         "monitors 3; every 20s from 10s to 600s kill c then restart c after 4s",
         "monitors 5; at 10s cut a - b; every 5s from 12s to 600s commit 1",

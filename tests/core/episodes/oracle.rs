@@ -41,9 +41,16 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                 event.timer == Some(timer) && sent(Kind::Probe).is_some() && event.at.since(armed_at) >= length
             }
             StepKind::TimedOutAfterJump { is_early } => {
-                event.kind == EventKind::Timer
-                    && sent(Kind::Probe).is_some()
-                    && world.process(step.mon).jump.is_some_and(|jump| jump.is_forward == is_early)
+                let armed = event.timer.and_then(|timer| before().armed(timer)).expect("an armed timer");
+                let options = &monitor.options;
+                let configured = if event.timer == Some(Timer::Sync) {
+                    options.mon_sync_timeout
+                } else {
+                    options.mon_lease.times_milli(2_000)
+                };
+                sent(Kind::Probe).is_some()
+                    && world.process(step.mon).jump.is_some()
+                    && is_early == (armed.length < configured)
             }
             StepKind::Probed(reason) => {
                 sent(Kind::Probe).is_some() && (reason == ProbeReason::Started) == (event.kind == EventKind::Boot)

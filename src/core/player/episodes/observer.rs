@@ -10,6 +10,9 @@ use crate::player::phases::reader::PhaseClassifier;
 use crate::player::phases::{PhaseKind, followed_side};
 use crate::sim::{Event, EventKind, World};
 
+/// How far a clock jump must move a timeout for a step to mention the jump.
+const MIN_NOTABLE_JUMP: Span = Span::from_secs(1);
+
 #[derive(Clone, Debug)]
 pub(super) struct Observer {
     pub classifier: PhaseClassifier,
@@ -18,6 +21,8 @@ pub(super) struct Observer {
     first_event: u32,
     /// The monitors that were candidates before the latest simulation step.
     candidates: MonSet,
+    /// The actual lengths of the timers before the latest simulation step, for monitors whose clocks have jumped.
+    moved_timers: Vec<(MonId, Timer, Span)>,
     /// The latest acks for each candidate.
     acks: Vec<Acks>,
 }
@@ -37,6 +42,7 @@ impl Observer {
             steps: Vec::new(),
             first_event,
             candidates: MonSet::EMPTY,
+            moved_timers: Vec::new(),
             acks: vec![Acks::default(); world.monitors().len()],
         }
     }
@@ -47,6 +53,11 @@ impl Observer {
         let is_redundant = next_action.is_some_and(|entry| run.world.is_redundant(&entry.action));
         let (old_leader, was_in_burst) = (run.world.leader(), self.classifier.is_in_burst());
         self.candidates = run.world.by_addr().filter(|mon| run.world.monitor(*mon).elector.electing_me()).collect();
+        self.moved_timers.clear();
+        for monitor in run.world.monitors().iter().filter(|monitor| run.world.process(monitor.id).jump.is_some()) {
+            let length_of = |timer| Some((monitor.id, timer, monitor.armed(timer)?.length));
+            self.moved_timers.extend(Timer::ALL.into_iter().filter_map(length_of));
+        }
         run.step_without_history();
         let (world, events) = (&run.world, run.trace.events());
         self.classifier.process_step(events, world);
@@ -86,7 +97,8 @@ impl Observer {
             steps.push(new_step(event, mon, StepKind::Committing));
         }
         if event.state == State::Probing && sent(Kind::Probe).is_some() {
-            steps.push(new_step(event, mon, probe_step(event, monitor, world)));
+            let moved = self.moved_timers.iter().find(|(owner, timer, _)| (*owner, Some(*timer)) == (mon, event.timer));
+            steps.push(new_step(event, mon, probe_step(event, monitor, moved.map(|(.., length)| *length))));
         }
         if let Some(proposal) = sent(Kind::Propose) {
             let kind = StepKind::Proposed(proposal_reason(event, self.candidates.contains(mon)));
@@ -172,11 +184,11 @@ fn decision(event: &Event) -> Option<Decision> {
     })
 }
 
-fn probe_step(event: &Event, monitor: &Monitor, world: &World) -> StepKind {
+fn probe_step(event: &Event, monitor: &Monitor, actual_length: Option<Span>) -> StepKind {
     let options = &monitor.options;
-    let timed_out = |timer, length| match world.process(monitor.id).jump {
-        Some(jump) if Some(jump.by) > event.cause => StepKind::TimedOutAfterJump { is_early: jump.is_forward },
-        _ => StepKind::TimedOut { timer, length },
+    let timed_out = |timer, configured: Span| match actual_length.unwrap_or(configured) {
+        length if length.0.abs_diff(configured.0) < MIN_NOTABLE_JUMP.0 => StepKind::TimedOut { timer, length },
+        length => StepKind::TimedOutAfterJump { is_early: length < configured },
     };
     let reason = event.branches().find_map(|branch| match branch {
         Branch::MonMonmap | Branch::Dispatch6 | Branch::Reply2 => Some(ProbeReason::NewMonmap),
