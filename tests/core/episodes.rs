@@ -141,14 +141,31 @@ fn the_caption_describes_a_sync() {
 }
 
 #[test]
-fn the_headline_stays_while_faults_recur() {
-    let mut player = played("monitors 3; every 20s from 10s to 600s kill c then restart c after 4s", 60);
-    let mut phases = Phases::new(&player);
-    let shown = oracle::screen_text(&player, &mut phases);
-    assert!(shown.starts_with("Repeated elections"), "{shown}");
-    for _ in 0..60 {
-        player.advance_to(player.now() + Span::from_secs(1));
-        assert_eq!(oracle::screen_text(&player, &mut phases), shown);
+fn the_text_stays_while_faults_recur_and_names_those_that_persist() {
+    let flap = "every 10s from 30s to 600s cut d - e then heal after 5s";
+    for (fault, repetition, outcome, persistent) in [
+        (
+            "kill e",
+            "every 20s from 10s to 600s kill c then restart c after 4s",
+            Outcome::RepeatedElections,
+            "mon.e is down.",
+        ),
+        ("cut a - b", "every 30s from 10s to 600s restart e", Outcome::RepeatedElections, "mon.a and mon.b is cut."),
+        ("kill a b c", flap, Outcome::NoQuorum, "mon.c are down."),
+        ("kill c", flap, Outcome::Quorum, "mon.c is down."),
+    ] {
+        let mut player = played(&format!("monitors 5; at 10s {fault}; {repetition}"), 90);
+        let mut phases = Phases::new(&player);
+        let shown = oracle::screen_text(&player, &mut phases);
+        let episode = phases.episodes.current(&player).expect("an episode");
+        assert_eq!(episode.outcome(), outcome, "{fault}");
+        for text in [&shown, &episode.text(&player, Lang::En).latest(Lang::En)] {
+            assert!(text.contains(&format!("{persistent} The scenario keeps repeating")), "{text}");
+        }
+        for _ in 0..60 {
+            player.advance_to(player.now() + Span::from_secs(1));
+            assert_eq!(oracle::screen_text(&player, &mut phases), shown);
+        }
     }
 }
 

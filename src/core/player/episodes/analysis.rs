@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::Entry;
 use super::boundaries::truncate_script;
 use super::conclusion::{Conclusion, EndState, Outcome};
-use super::forecast::Forecast;
+use super::forecast::{Forecast, persistent_faults};
 use super::observer::Observer;
 use super::selection::select_steps;
 use super::step::Step;
@@ -128,7 +128,7 @@ impl AnalysisJob {
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional: forecast.is_random,
-            has_recurring_faults: forecast.has_recurring_faults(),
+            persistent_faults: forecast.has_recurring_faults().then(|| persistent_faults(&self.run)),
             has_uncommitted_request: has_uncommitted_request(actions, before, after),
         };
         let mut phases = self.observer.classifier.phases();

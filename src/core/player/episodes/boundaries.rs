@@ -9,7 +9,7 @@ use crate::scenario::{By, Scripted};
 use crate::sim::{Event, EventKind};
 
 /// How many script entries apart two repetitions of an action can be.
-const MAX_REPETITION_DISTANCE: usize = 64;
+pub(super) const MAX_REPETITION_DISTANCE: usize = 64;
 /// Slower repetitions leave enough time to explain each.
 const MAX_FOLDED_PERIOD: Span = Span::from_secs(60);
 

@@ -41,8 +41,8 @@ pub struct Conclusion {
     pub had_election: bool,
     /// Whether random loss or latency can change the outcome at any time.
     pub is_provisional: bool,
-    /// Whether periodic actions keep changing the faults.
-    pub has_recurring_faults: bool,
+    /// If periodic actions keep changing the faults, the ones that stay in force.
+    pub persistent_faults: Option<Vec<Fault>>,
     /// Whether an action requested a change that was not committed.
     pub has_uncommitted_request: bool,
 }
@@ -147,12 +147,14 @@ impl EndState {
     pub(super) fn new(outcome: Outcome, forecast: &Forecast) -> Self {
         let (world, evidence) = (&forecast.run.world, &forecast.evidence);
         let finder = CauseFinder { world, evidence, faults: world.faults() };
+        // Under recurring faults, the final state shows only one moment of the cycle, so it establishes no cause.
+        let is_cyclic = forecast.has_recurring_faults();
         match (outcome, world.serving()) {
             (Outcome::Quorum, Some(leader)) => Self::Quorum(finder.quorum(world.monitor(leader))),
-            (Outcome::NoQuorum, _) => Self::NoQuorum(finder.obstacle()),
+            (Outcome::NoQuorum, _) => Self::NoQuorum(finder.obstacle().filter(|_| !is_cyclic)),
             (Outcome::RepeatedElections, _) => Self::RepeatedElections {
                 winners: evidence.winners,
-                cause: finder.storm_cause().filter(|_| !forecast.has_recurring_faults()),
+                cause: finder.storm_cause().filter(|_| !is_cyclic),
             },
             _ => Self::Undecided,
         }

@@ -1,13 +1,14 @@
 //! Simulates a cluster without further actions until its outcome is known, and collects evidence for the cause.
 
 use super::MonSet;
+use super::boundaries::MAX_REPETITION_DISTANCE;
 use super::conclusion::Outcome;
 use super::fault::Fault;
 use crate::mon::paxos::Phase as PaxosPhase;
 use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Time, Timer};
 use crate::player::Player;
 use crate::sim::network::all_links;
-use crate::sim::{Action, Event, EventKind, World};
+use crate::sim::{Action, Event, EventKind, Trace, World};
 
 /// The number of simulation steps after which the outcome is left undecided.
 const MAX_STEPS: usize = 600_000;
@@ -43,6 +44,18 @@ pub(super) fn uses_scores(world: &World) -> bool {
 /// Returns how long a cluster must go without a victory for its elections to count as over.
 pub(super) fn quiet_period(world: &World) -> Span {
     Span(longest_timeout(world).0 * QUIET_TIMEOUTS * if uses_scores(world) { SCORE_DRIFT_FACTOR } else { 1 })
+}
+
+/// Returns the faults that the coming repetitions of periodic actions leave in force.
+pub(super) fn persistent_faults(run: &Player) -> Vec<Fault> {
+    let (mut world, mut faults) = (run.world.clone(), run.world.faults());
+    for entry in run.script()[run.applied_action_count()..].iter().take(MAX_REPETITION_DISTANCE) {
+        if !faults.is_empty() && world.act(&entry.action, 0, &mut Trace::off()).is_ok() {
+            let remaining = world.faults();
+            faults.retain(|fault| remaining.contains(fault));
+        }
+    }
+    faults
 }
 
 /// Returns whether a backward clock jump has made a running monitor's timer longer than `timeout`.
@@ -81,6 +94,10 @@ impl Condition {
             membership: (up, world.newest_map().map_or(0, |map| map.epoch)),
         }
     }
+
+    const fn outcome(&self) -> Outcome {
+        if self.leader.is_some() { Outcome::Quorum } else { Outcome::NoQuorum }
+    }
 }
 
 /// What the monitors kept doing after their first reactions.
@@ -115,6 +132,8 @@ pub(super) struct Forecast {
     changed_at: Time,
     changed_event: u32,
     membership_event: u32,
+    /// The time and event of the last victory, or the last change of the working leader.
+    leader_change: (Time, u32),
     /// The first expiry of a probe or election timer since the last change.
     failed_round_event: Option<u32>,
     second_victory_event: Option<u32>,
@@ -139,6 +158,7 @@ impl Forecast {
             changed_at: world.now(),
             changed_event: world.last_event(),
             membership_event: 0,
+            leader_change: (world.now(), world.last_event()),
             failed_round_event: None,
             second_victory_event: None,
             last_victory: None,
@@ -156,13 +176,14 @@ impl Forecast {
                 return Some(Outcome::RepeatedElections);
             }
             if self.run.now() > self.deadline() {
-                return Some(Outcome::Undecided);
+                let is_steady = self.run.now().since(self.leader_change.0) > self.quiet_period;
+                return Some(if is_steady { self.condition.outcome() } else { Outcome::Undecided });
             }
         } else if let Some(next_at) = self.run.next_at().filter(|_| has_delayed_timer(&self.run.world, self.timeout)) {
             // The reaction has yet to start.
             (self.start, self.changed_at) = (next_at, next_at);
         } else if self.run.next_at().is_none_or(|at| self.has_lasted_until(at)) {
-            return Some(if self.condition.leader.is_some() { Outcome::Quorum } else { Outcome::NoQuorum });
+            return Some(self.condition.outcome());
         }
         self.step_count += 1;
         let had_recurring_faults = self.has_recurring_faults();
@@ -175,6 +196,9 @@ impl Forecast {
         let previous = std::mem::replace(&mut self.condition, Condition::new(&self.run));
         if previous != self.condition || had_recurring_faults {
             (self.changed_at, self.changed_event, self.failed_round_event) = (world.now(), world.last_event(), None);
+        }
+        if (previous.victories, previous.leader) != (self.condition.victories, self.condition.leader) {
+            self.leader_change = (world.now(), world.last_event());
         }
         if previous.membership != self.condition.membership {
             (self.membership_event, self.quiet_period) = (world.last_event(), quiet_period(world));
@@ -245,6 +269,7 @@ impl Forecast {
             Outcome::RepeatedElections | Outcome::Undecided if self.has_recurring_faults() => {
                 self.second_victory_event.unwrap_or(self.start_event)
             }
+            _ if self.has_recurring_faults() => self.leader_change.1,
             Outcome::Quorum => self.changed_event,
             Outcome::NoQuorum => self.failed_round_event.unwrap_or(self.changed_event),
             Outcome::RepeatedElections | Outcome::Undecided => {

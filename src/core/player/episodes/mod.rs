@@ -147,7 +147,7 @@ impl Episodes {
 
     fn stuck_episode(&self, player: &Player) -> Option<u32> {
         let episode = self.current(player).filter(|episode| episode.outcome().is_stuck())?;
-        (!episode.conclusion?.has_recurring_faults).then_some(episode.first_event)
+        episode.conclusion?.persistent_faults.is_none().then_some(episode.first_event)
     }
 
     fn begun_count(&self, player: &Player) -> usize {

@@ -106,7 +106,7 @@ pub struct Focus {
     /// The outcome of the current episode, once it has concluded.
     pub outcome: Outcome,
     pub faults: Vec<Fault>,
-    /// Whether the episode has concluded, and periodic actions keep changing `faults`.
+    /// Whether periodic actions keep causing other faults than `faults`.
     pub has_recurring_faults: bool,
 }
 
@@ -294,8 +294,10 @@ impl Phases {
         let episode = self.episodes.current(player);
         let outcome = episode.map(|episode| episode.outcome()).unwrap_or_default();
         // Monitors that have yet to start are not faulty.
-        let faults = episode.map(|_| player.world.faults()).unwrap_or_default();
-        let has_recurring_faults = episode.and_then(|it| it.conclusion).is_some_and(|it| it.has_recurring_faults);
+        let mut faults = episode.map(|_| player.world.faults()).unwrap_or_default();
+        let persistent_faults = episode.and_then(|episode| episode.conclusion?.persistent_faults.as_ref());
+        faults.retain(|fault| persistent_faults.is_none_or(|persistent| persistent.contains(fault)));
+        let has_recurring_faults = persistent_faults.is_some();
         Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new(), outcome, faults, has_recurring_faults }
     }
 }

@@ -33,13 +33,16 @@ impl ConclusionText {
 impl Names<'_> {
     pub(super) fn conclusion_text(&self, episode: &Episode<'_>, conclusion: &Conclusion) -> ConclusionText {
         let (lang, player) = (self.lang, self.player);
+        // While faults recur, the details of an outcome hold for only part of each cycle.
+        let is_cyclic = conclusion.persistent_faults.is_some();
         let (summary, mut sentences) = match &conclusion.result {
+            EndState::Quorum(quorum) if is_cyclic => (self.quorum_summary(quorum, conclusion), Vec::new()),
             EndState::Quorum(quorum) => {
                 (self.quorum_summary(quorum, conclusion), self.explain_quorum(quorum, episode, conclusion))
             }
             EndState::NoQuorum(obstacle) => (Phrase::EndNoQuorum.into(), self.explain_obstacle(obstacle.as_ref())),
             EndState::RepeatedElections { winners, cause } => {
-                let mut sentences = self.explain_storm(*winners, cause.as_ref());
+                let mut sentences = if is_cyclic { Vec::new() } else { self.explain_storm(*winners, cause.as_ref()) };
                 if episode.end.is_none_or(|end| player.now() < end) {
                     let count = u64::from(player.world().victories() - conclusion.prior_victories);
                     let elapsed = Span(player.now().since(episode.start).0.next_multiple_of(Span::from_secs(1).0));
@@ -51,7 +54,9 @@ impl Names<'_> {
             EndState::Undecided => (Phrase::EndUndecided.into(), vec![lang.owned(Phrase::EndWorkLimit)]),
         };
         sentences.extend(conclusion.has_uncommitted_request.then(|| lang.owned(Phrase::EndUncommitted)));
-        sentences.extend(conclusion.has_recurring_faults.then(|| lang.owned(Phrase::EndRecurring)));
+        if let Some(faults) = &conclusion.persistent_faults {
+            sentences.extend([self.faults(faults), lang.owned(Phrase::EndRecurring)]);
+        }
         // Chance cannot supply a missing majority.
         let is_certain = matches!(
             conclusion.result,

@@ -180,7 +180,7 @@ pub(crate) fn sentence(clause: &str, lang: Lang) -> String {
 }
 
 /// Joins sentences. A Chinese period is not followed by a space.
-fn join_sentences(sentences: &[String]) -> String {
+pub(super) fn join_sentences(sentences: &[String]) -> String {
     let mut text = String::new();
     for sentence in sentences.iter().filter(|sentence| !sentence.is_empty()) {
         if text.ends_with('.') {

@@ -4,7 +4,7 @@ use super::scene::Scene;
 use crate::mon::{State, Time};
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::phases::PhaseKind;
-use crate::view::episodes::describe_faults;
+use crate::view::episodes::{describe_faults, join_sentences};
 use crate::view::verdict::{Verdict, lacks_majority, leader_headline, membership_line, verdict};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 
@@ -15,11 +15,9 @@ pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         return verdict;
     }
     let name_of = |mon| scene.mon(mon).map_or("?", |mon| mon.name.as_str());
-    let faults = if scene.focus.has_recurring_faults {
-        lang.plain(Phrase::EndRecurring)
-    } else {
-        Line::plain(describe_faults(&scene.focus.faults, &name_of, lang))
-    };
+    let mut sentences = vec![describe_faults(&scene.focus.faults, &name_of, lang)];
+    sentences.extend(scene.focus.has_recurring_faults.then(|| lang.owned(Phrase::EndRecurring)));
+    let faults = Line::plain(join_sentences(&sentences));
     let with_faults = |headline, count| Verdict { headline, count, line: faults.clone(), since: Line::default() };
     match (scene.focus.outcome, scene.leader.and_then(|leader| scene.mon(leader))) {
         (Outcome::RepeatedElections, _) => {
