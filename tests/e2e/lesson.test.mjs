@@ -157,6 +157,15 @@ test("a second click on Continue does not choose the answer that has appeared un
     await button("Just show me").waitFor({ state: "detached" });
   }));
 
+test("an election storm between steps stays slow enough to watch", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const text = 'monitors 5\nat 10s cut a - b\nnote 50s "A storm."\nask 150s "Who leads?" 0* 1';
+    await page.open(`#s=${encodeURIComponent(text)}`);
+    await lessonOf(page).goOn.click();
+    await page.advance(2_000);
+    assert.ok(Math.abs((await page.now()) - 60_000) < 1_000, String(await page.now()));
+  }));
+
 test("idle time between steps is short, also after the first step", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?src=course/02-count-the-seats/lesson.en.txt");

@@ -2,7 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 
-use monscope_core::internal::LeadIn;
+use monscope_core::internal::{LeadIn, Outcome};
 use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -235,7 +235,12 @@ impl RunState {
     pub(super) fn story_speedup(&self, is_stepped: bool) -> Option<u64> {
         let speedup = self.with_lesson(Lesson::idle_speedup)?;
         let mut runs = self.weak_self.upgrade().map(RunHandle).into_iter().chain(self.second());
-        let is_idle = |run: RunHandle| run.phases(|phases, player| phases.is_idle(player));
+        let is_idle = |run: RunHandle| {
+            run.phases(|phases, player| {
+                let outcome = phases.episodes.current(player).map(|episode| episode.outcome());
+                phases.is_idle(player) && outcome != Some(Outcome::RepeatedElections)
+            })
+        };
         Some(if !is_stepped && !self.playback.is_real_time.get() && runs.all(is_idle) { speedup } else { 1 })
     }
 
