@@ -119,3 +119,27 @@ test("the current episode stays in view when the window narrows", () =>
       return box && box.x >= 0 && box.x + box.width <= 360;
     }, "the chip is in view");
   }));
+
+test("Why keeps its conclusion in view until the reader opens an earlier episode", () =>
+  withPage({}, async (page) => {
+    const expectInView = (part, description) =>
+      page.until(async () => {
+        const [box, panel] = [await part.boundingBox(), await why(page).boundingBox()];
+        return box.y >= panel.y - 1 && box.y + box.height <= panel.y + panel.height + 1;
+      }, description);
+    await open(page, "monitors 5; at 10s kill a; at 40s kill b", 90);
+    const conclusion = why(page).getByText(/^mon\.c leads,/);
+    await conclusion.waitFor();
+    await page.page.setViewportSize({ width: 1000, height: 600 });
+    await page.settle();
+    await expectInView(conclusion, "the conclusion is in view in a smaller window");
+
+    await page.button("Explain the latest event").click();
+    await why(page).getByRole("button", { name: /steps/ }).click();
+    await expectInView(conclusion, "the conclusion is in view after the event details");
+
+    const earlier = why(page).getByText(/kill.*mon\.a.*mon\.b leads/);
+    await earlier.click();
+    await page.settle();
+    await expectInView(earlier, "the start of the earlier episode is in view");
+  }));

@@ -71,6 +71,26 @@ function enlarge(element) {
   for (const page of pages) page.style.zoom = String(zoom);
 }
 
+/**
+ * Records how far the panels are scrolled, because the browser resets them when a page moves the element.
+ * @param {ShadowRoot} root
+ * @returns {() => void} A function that restores the offsets.
+ */
+function trackScrollOffsets(root) {
+  /** @type {WeakMap<Element, ScrollToOptions>} */
+  const offsets = new WeakMap();
+  /** @param {Event} event */
+  const record = ({ target }) => {
+    if (target instanceof Element) offsets.set(target, { left: target.scrollLeft, top: target.scrollTop });
+  };
+  root.addEventListener("scroll", record, { capture: true });
+  return () => {
+    for (const element of root.querySelectorAll("*")) {
+      if (offsets.has(element)) element.scrollTo(offsets.get(element));
+    }
+  };
+}
+
 class MonScope extends Base {
   #lifecycle = new Lifecycle(this, {
     room,
@@ -85,12 +105,14 @@ class MonScope extends Base {
   #source;
   /** Counts updates, so that only the latest one takes effect. */
   #updates = 0;
+  #restoreScrollOffsets = trackScrollOffsets(this.shadowRoot);
 
   get cluster() {
     return this.#lifecycle.session?.cluster ?? null;
   }
 
   connectedCallback() {
+    this.#restoreScrollOffsets();
     if (this.hasAttribute("from-address")) this.#lifecycle.start();
     else this.#lifecycle.connect();
   }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::PanelEntry;
 use super::event_details::{EventDetails, select_event};
-use crate::page::browser::use_element;
+use crate::page::browser::{SizeObserver, use_element};
 use crate::page::stage::{prose, svg};
 use crate::page::state::{Change, PageHandle, UpdateRate, use_page, use_run, use_run_at};
 
@@ -52,11 +52,13 @@ fn WhyView() -> Html {
     let root = use_node_ref();
     // Keep the latest text in view. Only the panel scrolls, because on a phone the cluster is above it.
     let progress = current.as_ref().map(|it| (it.start, it.steps.len(), it.conclusion.is_some()));
-    use_element(&root, (progress, repair_label(page)), |root: Element| {
-        root.set_scroll_top(root.scroll_height());
+    let shows_details = *follows_events || page.selected_event.is_some();
+    use_element(&root, (progress, repair_label(page), shows_details), |root: Element| {
+        // Observe the parent, because opening an earlier episode can add a scrollbar, which resizes the panel.
+        SizeObserver::new(&root.parent_element()?, move || root.set_scroll_top(root.scroll_height()))
     });
 
-    if *follows_events || page.selected_event.is_some() {
+    if shows_details {
         return html! { <EventDetails on_close={set_following(false)} /> };
     }
     let Some(EpisodeText { start, title, steps, conclusion }) = &current else {
