@@ -76,6 +76,8 @@ test("one clock drives both runs, whichever timeline moves it", () =>
     };
     // Only the second run has an election this early.
     await timeline(page, "mon_lease 2s").press("PageUp");
+    await page.until(async () => (await page.now()) > 13_000, "playback starts");
+    await page.expectVisible(page.button("Play"));
     assert.ok((await page.now()) > 13_000 && (await page.now()) < 17_000);
     await expectAligned();
     await timeline(page, "mon_lease 5s").press("Home");

@@ -143,3 +143,21 @@ test("Why keeps its conclusion in view until the reader opens an earlier episode
     await page.settle();
     await expectInView(earlier, "the start of the earlier episode is in view");
   }));
+
+test("the timeline's PageUp and PageDown stop where N and B do", () =>
+  withPage({ reducedMotion: "reduce" }, async (page) => {
+    await open(page, "monitors 5; at 10s kill a", 30);
+    const timeline = page.region.getByRole("slider", { name: "Timeline" });
+    const stopsOf = async (back, next) => {
+      await timeline.press("End");
+      const stops = [];
+      for (const key of [back, back, back, back, next]) {
+        await timeline.press(key);
+        stops.push(await page.now());
+      }
+      return stops;
+    };
+    const stops = await stopsOf("b", "n");
+    assert.equal(new Set(stops).size, 4);
+    assert.deepEqual(await stopsOf("PageDown", "PageUp"), stops);
+  }));

@@ -163,7 +163,8 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
     assert.equal(new Set(lines).size, lines.length);
 
     await page.region.press("Space");
-    await page.region.getByRole("slider", { name: "Timeline" }).press("PageDown");
+    // The first press returns to the conclusion, and the second to the step before it.
+    for (const key of ["PageDown", "PageDown"]) await page.region.getByRole("slider", { name: "Timeline" }).press(key);
     await hear("declared victory in epoch 6");
     page.assertNoComplaints();
   }));

@@ -91,11 +91,8 @@ fn is_timeline_key(target: &Element, key: &str) -> bool {
 /// Runs the shortcut for an uppercase `letter`. Returns whether the key was handled.
 fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, has_shift: bool) -> bool {
     match letter {
-        "N" if !page.run.is_recorded() => page.run.skip_step(Direction::Forward),
-        "B" if !page.run.is_recorded() => page.run.skip_step(Direction::Back),
-        // A recording has no phases.
-        "N" => page.run.skip(Stride::Election, Direction::Forward),
-        "B" => page.run.skip(Stride::Election, Direction::Back),
+        "N" => page.run.skip_step(Direction::Forward),
+        "B" => page.run.skip_step(Direction::Back),
         // The remaining shortcuts act on the simulation, so they apply only in the run view.
         _ if page.view != View::Run => return false,
         PRESENTER_MODE_KEY => page.dispatch(Change::SetPresenting(!page.is_presenting)),

@@ -157,13 +157,13 @@ fn event_buttons(page: &PageHandle, play_button: Option<Html>) -> Html {
         <div class="moves">
             { step(Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
             if page.run.is_recorded() {
-                { step(Phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip(Stride::Election, Direction::Back)) }
+                { step(Phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip_step(Direction::Back)) }
             }
             { step(Phrase::TimeStepBack, ",", icon::STEP_BACK, |run| run.skip(Stride::Event, Direction::Back)) }
             { for play_button }
             { step(Phrase::TimeStep, ".", icon::STEP, |run| run.skip(Stride::Event, Direction::Forward)) }
             if page.run.is_recorded() {
-                { step(Phrase::TimeNext, "N", icon::NEXT, |run| run.skip(Stride::Election, Direction::Forward)) }
+                { step(Phrase::TimeNext, "N", icon::NEXT, |run| run.skip_step(Direction::Forward)) }
             }
         </div>
     }

@@ -5,7 +5,7 @@ use monscope_core::internal::{EpisodeView, Phases};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::text::Lang;
-use monscope_core::view::Direction;
+use monscope_core::view::{Direction, Stride};
 
 use super::{RunHandle, RunState};
 use crate::page::browser::prefers_reduced_motion;
@@ -33,6 +33,10 @@ impl RunHandle {
 
     /// Plays to the next step and pauses, or jumps to the previous one.
     pub fn skip_step(&self, direction: Direction) {
+        // A recording has no episodes.
+        if self.is_recorded() {
+            return self.skip(Stride::Election, direction);
+        }
         if direction == Direction::Back {
             return self.pause_at(self.phases(|phases, player| phases.episodes.previous_stop(player)));
         }
