@@ -32,6 +32,12 @@ impl Figure {
         self.0.follow_link(link);
     }
 
+    /// Call this when the links may have changed, and before `follow`.
+    #[wasm_bindgen(js_name = refreshLinks)]
+    pub fn refresh_links(&self) -> bool {
+        self.0.refresh_links()
+    }
+
     pub fn highlight(&self, link: Option<HtmlElement>) {
         self.0.highlight(link.as_ref());
     }

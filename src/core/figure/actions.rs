@@ -1,10 +1,45 @@
 //! Parses and labels the actions, such as killing a monitor, that a reader can trigger in an embedded figure.
 
+use super::spec::attribute_error;
 use crate::mon::MonId;
-use crate::scenario::{Action, DocError, Scenario, read_change};
-use crate::text::Lang;
+use crate::scenario::format::{read, text};
+use crate::scenario::{Action, DocError, MonSpec, Scenario, read_change};
+use crate::text::{Lang, Phrase};
 use crate::view::episodes::capitalize;
 use crate::view::verdict::{self, Telling};
+
+/// How many words of an invalid action are searched for the start of a second action.
+const MAX_SEARCHED_WORDS: usize = 40;
+
+/// Splits an attribute at semicolons. An item may be wrapped over several lines.
+pub(super) fn split_list(list: &str) -> impl Iterator<Item = String> {
+    list.split([';', '；']).map(str::trim).filter(|item| !item.is_empty()).map(|item| item.replace(['\r', '\n'], " "))
+}
+
+/// Adds the monitors that `boot` and `add` actions introduce, as they would in the scenario itself.
+pub(super) fn introduce_monitors(actions_text: &str, scenario: &mut Scenario) {
+    for action in split_list(actions_text).filter(|action| !lacks_separator(action)) {
+        // `parse_actions` reports any error.
+        if let Ok(monitors) = monitors_after(&action, scenario) {
+            scenario.monitors = monitors;
+        }
+    }
+}
+
+fn monitors_after(action: &str, scenario: &Scenario) -> Result<Vec<MonSpec>, DocError> {
+    read::extend_monitors(&text::parse_for(&statement(action), scenario)?, &scenario.monitors)
+}
+
+fn statement(action: &str) -> String {
+    ["at 0s ", action].concat()
+}
+
+/// Returns whether the text reads as two actions.
+fn lacks_separator(action: &str) -> bool {
+    let is_action = |part: &str| text::has_valid_syntax(&statement(part.trim_end_matches(',')));
+    let mut spaces = action.match_indices(' ').take(MAX_SEARCHED_WORDS);
+    spaces.any(|(index, _)| is_action(&action[..index]) && is_action(&action[index..]))
+}
 
 /// Parses actions that are separated by semicolons.
 pub(super) fn parse_actions(
@@ -13,9 +48,15 @@ pub(super) fn parse_actions(
     scenario: &Scenario,
 ) -> Result<Vec<Action>, DocError> {
     let mut actions = Vec::new();
-    for text in actions_text.split([';', '；']).filter(|text| !text.trim().is_empty()) {
-        let change = read_change(&["at 0s ", text].concat(), scenario);
-        let change = change.map_err(|error| error.with_path(attribute_name.to_owned()))?;
+    for action in split_list(actions_text) {
+        let change = read_change(&statement(&action), scenario).map_err(|error| {
+            // A monitor may be unknown because it could not be added.
+            let mut message = monitors_after(&action, scenario).err().unwrap_or(error).said.clone();
+            if lacks_separator(&action) {
+                message = Phrase::FigureNoSeparator.into();
+            }
+            attribute_error(attribute_name, message)
+        })?;
         actions.extend(change.action().map(|(_, action)| action.clone()));
     }
     Ok(actions)

@@ -1,22 +1,14 @@
 //! The time range that an embedded figure plays, divided into election phases for its scrubber (seek bar).
 
+use super::ending::Ending;
 use super::spec::{FigureSpec, last_scripted_time};
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::By;
 use crate::text::Lang;
-
-/// How long a clip continues after the cluster has settled, so that the first leases have arrived.
-const TAIL_DURATION: Span = Span::from_secs(1);
-
-/// The length of a clip in which nothing happens. It includes two lease renewals.
-const IDLE_CLIP_DURATION: Span = Span::from_secs(6);
-
-/// Maximum election rounds to wait for the cluster to settle.
-const MAX_ROUNDS: usize = 10;
-/// The number of election rounds that a clip keeps if the cluster does not settle.
-const UNSETTLED_ROUNDS_SHOWN: usize = 3;
+use crate::view::note;
+use crate::view::wording::Line;
 
 /// Maximum number of phases that get their own segment. The rest of a longer clip is one segment.
 const MAX_SEGMENTS: usize = 96;
@@ -56,35 +48,33 @@ pub struct Clip(Vec<ClipSegment>);
 
 impl Clip {
     /// Creates a clip of the time range in `spec`. If the reader has applied an action, the clip instead runs from the
-    /// last such action until the cluster settles.
+    /// last such action to its conclusion.
     pub fn new(spec: &FigureSpec, player: &Player) -> Self {
-        if let Some(entry) = player.script().iter().rfind(|entry| entry.by == By::User) {
-            return Self::from_range(player, entry.at, entry.at, true);
-        }
-        Self::from_range(
-            player,
-            spec.from,
-            spec.to.unwrap_or(last_scripted_time(player).max(spec.from)),
-            spec.to.is_none(),
-        )
+        let (start, ending) = bounds(spec, player);
+        Self::from_range(player, start, ending.at)
     }
 
-    /// The same clip, extended to include `at`.
-    pub fn extended_to(&self, at: Time, spec: &FigureSpec, player: &Player) -> Self {
-        let start = if at > self.start() { self.start() } else { spec.from.min(at) };
-        Self::from_range(player, start, self.end().max(at), false)
+    /// Like [`Self::new`], but extended to include `at`.
+    pub(super) fn including(spec: &FigureSpec, player: &Player, at: Time) -> Self {
+        let (start, ending) = bounds(spec, player);
+        Self::from_range(player, if at > start { start } else { spec.from.min(at) }, ending.at.max(at))
     }
 
-    /// Builds a clip from `start` to `until`. If `until_settled` is set, the clip continues past `until` until the
-    /// cluster's state stops changing.
-    fn from_range(player: &Player, start: Time, until: Time, until_settled: bool) -> Self {
-        let next_action_at = player.script().iter().map(|entry| entry.at).find(|at| *at > until);
+    /// Like [`Self::new`], but extended to include a phase. Also returns that phase, and the time of its final frame.
+    pub(super) fn with_phase(spec: &FigureSpec, player: &Player, kind: PhaseKind) -> Option<(Self, ClipSegment, Time)> {
+        let (start, ending) = bounds(spec, player);
+        let clip = Self::from_range(player, start, ending.search_limit);
+        let segment = clip.find_phase(kind)?;
+        let stop = clip.final_frame_time(segment);
+        Some((clip.ending_at(ending.at.max(segment.end)), segment, stop))
+    }
+
+    fn from_range(player: &Player, start: Time, until: Time) -> Self {
         let mut player = player.clone();
         player.seek(start);
         let mut phases = Phases::new(&player);
         let event_limit = player.world().last_event().saturating_add(MAX_EVENTS);
         let mut clip = Self(Vec::new());
-        let mut extra_round_starts = Vec::new();
         while clip.0.len() < MAX_SEGMENTS && player.world().last_event() < event_limit {
             phases.update(&player);
             let phase_index = phases.current_index(&player);
@@ -96,19 +86,7 @@ impl Clip {
             let starts_round = phases.round_indices(phase_index).start == phase_index;
             clip.push_segment(Some(phase), now, end, starts_round);
             if end > until {
-                if !until_settled {
-                    return clip.ending_at(until);
-                }
-                if phase.kind.is_steady() && phase.end.is_none_or(|end| next_action_at.is_some_and(|at| at <= end)) {
-                    let tail_duration =
-                        if until == start && clip.0.len() == 1 { IDLE_CLIP_DURATION } else { TAIL_DURATION };
-                    let end_limit = next_action_at.filter(|at| *at > now).map_or(end, |at| end.min(at));
-                    return clip.ending_at((now.max(until) + tail_duration).min(Time(end_limit.0 - 1)));
-                }
-                extra_round_starts.extend((starts_round && !phase.kind.is_steady()).then_some(now));
-                if extra_round_starts.len() > MAX_ROUNDS {
-                    break;
-                }
+                break;
             }
             match phase.end {
                 Some(_) => phases.seek_next(&mut player),
@@ -118,8 +96,7 @@ impl Clip {
         if clip.end() < until {
             clip.push_segment(None, clip.end(), until, true);
         }
-        let end = extra_round_starts.get(UNSETTLED_ROUNDS_SHOWN).map_or(clip.end(), |at| Time(at.0.saturating_sub(1)));
-        clip.ending_at(end)
+        clip.ending_at(until)
     }
 
     fn push_segment(&mut self, phase: Option<Phase>, start: Time, end: Time, starts_round: bool) {
@@ -161,7 +138,7 @@ impl Clip {
     }
 
     /// Returns the first segment of this kind, preferring election rounds that produced a leader.
-    pub fn find_phase(&self, kind: PhaseKind) -> Option<ClipSegment> {
+    fn find_phase(&self, kind: PhaseKind) -> Option<ClipSegment> {
         let has_victory = |round_index| {
             self.0.iter().any(|segment| segment.round_index == round_index && segment.kind == Some(PhaseKind::Victory))
         };
@@ -175,7 +152,7 @@ impl Clip {
     /// Returns the time at which to stop after playing one phase: usually just before its end, while its messages are
     /// still visible. A phase whose result appears only at its end, such as a timeout or the last vote, is played in
     /// full.
-    pub fn final_frame_time(&self, segment: ClipSegment) -> Time {
+    fn final_frame_time(&self, segment: ClipSegment) -> Time {
         match (segment.kind, self.0[self.index_at(segment.end)].kind) {
             (Some(PhaseKind::Detect | PhaseKind::Commit), _) | (Some(PhaseKind::Vote), Some(PhaseKind::Wait)) => {
                 segment.end
@@ -213,6 +190,11 @@ impl Clip {
         self.0.iter().map(ClipSegment::weight).sum::<u64>() as f64
     }
 
+    /// Returns the author's current note, or else the caption of the current episode.
+    pub fn caption(&self, player: &Player, phases: &Phases, lang: Lang) -> Line {
+        self.note(player, lang).map_or_else(|| phases.caption(player, lang), note::line)
+    }
+
     /// Returns the author's note to show now. A note is hidden once its phase ends or the reader acts.
     pub fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
         let note_index = player.step_told().filter(|_| player.by_hand() == 0)?;
@@ -224,5 +206,13 @@ impl Clip {
         let is_current = note_time >= self.0[segment_index].phase_start
             || note_index == 0 && segment_index == 0 && is_before_first_action();
         is_current.then(|| player.scenario().note_in(note_index, lang))
+    }
+}
+
+fn bounds(spec: &FigureSpec, player: &Player) -> (Time, Ending) {
+    match (player.script().iter().rfind(|entry| entry.by == By::User), spec.to) {
+        (Some(action), _) => (action.at, Ending::new(player, action.at, action.at)),
+        (None, Some(to)) => (spec.from, Ending { at: to, search_limit: to }),
+        (None, None) => (spec.from, Ending::new(player, spec.from, last_scripted_time(player).max(spec.from))),
     }
 }

@@ -1,7 +1,9 @@
 //! Reads and validates the scenario and the attributes of a figure.
 
-use super::actions::parse_actions;
-use crate::input::parse_scenario_only;
+use super::actions::{introduce_monitors, parse_actions};
+use super::ending::Ending;
+use super::links::LinkAttributes;
+use crate::input::{mask_secret_keys, parse_scenario_only};
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::lead_in::LeadIn;
@@ -10,7 +12,7 @@ use crate::scenario::format::text::statement_keyword;
 use crate::scenario::links::page_options::{PageOptions, parse_choice, parse_flag};
 use crate::scenario::syntax::{self, quoted};
 use crate::scenario::{Action, By, DocError, Place, Scenario, gallery, limits};
-use crate::text::Phrase;
+use crate::text::{Phrase, Said};
 
 /// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the
 /// figure.
@@ -34,14 +36,21 @@ pub struct FigureSpec {
     pub to: Option<Time>,
     pub should_loop: bool,
     pub autoplay: bool,
+    /// Whether each link starts where the previous one stopped, whatever the reader has done.
+    pub has_steps: bool,
     pub view: FigureView,
     pub actions: Vec<Action>,
 }
 
 impl FigureSpec {
     /// Parses a figure. `text` is the element's content or the file at its `src`, and `get_attribute` looks up an
-    /// attribute by name.
-    pub fn parse(text: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Result<Self, DocError> {
+    /// attribute by name. `links` are in document order; they can add monitors and affect the default start.
+    pub fn parse(
+        text: &str,
+        get_attribute: &dyn Fn(&str) -> Option<String>,
+        links: &[LinkAttributes],
+    ) -> Result<Self, DocError> {
+        let get_attribute = |name: &str| get_attribute(name).map(without_secrets);
         let mut options = PageOptions::default();
         for name in ["scenario", "seed", "autoplay", "theme"] {
             get_attribute(name).map_or(Ok(()), |value| options.set(name, &value))?;
@@ -49,14 +58,22 @@ impl FigureSpec {
         if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
             return Err(attribute_error(name, Phrase::FigureForeignAttribute));
         }
-        let scenario = load_scenario(text, &options)?;
+        let mut scenario = load_scenario(text, &options)?;
+        let buttons = get_attribute("actions").unwrap_or_default();
+        for actions in links.iter().filter_map(|link| link.actions.as_ref()).chain([&buttons]) {
+            introduce_monitors(actions, &mut scenario);
+        }
+        let has_steps = get_attribute("steps").map_or(Ok(false), |value| parse_flag("steps", &value))?;
+        let first_step = links.iter().find(|link| has_steps && link.is_step());
+        let starts_with_action = first_step.is_some_and(|step| step.actions.is_some());
         let parse_time_attribute = |name| get_attribute(name).map(|value| parse_time(name, &value)).transpose();
         let (from, to, should_loop) =
             match (parse_time_attribute("from")?, parse_time_attribute("to")?, scenario.loops.first()) {
                 (None, None, Some(loop_range)) => (Some(loop_range.from), Some(loop_range.to), true),
                 (from, to, _) => (from, to, false),
             };
-        let default_from = || default_start(&scenario).filter(|start| to.is_none_or(|to| *start < to));
+        let default_from =
+            || default_start(&scenario, starts_with_action).filter(|start| to.is_none_or(|to| *start < to));
         let from = from.or_else(default_from).unwrap_or(Time::ZERO);
         if to.is_some_and(|to| to <= from) {
             return Err(attribute_error("to", Phrase::FigureEmptyRange));
@@ -71,13 +88,14 @@ impl FigureSpec {
             should_loop: get_attribute("loop").map_or(Ok(should_loop), |value| parse_flag("loop", &value))?,
             autoplay: options.autoplay == Some(true),
             view: [FigureView::Cluster, FigureView::Sequence][get_attribute("view").map_or(Ok(0), parse_view)?],
-            actions: parse_actions("actions", &get_attribute("actions").unwrap_or_default(), &scenario)?,
+            actions: parse_actions("actions", &buttons, &scenario)?,
+            has_steps,
             scenario,
         })
     }
 
     /// Creates a player for the unmodified scenario, positioned at the figure's start time.
-    pub(super) fn new_player(&self) -> Player {
+    pub fn new_player(&self) -> Player {
         let mut player = Player::new(self.scenario.clone());
         player.seek(self.from);
         player
@@ -133,20 +151,31 @@ pub(super) fn last_scripted_time(player: &Player) -> Time {
 }
 
 /// Returns a start time that skips the election at startup, or `None` if the scenario is about that election.
-fn default_start(scenario: &Scenario) -> Option<Time> {
+fn default_start(scenario: &Scenario, starts_with_action: bool) -> Option<Time> {
+    let player = Player::new(scenario.clone());
+    let first_action_at = player.script().iter().map(|entry| entry.at).find(|at| *at > Time::ZERO);
+    if starts_with_action && first_action_at.is_none() {
+        // A whole second is easier to read on the clock.
+        return Some(Time(Ending::new(&player, Time::ZERO, Time::ZERO).at.0.next_multiple_of(1_000_000)));
+    }
     if !scenario.notes.is_empty() {
         return LeadIn::for_scenario(scenario).map(|lead_in| lead_in.start);
     }
-    let player = Player::new(scenario.clone());
-    let first_action_at = player.script().iter().find(|entry| entry.at > Time::ZERO)?.at;
+    let first_action_at = first_action_at?;
     let settled_at = Phases::new(&player).all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?.start;
     (settled_at + LEAD_IN_DURATION <= first_action_at).then(|| Time(first_action_at.0 - LEAD_IN_DURATION.0))
+}
+
+/// Masks the secret keys in an attribute, which an error may quote.
+pub(super) fn without_secrets(value: String) -> String {
+    mask_secret_keys(&value).unwrap_or(value)
 }
 
 pub(super) fn parse_time(attribute: &str, value: &str) -> Result<Time, DocError> {
     let time = syntax::parse_time(value).filter(|micros| *micros <= limits::TIME_MAX).map(Time);
     time.ok_or_else(|| {
-        DocError::expected(Place::NOWHERE, quoted(value), Phrase::DocTime).with_path(attribute.to_owned())
+        DocError::expected(Place::NOWHERE, quoted(value), Phrase::DocTimeSuch.with("what", Phrase::DocTime))
+            .with_path(attribute.to_owned())
     })
 }
 
@@ -154,6 +183,6 @@ pub(super) fn check_reachable(attribute: &str, at: Time, player: &mut Player) ->
     if player.seek_on(at, MAX_SEEK_STEPS) { Ok(()) } else { Err(attribute_error(attribute, Phrase::FigureTooLate)) }
 }
 
-pub(super) fn attribute_error(attribute: &str, phrase: Phrase) -> DocError {
-    DocError::new(Place::NOWHERE, phrase).with_path(attribute.to_owned())
+pub(super) fn attribute_error(attribute: &str, message: impl Into<Said>) -> DocError {
+    DocError::new(Place::NOWHERE, message).with_path(attribute.to_owned())
 }

@@ -1,12 +1,17 @@
 //! Tests of figure attributes, clips and prose links.
 
 use super::actions::action_label;
+use super::check::{FigureReport, FindingKind, check_figure};
 use super::clip::Clip;
-use super::links::ProseLink;
+use super::cue::Cue;
+use super::links::LinkAttributes;
 use super::spec::FigureSpec;
 use crate::mon::{MonId, Time};
+use crate::player::Player;
 use crate::player::phases::PhaseKind::{Detect, Probe, Propose, Quorum, Recover, Victory, Vote, Wait};
+use crate::player::phases::Phases;
 use crate::scenario::gallery::GALLERY;
+use crate::scenario::mistakes::has_joined_lines;
 use crate::scenario::{Action, DocError};
 use crate::text::Lang;
 
@@ -17,12 +22,33 @@ fn find_attribute(attributes: Attributes<'_>, name: &str) -> Option<String> {
 }
 
 fn parse_figure(text: &str, attributes: Attributes<'_>) -> Result<FigureSpec, DocError> {
-    FigureSpec::parse(text, &|name| find_attribute(attributes, name))
+    FigureSpec::parse(text, &|name| find_attribute(attributes, name), &[])
 }
 
-fn parse_link(spec: &FigureSpec, attribute: &str, value: &str) -> Result<ProseLink, DocError> {
-    ProseLink::parse(&|name| find_attribute(&[(attribute, value)], name), &spec.scenario)
+fn read_links(links: &[Attributes<'_>]) -> Vec<LinkAttributes> {
+    links.iter().map(|link| LinkAttributes::read(&|name| find_attribute(link, name))).collect()
 }
+
+fn check(text: &str, attributes: Attributes<'_>, links: &[Attributes<'_>]) -> FigureReport {
+    check_figure(text, &|name| find_attribute(attributes, name), &read_links(links), Lang::En)
+}
+
+/// Follows a link as the page does.
+fn click(spec: &FigureSpec, links: &[LinkAttributes], index: usize, player: &mut Player) -> Result<Cue, DocError> {
+    let cue = Cue::new(spec, links, index, player)?;
+    if let Some((scenario, at)) = cue.restore.clone() {
+        *player = Player::new(scenario);
+        player.seek(at);
+    }
+    for action in &cue.actions {
+        player.apply(action.clone()).expect("a valid action");
+    }
+    player.seek(cue.stop);
+    Ok(cue)
+}
+
+const STRETCH: &str = "monitors 5\nedition modern\nstrategy connectivity\ntiebreaker e\n\
+    mon a location dc1\nmon b location dc1\nmon c location dc2\nmon d location dc2\nmon e location dc3\n";
 
 #[test]
 fn clip_after_a_user_action_ends_at_the_new_quorum() -> Result<(), DocError> {
@@ -99,23 +125,134 @@ fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> 
 #[test]
 fn a_link_first_replays_the_actions_of_skipped_links() -> Result<(), DocError> {
     let spec = parse_figure("monitors 5", &[("from", "10s")])?;
-    let (kill_links, vote_link) = ([parse_link(&spec, "data-do", "kill a")?], parse_link(&spec, "data-play", "vote")?);
-    let player_after_kill =
-        vote_link.replacement_player(&kill_links, &spec, &spec.new_player())?.expect("a calm run has no vote");
-    assert_eq!(player_after_kill.snapshot().leader, Some(1));
-    assert!(vote_link.replacement_player(&kill_links, &spec, &player_after_kill)?.is_none());
-    let player_before_kill =
-        parse_link(&spec, "data-play", "30s")?.replacement_player(&[], &spec, &player_after_kill)?;
-    assert_eq!(player_before_kill.map(|player| player.by_hand()), Some(0));
-    let reset_player =
-        kill_links[0].replacement_player(&[], &spec, &player_after_kill)?.expect("mon.a is already down");
-    assert_eq!(reset_player.snapshot().leader, Some(0));
+    let links = read_links(&[&[("data-play", "30s")], &[("data-do", "kill a")], &[("data-play", "vote")]]);
+    let mut player = spec.new_player();
+    assert!(click(&spec, &links, 2, &mut player)?.restore.is_some(), "a calm run has no vote");
+    assert_eq!(player.by_hand(), 1);
+    assert_eq!(click(&spec, &links, 2, &mut player)?.restore, None);
+    assert_eq!(click(&spec, &links, 1, &mut player)?.restore, Some((spec.scenario.clone(), spec.from)));
+    assert_eq!(player.snapshot().leader, Some(1));
+    click(&spec, &links, 0, &mut player)?;
+    assert_eq!(player.by_hand(), 0);
+    assert_eq!(click(&spec, &links, 1, &mut player)?.start, Time::from_ms(30_000));
     Ok(())
 }
 
 #[test]
+fn a_step_starts_where_the_previous_one_stopped_whatever_came_before() -> Result<(), DocError> {
+    let links = read_links(&[
+        &[("data-do", "kill a"), ("data-expect", "leader b quorum b c")],
+        &[("data-play", "vote"), ("data-expect", "leader none; never serving")],
+        &[("data-do", "restart a"), ("data-expect", "leader a")],
+        &[("data-reset", ""), ("data-do", "kill c"), ("data-expect", "quorum a b")],
+        &[("data-do", "boot d"), ("data-expect", "quorum a b d")],
+        &[("data-do", "remove c"), ("data-expect", "quorum a b d\n  all_up")],
+        &[("data-reset", ""), ("data-expect", "quorum a b c")],
+        &[("data-do", "boot e"), ("data-expect", "quorum a b c e")],
+    ]);
+    let spec = FigureSpec::parse("monitors 3", &|name| find_attribute(&[("steps", "")], name), &links)?;
+    let mut player = spec.new_player();
+    assert_eq!(player.snapshot().leader, Some(0), "the figure opens on the settled cluster");
+    let mut results = Vec::new();
+    for index in 0..links.len() {
+        let previous_stop = if [3, 6].contains(&index) { spec.from } else { player.now() };
+        let cue = click(&spec, &links, index, &mut player)?;
+        assert_eq!(cue.restore.as_ref().map(|(_, at)| *at), Some(previous_stop));
+        assert_eq!(cue.false_claims, []);
+        // "Open in monscope" passes the run as text.
+        let mut reopened = Player::new(crate::scenario::parse(&player.document().to_text())?);
+        reopened.seek(cue.stop);
+        assert_eq!(reopened.snapshot().quorum, player.snapshot().quorum);
+        results.push((cue, player.snapshot()));
+    }
+    for index in (0..links.len()).rev() {
+        player.apply(Action::Kill(vec![MonId(1)])).expect("a valid action");
+        assert_eq!((click(&spec, &links, index, &mut player)?, player.snapshot()), results[index]);
+    }
+    Ok(())
+}
+
+#[test]
+fn a_figure_and_an_action_end_on_the_conclusion() -> Result<(), DocError> {
+    let netsplit = "cut a - c; cut a - d; cut b - c; cut b - d";
+    let cases = [
+        (STRETCH, netsplit, "is leading a quorum of 3"),
+        ("monitors 3\nedition modern\nat 2s cut a - b", "set_strategy connectivity", "mon.c is leading"),
+        ("monitors 3", "cut a - b", "mon.a and mon.b"),
+        ("monitors 3", "kill b c", "No quorum"),
+        ("monitors 5\nat 41s kill b", "kill a", "mon.c is leading"),
+        ("monitors 3\nevery 1s from 1s to 200s commit 1", "kill a", "mon.b is leading"),
+    ];
+    for (text, actions, expected) in cases {
+        let script: String = actions.split(';').map(|action| format!("\nat 30s {action}")).collect();
+        let spec = parse_figure(&format!("{text}{script}"), &[])?;
+        let mut player = spec.new_player();
+        player.seek(Clip::new(&spec, &player).end());
+        let scripted = Phases::analyzed(&player).caption(&player, Lang::En).text();
+        let linked = check(text, &[("from", "30s")], &[&[("data-do", actions)]]).captions.remove(0);
+        for caption in [scripted, linked.expect("a caption")] {
+            assert!(caption.contains(expected), "{actions}: {caption}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_checker_says_what_happened_instead() {
+    use FindingKind::{FalseClaim, Invalid, ProbableMistake};
+    let report = check(
+        "monitors 3\nlatency 40ms\nexpect at 9s leader b\nexpect by 5s never state a electing",
+        &[("steps", ""), ("from", "10s")],
+        &[
+            &[("data-do", "kill a"), ("data-play", "30s"), ("data-expect", "leader b epoch 8; state a peon")],
+            &[("data-play", "commit")],
+            &[("data-do", "kill a")],
+            &[("data-mon", "z")],
+            &[("data-mon", "b"), ("data-expect", "leader b")],
+        ],
+    );
+    let expected = [
+        (None, FalseClaim, 4, "is false: at 0.08s, `state a` is electing"),
+        (None, FalseClaim, 3, "is false: at 9s, mon.a is the leader, and the quorum is a b c"),
+        (Some(0), FalseClaim, 0, "data-expect: `leader b epoch 8` is false: at 30s, `epoch` is 6"),
+        (Some(0), FalseClaim, 0, "`state a` is down"),
+        (Some(1), Invalid, 0, "this run has no Commit phase"),
+        (Some(2), ProbableMistake, 0, "has no effect"),
+        (Some(3), Invalid, 0, "data-mon: "),
+        (Some(4), ProbableMistake, 0, "not checked"),
+    ];
+    assert_eq!(report.findings.len(), expected.len(), "{report:?}");
+    for (finding, (link, kind, line, message)) in report.findings.iter().zip(expected) {
+        assert_eq!((finding.link, finding.kind, finding.error.line), (link, kind, line));
+        assert!(finding.error.to_string().contains(message), "{}", finding.error);
+    }
+}
+
+#[test]
+fn joined_lines_are_recognized() {
+    for text in [
+        "monitors a b c edition modern strategy connectivity",
+        "monitors 3 # crash at 12s kill a",
+        "\n  monitors 3 at 12s kill a\n",
+        "title Failover monitors 3",
+        "monitors a b c edition modern\nat 12s kill a",
+    ] {
+        assert!(has_joined_lines(text), "{text}");
+    }
+    let others = ["monitors 3 # a cluster of three monitors at rest", "{\"title\": \"x at 1s kill a\"}", ""];
+    for text in GALLERY.iter().map(|entry| entry.text).chain(others) {
+        assert!(!has_joined_lines(text), "{text}");
+    }
+}
+
+#[test]
 fn errors_name_their_cause() -> Result<(), DocError> {
-    let cases: [(&str, Attributes<'_>, &str); 13] = [
+    let cases: [(&str, Attributes<'_>, &str); 18] = [
+        ("monitors 3", &[("from", "10")], "from: expected a time such as `12s`"),
+        ("monitors 3", &[("steps", "all")], "steps: expected"),
+        ("monitors 3", &[("actions", "kill a restart b")], "actions: separate actions with `;`"),
+        ("monitors 3", &[("actions", "boot d remove a")], "actions: separate actions with `;`"),
+        ("monitors 3", &[("actions", "AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==")], "actions: `KEY_REDACTED`"),
         ("monitors 3\nat 5s kil a", &[], "line 2, column 7: `kil` is not an action"),
         ("monitors 3\n ask 5s \"Who?\" a* b", &[], "line 2, column 2: a figure cannot ask questions; use <mon-scope>"),
         ("", &[("scenario", "three-vs-four")], "a figure cannot compare two runs; use <mon-scope>"),
@@ -135,8 +272,16 @@ fn errors_name_their_cause() -> Result<(), DocError> {
         assert!(message.starts_with(expected), "{message}");
     }
     let spec = parse_figure("monitors 3", &[])?;
-    for (attribute, value) in [("data-do", ""), ("data-do", "kil a"), ("data-play", "votes"), ("data-mon", "x")] {
-        assert_eq!(parse_link(&spec, attribute, value).expect_err(value).path, attribute);
+    for (attribute, value) in [
+        ("data-do", ""),
+        ("data-do", "kil a"),
+        ("data-play", "votes"),
+        ("data-mon", "x"),
+        ("data-expect", ""),
+        ("data-expect", "leader x"),
+        ("data-reset", "x"),
+    ] {
+        assert_eq!(read_links(&[&[(attribute, value)]])[0].parse(&spec.scenario).expect_err(value).path, attribute);
     }
     Ok(())
 }

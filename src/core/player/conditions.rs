@@ -1,9 +1,22 @@
 //! Evaluates a condition against the cluster, for expectations, breakpoints and searches.
 
+use super::Player;
 use crate::mon::{MonId, RankSet, Time};
 use crate::scenario::Condition;
 use crate::sim::world::Stretch;
 use crate::sim::{EventKind, Trace, World};
+
+impl Player {
+    /// Returns whether the condition holds now.
+    pub(crate) fn satisfies(&self, condition: &Condition) -> bool {
+        holds(condition, self.now(), &self.world, &self.trace)
+    }
+
+    /// Returns how many of the events that the condition counts have occurred.
+    pub(crate) fn count_for(&self, condition: &Condition) -> u32 {
+        count_events(condition, &self.world, &self.trace)
+    }
+}
 
 /// Returns whether any condition describes a whole period, as `outage <= 10s` does. Such a condition can hold early and
 /// fail later, so it must be evaluated only at the deadline.

@@ -1,10 +1,11 @@
 //! Reads an element's configuration from its attributes, its text content, or the page's URL.
 
 use monscope_core::input;
+use monscope_core::internal::has_joined_lines;
 use monscope_core::scenario::gallery;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{DocError, Scenario};
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, Phrase};
 use web_sys::{HtmlElement, window};
 
 use crate::page::browser::scripts;
@@ -53,6 +54,7 @@ impl ElementConfig {
             options.text = options.text.or_else(|| non_blank(document));
             (options, errors)
         } else {
+            warn_about_joined_lines(host, document);
             parse_attributes(host, document)
         };
         Self { options, errors, standalone, mode: standalone.then(|| Mode::from_params(&Params::current())).flatten() }
@@ -134,6 +136,13 @@ impl ElementConfig {
             scenario.seed = seed;
         }
         Ok(scenario)
+    }
+}
+
+/// Warns the page's author in the console. The scenario may still be valid, but mean something else.
+pub fn warn_about_joined_lines(host: &HtmlElement, text: &str) {
+    if !host.has_attribute("src") && has_joined_lines(text) {
+        web_sys::console::warn_2(&["monscope: ", Lang::En.say(Phrase::FigureJoinedLines)].concat().into(), host);
     }
 }
 

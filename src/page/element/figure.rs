@@ -2,29 +2,32 @@
 
 use std::rc::Rc;
 
-use js_sys::Function;
+use js_sys::{Array, Function};
 use monscope_core::internal::{FigureSpec, FigureView};
 use monscope_core::player::api::calls::Problem;
 use monscope_core::scenario::DocError;
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};
-use yew::html;
+use yew::{Callback, html};
 
-use super::attributes::resolve_language;
+use super::attributes::{resolve_language, warn_about_joined_lines};
 use super::events::ElementEvents;
 use super::exports::Run;
 use super::root::Root;
 use super::startup::cannot_render_error;
-use crate::page::browser::{prefers_reduced_motion, scripts, to_js};
+use crate::page::browser::{scripts, to_js};
 use crate::page::figure::{Controller, Figure, ProseLinks};
 use crate::page::stage::ring::{Highlights, Ring};
+use crate::page::state::RunHandle;
 
 /// A figure that is rendered in a `<mon-figure>` element, with the state that it needs until it is unmounted.
 pub struct MountedFigure {
+    host: HtmlElement,
+    text: String,
+    find_links: Function,
     controller: Rc<Controller>,
     links: Rc<ProseLinks>,
     ring: Option<Ring>,
-    events: ElementEvents,
     root: Root,
 }
 
@@ -41,27 +44,26 @@ impl MountedFigure {
     ) -> Result<Self, JsValue> {
         scripts::set_kit(kit);
         let lang = resolve_language(&host);
-        let spec = FigureSpec::parse(text, &|name| host.get_attribute(name));
-        let controller = Controller::new(spec.map_err(|error| to_js(&Problem::new(&error, lang)))?, lang);
+        warn_about_joined_lines(&host, text);
+        let link_elements = call_for_elements(&find_links);
+        let spec = parse_spec(&host, text, &link_elements).map_err(|error| to_js(&Problem::new(&error, lang)))?;
+        let run = RunHandle::without_comparison(spec.scenario.clone());
+        let events = ElementEvents::new(host.clone(), &run, lang);
+        let controller = Controller::new(run, spec, lang, Callback::from(move |error| events.report_errors(&[error])));
         let make_error = || to_js(&cannot_render_error(lang));
         let ring = match controller.spec.view {
             FigureView::Cluster => Some(Ring::for_figure(container, &controller.run, lang).ok_or_else(make_error)?),
             FigureView::Sequence => None,
         };
-        let links = ProseLinks::new(controller.clone(), find_links);
+        let links = ProseLinks::new(controller.clone());
+        links.set_elements(link_elements);
         let content = html! {
             <Figure controller={&controller} links={&links} ring={ring.clone()} {page_url}
                 container={Element::from(container.clone())} />
         };
         let root = Root::acquire(container, content).ok_or_else(make_error)?;
-        let figure = Self { events: ElementEvents::new(host, &controller.run, lang), controller, links, ring, root };
-        if figure.controller.spec.autoplay && !prefers_reduced_motion() {
-            // Mark the run as hidden, so that playback waits until the figure is reported to be on screen.
-            figure.controller.run.set_visible(false);
-            figure.controller.play();
-        }
-        figure.report_errors(&figure.links.errors());
-        Ok(figure)
+        controller.show_errors(links.errors());
+        Ok(Self { host, text: text.to_owned(), find_links, controller, links, ring, root })
     }
 
     pub fn run(&self) -> Run {
@@ -70,7 +72,19 @@ impl MountedFigure {
 
     /// Applies the actions and playback requested by `link`, a link in the host page's text.
     pub fn follow_link(&self, link: &HtmlElement) {
-        self.report_errors(self.links.follow(link).err().as_slice());
+        self.links.follow(link);
+    }
+
+    /// Reads the links again. Returns `false` if they need other monitors or another start time, and thus a restart.
+    pub fn refresh_links(&self) -> bool {
+        let (elements, current) = (call_for_elements(&self.find_links), &self.controller.spec);
+        let has_steps = elements.iter().any(|link| ProseLinks::attributes(link).is_step());
+        // The text may be only temporarily unmounted, which should not disturb the figure.
+        if !self.links.set_elements(elements.clone()) || !has_steps {
+            return true;
+        }
+        parse_spec(&self.host, &self.text, &elements)
+            .is_ok_and(|spec| spec.from == current.from && spec.scenario.monitors == current.scenario.monitors)
     }
 
     /// Highlights the monitor that `link` refers to. `None` clears the highlight.
@@ -85,9 +99,13 @@ impl MountedFigure {
         self.controller.pause();
         self.root.release();
     }
+}
 
-    fn report_errors(&self, errors: &[DocError]) {
-        errors.first().into_iter().for_each(|error| self.controller.show_error(error));
-        self.events.report_errors(errors);
-    }
+fn call_for_elements(function: &Function) -> Vec<HtmlElement> {
+    let elements: Array = function.call0(&JsValue::NULL).map(JsCast::unchecked_into).unwrap_or_default();
+    elements.into_iter().map(JsCast::unchecked_into).collect()
+}
+
+fn parse_spec(host: &HtmlElement, text: &str, links: &[HtmlElement]) -> Result<FigureSpec, DocError> {
+    FigureSpec::parse(text, &|name| host.get_attribute(name), &Vec::from_iter(links.iter().map(ProseLinks::attributes)))
 }

@@ -1,6 +1,5 @@
 //! The caption of a figure: the scenario's current note, or the caption of the current episode.
 
-use monscope_core::view::note;
 use monscope_core::view::wording::Line;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -11,10 +10,8 @@ use crate::page::stage::svg::line;
 use crate::page::widgets::with_code;
 
 fn caption_line(controller: &Controller) -> Line {
-    match controller.current_note() {
-        Some(text) => note::line(&text),
-        None => controller.run.phases(|phases, player| phases.caption(player, controller.lang)),
-    }
+    let clip = controller.clip();
+    controller.run.phases(|phases, player| clip.caption(player, phases, controller.lang))
 }
 
 #[component]
@@ -22,7 +19,7 @@ pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html 
     let (text, error, pause_ms, should_announce) = use_controller(controller, |controller| {
         // Announce the caption to screen readers only after the user has acted and playback has stopped, not at every
         // step.
-        let should_announce = controller.command_count() > 0 && !controller.run.is_playing();
+        let should_announce = controller.has_reader_acted() && !controller.run.is_playing();
         (caption_line(controller), controller.error(), controller.auto_pause_ms(), should_announce)
     });
     let progress_bar_ref = use_node_ref();

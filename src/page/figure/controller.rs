@@ -4,25 +4,33 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Clip, ClipSegment, FigureSpec, PlayTarget, ProseLink};
+use monscope_core::internal::{Clip, Cue, FigureSpec, LinkAttributes};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
 use monscope_core::scenario::{Action, DocError, Place, Scenario};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 use monscope_core::view::note::reading_ms;
+use yew::Callback;
 
+use crate::page::browser::prefers_reduced_motion;
 use crate::page::state::{RunHandle, Subscription, UpdateRate};
 
 /// How long a looping figure shows its last frame.
 const LOOP_PAUSE_MS: u32 = 2_000;
 
-/// The point at which playback stops.
+/// What is being played.
 #[derive(Clone, Copy, PartialEq)]
-enum StopTarget {
-    End,
-    Time(Time),
+enum Playback {
+    Clip,
+    /// A link that the reader clicked.
+    Link,
+    /// A step that Play started. With `loop`, the next one follows.
+    Step,
 }
+
+/// A value that changes with every action, including actions applied through the JavaScript API.
+type ScriptVersion = (u32, u32, usize);
 
 /// Plays, pauses and seeks the run that a figure shows.
 pub struct Controller {
@@ -30,16 +38,23 @@ pub struct Controller {
     pub spec: FigureSpec,
     pub lang: Lang,
     weak_self: Weak<Self>,
-    /// The cached clip (the range that the figure plays), and the [`script_version`] that it was built for.
-    cached_clip: RefCell<((u32, u32, usize), Rc<Clip>)>,
-    stop_target: Cell<Option<StopTarget>>,
+    /// The cached clip (the range that the figure plays), and the version that it was built for. It has no version
+    /// while a link is changing the run.
+    cached_clip: RefCell<(Option<ScriptVersion>, Rc<Clip>)>,
+    playback: Cell<Option<Playback>>,
+    /// Whether playback starts when the figure comes into view.
+    awaits_autoplay: Cell<bool>,
+    /// The links that control playback, in document order.
+    links: RefCell<Vec<LinkAttributes>>,
+    /// The index of the link that was followed last.
+    link_index: Cell<Option<usize>>,
+    /// What that link plays, and the version of the run that it produced.
+    cue: RefCell<Option<(ScriptVersion, Rc<Cue>)>>,
     /// The automatic pause in progress, as (duration in ms, timer). It gives the reader time to see a note or the last
     /// frame.
     auto_pause: RefCell<Option<(u32, Timeout)>>,
-    /// The phase that a link in the host page requested, if that link was the latest command.
-    linked_phase: Cell<Option<ClipSegment>>,
-    /// The number of user commands that have interrupted playback. A link compares counts to detect a later command.
-    command_count: Cell<u32>,
+    has_reader_acted: Cell<bool>,
+    on_error: Callback<DocError>,
     error: RefCell<Option<String>>,
     _subscription: Subscription,
 }
@@ -50,24 +65,26 @@ impl PartialEq for Controller {
     }
 }
 
-/// Returns a value that changes with every action, including actions applied through the JavaScript API.
-fn script_version(run: &RunHandle) -> (u32, u32, usize) {
+fn script_version(run: &RunHandle) -> ScriptVersion {
     run.with_player(|player| (run.revision().loads, player.forks(), player.script().len()))
 }
 
 impl Controller {
-    pub fn new(spec: FigureSpec, lang: Lang) -> Rc<Self> {
-        let run = RunHandle::without_comparison(spec.scenario.clone());
+    pub fn new(run: RunHandle, spec: FigureSpec, lang: Lang, on_error: Callback<DocError>) -> Rc<Self> {
         let controller = Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
             weak_self: weak_self.clone(),
             cached_clip: RefCell::new((
-                script_version(&run),
+                Some(script_version(&run)),
                 Rc::new(run.with_player(|player| Clip::new(&spec, player))),
             )),
-            stop_target: Cell::new(None),
+            playback: Cell::new(None),
+            awaits_autoplay: Cell::new(spec.autoplay && !prefers_reduced_motion()),
+            links: RefCell::default(),
+            link_index: Cell::new(None),
+            cue: RefCell::new(None),
             auto_pause: RefCell::new(None),
-            linked_phase: Cell::new(None),
-            command_count: Cell::new(0),
+            has_reader_acted: Cell::new(false),
+            on_error,
             error: RefCell::new(None),
             _subscription: run.subscribe(UpdateRate::ClusterRedraw, {
                 let weak_self = weak_self.clone();
@@ -83,8 +100,8 @@ impl Controller {
 
     pub fn clip(&self) -> Rc<Clip> {
         let (mut cache, version) = (self.cached_clip.borrow_mut(), script_version(&self.run));
-        if cache.0 != version {
-            *cache = (version, Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player))));
+        if cache.0.is_some_and(|cached_version| cached_version != version) {
+            *cache = (Some(version), Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player))));
         }
         cache.1.clone()
     }
@@ -93,55 +110,77 @@ impl Controller {
     /// stays highlighted instead of the next one.
     pub fn current_segment_index(&self) -> usize {
         let (clip, now) = (self.clip(), self.run.now());
-        let linked_segment = self.linked_phase.get().filter(|segment| segment.end == now);
+        let linked_segment = self.cue().and_then(|cue| cue.phase).filter(|segment| segment.end == now);
         clip.segments()
             .iter()
             .position(|segment| Some(*segment) == linked_segment)
             .unwrap_or_else(|| clip.index_at(now))
     }
 
-    pub fn current_note(&self) -> Option<String> {
-        let clip = self.clip();
-        self.run.with_player(|player| clip.note(player, self.lang).map(str::to_owned))
+    /// Returns the cue of the last link, unless a button or the API has changed the run since.
+    fn cue(&self) -> Option<Rc<Cue>> {
+        let (version, cue) = self.cue.borrow().clone()?;
+        (version == script_version(&self.run)).then_some(cue)
+    }
+
+    /// Returns the index of the link whose run the figure is showing.
+    pub fn current_link(&self) -> Option<usize> {
+        self.cue().and(self.link_index.get())
+    }
+
+    /// Replaces the links that control playback. Returns whether they have changed.
+    pub fn set_links(&self, links: &[LinkAttributes]) -> bool {
+        let previous_links = self.links.replace(links.to_vec());
+        if self.link_index.get().is_some_and(|index| previous_links.get(..=index) != links.get(..=index)) {
+            self.link_index.take();
+        }
+        previous_links != links
     }
 
     pub fn is_playing(&self) -> bool {
-        self.stop_target.get().is_some()
+        self.playback.get().is_some() || self.auto_pause_ms().is_some()
+    }
+
+    pub fn is_playing_link(&self) -> bool {
+        matches!(self.playback.get(), Some(Playback::Link | Playback::Step))
     }
 
     pub fn auto_pause_ms(&self) -> Option<u32> {
         self.auto_pause.borrow().as_ref().map(|(ms, _)| *ms)
     }
 
-    pub fn command_count(&self) -> u32 {
-        self.command_count.get()
+    pub fn has_reader_acted(&self) -> bool {
+        self.has_reader_acted.get()
     }
 
     pub fn error(&self) -> Option<String> {
         self.error.borrow().clone()
     }
 
-    /// Shows an error in place of the caption, until the next command.
-    pub fn show_error(&self, error: &DocError) {
-        self.pause();
-        self.error.replace(Some(error.text(self.lang)));
-        // The run is already paused. This call only notifies the components, so that they show the error.
-        self.run.set_playing(false);
+    /// Reports errors to the host page, and shows the first in place of the caption until the next command.
+    pub fn show_errors(&self, errors: Vec<DocError>) {
+        let Some(first_error) = errors.first() else { return };
+        self.stop();
+        self.error.replace(Some(first_error.text(self.lang)));
+        self.run.refresh();
+        errors.into_iter().for_each(|error| self.on_error.emit(error));
+    }
+
+    pub fn set_visible(&self, is_visible: bool) {
+        self.run.set_visible(is_visible);
+        if is_visible && self.awaits_autoplay.take() {
+            self.play_after_note();
+        }
     }
 
     pub fn pause(&self) {
-        self.command_count.set(self.command_count.get() + 1);
-        self.stop_target.take();
-        self.auto_pause.take();
-        self.linked_phase.take();
-        self.error.take();
-        self.run.set_playing(false);
+        self.has_reader_acted.set(true);
+        self.stop();
     }
 
-    /// Plays to the end of the clip, starting over if playback is already at the end.
     pub fn play(&self) {
-        self.error.take();
-        self.play_to(StopTarget::End);
+        self.pause();
+        self.play_next();
     }
 
     pub fn pause_at(&self, at: Time) {
@@ -149,52 +188,100 @@ impl Controller {
         self.seek(at);
     }
 
-    /// Discards the reader's actions, and plays the original scenario from the figure's start time.
+    /// Discards the reader's actions, and plays the original scenario or its first step.
     pub fn replay(&self) {
         self.pause();
+        self.link_index.take();
         self.load(self.spec.scenario.clone(), self.spec.from);
-        self.play();
+        self.play_next();
     }
 
-    /// Applies `actions` and resumes playback. Shows an error if an action is rejected.
+    /// Applies `actions` to the current run, and plays to their conclusion.
     pub fn apply_actions(&self, actions: &[Action]) {
         self.pause();
-        match actions.iter().try_for_each(|action| self.run.apply(action.clone())) {
-            Ok(()) => self.play(),
-            Err(reason) => self.show_error(&DocError::new(Place::NOWHERE, reason)),
+        match self.apply(actions) {
+            Ok(()) => self.start(Playback::Clip),
+            Err(error) => self.show_errors(vec![error]),
         }
     }
 
-    /// Runs a link's actions and playback. `earlier_links` holds the figure's links that precede it in the text.
-    pub fn follow_link(&self, link: &ProseLink, earlier_links: &[ProseLink]) -> Result<(), DocError> {
-        if let Some(player) =
-            self.run.with_player(|player| link.replacement_player(earlier_links, &self.spec, player))?
-        {
-            self.pause();
-            self.load(player.as_made(), player.now());
+    pub fn follow_link(&self, index: usize) {
+        self.has_reader_acted.set(true);
+        self.play_link(index, Playback::Link);
+    }
+
+    /// Finishes the current step or the reader's action, or else plays the next step. Without steps, plays the clip.
+    fn play_next(&self) {
+        let step_count = if self.spec.has_steps { self.links.borrow().len() } else { 0 };
+        let (now, clip) = (self.run.now(), self.clip());
+        match self.cue() {
+            _ if step_count == 0 => {
+                if now >= clip.end() {
+                    self.seek(clip.start());
+                }
+                self.start(Playback::Clip);
+            }
+            Some(cue) if now < cue.stop => self.start(Playback::Step),
+            None if now < clip.end() && !self.is_unmodified() => self.start(Playback::Clip),
+            _ => self.play_link(self.link_index.get().map_or(0, |index| (index + 1) % step_count), Playback::Step),
         }
-        if !link.actions.is_empty() {
-            self.apply_actions(&link.actions);
+    }
+
+    /// Gives the reader time for an opening note, which playback would soon replace.
+    fn play_after_note(&self) {
+        match self.reading_time_ms() {
+            0 => self.play_next(),
+            duration_ms => {
+                self.auto_pause_for(duration_ms, Self::play_next);
+                self.run.refresh();
+            }
         }
+    }
+
+    fn repeat_clip(&self) {
+        self.seek(self.clip().start());
+        self.play_after_note();
+    }
+
+    fn play_link(&self, index: usize, playback: Playback) {
+        self.stop();
+        self.cue.take();
+        self.link_index.set(Some(index));
+        match self.prepare_link(index) {
+            Ok(()) => self.start(playback),
+            Err(error) => self.show_errors(vec![error]),
+        }
+    }
+
+    fn prepare_link(&self, index: usize) -> Result<(), DocError> {
+        let mut cue = self.run.with_player(|player| Cue::new(&self.spec, &self.links.borrow(), index, player))?;
+        // Each change below notifies the components, which would otherwise compute a clip for every passing state.
+        self.cached_clip.replace((None, Rc::new(cue.clip.clone())));
+        if let Some((scenario, at)) = cue.restore.take() {
+            self.load(scenario, at);
+        }
+        let result = self.apply(&cue.actions);
+        if self.run.now() != cue.start {
+            self.seek(cue.start);
+        }
+        let version = script_version(&self.run);
+        self.cached_clip.borrow_mut().0 = Some(version);
+        self.cue.replace(Some((version, Rc::new(cue))));
+        result
+    }
+
+    fn apply(&self, actions: &[Action]) -> Result<(), DocError> {
+        let result = actions.iter().try_for_each(|action| self.run.apply(action.clone()));
+        result.map_err(|reason| DocError::new(Place::NOWHERE, reason))
+    }
+
+    fn is_unmodified(&self) -> bool {
+        self.run.with_player(Player::by_hand) == 0
+    }
+
+    fn reading_time_ms(&self) -> u32 {
         let clip = self.clip();
-        match link.play {
-            None => {}
-            Some(PlayTarget::Time(at)) => {
-                self.pause();
-                self.cached_clip.borrow_mut().1 =
-                    Rc::new(self.run.with_player(|player| clip.extended_to(at, &self.spec, player)));
-                self.play_to(StopTarget::Time(at));
-            }
-            Some(PlayTarget::Phase(kind)) => {
-                let no_phase_error = DocError::new(Place::NOWHERE, Phrase::FigureNoPhase.with("phase", kind.label()));
-                let segment = clip.find_phase(kind).ok_or_else(|| no_phase_error.with_path("data-play".to_owned()))?;
-                self.pause_at(segment.start);
-                self.linked_phase.set(Some(segment));
-                self.stop_target.set(Some(StopTarget::Time(clip.final_frame_time(segment))));
-                self.resume();
-            }
-        }
-        Ok(())
+        self.run.with_player(|player| clip.note(player, self.lang).map_or(0, |note| reading_ms(note) * 2 / 3))
     }
 
     fn load(&self, scenario: Scenario, at: Time) {
@@ -214,20 +301,17 @@ impl Controller {
         let _never_fails = self.run.handle_call(Call::Seek(at));
     }
 
-    fn stop_time(&self, stop_target: StopTarget) -> Time {
-        match stop_target {
-            StopTarget::End => self.clip().end(),
-            StopTarget::Time(at) => at,
-        }
+    fn start(&self, playback: Playback) {
+        self.playback.set(Some(playback));
+        self.resume();
     }
 
-    fn play_to(&self, stop_target: StopTarget) {
-        self.stop_target.take();
-        if self.run.now() >= self.stop_time(stop_target) {
-            self.seek(self.clip().start());
-        }
-        self.stop_target.set(Some(stop_target));
-        self.resume();
+    fn stop(&self) {
+        self.playback.take();
+        self.awaits_autoplay.take();
+        self.auto_pause.take();
+        self.error.take();
+        self.run.set_playing(false);
     }
 
     fn resume(&self) {
@@ -237,22 +321,34 @@ impl Controller {
 
     /// Drives playback whenever the run changes.
     ///
-    /// If the run is playing, schedules a stop at the next note or the stop target. If it has stopped at a note,
+    /// If the run is playing, schedules a stop at the next note or at the end. If it has stopped at a note,
     /// resumes after a reading delay. If it has reached the end, loops or finishes.
     fn on_run_change(&self) {
-        let Some(stop_target) = self.stop_target.get().filter(|_| self.auto_pause_ms().is_none()) else { return };
-        let (now, end) = (self.run.now(), self.stop_time(stop_target));
-        let is_unmodified_run = self.run.with_player(Player::by_hand) == 0;
-        let mut note_times = self.spec.scenario.notes.iter().map(|note| note.at).filter(|_| is_unmodified_run);
-        let reading_time_ms = || self.current_note().map_or(0, |note| reading_ms(&note) * 2 / 3);
+        let Some(playback) = self.playback.get().filter(|_| self.auto_pause_ms().is_none()) else { return };
+        let cue = self.cue().filter(|_| playback != Playback::Clip);
+        let (now, end) = (self.run.now(), cue.as_ref().map_or_else(|| self.clip().end(), |cue| cue.stop));
+        let is_unmodified = self.is_unmodified();
+        let mut note_times = self.spec.scenario.notes.iter().map(|note| note.at).filter(|_| is_unmodified);
         if self.run.is_playing() {
-            self.run.stop_at(note_times.find(|at| *at > now).map_or(end, |at| at.min(end)));
-        } else if now < end && note_times.any(|at| at == now) {
-            self.auto_pause_for(reading_time_ms(), Self::resume);
-        } else if now >= end && stop_target == StopTarget::End && self.spec.should_loop && is_unmodified_run {
-            self.auto_pause_for(reading_time_ms().max(LOOP_PAUSE_MS), Self::play);
-        } else {
-            self.stop_target.take();
+            return self.run.stop_at(note_times.find(|at| *at > now).map_or(end, |at| at.min(end)));
+        }
+        if now < end && note_times.any(|at| at == now) {
+            return self.auto_pause_for(self.reading_time_ms(), Self::resume);
+        }
+        self.playback.take();
+        if now < end {
+            return;
+        }
+        if let Some(cue) = cue.as_ref().filter(|_| self.spec.has_steps) {
+            cue.false_claims.iter().for_each(|error| self.on_error.emit(error.clone()));
+        }
+        let repeat = match playback {
+            Playback::Clip if is_unmodified => Self::repeat_clip,
+            Playback::Step if cue.is_some() => Self::play_next,
+            _ => return,
+        };
+        if self.spec.should_loop {
+            self.auto_pause_for(self.reading_time_ms().max(LOOP_PAUSE_MS), repeat);
         }
     }
 

@@ -2,15 +2,13 @@
 //!
 //! The links belong to the host page, so this module only sets their attributes. `monscope-figure.js` styles them.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
-use js_sys::{Array, Function};
-use monscope_core::internal::{ProseLink, badge_colors};
+use monscope_core::internal::{LinkAttributes, ProseLink, badge_colors};
 use monscope_core::mon::{Rank, State};
 use monscope_core::scenario::DocError;
 use monscope_core::view::draw::{HUES, Palette};
-use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlElement;
 
 use super::Controller;
@@ -19,13 +17,13 @@ use crate::page::state::{Subscription, UpdateRate};
 /// The links in the host page's text that control a figure or show a monitor's state as a badge.
 pub struct ProseLinks {
     controller: Rc<Controller>,
-    /// A JavaScript function that returns the figure's links in document order.
-    find_links: Function,
+    /// The links in document order.
+    elements: RefCell<Vec<HtmlElement>>,
     palette_colors: RefCell<Vec<String>>,
     /// The state and rank that each monitor's badges currently show.
     badge_states: RefCell<Vec<(Option<State>, Option<Rank>)>>,
-    /// The link that started the current playback, and the controller's `command_count` at that time.
-    active_link: RefCell<Option<(HtmlElement, u32)>>,
+    /// The index of the marked link among the controller's, and whether it is playing.
+    mark: Cell<Option<(usize, bool)>>,
     _subscription: Subscription,
 }
 
@@ -37,42 +35,52 @@ impl PartialEq for ProseLinks {
 
 impl Drop for ProseLinks {
     fn drop(&mut self) {
-        self.set_active(None);
+        self.set_mark(None);
     }
 }
 
 impl ProseLinks {
-    pub fn new(controller: Rc<Controller>, find_links: Function) -> Rc<Self> {
+    pub fn new(controller: Rc<Controller>) -> Rc<Self> {
         Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
             _subscription: controller.run.subscribe(UpdateRate::ClusterRedraw, {
                 let weak_self = weak_self.clone();
                 move || weak_self.upgrade().iter().for_each(|links| links.update())
             }),
             controller,
-            find_links,
+            elements: RefCell::default(),
             palette_colors: RefCell::default(),
             badge_states: RefCell::default(),
-            active_link: RefCell::default(),
+            mark: Cell::new(None),
         })
     }
 
+    pub fn attributes(link: &HtmlElement) -> LinkAttributes {
+        LinkAttributes::read(&|name| link.get_attribute(name))
+    }
+
+    /// Replaces the links. Returns whether those that control playback have changed.
+    pub fn set_elements(&self, elements: Vec<HtmlElement>) -> bool {
+        self.set_mark(None);
+        self.elements.replace(elements);
+        let has_changed = self.controller.set_links(&Vec::from_iter(self.steps().iter().map(Self::attributes)));
+        self.badge_states.take();
+        self.update();
+        has_changed
+    }
+
     pub fn parse(&self, link: &HtmlElement) -> Result<ProseLink, DocError> {
-        ProseLink::parse(&|name| link.get_attribute(name), &self.controller.spec.scenario)
+        Self::attributes(link).parse(&self.controller.spec.scenario)
     }
 
     pub fn errors(&self) -> Vec<DocError> {
-        self.link_elements().filter_map(|link| self.parse(&link).err()).collect()
+        self.elements.borrow().iter().filter_map(|link| self.parse(link).err()).collect()
     }
 
-    pub fn follow(&self, link: &HtmlElement) -> Result<(), DocError> {
-        let earlier_links = self.link_elements().take_while(|other| other != link);
-        let earlier_links: Vec<ProseLink> = earlier_links.filter_map(|other| self.parse(&other).ok()).collect();
-        let previous_command_count = self.controller.command_count();
-        self.controller.follow_link(&self.parse(link)?, &earlier_links)?;
-        if self.controller.command_count() != previous_command_count {
-            self.set_active(Some(link));
+    pub fn follow(&self, link: &HtmlElement) {
+        match self.steps().iter().position(|step| step == link) {
+            Some(index) => self.controller.follow_link(index),
+            None => self.controller.show_errors(Vec::from_iter(self.parse(link).err())),
         }
-        Ok(())
     }
 
     pub fn set_palette(&self, palette: Palette) {
@@ -80,27 +88,30 @@ impl ProseLinks {
         self.update_badges();
     }
 
-    fn link_elements(&self) -> impl Iterator<Item = HtmlElement> {
-        let links: Array = self.find_links.call0(&JsValue::NULL).map(JsCast::unchecked_into).unwrap_or_default();
-        links.into_iter().map(JsCast::unchecked_into)
+    fn steps(&self) -> Vec<HtmlElement> {
+        self.elements.borrow().iter().filter(|link| Self::attributes(link).is_step()).cloned().collect()
     }
 
-    fn set_active(&self, link: Option<&HtmlElement>) {
-        if let Some((previous_link, _)) =
-            self.active_link.replace(link.map(|link| (link.clone(), self.controller.command_count())))
-        {
-            let _ = previous_link.remove_attribute("data-active");
+    fn set_mark(&self, mark: Option<(usize, bool)>) {
+        if self.mark.replace(mark) == mark {
+            return;
         }
-        if let Some(link) = link {
-            let _ = link.set_attribute("data-active", "");
+        let marked_link = mark.and_then(|(index, _)| self.steps().into_iter().nth(index));
+        for link in self.elements.borrow().iter() {
+            let is_marked = marked_link.as_ref() == Some(link);
+            let _ = link.toggle_attribute_with_force("data-active", is_marked && matches!(mark, Some((_, true))));
+            if self.controller.spec.has_steps {
+                let _ = if is_marked {
+                    link.set_attribute("aria-current", "step")
+                } else {
+                    link.remove_attribute("aria-current")
+                };
+            }
         }
     }
 
     fn update(&self) {
-        let count_at_click = self.active_link.borrow().as_ref().map(|(_, count_at_click)| *count_at_click);
-        if !self.controller.is_playing() || count_at_click != Some(self.controller.command_count()) {
-            self.set_active(None);
-        }
+        self.set_mark(self.controller.current_link().map(|index| (index, self.controller.is_playing_link())));
         let states = self.controller.run.scene().monitors.iter().map(|mon| (mon.state, mon.rank)).collect();
         if self.badge_states.replace(states) != *self.badge_states.borrow() {
             self.update_badges();
@@ -109,8 +120,8 @@ impl ProseLinks {
 
     fn update_badges(&self) {
         let (scene, palette_colors) = (self.controller.run.scene(), self.palette_colors.borrow());
-        for link in self.link_elements().filter(|link| link.has_attribute("data-mon")) {
-            let monitor = self.parse(&link).ok().and_then(|link| scene.mon(link.monitor?));
+        for link in self.elements.borrow().iter().filter(|link| link.has_attribute("data-mon")) {
+            let monitor = self.parse(link).ok().and_then(|link| scene.mon(link.monitor?));
             let Some((monitor, state)) = monitor.and_then(|monitor| Some((monitor, monitor.state?))) else { continue };
             let rank = monitor.rank.map(|rank| rank.0.to_string()).unwrap_or_default();
             let title = self.controller.lang.state(state);

@@ -46,8 +46,8 @@ struct ControllerProps {
 pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &FigureProps) -> Html {
     let (run, lang, root) = (&controller.run, controller.lang, use_node_ref());
     use_element(&root, (), {
-        let run = run.clone();
-        move |root: Element| VisibilityObserver::new(&root, move |is_visible| run.set_visible(is_visible))
+        let controller = controller.clone();
+        move |root: Element| VisibilityObserver::new(&root, move |is_visible| controller.set_visible(is_visible))
     });
 
     // Render again when the host page's theme changes. There is no DOM event for a color change, so the style sheet

@@ -1,11 +1,13 @@
 //! Warnings for the author of a valid scenario. Unlike its remarks, they are not shown to the people who watch it.
 
 mod actions;
+mod joined_lines;
 mod names;
 
 use super::syntax::Value;
 use super::{Condition, Origin, Scenario};
 use crate::text::{Phrase, Said};
+pub use joined_lines::has_joined_lines;
 
 /// Returns the probable mistakes in `scenario`, which was read from `tree`.
 pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<Said> {

@@ -3,7 +3,7 @@
 mod lesson;
 pub mod mons;
 
-pub use mons::{MonResolver, check_location, check_name};
+pub use mons::{MonResolver, check_location, check_name, extend_monitors};
 
 use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;

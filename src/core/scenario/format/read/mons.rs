@@ -4,7 +4,7 @@ use super::{for_each_action, is_empty_value, read_text, require_modern};
 use crate::mon::release::feature::{FEATURES, RELEASES};
 use crate::mon::{Features, MonId, Rank, Release, State};
 use crate::scenario::format::keywords::{MON_FIELDS, MON_INTRODUCING_ACTIONS, NO_FEATURES, strip_mon_prefix};
-use crate::scenario::syntax::{DocError, Node, Number, shorten};
+use crate::scenario::syntax::{DocError, Node, Number, Value, shorten};
 use crate::scenario::{Edition, MonSpec, RankOrder, Starts, addr_key, limits, rank_order};
 use crate::text::{Phrase, Said};
 
@@ -174,17 +174,27 @@ pub fn read_monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, D
         apply_overrides(&overrides, &mut specs, order)?;
     }
     read_per_monitor_monmaps(doc, &mut specs, order)?;
+    check_addresses(&doc.get("mon").unwrap_or(node), &specs)?;
+    Ok(specs)
+}
+
+/// Returns `specs` followed by the monitors that the statements in `value` introduce.
+pub fn extend_monitors(value: &Value, specs: &[MonSpec]) -> Result<Vec<MonSpec>, DocError> {
+    let (doc, mut specs) = (Node::root(value), specs.to_vec());
+    add_non_members(&doc, &mut specs)?;
+    check_addresses(&doc, &specs)?;
+    Ok(specs)
+}
+
+fn check_addresses(node: &Node<'_>, specs: &[MonSpec]) -> Result<(), DocError> {
     let mut addresses: Vec<_> = specs.iter().map(|mon| (addr_key(&mon.addr), &mon.name)).collect();
     let unsorted_addresses = addresses.clone();
     addresses.sort_by_cached_key(|key| unsorted_addresses.iter().filter(|other| *other < key).count() as u64);
     if let Some(pair) = addresses.windows(2).find(|pair| pair[0].0 == pair[1].0) {
         let [first_name, second_name] = [pair[0].1, pair[1].1].map(String::as_str);
-        return Err(doc
-            .get("mon")
-            .unwrap_or(node)
-            .error(Phrase::DocSameAddress.with("one", first_name).with("other", second_name)));
+        return Err(node.error(Phrase::DocSameAddress.with("one", first_name).with("other", second_name)));
     }
-    Ok(specs)
+    Ok(())
 }
 
 /// Adds the monitors outside the initial monmap: those introduced by `add`, `boot` or a per-monitor `monmap`.

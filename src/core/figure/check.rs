@@ -1,0 +1,160 @@
+//! Checks a figure and its links without a browser, as a reader who follows the links in order would see them.
+
+use super::claim::Claim;
+use super::cue::{play, starting_player};
+use super::links::LinkAttributes;
+use super::spec::{FigureSpec, attribute_error};
+use crate::input::source_errors::{source_errors, syntax_tree};
+use crate::mon::Time;
+use crate::player::phases::Phases;
+use crate::player::{Met, Player};
+use crate::scenario::format::read::{MonResolver, read_expectation};
+use crate::scenario::mistakes::{has_joined_lines, probable_mistakes};
+use crate::scenario::syntax::{Node, Value};
+use crate::scenario::{DocError, Expect, Place, Scenario, When};
+use crate::text::{Lang, Phrase, Said};
+
+/// The number of simulation steps after which the remaining `expect` lines are reported as unchecked.
+const MAX_STEPS: usize = 2_000_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FindingKind {
+    /// The figure or link cannot run, so the reader sees an error.
+    Invalid,
+    FalseClaim,
+    ProbableMistake,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// The index of the link, or `None` if the finding is about the figure.
+    pub link: Option<usize>,
+    pub kind: FindingKind,
+    pub error: DocError,
+}
+
+impl Finding {
+    fn warning(place: Place, message: impl Into<Said>) -> Self {
+        Self { link: None, kind: FindingKind::ProbableMistake, error: DocError::new(place, message) }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct FigureReport {
+    pub findings: Vec<Finding>,
+    /// The caption on which each link stops. Badges and invalid links have none.
+    pub captions: Vec<Option<String>>,
+    /// The time at which the figure opens.
+    pub start: Time,
+}
+
+/// Checks a figure. The arguments are those of [`FigureSpec::parse`].
+pub fn check_figure(
+    text: &str,
+    get_attribute: &dyn Fn(&str) -> Option<String>,
+    links: &[LinkAttributes],
+    lang: Lang,
+) -> FigureReport {
+    let mut report = FigureReport { captions: vec![None; links.len()], ..FigureReport::default() };
+    let spec = match FigureSpec::parse(text, get_attribute, links) {
+        Ok(spec) => spec,
+        Err(first_error) => {
+            let errors = source_errors(text.as_bytes(), first_error).into_iter();
+            let findings = errors.map(|it| Finding { link: None, kind: FindingKind::Invalid, error: it.error });
+            return FigureReport { findings: findings.chain(check_line_breaks(text)).collect(), ..report };
+        }
+    };
+    (report.findings, report.start) = (check_scenario(text, &spec.scenario), spec.from);
+    let mut player = spec.new_player();
+    for index in 0..links.len() {
+        let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
+        match check_link(&spec, &links[index], &links[..index], &mut player, lang, &mut add_finding) {
+            Ok(caption) => report.captions[index] = caption,
+            Err(error) => add_finding(FindingKind::Invalid, error),
+        }
+    }
+    report
+}
+
+/// Follows a link, and returns its final caption.
+fn check_link(
+    spec: &FigureSpec,
+    attributes: &LinkAttributes,
+    earlier_links: &[LinkAttributes],
+    player: &mut Player,
+    lang: Lang,
+    add_finding: &mut dyn FnMut(FindingKind, DocError),
+) -> Result<Option<String>, DocError> {
+    let link = attributes.parse(&spec.scenario)?;
+    let mut warn = |attribute, phrase| add_finding(FindingKind::ProbableMistake, attribute_error(attribute, phrase));
+    if !attributes.is_step() {
+        if !link.claims.is_empty() {
+            warn("data-expect", Phrase::FigureClaimWithoutStep);
+        }
+        return Ok(None);
+    }
+    if !spec.has_steps && (link.resets || !link.claims.is_empty()) {
+        warn(if link.resets { "data-reset" } else { "data-expect" }, Phrase::FigureNeedsSteps);
+    }
+    if let Some(replacement) = starting_player(spec, &link, earlier_links, player) {
+        *player = replacement;
+    }
+    if link.actions.first().is_some_and(|action| player.world().is_redundant(action)) {
+        warn("data-do", Phrase::FigureRedundantAction);
+    }
+    let cue = play(spec, &link, player)?;
+    cue.false_claims.into_iter().for_each(|error| add_finding(FindingKind::FalseClaim, error));
+    Ok(Some(cue.clip.caption(player, &Phases::analyzed(player), lang).text()))
+}
+
+/// Finds the false `expect` lines and probable mistakes of a scenario. `text` is empty for a built-in one.
+pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
+    let tree = syntax_tree(text.as_bytes()).filter(|_| !text.trim().is_empty());
+    let mistakes = tree.iter().flat_map(|tree| probable_mistakes(scenario, tree));
+    let mut findings = Vec::from_iter(check_line_breaks(text));
+    findings.extend(mistakes.map(|message| Finding::warning(Place::NOWHERE, message)));
+
+    let mut player = Player::new(scenario.clone());
+    // An expectation gets its result only after its time has passed.
+    player.seek_on(scenario.expects.last().map_or(Time::ZERO, |expect| Time(expect.when.time().0 + 1)), MAX_STEPS);
+    let limit_reached_at = player.limit_reached_at();
+    for (index, (expect, status)) in player.score().rows().to_vec().into_iter().enumerate() {
+        let place = || tree.as_ref().and_then(|tree| locate(&expect, tree, scenario)).unwrap_or(Place::NOWHERE);
+        if status == Met::Open || limit_reached_at.is_some_and(|at| at < expect.when.time()) {
+            findings.push(Finding::warning(place(), Phrase::ClaimUnchecked));
+        } else if status == Met::No {
+            seek_failure(&mut player, index, &expect);
+            let (text, conditions) = (scenario.expect_line(&expect), expect.what.clone());
+            let error =
+                DocError::new(place(), Claim { text, is_negated: expect.never, conditions }.refutation(&player));
+            // Another seed can contradict a built-in scenario, but those claims are not the author's.
+            let kind = if tree.is_some() { FindingKind::FalseClaim } else { FindingKind::ProbableMistake };
+            findings.push(Finding { link: None, kind, error });
+        }
+    }
+    findings
+}
+
+fn check_line_breaks(text: &str) -> Option<Finding> {
+    has_joined_lines(text).then(|| Finding::warning(Place::NOWHERE, Phrase::FigureJoinedLines))
+}
+
+/// Moves to the moment at which the expectation at `index` fails. Only `by … never` fails before its time.
+fn seek_failure(player: &mut Player, index: usize, expect: &Expect) {
+    if let (When::By(deadline), true) = (expect.when, expect.never) {
+        player.restart();
+        while player.next_at().is_some_and(|at| at <= deadline) {
+            player.go_on();
+            if player.score().rows()[index].1 == Met::No {
+                return;
+            }
+        }
+    }
+    player.seek(expect.when.time());
+}
+
+fn locate(expect: &Expect, tree: &Value, scenario: &Scenario) -> Option<Place> {
+    let (root, mons_by_rank) = (Node::root(tree), scenario.by_rank());
+    let (list, mons) = (root.get("expect")?, MonResolver::new(&scenario.monitors, &mons_by_rank));
+    list.items_or_self().find(|node| read_expectation(node, &mons).as_ref() == Ok(expect)).map(|node| node.value.at)
+}

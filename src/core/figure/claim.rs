@@ -1,0 +1,93 @@
+//! An author's statement about the cluster, and what happened instead if it is false.
+
+use crate::mon::{MonId, Span, Time};
+use crate::player::Player;
+use crate::scenario::{Condition, DocError, Scenario, read_conditions};
+use crate::text::{Arg, Phrase, Said};
+
+/// The conditions of `data-expect`, or of an `expect` line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Claim {
+    pub text: String,
+    pub is_negated: bool,
+    pub conditions: Vec<Condition>,
+}
+
+impl Claim {
+    pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
+        let (is_negated, conditions) = read_conditions(text, scenario)?;
+        Ok(Self { text: text.to_owned(), is_negated, conditions })
+    }
+
+    /// Evaluates the claim at the position of `player`.
+    pub fn check(&self, player: &Player) -> Result<(), Said> {
+        let all_hold = self.conditions.iter().all(|condition| player.satisfies(condition));
+        if all_hold == self.is_negated { Err(self.refutation(player)) } else { Ok(()) }
+    }
+
+    /// Says what the cluster is doing instead.
+    pub fn refutation(&self, player: &Player) -> Said {
+        let culprit = self.conditions.iter().find(|condition| player.satisfies(condition) == self.is_negated);
+        let actual = culprit.and_then(|condition| describe(condition, player));
+        Phrase::ClaimFalse
+            .with("claim", self.text.as_str())
+            .with("time", seconds(player.now().since(Time::ZERO)))
+            .with("actual", actual.unwrap_or_else(|| describe_quorum(player)))
+    }
+}
+
+/// Describes the part of the state that a condition tests, unless that is the quorum.
+fn describe(condition: &Condition, player: &Player) -> Option<Said> {
+    let (world, now) = (player.world(), player.now());
+    let number = |value: u32| Arg::from(u64::from(value));
+    let about = |keyword, mon| [keyword, " ", name(player, mon)].concat();
+    let (subject, value): (String, Arg) = match *condition {
+        Condition::State(mon, _) => (about("state", mon), world.monitor(mon).state.name().into()),
+        Condition::Lease(mon, _) => {
+            (about("lease", mon), world.monitor(mon).lease_state(now).map_or("none", |state| state.name()).into())
+        }
+        Condition::MonmapEpoch(mon, _) => (about("monmap_epoch", mon), number(world.monitor(mon).monmap.epoch)),
+        Condition::LastCommitted(mon, _) => {
+            (about("last_committed", mon), world.monitor(mon).store.paxos.last_committed.into())
+        }
+        Condition::Epoch(_) => ("epoch".into(), number(world.monitors().iter().map(|mon| mon.elector.epoch()).max()?)),
+        Condition::Victories(_) => ("victories".into(), number(world.victories())),
+        Condition::Outage(_) => ("outage".into(), seconds(world.longest_outage_by(now)).into()),
+        Condition::Unwritable(_) => ("unwritable".into(), seconds(world.longest_unwritable_by(now)).into()),
+        Condition::Messages { .. } => ("messages".into(), number(player.count_for(condition))),
+        Condition::Elections { .. } | Condition::ElectionsAtLeast { .. } => {
+            ("elections".into(), number(player.count_for(condition)))
+        }
+        Condition::Violation(_) => {
+            ("violation".into(), world.violations().first().map_or("none", |(_, property)| property.id()).into())
+        }
+        Condition::ClockWarning(_) => {
+            ("clock_warning".into(), world.clock_warning().first().map_or("none", |skew| name(player, skew.mon)).into())
+        }
+        Condition::BranchTaken(branch, _) => {
+            let phrase =
+                if player.satisfies(condition) { Phrase::ClaimBranchTaken } else { Phrase::ClaimBranchNotTaken };
+            return Some(phrase.with("id", branch.id()));
+        }
+        _ => return None,
+    };
+    Some(Phrase::ClaimValue.with("subject", subject).with("value", value))
+}
+
+fn describe_quorum(player: &Player) -> Said {
+    let world = player.world();
+    let Some(leader) = world.leader().map(|leader| world.monitor(leader)) else { return Phrase::ClaimNoLeader.into() };
+    let members: Vec<&str> = world.resolve_ranks(leader, leader.quorum).iter().map(|mon| name(player, mon)).collect();
+    let phrase = if world.serving().is_some() { Phrase::ClaimQuorum } else { Phrase::ClaimBlockedQuorum };
+    phrase.with("mon", name(player, leader.id)).with("members", members.join(" "))
+}
+
+fn name(player: &Player, mon: MonId) -> &str {
+    &player.scenario().monitors[mon.index()].name
+}
+
+/// Formats a duration exactly, in the syntax of a scenario.
+fn seconds(span: Span) -> String {
+    let digits = format!("{}.{:06}", span.0 / 1_000_000, span.0 % 1_000_000);
+    [digits.trim_end_matches('0').trim_end_matches('.'), "s"].concat()
+}

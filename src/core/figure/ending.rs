@@ -1,0 +1,69 @@
+//! Finds where a figure stops if its author has not set a time: at the conclusion of an episode.
+
+use crate::mon::{Span, Time};
+use crate::player::Player;
+use crate::player::episodes::Episodes;
+use crate::player::episodes::conclusion::Outcome;
+
+/// How long a new quorum stays in view, so that the first leases have arrived.
+const TAIL_DURATION: Span = Span::from_secs(1);
+/// The length of a clip in which nothing new happens. It includes two lease renewals.
+const IDLE_DURATION: Span = Span::from_secs(6);
+/// Long enough for a stuck cluster to repeat all its phases, at the default timeouts.
+const REPETITION_DURATION: Span = Span::from_secs(30);
+/// How many scripted actions may postpone a conclusion. Each needs an analysis, which blocks the page.
+const MAX_INTERRUPTIONS: usize = 32;
+
+#[derive(Clone, Copy)]
+pub(super) struct Ending {
+    pub at: Time,
+    /// How far a link may look for its phase. A stuck cluster keeps going through phases after the conclusion.
+    pub search_limit: Time,
+}
+
+impl Ending {
+    /// Finds the end of a clip that begins at `start`, and includes `until` and the episode in progress at that time.
+    pub fn new(player: &Player, start: Time, until: Time) -> Self {
+        let mut player = player.clone();
+        player.seek(until);
+        let outcome = seek_conclusion(&mut player);
+        let concluded_at = player.now();
+        let next_action_at = next_action_at(&player).unwrap_or(Time(u64::MAX));
+        let after = |duration| (concluded_at + duration).min(Time(next_action_at.0 - 1));
+        let mut at = match outcome {
+            Outcome::RepeatedElections if concluded_at == start => after(REPETITION_DURATION),
+            _ if concluded_at == start => after(IDLE_DURATION),
+            Outcome::Quorum => after(TAIL_DURATION),
+            _ => concluded_at,
+        };
+        if outcome != Outcome::Quorum {
+            return Self { at, search_limit: after(REPETITION_DURATION) };
+        }
+        // Under random loss, the quorum can fail again at any time.
+        player.seek(at);
+        if let Some(change) = player.reigns().iter().find(|period| period.at > concluded_at) {
+            at = at.min(Time(change.at.0 - 1));
+        }
+        Self { at, search_limit: at }
+    }
+}
+
+/// Advances to the conclusion of the current episode, or of the one that interrupts it.
+fn seek_conclusion(player: &mut Player) -> Outcome {
+    let mut episodes = Episodes::default();
+    for _ in 0..MAX_INTERRUPTIONS {
+        episodes.complete(player, 0);
+        let Some(outlook) = episodes.outlook(player) else { break };
+        let conclusion = outlook.conclusion;
+        if conclusion.at <= player.now() {
+            return conclusion.outcome();
+        }
+        let interruption = episodes.scheduled(player).map(|(actions, _)| actions[0].at).find(|at| *at > player.now());
+        player.seek(interruption.map_or(conclusion.at, |at| at.min(conclusion.at)));
+    }
+    Outcome::Undecided
+}
+
+fn next_action_at(player: &Player) -> Option<Time> {
+    player.script().iter().map(|entry| entry.at).find(|at| *at > player.now())
+}

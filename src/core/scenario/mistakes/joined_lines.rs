@@ -1,0 +1,34 @@
+//! Recognizes a scenario whose line breaks an HTML formatter or minifier has removed.
+
+use crate::scenario::format::text::{has_valid_syntax, is_continuation, statement_keyword};
+
+/// Enough for the shortest form of every statement.
+const MAX_STATEMENT_WORDS: usize = 8;
+const MAX_SEARCHED_WORDS: usize = 200;
+
+/// Returns whether a line of `text` seems to contain several statements.
+pub fn has_joined_lines(text: &str) -> bool {
+    let is_single_line = !text.trim().contains('\n');
+    text.trim().lines().any(|line| match statement_keyword(line) {
+        Some("") => false,
+        keyword if is_single_line => contains_statement(line, keyword),
+        // A formatter wraps long text again. Only this statement then accepts the extra words, as names.
+        keyword @ Some("monitors") => contains_statement(line, keyword),
+        _ => false,
+    })
+}
+
+fn contains_statement(line: &str, own_keyword: Option<&str>) -> bool {
+    let words: Vec<&str> = line.split_whitespace().take(MAX_SEARCHED_WORDS).collect();
+    let comment_start = words.iter().position(|word| word.starts_with('#')).filter(|_| own_keyword.is_some());
+    (1..words.len()).any(|start| {
+        let word = words[start];
+        // These keywords are also common in a comment about the monitors.
+        let is_prose =
+            comment_start.is_some_and(|index| index < start) && ["cluster", "ranks", "tiebreaker"].contains(&word);
+        let mut ends = start + 2..=words.len().min(start + MAX_STATEMENT_WORDS);
+        statement_keyword(word) == Some(word)
+            && !(is_prose || is_continuation(word) || own_keyword == Some(word))
+            && ends.any(|end| has_valid_syntax(&words[start..end].join(" ")))
+    })
+}
