@@ -122,7 +122,7 @@ fn figure_scenario() -> impl Strategy<Value = Scenario> {
 fn read_figure(text: &str) -> Result<Scenario, DocError> {
     let attribute =
         |name: &str| [("from", "0s"), ("to", "1us")].iter().find(|pair| pair.0 == name).map(|pair| pair.1.to_owned());
-    FigureSpec::parse(text, &attribute).map(|figure| figure.scenario)
+    FigureSpec::parse(text, &attribute, &[]).map(|figure| figure.scenario)
 }
 
 proptest! {

@@ -163,11 +163,11 @@ fn a_step_starts_where_the_previous_one_stopped_whatever_came_before() -> Result
         let mut reopened = Player::new(crate::scenario::parse(&player.document().to_text())?);
         reopened.seek(cue.stop);
         assert_eq!(reopened.snapshot().quorum, player.snapshot().quorum);
-        results.push((cue, player.snapshot()));
+        results.push((cue, format!("{:?}", player.snapshot())));
     }
     for index in (0..links.len()).rev() {
         player.apply(Action::Kill(vec![MonId(1)])).expect("a valid action");
-        assert_eq!((click(&spec, &links, index, &mut player)?, player.snapshot()), results[index]);
+        assert_eq!((click(&spec, &links, index, &mut player)?, format!("{:?}", player.snapshot())), results[index]);
     }
     Ok(())
 }
