@@ -198,6 +198,15 @@ fn a_figure_and_an_action_end_on_the_conclusion() -> Result<(), DocError> {
 }
 
 #[test]
+fn messages_that_wait_for_a_paused_monitor_do_not_prolong_a_phase() -> Result<(), DocError> {
+    let spec = parse_figure("monitors 3\nat 10s pause a", &[("to", "120s")])?;
+    let clip = Clip::new(&spec, &spec.new_player());
+    let kinds: Vec<_> = clip.segments().iter().filter_map(|segment| segment.kind).collect();
+    assert_eq!(kinds, [Quorum, Detect, Probe, Propose, Vote, Wait, Victory, Recover, Quorum]);
+    Ok(())
+}
+
+#[test]
 fn the_checker_says_what_happened_instead() {
     use FindingKind::{FalseClaim, Invalid, ProbableMistake};
     let report = check(

@@ -33,11 +33,13 @@ impl<'a> PartitionSide<'a> {
         self.members.is_empty() || self.members.contains(&mon)
     }
 
-    /// Returns this side's messages in flight, except for leases, pings, and messages that a cut link is holding back.
+    /// Returns this side's messages in flight, except for leases, pings, and those held by a cut link or a pause.
     fn messages_in_flight(self) -> impl Iterator<Item = &'a Flight> {
         let is_relevant =
             move |flight: &&Flight| is_non_periodic(flight.message.body.kind()) && self.contains(flight.message.from);
-        self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(is_relevant)
+        let is_moving =
+            move |flight: &&Flight| flight.due.is_some() && self.world.process(flight.to).paused_by.is_none();
+        self.world.wire().flying().filter(is_moving).filter(is_relevant)
     }
 
     /// Returns whether messages other than leases and pings are in flight, or the leader is writing an update to disk.
