@@ -124,7 +124,7 @@ pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
             findings.push(Finding::warning(place(), Phrase::ClaimUnchecked));
         } else if status == Met::No {
             seek_failure(&mut player, index, &expect);
-            let (text, conditions) = (scenario.expect_line(&expect), expect.what.clone());
+            let (text, conditions) = (scenario.named_expect_line(&expect), expect.what.clone());
             let error =
                 DocError::new(place(), Claim { text, is_negated: expect.never, conditions }.refutation(&player));
             // Another seed can contradict a built-in scenario, but those claims are not the author's.

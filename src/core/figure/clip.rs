@@ -6,7 +6,7 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::By;
-use crate::text::Lang;
+use crate::text::{Lang, Phrase};
 use crate::view::note;
 use crate::view::wording::Line;
 
@@ -192,7 +192,16 @@ impl Clip {
 
     /// Returns the author's current note, or else the caption of the current episode.
     pub fn caption(&self, player: &Player, phases: &Phases, lang: Lang) -> Line {
-        self.note(player, lang).map_or_else(|| phases.caption(player, lang), note::line)
+        if let Some(text) = self.note(player, lang) {
+            return note::line(text);
+        }
+        let mut caption = phases.caption(player, lang);
+        // A figure has no Why panel, which would explain that the reader's command has had no effect.
+        let conclusion = phases.episodes.current(player).and_then(|episode| episode.conclusion);
+        if conclusion.is_some_and(|conclusion| conclusion.has_uncommitted_request) {
+            caption.append(&Line::plain([" ", lang.say(Phrase::EndUncommitted)].concat()));
+        }
+        caption
     }
 
     /// Returns the author's note to show now. A note is hidden once its phase ends or the reader acts.
@@ -210,9 +219,10 @@ impl Clip {
 }
 
 fn bounds(spec: &FigureSpec, player: &Player) -> (Time, Ending) {
+    let ending = |start, until| Ending::new(player, start, until, spec.offers_commands);
     match (player.script().iter().rfind(|entry| entry.by == By::User), spec.to) {
-        (Some(action), _) => (action.at, Ending::new(player, action.at, action.at)),
+        (Some(action), _) => (action.at, ending(action.at, action.at)),
         (None, Some(to)) => (spec.from, Ending { at: to, search_limit: to }),
-        (None, None) => (spec.from, Ending::new(player, spec.from, last_scripted_time(player).max(spec.from))),
+        (None, None) => (spec.from, ending(spec.from, last_scripted_time(player).max(spec.from))),
     }
 }

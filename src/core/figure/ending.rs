@@ -11,6 +11,8 @@ const TAIL_DURATION: Span = Span::from_secs(1);
 const IDLE_DURATION: Span = Span::from_secs(6);
 /// Long enough for a stuck cluster to repeat all its phases, at the default timeouts.
 const REPETITION_DURATION: Span = Span::from_secs(30);
+/// How long repeated elections may play on until one of their quorums works.
+const MAX_STORM_WAIT: Span = Span::from_secs(120);
 /// How many scripted actions may postpone a conclusion. Each needs an analysis, which blocks the page.
 const MAX_INTERRUPTIONS: usize = 32;
 
@@ -23,7 +25,8 @@ pub(super) struct Ending {
 
 impl Ending {
     /// Finds the end of a clip that begins at `start`, and includes `until` and the episode in progress at that time.
-    pub fn new(player: &Player, start: Time, until: Time) -> Self {
+    /// `offers_commands` says whether the reader may request a monmap change next.
+    pub fn new(player: &Player, start: Time, until: Time, offers_commands: bool) -> Self {
         let mut player = player.clone();
         player.seek(until);
         let outcome = seek_conclusion(&mut player);
@@ -36,8 +39,12 @@ impl Ending {
             Outcome::Quorum => after(TAIL_DURATION),
             _ => concluded_at,
         };
+        if outcome == Outcome::RepeatedElections && offers_commands {
+            player.seek(at);
+            at = working_moment(&mut player, after(MAX_STORM_WAIT)).unwrap_or(at);
+        }
         if outcome != Outcome::Quorum {
-            return Self { at, search_limit: after(REPETITION_DURATION) };
+            return Self { at, search_limit: after(REPETITION_DURATION).max(at) };
         }
         // Under random loss, the quorum can fail again at any time.
         player.seek(at);
@@ -62,6 +69,21 @@ fn seek_conclusion(player: &mut Player) -> Outcome {
         player.seek(interruption.map_or(conclusion.at, |at| at.min(conclusion.at)));
     }
     Outcome::Undecided
+}
+
+/// Finds a moment between repeated elections at which a quorum is working. At other moments, a command could be queued
+/// forever on a monitor that never gets to commit it.
+fn working_moment(player: &mut Player, limit: Time) -> Option<Time> {
+    let now = player.now();
+    while player.now() + TAIL_DURATION <= limit {
+        player.seek(player.now() + TAIL_DURATION);
+        let period = player.reigns().iter().rfind(|period| period.at <= player.now())?;
+        let moment = period.at.max(now) + TAIL_DURATION;
+        if period.leader.is_some() && moment <= player.now() {
+            return Some(moment);
+        }
+    }
+    None
 }
 
 fn next_action_at(player: &Player) -> Option<Time> {

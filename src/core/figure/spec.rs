@@ -40,6 +40,8 @@ pub struct FigureSpec {
     pub has_steps: bool,
     pub view: FigureView,
     pub actions: Vec<Action>,
+    /// Whether a link or button requests a monmap change.
+    pub(super) offers_commands: bool,
 }
 
 impl FigureSpec {
@@ -60,8 +62,11 @@ impl FigureSpec {
         }
         let mut scenario = load_scenario(text, &options)?;
         let buttons = get_attribute("actions").unwrap_or_default();
+        let mut offers_commands = false;
         for actions in links.iter().filter_map(|link| link.actions.as_ref()).chain([&buttons]) {
             introduce_monitors(actions, &mut scenario);
+            offers_commands |=
+                parse_actions("", actions, &scenario).iter().flatten().any(Action::requests_monmap_change);
         }
         let has_steps = get_attribute("steps").map_or(Ok(false), |value| parse_flag("steps", &value))?;
         let first_step = links.iter().find(|link| has_steps && link.is_step());
@@ -90,6 +95,7 @@ impl FigureSpec {
             view: [FigureView::Cluster, FigureView::Sequence][get_attribute("view").map_or(Ok(0), parse_view)?],
             actions: parse_actions("actions", &buttons, &scenario)?,
             has_steps,
+            offers_commands,
             scenario,
         })
     }
@@ -156,7 +162,7 @@ fn default_start(scenario: &Scenario, starts_with_action: bool) -> Option<Time> 
     let first_action_at = player.script().iter().map(|entry| entry.at).find(|at| *at > Time::ZERO);
     if starts_with_action && first_action_at.is_none() {
         // A whole second is easier to read on the clock.
-        return Some(Time(Ending::new(&player, Time::ZERO, Time::ZERO).at.0.next_multiple_of(1_000_000)));
+        return Some(Time(Ending::new(&player, Time::ZERO, Time::ZERO, false).at.0.next_multiple_of(1_000_000)));
     }
     if !scenario.notes.is_empty() {
         return LeadIn::for_scenario(scenario).map(|lead_in| lead_in.start);

@@ -177,9 +177,10 @@ fn a_figure_and_an_action_end_on_the_conclusion() -> Result<(), DocError> {
     let netsplit = "cut a - c; cut a - d; cut b - c; cut b - d";
     let cases = [
         (STRETCH, netsplit, "is leading a quorum of 3"),
-        ("monitors 3\nedition modern\nat 2s cut a - b", "set_strategy connectivity", "mon.c is leading"),
+        ("monitors 3\nedition modern\nat 15s cut a - b", "set_strategy connectivity", "mon.c is leading"),
         ("monitors 3", "cut a - b", "mon.a and mon.b"),
-        ("monitors 3", "kill b c", "No quorum"),
+        ("monitors 3", "kill b c", "A quorum needs 2 of 3"),
+        ("monitors 3", "kill b c; commit 1", "has not been committed"),
         ("monitors 5\nat 41s kill b", "kill a", "mon.c is leading"),
         ("monitors 3\nevery 1s from 1s to 200s commit 1", "kill a", "mon.b is leading"),
     ];
@@ -188,13 +189,28 @@ fn a_figure_and_an_action_end_on_the_conclusion() -> Result<(), DocError> {
         let spec = parse_figure(&format!("{text}{script}"), &[])?;
         let mut player = spec.new_player();
         player.seek(Clip::new(&spec, &player).end());
-        let scripted = Phases::analyzed(&player).caption(&player, Lang::En).text();
+        let scripted = Clip::new(&spec, &player).caption(&player, &Phases::analyzed(&player), Lang::En).text();
         let linked = check(text, &[("from", "30s")], &[&[("data-do", actions)]]).captions.remove(0);
         for caption in [scripted, linked.expect("a caption")] {
             assert!(caption.contains(expected), "{actions}: {caption}");
         }
     }
     Ok(())
+}
+
+#[test]
+fn a_command_after_repeated_elections_reaches_a_working_quorum() {
+    let links: [Attributes<'_>; 2] = [&[("data-do", "cut a - b")], &[("data-do", "set_strategy connectivity")]];
+    for seed in ["0", "1", "2", "3", "4", "5"] {
+        for from in ["2s", "10s"] {
+            let report = check("monitors 3\nedition modern", &[("from", from), ("seed", seed)], &links);
+            let captions: Vec<_> = report.captions.into_iter().flatten().collect();
+            assert!(
+                captions[0].contains("elections") && captions[1].starts_with("mon.c is leading"),
+                "{seed} {from}: {captions:?}"
+            );
+        }
+    }
 }
 
 #[test]
@@ -222,7 +238,7 @@ fn the_checker_says_what_happened_instead() {
     );
     let expected = [
         (None, FalseClaim, 4, "is false: at 0.08s, `state a` is electing"),
-        (None, FalseClaim, 3, "is false: at 9s, mon.a is the leader, and the quorum is a b c"),
+        (None, FalseClaim, 3, "`expect at 9s leader b` is false: at 9s, mon.a is the leader, and the quorum is a b c"),
         (Some(0), FalseClaim, 0, "data-expect: `leader b epoch 8` is false: at 30s, `epoch` is 6"),
         (Some(0), FalseClaim, 0, "`state a` is down"),
         (Some(1), Invalid, 0, "this run has no Commit phase"),
@@ -248,7 +264,12 @@ fn joined_lines_are_recognized() {
     ] {
         assert!(has_joined_lines(text), "{text}");
     }
-    let others = ["monitors 3 # a cluster of three monitors at rest", "{\"title\": \"x at 1s kill a\"}", ""];
+    let others = [
+        "monitors 3\rat 5s kill a",
+        "monitors 3 # a cluster of three monitors at rest",
+        "{\"title\": \"x at 1s kill a\"}",
+        "",
+    ];
     for text in GALLERY.iter().map(|entry| entry.text).chain(others) {
         assert!(!has_joined_lines(text), "{text}");
     }

@@ -151,6 +151,21 @@ pub enum BadAction {
 
 #[doc(hidden)]
 impl Action {
+    /// Returns whether this is a `ceph mon` command, which takes effect only once a quorum has committed it.
+    pub(crate) const fn requests_monmap_change(&self) -> bool {
+        matches!(
+            self,
+            Self::Add(_)
+                | Self::Remove(_)
+                | Self::SetStrategy(_)
+                | Self::Disallow(_)
+                | Self::Allow(_)
+                | Self::SetTiebreaker(_)
+                | Self::SetLocation { .. }
+                | Self::DisableStretch
+        )
+    }
+
     /// Validates the action for a cluster of `monitor_count` monitors with the given session model.
     ///
     /// # Errors

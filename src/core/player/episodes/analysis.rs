@@ -147,14 +147,7 @@ fn has_uncommitted_request(actions: &[Scripted], before: Totals, after: Totals) 
     for entry in actions {
         match entry.action {
             Action::Commit { count, .. } => updates += u64::from(count),
-            Action::Add(_)
-            | Action::Remove(_)
-            | Action::SetStrategy(_)
-            | Action::Disallow(_)
-            | Action::Allow(_)
-            | Action::SetTiebreaker(_)
-            | Action::SetLocation { .. }
-            | Action::DisableStretch => monmaps += 1,
+            _ if entry.action.requests_monmap_change() => monmaps += 1,
             _ => {}
         }
     }

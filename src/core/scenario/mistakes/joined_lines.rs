@@ -1,6 +1,7 @@
 //! Recognizes a scenario whose line breaks an HTML formatter or minifier has removed.
 
 use crate::scenario::format::text::{has_valid_syntax, is_continuation, statement_keyword};
+use crate::scenario::syntax::characters::split_lines;
 
 /// Enough for the shortest form of every statement.
 const MAX_STATEMENT_WORDS: usize = 8;
@@ -8,8 +9,8 @@ const MAX_SEARCHED_WORDS: usize = 200;
 
 /// Returns whether a line of `text` seems to contain several statements.
 pub fn has_joined_lines(text: &str) -> bool {
-    let is_single_line = !text.trim().contains('\n');
-    text.trim().lines().any(|line| match statement_keyword(line) {
+    let is_single_line = split_lines(text.trim()).count() == 1;
+    split_lines(text.trim()).any(|line| match statement_keyword(line) {
         Some("") => false,
         keyword if is_single_line => contains_statement(line, keyword),
         // A formatter wraps long text again. Only this statement then accepts the extra words, as names.

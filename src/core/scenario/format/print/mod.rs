@@ -36,6 +36,11 @@ impl Scenario {
         text::format_statement("expect", &Names::new(self).expectation_fields(expect))
     }
 
+    /// Like [`Self::expect_line`], but with names in place of ranks.
+    pub(crate) fn named_expect_line(&self, expect: &Expect) -> String {
+        text::format_statement("expect", &Names::by_name(self).expectation_fields(expect))
+    }
+
     /// Formats an action without its time, such as `kill 0`.
     #[doc(hidden)]
     pub fn action_words(&self, action: &Action) -> String {
