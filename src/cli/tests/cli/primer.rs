@@ -1,27 +1,20 @@
 //! Checks the claims and figures of `docs/primer.md`. `make figures` redraws the images.
 //!
-//! Each figure loads the scenario `docs/primer/NAME.txt`. `NAME.claims` holds further lines, with times in seconds:
+//! Each figure loads the scenario `docs/primer/NAME.txt`, and its links state their outcomes in `data-expect`.
+//! `NAME.claims` holds further lines, for what the text says about timing and about the branches taken:
 //!
-//! - `at` lines perform the actions that a reader triggers by clicking the section's `data-do` links.
-//! - `expect` lines check the results that the text describes. The last one checks the final state.
+//! - `at` lines perform the section's first `data-do` actions, and `expect` lines check what follows.
 //! - The `# Image:` line gives the time shown in the fallback image.
 
 use std::path::Path;
 use std::{fs, io};
 
-use monscope_core::internal::Phases;
-use monscope_core::mon::Time;
-use monscope_core::player::{Met, Player};
-use monscope_core::scenario;
+use monscope_core::internal::{LinkAttributes, check_figure};
+use monscope_core::text::Lang;
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
 const EDITIONS: [&str; 3] = ["luminous", "modern", "modern\nmin_mon_release tentacle"];
-/// Delays before the reader's first click. They span one lease renewal interval, including the moments when a lease or
-/// its ack is in flight.
-const CLICK_DELAYS_S: [f64; 8] = [0.0, 0.5, 1.0, 1.5, 2.0, 2.26, 2.3, 2.5];
-/// Intervals between the reader's clicks, chosen so that clicks land in different phases of an election.
-const CLICK_INTERVALS_S: [f64; 9] = [0.0, 0.06, 0.1, 0.14, 3.0, 7.0, 9.34, 11.0, 14.38];
 
 /// A section of the primer, with the files of its figure.
 struct Section {
@@ -36,11 +29,15 @@ impl Section {
     fn new(text: &str) -> Self {
         let [id] = attribute_values(text, "id")[..] else { panic!("a section needs exactly one figure: {text}") };
         let [scenario, claims] = ["txt", "claims"].map(|extension| read_doc(&format!("primer/{id}.{extension}")));
-        Self { markdown: text.to_owned(), id: id.to_owned(), scenario, claims }
+        Self { markdown: text.replace('\n', " "), id: id.to_owned(), scenario, claims }
     }
 
-    fn start_s(&self) -> f64 {
-        parse_seconds(attribute_values(&self.markdown, "from")[0]).expect("`from` is in seconds")
+    /// Returns the `edition` lines under which the section must be true.
+    fn editions(&self) -> Vec<String> {
+        if self.scenario.contains("\nedition ") {
+            return vec![String::new()];
+        }
+        EDITIONS.iter().map(|edition| format!("edition {edition}\n")).collect()
     }
 
     /// Returns the scenario with `lines` appended. Removes its own `expect` lines, which added actions could
@@ -52,7 +49,11 @@ impl Section {
 }
 
 fn read_sections(lang_suffix: &str) -> Vec<Section> {
-    read_doc(&format!("primer{lang_suffix}.md")).split("\n## ").skip(1).map(Section::new).collect()
+    read_doc(&format!("primer{lang_suffix}.md"))
+        .split("\n## ")
+        .filter(|text| text.contains("<mon-figure"))
+        .map(Section::new)
+        .collect()
 }
 
 /// Returns the values of all HTML attributes called `name`, in order.
@@ -60,33 +61,20 @@ fn attribute_values<'a>(text: &'a str, name: &str) -> Vec<&'a str> {
     text.split(&format!(" {name}=\"")).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
-fn parse_seconds(word: &str) -> Option<f64> {
-    word.strip_suffix('s')?.parse().ok()
+/// Returns an attribute lookup for each start tag with this name.
+fn find_tags<'a>(text: &'a str, tag_name: &str) -> Vec<impl Fn(&str) -> Option<String> + use<'a>> {
+    let to_lookup = |rest: &'a str| {
+        let tag = &rest[..=rest.find("\">").expect("the end of the tag")];
+        move |name: &str| {
+            let flag = tag.contains(&format!(" {name} ")).then_some("");
+            attribute_values(tag, name).pop().or(flag).map(str::to_owned)
+        }
+    };
+    text.split(&format!("<{tag_name}")).skip(1).map(to_lookup).collect()
 }
 
-fn to_time(seconds: f64) -> Time {
-    Time((seconds * 1e6).round() as u64)
-}
-
-/// Adds `delay_s` to every time, such as `12s`, in the given scenario lines.
-fn shift_times(lines: &str, delay_s: f64) -> String {
-    let shift_if_time =
-        |word: &str| parse_seconds(word).map_or_else(|| word.to_owned(), |time| format!("{:.3}s", time + delay_s));
-    lines.split(' ').map(shift_if_time).collect::<Vec<_>>().join(" ")
-}
-
-fn load_player(text: &str) -> Player {
-    Player::new(scenario::read(text).unwrap_or_else(|error| panic!("{error}\n{text}")))
-}
-
-fn check_expectations(text: &str) {
-    let mut player = load_player(text);
-    let last_deadline =
-        player.scenario().expects.iter().map(|expect| expect.when.time()).max().expect("an expectation");
-    player.advance_to(Time(last_deadline.0 + 1));
-    for (expect, outcome) in player.score().rows() {
-        assert_eq!(*outcome, Met::Yes, "{}\n\n{text}", player.scenario().expect_line(expect));
-    }
+fn read_links(section: &Section) -> Vec<LinkAttributes> {
+    find_tags(&section.markdown, "a").iter().map(|link| LinkAttributes::read(link)).collect()
 }
 
 #[test]
@@ -94,7 +82,8 @@ fn both_languages_have_the_same_figures_and_links() -> io::Result<()> {
     let [english, chinese] = LANGUAGES.map(|(_, lang_suffix)| read_sections(lang_suffix));
     assert_eq!(english.len(), chinese.len());
     for (english, chinese) in english.iter().zip(&chinese) {
-        for name in ["id", "from", "to", "view", "actions", "href", "data-do", "data-play", "data-mon"] {
+        assert_eq!(read_links(english), read_links(chinese));
+        for name in ["id", "steps src", "from", "to", "view", "actions", "href"] {
             assert_eq!(
                 attribute_values(&english.markdown, name),
                 attribute_values(&chinese.markdown, name),
@@ -109,65 +98,38 @@ fn both_languages_have_the_same_figures_and_links() -> io::Result<()> {
 }
 
 #[test]
-fn the_links_and_buttons_fit_the_figure_of_their_section() {
+fn every_step_has_a_claim_that_holds_in_every_edition() {
+    for section in read_sections("") {
+        let Section { markdown, id, scenario, .. } = &section;
+        for link in find_tags(markdown, "a") {
+            assert_eq!(link("href"), Some(format!("#{id}")));
+            assert_eq!(link("data-expect").is_some(), LinkAttributes::read(&link).is_step(), "{id}");
+        }
+        let figure = find_tags(markdown, "mon-figure").remove(0);
+        let variants = section.editions().into_iter().map(|edition| section.scenario_with(&edition));
+        for text in variants.chain([scenario.clone()]) {
+            assert_no_findings(&text, &figure, &read_links(&section));
+        }
+    }
+}
+
+#[test]
+fn the_timing_and_the_branches_are_as_described_in_every_edition() {
     for section in read_sections("") {
         let Section { markdown, id, claims, .. } = &section;
-        assert!(
-            attribute_values(markdown, "href").iter().all(|href| *href == format!("#{id}")),
-            "{id}: links elsewhere"
-        );
-        let actions = claims.lines().filter_map(|line| Some(line.strip_prefix("at ")?.split_once(' ')?.1));
-        assert_eq!(
-            actions.collect::<Vec<_>>(),
-            attribute_values(markdown, "data-do"),
-            "{id}: the claims test other actions"
-        );
-        for action in attribute_values(markdown, "actions").iter().flat_map(|actions| actions.split(';')) {
-            load_player(&section.scenario_with(&format!("at 60s {action}")));
-        }
-        let phases = Phases::new(&load_player(&section.scenario_with(claims)));
-        let visible_phases = phases.all().iter().filter(|phase| phase.start >= to_time(section.start_s()));
-        let phase_names: Vec<_> = visible_phases.map(|phase| format!("{:?}", phase.kind).to_lowercase()).collect();
-        for target in attribute_values(markdown, "data-play") {
-            let has_expectation = section.scenario.contains(&format!("expect at {target} "));
-            assert!(
-                has_expectation || phase_names.iter().any(|name| name == target),
-                "{id}: no phase or claim at {target}"
-            );
+        let actions: Vec<_> =
+            claims.lines().filter_map(|line| Some(line.strip_prefix("at ")?.split_once(' ')?.1)).collect();
+        assert!(attribute_values(markdown, "data-do").starts_with(&actions), "{id}: the claims test other actions");
+        for edition in section.editions() {
+            assert_no_findings(&section.scenario_with(&format!("{edition}{claims}")), &|_| None, &[]);
         }
     }
 }
 
-#[test]
-fn expectations_hold_without_any_clicks() {
-    for section in read_sections("") {
-        check_expectations(&section.scenario);
-    }
-}
-
-#[test]
-fn expectations_hold_in_both_editions_for_every_click_delay() {
-    for section in read_sections("") {
-        for edition in EDITIONS {
-            for delay_s in CLICK_DELAYS_S {
-                let claims = shift_times(&section.claims, delay_s);
-                check_expectations(&section.scenario_with(&format!("edition {edition}\n{claims}")));
-            }
-        }
-    }
-}
-
-#[test]
-fn the_final_state_does_not_depend_on_the_click_interval() {
-    for section in read_sections("") {
-        let final_expectation = section.claims.lines().last().expect("a claim");
-        for interval_s in CLICK_INTERVALS_S {
-            let click_times_s = (1..).map(|click_number: u32| section.start_s() + f64::from(click_number) * interval_s);
-            let clicks = click_times_s.zip(attribute_values(&section.markdown, "data-do"));
-            let lines: Vec<_> = clicks.map(|(time, action)| format!("at {time:.3}s {action}")).collect();
-            check_expectations(&section.scenario_with(&format!("{}\n{final_expectation}", lines.join("\n"))));
-        }
-    }
+fn assert_no_findings(text: &str, figure: &dyn Fn(&str) -> Option<String>, links: &[LinkAttributes]) {
+    let findings = check_figure(text, figure, links, Lang::En).findings;
+    let messages: Vec<_> = findings.iter().map(|finding| finding.error.to_string()).collect();
+    assert!(messages.is_empty(), "{messages:#?}\n{text}");
 }
 
 #[test]
