@@ -143,7 +143,12 @@ describe("embeds", () => {
     test(`fenced blocks become clusters in ${name}, also on the next page`, { skip: !existsSync(made + site) }, () =>
       withPage({ clock: "real" }, async (page) => {
         await openSite(page, site);
-        await expectRuns(page, 1);
+        const play = async () => {
+          await page.ready();
+          await page.region.getByRole("button", { name: "Play", exact: true }).click();
+          await expectRuns(page, 1);
+        };
+        await play();
         const expectTitle = (wanted) =>
           page.page.waitForFunction(
             (title) => document.querySelector("mon-scope")?.cluster?.scenario().title === title,
@@ -153,7 +158,7 @@ describe("embeds", () => {
         if (site === "hugo") await page.page.goto(`${page.origin}/new/`);
         else await page.page.getByRole("link", { name: "A new cluster" }).first().click();
         await expectTitle("Four monitors found a cluster");
-        await expectRuns(page, 1);
+        await play();
         await expectShades(page);
         page.assertNoComplaints();
       }));

@@ -171,6 +171,34 @@ test("autoplay rests on a note, loops between from and to, and requests no frame
     assert.deepEqual([await now(), await page.page.evaluate(() => window.requested)], [hiddenAt, 0]);
   }));
 
+test("autoplay leaves time to read an opening note, and `loop` walks through the steps", () =>
+  withPage({ ...MANUAL, reducedMotion: "reduce" }, async (page) => {
+    const note = "Three monitors have formed a quorum, and the leader is about to receive two updates.";
+    const { button, caption, link } = await open(
+      page,
+      `<a href="#f" data-do="commit 1">one</a> <a href="#f" data-do="commit 1">two</a>
+      <mon-figure id="f" steps loop autoplay><pre>monitors 3\nnote 0s "${note}"</pre></mon-figure>`,
+    );
+    await button("Pause").waitFor();
+    await page.advance(2_000);
+    assert.equal(await caption(), note);
+    for (const name of ["one", "two", "one"]) {
+      await page.until(async () => (await link(name).getAttribute("aria-current")) === "step", `${name} is current`);
+    }
+  }));
+
+test("both elements warn about a scenario that has lost its line breaks", () =>
+  withPage({}, async (page) => {
+    const warnings = [];
+    page.page.on("console", (message) => /wrap the scenario in <pre>/.test(message.text()) && warnings.push(message));
+    await open(
+      page,
+      `<script type="module" src="/docs/monscope/monscope-element.js"></script>
+      <mon-figure>monitors 3 at 12s kill a</mon-figure><mon-scope>monitors 3 # crash at 12s kill a</mon-scope>`,
+    );
+    await until(() => warnings.length === 2, "both have warned");
+  }));
+
 test("a figure takes its font and scheme from the page, and has the CSS properties of mon-scope", () =>
   withPage({}, async (page) => {
     const { figure, slider, heard } = await open(page, FAILOVER);
@@ -269,7 +297,7 @@ test("Learn opens the article, whose figures share one download and accept all t
     await page.page.getByRole("heading", { level: 1, name: "How Ceph monitors elect a leader" }).waitFor();
     await page.page.waitForLoadState();
     const figures = await page.page.locator("mon-figure").all();
-    assert.equal(figures.length, 8);
+    assert.equal(figures.length, 9);
     for (const figure of figures) {
       for (const link of await page.page.locator(`a[href="#${await figure.getAttribute("id")}"]`).all()) {
         await link.press("Enter");

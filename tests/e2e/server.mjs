@@ -14,6 +14,8 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 const FOLDERS = {
   "/docs/monscope/": path.resolve(here, "../../dist"),
   "/docs/book/": path.resolve(here, "../../target/book"),
+  "/examples/monscope-0.1.0/": path.resolve(here, "../../dist"),
+  "/examples/": path.resolve(here, "../../examples/embed/figures"),
   "/fixtures/": path.join(here, "fixtures"),
   "/embed/": path.resolve(here, "../../target/embed"),
 };

@@ -4,5 +4,5 @@ export default {
   baseUrl: "/",
   presets: [["classic", { docs: { routeBasePath: "/" }, blog: false }]],
   themeConfig: { colorMode: { respectPrefersColorScheme: true } },
-  scripts: [{ src: "/monscope-0.1.0/monscope-blocks.js?autoplay", type: "module" }],
+  scripts: [{ src: "/monscope-0.1.0/monscope-blocks.js", type: "module" }],
 };

@@ -12,7 +12,7 @@ theme:
     - media: "(prefers-color-scheme: dark)"
       scheme: slate
       toggle: { icon: material/brightness-4, name: As the system }
-extra_javascript: [{ path: "monscope-0.1.0/monscope-blocks.js?autoplay", type: module }]
+extra_javascript: [{ path: "monscope-0.1.0/monscope-blocks.js", type: module }]
 markdown_extensions:
   - pymdownx.superfences:
       custom_fences:

@@ -141,6 +141,26 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       same("figure", figure);
     });
 
+    test("the stretch cluster and the replacement of a monitor play to their outcomes", async () => {
+      await page.open(`${server.origin}/examples/operations.html`);
+      for (const [action, expected] of [
+        ["cut a", "mon.a is leading a quorum of 3 of the 5 monitors."],
+        ["remove b", "mon.a is leading a quorum of 3 of the 3 monitors."],
+      ]) {
+        const selector = `a[data-do^="${action}"]`;
+        await page.ask((link) => document.querySelector(link).click(), selector);
+        const readOutcome = (link) => {
+          const step = document.querySelector(`${link}[aria-current]:not([data-active])`);
+          if (!step) return null;
+          const { cluster, shadowRoot } = document.querySelector(step.hash);
+          return { at: cluster.snapshot().at_ms, caption: shadowRoot.querySelector("[role=note]").textContent };
+        };
+        const outcome = await until(() => page.ask(readOutcome, selector), `${action} has played`);
+        assert.equal(outcome.caption, expected);
+        same(action, outcome);
+      }
+    });
+
     test("a click on the axis travels there", async () => {
       await open(LATER);
       await press("Vote");
