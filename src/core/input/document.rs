@@ -53,7 +53,7 @@ pub fn parse_scenario_only(document: &str) -> Result<Scenario, DocError> {
 }
 
 /// Returns the document with its secret keys masked, or `None` if it has none.
-pub(crate) fn mask_secret_keys(document: &str) -> Option<String> {
+pub fn mask_secret_keys(document: &str) -> Option<String> {
     let masked = keys::mask(document.as_bytes());
     (masked != document.as_bytes()).then(|| String::from_utf8_lossy(&masked).into_owned())
 }

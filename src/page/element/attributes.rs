@@ -15,10 +15,6 @@ use crate::page::state::{View, sandbox_scenario};
 /// The attribute that marks the standalone page's element, which reads its options from the URL.
 const STANDALONE_ATTRIBUTE: &str = "from-address";
 
-/// The supported attributes, which have the same names as the URL parameters.
-const ATTRIBUTES: [&str; 11] =
-    ["scenario", "seed", "t", "autoplay", "speed", "show", "theme", "lang", "embed", "notes", "present"];
-
 /// The initial playback state of a story (a run that pauses at each of its notes).
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum StoryStart {
@@ -155,9 +151,7 @@ pub fn resolve_language(host: &HtmlElement) -> Lang {
 }
 
 fn parse_attributes(host: &HtmlElement, document: &str) -> (PageOptions, Vec<DocError>) {
-    let mut options = PageOptions::default();
-    let attributes = ATTRIBUTES.iter().filter_map(|name| host.get_attribute(name).map(|value| (name, value)));
-    let errors = attributes.filter_map(|(name, value)| options.set(name, &value).err()).collect();
+    let (mut options, errors) = PageOptions::from_attributes(&|name| host.get_attribute(name));
     options.text = non_blank(document);
     (options, errors)
 }

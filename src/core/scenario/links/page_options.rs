@@ -133,7 +133,19 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     (options, errors)
 }
 
+/// The attributes of `<mon-scope>`, which have the same names as the URL parameters.
+const ATTRIBUTES: [&str; 11] =
+    ["scenario", "seed", "t", "autoplay", "speed", "show", "theme", "lang", "embed", "notes", "present"];
+
 impl PageOptions {
+    /// Reads the attributes of `<mon-scope>`. Skips the invalid ones, and returns their errors.
+    #[doc(hidden)]
+    pub fn from_attributes(get_attribute: &dyn Fn(&str) -> Option<String>) -> (Self, Vec<DocError>) {
+        let mut options = Self::default();
+        let errors = ATTRIBUTES.iter().filter_map(|name| options.set(name, &get_attribute(name)?).err()).collect();
+        (options, errors)
+    }
+
     /// Sets the document from a link. If the link is corrupt, keeps the lines before the damage and returns an error.
     fn set_document(&mut self, value: &str, plus_is_space: bool) -> Result<(), DocError> {
         let decode_result = if is_compressed(value) {
