@@ -25,6 +25,9 @@ pub(crate) struct Args {
     /// Simulation time shown in the image, or in an animation's fallback frame [default: during an election]
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     pub(super) at: Option<Time>,
+    /// Use this seed instead of the scenario's
+    #[arg(long, value_name = "N")]
+    pub(super) seed: Option<u64>,
     /// Size in pixels; --whole makes the image taller [default: 864x564 for an image]
     #[arg(long, value_name = "WxH", value_parser = parse_size)]
     pub(super) size: Option<(u16, u16)>,
@@ -130,6 +133,7 @@ impl Args {
         // Each row is (option name, whether it was given, whether it applies to this kind of picture).
         let options = [
             ("--at", self.at.is_some(), !matches!(kind, Slides | LayoutSample | Sequence) && !self.for_page),
+            ("--seed", self.seed.is_some(), kind != LayoutSample),
             ("--size", self.size.is_some(), !matches!(kind, Slides | Sequence)),
             ("--width", self.width.is_some(), kind != Slides),
             ("--theme", self.theme.is_some(), !self.for_page),

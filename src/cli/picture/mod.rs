@@ -26,8 +26,9 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::check_svg_path(output_path, &args.scenario)?;
     }
     let kind = args.kind();
-    let scenario =
+    let mut scenario =
         if kind == PictureKind::LayoutSample { Scenario::of(0) } else { input::load_scenario(&args.scenario, lang)? };
+    scenario.seed = args.seed.unwrap_or(scenario.seed);
     let mut renderer = Renderer::new(&scenario, args, lang);
     let progress = Progress::start("Drawing", None);
     if let (PictureKind::Slides, Some(folder)) = (kind, &args.steps) {

@@ -118,3 +118,15 @@ fn slides_are_limited_within_the_period_and_nothing_is_omitted_silently() -> io:
     assert_eq!(fs::read_dir(folder.path().join("slides"))?.count(), 112);
     Ok(())
 }
+
+#[test]
+fn the_seed_option_replaces_the_seed_of_the_scenario() -> io::Result<()> {
+    let file = tempfile::NamedTempFile::new()?;
+    let draw = |seed: u8, options: &str| {
+        fs::write(&file, format!("monitors 3\nseed {seed}"))?;
+        io::Result::Ok(capture(monscope(&format!("picture --sequence {options}")).arg(file.path())).stdout)
+    };
+    assert_eq!(draw(1, "--seed 7")?, draw(7, "")?);
+    assert_ne!(draw(1, "")?, draw(7, "")?);
+    Ok(())
+}
