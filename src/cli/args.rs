@@ -10,7 +10,7 @@ use clap::{ArgGroup, Parser, Subcommand, ValueHint};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
-use crate::{find, input, lab, output, picture, run, site, sweep, values, why};
+use crate::{check, find, input, lab, output, picture, run, site, sweep, values, why};
 
 const STYLES: Styles = Styles::styled().header(output::SUCCESS).usage(output::SUCCESS).literal(output::LITERAL);
 
@@ -84,6 +84,8 @@ pub(crate) enum Command {
         #[arg(long)]
         sphinx: bool,
     },
+    /// Test the figures in a built site, and the links that control them
+    Check(check::Args),
     /// Print a shell completion script
     #[command(after_help = "Examples:
   monscope completions bash > ~/.local/share/bash-completion/completions/monscope

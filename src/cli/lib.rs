@@ -3,6 +3,7 @@
 #![cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "some helpers are used only by `lab`"))]
 
 mod args;
+mod check;
 mod completions;
 mod error;
 mod evidence;
@@ -67,6 +68,7 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
             | Command::Sweep(_)
             | Command::Find(_)
             | Command::Picture(_)
+            | Command::Check(_)
             | Command::List
             | Command::Lab(lab::Args { open: true, .. })
     );
@@ -81,6 +83,7 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
         Command::Find(args) => return find::execute(&args, lang),
         Command::Lab(args) => return lab::execute(&args, site, cli.global.lang),
         Command::Picture(args) => return picture::execute(&args, lang),
+        Command::Check(args) => return check::execute(&args, lang),
         Command::List => list::execute(lang)?,
         Command::Embed { folder, figures, sphinx: false } => site::embed::execute(&folder, site, figures)?,
         Command::Embed { folder, figures, sphinx: true } => site::sphinx::execute(&folder, site, figures)?,

@@ -1,5 +1,6 @@
 //! End-to-end tests that run the CLI as a process. The test binary embeds stub files instead of the web interface.
 
+mod check;
 mod commands;
 mod election;
 mod embed;

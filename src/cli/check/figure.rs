@@ -1,0 +1,127 @@
+//! Passes one figure and its links to the core.
+
+use encoding_rs::UTF_8;
+use monscope_core::input;
+use monscope_core::internal::{Finding, FindingKind, LinkAttributes, check_figure, check_scenario, source_errors};
+use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::text::Lang;
+
+use super::dom::Node;
+use super::fences::{FIGURE_BLOCK, SCOPE_BLOCK};
+use super::links::link_text;
+use super::markup::{CONTROL_ATTRIBUTES, Figure};
+use super::results::{FigureResult, LinkResult, Problem, ProblemKind};
+use super::urls::{self, Resolver};
+
+pub(super) fn check(figure: &Figure, links: &[Node], resolver: &Resolver, lang: Lang) -> FigureResult {
+    let describe = |link: &Node| LinkResult { text: link_text(*link), line: link.value().line(), caption: None };
+    let mut result = FigureResult {
+        tag: figure.tag,
+        id: figure.attributes.get("id").cloned(),
+        line: figure.position.node.value().line(),
+        src: figure.attribute("src").map(urls::display),
+        start: None,
+        links: links.iter().map(describe).collect(),
+        problems: check_markup(figure, links, resolver),
+    };
+    match read_scenario(figure, resolver, &mut result.problems) {
+        Ok(text) => run(figure, &text, links, lang, &mut result),
+        Err(problem) => result.problems.push(problem),
+    }
+    result
+}
+
+/// Mirrors `textOf` in `telling.js`.
+fn read_scenario(figure: &Figure, resolver: &Resolver, problems: &mut Vec<Problem>) -> Result<String, Problem> {
+    let Some(src) = figure.attribute("src") else {
+        return Ok(if figure.attribute("scenario").is_some() { String::new() } else { figure.text.clone() });
+    };
+    let bytes = resolver.read_src(src, problems)?;
+    // A byte order mark selects UTF-16.
+    let text = UTF_8.decode(&bytes).0;
+    // An empty file must not select the default scenario.
+    Ok(if text.is_empty() { "#".to_owned() } else { text.into_owned() })
+}
+
+fn run(figure: &Figure, text: &str, links: &[Node], lang: Lang, result: &mut FigureResult) {
+    let get_attribute = |name: &str| figure.attributes.get(name).cloned();
+    let is_fatal = |finding: &Finding| finding.kind == FindingKind::Invalid && finding.link.is_none();
+    let findings = if figure.is_mon_figure() {
+        let read_link = |link: &Node| LinkAttributes::read(&|name| link.value().attribute(name).map(str::to_owned));
+        let report = check_figure(text, &get_attribute, &links.iter().map(read_link).collect::<Vec<_>>(), lang);
+        result.links.iter_mut().zip(report.captions).for_each(|(link, caption)| link.caption = caption);
+        result.start = (!report.findings.iter().any(is_fatal)).then_some(report.start);
+        report.findings
+    } else {
+        check_application(text, &get_attribute)
+    };
+    result.problems.extend(findings.into_iter().map(|finding| to_problem(finding, lang)));
+}
+
+fn check_application(text: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Vec<Finding> {
+    let invalid = |error| Finding { link: None, kind: FindingKind::Invalid, error };
+    let (options, errors) = PageOptions::from_attributes(get_attribute);
+    let mut findings: Vec<Finding> = errors.into_iter().map(invalid).collect();
+    if !text.trim().is_empty() {
+        match input::read(text) {
+            Ok(mut scenario) => {
+                scenario.seed = options.seed.unwrap_or(scenario.seed);
+                findings.extend(check_scenario(text, &scenario));
+            }
+            Err(error) => {
+                findings.extend(source_errors(text.as_bytes(), error).into_iter().map(|it| invalid(it.error)))
+            }
+        }
+    }
+    findings
+}
+
+fn to_problem(Finding { link, kind, error }: Finding, lang: Lang) -> Problem {
+    let kind = match kind {
+        FindingKind::Invalid => ProblemKind::Invalid,
+        FindingKind::FalseClaim => ProblemKind::FalseClaim,
+        FindingKind::ProbableMistake => ProblemKind::ProbableMistake,
+    };
+    Problem {
+        link,
+        path: Some(error.path.clone()).filter(|path| !path.is_empty()),
+        scenario_line: Some(error.line).filter(|line| *line > 0),
+        ..Problem::new(kind, error.said.text(lang))
+    }
+}
+
+/// Finds the mistakes that are in the HTML, which the core does not see.
+fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Problem> {
+    let options = if figure.is_mon_figure() { FIGURE_BLOCK.options } else { SCOPE_BLOCK.options };
+    let known: Vec<&str> = options.split(' ').chain(["scenario", "src"]).collect();
+    let mut problems: Vec<Problem> = figure.attributes.keys().filter_map(|name| find_typo(name, &known)).collect();
+    let known = [&CONTROL_ATTRIBUTES[..], &["data-expect"]].concat();
+    for (index, link) in links.iter().enumerate() {
+        let typos = link.value().attributes().filter_map(|(name, _)| find_typo(name, &known));
+        problems.extend(typos.map(|problem| Problem { link: Some(index), ..problem }));
+    }
+    let page = figure.attribute("page").filter(|_| figure.is_mon_figure()).and_then(|page| resolver.resolve(page));
+    if page.is_some_and(|url| !matches!(url.scheme(), "http" | "https")) {
+        problems.push(Problem::new(ProblemKind::Invalid, "expected an HTTP or HTTPS URL").in_attribute("page"));
+    }
+    if has_lost_its_pre(figure) {
+        let message = "the element is in a paragraph, which ends at <pre>, so the scenario is outside the element";
+        problems.push(Problem::new(ProblemKind::ProbableMistake, message).help("wrap the element in a <div>"));
+    }
+    problems
+}
+
+/// Browsers ignore a misspelled attribute, so a claim in it would never be tested.
+fn find_typo(name: &str, known: &[&str]) -> Option<Problem> {
+    let intended = known.iter().find(|known| known.len() > 2 && strsim::osa_distance(name, known) == 1)?;
+    let message = format!("the attribute `{name}` has no effect; did you mean `{intended}`?");
+    (!known.contains(&name)).then(|| Problem::new(ProblemKind::ProbableMistake, message))
+}
+
+/// Markdown tools wrap unknown elements in `<p>`.
+fn has_lost_its_pre(figure: &Figure) -> bool {
+    let paragraph = figure.position.node.parent().filter(|parent| parent.value().tag() == "p");
+    let has_scenario = !figure.text.is_empty() || figure.attribute("src").or(figure.attribute("scenario")).is_some();
+    let next = paragraph.and_then(|paragraph| paragraph.next_siblings().find(|node| !node.value().tag().is_empty()));
+    !has_scenario && next.is_some_and(|next| next.value().tag() == "pre")
+}

@@ -1,0 +1,115 @@
+//! Finds and reads the files of a site, without leaving its folder.
+
+use std::fs;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+use monscope_core::internal::FILE_MAX;
+
+use super::results::PageResult;
+use crate::error::{Error, Result};
+use crate::{input, output};
+
+/// The pages with figures that `monscope embed` writes.
+const BUNDLED_PAGES: [&str; 3] = ["manual", "primer.html", "primer.zh.html"];
+
+#[derive(Clone, Default)]
+pub(super) struct PageFile {
+    /// The name in messages.
+    pub label: String,
+    /// The canonical path of the site's folder. Standard input has none.
+    pub root: Option<PathBuf>,
+    /// Relative to `root`.
+    pub path: PathBuf,
+    /// False if the user specified a file, whose folder may be only a part of its site.
+    pub is_whole_site: bool,
+}
+
+impl PageFile {
+    pub fn read(&self) -> io::Result<Vec<u8>> {
+        if self.root.is_some() { self.read_in_site(&self.path) } else { read_limited(io::stdin()) }
+    }
+
+    pub fn read_in_site(&self, path: &Path) -> io::Result<Vec<u8>> {
+        let path = self.confine(path)?;
+        // Opening a named pipe would block.
+        if !path.is_file() {
+            return Err(io::Error::other("it is not a regular file"));
+        }
+        read_limited(fs::File::open(path)?)
+    }
+
+    pub fn site_has_file(&self, path: &Path) -> bool {
+        self.root.as_ref().is_some_and(|root| root.join(path).metadata().is_ok_and(|metadata| !metadata.is_dir()))
+    }
+
+    /// Resolves symbolic links, and fails if they lead out of the site.
+    fn confine(&self, path: &Path) -> io::Result<PathBuf> {
+        let root = self.root.as_ref().ok_or(io::ErrorKind::NotFound)?;
+        let path = root.join(path).canonicalize()?;
+        if path.starts_with(root) { Ok(path) } else { Err(io::Error::other("it leads outside the site's folder")) }
+    }
+}
+
+fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    if reader.take(FILE_MAX as u64 + 1).read_to_end(&mut bytes)? > FILE_MAX {
+        return Err(io::Error::other(format!("it is larger than {} MB", FILE_MAX >> 20)));
+    }
+    Ok(bytes)
+}
+
+/// Lists the pages of one argument in order. Adds the folders that cannot be searched to `skipped`.
+pub(super) fn find_pages(path: &Path, skipped: &mut Vec<PageResult>) -> Result<Vec<PageFile>> {
+    let label = input::label(path).into_owned();
+    if input::is_stdin(path) {
+        input::prompt_if_interactive(path, "an HTML page");
+        return Ok(vec![PageFile { label, ..PageFile::default() }]);
+    }
+    let canonical = path.canonicalize().map_err(|error| Error::cannot_read(path, error))?;
+    if canonical.is_dir() {
+        let site = PageFile { label, root: Some(canonical), path: PathBuf::new(), is_whole_site: true };
+        let mut pages = Vec::new();
+        collect_pages(&site, &mut pages, skipped).map_err(|error| Error::cannot_read(path, error))?;
+        return Ok(pages);
+    }
+    if !is_html(path) {
+        return Err(Error::new(format!("`{label}` is not an HTML file or a folder"))
+            .help("build your site, and specify its output folder; to check a scenario file, use `monscope run`"));
+    }
+    let (root, name) = (canonical.parent().map(Path::to_owned), canonical.file_name().unwrap_or_default());
+    Ok(vec![PageFile { label, root, path: name.into(), is_whole_site: false }])
+}
+
+fn is_html(path: &Path) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    ["html", "htm", "xhtml"].iter().any(|known| extension.eq_ignore_ascii_case(known))
+}
+
+fn collect_pages(folder: &PageFile, pages: &mut Vec<PageFile>, skipped: &mut Vec<PageResult>) -> io::Result<()> {
+    let location = folder.confine(&folder.path)?;
+    let mut entries = fs::read_dir(&location)?.collect::<io::Result<Vec<_>>>()?;
+    entries.sort_by_cached_key(fs::DirEntry::file_name);
+    // Our own figures would bury the author's, and hide that the site has none.
+    let is_subfolder = folder.path.file_name().is_some();
+    if is_subfolder && ["monscope-element.js", "manual.css"].iter().all(|name| location.join(name).exists()) {
+        output::note(format!("skipping monscope's own primer and manual in `{}`", folder.label));
+        entries.retain(|entry| !BUNDLED_PAGES.iter().any(|name| entry.file_name() == *name));
+    }
+    for entry in entries {
+        let label = Path::new(&folder.label).join(entry.file_name()).display().to_string();
+        let child = PageFile { label, path: folder.path.join(entry.file_name()), ..folder.clone() };
+        if entry.path().is_dir() {
+            // A linked folder inside the site is searched under its real name.
+            let is_link = entry.path().is_symlink();
+            let result =
+                if is_link { child.confine(&child.path).map(drop) } else { collect_pages(&child, pages, skipped) };
+            if let Err(error) = result {
+                skipped.push(PageResult::unchecked(child.label, format!("cannot read the folder: {error}")));
+            }
+        } else if is_html(&child.path) {
+            pages.push(child);
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,85 @@
+//! Finds the figures, links and frames in a parsed page.
+
+use std::collections::BTreeMap;
+
+use super::dom::{Node, NodeData};
+use super::{fences, text};
+
+/// The attributes that make a link control a figure.
+pub(super) const CONTROL_ATTRIBUTES: [&str; 4] = ["data-do", "data-play", "data-mon", "data-reset"];
+
+/// An element, and the numbers of elements and `<h1>` headings up to it. The contents of figures are not counted.
+#[derive(Clone, Copy)]
+pub(super) struct Position<'a> {
+    pub node: Node<'a>,
+    pub index: usize,
+    pub chapter: usize,
+}
+
+/// A `<mon-figure>` or `<mon-scope>`, or a fenced block that becomes one.
+pub(super) struct Figure<'a> {
+    pub position: Position<'a>,
+    pub tag: &'static str,
+    pub attributes: BTreeMap<String, String>,
+    pub text: String,
+}
+
+impl Figure<'_> {
+    pub fn attribute(&self, name: &str) -> Option<&str> {
+        self.attributes.get(name).map(String::as_str)
+    }
+
+    pub fn is_mon_figure(&self) -> bool {
+        self.tag == "mon-figure"
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Markup<'a> {
+    pub figures: Vec<Figure<'a>>,
+    /// Every element with an attribute of a figure link, even if it is not a link.
+    pub links: Vec<Position<'a>>,
+    /// The iframes that appear to embed monscope.
+    pub frames: Vec<Node<'a>>,
+}
+
+impl<'a> Markup<'a> {
+    pub fn find(document: Node<'a>) -> Self {
+        let mut blocks = fences::find_blocks(document);
+        let mut markup = Self::default();
+        let (mut index, mut chapter) = (0, 0);
+        let mut pending = vec![(document, false)];
+        while let Some((node, is_in_figure)) = pending.pop() {
+            let element = node.value();
+            index += usize::from(!is_in_figure);
+            chapter += usize::from(!is_in_figure && element.tag() == "h1");
+            let position = Position { node, index, chapter };
+            let figure = blocks.remove(&node.id()).map(|block| block.read(position)).or_else(|| read_element(position));
+            if element.attributes().any(|(name, _)| name == "data-expect" || CONTROL_ATTRIBUTES.contains(&name)) {
+                markup.links.push(position);
+            }
+            markup.frames.extend(is_monscope_frame(element).then_some(node));
+            let children = node.children().rev().filter(|child| !child.value().tag().is_empty());
+            pending.extend(children.map(|child| (child, is_in_figure || figure.is_some())));
+            markup.figures.extend(figure);
+        }
+        markup
+    }
+}
+
+fn read_element(position: Position) -> Option<Figure> {
+    let element = position.node.value();
+    let tag = ["mon-figure", "mon-scope"].into_iter().find(|tag| *tag == element.tag())?;
+    let attributes = element.attributes().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    let figure = Figure { position, tag, attributes, text: text::dedent(&text::inline_text(position.node)) };
+    // The standalone page gets its scenario from the reader's URL.
+    (!element.has_attribute("from-address")).then_some(figure)
+}
+
+fn is_monscope_frame(element: &NodeData) -> bool {
+    let contains = |name, parts: &[&str]| {
+        element.attribute(name).is_some_and(|value| parts.iter().any(|part| value.contains(part)))
+    };
+    element.tag() == "iframe"
+        && (contains("src", &["monscope", "scenario=", "#s="]) || contains("srcdoc", &["<mon-figure", "<mon-scope"]))
+}

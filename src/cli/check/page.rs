@@ -1,0 +1,78 @@
+//! Checks one page.
+
+use std::borrow::Cow;
+use std::sync::LazyLock;
+
+use aho_corasick::AhoCorasick;
+use encoding_rs::{Encoding, UTF_8};
+use monscope_core::text::Lang;
+
+use super::folder::PageFile;
+use super::markup::{CONTROL_ATTRIBUTES, Markup};
+use super::results::{PageResult, Problem, ProblemKind};
+use super::urls::Resolver;
+use super::{dom, figure, links};
+
+/// Browsers look for the encoding's name in this many bytes.
+const CHARSET_PREFIX_BYTES: usize = 1_024;
+
+static MARKERS: LazyLock<AhoCorasick> = LazyLock::new(|| {
+    let words = ["mon-figure", "mon-scope", "monscope", "<iframe", "data-expect"].into_iter().chain(CONTROL_ATTRIBUTES);
+    AhoCorasick::builder().ascii_case_insensitive(true).build(words).expect("the patterns are short")
+});
+
+pub(super) fn check(file: &PageFile, lang: Lang) -> PageResult {
+    let bytes = match file.read() {
+        Ok(bytes) => bytes,
+        Err(error) => return PageResult::unchecked(file.label.clone(), format!("cannot read the page: {error}")),
+    };
+    let html = decode(&bytes);
+    if may_have_figures(&html) {
+        check_html(&html, file, lang)
+    } else if html.contains('\0') {
+        PageResult::unchecked(file.label.clone(), "the page is compressed, or its encoding is unknown".into())
+    } else {
+        PageResult::default()
+    }
+}
+
+/// A byte order mark takes precedence. The declared encoding applies only to pages that are not valid UTF-8.
+fn decode(bytes: &[u8]) -> Cow<'_, str> {
+    let (html, _, has_errors) = UTF_8.decode(bytes);
+    if !has_errors {
+        return html;
+    }
+    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(CHARSET_PREFIX_BYTES)]).to_lowercase();
+    let declaration = start.split_once("charset").map_or("", |(_, rest)| rest);
+    let label = declaration.split(['=', '"', '\'', ' ', '/', '>', ';']).find(|word| !word.is_empty());
+    let encoding = label.and_then(|label| Encoding::for_label_no_replacement(label.as_bytes()));
+    encoding.map_or(html, |encoding| encoding.output_encoding().decode(bytes).0)
+}
+
+/// Most pages need no parsing. Only whole words count, because every page may load `monscope-blocks.js`.
+fn may_have_figures(html: &str) -> bool {
+    MARKERS.find_iter(html).any(|found| {
+        html[..found.start()].ends_with("language-")
+            || !html[found.end()..].starts_with(|c: char| c == '-' || c.is_ascii_alphanumeric())
+    })
+}
+
+fn check_html(html: &str, file: &PageFile, lang: Lang) -> PageResult {
+    let tree = dom::parse(html);
+    let (markup, resolver) = (Markup::find(tree.root()), Resolver::new(file, tree.root()));
+    let mut links_by_figure = vec![Vec::new(); markup.figures.len()];
+    let mut problems = Vec::new();
+    for link in markup.links {
+        match links::find_figure(link, &markup.figures, &resolver) {
+            Ok(index) => links_by_figure[index].push(link.node),
+            Err(problem) => problems.extend(problem.map(|problem| (Some(link.node.value().line()), problem))),
+        }
+    }
+    for frame in markup.frames {
+        problems
+            .push((Some(frame.value().line()), Problem::new(ProblemKind::Unchecked, "the scenario in an <iframe>")));
+    }
+    let figures = markup.figures.iter().zip(links_by_figure);
+    let figures = figures.map(|(figure, links)| figure::check(figure, &links, &resolver, lang)).collect();
+    PageResult { file: file.label.clone(), figures, problems }
+}

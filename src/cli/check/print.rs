@@ -1,0 +1,133 @@
+//! Prints the results as text or JSON.
+
+use monscope_core::internal::mask_secret_keys;
+use serde_json::{Value, json};
+
+use super::results::{self, FigureResult, LinkResult, PageResult, Problem, ProblemKind};
+use crate::error::Result;
+use crate::output::{self, BOLD, PLAIN, Report};
+
+/// Lists all figures first, so that the problems are next to the summary.
+pub(super) fn print_text(pages: &[PageResult], page_count: usize) -> Result<()> {
+    let mut report = Report::default();
+    for page in pages {
+        for (index, figure) in page.figures.iter().enumerate() {
+            report.line(BOLD, masked(&format!("{}:{}: {}", page.file, figure.line, figure_name(figure, index))));
+            for link in &figure.links {
+                let caption = link.caption.as_ref().map(|caption| format!(": {}", caption.replace('\n', " ")));
+                report.line(PLAIN, masked(&format!("  \"{}\"{}", link.text, caption.unwrap_or_default())));
+            }
+        }
+    }
+    report.print()?;
+    pages.iter().for_each(print_problems);
+    output::print_line(summary(pages, page_count))
+}
+
+fn figure_name(figure: &FigureResult, index: usize) -> String {
+    let noun = if figure.tag == "mon-figure" { "figure" } else { figure.tag };
+    figure.id.as_ref().map_or_else(|| format!("{noun} {}", index + 1), |id| format!("{noun} `{id}`"))
+}
+
+fn print_problems(page: &PageResult) {
+    for (index, figure) in page.figures.iter().enumerate() {
+        for problem in &figure.problems {
+            let link = problem.link.and_then(|link| figure.links.get(link));
+            let line = link.map_or(figure.line, |link| link.line);
+            let mut place = format!("{}:{line}: {}", page.file, figure_name(figure, index));
+            place.extend(link.map(|link| format!(", link \"{}\"", link.text)));
+            let source = figure.src.as_ref().map_or_else(|| "the scenario".to_owned(), |src| format!("`{src}`"));
+            place.extend(problem.scenario_line.map(|line| format!(", line {line} of {source}")));
+            print_problem(&place, problem);
+        }
+    }
+    for (line, problem) in &page.problems {
+        print_problem(&line.map_or_else(|| page.file.clone(), |line| format!("{}:{line}", page.file)), problem);
+    }
+}
+
+fn print_problem(place: &str, problem: &Problem) {
+    let path = problem.path.as_ref().map(|path| format!("{path}: ")).unwrap_or_default();
+    let message = masked(&format!("{place}: {path}{}", problem.message));
+    match problem.kind {
+        ProblemKind::Invalid | ProblemKind::FalseClaim => output::error(message),
+        ProblemKind::ProbableMistake => output::warn(message),
+        ProblemKind::Unchecked => output::warn(format!("not checked: {message}")),
+    }
+    problem.help.iter().for_each(|advice| output::help(masked(advice)));
+}
+
+fn summary(pages: &[PageResult], page_count: usize) -> String {
+    let figures = || pages.iter().flat_map(|page| &page.figures);
+    let nouns = [
+        (ProblemKind::Invalid, "error"),
+        (ProblemKind::FalseClaim, "false claim"),
+        (ProblemKind::ProbableMistake, "probable mistake"),
+        (ProblemKind::Unchecked, "unchecked item"),
+    ];
+    let counts = nouns.into_iter().map(|(kind, noun)| (results::count(pages, kind), noun));
+    let problems: Vec<_> = counts.filter(|(count, _)| *count > 0).map(|(count, noun)| counted(count, noun)).collect();
+    format!(
+        "Found {} and {} in {}: {}.",
+        counted(figures().count(), "figure"),
+        counted(figures().map(|figure| figure.links.len()).sum(), "link"),
+        counted(page_count, "page"),
+        if problems.is_empty() { "no problems".to_owned() } else { problems.join(", ") }
+    )
+}
+
+pub(super) fn warn_if_no_figure(pages: &[PageResult], page_count: usize) {
+    if pages.iter().all(|page| page.figures.is_empty()) {
+        output::warn(format!("no figures found in {}", counted(page_count, "HTML page")));
+        output::help("build the site first, and specify its output folder, such as `site`, `book` or `_build/html`");
+    }
+}
+
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+fn masked(text: &str) -> String {
+    mask_secret_keys(text).unwrap_or_else(|| text.to_owned())
+}
+
+pub(super) fn print_json(pages: &[PageResult]) -> Result<()> {
+    pages.iter().try_for_each(|page| {
+        let figures: Value = page.figures.iter().map(figure_json).collect();
+        let findings: Value = page.problems.iter().map(|(line, problem)| problem_json(problem, *line)).collect();
+        output::print_line(json!({ "file": page.file, "figures": figures, "findings": findings }).to_string())
+    })
+}
+
+fn figure_json(figure: &FigureResult) -> Value {
+    let findings = figure.problems.iter().map(|problem| problem_json(problem, problem.scenario_line.map(u64::from)));
+    json!({
+        "element": figure.tag,
+        "id": figure.id.as_deref().map(masked),
+        "line": figure.line,
+        "start_ms": figure.start.map(|start| start.0 as f64 / 1_000.0),
+        "links": figure.links.iter().map(link_json).collect::<Value>(),
+        "findings": findings.collect::<Value>(),
+    })
+}
+
+fn link_json(link: &LinkResult) -> Value {
+    json!({ "text": masked(&link.text), "line": link.line, "caption": link.caption.as_deref().map(masked) })
+}
+
+fn problem_json(problem: &Problem, line: Option<u64>) -> Value {
+    let kind = match problem.kind {
+        ProblemKind::Invalid => "invalid",
+        ProblemKind::FalseClaim => "false_claim",
+        ProblemKind::ProbableMistake => "probable_mistake",
+        ProblemKind::Unchecked => "unchecked",
+    };
+    json!({
+        "kind": kind,
+        "link": problem.link,
+        "path": problem.path,
+        "line": line,
+        "message": masked(&problem.message),
+        "help": problem.help.as_deref().map(masked),
+    })
+}

@@ -1,0 +1,166 @@
+//! Tests of `monscope check`. `tests/sphinx/test_sites.py` runs it on the output of real site generators.
+
+use std::fs;
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+use crate::{Output, capture, monscope};
+
+const FIGURE: &str = "<mon-figure id=f steps><pre>monitors 3</pre></mon-figure>\n";
+const CANONICAL: &str = "<link rel=canonical href=https://example.org/docs/guide/>";
+
+/// A temporary folder with a site in `site/`.
+struct Project(TempDir);
+
+impl Project {
+    fn new() -> Self {
+        Self(tempfile::tempdir().expect("a temporary folder"))
+    }
+
+    fn write(&self, path: &str, contents: impl AsRef<[u8]>) -> &Self {
+        let path = self.0.path().join(path);
+        fs::create_dir_all(path.parent().expect("a folder"))
+            .and_then(|()| fs::write(path, contents))
+            .expect("writable");
+        self
+    }
+
+    fn page(&self, html: impl AsRef<[u8]>) -> &Self {
+        self.write("site/guide/index.html", html)
+    }
+
+    #[track_caller]
+    fn check(&self, args: &str, status: i32, expected: &[&str]) -> Output {
+        let output = capture(monscope(&format!("check {args}")).current_dir(&self.0));
+        let text = format!("{}{}", output.stdout, output.stderr).replace('\\', "/");
+        assert_eq!(output.status, status, "{text}");
+        expected.iter().for_each(|part| assert!(text.contains(part), "`{part}` is not in:\n{text}"));
+        output
+    }
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+#[test]
+fn the_status_distinguishes_false_claims_from_invalid_links() {
+    let page = |attributes| format!("{FIGURE}<a href=#f {attributes}>Kill\n <b>it</b></a>");
+    let (project, place) = (Project::new(), "error: site/guide/index.html:2: figure `f`, link \"Kill it\": ");
+    project.page(page("data-do='kill a' data-expect='leader b'"));
+    assert_eq!(project.check("site", 0, &["  \"Kill it\": ", "mon.b", "1 link in 1 page: no problems"]).stderr, "");
+    project.page(page("data-do='kill a' data-expect='leader c'")).check("site", 1, &[place, "1 false claim"]);
+    project.page(page("data-do='kill a' data-expcet='leader c'")).check("site", 0, &["did you mean `data-expect`?"]);
+    project.page(page("data-do='kill z'")).check("site", 2, &[place, "`z` is not a monitor"]);
+
+    let page: Value = serde_json::from_str(&project.check("site --format json", 2, &[]).stdout).expect("one line");
+    let finding = &page["figures"][0]["findings"][0];
+    assert!(finding["kind"] == "invalid" && finding["link"] == 0 && finding["path"] == "data-do", "{page}");
+}
+
+#[test]
+fn both_elements_are_validated() {
+    for (html, status, message) in [
+        ("<mon-scope scenario=leader-dise></mon-scope>", 2, "did you mean `leader-dies`?"),
+        ("<mon-scope speed=2 seed=7></mon-scope>", 0, "no problems"),
+        ("<MON-SCOPE speed=fast></MON-SCOPE>", 2, "mon-scope 1: speed: "),
+        ("<mon-scope>monitors 3\nat 1s kil a\nat 2s kill z</mon-scope>", 2, "2 errors"),
+        ("<pre class=monscope><code>monitors 3\nexpect at 9s leader b</code></pre>", 1, "line 2 of the scenario"),
+        ("<mon-figure>monitors a b c edition modern</mon-figure>", 0, "<pre>"),
+        ("<mon-figure page=mailto:x>monitors 3</mon-figure>", 2, "page: expected an HTTP"),
+        ("<p><mon-figure><pre>monitors 3</pre></mon-figure></p>", 2, "wrap the element in a <div>"),
+    ] {
+        Project::new().page(html).check("site", status, &[message]);
+    }
+}
+
+#[test]
+fn links_are_resolved_or_reported() {
+    let project = Project::new();
+    project.write("site/index.html", "");
+    for (href, status, message) in [
+        ("https://example.org/docs/guide/#f", 0, "1 link in 2 pages: no problems"),
+        ("/guide/index.html?x#%66", 0, "1 link in 2 pages: no problems"),
+        ("./#f", 0, "1 link in 2 pages: no problems"),
+        ("../#f", 0, "not checked: site/guide/index.html:2: link \"Go\": it opens another page"),
+        ("#g", 2, "did you mean `#f`?"),
+        ("#f-1", 2, "choose an id that no heading has"),
+        ("f", 2, "this is not a figure link"),
+        ("gone.html#f", 2, "the site has no page `gone.html`"),
+    ] {
+        project.page(format!("{FIGURE}<a href='{href}' data-mon=a>Go</a>")).check("site", status, &[message]);
+    }
+    project.page(format!("{FIGURE}<a href=#f data-expect='leader a'>Go</a>")).check(
+        "site",
+        2,
+        &["`data-expect` has no"],
+    );
+    project.page(format!("{FIGURE}<button data-reset>Clear</button>")).check("site", 0, &["no problems"]);
+}
+
+#[test]
+fn src_is_resolved_as_in_a_browser() {
+    let project = Project::new();
+    project.write("site/my file.txt", utf16("monitors 3")).write("site/empty.txt", "").write("outside.txt", "invalid");
+    for (head, src, status, message) in [
+        ("", "../my%20file.txt?v=1#top", 0, "no problems"),
+        ("", "/my file.txt", 0, "no problems"),
+        ("<base href=..>", "my file.txt", 0, "no problems"),
+        ("<base href=/docs/>", "my file.txt", 0, "no problems"),
+        (CANONICAL, "/docs/my file.txt", 0, "no problems"),
+        (CANONICAL, "/my file.txt", 0, "does not start with `/docs/`"),
+        ("", "/wrong/my file.txt", 2, "was not found"),
+        ("", "my file.txt", 2, "did you mean `../my file.txt`?"),
+        ("", "../empty.txt", 2, "1 error"),
+        ("", "../../outside.txt", 0, "is outside the folder"),
+        ("", "..%2F..%2Foutside.txt", 2, "was not found"),
+        ("", "https://user:secret@files.invalid/a.txt?token=secret", 0, "`https://files.invalid/a.txt` is not a file"),
+    ] {
+        project.page(format!("{head}<mon-figure src='{src}'></mon-figure>")).check("site", status, &[message]);
+    }
+    project.page("<mon-figure src=/empty.txt></mon-figure>").check("site/guide/index.html", 0, &["the whole site"]);
+}
+
+#[cfg(unix)]
+#[test]
+fn symbolic_links_do_not_lead_out_of_the_site() -> std::io::Result<()> {
+    let project = Project::new();
+    project.page("<mon-figure src=../a.txt></mon-figure>").write("other/a.html", "<mon-figure>invalid</mon-figure>");
+    for (name, target) in [("a.txt", "../other/a.html"), ("a.html", "../other/a.html"), ("b", "../other"), ("c", ".")] {
+        std::os::unix::fs::symlink(target, project.0.path().join("site").join(name))?;
+    }
+    project.check("site", 0, &["1 figure and 0 links in 2 pages: 3 unchecked items."]);
+    Ok(())
+}
+
+#[test]
+fn inert_markup_and_our_own_manual_are_not_the_figures_of_the_site() {
+    let project = Project::new();
+    project.page(format!(
+        "<template>{FIGURE}</template><noscript>{FIGURE}</noscript><!--{FIGURE}--><code>&lt;mon-figure></code>\
+         <iframe src='../m/?scenario=leader-dies'></iframe>"
+    ));
+    project.write("site/m/monscope-element.js", "").write("site/m/manual.css", "").write("site/m/primer.html", FIGURE);
+    project.write("site/m/index.html", "<mon-scope from-address></mon-scope>").write("site/binary.html", [31, 139, 0]);
+    project.check("site", 0, &["no figures found", "skipping monscope's own", "<iframe>", "2 unchecked items"]);
+    project.check("site/m", 0, &["Found 1 figure "]);
+    project.check("site/m/manual.css", 2, &["is not an HTML file"]);
+    project.check("missing", 2, &["cannot read `missing`"]);
+}
+
+#[test]
+fn pages_are_decoded_and_their_text_is_printed_safely() {
+    let (project, start) = (Project::new(), format!("{FIGURE}<a href=#f data-mon=a>"));
+    project.page(utf16(&format!("{start}选举"))).check("site", 0, &["\"选举\""]);
+    project.page([b"<meta charset='latin1'>", start.as_bytes(), b"caf\xe9"].concat()).check("site", 0, &["\"café\""]);
+    let key = "AQAAAAAAAAAAABAAAAAAAAAAAAAAAAAAAAAAAA==";
+    project.page(format!("{FIGURE}<a href=#f data-do='kill {key}'>\u{1b}[2J {key}</a>"));
+    for args in ["site", "site --format json"] {
+        let Output { stdout, stderr, .. } = project.check(args, 2, &[]);
+        assert!(
+            [&stdout, &stderr].iter().all(|text| !text.contains(&key[..30]) && !text.contains('\u{1b}')),
+            "{stderr}"
+        );
+    }
+}
