@@ -71,21 +71,8 @@ pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8
     prompt_if_interactive(path, "a scenario");
     let bytes = read(path, lang)?;
     let document = parse(&bytes, &label(path), lang)?;
-    check_for_element(&bytes, &label(path), lang)?;
     print_warnings(&document, &bytes, &label(path), lang);
     Ok((document, bytes))
-}
-
-/// Fails if the element in `MONSCOPE_ELEMENT` would refuse the text, as it does with surrounding prose. The Sphinx
-/// extension sets this variable. It is not a flag, because the extension also runs older versions of the CLI.
-fn check_for_element(bytes: &[u8], label: &str, lang: Lang) -> Result<()> {
-    let read = match std::env::var("MONSCOPE_ELEMENT").as_deref() {
-        Ok("mon-figure") => internal::parse_scenario_only,
-        Ok("mon-scope") => monscope_core::input::read,
-        _ => return Ok(()),
-    };
-    let result = read(&String::from_utf8_lossy(bytes));
-    result.map(drop).map_err(|error| Error::from_source_errors(label, &source_errors(bytes, error), lang))
 }
 
 pub(crate) fn print_warnings(document: &Document, bytes: &[u8], label: &str, lang: Lang) {

@@ -64,11 +64,11 @@ class Documentation(unittest.TestCase):
     def build(self, builder: str, *expected: str, **settings: Any) -> Path:
         """Builds, and returns the folder with what was made; each warning must be listed in ``expected``."""
         out = self.root / "_build" / builder
-        self.complaints = io.StringIO()
+        self.complaints, self.log = io.StringIO(), io.StringIO()
         settings = {"html_baseurl": "https://docs.example.org/", "exclude_patterns": ["_build"], **settings}
         with patch_docutils(str(self.root)), docutils_namespace():
             app = Sphinx(self.root, self.root, out, self.doctrees, builder, settings,
-                         status=None, warning=self.complaints, parallel=2)
+                         status=self.log, warning=self.complaints, parallel=2)
             app.build()
         remaining = self.complaints.getvalue()
         for warning in expected:

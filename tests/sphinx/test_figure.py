@@ -137,9 +137,7 @@ class Figures(FigureDocumentation):
     def test_a_probable_mistake_is_logged_without_failing_the_build(self) -> None:
         self.write("index", ".. mon-figure::\n\n   monitors five\n")
         self.html()
-        with mock.patch.object(files.logger, "info") as info:
-            directive.check_scenario("monitors five", location="index.rst:1")
-        self.assertIn("`five` is read as", str(info.call_args_list))
+        self.assertIn("`five` is read as", self.log.getvalue())
 
     def test_each_error_in_a_scenario_gets_its_own_warning(self) -> None:
         self.write("index", ".. mon-figure::\n\n   monitors 3\n   at 1s kill z\n   at 2s kil a\n")
@@ -196,6 +194,11 @@ class FiguresOnly(FigureDocumentation):
             self.html()
         self.assertRegex(self.complaints.getvalue(), "index.rst:1: ERROR: .* without `--figures`")
         self.assertRegex(self.complaints.getvalue(), "index.rst:3: WARNING: .* cannot show `compare`")
+
+    def test_links_to_built_in_scenarios_are_checked(self) -> None:
+        self.write("index", f":mon-do:`kill z`\n\n:mon-play:`detect`\n{BUILT_IN}   :from: 60s\n")
+        self.build("text", "index.rst:1: WARNING: monscope: `z` is not a monitor", "index.rst:3: WARNING")
+        self.assertEqual(re.findall(r"\[monscope\.(\w+)\]", self.complaints.getvalue()), ["action", "link"])
 
     def test_the_full_page_is_linked_only_if_configured(self) -> None:
         url = "https://example.org/m/index.html"

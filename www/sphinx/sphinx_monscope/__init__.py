@@ -14,7 +14,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from . import files, options, page
-from .directive import LinkRole, MonFigure, Monscope, bind_links
+from .directive import LinkRole, MonFigure, Monscope
+from .document import complete_figures
 
 if TYPE_CHECKING:
     from sphinx.application import Sphinx
@@ -62,10 +63,11 @@ def setup(app: Sphinx) -> dict[str, Any]:
     app.add_node(page.mon_link, html=(page.visit_link, page.leave_link))
     app.add_post_transform(page.FigureConverter)
     app.connect("builder-inited", copy_page)
-    app.connect("doctree-read", bind_links)
+    # Before Sphinx collects the images of the document.
+    app.connect("doctree-read", complete_figures, priority=400)
     app.connect("doctree-resolved", page.prepare_output)
     app.connect("html-page-context", load_elements)
     files.setup(app)
     options.setup(app)
     version = files.extension_version()
-    return {"version": version, "env_version": 3, "parallel_read_safe": True, "parallel_write_safe": True}
+    return {"version": version, "env_version": 4, "parallel_read_safe": True, "parallel_write_safe": True}

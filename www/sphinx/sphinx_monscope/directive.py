@@ -1,11 +1,9 @@
-"""The directives and roles: they check what the author wrote, and create the nodes with their fallback content."""
+"""The directives and roles: they read what the author wrote, and create the nodes."""
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Callable
-from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar
 
@@ -14,26 +12,17 @@ from docutils.parsers.rst import directives
 from sphinx.util.docutils import ReferenceRole, SphinxDirective
 
 from . import files
-from .options import ATTRIBUTES, FIGURE_ATTRIBUTES, LINK_ATTRIBUTES, milliseconds, one_of, remember, warn
-from .page import mon_figure, mon_link, monscope, public_address, wishes
+from .options import ATTRIBUTES, FIGURE_ATTRIBUTES, link_attributes, milliseconds, one_of, remember, warn
+from .page import mon_figure, mon_link, monscope
 
 if TYPE_CHECKING:
-    from sphinx.application import Sphinx
     from sphinx.environment import BuildEnvironment
 
 #: Options that the elements don't have. `picture` is a synonym of `image`.
-COMMON = ("class", "name", "image", "picture")
+COMMON = ("caption", "class", "name", "image", "picture")
 
 #: Listed here because a figures-only folder lacks the text of the built-in scenarios.
 BUILT_IN_COMPARISONS = ("classic-vs-connectivity", "exit-vs-kill", "simulated-and-real", "three-vs-four")
-
-#: An error of the CLI: its line in the scenario, and its message with any advice.
-CLI_ERROR = re.compile(r"^error: (?:standard input: line (\d+)(?:, column \d+)?: )?(.*(?:\nhelp: .*)*)", re.MULTILINE)
-
-UNCHECKED = (
-    "cannot check this scenario, because the `monscope` CLI is not on PATH; install it, "
-    'or add "monscope.unchecked" to suppress_warnings in conf.py'
-)
 
 
 class AnyOption(dict[str, Any]):
@@ -68,12 +57,34 @@ class ScenarioDirective(SphinxDirective):
         except ValueError as error:
             remember(self.env, self.get_location())
             raise self.error(f"monscope: {error}") from error
-        node.attributes.update(attributes=self.attributes, scenario=self.scenario, is_drawn=not self.image)
-        for part in (node, *node.children):
-            self.set_source_info(part)
+        node.attributes.update(
+            attributes=self.attributes,
+            scenario=self.scenario,
+            text=self.text,
+            image=self.image,
+            still=self.still,
+            option_locations={name: self.option_location(name) for name in self.options},
+        )
+        self.set_source_info(node)
         if self.options.get("name"):
             self.add_name(node)
-        return [node]
+        return self.with_caption(node) if self.options.get("caption") else [node]
+
+    def with_caption(self, node: monscope) -> list[nodes.Node]:
+        """Wraps the node in a standard figure, which every builder can write and number."""
+        content, messages = self.state.inline_text(self.options["caption"], self.lineno)
+        caption = nodes.caption(self.options["caption"], "", *content)
+        for link in caption.findall(mon_link):
+            link["figure"] = link["figure"] or node.get("key", "")
+        figure = nodes.figure("", node, caption)
+        for part in (figure, caption):
+            self.set_source_info(part)
+        return [figure, *messages]
+
+    def option_location(self, name: str) -> str:
+        lines = enumerate(self.block_text.splitlines())
+        offset = next((index for index, line in lines if line.lstrip().startswith(f":{name}:")), 0)
+        return "{}:{}".format(*self.state_machine.get_source_and_line(self.lineno + offset))
 
     def create_node(self) -> monscope:
         raise NotImplementedError
@@ -120,19 +131,7 @@ class Monscope(ScenarioDirective):
     )
 
     def create_node(self) -> monscope:
-        poster = self.image
-        # With another seed it would be another run.
-        if self.scenario and not poster and "seed" not in self.attributes:
-            arguments = ["-", "--moving", "--notes", "--theme", self.attributes.get("theme", "auto")]
-            try:
-                # A missing CLI is not a warning here: existing projects build with -W and without it.
-                poster = files.draw(self.env, arguments, self.scenario, self.tag, self.get_location())
-            except files.CommandError as error:
-                for line, message in split_errors(error):
-                    warn("scenario", f"line {line}: {message}" if line else message, self.get_location())
-        page = self.config.monscope_page_url or public_address(self.config)
-        link = page and page + wishes(self.attributes, self.scenario)
-        return monscope("", *instead(self.text, poster or self.still, link), has_poster=bool(poster))
+        return monscope(is_supported=True)
 
 
 class MonFigure(ScenarioDirective):
@@ -141,18 +140,15 @@ class MonFigure(ScenarioDirective):
     missing_assets = "the installed web assets do not support figures; upgrade monscope and this extension"
 
     def create_node(self) -> monscope:
-        picture = self.draw() if self.check_features() else ""
-        if "actions" in self.attributes:
-            check_actions(self.text, self.attributes["actions"], self.option_location("actions"))
         key = f"mon-figure-{files.digest(self.env.docname.encode())[:8]}-{self.env.new_serialno(self.tag)}"
-        return mon_figure("", *instead(self.text, self.image or picture, self.page_link()), key=key, text=self.text)
+        return mon_figure(key=key, scenario_start=self.scenario_start(), is_supported=self.check_features())
 
     def reject_option(self, name: str, message: str) -> None:
         warn("option", message, self.option_location(name))
 
     def read_options(self) -> None:
         super().read_options()
-        for flag in ("loop", "autoplay"):
+        for flag in ("loop", "autoplay", "steps"):
             if self.attributes.get(flag) in ("0", "false"):
                 del self.attributes[flag]
         start, end = self.attributes.get("from", "0s"), self.attributes.get("to")
@@ -163,18 +159,12 @@ class MonFigure(ScenarioDirective):
         if self.config.monscope_page_url:
             self.attributes.setdefault("page", self.config.monscope_page_url)
 
-    def option_location(self, name: str) -> str:
-        lines = enumerate(self.block_text.splitlines())
-        offset = next((index for index, line in lines if line.lstrip().startswith(f":{name}:")), 0)
-        return "{}:{}".format(*self.state_machine.get_source_and_line(self.lineno + offset))
-
-    def scenario_location(self, line: int) -> str:
-        if self.content:
-            return "{}:{}".format(*self.state_machine.get_source_and_line(self.content_offset + line))
-        return f"{self.file}:{line}" if self.file else self.get_location()
+    def scenario_start(self) -> tuple[Any, Any]:
+        """The file and the line at which the scenario's text starts."""
+        return self.state_machine.get_source_and_line(self.content_offset + 1) if self.content else (self.file, 1)
 
     def check_features(self) -> bool:
-        """Warns about a scenario that needs ``<mon-scope>``, and returns whether a figure can show it."""
+        """Warns about a scenario that needs ``<mon-scope>``, even without the CLI. Returns False if it does."""
         pattern = r'"(ask|compare)"\s*:\s*\[\s*\{' if is_json(self.text) else r"(?im)^[ \t]*(ask|compare)\b"
         if found := re.search(pattern, self.text):
             keyword, line = found[1], self.text.count("\n", 0, found.start()) + 1
@@ -182,54 +172,10 @@ class MonFigure(ScenarioDirective):
             keyword, line = "compare", 1
         else:
             return True
-        warn("scenario", f"a figure cannot show `{keyword}`; use `.. monscope::`", self.scenario_location(line))
+        source, first_line = self.scenario_start()
+        location = f"{source}:{first_line + line - 1}" if source else self.get_location()
+        warn("scenario", f"a figure cannot show `{keyword}`; use `.. monscope::`", location)
         return False
-
-    def picture_options(self, *, is_sequence: bool) -> list[str]:
-        attributes = self.attributes
-        times = {"from": "--from", "to": "--to"} if is_sequence else {"from": "--at"}
-        options = [f"{option}={attributes[name]}" for name, option in times.items() if name in attributes]
-        if is_sequence:
-            options.append("--sequence")
-        if attributes.get("theme") == "dark":
-            options.append("--dark")
-        if attributes.get("lang", self.config.language).startswith("zh"):
-            options.append("--lang=zh")
-        return options
-
-    def draw(self) -> str:
-        """Checks the scenario with the CLI, and returns the URI of its picture, if there is one."""
-        is_sequence = self.attributes.get("view") == "sequence"
-        options = self.picture_options(is_sequence=is_sequence)
-        if self.still and not options:
-            return self.still
-        source = self.attributes.get("scenario", "-")
-        try:
-            # Checked separately, in English, so that the line number can be read from an error.
-            if not check_scenario(self.scenario, source, self.get_location()):
-                # Installing the CLI then takes effect without a clean build.
-                self.env.note_reread()
-                if self.scenario:
-                    warn("unchecked", UNCHECKED, self.get_location())
-            elif not self.image:
-                if is_sequence:
-                    # If only the reader starts an election, there is no diagram to draw.
-                    with suppress(files.CommandError):
-                        return files.draw(self.env, [source, *options], self.scenario)
-                return files.draw(self.env, [source, *self.picture_options(is_sequence=False)], self.scenario)
-        except files.CommandError as error:
-            for line, message in split_errors(error):
-                warn("scenario", message, self.scenario_location(line) if line else self.get_location())
-        return self.still
-
-    def page_link(self) -> str:
-        """The URL of this run in the full page, for output without scripts."""
-        page = self.attributes.get("page", public_address(self.config))
-        query = {name: value for name, value in self.attributes.items() if name in ("scenario", "seed", "lang")}
-        if "from" in self.attributes:
-            start_ms = milliseconds(self.attributes["from"])
-            query["t"] = self.attributes["from"] if start_ms is None else f"{start_ms.normalize():f}"
-        return page + wishes(query, self.scenario) if "://" in page else ""
 
 
 class LinkRole(ReferenceRole):
@@ -243,57 +189,15 @@ class LinkRole(ReferenceRole):
         figure, _, value = (" ".join(part.split()) for part in self.target.rpartition(":"))
         title = self.title if self.has_explicit_title else value
         try:
-            attributes = {self.attribute: LINK_ATTRIBUTES[self.attribute](value)}
+            attributes = link_attributes(self.attribute, value)
         except ValueError as error:
             warn("link", error, self.get_location())
             return [nodes.Text(title)], []
+        if len(attributes) > 1 and not self.has_explicit_title:
+            title = attributes.get(self.attribute, "reset")
         link = mon_link(self.rawtext, title, figure=nodes.fully_normalize_name(figure), attributes=attributes)
         self.set_source_info(link)
         return [link], []
-
-
-def bind_links(_app: Sphinx, doctree: nodes.document) -> None:
-    """Finds the figure of each link: by name, or else the next in the document, or else the last."""
-    figures = list(doctree.findall(mon_figure))
-    named = {name: figure for field in ("ids", "names") for figure in figures for name in figure[field]}
-    passed = 0
-    for node in doctree.findall(nodes.Element):
-        if isinstance(node, mon_figure):
-            passed += 1
-        if not isinstance(node, mon_link):
-            continue
-        name = node["figure"]
-        if not figures or (name and name not in named):
-            missing = f"figure named `{name}`; check the figure's :name:" if name else "figure for this link"
-            warn("link", f"this page has no {missing}", node)
-            continue
-        figure = named[name] if name else figures[min(passed, len(figures) - 1)]
-        node["key"] = figure["key"]
-        if "data-do" in node["attributes"]:
-            check_actions(figure["text"], node["attributes"]["data-do"], node)
-
-
-def check_scenario(text: str, source: str = "-", location: str = "") -> bool:
-    """Raises ``CommandError`` if a figure would reject the scenario. Returns False without the CLI."""
-    return files.run("monscope", ["picture", source, "--at=0s", "--lang=en"], text, MonFigure.tag, location) is not None
-
-
-def check_actions(text: str, actions: str, location: str | nodes.Node) -> None:
-    """Has the CLI parse the actions as additional lines of the scenario."""
-    if not text or is_json(text):
-        return
-    try:
-        check_scenario(text + "".join(f"\nat 3600s {action}" for action in actions.split("; ")))
-    except files.CommandError as error:
-        for line, message in split_errors(error):
-            # An error in the scenario itself has already been reported.
-            if line > text.count("\n") + 1:
-                warn("action", message, location)
-
-
-def split_errors(error: files.CommandError) -> list[tuple[int, str]]:
-    """The line number (0 if there is none) and the message of each error, without the quoted source lines."""
-    return [(int(line or 0), message) for line, message in CLI_ERROR.findall(str(error))] or [(0, str(error))]
 
 
 def is_json(text: str) -> bool:
@@ -310,32 +214,3 @@ def built_in(env: BuildEnvironment, name: str) -> tuple[str, str]:
         return "", ""
     one_of("a built-in scenario", name, tuple(sorted(path.stem for path in stills.glob("*.txt"))))
     return (stills / f"{name}.txt").read_text(encoding="utf-8"), files.image_uri(env, stills / f"{name}.*")
-
-
-#: A title in quotes, or the rest of its line up to a comment: that begins after a blank, and `Rack #4` has none.
-TITLE = re.compile(r'(?im)^[ \t]*title[:\uff1a \t]+(?:("(?:[^"\\]|\\.)*")|(.*?))(?:[ \t]+#(?!\d).*)?[ \t]*$')
-
-
-def title_of(text: str) -> str:
-    """The title of a scenario, in either form; empty if it has none."""
-    try:
-        document = json.loads(text)
-    except ValueError:
-        found = TITLE.search(text)
-        quoted, plain = found.groups() if found else (None, "")
-        return json.loads(quoted, strict=False) if quoted else plain
-    title = document.get("title") if isinstance(document, dict) else None
-    return title if isinstance(title, str) else ""
-
-
-def instead(text: str, picture: str | None, link: str) -> list[nodes.Node]:
-    """What is shown where no script runs."""
-    title = title_of(text) or "A cluster of Ceph monitors"
-    made: list[nodes.Node] = []
-    if picture:
-        made.append(nodes.image(uri=picture, alt=title))
-    if text:
-        made.append(nodes.literal_block(text, text, language="text"))
-    if link:
-        made.append(nodes.paragraph("", "", nodes.reference("", f"Open the simulation: {title}", refuri=link)))
-    return made

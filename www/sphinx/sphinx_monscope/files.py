@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import shutil
 import subprocess
 from hashlib import sha256
@@ -126,31 +125,23 @@ class CommandError(Exception):
     """A command failed. The message is its error output."""
 
 
-def run(name: str, arguments: list[str], text: str = "", element: str = "", location: str = "") -> bytes | None:
-    """The output of a command that reads ``text``; None if the command is not installed.
-
-    With ``element``, the CLI accepts only what that element does. With ``location``, its warnings are logged.
-    """
+def run(name: str, arguments: list[str], text: str = "", statuses: tuple[int, ...] = (0,)) -> bytes | None:
+    """The output of a command that reads ``text`` and exits with one of ``statuses``; None if it is not installed."""
     program = shutil.which(name)
     if not program:
         return None
     try:
-        command, env = [program, *arguments], {**os.environ, "MONSCOPE_ELEMENT": element}
-        done = subprocess.run(command, input=text.encode(), env=env, capture_output=True, timeout=60, check=True)
-    except subprocess.CalledProcessError as error:
-        raise CommandError(error.stderr.decode(errors="replace").strip()) from error
+        done = subprocess.run([program, *arguments], input=text.encode(), capture_output=True, timeout=60, check=False)
     except (OSError, subprocess.TimeoutExpired) as error:
         raise CommandError(str(error)) from error
-    if location:
-        # Not Sphinx warnings: the scenario runs, and existing projects build with -W.
-        for message in re.findall(r"(?m)^warning: standard input: (.*)", done.stderr.decode(errors="replace")):
-            logger.info("monscope: %s", message, location=location)
+    if done.returncode not in statuses:
+        raise CommandError(done.stderr.decode(errors="replace").strip())
     return done.stdout
 
 
-def draw(env: BuildEnvironment, arguments: list[str], scenario: str, element: str = "", location: str = "") -> str:
+def draw(env: BuildEnvironment, arguments: list[str], scenario: str) -> str:
     """Runs ``monscope picture``, and returns the URI of the image; empty without the CLI."""
-    svg = run("monscope", ["picture", *arguments], scenario, element, location)
+    svg = run("monscope", ["picture", *arguments], scenario)
     if svg is None:
         return ""
     path = Path(env.doctreedir) / f"{digest(svg)}.monscope.svg"

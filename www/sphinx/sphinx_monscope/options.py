@@ -92,8 +92,12 @@ def _start_time(value: str) -> str:
     return _number(value, "0", str(TEN_DAYS_MS), "a time in milliseconds, up to 10 days")
 
 
+def _clauses(value: str) -> list[str]:
+    return [" ".join(clause.split()) for clause in re.split("[;\uff1b]", value) if clause.strip()]
+
+
 def _actions(value: str) -> str:
-    actions = [" ".join(action.split()) for action in re.split("[;\uff1b]", value) if action.strip()]
+    actions = _clauses(value)
     if not actions:
         raise ValueError("expected actions such as `kill a; restart a`")
     return "; ".join(actions)
@@ -123,6 +127,7 @@ FIGURE_ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "from": _time,
     "to": _time,
     "loop": _flag,
+    "steps": _flag,
     "view": lambda value: one_of("a view", value, ("cluster", "sequence")),
     "actions": _actions,
     "page": str,
@@ -133,6 +138,28 @@ LINK_ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "data-play": lambda value: _time(value) if value[:1].isdigit() else one_of("a phase", value, PHASES),
     "data-mon": _monitor,
 }
+
+
+def link_attributes(attribute: str, value: str) -> dict[str, str]:
+    """Reads a role's value. That of a step can start with ``reset;`` and end with ``; expect CONDITIONS``."""
+    if attribute == "data-mon":
+        return {attribute: LINK_ATTRIBUTES[attribute](value)}
+    attributes: dict[str, str] = {}
+    actions: list[str] = []
+    for index, clause in enumerate(_clauses(value)):
+        keyword, _, conditions = clause.partition(" ")
+        is_reset = clause.lower() == "reset"
+        if keyword.lower() == "expect":
+            attributes["data-expect"] = f"{attributes.get('data-expect', '')} {conditions}".strip()
+        elif "data-expect" in attributes or (is_reset and index > 0):
+            raise ValueError("put `reset` first and `expect` last, as in `reset; kill a; expect leader b`")
+        elif is_reset:
+            attributes["data-reset"] = ""
+        else:
+            actions.append(clause)
+    if actions or "data-reset" not in attributes:
+        attributes[attribute] = LINK_ATTRIBUTES[attribute]("; ".join(actions))
+    return attributes
 
 
 def warn(kind: str, message: object, location: str | Node) -> None:

@@ -32,12 +32,12 @@ NEEDS_CONVERTER = (
 
 class monscope(nodes.General, nodes.Element):  # noqa: N801 (docutils calls visitors by this name)
     """A cluster. ``attributes`` are the element's, ``scenario`` is its text, the children are for those without it;
-    with ``has_poster`` the picture among them is seen until the cluster is there; with ``is_drawn`` that picture is
-    monscope's and not the author's."""
+    with ``has_poster`` the picture among them is seen until the cluster is there. ``image`` is the author's picture,
+    ``still`` is the packaged one, and ``text`` is the scenario, even a built-in one, if known."""
 
 
 class mon_figure(monscope):  # noqa: N801
-    """A figure. ``key`` identifies it in the whole project, and ``text`` is its scenario, if known."""
+    """A figure. ``key`` identifies it in the whole project."""
 
 
 class mon_link(nodes.inline):  # noqa: N801
@@ -175,16 +175,16 @@ class FigureConverter(ImageConverter):
 def prepare_output(app: Sphinx, doctree: nodes.document, _name: str) -> None:
     if is_page(app.builder):
         address_links(doctree)
-        return
     for node in list(doctree.findall(monscope)):
-        is_dropped = drop_unsupported_picture(app.builder, node)
-        if not isinstance(node, mon_figure):
+        had_picture = node.next_node(nodes.image) is not None
+        choose_picture(app.builder, node)
+        if is_page(app.builder) or not isinstance(node, mon_figure):
             continue
         if app.builder.format in ("html", "latex"):
             if node.next_node(nodes.image):
                 node.children = [child for child in node.children if not isinstance(child, nodes.literal_block)]
             else:
-                warn("image", NEEDS_CONVERTER if is_dropped else NEEDS_PICTURE, node)
+                warn("image", NEEDS_CONVERTER if had_picture else NEEDS_PICTURE, node)
         # No element carries the IDs here. LaTeX itself writes the labels that precede the directive.
         written = {target.get("refid") for target in doctree.findall(nodes.target) if app.builder.format == "latex"}
         anchor = nodes.target(ids=[name for name in node["ids"] if name not in written])
@@ -192,17 +192,20 @@ def prepare_output(app: Sphinx, doctree: nodes.document, _name: str) -> None:
         node.insert(0, nodes.paragraph("", "", anchor) if app.builder.format == "latex" else anchor)
 
 
-def drop_unsupported_picture(builder: Any, node: monscope) -> bool:
-    """Drops a picture that exists only as SVG if the output cannot show that, as in LaTeX."""
-    image = node.next_node(nodes.image)
-    if image is None or "image/svg+xml" in builder.supported_image_types:
-        return False
-    # The pattern for a built-in scenario also matches its text.
-    is_svg_only = all(path.endswith((".svg", ".txt")) for path in image["candidates"].values())
-    if is_svg_only and (node["is_drawn"] or isinstance(node, mon_figure)):
-        node.remove(image)
-        return True
-    return False
+def choose_picture(builder: Any, node: monscope) -> None:
+    """Keeps only the first picture that the output can show. LaTeX, for example, cannot show SVG."""
+    if node["image"] and not isinstance(node, mon_figure):
+        return
+    shows_svg = "image/svg+xml" in builder.supported_image_types
+    # The pattern for a built-in scenario also matches its text, and a PDF, which Texinfo cannot show either.
+    unusable = (".svg", ".txt", ".pdf") if builder.format == "texinfo" and not node["image"] else (".svg", ".txt")
+    is_chosen = False
+    for image in list(node.findall(nodes.image)):
+        needs_svg = all(path.endswith(unusable) for path in image["candidates"].values())
+        if is_chosen or (needs_svg and not shows_svg):
+            node.remove(image)
+        else:
+            is_chosen = True
 
 
 def address_links(doctree: nodes.document) -> None:

@@ -1,0 +1,94 @@
+"""Steps, claims, captions and seeds in the Sphinx extension, with the real CLI."""
+
+import re
+import subprocess
+
+from test_figure import BUILT_IN, EPUB, FigureDocumentation
+
+MISTAKES = """
+    :mon-do:`Kill it <kill a; expect leader c>`
+
+    :mon-do:`Again <kill a>`
+
+    :mon:`mon.z`
+
+    .. mon-figure::
+       :from: 10s
+       :steps: {steps}
+
+       monitors 3
+       expect at 9s leader b
+"""
+
+#: Has neither `check` nor `picture --seed`.
+OLD_CLI = """#!/bin/sh
+case "$*" in check* | *--seed*) echo "error: unexpected argument" >&2 && exit 2 ;; esac
+exec "$0.real" "$@"
+"""
+
+
+class Steps(FigureDocumentation):
+    def test_roles_can_reset_and_expect(self) -> None:
+        self.write("index", """
+            :mon-do:`Kill <failover: reset; kill a; expect leader b; expect quorum b c>`
+            :mon-play:`reset; 20s; expect leader a` :mon-do:`Undo <reset>` :mon-do:`kill a; reset`
+
+            .. mon-figure::
+               :name: failover
+               :steps:
+
+               monitors 3
+        """)
+        html = self.html("index.rst:1: WARNING: monscope: put `reset` first")
+        for part in (
+            '<a data-do="kill a" data-expect="leader b quorum b c" data-reset="" href="#failover">Kill</a>',
+            '<a data-expect="leader a" data-play="20s" data-reset="" href="#failover">20s</a>',
+            '<a data-reset="" href="#failover">Undo</a>',
+            'id="failover" steps="">',
+        ):
+            self.assertIn(part, html)
+
+    def test_false_claims_and_probable_mistakes_warn_only_with_steps(self) -> None:
+        self.write("index", MISTAKES.format(steps="true"))
+        self.write("other", "    :orphan:\n" + MISTAKES.format(steps="false"))
+        self.build("text", *(f"index.rst:{line}: WARNING" for line in (1, 3, 5, 12)), "other.rst:7: WARNING")
+        self.assertRegex(self.complaints.getvalue(), r'index.rst:1: .*mon\.b.*\(link "Kill it"\)')
+
+    def test_lines_count_the_blank_lines_at_the_start_of_a_file(self) -> None:
+        (self.root / "own.txt").write_text("\n\nmonitors 3\nat 1s kill y\n")
+        self.write("index", ".. mon-figure:: own.txt\n")
+        self.build("text", "own.txt:4: WARNING: monscope: `y` is not a monitor")
+
+    def test_the_picture_has_the_seed_and_the_start_of_the_figure(self) -> None:
+        self.write("index", ":mon-do:`kill a`\n\n.. mon-figure::\n   :steps:\n   :seed: 7\n\n   monitors 3\n")
+        out = self.build("epub", **EPUB)
+        (start,) = re.findall(r"\?seed=7&amp;t=([\d.]+)[^<]*?>", (out / "index.xhtml").read_text())
+        self.assertGreater(float(start), 0)
+        command = [str(self.cli), "picture", "-", f"--at={start}ms"]
+        expected = subprocess.check_output(command, input=b"monitors 3\nseed 7")
+        self.assertEqual([path.read_bytes() for path in out.glob("_images/*")], [expected])
+
+    def test_a_built_in_scenario_with_a_seed_still_needs_no_converter(self) -> None:
+        self.write("index", f"Title\n=====\n{BUILT_IN}   :seed: 7\n\n.. monscope:: leader-dies\n   :seed: 7\n")
+        self.assertEqual(re.findall(r'<img src="_images/[\w-]+(\.[\w.]+)"', self.html()), [".monscope.svg"] * 2)
+        self.assertEqual(self.latex().count("{{leader-dies}.pdf}"), 2)
+
+    def test_every_builder_writes_the_caption(self) -> None:
+        self.write("index", f"Title\n=====\n\n:numref:`label` :mon:`label: a`\n\n.. _label:\n{BUILT_IN}   :name: own\n"
+                            f"   :caption: Failover to :mon:`b`\n{BUILT_IN}")
+        html = self.html(numfig=True)
+        self.assertRegex(html, r'(?s)</mon-figure>\s*<figcaption>.*-number.*Failover to <a data-mon="b" href="#own">')
+        self.assertIn('<a data-mon="a" href="#own">', html)
+        outputs = {"latex": "*.tex", "epub": "index.xhtml", "text": "*.txt", "man": "*.1", "texinfo": "*.texi"}
+        for builder, pattern in outputs.items():
+            self.assertIn("Failover to b", next(self.build(builder, numfig=True, **EPUB).glob(pattern)).read_text())
+
+    def test_an_older_cli_draws_pictures_and_warns_only_about_steps_and_errors(self) -> None:
+        self.cli.rename(self.cli.with_suffix(".real"))
+        self.cli.write_text(OLD_CLI)
+        self.cli.chmod(0o755)
+        self.write("index", f".. mon-figure::\n   :seed: 7\n\n   monitors 3\n{BUILT_IN}   :steps:\n\n"
+                            ".. mon-figure::\n\n   monitors 3\n   at 1s kill z\n")
+        html = self.html("index.rst:6: WARNING: monscope: cannot check", "index.rst:12: WARNING: monscope: `z` is not")
+        self.assertIn("upgrade it", self.complaints.getvalue())
+        self.assertIn('monitors 3</pre><img src="_images/', html)
