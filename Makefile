@@ -70,9 +70,10 @@ dist: setup-dist $(if $(QUICK),build-quick,build) tests/e2e/node_modules/.comple
 dist: ## build the files for embedding monscope in other sites
 	.ci/dist
 
-book: setup-docs dist ## build docs/ as an mdBook into target/book, and check its links
+book: setup-docs dist ## build docs/ as an mdBook into target/book, and check its links and figures
 	.ci/book/build
 	.ci/links book
+	target/bin/monscope check target/book target/dist/monscope-*/
 
 figures: ## redraw the images in docs/primer, docs/election and docs/experiments
 	$(env) UPDATE=1 cargo test --locked --package monscope-cli --test cli ::the_figures
@@ -86,7 +87,7 @@ release: dist book ## build all release files into one folder, with checksums
 try: ## install and test the packages from `make release` in an empty folder
 	.ci/try
 
-test-sphinx: ## test the Sphinx extension; needs `make examples`
+test-sphinx: ## test the Sphinx extension, and `monscope check` on built sites; needs `make examples`
 	$(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx
 
 examples: setup-docs dist ## build the example sites in examples/embed
