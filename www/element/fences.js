@@ -1,4 +1,5 @@
 // Replaces the fenced code blocks of a Markdown site with elements.
+import { readText } from "./telling.js";
 
 /**
  * @typedef {object} BlockKind
@@ -8,9 +9,6 @@
  * @property {string} url its query sets attributes on all blocks
  * @property {(element: HTMLElement, text: string) => void} [fill] by default, the text becomes the element's content
  */
-
-/** Where each line is an element, there may be nothing between them. */
-const LINES = ".line, .token-line, .ec-line";
 
 /**
  * The options after the language. Some tools separate them with commas, and others with spaces.
@@ -32,11 +30,6 @@ function optionsOf(mark, known) {
   return [...options, ...own.map((name) => [name, mark.getAttribute(name)])];
 }
 
-function textOf(code) {
-  const lines = [...code.querySelectorAll(LINES)].map((line) => line.textContent.replace(/\n$/, ""));
-  return lines.length ? lines.join("\n") : code.textContent;
-}
-
 /** @param {BlockKind} kind */
 function convert({ language, tag, options, url, fill = (element, text) => element.append(text) }) {
   // Docusaurus says so while React still compares the page with what it would have made.
@@ -44,11 +37,16 @@ function convert({ language, tag, options, url, fill = (element, text) => elemen
   for (const code of document.querySelectorAll("pre > code")) {
     // Tools put the language on the code, on an ancestor, or (MkDocs) in a bare class.
     const mark = code.closest(`[class*=language-${language}], [data-language^=${language}], pre.${language}`);
-    if (!(mark instanceof HTMLElement)) continue;
-    const defaults = [...new URL(url).searchParams].filter(([name]) => options.includes(name));
+    // A block inside an element is that element's scenario.
+    if (!(mark instanceof HTMLElement) || code.closest("mon-figure, mon-scope")) continue;
     const cluster = document.createElement(tag);
-    for (const [name, value] of [...defaults, ...optionsOf(mark, options)]) cluster.setAttribute(name, value);
-    fill(cluster, textOf(code));
+    for (const [name, value] of optionsOf(mark, options)) cluster.setAttribute(name, value);
+    fill(cluster, readText(code.childNodes));
+    for (const [name, value] of new Map(new URL(url).searchParams)) {
+      // A figure with steps waits for its links, unless the block itself asks for autoplay.
+      if (name === "autoplay" && cluster.hasAttribute("steps")) continue;
+      if (options.includes(name) && !cluster.hasAttribute(name)) cluster.setAttribute(name, value);
+    }
     // Some tools add a frame with a copy button.
     const frame = code.closest(`div[class*=language-${language}], .expressive-code`);
     if (frame instanceof HTMLElement) {

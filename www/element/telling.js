@@ -2,6 +2,10 @@
 
 /** What stands inside an element for readers without scripts, and is no scenario. */
 const ASIDE = "a, figure, img, nav, noscript, picture, svg, template";
+/** The controls that documentation themes add to code blocks. */
+const CONTROLS = "button, nav";
+/** Block elements, and the elements in which highlighters wrap each line. */
+const LINES = "p, div, pre, li, tr, blockquote, section, h1, h2, h3, h4, h5, h6, .line, .token-line";
 
 /** @param {string | URL} url */
 export async function fetchText(url) {
@@ -25,14 +29,49 @@ export async function textOf(element) {
 }
 
 /**
+ * The text of some nodes, with the line breaks that their markup implies. `monscope check` has the same rules, and
+ * tests/e2e/fixtures/figure-markup.json tests both.
+ * @param {Node[] | NodeList} nodes
+ */
+export function readText(nodes) {
+  const lines = [""];
+  let isAfterBlock = false;
+  const startLine = () => {
+    if (!lines[lines.length - 1].trim()) lines.pop();
+    lines.push("");
+  };
+  /** @param {string} text @param {number} index */
+  const append = (text, index) => {
+    if (index) lines.push("");
+    else if (isAfterBlock) {
+      // The source may have its own line break after the block.
+      if (!text.trim()) return;
+      startLine();
+    }
+    isAfterBlock = false;
+    lines.push(lines.pop() + text);
+  };
+  /** @param {Node} node */
+  const visit = (node) => {
+    if (node instanceof Text) node.data.split("\n").forEach(append);
+    if (!(node instanceof Element) || node.matches(CONTROLS)) return;
+    if (node.matches("br")) lines.push("");
+    if (node.matches(LINES)) startLine();
+    node.childNodes.forEach(visit);
+    if (node.matches(LINES)) isAfterBlock = true;
+  };
+  nodes.forEach(visit);
+  return lines.join("\n");
+}
+
+/**
  * The scenario inside an element, without its fallback content.
  * @param {HTMLElement} element
  */
 export function inlineText(element) {
   const json = element.querySelector("script[type='application/json']");
   const isAside = (node) => node instanceof Element && node.matches(ASIDE);
-  const own = json ? [json] : [...element.childNodes].filter((node) => !isAside(node));
-  return own.map((node) => node.textContent).join("");
+  return readText(json ? [json] : [...element.childNodes].filter((node) => !isAside(node)));
 }
 
 /**
