@@ -6,6 +6,7 @@ const WORDS = {
   // `needs.js` says the same where this file can't be read.
   old: "This browser is too old: monscope needs Chrome 105, Firefox 110 or Safari 16.4.",
   wasm: "monscope needs WebAssembly, which is unavailable or disabled in this browser.",
+  policy: "this page's content security policy blocks WebAssembly. Add 'wasm-unsafe-eval' to its script-src.",
   start: "monscope could not start:",
 };
 
@@ -23,7 +24,10 @@ function isTooOld() {
 async function reasonFor(element, error) {
   const words = { ...WORDS, ...(await translations(element)) };
   if (isTooOld()) return words.old;
-  return window.WebAssembly ? `${words.start} ${error.message}` : words.wasm;
+  if (!window.WebAssembly) return words.wasm;
+  // The browser's own message recommends 'unsafe-eval', which also allows eval().
+  const isBlocked = /^(Compile|Eval)Error$/.test(error.name) && /unsafe-eval|\bCSP\b/.test(error.message);
+  return `${words.start} ${isBlocked ? words.policy : error.message}`;
 }
 
 /** The text of a built-in scenario; empty if it can't be had. */
