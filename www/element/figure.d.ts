@@ -11,13 +11,14 @@ export type { Action, Cluster, ClusterEvent, SavedScenario, Scenario, Snapshot }
  * | `scenario`, `src` | a built-in scenario, or the URL of a scenario; the default is the element's text |
  * | `from`, `to` | the start and end of playback, such as `10s` or `350ms` |
  * | `loop`, `autoplay` | flags: repeat playback, and start it when the figure is visible |
+ * | `steps` | flag: the links are steps, and each always starts from the state in which the previous one stops |
  * | `actions` | one button for each action: `kill b; restart a` |
  * | `view` | `cluster` or `sequence` |
  * | `page` | the URL of the full page, for the link *Open in monscope*; an empty value hides the link |
  * | `seed`, `theme`, `lang` | as for `<mon-scope>` |
  *
  * A link to the figure's `id` controls it if the link has `data-do="kill a"`, `data-play="vote"`, `data-play="22s"` or
- * `data-mon="b"`.
+ * `data-mon="b"`. With `steps`, `data-reset` starts a step at `from`, and `data-expect="leader b"` states its outcome.
  *
  * The figure has the CSS custom properties and events of `<mon-scope>`, except `monscope-answer`. Its parts are
  * `stage`, `caption`, `time` and `tools`.
@@ -30,8 +31,37 @@ export interface MonFigureElement extends HTMLElement {
   readonly cluster: Cluster | null;
 }
 
+/** The attributes that {@link MonFigureElement} describes. */
+export interface MonFigureAttributes {
+  scenario?: string;
+  src?: string;
+  from?: string;
+  to?: string;
+  loop?: boolean | "";
+  autoplay?: boolean | "";
+  steps?: boolean | "";
+  actions?: string;
+  view?: "cluster" | "sequence";
+  page?: string;
+  seed?: number | string;
+  theme?: "auto" | "light" | "dark";
+}
+
+/** React's props for any element. They are taken from `<div>`, because an import would fail without React. */
+type ReactProps<Elements> = Elements extends { div: infer Props } ? Omit<Props, "ref"> : unknown;
+
+interface ReactFigureProps extends MonFigureAttributes {
+  class?: string;
+  ref?: { readonly current: HTMLElement | null } | ((element: MonFigureElement | null) => void) | null;
+}
+
 declare global {
   interface HTMLElementTagNameMap {
     "mon-figure": MonFigureElement;
+  }
+  namespace React.JSX {
+    interface IntrinsicElements {
+      "mon-figure": ReactProps<IntrinsicElements> & ReactFigureProps;
+    }
   }
 }
