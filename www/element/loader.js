@@ -45,6 +45,18 @@ export function sheetsOf(css) {
 }
 
 /**
+ * The box of both elements. A query container's content cannot give it a width, but a grid track can: in a parent that
+ * shrinks to fit, such as a flex row or a table cell, the element takes up to 720 px of the available space.
+ */
+export const HOST_STYLE = `
+  :host {
+    display: grid; grid-template: minmax(0, 1fr) / minmax(min(200px, 40vw), 720px) minmax(0, 1fr);
+    position: relative; overflow: clip; container-type: inline-size;
+  }
+  :host([hidden]) { display: none; }
+`;
+
+/**
  * Returns a function that fetches a style sheet once, and resolves to a function that applies it to an element.
  * @param {URL} url
  * @param {CSSStyleSheet[]} room the styles that give the element its size

@@ -1,5 +1,5 @@
 // <mon-figure>: an election as a figure in an article, controlled by links in the text. See docs/embedding.md.
-import { Base, Lifecycle, loadWasm, once, paintsSlowly, sheetsOf, styleLoader } from "./loader.js";
+import { Base, HOST_STYLE, Lifecycle, loadWasm, once, paintsSlowly, sheetsOf, styleLoader } from "./loader.js";
 import { catalogOf, figureText, textOf } from "./telling.js";
 
 // Bundlers find and copy only the files that are named in this form.
@@ -7,21 +7,31 @@ const WASM = new URL("monscope-figure-app_bg.wasm", import.meta.url);
 const SHEET = new URL("figure.sheet.txt", import.meta.url);
 
 /** A change to one of these restarts the figure. The style sheet handles `theme`. */
-const ATTRIBUTES = ["scenario", "src", "from", "to", "loop", "autoplay", "view", "seed", "actions", "page"];
-const LINK = 'a[href*="#"]:is([data-do], [data-play], [data-mon])';
+const ATTRIBUTES = ["scenario", "src", "from", "to", "loop", "autoplay", "steps", "view", "seed", "actions", "page"];
+const LINK = 'a[href*="#"]:is([data-do], [data-play], [data-mon], [data-reset])';
+const LINK_ATTRIBUTES = ["href", "data-do", "data-play", "data-mon", "data-reset", "data-expect"];
+/** The longest time that a distant figure waits for the page to be idle. */
+const IDLE_TIMEOUT_MS = 1000;
 
 // These two style sheets are in the script, so that the page has its final layout before anything else has loaded.
 const room = sheetsOf(`
-  :host {
-    display: block; position: relative; overflow: clip; container-type: inline-size; isolation: isolate;
-    margin-block: 1em; border-radius: 8px; break-inside: avoid; scroll-margin-block: 8px;
+  ${HOST_STYLE}
+  :host { isolation: isolate; margin-block: 1em; border-radius: 8px; break-inside: avoid; scroll-margin-block: 8px; }
+  :host > * { --default-height: 420px; --height: var(--monscope-height, var(--default-height)); }
+  @container (max-width: 559px) { :host([actions]) > * { --default-height: 470px; } }
+  :host([view=sequence]) > * { --default-height: 590px; }
+  :host > :is(slot, .page, .failure) { position: relative; grid-column: 1 / -1; max-width: 100cqw; }
+  slot, .failure { display: block; height: var(--height); min-height: 100%; max-height: 100%; }
+  slot { font-size: 0; background: #8881; }
+  ::slotted(*) {
+    position: absolute !important; inset: 0; width: 100% !important; height: 100% !important; margin: 0 !important;
+    font-size: inherit !important; object-fit: contain;
   }
-  :host([hidden]) { display: none; }
-  :host::before { content: ""; display: block; height: var(--monscope-height, var(--height, 420px)); }
-  @container (max-width: 559px) { :host([actions])::before { --height: 470px; } }
-  :host([view=sequence])::before { --height: 590px; }
-  slot { display: block; position: absolute; inset: 0; font-size: 0; background: #8881; }
-  ::slotted(*) { position: absolute; inset: 0; width: 100% !important; height: 100% !important; object-fit: contain; }
+  @media screen { ::slotted(:is(pre, code, button, [class*=highlight])) { display: none !important; } }
+  @media print {
+    slot { font: 12px monospace; white-space: pre-line; }
+    ::slotted(img) { z-index: 1; background: #fff; print-color-adjust: exact; }
+  }
 `);
 const linkStyles = sheetsOf(`
   ${LINK}::before {
@@ -31,6 +41,11 @@ const linkStyles = sheetsOf(`
   ${LINK} { position: relative; padding-left: .9em; border-radius: 3px; text-indent: 0; }
   ${LINK}[data-do]::before { clip-path: polygon(70% 0, 0 60%, 42% 60%, 30% 100%, 100% 40%, 58% 40%); scale: 1.3; }
   ${LINK}:is([data-active], [aria-busy]) { outline: 1px solid; outline-offset: 1px; }
+  ${LINK}[aria-current=step] { background: #e9ad1c30; box-shadow: 0 2px #c47808; }
+  @media (forced-colors: active) {
+    ${LINK}[aria-current=step] { outline: 2px solid Highlight; }
+    ${LINK}:not([data-mon])::before { background: LinkText; }
+  }
   ${LINK}[aria-busy] { outline-style: dashed; cursor: progress; }
   ${LINK}[data-mon] {
     padding-left: 1.35em; color: inherit; font-weight: 600; text-decoration: none; white-space: nowrap;
@@ -43,6 +58,7 @@ const linkStyles = sheetsOf(`
   }
   ${LINK}[data-state=down]::before { border-style: dashed; }
   ${LINK}[data-state=probing]::before { border-style: dotted; }
+  @media print { ${LINK}[data-mon]::before { background: none; color: inherit; } }
 `);
 
 const loadStyle = styleLoader(SHEET, room);
@@ -61,15 +77,125 @@ const loadApp = once(async () => {
   return { Figure, kit: { catalog: catalogOf, painter }, defaultPage };
 });
 
+/** A figure reads its links when it mounts, and an `async` script can run before they are parsed. */
+const whenParsed = () =>
+  new Promise((resolve) => {
+    if (document.readyState === "loading") document.addEventListener("readystatechange", resolve, { once: true });
+    else resolve(undefined);
+  });
+
+const whenIdle = () =>
+  new Promise((resolve) => {
+    if (window.requestIdleCallback) requestIdleCallback(resolve, { timeout: IDLE_TIMEOUT_MS });
+    else setTimeout(resolve, IDLE_TIMEOUT_MS);
+  });
+
+const allFigures = () => [.../** @type {NodeListOf<MonFigure>} */ (document.querySelectorAll("mon-figure"))];
+
+/** Each element's position in the document, and the number of `<h1>` up to it. A figure counts as one element. */
+function indexElements() {
+  let chapter = 0;
+  const elements = [...document.querySelectorAll(":not(mon-figure *)")];
+  return new Map(elements.map((it, index) => [it, { index, chapter: it.localName === "h1" ? ++chapter : chapter }]));
+}
+
 /**
- * The figure on this page that a link refers to.
- * @param {HTMLAnchorElement} link
+ * Chooses among figures with the same id, as on a page that joins a book's chapters. `monscope check` has the same
+ * rules, and tests/e2e/fixtures/figure-markup.json tests both.
+ * @param {Element} link
+ * @param {MonFigure[]} figures
+ * @param {ReturnType<typeof indexElements>} positions
  */
-function figureOf(link) {
-  // Some site generators expand "#id" to a full URL.
-  if (!link.getAttribute("href").startsWith("#") && link.pathname !== location.pathname) return undefined;
-  const figures = /** @type {NodeListOf<MonFigure>} */ (document.querySelectorAll("mon-figure[id]"));
-  return [...figures].find(({ id }) => link.hash === `#${id}` || link.hash === `#${encodeURI(id)}`);
+function nearestFigure(link, figures, positions) {
+  let related = [];
+  for (let ancestor = link; !related.length; ancestor = ancestor.parentElement) {
+    related = figures.filter((figure) => ancestor.contains(figure));
+  }
+  const origin = positions.get(link.closest("mon-figure") ?? link);
+  const distance = (figure, key) => Math.abs(positions.get(figure)?.[key] - origin?.[key]);
+  const compare = (a, b, key) => distance(a, key) - distance(b, key);
+  // Reversed, so that the following figure wins a tie.
+  return related.reverse().sort((a, b) => compare(a, b, "chapter") || compare(a, b, "index"))[0];
+}
+
+/** Cleared when links or figures change. @type {{ path: string, targets: Map<Element, MonFigure> } | undefined} */
+let linkCache;
+/** @type {MutationObserver} */
+let linkObserver;
+
+/** The figure that each link controls, with the links in document order. */
+function linkTargets() {
+  const path = location.pathname;
+  if (linkCache?.path === path) return linkCache.targets;
+  linkCache = { path, targets: new Map() };
+  const figures = allFigures().filter(({ id }) => id);
+  let positions;
+  for (const link of /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(LINK))) {
+    const { hash, pathname } = link;
+    // Some site generators expand "#id" to a full URL.
+    if (!link.getAttribute("href").startsWith("#") && pathname !== path) continue;
+    const named = figures.filter(({ id }) => hash === `#${id}` || hash === `#${encodeURI(id)}`);
+    const figure = named.length > 1 ? nearestFigure(link, named, (positions ??= indexElements())) : named[0];
+    if (figure) linkCache.targets.set(link, figure);
+  }
+  return linkCache.targets;
+}
+
+/** @param {MutationRecord} record */
+function affectsLinks({ type, target, addedNodes, removedNodes }) {
+  const selector = `mon-figure, ${LINK}`;
+  const element = /** @type {Element} */ (target);
+  if (type === "attributes") return element.matches(selector) || linkCache?.targets.has(element);
+  const nodes = [...addedNodes, ...removedNodes];
+  return nodes.some((node) => node instanceof Element && (node.matches(selector) || node.querySelector(selector)));
+}
+
+/**
+ * The height of the fixed and sticky bars that can cover a figure at each edge of the viewport. This uses styles rather
+ * than hit testing, because many headers appear only while the page scrolls up.
+ * @param {Element} figure
+ */
+function measureBars(figure) {
+  const { x, width } = figure.getBoundingClientRect();
+  const center = x + width / 2;
+  const bars = { top: 0, bottom: 0 };
+  for (const element of document.body.querySelectorAll("*")) {
+    const style = getComputedStyle(element);
+    const canCover = style.position === "sticky" ? element.parentElement.contains(figure) : style.position === "fixed";
+    if (!canCover || element.contains(figure) || style.visibility !== "visible" || style.opacity === "0") continue;
+    const { left, right, height } = element.getBoundingClientRect();
+    if (!height || left > center || right < center) continue;
+    for (const edge of ["top", "bottom"]) {
+      const extent = parseFloat(style[edge]) + height;
+      // Anything larger is a backdrop, or is at the other edge.
+      if (extent < innerHeight / 2) bars[edge] = Math.max(bars[edge], extent);
+    }
+  }
+  return bars;
+}
+
+/**
+ * Brings a figure into view. It scrolls as little as possible, so the link stays on screen if both fit.
+ * @param {HTMLElement} figure
+ * @param {Element} link
+ */
+function reveal(figure, link) {
+  for (let details; (details = figure.closest("details:not([open])")); ) {
+    details.toggleAttribute("open", true);
+    // The content may have pushed the link off screen.
+    link.scrollIntoView({ block: "nearest", behavior: "instant" });
+  }
+  const bars = measureBars(figure);
+  const authorStyle = figure.style.cssText;
+  for (const [edge, height] of Object.entries(bars)) {
+    // The browser adds the page's scroll padding, which may already allow for the bar.
+    const padding = parseFloat(getComputedStyle(document.documentElement).getPropertyValue(`scroll-padding-${edge}`));
+    if (height) figure.style.setProperty(`scroll-margin-${edge}`, `${height - (padding || 0)}px`);
+  }
+  const fits = bars.top + figure.offsetHeight + bars.bottom <= innerHeight;
+  const behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
+  figure.scrollIntoView({ block: fits ? "nearest" : "start", behavior });
+  figure.style.cssText = authorStyle;
 }
 
 /**
@@ -113,10 +239,25 @@ class MonFigure extends Base {
 
   connectedCallback() {
     this.#lifecycle.connect();
+    if (!this.#lifecycle.session) this.#startWhenIdle();
   }
 
   disconnectedCallback() {
     this.#lifecycle.disconnect();
+  }
+
+  /** Starts a distant figure too, because printing does not wait for downloads. */
+  async #startWhenIdle() {
+    await whenIdle();
+    try {
+      await loadApp();
+    } catch {
+      // The figure tries again, and reports the error, when it approaches the viewport.
+      return;
+    }
+    // Otherwise all figures would mount in one long task.
+    await whenIdle();
+    if (this.isConnected) this.#lifecycle.start();
   }
 
   #readSource() {
@@ -139,6 +280,7 @@ class MonFigure extends Base {
       loadApp(),
       loadStyle(),
       this.#lifecycle.prepare(),
+      whenParsed(),
     ]);
     if (session.isOver) return;
     const page = pageUrl(this.getAttribute("page") ?? defaultPage);
@@ -151,8 +293,7 @@ class MonFigure extends Base {
   }
 
   #findLinks() {
-    const links = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(LINK));
-    return [...links].filter((link) => figureOf(link) === this);
+    return [...linkTargets()].filter(([, figure]) => figure === this).map(([link]) => link);
   }
 
   #takeQueue() {
@@ -169,16 +310,31 @@ class MonFigure extends Base {
       this.#queue.push(link);
       link.setAttribute("aria-busy", "true");
     }
-    const behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
-    this.scrollIntoView({ block: "nearest", behavior });
+    // A badge already shows its monitor's state in the text.
+    if (link.matches("[data-do], [data-play], [data-reset]")) reveal(this, link);
+  }
+
+  /** @param {MutationRecord[]} records */
+  static onMutations(records) {
+    if (!records.some(affectsLinks)) return;
+    linkCache = undefined;
+    for (const figure of allFigures()) {
+      if (figure.cluster && figure.#lifecycle.session.app.refreshLinks() === false) figure.#lifecycle.restart();
+    }
   }
 
   /** @param {Event} event */
   static onLinkEvent(event) {
     const link = event.target instanceof Element && event.target.closest(LINK);
     if (!(link instanceof HTMLAnchorElement)) return;
-    const figure = figureOf(link);
-    if (!figure) return;
+    // A script can add a link and click it before the observer reports it.
+    MonFigure.onMutations(linkObserver.takeRecords());
+    const figure = linkTargets().get(link);
+    if (!figure) {
+      const href = link.getAttribute("href");
+      if (event.type === "click") console.warn(`monscope: href="${href}" matches no <mon-figure> id on this page`);
+      return;
+    }
     if (event.type === "click") {
       const { ctrlKey, metaKey, shiftKey } = /** @type {MouseEvent} */ (event);
       if (ctrlKey || metaKey || shiftKey) return;
@@ -197,6 +353,8 @@ class MonFigure extends Base {
 
 if (globalThis.customElements && !customElements.get("mon-figure")) {
   customElements.define("mon-figure", MonFigure);
+  linkObserver = new MutationObserver(MonFigure.onMutations);
+  linkObserver.observe(document, { attributeFilter: ["id", ...LINK_ATTRIBUTES], childList: true, subtree: true });
   document.adoptedStyleSheets = [...(document.adoptedStyleSheets ?? []), ...linkStyles];
   for (const type of ["click", "pointerover", "pointerout", "focusin", "focusout"]) {
     addEventListener(type, MonFigure.onLinkEvent, { capture: true });

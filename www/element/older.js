@@ -13,6 +13,7 @@ const [light, dark] = [LIGHT, DARK].map((values) => {
     :host::after { content: ""; position: absolute; color: CanvasText; transition: color 1ms; }
     .monscope[data-theme=light] { ${LIGHT} }
     .monscope[data-theme=dark] { ${DARK} }
+    @media print { :host, .monscope[data-theme] { ${LIGHT} } }
   `);
   return sheet;
 });

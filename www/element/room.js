@@ -3,17 +3,11 @@ const ABOVE_TIMELINE = "[show*=stage], [show*=why], [show*=sequence], [show*=ins
 
 // The room that an element takes on its page. It stands in a script, so that it is there before any style sheet is:
 // what is below the element doesn't move when that comes.
-import { sheetsOf } from "./loader.js";
+import { HOST_STYLE, sheetsOf } from "./loader.js";
 
 const ROOM = `
-  :host {
-    display: block;
-    position: relative;
-    overflow: clip;
-    container-type: inline-size;
-    margin-block: 8px;
-  }
-  :host([hidden]) { display: none; }
+  ${HOST_STYLE}
+  :host { margin-block: 8px; }
   /* The height it has unless its page says another one: that of what is shown. */
   :host::before { content: ""; display: block; height: var(--monscope-height, max(640px, 36em)); }
   :host([show]:not([show*=why], [show*=inspect], [show*=log]))::before {

@@ -5,6 +5,7 @@ mod dom;
 mod fetch;
 pub mod icon;
 mod js_value;
+pub mod print;
 pub mod scripts;
 
 pub use dom::{

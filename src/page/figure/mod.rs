@@ -3,6 +3,7 @@
 mod caption;
 mod controller;
 mod links;
+mod print;
 mod scrubber;
 
 use std::rc::Rc;
@@ -14,6 +15,7 @@ use monscope_core::text::Phrase;
 use web_sys::{Element, window};
 use yew::prelude::*;
 
+use super::browser::print::fill_while_printing;
 use super::browser::{VisibilityObserver, icon, use_element};
 use super::sequence::SequenceDiagram;
 use super::stage::canvas::read_palette;
@@ -45,14 +47,27 @@ struct ControllerProps {
 #[component]
 pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &FigureProps) -> Html {
     let (run, lang, root) = (&controller.run, controller.lang, use_node_ref());
+    let rerender = use_force_update();
     use_element(&root, (), {
+        let (controller, rerender) = (controller.clone(), rerender.clone());
+        move |root: Element| {
+            VisibilityObserver::new(&root, move |is_visible| {
+                controller.set_visible(is_visible);
+                // A figure in a hidden tab or a closed `<details>` misses changes of the theme.
+                if is_visible {
+                    rerender.force_update();
+                }
+            })
+        }
+    });
+    let printed_view = use_node_ref();
+    use_element(&printed_view, (), {
         let controller = controller.clone();
-        move |root: Element| VisibilityObserver::new(&root, move |is_visible| controller.set_visible(is_visible))
+        move |view: Element| fill_while_printing(view, move |view| print::render_images(&controller, view))
     });
 
     // Render again when the host page's theme changes. There is no DOM event for a color change, so the style sheet
     // adds a color transition, which fires `transitionend`.
-    let rerender = use_force_update();
     let ontransitionend = move |event: TransitionEvent| {
         if event.target_dyn_into::<Element>().is_some_and(|target| target.matches(".scheme, figure") == Ok(true)) {
             rerender.force_update();
@@ -77,6 +92,7 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
                 aria-label={title.unwrap_or(lang.say(Phrase::FigureLabel)).to_owned()}>
                 <div class="stage" part="stage">
                     <Clock {controller} />
+                    <div class="printed-view" ref={printed_view}></div>
                     if let Some(ring) = ring {
                         <div class="ring">{ Html::VRef(ring.element().clone().into()) }</div>
                     } else {
