@@ -48,10 +48,10 @@ test("an element that is moved keeps its page, one that is removed lets it go", 
     await page.region.nth(1).waitFor();
     const kept = await page.page.evaluate(async () => {
       const left = document.getElementById("left");
-      const before = left.shadowRoot.firstElementChild;
+      const before = left.shadowRoot.querySelector(".root");
       document.body.append(left);
       await Promise.resolve();
-      return before !== null && left.shadowRoot.firstElementChild === before;
+      return before !== null && left.shadowRoot.querySelector(".root") === before;
     });
     assert.ok(kept, "moving is not starting anew");
 

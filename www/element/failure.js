@@ -81,7 +81,7 @@ export async function explain(element, error, session, gallery) {
   // The film of the same run needs no wasm.
   const film = root.querySelector(".until [data-clock]");
   if (film) view.append(film);
-  root.replaceChildren(view);
+  root.replaceChildren(...root.querySelectorAll(".room"), view);
   tell(element, "error", { message, path, line, column });
   if (!gallery) {
     if (line && figureText(element)) view.append(excerpt(figureText(element), line));

@@ -45,14 +45,12 @@ export function sheetsOf(css) {
 }
 
 /**
- * The box of both elements. A query container's content cannot give it a width, but a grid track can: in a parent that
- * shrinks to fit, such as a flex row or a table cell, the element takes up to 720 px of the available space.
+ * The box of both elements. In a parent that shrinks to fit, such as a flex row or a table cell, the empty grid gives
+ * them up to 720 px of the available width. The host cannot be a query container, which has no intrinsic width.
  */
 export const HOST_STYLE = `
-  :host {
-    display: grid; grid-template: minmax(0, 1fr) / minmax(min(200px, 40vw), 720px) minmax(0, 1fr);
-    position: relative; overflow: clip; container-type: inline-size;
-  }
+  :host { display: flow-root; position: relative; overflow: clip; }
+  :host::before { content: ""; display: grid; grid-template-columns: minmax(min(200px, 40vw), 720px); }
   :host([hidden]) { display: none; }
 `;
 

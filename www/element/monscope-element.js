@@ -99,8 +99,13 @@ class MonScope extends Base {
     gallery: GALLERY,
     start: (session) => this.#start(session),
     update: (session) => this.#update(session),
-    stop: () => this.#removePreview(),
+    stop: () => {
+      this.#removePreview();
+      if (!this.isConnected) this.#spacer.remove();
+    },
   });
+  /** Gives the element its default height, which room.js defines. */
+  #spacer = Object.assign(document.createElement("div"), { className: "room" });
   /** The scenario that the page was last given. @type {{ src: string | null, text: string } | undefined} */
   #source;
   /** Counts updates, so that only the latest one takes effect. */
@@ -112,6 +117,7 @@ class MonScope extends Base {
   }
 
   connectedCallback() {
+    this.shadowRoot.prepend(this.#spacer);
     this.#restoreScrollOffsets();
     if (this.hasAttribute("from-address")) this.#lifecycle.start();
     else this.#lifecycle.connect();
@@ -136,7 +142,7 @@ class MonScope extends Base {
     const [applyStyle] = await preview;
     if (session.isOver) return;
     applyStyle(this);
-    this.shadowRoot.replaceChildren();
+    this.shadowRoot.replaceChildren(this.#spacer);
     poster.show(language);
     enlarge(this);
     if (waitsForClick) {

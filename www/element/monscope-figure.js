@@ -16,12 +16,17 @@ const IDLE_TIMEOUT_MS = 1000;
 // These two style sheets are in the script, so that the page has its final layout before anything else has loaded.
 const room = sheetsOf(`
   ${HOST_STYLE}
-  :host { isolation: isolate; margin-block: 1em; border-radius: 8px; break-inside: avoid; scroll-margin-block: 8px; }
-  :host > * { --default-height: 420px; --height: var(--monscope-height, var(--default-height)); }
-  @container (max-width: 559px) { :host([actions]) > * { --default-height: 470px; } }
+  :host {
+    display: grid; grid-template: auto minmax(0, 1fr) / 100%; isolation: isolate;
+    margin-block: 1em; border-radius: 8px; break-inside: avoid; scroll-margin-block: 8px;
+  }
+  :host > * { --default-height: 420px; }
   :host([view=sequence]) > * { --default-height: 590px; }
-  :host > :is(slot, .page, .failure) { position: relative; grid-column: 1 / -1; max-width: 100cqw; }
-  slot, .failure { display: block; height: var(--height); min-height: 100%; max-height: 100%; }
+  @container (max-width: 559px) {
+    :host([actions]:not([view=sequence])) > ::before, :host([actions]) .scheme { --default-height: 470px; }
+  }
+  :host > :is(slot, .page) { display: flex; position: relative; height: 100%; container-type: inline-size; }
+  :is(slot, .page)::before { content: ""; height: var(--monscope-height, var(--default-height)); }
   slot { font-size: 0; background: #8881; }
   ::slotted(*) {
     position: absolute !important; inset: 0; width: 100% !important; height: 100% !important; margin: 0 !important;

@@ -8,57 +8,60 @@ import { HOST_STYLE, sheetsOf } from "./loader.js";
 const ROOM = `
   ${HOST_STYLE}
   :host { margin-block: 8px; }
+  .room { container-type: inline-size; }
   /* The height it has unless its page says another one: that of what is shown. */
-  :host::before { content: ""; display: block; height: var(--monscope-height, max(640px, 36em)); }
-  :host([show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+  .room::before { content: ""; display: block; height: var(--monscope-height, max(640px, 36em)); }
+  :host([show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
     height: var(--monscope-height, max(288px, 16em));
   }
-  :host([show*=timeline]:not([show*=why], [show*=inspect], [show*=log]))::before {
+  :host([show*=timeline]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
     height: var(--monscope-height, 480px);
   }
   @container (max-width: 639px) {
-    :host([show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+    :host([show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
       height: var(--monscope-height, max(440px, 24em));
     }
   }
   /* Only the timeline, with or without the playback controls. */
-  :host([show*=timeline]:not(${ABOVE_TIMELINE}))::before { height: var(--monscope-height, 180px); }
-  :host([show*=timeline][show*=transport]:not(${ABOVE_TIMELINE}))::before { height: var(--monscope-height, 280px); }
+  :host([show*=timeline]:not(${ABOVE_TIMELINE})) .room::before { height: var(--monscope-height, 180px); }
+  :host([show*=timeline][show*=transport]:not(${ABOVE_TIMELINE})) .room::before {
+    height: var(--monscope-height, 280px);
+  }
   /* Words stand beside the ring, or below it. */
-  :host([notes=wait][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+  :host([notes=wait][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
     height: var(--monscope-height, 400px);
   }
-  :host([notes=wait][show*=timeline]:not([show*=why], [show*=inspect], [show*=log]))::before {
+  :host([notes=wait][show*=timeline]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
     height: var(--monscope-height, 520px);
   }
   @container (max-width: 559px) {
-    :host([notes=wait][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+    :host([notes=wait][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
       height: var(--monscope-height, 560px);
     }
   }
   /* In a column of text the panels stand below the stage. */
   @container (max-width: 959px) {
-    :host(:not([show]))::before { height: var(--monscope-height, max(880px, 48em)); }
+    :host(:not([show])) .room::before { height: var(--monscope-height, max(880px, 48em)); }
   }
   /* Two compared runs need more height. The page sets this attribute. */
-  :host([data-compares])::before { min-height: var(--monscope-height, 720px); }
-  :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+  :host([data-compares]) .room::before { min-height: var(--monscope-height, 720px); }
+  :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
     min-height: var(--monscope-height, 520px);
   }
-  :host([data-compares][notes=wait][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+  :host([data-compares][notes=wait][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
     min-height: var(--monscope-height, 680px);
   }
   @container (max-width: 559px) {
-    :host([data-compares])::before { min-height: var(--monscope-height, 1080px); }
-    :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+    :host([data-compares]) .room::before { min-height: var(--monscope-height, 1080px); }
+    :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
       min-height: var(--monscope-height, 760px);
     }
-    :host([data-compares][notes=wait][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+    :host([data-compares][notes=wait][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
       min-height: var(--monscope-height, 860px);
     }
   }
   /* Two timelines fit in the height of one. */
-  :host([data-compares][show*=timeline]:not([notes=wait], ${ABOVE_TIMELINE}))::before { min-height: 0; }
+  :host([data-compares][show*=timeline]:not([notes=wait], ${ABOVE_TIMELINE})) .room::before { min-height: 0; }
 `;
 
 export const room = sheetsOf(ROOM);

@@ -17,8 +17,8 @@ let asker;
 let told;
 
 function tell() {
-  // The element's room stands in its style sheet: without that it has none yet.
-  const height = Math.ceil(parseFloat(getComputedStyle(cluster, "::before").height));
+  // The element may not be defined yet.
+  const height = Math.ceil(cluster.shadowRoot?.querySelector(".room")?.getBoundingClientRect().height ?? 0);
   if (asker && height > 0 && height !== told) asker({ monscope: "height", height: (told = height) });
 }
 
