@@ -41,7 +41,7 @@ class Steps(FigureDocumentation):
         """)
         html = self.html("index.rst:1: WARNING: monscope: put `reset` first")
         for part in (
-            '<a data-do="kill a" data-expect="leader b quorum b c" data-reset="" href="#failover">Kill</a>',
+            '<a data-do="kill a" data-expect="leader b; quorum b c" data-reset="" href="#failover">Kill</a>',
             '<a data-expect="leader a" data-play="20s" data-reset="" href="#failover">20s</a>',
             '<a data-reset="" href="#failover">Undo</a>',
             'id="failover" steps="">',

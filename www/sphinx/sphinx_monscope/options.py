@@ -150,7 +150,7 @@ def link_attributes(attribute: str, value: str) -> dict[str, str]:
         keyword, _, conditions = clause.partition(" ")
         is_reset = clause.lower() == "reset"
         if keyword.lower() == "expect":
-            attributes["data-expect"] = f"{attributes.get('data-expect', '')} {conditions}".strip()
+            attributes["data-expect"] = f"{attributes.get('data-expect', '')}; {conditions}".strip("; ")
         elif "data-expect" in attributes or (is_reset and index > 0):
             raise ValueError("put `reset` first and `expect` last, as in `reset; kill a; expect leader b`")
         elif is_reset:
