@@ -96,7 +96,9 @@ fn check_link(
     if !spec.has_steps && (link.resets || !link.claims.is_empty()) {
         warn(if link.resets { "data-reset" } else { "data-expect" }, Phrase::FigureNeedsSteps);
     }
-    if let Some(replacement) = starting_player(spec, &link, earlier_links, player) {
+    // The player is already where the previous step stopped.
+    let continues = spec.has_steps && !link.resets;
+    if !continues && let Some(replacement) = starting_player(spec, &link, earlier_links, player) {
         *player = replacement;
     }
     if link.actions.first().is_some_and(|action| player.world().is_redundant(action)) {

@@ -87,7 +87,7 @@ fn name(player: &Player, mon: MonId) -> &str {
 }
 
 /// Formats a duration exactly, in the syntax of a scenario.
-fn seconds(span: Span) -> String {
+pub(super) fn seconds(span: Span) -> String {
     let digits = format!("{}.{:06}", span.0 / 1_000_000, span.0 % 1_000_000);
     [digits.trim_end_matches('0').trim_end_matches('.'), "s"].concat()
 }

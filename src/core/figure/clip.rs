@@ -61,9 +61,15 @@ impl Clip {
     }
 
     /// Like [`Self::new`], but extended to include a phase. Also returns that phase, and the time of its final frame.
-    pub(super) fn with_phase(spec: &FigureSpec, player: &Player, kind: PhaseKind) -> Option<(Self, ClipSegment, Time)> {
+    /// The search extends at least to `until`.
+    pub(super) fn with_phase(
+        spec: &FigureSpec,
+        player: &Player,
+        kind: PhaseKind,
+        until: Time,
+    ) -> Option<(Self, ClipSegment, Time)> {
         let (start, ending) = bounds(spec, player);
-        let clip = Self::from_range(player, start, ending.search_limit);
+        let clip = Self::from_range(player, start, ending.search_limit.max(until));
         let segment = clip.find_phase(kind)?;
         let stop = clip.final_frame_time(segment);
         Some((clip.ending_at(ending.at.max(segment.end)), segment, stop))

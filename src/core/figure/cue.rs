@@ -1,5 +1,6 @@
 //! Works out what a click on a link plays. The page and `monscope check` both follow the result.
 
+use super::claim::seconds;
 use super::clip::{Clip, ClipSegment};
 use super::links::{LinkAttributes, PlayTarget, ProseLink};
 use super::spec::{FigureSpec, attribute_error, check_reachable};
@@ -54,7 +55,7 @@ pub(super) fn starting_player(
     }
     let target = link.play?;
     let has_target = |player: &Player| match target {
-        PlayTarget::Phase(kind) => Clip::with_phase(spec, player, kind).is_some(),
+        PlayTarget::Phase(kind) => Clip::with_phase(spec, player, kind, Time::ZERO).is_some(),
         PlayTarget::Time(_) => true,
     };
     let mut user_actions = current.script().iter().filter(|entry| entry.by == By::User);
@@ -75,8 +76,9 @@ fn replay(spec: &FigureSpec, links: &[ProseLink]) -> Player {
     player
 }
 
-/// Plays `link` from the position of `player`, and leaves the player where the link stops.
-pub(super) fn play(spec: &FigureSpec, link: &ProseLink, player: &mut Player) -> Result<Cue, DocError> {
+/// Plays `link` from the position of `run`, and leaves the run where the link stops. An error changes nothing.
+pub(super) fn play(spec: &FigureSpec, link: &ProseLink, run: &mut Player) -> Result<Cue, DocError> {
+    let player = &mut run.clone();
     for action in &link.actions {
         player.apply(action.clone()).map_err(|reason| attribute_error("data-do", reason))?;
     }
@@ -86,13 +88,18 @@ pub(super) fn play(spec: &FigureSpec, link: &ProseLink, player: &mut Player) -> 
             let clip = Clip::new(spec, player);
             (now, if link.actions.is_empty() { now } else { clip.end() }, None, clip)
         }
+        Some(PlayTarget::Time(at)) if at < now && spec.has_steps && !link.actions.is_empty() => {
+            let message = Phrase::FigureStopBeforeAction.with("time", seconds(now.since(Time::ZERO)));
+            return Err(attribute_error("data-play", message));
+        }
         Some(PlayTarget::Time(at)) => {
             check_reachable("data-play", at, &mut player.clone())?;
             let clip = Clip::including(spec, player, at);
-            (if now < at { now } else { clip.start() }, at, None, clip)
+            (if now < at || now == at && !link.actions.is_empty() { now } else { clip.start() }, at, None, clip)
         }
         Some(PlayTarget::Phase(kind)) => {
-            let (clip, segment, stop) = Clip::with_phase(spec, player, kind)
+            let (clip, segment, stop) = Clip::with_phase(spec, player, kind, Time::ZERO)
+                .or_else(|| Clip::with_phase(spec, player, kind, spec.last_link_time?))
                 .ok_or_else(|| attribute_error("data-play", Phrase::FigureNoPhase.with("phase", kind.label())))?;
             (segment.start, stop, Some(segment), clip)
         }
@@ -100,5 +107,6 @@ pub(super) fn play(spec: &FigureSpec, link: &ProseLink, player: &mut Player) -> 
     player.seek(stop);
     let failures = link.claims.iter().filter_map(|claim| claim.check(player).err());
     let false_claims = failures.map(|message| attribute_error("data-expect", message)).collect();
+    std::mem::swap(run, player);
     Ok(Cue { restore: None, actions: link.actions.clone(), clip, start, stop, phase, false_claims })
 }

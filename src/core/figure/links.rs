@@ -44,7 +44,7 @@ pub struct ProseLink {
 pub struct LinkAttributes {
     reset: Option<String>,
     pub(super) actions: Option<String>,
-    play: Option<String>,
+    pub(super) play: Option<String>,
     expect: Option<String>,
     monitor: Option<String>,
 }

@@ -29,7 +29,7 @@ pub enum FigureView {
 }
 
 /// A figure's scenario and validated attributes.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FigureSpec {
     pub scenario: Scenario,
     pub from: Time,
@@ -42,6 +42,8 @@ pub struct FigureSpec {
     pub actions: Vec<Action>,
     /// Whether a link or button requests a monmap change.
     pub(super) offers_commands: bool,
+    /// The latest time that a link plays to, which may be after `to`.
+    pub(super) last_link_time: Option<Time>,
 }
 
 impl FigureSpec {
@@ -69,7 +71,7 @@ impl FigureSpec {
                 parse_actions("", actions, &scenario).iter().flatten().any(Action::requests_monmap_change);
         }
         let has_steps = get_attribute("steps").map_or(Ok(false), |value| parse_flag("steps", &value))?;
-        let first_step = links.iter().find(|link| has_steps && link.is_step());
+        let first_step = links.iter().find(|link| has_steps && (link.actions.is_some() || link.play.is_some()));
         let starts_with_action = first_step.is_some_and(|step| step.actions.is_some());
         let parse_time_attribute = |name| get_attribute(name).map(|value| parse_time(name, &value)).transpose();
         let (from, to, should_loop) =
@@ -96,6 +98,7 @@ impl FigureSpec {
             actions: parse_actions("actions", &buttons, &scenario)?,
             has_steps,
             offers_commands,
+            last_link_time: links.iter().filter_map(|link| parse_time("", link.play.as_ref()?.trim()).ok()).max(),
             scenario,
         })
     }

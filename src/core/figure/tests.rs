@@ -254,6 +254,26 @@ fn the_checker_says_what_happened_instead() {
 }
 
 #[test]
+fn a_step_that_cannot_play_does_not_affect_the_others() {
+    let links: [Attributes<'_>; 5] = [
+        &[("data-reset", ""), ("data-expect", "leader a")],
+        &[("data-do", "kill a"), ("data-play", "commit")],
+        &[("data-do", "kill b"), ("data-expect", "quorum a c")],
+        &[("data-do", "restart b"), ("data-play", "5s")],
+        &[("data-play", "60s"), ("data-expect", "quorum a c")],
+    ];
+    let findings = check("monitors 3", &[("steps", "")], &links).findings;
+    assert_eq!(Vec::from_iter(findings.iter().map(|finding| finding.link)), [Some(1), Some(3)]);
+    assert!(findings[1].error.to_string().starts_with("data-play: this step starts at "));
+}
+
+#[test]
+fn a_link_finds_a_phase_that_another_link_reaches_after_the_end() {
+    let links: [Attributes<'_>; 3] = [&[("data-play", "30s")], &[("data-play", "vote")], &[("data-play", "victory")]];
+    assert_eq!(check("monitors 3\nat 12s kill a", &[("from", "5s"), ("to", "10s")], &links).findings, []);
+}
+
+#[test]
 fn joined_lines_are_recognized() {
     for text in [
         "monitors a b c edition modern strategy connectivity",

@@ -21,6 +21,7 @@ phrases! {
     FigureNoAction = "expected an action, such as `kill a`",
     FigureNoPhase = "this run has no {phase} phase",
     FigureNoSeparator = "separate actions with `;`, as in `kill a; restart b`",
+    FigureStopBeforeAction = "this step starts at {time}; set a later time, or a phase",
     FigureNoClaim = "expected a condition, such as `leader b`",
     FigureClaimWithoutStep = "not checked, because the link has no `data-do`, `data-play` or `data-reset`",
     FigureNeedsSteps = "the browser ignores this attribute; add `steps` to the figure",

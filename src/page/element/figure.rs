@@ -75,7 +75,7 @@ impl MountedFigure {
         self.links.follow(link);
     }
 
-    /// Reads the links again. Returns `false` if they need other monitors or another start time, and thus a restart.
+    /// Reads the links again. Returns `false` if the figure must restart, for example because they add a monitor.
     pub fn refresh_links(&self) -> bool {
         let (elements, current) = (call_for_elements(&self.find_links), &self.controller.spec);
         let has_steps = elements.iter().any(|link| ProseLinks::attributes(link).is_step());
@@ -83,8 +83,7 @@ impl MountedFigure {
         if !self.links.set_elements(elements.clone()) || !has_steps {
             return true;
         }
-        parse_spec(&self.host, &self.text, &elements)
-            .is_ok_and(|spec| spec.from == current.from && spec.scenario.monitors == current.scenario.monitors)
+        parse_spec(&self.host, &self.text, &elements).is_ok_and(|spec| spec == *current)
     }
 
     /// Highlights the monitor that `link` refers to. `None` clears the highlight.
