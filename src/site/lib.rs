@@ -4,7 +4,9 @@
 
 mod article;
 mod assets;
+mod book;
 mod course;
+mod figures;
 mod files;
 mod html;
 mod manual;
@@ -17,6 +19,7 @@ use anyhow::Result;
 use fs_err as fs;
 
 pub use assets::add_package_files;
+pub use book::write_book_sources;
 pub use course::localize_lesson;
 pub use files::{copy_dir, list_files};
 

@@ -7,20 +7,22 @@ use fs_err as fs;
 use pulldown_cmark::{Event, Parser, Tag};
 
 use crate::files::copy_file;
-use crate::markdown::{Page, chapter_path};
-use crate::{Profile, html};
+use crate::markdown::{Page, chapter_lang, chapter_path};
+use crate::{Profile, figures, html};
 
 pub(crate) fn write(docs_dir: &Path, site_dir: &Path, profile: Profile) -> Result<()> {
     let manual_dir = site_dir.join("manual");
     fs::create_dir_all(&manual_dir)?;
     let write_page = |stem: &str, markdown: &str| -> Result<()> {
-        let (lang, footer_link) = match stem.split_once('.') {
-            Some((_, "zh")) => ("zh", ("index.html", "目录")),
-            _ if stem == "index" => ("en", ("../index.html", "Open monscope")),
-            _ => ("en", ("index.html", "Contents")),
+        let lang = chapter_lang(stem);
+        let footer_link = match lang {
+            "zh" => ("index.html", "目录"),
+            _ if stem == "index" => ("../index.html", "Open monscope"),
+            _ => ("index.html", "Contents"),
         };
+        let markdown = figures::expand(markdown, docs_dir, lang)?;
         let head = r#"<link rel="stylesheet" href="../manual.css">"#;
-        let page = Page { lang, root_url: "../", head, home_url: footer_link.0, footer_link }.render(markdown);
+        let page = Page { lang, root_url: "../", head, home_url: footer_link.0, footer_link }.render(&markdown);
         let page = page.with_context(|| format!("cannot render docs/{stem}.md"))?;
         Ok(fs::write(site_dir.join(chapter_path(stem)), html::add_security_policy(page, profile)?)?)
     };

@@ -20,6 +20,7 @@ impl Page<'_> {
         let body = render_body(markdown, root_url);
         let heading = body.strip_prefix("<h1").and_then(|rest| rest.split_once('>')?.1.split_once("</h1>"));
         let (title, _) = heading.context("the file must begin with a `# ` heading")?;
+        let figure_tags = if body.contains("<mon-figure") { figure_tags(root_url) } else { String::new() };
         Ok(format!(
             r#"<!doctype html>
 <html lang="{lang}">
@@ -31,6 +32,7 @@ impl Page<'_> {
     <link rel="icon" type="image/svg+xml" href="{root_url}icon.svg">
     <link rel="stylesheet" href="{root_url}primer.css">
     {head}
+    {figure_tags}
   </head>
   <body>
     <header><a href="{home_url}"><img src="{root_url}icon.svg" alt="" width="24" height="24">monscope</a></header>
@@ -43,6 +45,19 @@ impl Page<'_> {
 "#
         ))
     }
+}
+
+/// Returns the elements of `<head>` that load `<mon-figure>`.
+fn figure_tags(root_url: &str) -> String {
+    format!(
+        r#"<link rel="preload" as="fetch" crossorigin href="{root_url}monscope-figure-app_bg.wasm">
+    <script type="module" blocking="render" src="{root_url}monscope-figure.js"></script>"#
+    )
+}
+
+/// Returns the language tag of `docs/STEM.md`.
+pub(crate) fn chapter_lang(stem: &str) -> &str {
+    stem.split_once('.').map_or("en", |(_, lang)| lang)
 }
 
 /// Returns the site path of the page for `docs/STEM.md`.
@@ -103,6 +118,14 @@ mod tests {
         for url in ["../primer.zh.html#rank", "../manual/election.html#defer", "https://example.org/c.md"] {
             assert!(body.contains(&format!("href=\"{url}\"")), "{body}");
         }
+    }
+
+    #[test]
+    fn only_a_page_with_a_figure_loads_the_script() -> Result<()> {
+        let page = Page { lang: "en", root_url: "../", head: "", home_url: "", footer_link: ("", "") };
+        assert!(page.render("# A\n<mon-figure></mon-figure>")?.contains("src=\"../monscope-figure.js\""));
+        assert!(!page.render("# A\n`<mon-figure>`\n```html\n<mon-figure>\n```")?.contains("monscope-figure"));
+        Ok(())
     }
 
     #[test]

@@ -117,3 +117,16 @@ test("Help links to the manual in the site", () =>
     await page.page.getByRole("heading", { level: 1, name: "Scenario format" }).waitFor();
     page.assertNoComplaints();
   }));
+
+test("the scenarios in the site's manual are live figures, in both languages", () =>
+  withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
+    for (const [chapter, play] of [["election", "Play"], ["election.zh", "播放"]]) {
+      await page.page.goto(`${page.origin}/docs/monscope/manual/${chapter}.html`);
+      const figure = page.page.locator("mon-figure").first();
+      await figure.scrollIntoViewIfNeeded();
+      await figure.getByRole("note").filter({ hasText: /^EXIT-/ }).waitFor();
+      await figure.getByRole("button", { name: play, exact: true }).waitFor();
+      assert.equal(await page.overhang(), 0);
+    }
+    page.assertNoComplaints();
+  }));

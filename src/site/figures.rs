@@ -1,0 +1,79 @@
+//! Turns the images in `docs/` that link to a scenario into live figures, for both `manual/` and the book.
+//!
+//! The sources keep plain images, so that they stay readable on a code host.
+
+use std::path::Path;
+
+use anyhow::{Context, Result, bail};
+use fs_err as fs;
+
+/// Replaces each line of the form `[![alt](image.svg)](scenario.txt)` with a `<mon-figure>` that is paused at the
+/// scenario's note.
+pub(crate) fn expand(markdown: &str, docs_dir: &Path, lang: &str) -> Result<String> {
+    let expand_line = |line: &str| {
+        let Some(figure) = Figure::parse(line.trim_end()) else { return Ok(line.to_owned()) };
+        let scenario = fs::read_to_string(docs_dir.join(figure.scenario_url))?;
+        let time = note_time(&scenario).with_context(|| format!("cannot show docs/{}", figure.scenario_url))?;
+        Ok(figure.render(time, lang))
+    };
+    markdown.split_inclusive('\n').map(expand_line).collect()
+}
+
+struct Figure<'a> {
+    alt: &'a str,
+    image_url: &'a str,
+    scenario_url: &'a str,
+}
+
+impl<'a> Figure<'a> {
+    fn parse(line: &'a str) -> Option<Self> {
+        let (image, scenario_url) = line.strip_prefix("[![")?.strip_suffix(')')?.rsplit_once(")](")?;
+        let (alt, image_url) = image.rsplit_once("](")?;
+        scenario_url.ends_with(".txt").then_some(Self { alt, image_url, scenario_url })
+    }
+
+    fn render(&self, time: &str, lang: &str) -> String {
+        let [alt, image_url, scenario_url, time] = [self.alt, self.image_url, self.scenario_url, time]
+            .map(|value| value.replace('&', "&amp;").replace('"', "&quot;"));
+        let caption = if lang == "zh" { "场景文件" } else { "Scenario file" };
+        format!(
+            r#"<figure class="scenario">
+<mon-figure src="{scenario_url}" from="{time}" lang="{lang}">
+<img src="{image_url}" alt="{alt}" loading="lazy" width="100%">
+</mon-figure>
+<figcaption><a href="{scenario_url}">{caption}</a></figcaption>
+</figure>
+"#
+        )
+    }
+}
+
+/// Returns the time of a scenario's only note, with its unit.
+fn note_time(scenario: &str) -> Result<&str> {
+    let times: Vec<_> =
+        scenario.lines().filter_map(|line| line.strip_prefix("note ")?.split_whitespace().next()).collect();
+    let [time] = times[..] else { bail!("a figure needs exactly one note, but found {}", times.len()) };
+    Ok(time)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_image_that_links_to_a_scenario_is_a_figure() {
+        let html = Figure::parse(r#"[![A "b" (c)](a.svg)](a.txt)"#).expect("a figure").render("2s", "zh");
+        assert!(html.contains(r#"<mon-figure src="a.txt" from="2s" lang="zh">"#), "{html}");
+        assert!(html.contains(r#"<img src="a.svg" alt="A &quot;b&quot; (c)""#), "{html}");
+        for line in ["![a](a.svg)", "[a](a.txt)", "[![a](a.svg)](a.md)"] {
+            assert!(Figure::parse(line).is_none(), "{line}");
+        }
+    }
+
+    #[test]
+    fn a_figure_needs_exactly_one_note() {
+        assert_eq!(note_time("monitors 3\nnote 0.35s \"A\"").ok(), Some("0.35s"));
+        assert!(note_time("monitors 3").is_err());
+        assert!(note_time("note 1s \"A\"\nnote 2s \"B\"").is_err());
+    }
+}
