@@ -24,7 +24,8 @@ phrases! {
         original output",
     PrintedMember = "a monitor name and address",
     PrintedNotClassic = "this output does not show the election strategy. The strategy is unlikely to be `classic`, \
-        because a monitor is disallowed as leader or the leader is not the lowest-ranked quorum member; {instead}",
+        because a monitor is disallowed as leader or the leader is not the quorum member with the lowest rank; \
+        {instead}",
 
     // Notes on ignored input, assumptions, and settings that Ceph would reject. These are complete sentences.
     PrintedUnread = "`{name}` has an unknown format and was ignored.",
