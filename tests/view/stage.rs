@@ -336,3 +336,19 @@ fn labels_show_sites_the_tiebreaker_and_disallowed_leaders() {
     assert!(shows(&story("disallowed-leader", 10_000), "disallowed as leader"));
     assert!(!shows(&story("disallowed-leader", 25_000), "disallowed as leader"));
 }
+
+#[test]
+fn labels_with_a_site_or_role_stay_beside_their_monitors_in_a_narrow_figure() {
+    let stretch = gallery::find("two-sites").expect("a built-in story").text;
+    for text in [stretch, "monitors 7\nedition modern\nstrategy disallow\ndisallowed a b"] {
+        let scene = gather(&player(text, 9_000));
+        for size in (320..=360).step_by(8).flat_map(|width| [260.0, 300.0].map(|height| (width as f32, height))) {
+            let layout = layout(&scene, size);
+            for disc in StagePicture::new(&scene, &layout, Lang::En).discs {
+                let (top, bottom) = (disc.place.y, disc.place.y + f32::from(disc.label.height));
+                let distance = f32::max(top - disc.at.1, disc.at.1 - bottom);
+                assert!(top < bottom && distance <= layout.arc() + 8.0, "{size:?}: {} is {distance} away", disc.name);
+            }
+        }
+    }
+}

@@ -40,6 +40,10 @@ pub(super) const MARGIN: f32 = 6.0;
 const HALO_WIDTH: f32 = 15.0;
 /// The space above a monitor for the leader's crown.
 const CROWN_HEIGHT: f32 = 27.0;
+/// The minimum distance between two labels.
+const LABEL_GAP: f32 = 3.0;
+/// The maximum number of two-pixel steps by which a label is shifted to avoid an overlap.
+const MAX_LABEL_STEPS: i16 = 50;
 /// The distance from the monitors to a partition outline.
 pub(in crate::view) const OUTLINE_PADDING: f32 = 11.5;
 
@@ -189,20 +193,24 @@ impl Ring<'_> {
         };
         let label_distance = layout.disc + gap;
         let vertical_bias = if spot.away.0.abs() < 0.3 { 0.375 } else { 0.175 };
-        let mut position = Place {
+        let position = Place {
             x: spot.x + if anchor == Anchor::Start { label_distance } else { -label_distance },
             y: spot.y - extent.usual / 2.0 + extent.usual * vertical_bias * spot.away.1,
             side: anchor,
             turn: 0.0,
         };
         let step_y = if spot.away.1 > 0.01 { 2.0 } else { -2.0 };
-        for _ in 0..50 {
-            if self.is_area_free(layout, i, self.label_bounds(position, i), is_partitioned, placed_labels) {
-                break;
-            }
-            position.y += step_y;
-        }
-        position
+        let shifted = |steps: i16| Place { y: position.y + step_y * f32::from(steps), ..position };
+        let bounds_at = |steps| self.label_bounds(shifted(steps), i);
+        let is_free = |steps| self.is_area_free(layout, i, bounds_at(steps), is_partitioned, placed_labels);
+        let outward_steps = (0..MAX_LABEL_STEPS).find(|steps| is_free(*steps)).unwrap_or(MAX_LABEL_STEPS);
+        // A label that passes another one appears to belong to the wrong monitor, so try the opposite direction.
+        let (start, end) = (bounds_at(0), bounds_at(outward_steps));
+        let is_passed = |other: &Rect| {
+            start.union(end).meets(other.expanded(LABEL_GAP)) && (start.top < other.top) != (end.top < other.top)
+        };
+        let inward_limit = if placed_labels.iter().any(is_passed) { outward_steps } else { 0 };
+        shifted((1..inward_limit).map(|steps| -steps).find(|steps| is_free(*steps)).unwrap_or(outward_steps))
     }
 
     /// Whether a label for monitor `i` at `bounds` avoids `placed_labels` and the nearby monitors and links.
@@ -215,7 +223,7 @@ impl Ring<'_> {
         placed_labels: &[Rect],
     ) -> bool {
         let monitor_count = layout.spots.len();
-        if placed_labels.iter().any(|other| bounds.meets(other.expanded(3.0))) {
+        if placed_labels.iter().any(|other| bounds.meets(other.expanded(LABEL_GAP))) {
             return false;
         }
         let own_spot = &layout.spots[i];
