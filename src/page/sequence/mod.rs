@@ -1,5 +1,7 @@
 //! The sequence diagram of the current election. Its highlighted row follows playback.
 
+mod highlight;
+
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -13,6 +15,8 @@ use yew::prelude::*;
 use super::browser::{SizeObserver, has_coarse_pointer, use_element};
 use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
+pub use highlight::ColumnHighlight;
+use highlight::use_highlighted_monitor;
 
 /// Returns the diagram of the election in progress, or else of the latest election.
 pub fn current_sequence(run: &RunHandle) -> Sequence {
@@ -24,6 +28,7 @@ struct Drawing {
     layout: SequenceLayout,
     header: Html,
     body: Html,
+    header_view_box: String,
     body_view_box: AttrValue,
 }
 
@@ -32,22 +37,25 @@ impl Drawing {
         let layout = SequenceLayout::new(sequence, options);
         let ((width, height), header_height) = (layout.size, layout.header_height);
         let view_box = |top, height| [0.0, top, width, height].map(tenths).join(" ");
-        let render_svg = |shapes: &[Shape], view_box: &str| {
-            let shapes: String = shapes.iter().map(element).collect();
-            // Unchecked HTML is safe here, because the core escapes all text.
-            Html::from_html_unchecked(format!(r#"<svg viewBox="{view_box}" aria-hidden="true">{shapes}</svg>"#).into())
-        };
+        let header_view_box = view_box(0.0, header_height);
         let body_view_box = view_box(header_height, height - header_height);
-        let (header, body) =
-            (render_svg(&layout.header, &view_box(0.0, header_height)), render_svg(&layout.body, &body_view_box));
-        Self { layout, header, body, body_view_box: body_view_box.into() }
+        let (header, body) = (render_svg(&layout.header, &header_view_box), render_svg(&layout.body, &body_view_box));
+        Self { layout, header, body, header_view_box, body_view_box: body_view_box.into() }
     }
+}
+
+fn render_svg(shapes: &[Shape], view_box: &str) -> Html {
+    let shapes: String = shapes.iter().map(element).collect();
+    // Unchecked HTML is safe here, because the core escapes all text.
+    Html::from_html_unchecked(format!(r#"<svg viewBox="{view_box}" aria-hidden="true">{shapes}</svg>"#).into())
 }
 
 #[derive(PartialEq, Properties)]
 pub struct SequenceProps {
     pub run: RunHandle,
     pub lang: Lang,
+    #[prop_or_default]
+    pub highlight: Option<ColumnHighlight>,
 }
 
 #[component]
@@ -68,7 +76,8 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let drawing =
         use_memo((SharedSequence(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
 
-    let moment = use_run(run, RunHandle::target_moment);
+    let position = |run: &RunHandle| (run.revision().loads, run.target_moment());
+    let moment = use_run(run, position);
     let current_row = run.phases(|phases, player| sequence.current_row(phases, player));
     // Remember the clicked row, so that it is the one highlighted when several rows share an instant.
     let last_click = use_state(|| None);
@@ -79,6 +88,11 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
         .or_else(|| row_areas.iter().position(|area| Some(area.row) == current_row));
     use_element(&node, (current_area_index, drawing.layout.size), |scroller: Element| reveal_current_row(&scroller));
 
+    let highlighted_monitor = use_highlighted_monitor(props.highlight.clone());
+    let render_highlight = |view_box: &str| {
+        let shapes = drawing.layout.column_highlight(highlighted_monitor?)?;
+        Some(html! { <div class="sequence-highlight">{ render_svg(&shapes, view_box) }</div> })
+    };
     let row_rect = |(index, area): (usize, &SequenceArea)| {
         let (run, expanded_events, last_click) = (run.clone(), expanded_events.clone(), last_click.setter());
         let SequenceArea { target, is_expanded, .. } = *area;
@@ -88,7 +102,7 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
             }
             run.set_playing(false);
             run.go_to_moment(target.at, (!target.is_gap).then_some(target.event));
-            last_click.set(Some((index, run.target_moment())));
+            last_click.set(Some((index, position(&run))));
         });
         let onclick = activate.reform(|_: MouseEvent| ());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -110,9 +124,13 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
             if sequence.is_empty() {
                 <p class="dim">{ lang.say(Phrase::SequenceEmpty) }</p>
             } else {
-                <div class="sequence-header">{ drawing.header.clone() }</div>
+                <div class="sequence-header">
+                    { drawing.header.clone() }
+                    { render_highlight(&drawing.header_view_box) }
+                </div>
                 <div class="sequence-body">
                     { drawing.body.clone() }
+                    { render_highlight(&drawing.body_view_box) }
                     <svg class="sequence-rows" viewBox={drawing.body_view_box.clone()} role="group"
                         aria-label={lang.say(Phrase::SequenceRows)}>
                         { for row_areas.iter().enumerate().map(row_rect) }</svg>

@@ -19,6 +19,7 @@ const MIN_WIDTH: f32 = 300.0;
 /// The minimum diagram width at which times and phase names are shown.
 const MIN_WIDE_LAYOUT_WIDTH: f32 = 560.0;
 const HEADER_HEIGHT: f32 = 60.0;
+const RANK_CENTER_Y: f32 = 40.0;
 const TOUCH_ROW_HEIGHT: f32 = 44.0;
 const LINE_HEIGHT: f32 = 16.0;
 const FONT_SIZE: f32 = 12.0;
@@ -65,6 +66,8 @@ pub struct SequenceLayout {
     pub areas: Vec<SequenceArea>,
     /// Footnotes that list what the diagram omits.
     pub footnotes: Vec<String>,
+    /// The x coordinate of each monitor's lifeline, indexed by id.
+    lifeline_xs: Vec<f32>,
 }
 
 impl SequenceLayout {
@@ -99,7 +102,18 @@ impl SequenceLayout {
             body: body.concat(),
             areas: builder.areas,
             footnotes: labels.footnotes(),
+            lifeline_xs: (0..sequence.participants.len()).map(|index| lanes.x_of(MonId(index as u8))).collect(),
         }
+    }
+
+    /// Returns the shapes that highlight a monitor's column, to be drawn over both the header and the body.
+    pub fn column_highlight(&self, monitor: MonId) -> Option<[Shape; 2]> {
+        let (x, last_row) = (*self.lifeline_xs.get(monitor.index())?, self.areas.last()?);
+        let band = [x - 24.0, 3.0, 48.0, last_row.top + last_row.height];
+        Some([
+            Shape::new(Form::Boxes(8.0), Pen::fill("ink").opacity(0.1), vec![band]),
+            Shape::circle(Pen::line("ink", 2.5), (x, RANK_CENTER_Y), 15.0),
+        ])
     }
 
     /// Renders the diagram as an SVG file that includes a description for screen readers.
@@ -178,13 +192,13 @@ impl DiagramBuilder<'_> {
             };
             let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
             shapes.push(Shape::text(Line::plain(name), (lane.x, 19.0), style));
-            shapes.push(Shape::circle(Pen::fill("bg").edged("edge", 1.5), (lane.x, 40.0), 12.0));
+            shapes.push(Shape::circle(Pen::fill("bg").edged("edge", 1.5), (lane.x, RANK_CENTER_Y), 12.0));
             let rank = match lane.sole_member() {
                 Some(monitor) => sequence.participants[monitor.index()].rank.map(|rank| rank.to_string()),
                 None => Some("…".to_owned()),
             };
             let rank = rank.map_or_else(|| lang.plain(Phrase::PageNone), Line::plain);
-            shapes.push(Shape::text(rank, (lane.x, 44.0), style));
+            shapes.push(Shape::text(rank, (lane.x, RANK_CENTER_Y + 4.0), style));
         }
         shapes
     }

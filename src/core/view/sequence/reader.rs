@@ -157,6 +157,13 @@ impl<'a> SequenceBuilder<'a> {
         }
     }
 
+    /// Takes the ranks from the winner's monmap, because adding or removing a monitor changes them.
+    fn set_ranks(&mut self, world: &World, winner: MonId) {
+        for (participant, monitor) in self.sequence.participants.iter_mut().zip(world.monitors()) {
+            participant.rank = world.monitor(winner).monmap.rank_of_addr(monitor.addr).map(|rank| rank.0);
+        }
+    }
+
     /// Fills in `states` for all remaining rows, using the monitors' states after the latest activity.
     fn fill_row_states(&mut self) {
         self.sequence.rows[self.first_unfilled_row..]
@@ -188,6 +195,7 @@ impl<'a> SequenceBuilder<'a> {
                 }
                 (EventKind::Victory, Some(winner)) if is_on_shown_side(winner) => {
                     self.find_or_add_message(trigger, Kind::Victory, event.epoch, winner, winner);
+                    self.set_ranks(world, winner);
                     self.pending_quorum = Some((event.epoch, mons_with_ranks(world, winner, event.quorum).collect()));
                 }
                 (EventKind::Send, Some(sender)) if is_drawn(event, trigger) && is_on_shown_side(sender) => {

@@ -30,7 +30,7 @@ pub struct Sequence {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Participant {
     pub name: String,
-    /// The monitor's rank before the first row.
+    /// The monitor's rank in the last winner's monmap or, without a victory, before the first row.
     pub rank: Option<u8>,
     /// The monitor's state before the first row.
     pub state: State,
@@ -172,6 +172,12 @@ impl Sequence {
         let is_reached =
             |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
         let reached_rows = &self.rows[..=self.rows.iter().rposition(is_reached)?];
+        // A quorum can end without another election, for example if all of its members are killed.
+        if let RowContent::Quorum(members) = &reached_rows.last()?.content
+            && !members.iter().any(|member| player.world().monitor(*member).state.in_quorum())
+        {
+            return None;
+        }
         // Use the phase to choose between the victory row and the first Paxos row, because both belong to the same
         // simulation step.
         let is_election_decided = matches!(phase, PhaseKind::Victory | PhaseKind::Recover);

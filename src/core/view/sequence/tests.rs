@@ -283,3 +283,55 @@ fn header_draws_the_former_leader_like_the_other_monitors() {
     assert_eq!(circles.len(), 5);
     assert!(circles.iter().all(|circle| circle.pen == circles[0].pen));
 }
+
+fn current_sequence(player: &Player, phases: &Phases) -> Sequence {
+    Sequence::new(player, phases, &SequenceRounds::current(phases, player))
+}
+
+#[test]
+fn header_shows_the_ranks_that_decided_the_election() {
+    for (action, expected) in [("remove a", &[None, Some(0), Some(1)][..]), ("boot d", &[0, 1, 2, 3].map(Some))] {
+        let mut player = Player::new(parse_scenario(&format!("monitors 3\nat 10s {action}")));
+        player.advance_to(Time::from_ms(40_000));
+        let sequence = current_sequence(&player, &Phases::new(&player));
+        let ranks: Vec<_> = sequence.participants.iter().map(|participant| participant.rank).collect();
+        assert_eq!(ranks, expected, "{action}");
+    }
+}
+
+#[test]
+fn current_row_matches_the_cluster_when_seeking_backward() {
+    for action in ["kill a", "kill e", "kill a b c", "kill a b c d e", "partition a b | c d e", "cut a - b"] {
+        let mut player = Player::new(parse_scenario(&format!("monitors 5\nat 10s {action}")));
+        player.advance_to(Time::from_ms(40_000));
+        let mut phases = Phases::new(&player);
+        for seconds in (1..40).rev().step_by(2) {
+            player.seek(Time::from_ms(seconds * 1_000));
+            phases.update(&player);
+            let (sequence, context) = (current_sequence(&player, &phases), format!("{action}, at {seconds} s"));
+            let row = sequence.current_row(&phases, &player).map(|index| &sequence.rows[index]);
+            assert_eq!(row.is_none(), action == "kill a b c d e" && seconds > 10, "{context}");
+            let Some(row) = row else { continue };
+            assert!(row.at <= player.now(), "{context}");
+            match &row.content {
+                RowContent::Quorum(members) => {
+                    assert!(members.iter().all(|mon| player.world().monitor(*mon).state.in_quorum()), "{context}");
+                }
+                // Captions count the votes only while a candidate is waiting.
+                RowContent::Gap { end: GapEnd::Timer { monitor, missing_voters, .. }, .. }
+                    if !missing_voters.is_empty() =>
+                {
+                    let elector = &player.world().monitor(*monitor).elector;
+                    let acks = sequence.messages.iter().filter(|message| {
+                        (message.kind, message.epoch) == (Kind::Ack, elector.epoch())
+                            && message.at <= row.at
+                            && message.transfers[0].to == *monitor
+                    });
+                    let tally = acks.rev().find_map(|ack| ack.votes.as_ref()).map_or(1, |votes| votes.voters.len());
+                    assert_eq!(tally, elector.voters().len(), "{context}");
+                }
+                _ => {}
+            }
+        }
+    }
+}
