@@ -17,6 +17,7 @@ use super::root::Root;
 use super::startup::cannot_render_error;
 use crate::page::browser::{scripts, to_js};
 use crate::page::figure::{Controller, Figure, ProseLinks};
+use crate::page::sequence::ColumnHighlight;
 use crate::page::stage::ring::{Highlights, Ring};
 use crate::page::state::RunHandle;
 
@@ -28,6 +29,7 @@ pub struct MountedFigure {
     controller: Rc<Controller>,
     links: Rc<ProseLinks>,
     ring: Option<Ring>,
+    column: ColumnHighlight,
     root: Root,
 }
 
@@ -57,13 +59,14 @@ impl MountedFigure {
         };
         let links = ProseLinks::new(controller.clone());
         links.set_elements(link_elements);
+        let column = ColumnHighlight::default();
         let content = html! {
-            <Figure controller={&controller} links={&links} ring={ring.clone()} {page_url}
+            <Figure controller={&controller} links={&links} ring={ring.clone()} column={column.clone()} {page_url}
                 container={Element::from(container.clone())} />
         };
         let root = Root::acquire(container, content).ok_or_else(make_error)?;
         controller.show_errors(links.errors());
-        Ok(Self { host, text: text.to_owned(), find_links, controller, links, ring, root })
+        Ok(Self { host, text: text.to_owned(), find_links, controller, links, ring, column, root })
     }
 
     pub fn run(&self) -> Run {
@@ -89,6 +92,7 @@ impl MountedFigure {
     /// Highlights the monitor that `link` refers to. `None` clears the highlight.
     pub fn highlight(&self, link: Option<&HtmlElement>) {
         let mentioned_mon = link.and_then(|link| self.links.parse(link).ok()?.monitor);
+        self.column.set(mentioned_mon);
         if let Some(ring) = &self.ring {
             ring.set_highlights(Highlights { mentioned_mon, ..Highlights::default() }, self.controller.lang);
         }

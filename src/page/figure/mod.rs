@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use super::browser::print::fill_while_printing;
 use super::browser::{VisibilityObserver, icon, use_element};
-use super::sequence::SequenceDiagram;
+use super::sequence::{ColumnHighlight, SequenceDiagram};
 use super::stage::canvas::read_palette;
 use super::stage::ring::Ring;
 use super::state::{UpdateRate, use_run_at};
@@ -33,6 +33,7 @@ pub struct FigureProps {
     pub links: Rc<ProseLinks>,
     /// The cluster view, or `None` if the figure shows the sequence diagram.
     pub ring: Option<Ring>,
+    pub column: ColumnHighlight,
     /// The figure's parent element. Its inherited text color determines whether the light or dark theme is used.
     pub container: Element,
     /// The URL of the full page, if there is one.
@@ -45,7 +46,7 @@ struct ControllerProps {
 }
 
 #[component]
-pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &FigureProps) -> Html {
+pub fn Figure(FigureProps { controller, links, ring, column, container, page_url }: &FigureProps) -> Html {
     let (run, lang, root) = (&controller.run, controller.lang, use_node_ref());
     let rerender = use_force_update();
     use_element(&root, (), {
@@ -96,7 +97,7 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
                     if let Some(ring) = ring {
                         <div class="ring">{ Html::VRef(ring.element().clone().into()) }</div>
                     } else {
-                        <SequenceDiagram run={run.clone()} {lang} />
+                        <SequenceDiagram run={run.clone()} {lang} highlight={column.clone()} />
                     }
                 </div>
                 <Caption {controller} />
