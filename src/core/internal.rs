@@ -41,6 +41,7 @@ pub use crate::player::phases::clock::PhaseClock;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
 pub use crate::scenario::format::text::outline::TokenRole;
 pub use crate::scenario::format::usage::{action_usages, condition_usages};
+pub use crate::scenario::links::hosting::{EMBED_FOLDER, embed_command, is_local_hostname};
 pub use crate::scenario::mistakes::has_joined_lines;
 pub use crate::scenario::syntax::time::{parse_time, parse_time_with_default_unit};
 pub use crate::text::hash::stable_hash;

@@ -35,13 +35,16 @@ test("a scenario is written from an empty editor, and its embed plays", () =>
     const lines = ["monitors 3", "at 10s partition a | b c", 'note 10s "The leader is cut off."'];
     assert.equal(await box.inputValue(), lines.join("\n"));
 
+    await page.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await page.button("Copy embed").click();
     const code = () => page.region.getByRole("textbox", { name: "Code to paste" }).inputValue();
-    assert.match(await code(), /<mon-figure>\nmonitors 3\n/);
+    assert.ok((await code()).endsWith(["<mon-figure steps><pre>", ...lines, "</pre></mon-figure>\n"].join("\n")));
+    await expectStatus(page, "Copied.");
+    assert.equal(await page.page.evaluate(() => navigator.clipboard.readText()), await code());
     await page.button("Markdown").click();
-    assert.equal(await code(), ["```mon-figure", ...lines, "```\n"].join("\n"));
+    assert.equal(await code(), ["```mon-figure", ":steps:", ...lines, "```\n"].join("\n"));
     await page.button("Sphinx").click();
-    assert.equal(await code(), `.. mon-figure::\n\n   ${lines.join("\n   ")}\n`);
+    assert.equal(await code(), `.. mon-figure::\n   :steps:\n\n   ${lines.join("\n   ")}\n`);
     const preview = page.region.getByRole("group", { name: "Preview" });
     await preview.getByRole("button", { name: "Play", exact: true }).click();
     await preview.getByRole("note").filter({ hasText: "The leader is cut off." }).waitFor();

@@ -85,15 +85,62 @@ test("the link is copied by keyboard, and the focus comes back", () =>
     page.assertNoComplaints();
   }));
 
-test("what is to be pasted has a preview, and works in another page", () =>
+/** Answers the requests below the URL `from` with the test server's files below `to`. */
+const mirror = (page, from, to) =>
+  page.page.context().route(`${from}**`, async (route) => {
+    await route.fulfill({ response: await route.fetch({ url: route.request().url().replace(from, to) }) });
+  });
+
+/** Opens a page that contains `html`. */
+async function paste(page, html) {
+  const body = `<!doctype html><title>Theirs</title>${html}`;
+  await page.page.route("**/pasted.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.page.goto(`${page.origin}/pasted.html`);
+}
+
+test("served locally, a link has a warning, and snippets use the folder that a command writes", () =>
   withPage({}, async (page) => {
+    await page.open(`#t=9000&autoplay=0&s=${encodeURIComponent('monitors 3\nnote 20s "a < b"')}`);
+    await share(page);
+    await page.region.getByRole("note").filter({ hasText: "works only on this computer" }).waitFor();
+    await page.page.keyboard.press("Escape");
+    await page.share("Embed");
+    const snippets = {};
+    for (const [choice, flags] of [
+      ["Sphinx", "--figures --sphinx docs/_ext"],
+      ["Markdown", "--figures ."],
+      ["HTML", "--figures ."],
+      ["Application", "."],
+      ["iframe", "."],
+    ]) {
+      await page.button(choice).click();
+      await page.region.getByText(`monscope embed ${flags}`, { exact: true }).waitFor();
+      snippets[choice] = await page.region.getByRole("textbox", { name: "Code to paste" }).inputValue();
+      assert.doesNotMatch(snippets[choice], /http:|&quot;/);
+    }
+    const [folder] = /monscope-[\d.]+\//.exec(snippets.HTML);
+    await mirror(page, `${page.origin}/${folder}`, `${page.origin}/docs/monscope/`);
+    await paste(page, snippets.HTML + snippets.Application + snippets.iframe);
+    await page.page.getByRole("figure").getByRole("img", { name: /^mon\.a, .*leader/ }).waitFor();
+    for (const frame of [page.page, page.page.frameLocator("iframe")]) {
+      await frame.locator("mon-scope").scrollIntoViewIfNeeded();
+      await frame.getByRole("heading", { level: 1 }).filter({ hasText: "mon.a leads" }).waitFor();
+    }
+    page.assertNoComplaints();
+  }));
+
+test("on a public site, a snippet has a preview, and works in another page", () =>
+  withPage({}, async (page) => {
+    const server = page.origin;
+    page.origin = "http://docs.test";
+    await mirror(page, `${page.origin}/`, `${server}/`);
     await page.open("?scenario=leader-dies&t=9000&autoplay=0");
     await page.page.evaluate(() => document.addEventListener("monscope-ready", () => (document.title = "two")));
     await page.share("Embed");
     const lines = page.region.getByRole("textbox", { name: "Code to paste" });
     const preview = page.region.getByRole("group", { name: "Preview" });
     const figure = await lines.inputValue();
-    assert.match(figure, /^<link rel="preload" .*\n<script .*\n<mon-figure scenario="leader-dies" from="9s">\n/);
+    assert.match(figure, /^<link rel="preload" .*\n<script .*\n<mon-figure scenario="leader-dies" from="9s" steps>\n/);
     const leader = { name: /^mon\.a, .*leader/ };
     await preview.getByRole("figure").getByRole("img", leader).waitFor();
     await page.button("Application").click();
@@ -125,9 +172,8 @@ test("what is to be pasted has a preview, and works in another page", () =>
       [frame, (other) => headline(other.page.frameLocator("iframe").locator("mon-scope"))],
     ]) {
       const other = await MonscopePage.create(page.page.context().browser(), page.origin);
-      await other.page.route("**/pasted.html", (route) =>
-        route.fulfill({ contentType: "text/html", body: `<!doctype html><title>Theirs</title>${pasted}` }));
-      await other.page.goto(`${page.origin}/pasted.html`);
+      await mirror(other, `${page.origin}/`, `${server}/`);
+      await paste(other, pasted);
       await find(other).waitFor();
       other.assertNoComplaints();
       await other.close();

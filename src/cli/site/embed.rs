@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 use std::path::Path;
 
+use monscope_core::internal::EMBED_FOLDER;
 use monscope_core::scenario::links::embed::Host;
 use monscope_core::scenario::links::page_options::PageOptions;
 
@@ -11,10 +12,8 @@ use super::{Site, figures};
 use crate::error::Result;
 use crate::output;
 
-const FOLDER_NAME: &str = concat!("monscope-", env!("CARGO_PKG_VERSION"));
-
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
-    let folder = parent_dir.join(FOLDER_NAME);
+    let folder = parent_dir.join(EMBED_FOLDER);
     write_site(&folder, site, figures_only)?;
     if figures_only {
         figures::write_package_files(&folder, site)?;
@@ -22,7 +21,7 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
     output::print_line(folder.to_string_lossy())?;
     output::note("publish this folder next to your pages, and add this to one of them:");
     let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
-    let snippet = Host::Html.figure_snippet(&format!("{FOLDER_NAME}/"), &options, !figures_only);
+    let snippet = Host::Html.figure_snippet(&format!("{EMBED_FOLDER}/"), &options, !figures_only);
     let _ = writeln!(io::stderr(), "\n{snippet}");
     if !figures_only {
         output::note("to embed the full application, use <mon-scope>; see README.txt in the folder");

@@ -263,8 +263,9 @@ phrases! {
     // Sharing.
     ShareTitle = "Share",
     ShareLink = "Link to this moment",
-    ShareWhat = "This link opens the simulation at {time} s, including all of your actions. Anyone who opens it sees \
-        the same state.",
+    ShareWhat = "This link opens the simulation at {time} s, including all of your actions.",
+    ShareLocal = "This link works only on this computer, while monscope is running.",
+    ShareLocalHint = "To share a run with others, export its scenario.",
     ShareCopy = "Copy",
     ShareNameless = "Replace all names, addresses and sites",
     ShareNamelessRemoves = "This also removes any title, notes, questions and lab recording.",
@@ -276,9 +277,14 @@ phrases! {
     EmbedMdBook = "Markdown",
     EmbedFrame = "iframe",
     EmbedHtmlHint = "For any web page. Include the script once, and add the element wherever you want a cluster.",
-    EmbedSphinxHint = "Requires the sphinx_monscope extension. To install it, run “monscope embed --sphinx docs/_ext”.",
-    EmbedMdBookHint = "Load monscope-blocks.js on every page. In mdBook, add its script tag to theme/head.hbs.",
+    EmbedSphinxHint = "Requires the sphinx_monscope extension. To install it, run this command, and add the lines \
+        that it prints to conf.py:",
+    EmbedMdBookHint = "Load {folder}/monscope-blocks.js on every page (in mdBook, from theme/head.hbs). To create that \
+        folder, run this command in your site's directory for static files:",
+    EmbedLocalHint = "This page's URL works only on this computer, so the code uses the folder {folder}. To create it, \
+        run this command next to your page, and publish both:",
     EmbedFrameHint = "For sites that don't allow scripts.",
+    EmbedCopyCommand = "Copy command",
     EmbedPreview = "Preview",
     NoticeOlder = "This run was saved by an older version of monscope, so some details may differ.",
     NoticeNewer = "This run was saved by a newer version of monscope, so some details may differ.",

@@ -1,9 +1,13 @@
 //! Escaping for SVG images and HTML snippets.
 
-/// Escapes only the characters that could end an element's text or a double-quoted attribute. Line breaks and `>` are
-/// kept, so that a scenario in an HTML snippet stays readable.
+/// Escapes an HTML element's text. Line breaks, quotes and `>` are kept, so that a scenario stays readable.
+pub(crate) fn escape_text(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;")
+}
+
+/// Escapes only the characters that could end an element's text or a double-quoted attribute.
 pub(crate) fn escape_markup(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+    escape_text(text).replace('"', "&quot;")
 }
 
 /// Escapes an element's text or a double-quoted attribute for XML 1.0.

@@ -366,7 +366,7 @@ fn render_dialog(page: &PageHandle, standalone: bool) -> Html {
     match page.dialog.clone() {
         Some(Dialog::Help) => help::view(page),
         Some(Dialog::Share) => html! { <ShareDialog {standalone} /> },
-        Some(Dialog::Embed) => html! { <EmbedDialog {standalone} /> },
+        Some(Dialog::Embed | Dialog::CopyEmbed) => html! { <EmbedDialog {standalone} /> },
         Some(Dialog::Export) => share::export_dialog(page),
         Some(Dialog::Reference(branch)) => html! { <ReferenceDialog {branch} /> },
         None => Html::default(),

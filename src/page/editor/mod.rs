@@ -151,7 +151,8 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
             <button type="button" disabled={!can_delete} onclick={on_delete}>
                 { page.lang.say(Phrase::EditorDelete) }</button>
             if asset_base_url().is_some() {
-                { render_button("solid end", Phrase::EditorCopyEmbed, page.on_click(Change::Dialog(Dialog::Embed))) }
+                { render_button("solid end", Phrase::EditorCopyEmbed,
+                    page.on_click(Change::Dialog(Dialog::CopyEmbed))) }
             }
         </div>
     }

@@ -78,6 +78,8 @@ pub enum Dialog {
     Help,
     Share,
     Embed,
+    /// The Embed dialog, which copies its code as it opens.
+    CopyEmbed,
     Export,
     /// The manual's section about a branch of the election code.
     Reference(Branch),

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, PageHandle};
-use crate::page::widgets::{CopyButton, select, with_code};
+use crate::page::widgets::{CopyButton, copyable_command, select, with_code};
 
 pub(super) fn render_steps(steps: &[NextStep]) -> Html {
     let step = |step: &NextStep| html! { <li><p>{ with_code(&step.text) }</p>{ commands(&step.commands) }</li> };
@@ -16,15 +16,7 @@ pub(super) fn render_steps(steps: &[NextStep]) -> Html {
 
 /// Renders commands with one Copy button each, because they may have to run on different hosts.
 fn commands(commands: &[String]) -> Html {
-    let render_command = |command: &String| {
-        html! {
-            <div class="command">
-                <code>{ command }</code>
-                <CopyButton text={command.clone()} label={Phrase::CephCopy} class="link" />
-            </div>
-        }
-    };
-    commands.iter().map(render_command).collect()
+    commands.iter().map(|command| copyable_command(command, Phrase::CephCopy)).collect()
 }
 
 /// Renders the script that collects evidence, for the chosen deployment method.

@@ -10,7 +10,7 @@ use crate::page::state::use_page;
 pub struct CopyHandle {
     /// Whether the last copy succeeded. `None` before a copy, and after a successful copy of another text.
     pub was_copied: Option<bool>,
-    pub copy: Callback<MouseEvent>,
+    pub copy: Callback<()>,
     reset: Callback<FocusEvent>,
 }
 
@@ -19,7 +19,7 @@ pub fn use_copy(text: AttrValue) -> CopyHandle {
     let result = use_state(|| None::<(AttrValue, bool)>);
     let current_result = result.as_ref().filter(|(copied_text, was_copied)| *copied_text == text || !was_copied);
     let (was_copied, setter) = (current_result.map(|(_, was_copied)| *was_copied), result.setter());
-    let copy = Callback::from(move |_| {
+    let copy = Callback::from(move |()| {
         let (text, setter) = (text.clone(), setter.clone());
         spawn_local(async move {
             let was_copied = write_to_clipboard(&text).await;
@@ -49,8 +49,18 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
     };
     html! {
         <button type="button" class={classes!("copy", props.class)} data-label={lang.say(props.label)}
-            onblur={reset} onclick={copy}>
+            onblur={reset} onclick={copy.reform(|_| ())}>
             <span>{ lang.say(label) }</span>
         </button>
+    }
+}
+
+/// Renders a shell command with a Copy button.
+pub fn copyable_command(command: &str, label: Phrase) -> Html {
+    html! {
+        <div class="command">
+            <code>{ command }</code>
+            <CopyButton text={command.to_owned()} {label} class="link" />
+        </div>
     }
 }

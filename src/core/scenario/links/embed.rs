@@ -50,6 +50,20 @@ mod tests {
     }
 
     #[test]
+    fn a_figure_sets_steps_and_its_own_options() {
+        let text = Some("monitors 3\n".to_owned());
+        let options = PageOptions { text, at: Some(Time::from_ms(9_000)), ..PageOptions::default() };
+        let render = |host: Host| host.figure_snippet("", &options, true);
+        assert!(render(Host::Html).ends_with("<mon-figure from=\"9s\" steps><pre>\nmonitors 3\n</pre></mon-figure>\n"));
+        assert_eq!(render(Host::Sphinx), ".. mon-figure::\n   :from: 9s\n   :steps:\n\n   monitors 3\n");
+        assert_eq!(render(Host::MdBook), "```mon-figure\n:from: 9s\n:steps:\nmonitors 3\n```\n");
+
+        let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
+        let expected_block = "```mon-figure\n:scenario: leader-dies\n:autoplay:\n:steps:\n```\n";
+        assert_eq!(Host::MdBook.figure_snippet("", &options, true), expected_block);
+    }
+
+    #[test]
     fn sphinx_snippet_replaces_unicode_line_breaks() {
         let line_breaks = "\r\u{b}\u{c}\u{1c}\u{1d}\u{1e}\u{85}\u{2028}\u{2029}";
         let options =
@@ -70,8 +84,8 @@ mod tests {
         };
         let render = |host| snippet(host, "", "", &options);
         let html = render(Host::Html);
-        let expected_element = "<mon-scope t=\"12000\">\nmonitors 3\n\
-                      note 1s &quot;&lt;/mon-scope> &amp; ``` &lt;b>&quot;\n</mon-scope>\n";
+        let expected_element = "<mon-scope t=\"12000\"><pre>\nmonitors 3\n\
+                      note 1s \"&lt;/mon-scope> &amp; ``` &lt;b>\"\n</pre></mon-scope>\n";
         assert!(html.ends_with(expected_element), "{html}");
         let expected_sphinx = ".. monscope::\n   :t: 12000\n\n   monitors 3\n   note 1s \"</mon-scope> & ``` <b>\"\n";
         assert_eq!(render(Host::Sphinx), expected_sphinx);

@@ -4,7 +4,7 @@ use super::embed::Host;
 use super::page_options::PageOptions;
 use crate::scenario::gallery;
 use crate::scenario::syntax::Number;
-use crate::text::xml::escape_markup;
+use crate::text::xml::{escape_markup, escape_text};
 
 /// The names and files needed to embed one of the custom elements.
 pub(super) struct ElementSpec {
@@ -13,6 +13,8 @@ pub(super) struct ElementSpec {
     block_name: &'static str,
     script_file: &'static str,
     wasm_file: &'static str,
+    /// Whether the Markdown code block accepts `:name: value` lines, which work in every site generator.
+    has_option_lines: bool,
 }
 
 pub(super) const MON_SCOPE: ElementSpec = ElementSpec {
@@ -20,20 +22,23 @@ pub(super) const MON_SCOPE: ElementSpec = ElementSpec {
     block_name: "monscope",
     script_file: "monscope-element.js",
     wasm_file: "monscope-page_bg.wasm",
+    has_option_lines: false,
 };
 const MON_FIGURE: ElementSpec = ElementSpec {
     tag: "mon-figure",
     block_name: "mon-figure",
     script_file: "monscope-figure.js",
     wasm_file: "monscope-figure-app_bg.wasm",
+    has_option_lines: true,
 };
 
 impl PageOptions {
-    /// Returns the options that a figure supports, as attributes. A flag has an empty value.
+    /// Returns the options that a figure supports, as attributes, followed by `steps`. A flag has an empty value.
     pub fn figure_attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.told();
         attributes.retain(|(name, _)| ["scenario", "seed", "autoplay", "theme"].contains(name));
         attributes.extend(self.at.map(|at| ("from", format!("{}s", Number::millionths(at.0)))));
+        attributes.push(("steps", String::new()));
         attributes
     }
 }
@@ -61,7 +66,9 @@ impl Snippet<'_> {
         match host {
             Host::Html | Host::Frame => self.render_html(&escape_markup(folder), has_previews),
             Host::Sphinx => self.render_sphinx_directive(),
-            Host::MdBook if self.scenario_text().is_empty() => self.render_element(""),
+            Host::MdBook if self.scenario_text().is_empty() && !self.element.has_option_lines => {
+                self.render_element("")
+            }
             Host::MdBook => self.render_fenced_block(),
         }
     }
@@ -94,16 +101,12 @@ impl Snippet<'_> {
                 html.extend(["=\"", value, "\""]);
             }
         }
-        let line_break = if self.scenario_text().is_empty() { "" } else { "\n" };
-        html.extend([
-            ">",
-            line_break,
-            &escape_markup(self.scenario_text()),
-            fallback_html,
-            "</",
-            self.element.tag,
-            ">\n",
-        ]);
+        html.push('>');
+        if !self.scenario_text().is_empty() {
+            // Formatters and minifiers join the lines of any text outside `<pre>`.
+            html.extend(["<pre>\n", &escape_text(self.scenario_text()), "</pre>"]);
+        }
+        html.extend([fallback_html, "</", self.element.tag, ">\n"]);
         html
     }
 
@@ -114,8 +117,7 @@ impl Snippet<'_> {
         }
         output.push('\n');
         for (name, value) in self.attributes.iter().filter(|(name, _)| *name != "scenario") {
-            let space = if value.is_empty() { "" } else { " " };
-            output.extend(["   :", name, ":", space, value, "\n"]);
+            output.extend(["   ", &option_line(name, value), "\n"]);
         }
         if !self.scenario_text().is_empty() {
             output.push('\n');
@@ -133,12 +135,22 @@ impl Snippet<'_> {
         }
         let mut block = [&fence, self.element.block_name].concat();
         for (name, value) in &self.attributes {
-            let equals_sign = if value.is_empty() { "" } else { "=" };
-            block.extend([",", name, equals_sign, value]);
+            if self.element.has_option_lines {
+                block.extend(["\n", &option_line(name, value)]);
+            } else {
+                block.extend([",", name, if value.is_empty() { "" } else { "=" }, value]);
+            }
         }
-        block.extend(["\n", self.scenario_text(), &fence, "\n"]);
+        for line in self.scenario_text().lines() {
+            block.extend(["\n", line]);
+        }
+        block.extend(["\n", &fence, "\n"]);
         block
     }
+}
+
+fn option_line(name: &str, value: &str) -> String {
+    [":", name, if value.is_empty() { ":" } else { ": " }, value].concat()
 }
 
 /// Replaces the characters that end a line in reStructuredText, but not in a scenario, with spaces.

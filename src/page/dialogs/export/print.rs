@@ -1,6 +1,7 @@
 //! The print layout: a handout that shows the run at the current playback position.
 
 use monscope_core::internal::escape_xml;
+use monscope_core::text::Phrase;
 use monscope_core::view::still::{Still, Window};
 use web_sys::Element;
 use yew::prelude::*;
@@ -44,7 +45,10 @@ fn sheet_markup(page: &PageHandle, element: &Element, standalone: bool) -> Strin
     let (title, _) = page.run.with_source(|source| source.caption(page.lang));
     let link = if page.run.is_recorded() { None } else { share::short_link(page, standalone) };
     let note = prose::current_note(page).map(|note| format!(r#"<p class="said">{}</p>"#, escape_xml(&note)));
-    let link = link.map(|link| format!(r#"<p><a href="{0}">{0}</a></p>"#, escape_xml(&link)));
+    let link = link.map(|link| {
+        let warning = if share::is_local_url(&link) { page.lang.say(Phrase::ShareLocal) } else { "" };
+        format!(r#"<p><a href="{0}">{0}</a> <small>{1}</small></p>"#, escape_xml(&link), escape_xml(warning))
+    });
     let images = LAYOUTS.map(render_image).concat();
     format!("<h1>{}</h1>{}{images}{}", escape_xml(&title), note.unwrap_or_default(), link.unwrap_or_default())
 }

@@ -1,5 +1,6 @@
 //! The Embed dialog: a snippet to paste into another page, and a live preview.
 
+use monscope_core::internal::{EMBED_FOLDER, embed_command};
 use monscope_core::scenario::links::embed::{Host, snippet};
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -8,11 +9,12 @@ use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
 use super::{
-    ShareProps, anonymize_button, folder_url, has_questions, select_on_focus, share_options, use_copy_button, use_link,
+    ShareProps, anonymize_button, base_url, folder_url, has_questions, is_local_url, select_on_focus, share_options,
+    use_copy_button, use_link,
 };
 use crate::page::browser::{listen, use_element};
 use crate::page::state::{Dialog, PageHandle, View, use_page, use_run};
-use crate::page::widgets::{Modal, toggle_group};
+use crate::page::widgets::{Modal, copyable_command, toggle_group};
 
 /// The kinds of page that a snippet can be generated for, each with its label and usage hint.
 const HOSTS: [(Host, Phrase, Phrase); 4] = [
@@ -74,6 +76,21 @@ fn render_preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
     tag.into()
 }
 
+/// Explains how to use a snippet. Unless it loads monscope's files from this site, adds the command that writes them.
+fn render_instructions(host: Host, is_figure: bool, is_local: bool, lang: Lang) -> Html {
+    let has_urls = matches!(host, Host::Html | Host::Frame);
+    let host_hint = HOSTS.iter().find(|(candidate, ..)| *candidate == host).map(|(.., hint)| *hint);
+    let hints = host_hint.into_iter().chain((is_local && has_urls).then_some(Phrase::EmbedLocalHint));
+    html! {
+        <div>
+            { for hints.map(|hint| html! { <p>{ hint.with("folder", EMBED_FOLDER).text(lang) }</p> }) }
+            if is_local || !has_urls {
+                { copyable_command(&embed_command(host, is_figure), Phrase::EmbedCopyCommand) }
+            }
+        </div>
+    }
+}
+
 /// Shows the embed snippet for the moment at which the dialog was opened.
 #[component]
 pub fn EmbedDialog(props: &ShareProps) -> Html {
@@ -87,7 +104,12 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
         autoplay: Some(options.autoplay.is_some()),
         ..(*options).clone()
     });
-    let link = use_link(&iframe_options, props.standalone);
+    let is_local = is_local_url(&folder_url());
+    let (assets_url, page_url) = match is_local {
+        true => (format!("{EMBED_FOLDER}/"), format!("{EMBED_FOLDER}/index.html")),
+        false => (folder_url(), base_url(props.standalone)),
+    };
+    let link = use_link(&iframe_options, &page_url);
     let host = use_state(Host::default);
     let supports_figure = *host != Host::Frame
         && page.view == View::Run
@@ -100,8 +122,9 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let figure_options = use_memo(load_count, |_| figure_options(page));
     let options = if is_figure { figure_options } else { options };
     let embed_code = match is_figure {
-        true => host.figure_snippet(&folder_url(), &options, true),
-        false => snippet(*host, &folder_url(), &link, &options),
+        // `monscope embed --figures` writes no preview images.
+        true => host.figure_snippet(&assets_url, &options, !is_local),
+        false => snippet(*host, &assets_url, &link, &options),
     };
     let copy_button = use_copy_button(page, &embed_code);
     let on_choose_host = {
@@ -111,7 +134,6 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let host_choices = HOSTS.map(|(host, name, _)| (host, lang.say(name)));
     let preview_node = use_node_ref();
     use_event_isolation(&preview_node);
-    let host_entry = HOSTS.iter().find(|(candidate, ..)| *candidate == *host);
     let children = html! {
         <div class="paste embed">
             <div class="embed-choices">
@@ -121,7 +143,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
                     <script type="module" src={folder_url() + "monscope-figure.js"}></script>
                 }
             </div>
-            <p>{ host_entry.map_or("", |(.., hint)| lang.say(*hint)) }</p>
+            { render_instructions(*host, is_figure, is_local, lang) }
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
                 aria-label={lang.say(Phrase::EmbedLines)} value={embed_code}
                 onfocus={Callback::from(select_on_focus)} />

@@ -2,13 +2,13 @@
 
 use std::num::NonZeroU32;
 
-use monscope_core::internal::Draft;
+use monscope_core::internal::{Draft, is_local_hostname};
 use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::Line;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::window;
+use web_sys::{Url, window};
 use yew::prelude::*;
 
 use super::{compress, has_questions};
@@ -97,6 +97,11 @@ pub(super) fn base_url(standalone: bool) -> String {
     }
 }
 
+/// Whether an absolute URL works only on this computer.
+pub fn is_local_url(url: &str) -> bool {
+    Url::new(url).is_ok_and(|url| is_local_hostname(&url.hostname()))
+}
+
 /// Returns a minimal link to the current moment, for printing, if a suitable one exists.
 pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
     let PageOptions { text, scenario, seed, at, .. } = share_options(page);
@@ -115,7 +120,7 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
 /// Returns a link with these options. The scenario text in the link is uncompressed at first. The component renders
 /// again with a shorter link when compression finishes.
 #[hook]
-pub(super) fn use_link(options: &PageOptions, standalone: bool) -> String {
+pub(super) fn use_link(options: &PageOptions, base_url: &str) -> String {
     let compression_result = use_state(|| None::<(Option<String>, Vec<u8>)>);
     {
         let compression_result = compression_result.setter();
@@ -129,5 +134,5 @@ pub(super) fn use_link(options: &PageOptions, standalone: bool) -> String {
     }
     let compression_result = compression_result.as_ref().filter(|(text, _)| *text == options.text);
     let fragment = options.to_fragment(compression_result.map(|(_, bytes)| &bytes[..]));
-    [&base_url(standalone), "#", &fragment].concat()
+    [base_url, "#", &fragment].concat()
 }

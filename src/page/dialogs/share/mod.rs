@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub use self::link::{apply_selection, fragment, page_url, short_link};
+pub use self::link::{apply_selection, fragment, is_local_url, page_url, short_link};
 use self::link::{base_url, folder_url, has_standalone_page, share_options, use_link};
 use super::export;
 use crate::page::browser::{icon, use_element};
@@ -92,12 +92,19 @@ fn is_imported_from_ceph(page: &PageHandle) -> bool {
 #[hook]
 fn use_copy_button(page: &PageHandle, text: &str) -> Html {
     let handle = use_copy(text.to_owned().into());
+    let copy = handle.copy.clone();
+    use_effect_with(page.dialog == Some(Dialog::CopyEmbed), move |copies_on_open| {
+        if *copies_on_open {
+            copy.emit(());
+        }
+    });
+    let onclick = handle.copy.reform(|_| ());
     let status =
         handle.was_copied.map(|was_copied| if was_copied { Phrase::ExportCopied } else { Phrase::ExportFailed });
     html! {
         <div class="row">
             <span class="grow" role="status">{ status.map_or("", |phrase| page.lang.say(phrase)) }</span>
-            <button type="button" class="solid" onclick={handle.copy}>{ page.lang.say(Phrase::ShareCopy) }</button>
+            <button type="button" class="solid" {onclick}>{ page.lang.say(Phrase::ShareCopy) }</button>
         </div>
     }
 }
@@ -169,7 +176,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
         PageOptions { text, theme, .. } if is_real_cluster => PageOptions { text, theme, ..PageOptions::default() },
         options => options,
     });
-    let link = use_link(&options, props.standalone);
+    let link = use_link(&options, &base_url(props.standalone));
     let link = match &mode_fragment {
         Some(fragment) => base_url(props.standalone) + fragment,
         None if is_real_cluster => link.replacen('#', "#mode=troubleshoot&", 1),
@@ -185,6 +192,12 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
                 <p>{ lang.say(Phrase::ShareCluster) }</p>
             } else if mode_fragment.is_none() {
                 <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
+            }
+            if is_local_url(&link) {
+                <p role="note">
+                    <strong>{ lang.say(Phrase::ShareLocal) }</strong>
+                    if page.view == View::Run { { " " }{ lang.say(Phrase::ShareLocalHint) } }
+                </p>
             }
             <input type="text" readonly=true autofocus=true aria-label={lang.say(Phrase::ShareLink)} ref={input_ref}
                 value={link} onfocus={Callback::from(select_on_focus)} />
