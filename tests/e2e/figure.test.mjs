@@ -172,7 +172,7 @@ test("autoplay rests on a note, loops between from and to, and requests no frame
   }));
 
 test("autoplay leaves time to read an opening note, and `loop` walks through the steps", () =>
-  withPage({ ...MANUAL, reducedMotion: "reduce" }, async (page) => {
+  withPage(MANUAL, async (page) => {
     const note = "Three monitors have formed a quorum, and the leader is about to receive two updates.";
     const { button, caption, link } = await open(
       page,

@@ -152,7 +152,7 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
         const readOutcome = (link) => {
           const step = document.querySelector(`${link}[aria-current]:not([data-active])`);
           if (!step) return null;
-          const { cluster, shadowRoot } = document.querySelector(step.hash);
+          const { cluster, shadowRoot } = document.querySelector(step.getAttribute("href"));
           return { at: cluster.snapshot().at_ms, caption: shadowRoot.querySelector("[role=note]").textContent };
         };
         const outcome = await until(() => page.ask(readOutcome, selector), `${action} has played`);
