@@ -51,7 +51,15 @@ impl Clip {
     /// last such action to its conclusion.
     pub fn new(spec: &FigureSpec, player: &Player) -> Self {
         let (start, ending) = bounds(spec, player);
-        Self::from_range(player, start, ending.at)
+        let Some((kind, concluded_at)) = ending.steady_phase else { return Self::from_range(player, start, ending.at) };
+        // Monitors outside a quorum keep probing and proposing, but the scrubber should end on the outcome.
+        let Self(mut segments) = Self::from_range(player, start, concluded_at);
+        if let Some(last) = segments.pop() {
+            let start = if last.kind == Some(kind) { last.start } else { concluded_at };
+            segments.extend((last.start < start).then_some(last));
+            segments.push(ClipSegment { kind: Some(kind), start, end: ending.at, ..last });
+        }
+        Self(segments)
     }
 
     /// Like [`Self::new`], but extended to include `at`.
@@ -228,7 +236,7 @@ fn bounds(spec: &FigureSpec, player: &Player) -> (Time, Ending) {
     let ending = |start, until| Ending::new(player, start, until, spec.offers_commands);
     match (player.script().iter().rfind(|entry| entry.by == By::User), spec.to) {
         (Some(action), _) => (action.at, ending(action.at, action.at)),
-        (None, Some(to)) => (spec.from, Ending { at: to, search_limit: to }),
+        (None, Some(to)) => (spec.from, Ending { at: to, search_limit: to, steady_phase: None }),
         (None, None) => (spec.from, ending(spec.from, last_scripted_time(player).max(spec.from))),
     }
 }

@@ -4,6 +4,7 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::episodes::Episodes;
 use crate::player::episodes::conclusion::Outcome;
+use crate::player::phases::PhaseKind;
 
 /// How long a new quorum stays in view, so that the first leases have arrived.
 const TAIL_DURATION: Span = Span::from_secs(1);
@@ -21,6 +22,8 @@ pub(super) struct Ending {
     pub at: Time,
     /// How far a link may look for its phase. A stuck cluster keeps going through phases after the conclusion.
     pub search_limit: Time,
+    /// The state that lasts from the conclusion on, and the time from which the clip shows it.
+    pub steady_phase: Option<(PhaseKind, Time)>,
 }
 
 impl Ending {
@@ -44,14 +47,15 @@ impl Ending {
             at = working_moment(&mut player, after(MAX_STORM_WAIT)).unwrap_or(at);
         }
         if outcome != Outcome::Quorum {
-            return Self { at, search_limit: after(REPETITION_DURATION).max(at) };
+            let steady_phase = (outcome == Outcome::NoQuorum).then_some((PhaseKind::Blocked, concluded_at));
+            return Self { at, search_limit: after(REPETITION_DURATION).max(at), steady_phase };
         }
         // Under random loss, the quorum can fail again at any time.
         player.seek(at);
         if let Some(change) = player.reigns().iter().find(|period| period.at > concluded_at) {
             at = at.min(Time(change.at.0 - 1));
         }
-        Self { at, search_limit: at }
+        Self { at, search_limit: at, steady_phase: Some((PhaseKind::Quorum, concluded_at)) }
     }
 }
 

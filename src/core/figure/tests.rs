@@ -8,7 +8,7 @@ use super::links::LinkAttributes;
 use super::spec::FigureSpec;
 use crate::mon::{MonId, Time};
 use crate::player::Player;
-use crate::player::phases::PhaseKind::{Detect, Probe, Propose, Quorum, Recover, Victory, Vote, Wait};
+use crate::player::phases::PhaseKind::{Blocked, Detect, Probe, Propose, Quorum, Recover, Victory, Vote, Wait};
 use crate::player::phases::Phases;
 use crate::scenario::gallery::GALLERY;
 use crate::scenario::mistakes::has_joined_lines;
@@ -194,6 +194,17 @@ fn a_figure_and_an_action_end_on_the_conclusion() -> Result<(), DocError> {
         for caption in [scripted, linked.expect("a caption")] {
             assert!(caption.contains(expected), "{actions}: {caption}");
         }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_scrubber_ends_on_the_outcome_while_other_monitors_keep_trying() -> Result<(), DocError> {
+    let netsplit = format!("{STRETCH}at 10s partition a b | c d");
+    for (text, kind) in [(netsplit.as_str(), Quorum), ("monitors 3\nat 10s kill b c", Blocked)] {
+        let spec = parse_figure(text, &[])?;
+        let clip = Clip::new(&spec, &spec.new_player());
+        assert_eq!(clip.segments()[clip.index_at(clip.end())].kind, Some(kind));
     }
     Ok(())
 }
