@@ -179,7 +179,7 @@ test("autoplay leaves time to read an opening note, and `loop` walks through the
       `<a href="#f" data-do="commit 1">one</a> <a href="#f" data-do="commit 1">two</a>
       <mon-figure id="f" steps loop autoplay><pre>monitors 3\nnote 0s "${note}"</pre></mon-figure>`,
     );
-    await button("Pause").waitFor();
+    await button("Pause the run").waitFor();
     await page.advance(2_000);
     assert.equal(await caption(), note);
     for (const name of ["one", "two", "one"]) {

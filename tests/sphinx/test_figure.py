@@ -43,10 +43,10 @@ class Figures(FigureDocumentation):
         self.write("index", EXAMPLE + '   note 1s "</pre><b>"\n')
         html = self.html()
         for part in (
-            '<a data-do="kill a" href="#failover">Kill the leader</a>',
+            '<a data-do="kill a" data-expect="leader b" href="#failover">Kill the leader</a>',
             '<a data-mon="b" href="#failover">mon.b</a>',
             '<a data-play="vote" href="#failover">the votes</a>',
-            'actions="kill b; restart a; partition a b | c d e" class="monscope" from="10s" id="failover">',
+            'actions="kill b; restart a; partition a b | c d e" class="monscope" from="10s" id="failover" steps="">',
             'monitors 5\nnote 1s &quot;&lt;/pre&gt;&lt;b&gt;&quot;</pre><img src="_images/',
         ):
             self.assertIn(part, html)
@@ -218,7 +218,7 @@ class FiguresOnly(FigureDocumentation):
         self.assertEqual([(out / url).exists() for url in re.findall(r'src="(_images[^"]+)', chapter)], [True, True])
 
     def test_latex_needs_a_converter(self) -> None:
-        warnings = (f"index.rst:{line}: WARNING: monscope: LaTeX cannot include" for line in (7, 14))
+        warnings = (f"index.rst:{line}: WARNING: monscope: LaTeX cannot include" for line in (7, 15))
         self.assertNotIn("includegraphics", self.latex(*warnings))
         converter = self.cli.with_name("rsvg-convert")
         converter.write_text('#!/bin/sh\ntest -s "$4" && echo %PDF >"$3"\n')
