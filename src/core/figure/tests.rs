@@ -285,6 +285,13 @@ fn a_link_finds_a_phase_that_another_link_reaches_after_the_end() {
 }
 
 #[test]
+fn a_button_names_the_monitor_that_it_adds() -> Result<(), DocError> {
+    let spec = parse_figure("monitors 3", &[("actions", "boot d")])?;
+    assert_eq!(action_label(&spec.actions[0], &spec.scenario, Lang::En), "Start mon.d");
+    Ok(())
+}
+
+#[test]
 fn joined_lines_are_recognized() {
     for text in [
         "monitors a b c edition modern strategy connectivity",

@@ -98,6 +98,7 @@ phrases! {
     ToolTip = "{tool} ({key}): {what}",
     TipKey = "{what} ({key})",
     UndoBoot = "start",
+    UndoBootMonitors = "start {mons}",
     UndoKill = "kill {mons}",
     UndoRestart = "restart {mons}",
     UndoPause = "pause {mons}",

@@ -76,7 +76,7 @@ actions! {
         phrases if mons.is_empty() {
             [Phrase::DidBootAll, Phrase::UndoBoot, Phrase::SetNothing]
         } else {
-            [Phrase::DidBoot, Phrase::UndoBoot, Phrase::SetNothing]
+            [Phrase::DidBoot, Phrase::UndoBootMonitors, Phrase::SetNothing]
         };
     Kill kill "{mon} [how {how}]" { how = WITH_HOST => { false }, mon = MONS => { mons } } => { Action::Kill(mons) }
         phrases [Phrase::DidKill, Phrase::UndoKill, Phrase::ToolKill];
