@@ -6,6 +6,7 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::By;
+use crate::sim::{Event, EventKind};
 use crate::text::{Lang, Phrase};
 use crate::view::note;
 use crate::view::wording::Line;
@@ -228,7 +229,12 @@ impl Clip {
             || player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now());
         let is_current = note_time >= self.0[segment_index].phase_start
             || note_index == 0 && segment_index == 0 && is_before_first_action();
-        is_current.then(|| player.scenario().note_in(note_index, lang))
+        // The phases follow one side of a partition, but the other side may detect it first.
+        let is_reaction =
+            |mark: &Event| mark.kind == EventKind::State && note_time < mark.at && mark.at <= player.now();
+        let is_detected =
+            self.0[segment_index].kind == Some(PhaseKind::Detect) && player.known_marks().iter().any(is_reaction);
+        (is_current && !is_detected).then(|| player.scenario().note_in(note_index, lang))
     }
 }
 

@@ -292,6 +292,13 @@ fn a_button_names_the_monitor_that_it_adds() -> Result<(), DocError> {
 }
 
 #[test]
+fn a_note_about_a_partition_ends_when_either_side_detects_it() {
+    let report = check("", &[("scenario", "even-split")], &[&[("data-play", "15s")], &[("data-play", "20s")]]);
+    let shows_note = report.captions.iter().flatten().map(|caption| caption.contains("none of them has detected"));
+    assert_eq!(Vec::from_iter(shows_note), [true, false]);
+}
+
+#[test]
 fn joined_lines_are_recognized() {
     for text in [
         "monitors a b c edition modern strategy connectivity",
