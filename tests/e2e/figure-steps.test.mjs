@@ -79,6 +79,15 @@ test("each link of the primer ends in the same state, in random orders with butt
     page.assertNoComplaints();
   }));
 
+test("a link is no longer current after scrubbing past its step", () =>
+  withPage(OPTIONS, async (page) => {
+    await open(page, "/docs/monscope/primer.html");
+    const { figure, steps, current, play } = findFigure(page.page, "votes");
+    await play(steps.first());
+    await figure.getByRole("slider").press("End");
+    assert.deepEqual(await current(), []);
+  }));
+
 test("Play finishes a step or plays the next, and a false claim is reported without replacing the caption", () =>
   withPage(OPTIONS, async (page) => {
     const errors = await open(page, "/examples/operations.html");

@@ -123,9 +123,9 @@ impl Controller {
         (version == script_version(&self.run)).then_some(cue)
     }
 
-    /// Returns the index of the link whose run the figure is showing.
+    /// Returns the index of the link whose run the figure is showing, unless the reader has scrubbed past its end.
     pub fn current_link(&self) -> Option<usize> {
-        self.cue().and(self.link_index.get())
+        self.cue().filter(|cue| self.run.now() <= cue.stop).and(self.link_index.get())
     }
 
     /// Replaces the links that control playback. Returns whether they have changed.
