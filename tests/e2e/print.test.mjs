@@ -32,7 +32,8 @@ test("clusters that nobody has scrolled to are on the paper, too", () =>
     await page.openFixture("host.html");
     await page.page.evaluate(() => {
       const far = `<div class="screens"></div><mon-scope scenario="minority-cut-off"></mon-scope>
-        <mon-scope>title My own\nmonitors 3</mon-scope><mon-scope scenario="sync" seed="7"></mon-scope>`;
+        <mon-scope>title My own\nmonitors 3</mon-scope><mon-scope scenario="sync" seed="7"></mon-scope>
+        <mon-scope scenario="even-split" t="25s"></mon-scope>`;
       document.body.insertAdjacentHTML("beforeend", far);
     });
     const { page: paper } = page;
@@ -42,6 +43,7 @@ test("clusters that nobody has scrolled to are on the paper, too", () =>
     await paper.getByRole("paragraph").filter({ hasText: "The lease timeout has fired on mon.d and mon.e" }).waitFor();
     await paper.getByText("leader", { exact: true }).locator("visible=true").first().waitFor();
     await paper.getByRole("heading", { name: "My own" }).waitFor();
+    await paper.getByRole("paragraph").filter({ hasText: "Timeouts have now fired on both sides" }).waitFor();
     await paper.getByText("monitors 3").waitFor();
     await paper.getByRole("heading", { name: "Too far behind to join" }).waitFor();
     await paper.evaluate(() => dispatchEvent(new Event("afterprint")));

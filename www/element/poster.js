@@ -35,6 +35,7 @@ export function wanted(host) {
   const isBare = standalone && !has("scenario") && !has("t") && !own && get("mode") !== "sandbox";
   const waits = get("notes") === "wait";
   const plays = get("autoplay") ?? (standalone && !waits ? "1" : "0");
+  const at = Number(get("t")?.replace(/ *ms$/, "").replace(/ *s$/, "e3"));
   // Who comes back finds the run that they left.
   const [entry] = performance.getEntriesByType("navigation");
   const comesBack = standalone && entry && /** @type {PerformanceNavigationTiming} */ (entry).type !== "navigate";
@@ -42,8 +43,8 @@ export function wanted(host) {
     // The bare address does without: there, the wasm is worth more.
     slug: own || has("mode") || has("seed") || comesBack || isBare ? undefined : (get("scenario") ?? "leader-dies"),
     count: Number(/^monitors +(\d+)/m.exec(own ? inlineText(host) : "")?.[1] ?? 5),
-    // Only the wasm parses a time with a unit, so its preview starts at the default time.
-    at: get("t") === null || Number.isNaN(Number(get("t"))) ? undefined : Number(get("t")),
+    // Only the wasm parses other units than s and ms, so their preview starts at the default time.
+    at: Number.isNaN(at) ? undefined : at,
     plays: !OFF.test(plays) && !has("speed"),
     skipsStartup: standalone && !has("t") && OFF.test(get("embed") ?? "0") && !OFF.test(get("autoplay") ?? "1"),
     tells: waits || isBare,
