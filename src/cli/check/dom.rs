@@ -11,7 +11,7 @@ use html5ever::{Attribute, ParseOpts, QualName};
 pub(super) type Node<'a> = NodeRef<'a, NodeData>;
 
 pub(super) enum NodeData {
-    Element { name: QualName, attributes: Vec<Attribute>, line: u64 },
+    Element { name: QualName, attributes: Vec<Attribute>, line: u64, has_duplicate_attributes: bool },
     Text(StrTendril),
     Other,
 }
@@ -112,8 +112,13 @@ impl TreeSink for Sink {
         })
     }
 
-    fn create_element(&self, name: QualName, attributes: Vec<Attribute>, _: ElementFlags) -> NodeId {
-        self.create(NodeData::Element { name, attributes, line: self.line.get() })
+    fn create_element(&self, name: QualName, attributes: Vec<Attribute>, flags: ElementFlags) -> NodeId {
+        self.create(NodeData::Element {
+            name,
+            attributes,
+            line: self.line.get(),
+            has_duplicate_attributes: flags.had_duplicate_attributes,
+        })
     }
 
     fn create_comment(&self, _: StrTendril) -> NodeId {

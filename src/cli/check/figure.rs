@@ -6,7 +6,7 @@ use monscope_core::internal::{Finding, FindingKind, LinkAttributes, check_figure
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::text::Lang;
 
-use super::dom::Node;
+use super::dom::{Node, NodeData};
 use super::fences::{FIGURE_BLOCK, SCOPE_BLOCK};
 use super::links::link_text;
 use super::markup::{CONTROL_ATTRIBUTES, Figure};
@@ -98,7 +98,11 @@ fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Pro
     let known = [&CONTROL_ATTRIBUTES[..], &["data-expect"]].concat();
     for (index, link) in links.iter().enumerate() {
         let typos = link.value().attributes().filter_map(|(name, _)| find_typo(name, &known));
-        problems.extend(typos.map(|problem| Problem { link: Some(index), ..problem }));
+        let duplicate = matches!(link.value(), NodeData::Element { has_duplicate_attributes: true, .. }).then(|| {
+            Problem::new(ProblemKind::ProbableMistake, "an attribute is repeated, and only its first value is used")
+                .help("separate actions or claims with `;`")
+        });
+        problems.extend(typos.chain(duplicate).map(|problem| Problem { link: Some(index), ..problem }));
     }
     let page = figure.attribute("page").filter(|_| figure.is_mon_figure()).and_then(|page| resolver.resolve(page));
     if page.is_some_and(|url| !matches!(url.scheme(), "http" | "https")) {
@@ -112,8 +116,9 @@ fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Pro
 }
 
 /// Browsers ignore a misspelled attribute, so a claim in it would never be tested.
-fn find_typo(name: &str, known: &[&str]) -> Option<Problem> {
-    let intended = known.iter().find(|known| known.len() > 2 && strsim::osa_distance(name, known) == 1)?;
+pub(super) fn find_typo(name: &str, known: &[&str]) -> Option<Problem> {
+    let is_similar = |known: &str| known.len() > 2 && strsim::osa_distance(name, known) == 1;
+    let intended = known.iter().find(|known| is_similar(known) || known.strip_prefix("data-") == Some(name))?;
     let message = format!("the attribute `{name}` has no effect; did you mean `{intended}`?");
     (!known.contains(&name)).then(|| Problem::new(ProblemKind::ProbableMistake, message))
 }

@@ -39,6 +39,8 @@ pub(super) struct Markup<'a> {
     pub figures: Vec<Figure<'a>>,
     /// Every element with an attribute of a figure link, even if it is not a link.
     pub links: Vec<Position<'a>>,
+    /// The other links, which may have a misspelled attribute.
+    pub plain_links: Vec<Node<'a>>,
     /// The iframes that appear to embed monscope.
     pub frames: Vec<Node<'a>>,
 }
@@ -57,6 +59,8 @@ impl<'a> Markup<'a> {
             let figure = blocks.remove(&node.id()).map(|block| block.read(position)).or_else(|| read_element(position));
             if element.attributes().any(|(name, _)| name == "data-expect" || CONTROL_ATTRIBUTES.contains(&name)) {
                 markup.links.push(position);
+            } else if element.tag() == "a" {
+                markup.plain_links.push(node);
             }
             markup.frames.extend(is_monscope_frame(element).then_some(node));
             let children = node.children().rev().filter(|child| !child.value().tag().is_empty());

@@ -68,6 +68,13 @@ fn check_html(html: &str, file: &PageFile, lang: Lang) -> PageResult {
             Err(problem) => problems.extend(problem.map(|problem| (Some(link.node.value().line()), problem))),
         }
     }
+    for link in markup.plain_links.iter().map(|link| link.value()) {
+        let id = link.attribute("href").and_then(|href| Some(href.split_once('#')?.1));
+        if id.is_some() && markup.figures.iter().any(|figure| figure.attribute("id") == id) {
+            let typos = link.attributes().filter_map(|(name, _)| figure::find_typo(name, &CONTROL_ATTRIBUTES));
+            problems.extend(typos.map(|problem| (Some(link.line()), problem)));
+        }
+    }
     for frame in markup.frames {
         problems
             .push((Some(frame.value().line()), Problem::new(ProblemKind::Unchecked, "the scenario in an <iframe>")));

@@ -52,6 +52,9 @@ fn the_status_distinguishes_false_claims_from_invalid_links() {
     assert_eq!(project.check("site", 0, &["  \"Kill it\": ", "mon.b", "1 link in 1 page: no problems"]).stderr, "");
     project.page(page("data-do='kill a' data-expect='leader c'")).check("site", 1, &[place, "1 false claim"]);
     project.page(page("data-do='kill a' data-expcet='leader c'")).check("site", 0, &["did you mean `data-expect`?"]);
+    project.page(page("data-do='kill a' expect='leader c'")).check("site", 0, &["did you mean `data-expect`?"]);
+    project.page(page("data-od='kill a'")).check("site", 0, &["did you mean `data-do`?"]);
+    project.page(page("data-do='kill a' data-do='kill b'")).check("site", 0, &["an attribute is repeated"]);
     project.page(page("data-do='kill z'")).check("site", 2, &[place, "`z` is not a monitor"]);
 
     let page: Value = serde_json::from_str(&project.check("site --format json", 2, &[]).stdout).expect("one line");
