@@ -152,7 +152,9 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
         const readOutcome = (link) => {
           const step = document.querySelector(`${link}[aria-current]:not([data-active])`);
           if (!step) return null;
-          const { cluster, shadowRoot } = document.querySelector(step.getAttribute("href"));
+          const { cluster, shadowRoot } = [...document.querySelectorAll("mon-figure")].find(
+            ({ id }) => step.getAttribute("href") === `#${id}`,
+          );
           return { at: cluster.snapshot().at_ms, caption: shadowRoot.querySelector("[role=note]").textContent };
         };
         const outcome = await until(() => page.ask(readOutcome, selector), `${action} has played`);
