@@ -8,6 +8,7 @@
 
 mod app;
 mod browser;
+mod code;
 mod controls;
 mod dialogs;
 mod editor;

@@ -14,12 +14,13 @@ use crate::{Sources, course};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The style sheets that are concatenated into `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 17] = [
+const ELEMENT_STYLES: [&str; 18] = [
     "monscope",
     "controls",
     "bar",
     "panels",
     "sequence",
+    "code",
     "prose",
     "layout",
     "phases",

@@ -3,6 +3,7 @@
 
 mod announcements;
 mod answers;
+mod code;
 mod contrast;
 mod film;
 mod inspect;

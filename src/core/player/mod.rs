@@ -6,6 +6,7 @@
 //! * [`clock`]: maps real time to virtual time.
 //! * `phases`: divides a run into election phases.
 //! * `episodes`: explains each action as a few steps and a conclusion.
+//! * `decisions`: finds the inputs that one monitor handled.
 //! * [`expectations`] and [`breakpoints`]: evaluate conditions during a run.
 //! * [`leadership`]: the history of leaders and outages.
 //! * [`api`]: the programmatic interface.
@@ -16,6 +17,7 @@ pub mod api;
 pub mod breakpoints;
 pub mod clock;
 pub(crate) mod conditions;
+mod decisions;
 pub(crate) mod episodes;
 pub mod expectations;
 pub mod history;

@@ -34,6 +34,7 @@ mod catalog;
 mod ceph;
 mod cli;
 mod clock;
+mod code;
 mod comparison;
 mod diagnosis;
 mod document;
@@ -106,6 +107,7 @@ pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
     ("history", history::ALL),
     ("peers", peers::ALL),
     ("episodes", episodes::ALL),
+    ("code", code::ALL),
 ];
 
 /// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts

@@ -9,6 +9,7 @@ mod action_text;
 pub mod announcements;
 mod caption;
 pub mod case;
+pub(crate) mod code;
 pub mod comparison;
 pub mod diagnosis;
 pub mod draw;

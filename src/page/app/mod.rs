@@ -160,7 +160,7 @@ pub fn App(props: &AppProps) -> Html {
     use_scroll_on_open(&root, ".stops", page.shows_breakpoints);
     // Scroll only on the standalone page. An embedded element that starts with one of these panels open would otherwise
     // scroll its host page.
-    use_scroll_on_open(&root, ".body", standalone && (panels::shows_sequence(&page) || shows_editor));
+    use_scroll_on_open(&root, ".body", standalone && (panels::shows_tall_panel(&page) || shows_editor));
     let width_class = use_width_class(&root);
     let initial_load_count = *use_memo((), |()| load_count);
     let last_run = initial.last_run.clone().filter(|_| load_count == initial_load_count && in_story);
@@ -197,7 +197,7 @@ pub fn App(props: &AppProps) -> Html {
             data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
             data-asks={bool_attr(is_question_open)}
             data-expanded={bool_attr(in_story && has_panels && panels::is_expanded(&page))}
-            data-sequence={bool_attr(panels::shows_sequence(&page))} data-editor={bool_attr(shows_editor)}
+            data-panel={page.tab} data-editor={bool_attr(shows_editor)}
             data-over={page.open_sheet_name()} data-stops={bool_attr(page.shows_breakpoints)}
             data-armed={bool_attr(page.tool != Tool::Select)} data-noted={bool_attr(has_notes)}
             data-blank={bool_attr(page.is_screen_blank)}

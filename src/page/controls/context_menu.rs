@@ -3,6 +3,7 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Action;
+use monscope_core::sim::EventId;
 use monscope_core::view::inspect::flight::{self, Coming};
 use monscope_core::view::menu::{self, Does, Group, Item};
 use monscope_core::view::wording::Phrase;
@@ -94,6 +95,16 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
             move || set_open(false)
         });
     }
+    use_effect_with(target, {
+        let page = page.clone();
+        move |target| {
+            if let Menu::Message(id) = *target
+                && let Ok(send_event) = id.try_into()
+            {
+                page.select_decision(EventId(send_event));
+            }
+        }
+    });
     let highlighted_message_id = match target {
         Menu::Message(id) => Some(id),
         Menu::MessageList => *hovered_message_id,

@@ -8,4 +8,4 @@ use crate::page::editor::EditorPanel;
 use crate::page::state::EDITOR_TAB;
 
 pub const PANEL: PanelEntry =
-    PanelEntry { id: EDITOR_TAB, title: Phrase::EditorTitle, shortcut_key: "3", view: |_| html! { <EditorPanel /> } };
+    PanelEntry { id: EDITOR_TAB, title: Phrase::EditorTitle, shortcut_key: "4", view: |_| html! { <EditorPanel /> } };

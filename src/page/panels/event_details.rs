@@ -1,12 +1,11 @@
-//! The causes, effects and decision steps of the selected or latest event, shown in the Why panel.
+//! The causes and effects of the selected or latest event, shown in the Why panel.
 
 use monscope_core::mon::Time;
 use monscope_core::sim::EventId;
-use monscope_core::view::why::{Cause, Head, effects, explain};
+use monscope_core::view::why::{Cause, effects, explain};
 use monscope_core::view::wording::{Phrase, tenths};
 use yew::prelude::*;
 
-use super::decision::step_details;
 use crate::page::browser::icon;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
@@ -36,7 +35,7 @@ pub fn explained_event(page: &PageHandle) -> Option<EventId> {
 
 pub fn select_event(page: &PageHandle, event: EventId) {
     page.run.go_to_event(event);
-    page.dispatch(Change::SelectEvent(Some(event)));
+    page.select_event(Some(event));
 }
 
 #[derive(PartialEq, Properties)]
@@ -92,11 +91,12 @@ pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html 
                 { icon::BACK.view() }{ page.lang.say(Phrase::EpisodeBack) }
             </button>
             { back_button(page, &jumps) }
-            <h2 class="what">{ render_heading(&why.head) }</h2>
+            <h2 class="what">{ svg::headline(&why.head) }</h2>
             <p class="moment">{ &why.when }</p>
             if !why.story.is_empty() {
                 <p class="say">{ with_terms(&why.story.text()) }</p>
             }
+            { code_button(page, why.event) }
             { render_causes(page, &why.causes, is_expanded, (on_expand, &on_jump)) }
             <section class="sect">
                 <h3>
@@ -105,12 +105,17 @@ pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html 
                 </h3>
                 <ol class="chain">{ for effects.iter().map(|effect| cause_line(page, effect, &on_jump)) }</ol>
             </section>
-            <div class="foot">
-                { step_details(why, page) }
-                { breakpoint_button(page, Some(why.event), "stop") }
-            </div>
         </div>
     }
+}
+
+fn code_button(page: &PageHandle, event: EventId) -> Option<Html> {
+    page.run.with_player(|player| player.decision_of(event).map(drop))?;
+    let onclick = page.on_single_click(move |page| {
+        page.select_decision(event);
+        page.dispatch(Change::Tab(super::code::PANEL.id));
+    });
+    Some(html! { <button type="button" class="text-button" {onclick}>{ page.lang.say(Phrase::CodeShow) }</button> })
 }
 
 /// Whether the target of the last jump is still selected.
@@ -126,25 +131,12 @@ fn back_button(page: &PageHandle, jumps: &UseStateHandle<Vec<Jump>>) -> Html {
     let onclick = page.callback(move |page, _: MouseEvent| {
         jumps.set(jumps[..jumps.len() - 1].to_vec());
         page.run.go_to(last_jump.previous_time);
-        page.dispatch(Change::SelectEvent(last_jump.previous_event));
+        page.select_event(last_jump.previous_event);
     });
     html! {
         <button type="button" class="line way-back" {onclick}>
             { icon::BACK.view() }{ Phrase::WhyReturn.with("at", tenths(last_jump.previous_time.0)).text(page.lang) }
         </button>
-    }
-}
-
-fn render_heading(heading: &Head) -> Html {
-    html! {
-        <>
-            { &heading.before }
-            if let Some((glyph, label)) = &heading.message {
-                { svg::glyph(*glyph, "16") }
-                <span class={["k-", glyph.hue].concat()}>{ label }</span>
-            }
-            { &heading.after }
-        </>
     }
 }
 

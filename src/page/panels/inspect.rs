@@ -17,7 +17,7 @@ use crate::page::state::{Change, PageHandle, use_page, use_run};
 use crate::page::widgets::{select, toggle_group};
 
 pub const PANEL: PanelEntry =
-    PanelEntry { id: "inspect", title: Phrase::InspectTitle, shortcut_key: "4", view: |_| html! { <InspectView /> } };
+    PanelEntry { id: "inspect", title: Phrase::InspectTitle, shortcut_key: "5", view: |_| html! { <InspectView /> } };
 
 const TIMER_BAR_WIDTH_PX: u32 = 132;
 
@@ -26,6 +26,17 @@ const MAX_LISTED_MESSAGES: usize = 12;
 /// Maximum cluster size for which the heat map shows numeric scores.
 pub(super) const MAX_LABELED_MONITORS: usize = 6;
 
+/// Returns the selected monitor, or else a running one that is involved in the latest event.
+pub(super) fn inspected_monitor(page: &PageHandle) -> MonId {
+    let event = explained_event(page);
+    page.run.with_player(|player| {
+        let selected_mon = page.selected_monitor();
+        let event_mon = event.and_then(|event| player.known_event(event)?.mon);
+        let event_mon = event_mon.filter(|mon| player.world().process(*mon).up);
+        selected_mon.or(event_mon).unwrap_or_else(|| first(player))
+    })
+}
+
 #[component]
 fn InspectView() -> Html {
     let page = &use_page();
@@ -33,13 +44,7 @@ fn InspectView() -> Html {
     let lang = page.lang;
     // The Ceph command whose output is shown, or `None` for the field view.
     let selected_command = use_state(|| None::<Command>);
-    let event = explained_event(page);
-    let mon = page.run.with_player(|player| {
-        let selected_mon = page.selected_monitor();
-        let event_mon = event.and_then(|event| player.known_event(event)?.mon);
-        let event_mon = event_mon.filter(|mon| player.world().process(*mon).up);
-        selected_mon.or(event_mon).unwrap_or_else(|| first(player))
-    });
+    let mon = inspected_monitor(page);
     let latest_event = page.run.with_player(|player| latest(player, mon));
     let previous_state = {
         let run = page.run.clone();

@@ -3,7 +3,7 @@
 //! Each panel's module defines a [`PanelEntry`]. Tabs, shortcuts, help and URLs are all derived from [`PANELS`].
 
 mod ceph_output;
-mod decision;
+mod code;
 mod editor;
 mod event_details;
 mod inspect;
@@ -36,7 +36,8 @@ pub struct PanelEntry {
     pub view: fn(&PageHandle) -> Html,
 }
 
-pub const PANELS: [&PanelEntry; 5] = [&why::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL];
+pub const PANELS: [&PanelEntry; 6] =
+    [&why::PANEL, &code::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL];
 
 /// Returns the value that selects this panel in the `panel` and `show` URL parameters, if there is one.
 pub fn url_panel_for_id(id: &str) -> Option<Panel> {
@@ -47,7 +48,9 @@ pub fn url_panel_for_id(id: &str) -> Option<Panel> {
 /// Returns the panels that the page currently offers.
 pub fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
     let panels = PANELS.into_iter().filter(|panel| panel.id != editor::PANEL.id || !page.run.story().is_shown());
-    panels.filter(|panel| url_panel_for_id(panel.id).map_or(page.parts.has_all(), |part| page.parts.has(part)))
+    // Why links to the code, even where `show` does not list it.
+    let is_linked = |part| part == Panel::Code && page.tab == code::PANEL.id && page.parts.has(Panel::Why);
+    panels.filter(move |panel| url_panel_for_id(panel.id).is_some_and(|part| page.parts.has(part) || is_linked(part)))
 }
 
 #[derive(PartialEq, Properties)]
@@ -103,8 +106,9 @@ fn is_closed(page: &PageHandle) -> bool {
     page.run.story().is_followed() && !is_expanded(page)
 }
 
-pub fn shows_sequence(page: &PageHandle) -> bool {
-    page.tab == sequence::PANEL.id
+/// Whether the open panel needs most of a phone's screen.
+pub fn shows_tall_panel(page: &PageHandle) -> bool {
+    [sequence::PANEL.id, code::PANEL.id].contains(&page.tab)
 }
 
 /// Returns the page's width class, and rerenders when it changes.

@@ -9,6 +9,9 @@ use crate::page::sequence::SequenceDiagram;
 pub const PANEL: PanelEntry = PanelEntry {
     id: "sequence",
     title: Phrase::SequenceTitle,
-    shortcut_key: "2",
-    view: |page| html! { <SequenceDiagram run={page.run.clone()} lang={page.lang} /> },
+    shortcut_key: "3",
+    view: |page| {
+        let on_select = page.callback(|page, event| page.select_decision(event));
+        html! { <SequenceDiagram run={page.run.clone()} lang={page.lang} {on_select} /> }
+    },
 };

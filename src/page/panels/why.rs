@@ -96,9 +96,13 @@ fn earlier_episode(page: &PageHandle, episode: &EpisodeText) -> Html {
 
 fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
     let StepText { event, at, moment, .. } = *step;
+    let on_select = page.on_single_click(move |page| {
+        page.run.pause_at(moment);
+        page.select_decision(event);
+    });
     html! {
         <li aria-current={is_latest.then_some("step")}>
-            <button type="button" onclick={page.on_single_click(move |page| page.run.pause_at(moment))}>
+            <button type="button" onclick={on_select}>
                 <span class="dim">{ page.lang.span_left(Span(at.0)) }</span>{ " " }
                 <span>{ svg::line(&step.text) }</span>
             </button>

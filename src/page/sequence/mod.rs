@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use monscope_core::internal::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds};
+use monscope_core::sim::EventId;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::Shape;
 use monscope_core::view::draw::svg::{element, tenths};
@@ -56,6 +57,9 @@ pub struct SequenceProps {
     pub lang: Lang,
     #[prop_or_default]
     pub highlight: Option<ColumnHighlight>,
+    /// Receives the event of a selected row, after the clock has moved to it.
+    #[prop_or_default]
+    pub on_select: Callback<EventId>,
 }
 
 #[component]
@@ -96,12 +100,16 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let row_rect = |(index, area): (usize, &SequenceArea)| {
         let (run, expanded_events, last_click) = (run.clone(), expanded_events.clone(), last_click.setter());
         let SequenceArea { target, is_expanded, .. } = *area;
+        let on_select = props.on_select.clone();
         let activate = Callback::from(move |()| {
             if is_expanded.is_some() {
                 expanded_events.set(&*expanded_events ^ &BTreeSet::from([target.event]));
             }
             run.set_playing(false);
             run.go_to_moment(target.at, (!target.is_gap).then_some(target.event));
+            if let Ok(event) = target.event.try_into() {
+                on_select.emit(EventId(event));
+            }
             last_click.set(Some((index, position(&run))));
         });
         let onclick = activate.reform(|_: MouseEvent| ());

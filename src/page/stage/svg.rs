@@ -3,6 +3,7 @@
 use monscope_core::mon::State;
 use monscope_core::view::Known;
 use monscope_core::view::draw::glyph::{Glyph, Paint};
+use monscope_core::view::why::Head;
 use monscope_core::view::wording::{Line, Role, Run};
 use yew::prelude::*;
 
@@ -28,6 +29,20 @@ pub fn glyph(glyph: Glyph, size: &'static str) -> Html {
     html! {
         <svg class={classes!("ig", ["m-", glyph.hue].concat())} width={size} height={size} viewBox="-10 -10 20 20"
             aria-hidden="true"><path {class} d={glyph.path} /></svg>
+    }
+}
+
+/// Renders an event's headline, with the icon of its message.
+pub fn headline(heading: &Head) -> Html {
+    html! {
+        <>
+            { &heading.before }
+            if let Some((icon, label)) = &heading.message {
+                { glyph(*icon, "16") }
+                <span class={["k-", icon.hue].concat()}>{ label }</span>
+            }
+            { &heading.after }
+        </>
     }
 }
 

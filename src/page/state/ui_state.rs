@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::case::{CaseChange, CaseState};
 use super::editor::{EDITOR_TAB, EditorHandle};
 use super::experiments::Experiment;
+use super::followed::Followed;
 
 /// The content of the text column beside the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -131,6 +132,7 @@ pub struct UiState {
     pub picked_mons: Vec<MonId>,
     pub selected: Option<MonId>,
     pub selected_event: Option<EventId>,
+    pub followed: Option<Followed>,
     /// Whether the panels and menus describe the second run of a comparison.
     pub inspects_second: bool,
     pub axis: Axis,
@@ -161,8 +163,6 @@ pub struct UiState {
     pub is_screen_blank: bool,
     /// Whether the less common tools are unfolded.
     pub shows_all_tools: bool,
-    /// Whether the Why panel lists every step of a decision.
-    pub shows_all_steps: bool,
     /// Whether the menu of the playback controls is open.
     pub shows_time_controls: bool,
     pub view: View,
@@ -182,6 +182,9 @@ pub enum Change {
     PickAll(Vec<MonId>),
     Select(Option<MonId>),
     SelectEvent(Option<EventId>),
+    Follow(Followed),
+    /// The Code tab is showing this monitor, which becomes the selected one.
+    ConfirmFollowed(MonId),
     InspectSecond(bool),
     Axis(Axis),
     ShowBreakpoints(bool),
@@ -210,7 +213,6 @@ pub enum Change {
     SetPresenting(bool),
     BlankScreen(bool),
     ShowAllTools(bool),
-    ShowAllSteps(bool),
     ShowTimeControls(bool),
     View(View),
     Search(String),
@@ -240,12 +242,18 @@ impl Reducible for UiState {
                 None => ui.picked_mons.push(mon),
             },
             Change::PickAll(mons) => ui.picked_mons = mons,
-            Change::Select(mon) => ui.selected = mon,
+            Change::Select(mon) => (ui.selected, ui.followed) = (mon, mon.map(Followed::monitor).or(ui.followed)),
+            Change::Follow(followed) => ui.followed = Some(followed),
+            Change::ConfirmFollowed(mon) => {
+                ui.selected = Some(mon);
+                ui.followed = ui.followed.filter(|followed| followed.mon == mon).or(Some(Followed::monitor(mon)));
+            }
             Change::SelectEvent(event) => ui.selected_event = event,
             Change::InspectSecond(is_second) if is_second == ui.inspects_second => {}
             // Clear the selections, because event, message and monitor ids differ between the runs.
             Change::InspectSecond(is_second) => {
                 (ui.inspects_second, ui.selected_event, ui.menu, ui.picked_mons) = (is_second, None, None, Vec::new());
+                ui.followed = None;
             }
             Change::Axis(axis) => ui.axis = axis,
             Change::ShowBreakpoints(is_shown) => ui.shows_breakpoints = is_shown,
@@ -253,7 +261,7 @@ impl Reducible for UiState {
             Change::Experiment(experiment) => (ui.experiment, ui.shows_settings, ui.menu) = (experiment, false, None),
             Change::OpenMenu(menu) => {
                 if let Menu::Monitor(mon) = menu {
-                    ui.selected = Some(mon);
+                    (ui.selected, ui.followed) = (Some(mon), Some(Followed::monitor(mon)));
                 }
                 ui.menu = Some(menu);
             }
@@ -292,7 +300,6 @@ impl Reducible for UiState {
             }
             Change::BlankScreen(is_screen_blank) => ui.is_screen_blank = is_screen_blank,
             Change::Escape => ui.apply_escape(),
-            Change::ShowAllSteps(is_shown) => ui.shows_all_steps = is_shown,
             Change::ShowAllTools(is_shown) => ui.shows_all_tools = is_shown,
             Change::ShowTimeControls(is_shown) => ui.shows_time_controls = is_shown,
             Change::View(view) => {
@@ -311,7 +318,7 @@ impl Reducible for UiState {
             Change::Search(query) => ui.query = query,
             Change::Case(change) => ui.case.apply(change),
             Change::DraftApplied { has_same_monitors } => {
-                (ui.selected_event, ui.menu) = (None, None);
+                (ui.selected_event, ui.followed, ui.menu) = (None, None, None);
                 if !has_same_monitors {
                     (ui.selected, ui.picked_mons, ui.failed_mons) = (None, Vec::new(), Vec::new());
                 }
@@ -327,7 +334,6 @@ impl Reducible for UiState {
                     axis: ui.axis,
                     shows_all_tools: ui.shows_all_tools,
                     auto_advance: ui.auto_advance,
-                    shows_all_steps: ui.shows_all_steps,
                     is_presenting: ui.is_presenting,
                     case: ui.case,
                     query: ui.query,
@@ -338,7 +344,7 @@ impl Reducible for UiState {
         // Clear the selection when entering or leaving Troubleshoot: recordings and simulations use different monitor
         // ids.
         if (ui.view == View::Troubleshoot) != (self.view == View::Troubleshoot) {
-            ui.selected = None;
+            (ui.selected, ui.followed) = (None, None);
         }
         if ui == *self { self } else { Rc::new(ui) }
     }

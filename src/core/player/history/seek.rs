@@ -5,7 +5,7 @@ use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind, World};
 
 /// The maximum number of events that a search examines. Without a limit, a search in an idle cluster would never end.
-const MAX_SEARCH_EVENTS: usize = 50_000;
+pub(in crate::player) const MAX_SEARCH_EVENTS: usize = 50_000;
 /// How far ahead a search looks, in virtual time.
 pub(in crate::player) const MAX_SEARCH_SPAN: Span = Span::from_secs(600);
 

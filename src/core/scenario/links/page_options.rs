@@ -33,6 +33,7 @@ pub enum Panel {
     Log,
     Sequence,
     Editor,
+    Code,
 }
 
 pub const PANELS: &[(&str, Panel)] = &[
@@ -43,6 +44,7 @@ pub const PANELS: &[(&str, Panel)] = &[
     ("inspect", Panel::Inspect),
     ("log", Panel::Log),
     ("sequence", Panel::Sequence),
+    ("code", Panel::Code),
     ("editor", Panel::Editor),
 ];
 

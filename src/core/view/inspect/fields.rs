@@ -26,6 +26,17 @@ pub struct Field {
     pub note: String,
 }
 
+impl Field {
+    /// Formats the value with its monitor, as in `3 (mon.d)`. An unset rank is only `none`, as in the pseudocode.
+    pub(crate) fn text(&self) -> String {
+        match self.who.as_str() {
+            "" => self.value.clone(),
+            _ if self.value == "-1" => self.who.clone(),
+            mon_name => [&self.value, " (", mon_name, ")"].concat(),
+        }
+    }
+}
+
 /// A description of how one field or timer changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
@@ -114,11 +125,7 @@ pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) ->
 
 /// Formats a changed field: `3 (mon.d) → 2 (mon.c)`.
 fn format_change(lang: Lang, old_field: &Field, new_field: &Field) -> Line {
-    let format_value = |field: &Field| match field.who.as_str() {
-        "" => field.value.clone(),
-        mon_name => [&field.value, " (", mon_name, ")"].concat(),
-    };
-    Phrase::WhyChange.with("before", format_value(old_field)).with("after", format_value(new_field)).line(lang)
+    Phrase::WhyChange.with("before", old_field.text()).with("after", new_field.text()).line(lang)
 }
 
 fn describe_timer_change(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<Story> {

@@ -9,7 +9,6 @@
 use super::BranchTextLookup;
 use super::values::EventValues;
 use crate::mon::Branch;
-use crate::mon::State;
 use crate::mon::branches::{BRANCHES, Level, Procedure, Shape};
 use crate::mon::decision::Step;
 use crate::view::wording::branches::Entry;
@@ -80,7 +79,7 @@ impl ProcedureCall<'_> {
 }
 
 /// Returns a decision list for each procedure call that made a decision, or for the first call if none did.
-pub(super) fn build_lists(values: &EventValues<'_>, branch_texts: BranchTextLookup<'_>) -> Vec<List> {
+pub(in crate::view) fn build_lists(values: &EventValues<'_>, branch_texts: BranchTextLookup<'_>) -> Vec<List> {
     let calls = group_into_calls(&values.transition.steps);
     let makes_decision = |call: &&ProcedureCall<'_>| {
         let mut branches = call.steps.iter().map(|step| step.branch);
@@ -328,7 +327,7 @@ impl<'a> ListBuilder<'a> {
             (Reached::Never, _) => Answer::None,
             _ if !has_condition => Answer::None,
             (_, None) => Answer::No,
-            (_, Some(step)) if branch.shape() == Shape::Assert && self.has_aborted_at(step) => Answer::Failed,
+            _ if branch.shape() == Shape::Assert && self.values.failed_assertion() == Some(branch) => Answer::Failed,
             _ => Answer::Yes,
         };
         let (text, effect) = match (has_condition, texts.effect.is_empty()) {
@@ -360,12 +359,6 @@ impl<'a> ListBuilder<'a> {
             }),
             _ => self.values.fill(template, step, Role::Strong),
         }
-    }
-
-    /// Whether the monitor aborted at this step.
-    fn has_aborted_at(&self, step: &Step) -> bool {
-        let last_step = self.values.transition.steps.last();
-        self.values.transition.after.state == State::Down && last_step.is_some_and(|last| std::ptr::eq(last, step))
     }
 }
 

@@ -14,6 +14,7 @@ pub(in crate::view) mod values;
 
 pub use crate::compat::narrators::{Ahead, InShort, answer};
 pub use causes::{Cause, effects};
+pub(super) use decision_list::build_lists;
 pub use decision_list::{Answer, List, Reached, Row, ids_of, label};
 
 use super::draw::glyph;
@@ -123,21 +124,14 @@ pub(crate) fn explain_with_texts(
     let transition = player.look(event.id);
     let values = transition.as_ref().map(|transition| EventValues { names, event, transition });
     let (lists, steps) = match &values {
-        Some(values) => (decision_list::build_lists(values, branch_texts), step_lines(values, branch_texts)),
+        Some(values) => (build_lists(values, branch_texts), step_lines(values, branch_texts)),
         None => (Vec::new(), Vec::new()),
     };
-    let mut description = describe_event(names, event, values.as_ref(), branch_texts);
-    if let Some(clock_note) = clocks::explain_clock_effect(names, event, transition.as_ref()) {
-        if description.text().ends_with(|last_char: char| last_char.is_ascii()) {
-            description.push(Role::Plain, " ");
-        }
-        description.append(&clock_note.line(lang));
-    }
     Some(Why {
         event: event.id,
         head: headline(names, event),
         when: describe_time(names, event),
-        story: description,
+        story: describe(names, event, values.as_ref(), branch_texts),
         lists,
         steps,
         changes: transition.as_ref().map(|transition| describe_changes(names, event, transition)),
@@ -151,7 +145,7 @@ fn message_label(lang: Lang, event: &Event) -> Option<(Glyph, String)> {
     Some((glyph::of(kind), log::message(lang, event)))
 }
 
-fn headline(names: Names<'_>, event: &Event) -> Head {
+pub(super) fn headline(names: Names<'_>, event: &Event) -> Head {
     let Names { player, lang } = names;
     let mon_name = event.mon.map(|mon| names.mon(mon)).unwrap_or_default();
     let peer_name = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
@@ -177,7 +171,7 @@ fn headline(names: Names<'_>, event: &Event) -> Head {
 }
 
 /// Describes an event's time: `at 25.479 s, 36 ms after it was sent`.
-fn describe_time(names: Names<'_>, event: &Event) -> String {
+pub(super) fn describe_time(names: Names<'_>, event: &Event) -> String {
     let lang = names.lang;
     let format_with_delay = |phrase: Phrase, cause: &Event| {
         let delay_text = lang.span_fine(event.at.since(cause.at));
@@ -189,6 +183,23 @@ fn describe_time(names: Names<'_>, event: &Event) -> String {
         (EventKind::Timer, Some(arming_event)) => format_with_delay(Phrase::WhyAfterSet, arming_event),
         _ => Phrase::WhyAt.with("at", thousandths(event.at.0)).text(lang),
     }
+}
+
+/// Describes an event, and any effect that a clock had on it.
+pub(super) fn describe(
+    names: Names<'_>,
+    event: &Event,
+    values: Option<&EventValues<'_>>,
+    branch_texts: BranchTextLookup<'_>,
+) -> Line {
+    let mut description = describe_event(names, event, values, branch_texts);
+    if let Some(clock_note) = clocks::explain_clock_effect(names, event, values.map(|values| values.transition)) {
+        if description.text().ends_with(|last_char: char| last_char.is_ascii()) {
+            description.push(Role::Plain, " ");
+        }
+        description.append(&clock_note.line(names.lang));
+    }
+    description
 }
 
 /// Describes an event by joining the texts of the branches that it took.

@@ -1,12 +1,12 @@
 //! Fills the placeholders in branch texts with the values that an event's handler compared or chose.
 
-use crate::mon::branches::{ValueInfo, ValueKind};
+use crate::mon::branches::ValueKind;
 use crate::mon::decision::{Step, Value};
 use crate::mon::message::{Body, ProbeOp};
-use crate::mon::{MonId, Monitor, Rank, RankSet, Span};
+use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span};
 use crate::scenario::Strategy;
-use crate::sim::Event;
 use crate::sim::world::Watched;
+use crate::sim::{Event, EventKind};
 use crate::view::inspect::fields::Names;
 use crate::view::wording::template::{decimal, push_decimal, push_fixed};
 use crate::view::wording::{Line, Phrase, Role, template};
@@ -89,16 +89,21 @@ impl EventValues<'_> {
     }
 
     fn find_value(&self, name: &str, step: Option<&Step>) -> Option<TypedValue> {
-        let find_in_step = |step: &Step| {
-            let named_values = step.branch.values().iter().zip(step.values);
-            named_values
-                .filter(|(info, _)| info.name == name)
-                .map(|(info, value): (&ValueInfo, i64)| (info.kind, value))
-                .next()
-        };
-        step.and_then(find_in_step)
+        step.and_then(|step| find_in_step(step, name))
             .or_else(|| self.value_before_event(name))
-            .or_else(|| self.transition.steps.iter().find_map(find_in_step))
+            .or_else(|| self.recorded(name))
+    }
+
+    /// Returns the first value with this name that the handler recorded.
+    pub(in crate::view) fn recorded(&self, name: &str) -> Option<TypedValue> {
+        self.transition.steps.iter().find_map(|step| find_in_step(step, name))
+    }
+
+    /// Returns the branch of the assertion at which the handler aborted, if it did.
+    pub(in crate::view) fn failed_assertion(&self) -> Option<Branch> {
+        let later_events = self.names.player.known_between(self.event.id.get(), u32::MAX);
+        let mut effects = later_events.iter().take_while(|event| !event.kind.is_handled());
+        effects.find(|effect| effect.kind == EventKind::Abort)?.branch()
     }
 
     /// Looks up a value in the monitor's state before the event, or in the message.
@@ -183,6 +188,11 @@ impl EventValues<'_> {
             ValueKind::Int => format_int(value),
         }
     }
+}
+
+fn find_in_step(step: &Step, name: &str) -> Option<TypedValue> {
+    let mut named_values = step.branch.values().iter().zip(step.values);
+    named_values.find(|(info, _)| info.name == name).map(|(info, value)| (info.kind, value))
 }
 
 /// Expands each `{?name}one{:}other{.}` to `one` if the value is set, and to `other` if it is not.

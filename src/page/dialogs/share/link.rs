@@ -15,7 +15,7 @@ use super::{compress, has_questions};
 use crate::page::browser::scripts;
 use crate::page::navigation::Params;
 use crate::page::panels;
-use crate::page::state::{PageHandle, RunHandle, UiState, View};
+use crate::page::state::{Followed, PageHandle, RunHandle, UiState, View};
 
 /// Returns the URL fragment that opens the run at the current playback position.
 pub fn fragment(page: &PageHandle) -> String {
@@ -71,6 +71,8 @@ pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState)
         }
         let event = options.event.and_then(NonZeroU32::new).map(EventId);
         ui.selected_event = event.filter(|event| player.event(*event).is_some());
+        let followed = ui.selected_event.and_then(|event| Followed::event(run, event));
+        ui.followed = followed.filter(|followed| ui.selected.is_none_or(|mon| mon == followed.mon));
     });
 }
 

@@ -1,7 +1,7 @@
 //! Stepping through a run, and looping a section of it.
 
 use monscope_core::mon::Time;
-use monscope_core::sim::EventId;
+use monscope_core::sim::{Event, EventId};
 use monscope_core::view::{Direction, Stride};
 
 use super::{RunHandle, reschedule_frames};
@@ -11,6 +11,13 @@ impl RunHandle {
     pub fn go_to_event(&self, id: EventId) {
         self.pause_for_step();
         self.player_mut().go_to_event(id);
+        self.0.after_seek();
+    }
+
+    /// Pauses right after a decision, which may not have been played yet.
+    pub fn go_to_decision(&self, decision: &Event) {
+        self.pause_for_step();
+        self.player_mut().go_to_moment(decision.at, Some(decision.id.get()));
         self.0.after_seek();
     }
 

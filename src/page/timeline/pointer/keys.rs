@@ -4,7 +4,7 @@ use monscope_core::view::{Direction, Stride};
 use web_sys::KeyboardEvent;
 
 use super::TimelineController;
-use crate::page::state::Change;
+use crate::page::state::{Change, PageHandle};
 use crate::page::timeline::canvas::TimelineRenderer;
 
 /// A key press pans the view by this fraction of its width.
@@ -40,7 +40,7 @@ impl TimelineController {
             "Enter" if !run.is_recorded() => {
                 let last_event = run.with_player(|player| player.events().last().map(|event| event.id));
                 self.ui.borrow().dispatch(Change::InspectSecond(run.is_second()));
-                self.ui.borrow().dispatch(Change::SelectEvent(last_event));
+                PageHandle::new(run, &self.ui.borrow()).select_event(last_event);
             }
             _ => return false,
         }

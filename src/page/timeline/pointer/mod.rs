@@ -26,7 +26,7 @@ use super::marker::Marker;
 use super::pinch::PinchTracker;
 use crate::page::browser::{SizeObserver, listen, set_position};
 use crate::page::stage::canvas::Canvas;
-use crate::page::state::{Axis, Change, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
+use crate::page::state::{Axis, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
 
 /// The distance at which a press becomes a drag instead of a click.
 const DRAG_THRESHOLD_PX: f32 = 4.0;
@@ -332,7 +332,7 @@ impl TimelineController {
         if let Some(event) = event.filter(|event| !is_retained(event.get())) {
             self.run.go_to_event(event);
         }
-        self.ui.borrow().dispatch(Change::SelectEvent(event));
+        PageHandle::new(&self.run, &self.ui.borrow()).select_event(event);
     }
 
     fn end_gesture(&self) {

@@ -1,0 +1,246 @@
+//! Evaluates the expressions of the pseudocode. Variables start with their values before the event.
+
+use std::cmp::Ordering;
+
+use crate::mon::elector::modern::Owner;
+use crate::mon::message::{Body, ElectionOp, ProbeOp};
+use crate::mon::tracker::{ConnectionTracker, Real};
+use crate::mon::{MonMap, Rank, RankSet, Span};
+use crate::view::why::values::EventValues;
+use crate::view::wording::template::{decimal, push_fixed};
+
+const LITERALS: [&str; 7] = ["true", "false", "none", "probing", "electing", "leader", "peon"];
+/// An operator comes before the shorter ones that it contains.
+const OPERATORS: [&str; 11] =
+    [" is not ", " is ", " not in ", " in ", " beats ", " == ", " ≠ ", " < ", " ≤ ", " > ", " ≥ "];
+/// Enough decimal places to tell any two total scores apart.
+const MAX_SCORE_DIGITS: u32 = 17;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Value<'a> {
+    Number(u64),
+    Word(&'static str),
+    Ranks(RankSet),
+    Duration(Span),
+    Score(Real),
+    Tracker(&'a ConnectionTracker),
+}
+
+impl Value<'_> {
+    pub(super) const fn from_bool(flag: bool) -> Self {
+        Self::Word(if flag { "true" } else { "false" })
+    }
+
+    fn from_rank(rank: Option<Rank>) -> Self {
+        rank.map_or(Self::Word("none"), |rank| Self::Number(rank.0.into()))
+    }
+
+    pub(super) fn rank(self) -> Option<Rank> {
+        if let Self::Number(number) = self { number.try_into().ok().map(Rank) } else { None }
+    }
+}
+
+pub(super) struct Variables<'a> {
+    pub(super) event: EventValues<'a>,
+    pub(super) monmap: &'a MonMap,
+    /// The assignments so far, in order.
+    pub(super) assigned: Vec<(String, Value<'a>)>,
+}
+
+impl<'a> Variables<'a> {
+    pub(super) fn new(event: EventValues<'a>) -> Self {
+        Self { event, monmap: &event.transition.before.monmap, assigned: Vec::new() }
+    }
+
+    /// Returns whether a comparison holds, and its text with the values filled in. Returns `None` for prose.
+    pub(super) fn compare(&self, comparison: &str) -> Option<(bool, String)> {
+        let (operator, (left, right)) = OPERATORS.iter().find_map(|it| Some((*it, comparison.split_once(it)?)))?;
+        let left = self.get(left)?;
+        if operator.starts_with(" is") {
+            let has_property = |property| match left {
+                Value::Number(number) => property == "set" || property == ["even", "odd"][number as usize % 2],
+                Value::Ranks(ranks) => property == "empty" && ranks.is_empty(),
+                _ => self.format(left) == property,
+            };
+            return Some((right.split(" or ").any(has_property) == (operator == " is "), self.format(left)));
+        }
+        if operator != " beats " {
+            return self.compare_values(left, operator, self.get(right)?);
+        }
+        let (rival, tracker) = right.split_once(" by ").map_or((right, None), |(rival, by)| (rival, Some(by)));
+        let rival = self.get(rival)?;
+        let (score, rival_score) = (self.score(left, tracker)?, self.score(rival, tracker)?);
+        if score != rival_score {
+            return self.compare_values(score, " > ", rival_score);
+        }
+        let (holds, ranks) = self.compare_values(left, " < ", rival)?;
+        Some((holds, [self.compare_values(score, " == ", rival_score)?.1, ranks].join(", ")))
+    }
+
+    fn compare_values(&self, left: Value<'a>, operator: &str, right: Value<'a>) -> Option<(bool, String)> {
+        let (order, texts) = match (left, right) {
+            (Value::Score(left), Value::Score(right)) => (left.partial_cmp(&right), format_scores(&[left, right])),
+            (Value::Number(left), Value::Number(right)) => {
+                (Some(left.cmp(&right)), vec![decimal(left), decimal(right)])
+            }
+            _ => ((left == right).then_some(Ordering::Equal), vec![self.format(left), self.format(right)]),
+        };
+        let holds = match (operator.trim(), right) {
+            (membership, Value::Ranks(ranks)) => ranks.contains(left.rank()?) == (membership == "in"),
+            ("==", _) => order == Some(Ordering::Equal),
+            ("≠", _) => order != Some(Ordering::Equal),
+            ("<", _) => order?.is_lt(),
+            ("≤", _) => order?.is_le(),
+            (">", _) => order?.is_gt(),
+            _ => order?.is_ge(),
+        };
+        Some((holds, texts.join(operator)))
+    }
+
+    pub(super) fn format(&self, value: Value<'_>) -> String {
+        match value {
+            Value::Number(number) => decimal(number),
+            Value::Word(word) => word.into(),
+            Value::Ranks(ranks) => format!("{{{ranks}}}"),
+            Value::Duration(span) => self.event.names.lang.span_fine(span),
+            Value::Score(_) | Value::Tracker(_) => String::new(),
+        }
+    }
+
+    /// Evaluates a literal, a variable, a sum or `score(rank)`.
+    pub(super) fn get(&self, term: &str) -> Option<Value<'a>> {
+        if let Some((left, right)) = term.split_once(" + ") {
+            return match (self.get(left)?, self.get(right)?) {
+                (Value::Number(left), Value::Number(right)) => Some(Value::Number(left.checked_add(right)?)),
+                (Value::Duration(left), Value::Duration(right)) => Some(Value::Duration(left + right)),
+                _ => None,
+            };
+        }
+        if let Some(rank) = term.strip_prefix("score(") {
+            return self.score(self.get(rank.strip_suffix(')')?)?, None);
+        }
+        let literal = LITERALS.into_iter().find(|literal| *literal == term).map(Value::Word);
+        literal
+            .or_else(|| term.parse().ok().map(Value::Number))
+            .or_else(|| Some(self.assigned.iter().rfind(|(name, _)| name == term)?.1))
+            .or_else(|| self.message_field(term))
+            .or_else(|| self.monitor_field(term))
+    }
+
+    /// Returns a monitor's total in `tracker`. The default is its score in this round, which is -1 if it may not lead.
+    fn score(&self, rank: Value<'a>, tracker: Option<&str>) -> Option<Value<'a>> {
+        let disallowed = self.event.transition.before.elector.modern()?.disallowed;
+        if tracker.is_none() && rank.rank().is_some_and(|rank| disallowed.contains(rank)) {
+            return Some(Value::Score(Real::DISALLOWED));
+        }
+        let Value::Tracker(tracker) = self.get(tracker.unwrap_or("stable_peer_tracker"))? else { return None };
+        Some(Value::Score(tracker.total(rank.rank()).0))
+    }
+
+    fn monitor_field(&self, name: &str) -> Option<Value<'a>> {
+        let monitor = &self.event.transition.before;
+        let (elector, options) = (&monitor.elector, &monitor.options);
+        Some(match name {
+            "{}" => Value::Ranks(RankSet::EMPTY),
+            "1s" => Value::Duration(Span::from_secs(1)),
+            "state" => Value::Word(monitor.state.name()),
+            "rank" => Value::from_rank(monitor.rank),
+            "newrank" => Value::from_rank(self.monmap.rank_of_addr(monitor.addr)),
+            "peers" => Value::Ranks(self.monmap.others(None)),
+            "quorum" => Value::Ranks(monitor.quorum),
+            "has_ever_joined" => Value::from_bool(monitor.has_ever_joined),
+            "epoch" => Value::Number(elector.epoch().into()),
+            "store.epoch" => Value::Number(monitor.store.election_epoch.into()),
+            "participating" => Value::from_bool(elector.participating()),
+            "electing_me" => Value::from_bool(elector.electing_me()),
+            "leader_acked" => Value::from_rank(elector.leader_acked()),
+            "acked_me" => Value::Ranks(elector.voters()),
+            "acked_me.size" => match self.get("acked_me")? {
+                Value::Ranks(ranks) => Value::Number(ranks.len() as u64),
+                _ => return None,
+            },
+            "outside_quorum.size" => self.recorded_number("alive")?,
+            "majority" => Value::Number(self.monmap.majority() as u64),
+            "monmap.size" => Value::Number(self.monmap.len() as u64),
+            "monmap.epoch" => Value::Number(self.monmap.epoch.into()),
+            "min_mon_release" => Value::Number(self.monmap.rules.min_release.0.into()),
+            "version" => Value::Number(monitor.store.paxos.last_committed),
+            "sync_floor" => Value::Number(monitor.sync_floor),
+            "max_join_drift" => Value::Number(options.paxos_max_join_drift),
+            "mon_election_timeout" => Value::Duration(options.mon_election_timeout),
+            "mon_probe_timeout" => Value::Duration(options.mon_probe_timeout),
+            _ => return self.modern_field(elector.modern()?, name),
+        })
+    }
+
+    fn modern_field(&self, elector: &'a Owner, name: &str) -> Option<Value<'a>> {
+        // `dispatch` merges the sender's scores before any handler reads them.
+        let live_tracker = &self.event.transition.after.elector.modern()?.logic.peer_tracker;
+        let logic = &elector.logic;
+        Some(match name {
+            "strategy" => Value::Word(logic.strategy.name()),
+            "release" => Value::Number(elector.release.0.into()),
+            "disallowed" => Value::Ranks(elector.disallowed),
+            "last_election_winner" => Value::from_rank(logic.last_election_winner),
+            "last_voted_for" => Value::from_rank(logic.last_voted_for),
+            "peer_tracker" => Value::Tracker(live_tracker),
+            "stable_peer_tracker" => Value::Tracker(logic.stable_tracker.as_ref().unwrap_or(live_tracker)),
+            "leader_peer_tracker" => Value::Tracker(logic.leader_tracker.as_ref()?),
+            "ignore_propose_margin" => Value::Score(logic.ignore_propose_margin),
+            "best_scorer" => self.recorded_number(name)?,
+            "its_lead" => Value::Score(Real::of(self.event.recorded("ahead")?.1 as f64 / 1e9)),
+            _ => return None,
+        })
+    }
+
+    fn message_field(&self, name: &str) -> Option<Value<'a>> {
+        Some(match self.event.transition.said.as_ref()? {
+            Body::Election(election) => match (name, &election.op) {
+                // The sender takes its rank from its own monmap.
+                ("from", _) => self.recorded_number(name).or_else(|| {
+                    let sender = self.event.names.player.world().monitor(self.event.event.peer?);
+                    Some(Value::from_rank(election.monmap.rank_of_addr(sender.addr)))
+                })?,
+                ("msg.op", _) => Value::Word(self.event.event.message?.name()),
+                ("msg.epoch", _) => Value::Number(election.epoch.into()),
+                ("msg.monmap.epoch", _) => Value::Number(election.monmap.epoch.into()),
+                ("msg.strategy", _) => Value::Word(election.scoring.as_ref()?.strategy.name()),
+                ("msg.mon_release", _) => Value::Number(election.scoring.as_ref()?.release.0.into()),
+                ("msg.quorum", ElectionOp::Victory { quorum, .. }) => Value::Ranks(*quorum),
+                _ => return None,
+            },
+            Body::Probe(probe) => match (name, &probe.op) {
+                ("msg.op", ProbeOp::Probe { .. }) => Value::Word("probe"),
+                ("msg.op", ProbeOp::Reply { .. }) => Value::Word("reply"),
+                ("msg.op", ProbeOp::MissingFeatures) => Value::Word("missing_features"),
+                ("msg.quorum", ProbeOp::Reply { quorum, .. }) => Value::Ranks(*quorum),
+                ("msg.first_version", ProbeOp::Reply { first_committed, .. }) => Value::Number(*first_committed),
+                ("msg.last_version", ProbeOp::Reply { last_committed, .. }) => Value::Number(*last_committed),
+                _ => return None,
+            },
+            _ => return None,
+        })
+    }
+
+    fn recorded_number(&self, name: &str) -> Option<Value<'a>> {
+        self.event.recorded(name)?.1.try_into().ok().map(Value::Number)
+    }
+}
+
+/// Formats scores with as many decimal places as are needed to tell the different ones apart.
+pub(crate) fn format_scores(scores: &[Real]) -> Vec<String> {
+    // Scaling by a power of two is exact, and avoids the size of the standard library's float formatting.
+    let round = |score: &Real, digits| {
+        let scaled = (score.get().abs() * (1_u64 << 57) as f64) as u64;
+        (*score < Real::ZERO, ((u128::from(scaled) * 10_u128.pow(digits) + (1 << 56)) >> 57) as u64)
+    };
+    let are_distinct =
+        |digits| scores.iter().all(|a| scores.iter().all(|b| a == b || round(a, digits) != round(b, digits)));
+    let digits = (2..MAX_SCORE_DIGITS).find(|digits| are_distinct(*digits)).unwrap_or(MAX_SCORE_DIGITS);
+    let format = |(is_negative, units)| {
+        let mut text = String::from(if is_negative { "-" } else { "" });
+        push_fixed(&mut text, units, digits);
+        text
+    };
+    scores.iter().map(|score| format(round(score, digits))).collect()
+}

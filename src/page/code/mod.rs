@@ -1,0 +1,149 @@
+//! A monitor's decision as pseudocode, for both the Code tab and figures.
+
+mod listing;
+
+use monscope_core::internal::{CodeFunction, DecisionCode, Listings};
+use monscope_core::mon::MonId;
+use monscope_core::sim::{Event, EventId};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::inspect::fields::{Names, Story};
+use yew::prelude::*;
+
+use super::browser::icon;
+use super::stage::svg;
+use super::state::{RunHandle, use_run};
+use super::widgets::icon_button;
+pub use listing::Listing;
+
+#[derive(PartialEq, Properties)]
+pub struct DecisionProps {
+    pub run: RunHandle,
+    pub mon: MonId,
+    pub event: Option<EventId>,
+    pub listings: &'static Listings,
+    pub lang: Lang,
+    /// The function to show instead of the deciding one, if the decision called it.
+    #[prop_or_default]
+    pub function: Option<AttrValue>,
+}
+
+#[component]
+pub fn DecisionView(props: &DecisionProps) -> Html {
+    let &DecisionProps { ref run, mon, event, listings, lang, ref function } = props;
+    let history = use_run(run, |run| (run.revision().loads, run.revision().history));
+    let decision = use_memo((event, history, lang), |_| {
+        run.with_player(|player| DecisionCode::new(listings, player, event?, lang))
+    });
+    let Some(decision) = &*decision else {
+        return html! { <p class="decision dim">{ about_monitor(Phrase::CodeNoDecision, run, mon, lang) }</p> };
+    };
+    let render_function = |(index, root): (usize, &CodeFunction)| {
+        html! { <CallStack key={format!("{event:?} {index}")} root={root.clone()} function={function.clone()} {lang} /> }
+    };
+    html! {
+        <div class="decision">
+            <p class="decision-head">{ svg::headline(&decision.head) }</p>
+            <p class="decision-context"><span>{ &decision.when }</span>{ " " }<span>{ &decision.ranks }</span></p>
+            <div>{ for decision.functions.iter().enumerate().map(render_function) }</div>
+            <p class="decision-reason">{ svg::line(&decision.sentence) }</p>
+            { variable_table(&decision.variables) }
+        </div>
+    }
+}
+
+pub fn variable_table(variables: &[Story]) -> Html {
+    let render_row = |row: &Story| html! { <div><dt>{ row.name }</dt><dd>{ svg::line(&row.words) }</dd></div> };
+    html! { <dl class="variables">{ for variables.iter().map(render_row) }</dl> }
+}
+
+fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: Lang) -> String {
+    phrase.with("mon", run.with_player(|player| Names { player, lang }.mon(mon))).text(lang)
+}
+
+#[derive(PartialEq, Properties)]
+struct CallStackProps {
+    root: CodeFunction,
+    function: Option<AttrValue>,
+    lang: Lang,
+}
+
+/// Shows the function that decided, with buttons for its callers.
+#[component]
+fn CallStack(CallStackProps { root, function, lang }: &CallStackProps) -> Html {
+    let stack = root.call_stack(function.as_deref()).or_else(|| root.call_stack(None)).unwrap_or_else(|| vec![root]);
+    let chosen_depth = use_state(|| usize::MAX);
+    let shown_depth = (*chosen_depth).min(stack.len() - 1);
+    let render_frame = |(depth, function): (usize, &&CodeFunction)| {
+        let (chosen_depth, is_shown) = (chosen_depth.setter(), depth == shown_depth);
+        html! {
+            <button type="button" aria-pressed={is_shown.to_string()} onclick={move |_| chosen_depth.set(depth)}>
+                { if is_shown { &function.signature } else { function.name() } }
+            </button>
+        }
+    };
+    html! {
+        <>
+            <p class="call-stack" role="group" aria-label={lang.say(Phrase::CodeCallStack)}>
+                if stack.len() > 1 {
+                    { for stack.iter().enumerate().map(render_frame) }
+                } else {
+                    <b>{ &root.signature }</b>
+                }
+                if root.is_pseudocode { <small>{ lang.say(Phrase::CodePseudocode) }</small> }
+            </p>
+            <Listing key={shown_depth} function={stack[shown_depth].clone()} lang={*lang} />
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct DecisionButtonsProps {
+    pub run: RunHandle,
+    pub mon: MonId,
+    /// The decision that is shown.
+    pub event: Option<EventId>,
+    pub lang: Lang,
+    /// Moves the clock to a decision. Returns `false` if the decision is out of range.
+    pub on_step: Callback<Event, bool>,
+}
+
+/// Renders "Previous decision" and "Next decision", and a status line that says where they led.
+#[component]
+pub fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
+    let &DecisionButtonsProps { ref run, mon, event, lang, ref on_step } = props;
+    let position = (mon, event, use_run(run, |run| run.revision().history));
+    let failure = use_state(|| None);
+    let announcement = use_state(String::new);
+    let step = |is_forward: bool| {
+        let (run, on_step, failure, announcement) =
+            (run.clone(), on_step.clone(), failure.setter(), announcement.setter());
+        Callback::from(move |_: MouseEvent| {
+            let target = run.with_player(|player| match is_forward {
+                true => player.decision_after(mon, event),
+                false => player.decision_before(mon, event?),
+            });
+            match target.filter(|target| on_step.emit(*target)) {
+                Some(target) => {
+                    announcement.set(run.with_player(|player| DecisionCode::summary(player, &target, lang)))
+                }
+                None => {
+                    failure.set(Some((position, if is_forward { Phrase::CodeNoNext } else { Phrase::CodeNoPrevious })))
+                }
+            }
+        })
+    };
+    html! {
+        <>
+            <span class="decision-buttons">
+                { icon_button(icon::BACK, lang.say(Phrase::CodePrevious), step(false)) }
+                <button type="button" class="line" onclick={step(true)}>{ lang.say(Phrase::CodeNext) }</button>
+            </span>
+            <p class="decision-status" aria-live="polite">
+                if let Some((_, phrase)) = failure.filter(|(at, _)| *at == position) {
+                    { about_monitor(phrase, run, mon, lang) }
+                }
+                <small>{ &*announcement }</small>
+            </p>
+        </>
+    }
+}

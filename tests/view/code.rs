@@ -1,0 +1,289 @@
+//! The pseudocode agrees with the simulator, and each comparison that it displays is true as displayed.
+
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+use monscope_core::internal::{CodeFunction, CodeLine, DecisionCode, Listings};
+use monscope_core::mon::branches::{BRANCHES, Procedure};
+use monscope_core::mon::{Branch, Edition, Kind, MonId, Time};
+use monscope_core::player::Player;
+use monscope_core::scenario::{self, gallery};
+use monscope_core::sim::{Event, EventKind};
+use monscope_core::text::Lang;
+use monscope_test_support::dice::Dice;
+use monscope_test_support::transcript;
+
+const FAILOVER: &str = "monitors 5\nlatency 40ms\nat 10s kill a";
+
+fn play(text: &str, seconds: u64) -> Player {
+    let mut player = Player::new(scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")));
+    player.advance_to(Time::from_ms(seconds * 1000));
+    player
+}
+
+fn explain(player: &Player, event: &Event) -> DecisionCode {
+    DecisionCode::new(Listings::embedded(), player, event.id, Lang::En).expect("a decision")
+}
+
+fn last_event(player: &Player, mon: u8, branch: Branch) -> &Event {
+    let is_match = |event: &&Event| event.mon == Some(MonId(mon)) && event.branches().any(|it| it == branch);
+    player.events().iter().rfind(is_match).expect("the monitor took the branch")
+}
+
+/// Returns the lines of a function and of its callees, in the order in which they finish.
+fn all_lines(function: &CodeFunction) -> Vec<&CodeLine> {
+    function.lines.iter().flat_map(|line| line.callee.iter().flat_map(all_lines).chain([line])).collect()
+}
+
+/// Evaluates a comparison from its text alone, as a reader would.
+fn evaluate_displayed(line: &CodeLine) -> bool {
+    let code = if line.action.starts_with("assert") { &line.action } else { line.condition.trim_end_matches(':') };
+    if let Some((_, property)) = code.split_once(" is ") {
+        let holds = property.trim_start_matches("not ").split(" or ").any(|property| match property {
+            "even" => line.values.ends_with(['0', '2', '4', '6', '8']),
+            "odd" => line.values.ends_with(['1', '3', '5', '7', '9']),
+            "set" => line.values != "none",
+            "empty" => line.values == "{}",
+            word => line.values == word,
+        });
+        return holds != property.starts_with("not ");
+    }
+    // Both sides have the same number of decimal places.
+    let number = |text: &str| text.replace('.', "").parse::<i128>().expect("a number");
+    line.values.split(", ").all(|comparison| match comparison.split([' ', '{', '}']).collect::<Vec<_>>()[..] {
+        [left, "==", right] => left == right,
+        [left, "≠", right] => left != right,
+        [left, "<", right] => number(left) < number(right),
+        [left, "≤", right] => number(left) <= number(right),
+        [left, ">", right] => number(left) > number(right),
+        [left, "≥", right] => number(left) >= number(right),
+        [left, "in", ref members @ ..] => members.contains(&left),
+        [left, "not", "in", ref members @ ..] => !members.contains(&left),
+        _ => panic!("cannot read `{comparison}`"),
+    })
+}
+
+/// Checks one decision against the simulator, and returns the marked branches.
+fn check_decision(player: &Player, event: &Event) -> Vec<Branch> {
+    let (decision, transition) = (explain(player, event), player.look(event.id).expect("a handled event"));
+    let context = || format!("{event:?}\n{}", player.scenario().to_text());
+    let functions: Vec<_> = decision.functions.iter().filter(|function| function.is_pseudocode).collect();
+    let lines: Vec<_> = functions.iter().copied().flat_map(all_lines).collect();
+
+    let mut marked: Vec<_> = lines.iter().filter(|line| line.is_taken).flat_map(|line| line.branches.clone()).collect();
+    let mut recorded: Vec<_> = transition.steps.iter().map(|step| step.branch).collect();
+    recorded.retain(|branch| Listings::embedded().covers(branch.procedure()));
+    marked.sort();
+    recorded.sort();
+    assert_eq!(marked, recorded, "{}", context());
+    let has_committed_monmap = event.branches().any(|branch| branch == Branch::MonMonmap);
+    assert!(functions.len() <= 1 || has_committed_monmap, "a call is missing: {}", context());
+
+    for line in lines.iter().filter(|line| line.answer.is_some()) {
+        if line.values.is_empty() {
+            assert!(!line.condition.contains(['<', '>', '≤', '≥', '=', '≠']), "{line:?} has no values");
+        } else {
+            assert_eq!(Some(evaluate_displayed(line)), line.answer, "{line:?}\n{}", context());
+        }
+    }
+    if let Some(line) = lines.iter().rfind(|line| line.is_taken && line.action == "epoch = e") {
+        assert_eq!(line.result, transition.after.elector.epoch().to_string(), "{}", context());
+    }
+    let later_events = player.known_between(event.id.get(), event.id.get() + 200);
+    let effects: Vec<_> = later_events.iter().take_while(|it| !it.kind.is_handled()).collect();
+    for send in effects.iter().filter(|it| it.kind == EventKind::Send && it.cause == Some(event.id)) {
+        if let Some(kind @ (Kind::Propose | Kind::Ack | Kind::Victory)) = send.message {
+            let label = format!("{} {} → ", kind.name(), send.message_epoch);
+            let peer = &player.scenario().monitors[send.peer.expect("a receiver").index()].name;
+            let mut receivers = lines.iter().filter_map(|line| line.result.strip_prefix(&label));
+            assert!(receivers.any(|names| names.split([' ', '.']).any(|name| name == peer)), "{label}{}", context());
+        }
+    }
+    let has_failed_line = decision.functions.iter().flat_map(all_lines).any(|line| line.has_failed);
+    assert_eq!(has_failed_line, effects.iter().any(|it| it.kind == EventKind::Abort), "{}", context());
+    marked
+}
+
+/// Checks each monitor's first decision with each path and state.
+fn check_run(player: &Player) -> Vec<Branch> {
+    let mut seen = BTreeSet::new();
+    let events = player.events().iter().filter(|it| it.kind.is_handled());
+    let events = events.filter(|it| seen.insert((it.mon, it.path, it.state_before.name(), it.state.name())));
+    events.flat_map(|event| check_decision(player, event)).collect()
+}
+
+fn random_scenario(seed: u64) -> String {
+    let mut dice = Dice::new(seed);
+    let count = 3 + dice.below(4);
+    let mut text = format!("monitors {count}\nseed {seed}\nlatency 5ms..{}ms\n", dice.one(&[20, 300, 3000]));
+    text += [
+        "",
+        "edition modern\n",
+        "edition modern\nstrategy disallow\ndisallowed 0 2\n",
+        "edition modern\nstrategy connectivity\n",
+        "edition modern\nstrategy connectivity\ndisallowed 1\n",
+    ][seed as usize % 5];
+    text += dice.one(&["", "session messenger\n", "session lossy\nloss 0.1\nduplicate 0.1\n"]);
+    for step in 1..10 {
+        let (mon, offset) = (dice.below(count), 1 + dice.below(count - 1));
+        let action = dice.one(&[
+            "kill X",
+            "restart X",
+            "restart X",
+            "pause X",
+            "resume X",
+            "quorum exit X",
+            "quorum enter X",
+            "cut X - Y",
+            "cut X -> Y",
+            "heal",
+            "wipe X",
+            "remove X",
+            "commit 20",
+        ]);
+        let action = action.replace('X', &mon.to_string()).replace('Y', &((mon + offset) % count).to_string());
+        writeln!(text, "at {}ms {action}", step * 8000 + dice.below(8000)).expect("a string");
+    }
+    text
+}
+
+#[test]
+fn every_branch_of_a_covered_procedure_has_a_line() {
+    use Procedure::*;
+    let listings = Listings::embedded();
+    let required = [
+        Exit,
+        Enter,
+        Bootstrap,
+        ProbeTimer,
+        ProbeGate,
+        ProbeProbe,
+        ProbeReply,
+        Gate,
+        Gate4,
+        Dispatch,
+        Start,
+        AStart,
+        Propose,
+        B3,
+        AProp,
+        APrefix,
+        AClassic,
+        ADisallow,
+        AConn,
+        Defer,
+        ADefer,
+        Ack,
+        B5,
+        AAck,
+        NakOldPeer,
+        Nak,
+        B7,
+        Expire,
+        AEnd,
+        Victory,
+        AVic,
+        B4,
+        VictoryClaim,
+        AClaim,
+        B6,
+        WinStandalone,
+        WinElection,
+        LoseElection,
+    ];
+    assert_eq!(required.into_iter().find(|procedure| !listings.covers(*procedure)), None);
+    let functions = [Edition::Luminous, Edition::Modern].into_iter().flat_map(|edition| listings.functions(edition));
+    let listed: BTreeSet<_> = functions.flat_map(CodeFunction::branches).collect();
+    assert_eq!(BRANCHES.iter().find(|it| listings.covers(it.procedure()) && !listed.contains(it)), None);
+}
+
+#[test]
+fn listings_agree_with_random_runs() {
+    let marked: BTreeSet<_> = (0..150).flat_map(|seed| check_run(&play(&random_scenario(seed), 100))).collect();
+    for branch in [Branch::Propose5a, Branch::AClassic2b, Branch::ADisallow3, Branch::AConn2, Branch::AConn7b1] {
+        assert!(marked.contains(&branch), "no run took {}", branch.id());
+    }
+}
+
+#[test]
+fn listings_agree_with_the_written_scenarios() {
+    let mut marked: BTreeSet<_> = gallery::GALLERY.iter().flat_map(|entry| check_run(&play(entry.text, 90))).collect();
+    for story in transcript::files().iter().flat_map(|file| transcript::read(file)) {
+        marked.extend(check_run(&story.play(|_, _| {})));
+    }
+    for branch in [Branch::HandleNak3, Branch::Dispatch6, Branch::Reply7, Branch::Boot10] {
+        assert!(marked.contains(&branch), "no run took {}", branch.id());
+    }
+}
+
+#[test]
+fn deferral_shows_its_path_values_and_variables() {
+    let player = play(FAILOVER, 20);
+    let decision = explain(&player, last_event(&player, 2, Branch::Propose7a));
+    let stack = decision.functions[0].call_stack(None).expect("a deciding line");
+    assert_eq!(stack.iter().map(|it| it.name()).collect::<Vec<_>>(), ["_ms_dispatch", "dispatch", "handle_propose"]);
+    let lines = stack[2].lines.iter().filter(|line| line.is_reached && !line.is_routine);
+    let print =
+        |it: &CodeLine| format!("{}{} [{}{}] {}", it.condition, it.action, it.values, it.result, it.is_deciding);
+    assert_eq!(
+        lines.map(print).collect::<Vec<_>>(),
+        [
+            "else if msg.epoch > epoch: [5 > 5] false",
+            "else if msg.epoch < epoch: [5 < 5] false",
+            "if rank < from: [2 < 1] false",
+            "else if leader_acked is none [none] true",
+            "defer(from) [ack 5 → mon.b] true",
+        ]
+    );
+    assert_eq!(decision.ranks, "rank = 2 (mon.c), from = 1 (mon.b)");
+    let variables: Vec<_> = decision.variables.iter().map(|it| format!("{} {}", it.name, it.words.text())).collect();
+    assert_eq!(
+        variables[..4],
+        ["epoch 5", "electing_me true → false", "acked_me {2} → {}", "leader_acked none → 1 (mon.b)"]
+    );
+    assert_eq!(decision.functions[0].call_stack(Some("defer")).map(|stack| stack.len()), Some(4));
+    assert_eq!(decision.functions[0].call_stack(Some("start")), None);
+}
+
+#[test]
+fn procedure_without_a_listing_shows_its_texts() {
+    let player = play(FAILOVER, 20);
+    let decision = explain(&player, last_event(&player, 2, Branch::LeaseTimeout));
+    let functions: Vec<_> = decision.functions.iter().map(|it| (it.name(), it.is_pseudocode)).collect();
+    assert_eq!(functions, [("lease_timeout", false), ("bootstrap", true)]);
+}
+
+#[test]
+fn listing_that_contradicts_the_recorded_path_is_not_shown() {
+    let text = include_str!("../../src/core/view/code/listings.txt").replace("if rank < from:", "if rank > from:");
+    let player = play(FAILOVER, 20);
+    let event = last_event(&player, 2, Branch::Propose7a).id;
+    let decision = DecisionCode::new(&Listings::parse(&text), &player, event, Lang::En).expect("a decision");
+    let functions: Vec<_> = decision.functions.iter().map(|it| (it.name(), it.is_pseudocode)).collect();
+    assert_eq!(functions, [("handle_propose", false)]);
+}
+
+#[test]
+fn stepping_visits_the_same_decisions_in_both_directions_and_skips_routine_traffic() {
+    let (mut player, mon) = (play(&format!("edition modern\n{FAILOVER}"), 0), MonId(2));
+    let mut visited = vec![player.latest_decision(mon).expect("the boot")];
+    while let Some(next) = player.decision_after(mon, visited.last().copied()) {
+        assert!(!matches!(next.message, Some(Kind::Lease | Kind::Ping)));
+        player.go_to_moment(next.at, Some(next.id.get()));
+        assert_eq!(player.latest_decision(mon), Some(next.id));
+        visited.push(next.id);
+    }
+    assert!((24_000_000..26_000_000).contains(&player.now().0), "the last decision ends the failover");
+    while let Some(event) = visited.pop() {
+        assert_eq!(player.decision_before(mon, event).map(|it| it.id), visited.last().copied());
+    }
+}
+
+#[test]
+fn actions_and_messages_lead_to_their_decision() {
+    let player = play("monitors 3\nat 10s quorum exit a", 10);
+    for kind in [EventKind::User, EventKind::Send] {
+        let event = player.events().iter().rfind(|event| event.kind == kind).expect("an event");
+        assert_eq!(player.decision_of(event.id), Some(last_event(&player, 0, Branch::Exit1)));
+    }
+}
