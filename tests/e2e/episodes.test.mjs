@@ -63,7 +63,7 @@ test("Next plays to each step, a double click counts twice, and a step can be re
     await why(page).getByRole("button", { name: steps[2].text }).click();
     await expectStep(2);
     await page.button("Show the details").click();
-    await why(page).getByText("Every step").waitFor();
+    await why(page).getByText("Show the code").waitFor();
     await page.button("Play").click();
     await page.expectVisible(why(page).getByRole("heading", { name: rest.title }));
     page.assertNoComplaints();

@@ -87,14 +87,14 @@ for (const viewport of [LAPTOP, { width: 360, height: 740 }, { width: 740, heigh
     }));
 }
 
-test("branch ids appear only under Every step", () =>
+test("branch ids appear only in the Code tab", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=19470&autoplay=0");
     const branchId = /\b[A-Z]{3,}-[A-Z\d]/;
     for (const name of ["Inspect", "Log", "Why"]) {
       assert.doesNotMatch(await (await page.panel(name)).innerText(), branchId, name);
     }
-    await (await page.eventDetails()).getByText("Every step").click();
+    await page.panel("Code");
     await page.region.getByRole("tabpanel").getByText(branchId).first().waitFor();
   }));
 

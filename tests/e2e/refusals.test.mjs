@@ -10,7 +10,7 @@ for (const route of ["Add", "Stop here next time"]) {
   test(`the 21st breakpoint is refused: ${route}`, () =>
     withPage({}, async (page) => {
       await page.open("?scenario=leader-dies&seed=21&t=24600&autoplay=0");
-      await page.eventDetails();
+      await page.panel("Code");
       await page.button("Time controls").click();
       await page.button("Stop when …").click();
       const field = page.region.getByRole("combobox", { name: "Stop when …" });

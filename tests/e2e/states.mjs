@@ -28,9 +28,9 @@ export const STATES = [
     enter: (page) => page.button("Continue").waitFor(),
   },
   {
-    name: "every step of a decision",
+    name: "the code of a decision, with a call expanded",
     part: ".panel",
-    enter: async (page) => (await page.eventDetails()).getByText("Every step").click(),
+    enter: async (page) => (await page.panel("Code")).getByRole("button", { name: "defer(from)" }).click(),
   },
   { name: "what a monitor knows", part: ".panel", enter: (page) => page.panel("Inspect") },
   {
@@ -154,8 +154,7 @@ export const STATES = [
     name: "the reference",
     part: "dialog",
     enter: async (page) => {
-      await (await page.eventDetails()).getByText("Every step").click();
-      const ids = (await page.panel("Why")).getByRole("button", { name: "in the election reference" });
+      const ids = (await page.panel("Code")).getByRole("button", { name: "in the election reference" });
       await ids.first().press("Enter");
     },
   },

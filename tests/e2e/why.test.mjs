@@ -14,11 +14,10 @@ const lines = (page) => panel(page, "Log").getByRole("listbox", { name: "Log" })
 const selectedLine = (page) => lines(page).and(page.region.getByRole("option", { selected: true }));
 const clock = (page) => page.region.getByRole("status", { name: "Virtual time" });
 
-/** The rows of the decision list, as a person reads them who opens it. */
-async function rows(page, procedure) {
-  const every = panel(page, "Why").getByRole("group").filter({ hasText: "Every step" });
-  if ((await every.getAttribute("open")) === null) await every.getByText("Every step").click();
-  const list = panel(page, "Why").getByRole("list", { name: procedure });
+/** Opens the code of the event that Why explains, and returns the lines of a function. */
+async function rows(page, signature) {
+  await page.button("Show the code").click();
+  const list = panel(page, "Code").getByRole("list", { name: signature });
   await list.waitFor();
   return list.getByRole("listitem").allInnerTexts();
 }
@@ -31,7 +30,7 @@ async function choose(page, text) {
   await lines(page).filter({ hasText: text }).first().click();
 }
 
-test("Why says who leads and why, what happened last, because of what, and every step", () =>
+test("Why says who leads and why, what happened last, because of what, and links to the code", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
     const why = panel(page, "Why");
@@ -44,13 +43,13 @@ test("Why says who leads and why, what happened last, because of what, and every
     const outcome = await why.locator(".say").innerText();
     assert.match(outcome, /mon\.b has won the election, and mon\.e becomes its peon in epoch 6\./);
     assert.equal(await why.getByText("Elector::handle_victory").count(), 0, "the tests come only when asked for");
-    const said = await rows(page, "HANDLE-VICTORY");
-    await why.getByText("Elector::handle_victory").waitFor();
-    assert.equal(said.length, 8);
-    assert.match(said[0], /1\s+sender's rank 1 < my rank 4\s+yes/);
-    assert.match(said[3], /message epoch 6 ≠ my epoch 5 \+ 1\s+no/);
-    assert.match(said[4], /message epoch = my epoch \+ 1\s+yes\s+→ adopt epoch 6\s+HVIC-5/);
-    await why.getByText("electing → peon").waitFor();
+    const said = await rows(page, "Elector::handle_victory");
+    assert.equal(said.length, 10);
+    assert.match(said[0], /2 routine checks\s+passed/);
+    assert.match(said[2], /if msg\.epoch ≠ epoch \+ 1:\s+6 ≠ 6 · no/);
+    assert.match(said[6], /bump_epoch\(msg\.epoch\)\s+e = 6/);
+    await panel(page, "Code").getByText("electing → peon").waitFor();
+    await page.button("What led to this").click();
     await why.getByRole("button", { name: /the scenario killed mon\.a/ }).waitFor();
     page.assertNoComplaints();
   }));
@@ -63,15 +62,13 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
     assert.match(await selectedLine(page).innerText(), /propose 5 from b/);
     await tab(page, "Why").click();
     await panel(page, "Why").getByRole("heading", { name: "mon.c received propose 5 from mon.b" }).waitFor();
-    const said = await rows(page, "HANDLE-PROPOSE");
-    assert.match(said.at(-2), /7a\s+I have not deferred to a candidate with a lower rank than the sender\s+yes/);
-    assert.match(said.at(-1), /7b\s+I have deferred to a candidate with a lower rank than the sender\s+–/);
+    const said = await rows(page, "Elector::handle_propose");
+    assert.match(said.at(-2), /defer\(from\)\s+ack 5 → mon\.b/);
+    assert.match(said.at(-1), /else: return\s+not run/);
+    await tab(page, "Why").click();
     await panel(page, "Why").getByRole("button", { name: /no lease for/ }).first().click();
     await panel(page, "Why").getByRole("heading", { name: "mon.b: no lease for 10 s" }).waitFor();
     assert.match(await clock(page).textContent(), /^19\.34/);
-    const step = panel(page, "Why").getByRole("list", { name: "LEASE-TIMEOUT" }).getByRole("listitem");
-    assert.match(await step.innerText(), /no new lease from mon\.a: probe again\s+LEASE-TIMEOUT/);
-    assert.ok((await step.boundingBox()).height < 36, "a decision of one step stands in one line");
     await page.button("Back to 19.5 s").click();
     await panel(page, "Why").getByRole("heading", { name: "mon.c received propose 5 from mon.b" }).waitFor();
     assert.match(await clock(page).textContent(), /^19\.46/);
@@ -83,18 +80,18 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
 test("an id leads to its entry in the reference, and back", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
-    await (await page.eventDetails()).getByText("Every step").click();
-    await panel(page, "Why").getByRole("button", { name: "See HVIC-4 in the election reference" }).click();
+    await page.panel("Code");
+    await panel(page, "Code").getByRole("button", { name: "See HVIC-5 in the election reference" }).click();
     const reference = page.region.getByRole("dialog", { name: "How the election works" });
     await reference.waitFor();
     const entry = reference.locator(".here");
-    assert.match(await entry.innerText(), /^HVIC-4\s+The victory message is not for the next epoch/);
+    assert.match(await entry.innerText(), /^HVIC-5\s+The victory message is for the next epoch/);
     assert.ok((await entry.boundingBox()).y < 860, "it stands in sight");
     const close = await reference.getByRole("button", { name: "Close" }).boundingBox();
     assert.ok(close.y > 0 && close.y < 100, "the way out stands in sight, too");
     await page.page.keyboard.press("Escape");
     await reference.waitFor({ state: "detached" });
-    await panel(page, "Why").getByRole("button", { name: "See HVIC-4 in the election reference" }).click();
+    await panel(page, "Code").getByRole("button", { name: "See HVIC-5 in the election reference" }).click();
     await reference.waitFor();
     await page.page.mouse.click(40, 400);
     await reference.waitFor({ state: "detached" });
@@ -119,8 +116,7 @@ test("the log is filtered by kind, monitor and branch", () =>
     const decisions = said.filter((text) => !/you:|script:/.test(text));
     assert.ok(decisions.length > 0);
     await lines(page).filter({ hasNotText: /you:|script:/ }).first().click();
-    await tab(page, "Why").click();
-    assert.ok((await rows(page, "HANDLE-PROPOSE")).some((row) => row.includes("PROPOSE-7")));
+    await (await page.panel("Code")).getByRole("button", { name: /See PROPOSE-7/ }).waitFor();
     for (const line of decisions) assert.match(line, /propose/);
     page.assertNoComplaints();
   }));
@@ -232,7 +228,7 @@ test("What if uses the moment on screen", () =>
 test("what happened can stop the run when it happens again", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
-    await (await page.eventDetails()).getByRole("button", { name: "Stop here next time" }).click();
+    await (await page.panel("Code")).getByRole("button", { name: "Stop here next time" }).click();
     await page.region.getByText("branch HVIC-5 mon 4", { exact: true }).waitFor();
     page.assertNoComplaints();
   }));
@@ -240,10 +236,10 @@ test("what happened can stop the run when it happens again", () =>
 test("on a phone each panel gets 300 px, and nothing scrolls sideways", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open(LEADER_DIES);
-    await (await page.eventDetails()).getByText("Every step").click();
+    await page.eventDetails();
     assert.ok((await panel(page, "Why").boundingBox()).height >= 300);
     assert.equal(await page.overhang(), 0);
-    for (const name of ["Inspect", "Log", "Sequence"]) {
+    for (const name of ["Code", "Inspect", "Log", "Sequence"]) {
       await tab(page, name).click();
       assert.equal(await page.overhang(), 0);
     }

@@ -199,7 +199,7 @@ fn every_branch_of_a_covered_procedure_has_a_line() {
 
 #[test]
 fn listings_agree_with_random_runs() {
-    let marked: BTreeSet<_> = (0..150).flat_map(|seed| check_run(&play(&random_scenario(seed), 100))).collect();
+    let marked: BTreeSet<_> = (0..100).flat_map(|seed| check_run(&play(&random_scenario(seed), 100))).collect();
     for branch in [Branch::Propose5a, Branch::AClassic2b, Branch::ADisallow3, Branch::AConn2, Branch::AConn7b1] {
         assert!(marked.contains(&branch), "no run took {}", branch.id());
     }

@@ -163,7 +163,7 @@ fn a_rank_of_nobody_is_told_as_such() {
     let (_, changes) = explain(&player, &victory).changes.expect("it was handled");
     let leader = changes.iter().find(|change| change.name == "leader");
     let told = leader.map(|change| change.words.text());
-    assert_eq!(told.as_deref(), Some("-1 (none) → 0 (mon.a)"));
+    assert_eq!(told.as_deref(), Some("none → 0 (mon.a)"));
 }
 
 #[test]

@@ -17,6 +17,12 @@ macro_rules! retired_phrases {
 }
 
 retired_phrases! {
+    WhyChanged = "What changed in {mon}",
+    WhyElse = "everything else unchanged",
+    WhyUnchanged = "nothing",
+    WhySteps = "Every step",
+    WhyNever = "–",
+    WhyFailed = "failed",
     NavStories = "Stories",
     CourseIntro = "Predict what the monitors will do, then watch the simulation to check your answer.",
     StoryBrowse = "Browse stories",

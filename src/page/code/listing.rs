@@ -12,8 +12,14 @@ pub struct ListingProps {
 
 #[component]
 pub fn Listing(ListingProps { function, lang }: &ListingProps) -> Html {
-    // The line indices of the open calls and the open groups of checks.
-    let (open_calls, open_checks) = (use_state(Vec::new), use_state(Vec::new));
+    // Both hold line indices. A call starts open if part of the decision was made inside it.
+    let open_checks = use_state(Vec::new);
+    let open_calls = use_state(|| {
+        let has_decided = |callee: &CodeFunction| callee.lines.iter().any(|line| line.is_deciding);
+        let is_open =
+            |index: &usize| has_decided(function) && function.lines[*index].callee.as_ref().is_some_and(has_decided);
+        (0..function.lines.len()).filter(is_open).collect::<Vec<_>>()
+    });
     let has_run = function.lines.iter().any(|line| line.is_reached);
     let (mut rows, mut index, mut follows_fold) = (Vec::new(), 0, false);
     for group in function.lines.chunk_by(|a, b| a.is_routine == b.is_routine) {
@@ -73,7 +79,8 @@ fn line_content(line: &CodeLine, omitted_keyword: &str, has_run: bool, lang: Lan
     html! {
         <>
             <span {title}>
-                { line.condition.strip_prefix(omitted_keyword).unwrap_or(&line.condition) }{ " " }
+                { line.condition.strip_prefix(omitted_keyword).unwrap_or(&line.condition) }
+                if !line.condition.is_empty() { { " " } }
                 <span class={(!line.is_taken).then_some("skipped")}>{ &line.action }</span>
             </span>
             { " " }

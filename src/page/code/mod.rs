@@ -67,7 +67,7 @@ struct CallStackProps {
     lang: Lang,
 }
 
-/// Shows the function that decided, with buttons for its callers.
+/// Shows the function that decided, with a button for its caller.
 #[component]
 fn CallStack(CallStackProps { root, function, lang }: &CallStackProps) -> Html {
     let stack = root.call_stack(function.as_deref()).or_else(|| root.call_stack(None)).unwrap_or_else(|| vec![root]);
@@ -76,7 +76,8 @@ fn CallStack(CallStackProps { root, function, lang }: &CallStackProps) -> Html {
     let render_frame = |(depth, function): (usize, &&CodeFunction)| {
         let (chosen_depth, is_shown) = (chosen_depth.setter(), depth == shown_depth);
         html! {
-            <button type="button" aria-pressed={is_shown.to_string()} onclick={move |_| chosen_depth.set(depth)}>
+            <button key={depth} type="button" aria-pressed={is_shown.to_string()}
+                onclick={move |_| chosen_depth.set(depth)}>
                 { if is_shown { &function.signature } else { function.name() } }
             </button>
         }
@@ -85,7 +86,7 @@ fn CallStack(CallStackProps { root, function, lang }: &CallStackProps) -> Html {
         <>
             <p class="call-stack" role="group" aria-label={lang.say(Phrase::CodeCallStack)}>
                 if stack.len() > 1 {
-                    { for stack.iter().enumerate().map(render_frame) }
+                    { for stack.iter().enumerate().skip(shown_depth.saturating_sub(1)).map(render_frame) }
                 } else {
                     <b>{ &root.signature }</b>
                 }

@@ -150,7 +150,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
                     onkeydown={Callback::from(on_tab_list_key)}>
                     { for panels.iter().map(render_tab) }
                 </div>
-                if in_story && !is_summary && page.parts.has(Panel::Why) {
+                if in_story && !is_summary && (page.parts.has(Panel::Why) || page.tab == code::PANEL.id) {
                     <span class="fold">
                         { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse),
                             page.on_click(Change::CollapseWhy)) }

@@ -24,6 +24,10 @@ pub(super) fn run(listings: &Listings, event: EventValues<'_>) -> Option<Vec<Cod
     while let Some(&next) = interpreter.pending.first() {
         let owner = listings.functions(edition).find(|function| function.branches().any(|branch| branch == next))?;
         let mut function = listings.function(edition, entry_name.take().unwrap_or(owner.name()))?;
+        if function.name() == "start" {
+            // Only the commit of a new monmap enters here.
+            interpreter.variables.monmap = &event.transition.after.monmap;
+        }
         let pending_count = interpreter.pending.len();
         interpreter.run_function(&mut function)?;
         if interpreter.pending.len() == pending_count {
