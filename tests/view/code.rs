@@ -254,6 +254,16 @@ fn procedure_without_a_listing_shows_its_texts() {
 }
 
 #[test]
+fn failed_assertion_in_paxos_is_shown_and_explained() {
+    let player = play(&random_scenario(144), 100);
+    let abort = last_event(&player, 0, Branch::HandleBegin2);
+    let decision = explain(&player, player.decision_of(abort.id).expect("the input that aborted"));
+    let failed_line = decision.functions.iter().flat_map(all_lines).find(|line| line.has_failed);
+    assert_eq!(failed_line.expect("a failed line").branches, [Branch::HandleBegin2]);
+    assert_eq!(decision.sentence.text(), "One of Ceph's assertions fails, so the process of mon.a aborts.");
+}
+
+#[test]
 fn listing_that_contradicts_the_recorded_path_is_not_shown() {
     let text = include_str!("../../src/core/view/code/listings.txt").replace("if rank < from:", "if rank > from:");
     let player = play(FAILOVER, 20);

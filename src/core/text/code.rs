@@ -18,5 +18,6 @@ phrases! {
     CodeChecks = "{n} routine checks",
     CodePassed = "passed",
     CodeNotRun = "not run",
+    CodeAborted = "One of Ceph's assertions fails, so the process of {mon} aborts.",
     CodeAssertionFailed = "assertion failed",
 }

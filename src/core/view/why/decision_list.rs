@@ -83,7 +83,7 @@ pub(in crate::view) fn build_lists(values: &EventValues<'_>, branch_texts: Branc
     let calls = group_into_calls(&values.transition.steps);
     let makes_decision = |call: &&ProcedureCall<'_>| {
         let mut branches = call.steps.iter().map(|step| step.branch);
-        branches.any(|branch| branch.level() == Level::Choice)
+        branches.any(|branch| branch.level() == Level::Choice || values.failed_assertion() == Some(branch))
     };
     let mut shown_calls: Vec<&ProcedureCall<'_>> = calls.iter().filter(makes_decision).collect();
     if shown_calls.is_empty() {
@@ -324,10 +324,10 @@ impl<'a> ListBuilder<'a> {
     fn build_row(&self, branch: Branch, label: String, texts: &Entry<'_>, step: Option<&Step>, status: Reached) -> Row {
         let has_condition = !texts.test.is_empty();
         let answer = match (status, step) {
+            _ if self.values.failed_assertion() == Some(branch) => Answer::Failed,
             (Reached::Never, _) => Answer::None,
             _ if !has_condition => Answer::None,
             (_, None) => Answer::No,
-            _ if branch.shape() == Shape::Assert && self.values.failed_assertion() == Some(branch) => Answer::Failed,
             _ => Answer::Yes,
         };
         let (text, effect) = match (has_condition, texts.effect.is_empty()) {

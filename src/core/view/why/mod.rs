@@ -212,6 +212,9 @@ fn describe_event(
     let Some(values) = values else {
         return describe_loss(names, event);
     };
+    if values.failed_assertion().is_some() {
+        return Phrase::CodeAborted.with("mon", names.mon(values.transition.before.id)).line(names.lang);
+    }
     let mut description = Line::default();
     let mut seen_branches: Vec<Branch> = Vec::new();
     for step in &values.transition.steps {
