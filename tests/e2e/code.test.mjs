@@ -61,7 +61,7 @@ test("stepping past either end says so, and leaves the clock alone", () =>
 test("a step of Why, a sequence row, a message and a monitor each select their decision", () =>
   withPage(LAPTOP, async (page) => {
     await page.open(link(30000));
-    await (await page.panel("Why")).getByRole("button", { name: /mon\.b wins/ }).click();
+    await (await page.panel("Why")).getByRole("button", { name: /declared victory/ }).click();
     await (await page.panel("Code")).getByRole("list", { name: "Elector::expire" }).waitFor();
 
     await (await page.panel("Sequence")).getByRole("button", { name: /ack 5 from mon\.d to mon\.b/ }).click();
@@ -80,13 +80,13 @@ test("a step of Why, a sequence row, a message and a monitor each select their d
 
 test("the tab keeps following its monitor during playback, up to a breakpoint", () =>
   withPage({}, async (page) => {
-    await page.open(link(11000, "monitors 3\nat 10s quorum enter c\nat 12s quorum enter c"));
-    while (!(await headline(page).innerText()).includes("quorum enter")) await page.button("Previous decision").click();
+    await page.open(link(9000, "monitors 3\nat 10s quorum enter c\nat 12s quorum enter c"));
+    await page.button("Next decision").click();
     await page.button("Stop here next time").click();
     await page.button("Play").click();
     await code(page).getByText("at 12.000 s").waitFor();
     await page.button("Play").waitFor();
-    await expectDecision(page, /^mon\.c.*quorum enter/);
+    await expectDecision(page, /^mon\.c: rejoins the quorum/);
     page.assertNoComplaints();
   }));
 
@@ -98,11 +98,12 @@ for (const [name, search] of [
   test(`each function of a failover fits on a laptop's screen: ${name}`, () =>
     withPage(LAPTOP, async (page) => {
       await page.open(search);
-      do {
+      for (let step = 0; !(await headline(page).innerText()).includes("victory"); step++) {
+        assert.ok(step < 30, "the victory message arrives");
         await page.button("Next decision").click();
         const { y, height } = await code(page).getByRole("list").last().boundingBox();
         const panel = await code(page).boundingBox();
         assert.ok(y + height <= Math.min(768, panel.y + panel.height), await headline(page).innerText());
-      } while (!(await headline(page).innerText()).includes("victory"));
+      }
     }));
 }

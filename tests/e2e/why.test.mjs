@@ -80,7 +80,8 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
 test("an id leads to its entry in the reference, and back", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
-    await page.panel("Code");
+    await page.eventDetails();
+    await page.button("Show the code").click();
     await panel(page, "Code").getByRole("button", { name: "See HVIC-5 in the election reference" }).click();
     const reference = page.region.getByRole("dialog", { name: "How the election works" });
     await reference.waitFor();
@@ -125,7 +126,7 @@ test("the log is read by keyboard: up, Enter, and Why says it", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
     await tab(page, "Why").focus();
-    for (let i = 0; i < 4; i += 1) await page.page.keyboard.press("ArrowRight");
+    for (let i = 0; i < 5; i += 1) await page.page.keyboard.press("ArrowRight");
     const list = panel(page, "Log").getByRole("listbox", { name: "Log" });
     await list.focus();
     const before = await clock(page).textContent();
@@ -228,7 +229,9 @@ test("What if uses the moment on screen", () =>
 test("what happened can stop the run when it happens again", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
-    await (await page.panel("Code")).getByRole("button", { name: "Stop here next time" }).click();
+    await page.eventDetails();
+    await page.button("Show the code").click();
+    await page.button("Stop here next time").click();
     await page.region.getByText("branch HVIC-5 mon 4", { exact: true }).waitFor();
     page.assertNoComplaints();
   }));

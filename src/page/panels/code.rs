@@ -11,11 +11,11 @@ use super::PanelEntry;
 use super::event_details::breakpoint_button;
 use super::inspect::inspected_monitor;
 use crate::page::code::{DecisionButtons, DecisionView};
-use crate::page::state::{Change, Dialog, PageHandle, UpdateRate, use_page, use_run_at};
+use crate::page::state::{CODE_TAB, Change, Dialog, PageHandle, UpdateRate, use_page, use_run_at};
 use crate::page::widgets::select;
 
 pub const PANEL: PanelEntry =
-    PanelEntry { id: "code", title: Phrase::CodeTitle, shortcut_key: "2", view: |_| html! { <CodeView /> } };
+    PanelEntry { id: CODE_TAB, title: Phrase::CodeTitle, shortcut_key: "2", view: |_| html! { <CodeView /> } };
 
 /// Returns the monitor to follow and its decision. A selected decision lasts until the clock moves.
 fn current_decision(page: &PageHandle) -> (MonId, Option<EventId>) {

@@ -18,7 +18,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::state::{Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, use_page, use_run};
+use super::state::{CODE_TAB, Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, use_page, use_run};
 use super::widgets::{Tooltip, is_repeated_click, position_popup};
 use partition::PartitionButtons;
 use pointer::{PointerHandler, use_pointer_handler};
@@ -46,7 +46,7 @@ pub fn Stage(props: &StageProps) -> Html {
         let (ring, lang) = (ring.clone(), ui.lang);
         let highlights = Highlights {
             selected_mon: ui.selected,
-            mentioned_mon: prose::step_monitor(run),
+            mentioned_mon: if ui.tab == CODE_TAB { ui.selected } else { prose::step_monitor(run) },
             picked_mons: ui.picked_mons.clone(),
         };
         use_effect(move || ring.set_highlights(highlights, lang));

@@ -5,6 +5,8 @@ use monscope_core::sim::EventId;
 
 use super::{Change, PageHandle, RunHandle};
 
+pub const CODE_TAB: &str = "code";
+
 #[derive(Clone, Copy, PartialEq)]
 pub struct Followed {
     pub mon: MonId,

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 pub use editor::{EDITOR_TAB, EditorHandle};
 pub use experiments::Experiment;
-pub use followed::Followed;
+pub use followed::{CODE_TAB, Followed};
 pub use run::{PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
 pub use sandbox::{SANDBOX_START, sandbox_scenario};
 pub use ui_state::{Axis, Change, Dialog, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts};

@@ -8,13 +8,13 @@ use super::{CodeFunction, CodeLine, Listings};
 use crate::mon::branches::Level;
 use crate::mon::message::Body;
 use crate::mon::{Branch, RankSet};
-use crate::view::why::values::EventValues;
 
 /// Returns the marked functions that the event entered. There are several if Paxos calls back into the election.
-pub(super) fn run(listings: &Listings, event: EventValues<'_>) -> Option<Vec<CodeFunction>> {
+pub(super) fn run(listings: &Listings, variables: Variables<'_>) -> Option<Vec<CodeFunction>> {
+    let event = variables.event;
     let (edition, steps) = (event.transition.before.edition, &event.transition.steps);
     let pending = steps.iter().map(|step| step.branch).filter(|branch| listings.covers(branch.procedure())).collect();
-    let mut interpreter = Interpreter { variables: Variables::new(event), pending, has_ended: false };
+    let mut interpreter = Interpreter { variables, pending, has_ended: false };
     let mut entry_name = match event.transition.said {
         Some(Body::Election(_)) => Some("_ms_dispatch"),
         Some(Body::Probe(_)) => Some("handle_probe"),

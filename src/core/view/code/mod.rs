@@ -110,7 +110,8 @@ impl DecisionCode {
         let values = EventValues { names, event, transition };
         let branch_texts = &|branch| lang.branch(branch);
 
-        let mut functions = interpreter::run(listings, values).unwrap_or_default();
+        let variables = Variables::new(values);
+        let mut functions = interpreter::run(listings, variables.clone()).unwrap_or_default();
         let has_listing = !functions.is_empty();
         let lists = why::build_lists(&values, branch_texts).into_iter();
         let texts =
@@ -124,7 +125,7 @@ impl DecisionCode {
         };
 
         let describe_rank = |(name, mon): (&str, Option<_>)| {
-            let rank = Variables::new(values).get(name)?.rank().filter(|_| has_listing)?;
+            let rank = variables.get(name)?.rank().filter(|_| has_listing)?;
             Some(format!("{name} = {} ({})", rank.0, names.mon(mon?)))
         };
         let ranks: Vec<_> = [("rank", event.mon), ("from", event.peer)].into_iter().filter_map(describe_rank).collect();

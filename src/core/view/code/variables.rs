@@ -40,6 +40,7 @@ impl Value<'_> {
     }
 }
 
+#[derive(Clone)]
 pub(super) struct Variables<'a> {
     pub(super) event: EventValues<'a>,
     pub(super) monmap: &'a MonMap,
@@ -49,7 +50,9 @@ pub(super) struct Variables<'a> {
 
 impl<'a> Variables<'a> {
     pub(super) fn new(event: EventValues<'a>) -> Self {
-        Self { event, monmap: &event.transition.before.monmap, assigned: Vec::new() }
+        let assigned =
+            sender_rank(event).map(|rank| ("from".into(), Value::Number(rank.0.into()))).into_iter().collect();
+        Self { event, monmap: &event.transition.before.monmap, assigned }
     }
 
     /// Returns whether a comparison holds, and its text with the values filled in. Returns `None` for prose.
@@ -196,11 +199,6 @@ impl<'a> Variables<'a> {
     fn message_field(&self, name: &str) -> Option<Value<'a>> {
         Some(match self.event.transition.said.as_ref()? {
             Body::Election(election) => match (name, &election.op) {
-                // The sender takes its rank from its own monmap.
-                ("from", _) => self.recorded_number(name).or_else(|| {
-                    let sender = self.event.names.player.world().monitor(self.event.event.peer?);
-                    Some(Value::from_rank(election.monmap.rank_of_addr(sender.addr)))
-                })?,
                 ("msg.op", _) => Value::Word(self.event.event.message?.name()),
                 ("msg.epoch", _) => Value::Number(election.epoch.into()),
                 ("msg.monmap.epoch", _) => Value::Number(election.monmap.epoch.into()),
@@ -224,6 +222,16 @@ impl<'a> Variables<'a> {
 
     fn recorded_number(&self, name: &str) -> Option<Value<'a>> {
         self.event.recorded(name)?.1.try_into().ok().map(Value::Number)
+    }
+}
+
+/// Returns the rank that the sender of an election message used, which can differ from its rank in either monmap.
+fn sender_rank(event: EventValues<'_>) -> Option<Rank> {
+    let Some(Body::Election(_)) = event.transition.said else { return None };
+    let player = event.names.player;
+    match event.recorded("from") {
+        Some((_, rank)) => rank.try_into().ok().map(Rank),
+        None => player.look(player.decision_of(event.event.cause?)?.id)?.before.rank,
     }
 }
 
