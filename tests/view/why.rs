@@ -7,7 +7,7 @@ use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{self, Edition, Scenario, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::view::why::{self, Answer, Reached, Row, Why};
-use monscope_core::view::wording::Lang;
+use monscope_core::view::wording::{Lang, Phrase};
 
 fn playing(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
     let mut scenario = written(name);
@@ -214,14 +214,14 @@ fn every_event_of_the_gallery_can_be_explained() {
                 }
                 let why = why::explain(&player, event.id, Lang::En).expect("it has happened");
                 check(&why, event, entry.slug);
-                check_values(&why, entry.slug);
+                check_values(&why, event, entry.slug);
             }
         }
     }
 }
 
 /// Whatever was tested or done is told with all its values; what was not has no holes where they would stand.
-fn check_values(why: &Why, name: &str) {
+fn check_values(why: &Why, event: &Event, name: &str) {
     let holds = |template: &str, text: &str| {
         let said = print(why);
         assert!(fits(template, text), "{name}: {template:?} became {text:?} in\n{said}");
@@ -251,7 +251,13 @@ fn check_values(why: &Why, name: &str) {
             told.push(step.branch);
         }
     }
-    let stories: Vec<&str> = told.iter().map(|it| Lang::En.branch(*it).story).collect();
+    let stories: Vec<&str> = if why.steps.iter().any(|step| matches!(step.branch, Branch::Start1 | Branch::AStart1)) {
+        vec![Lang::En.template(Phrase::CodeNotParticipating)]
+    } else if event.kind == EventKind::Boot && told.is_empty() {
+        vec![Lang::En.template(Phrase::CodeStarted)]
+    } else {
+        told.iter().map(|it| Lang::En.branch(*it).story).collect()
+    };
     // A sentence about clocks may follow those of the branches.
     let (template, story) = (stories.join(" "), why.story.text());
     let has_clock_sentence = story.contains("clock") && fits(format!("{template} {{clocks}}").trim_start(), &story);

@@ -18,6 +18,9 @@ phrases! {
     CodeChecks = "{n} routine checks",
     CodePassed = "passed",
     CodeNotRun = "not run",
+    CodeNotParticipating = "{mon} would start an election now, but after “quorum exit” it is not participating, so it \
+        sends no proposal.",
+    CodeStarted = "{mon} has started. It does not know whether there is a quorum, so it probes the other monitors.",
     CodeAborted = "One of Ceph's assertions fails, so the process of {mon} aborts.",
     CodeAssertionFailed = "assertion failed",
 }

@@ -190,6 +190,7 @@ phrases! {
     LostByHand = "dropped manually",
     OutcomeVote = "{votes} of {need} votes",
     OutcomeVoteMore = "{votes} votes ({need} needed)",
+    OutcomeNotParticipating = "no election, not participating",
     OutcomeVoteAll = "vote {votes}: unanimous",
 
     // Lines of the log.

@@ -102,6 +102,11 @@ impl Branch {
         }
     }
 
+    /// Whether this step drops the election that an earlier choice called, because the monitor is not participating.
+    pub(crate) const fn cancels_election(self) -> bool {
+        matches!(self, Self::Start1 | Self::AStart1)
+    }
+
     pub const fn level(self) -> Level {
         self.row().level
     }

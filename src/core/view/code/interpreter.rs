@@ -112,7 +112,9 @@ impl<'a> Interpreter<'a> {
         {
             (line.has_failed, self.has_ended) = (true, true);
         }
-        if line.has_failed || line.branches.iter().any(|branch| branch.level() == Level::Choice) {
+        if line.has_failed
+            || line.branches.iter().any(|branch| branch.level() == Level::Choice || branch.cancels_election())
+        {
             let deciding_lines = head.iter_mut().chain(body.iter_mut().filter(|line| line.is_reached));
             deciding_lines.for_each(|line| line.is_deciding = true);
         }

@@ -212,7 +212,10 @@ impl<'a> Variables<'a> {
                 ("msg.op", ProbeOp::Reply { .. }) => Value::Word("reply"),
                 ("msg.op", ProbeOp::MissingFeatures) => Value::Word("missing_features"),
                 ("msg.quorum", ProbeOp::Reply { quorum, .. }) => Value::Ranks(*quorum),
-                ("msg.first_version", ProbeOp::Reply { first_committed, .. }) => Value::Number(*first_committed),
+                ("msg.monmap.epoch", ProbeOp::Reply { monmap, .. }) => Value::Number(monmap.epoch.into()),
+                ("msg.first_version", ProbeOp::Probe { first_committed } | ProbeOp::Reply { first_committed, .. }) => {
+                    Value::Number(*first_committed)
+                }
                 ("msg.last_version", ProbeOp::Reply { last_committed, .. }) => Value::Number(*last_committed),
                 _ => return None,
             },

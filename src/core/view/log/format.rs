@@ -232,6 +232,16 @@ impl EventFormatter<'_> {
         if branch.outcome() == VOTE {
             return self.describe_vote_count();
         }
+        // A replay is slow, so use it only if an election was called and left the epoch unchanged.
+        if matches!(branch, Branch::Expire2a | Branch::AEnd2a | Branch::Reply10a | Branch::Reply11c)
+            && self.event.epoch == self.event.epoch_before
+            && self
+                .player
+                .look(self.event.id)
+                .is_some_and(|it| it.steps.iter().any(|step| step.branch.cancels_election()))
+        {
+            return self.lang.owned(Phrase::OutcomeNotParticipating);
+        }
         let state = self.lang.state(self.event.state_before);
         Phrase::verbatim(self.lang.outcome_template(branch)).with("state", state).text(self.lang)
     }

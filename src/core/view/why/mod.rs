@@ -212,8 +212,14 @@ fn describe_event(
     let Some(values) = values else {
         return describe_loss(names, event);
     };
-    if values.failed_assertion().is_some() {
-        return Phrase::CodeAborted.with("mon", names.mon(values.transition.before.id)).line(names.lang);
+    // In these cases, the texts of the chosen branches would be false or missing.
+    let exceptions = [
+        (values.failed_assertion().is_some(), Phrase::CodeAborted),
+        (values.transition.steps.iter().any(|step| step.branch.cancels_election()), Phrase::CodeNotParticipating),
+        (event.kind == EventKind::Boot && event.branch().is_none(), Phrase::CodeStarted),
+    ];
+    if let Some((_, phrase)) = exceptions.into_iter().find(|(applies, _)| *applies) {
+        return phrase.with("mon", names.mon(values.transition.before.id)).line(names.lang);
     }
     let mut description = Line::default();
     let mut seen_branches: Vec<Branch> = Vec::new();
