@@ -78,6 +78,18 @@ test("a step of Why, a sequence row, a message and a monitor each select their d
     page.assertNoComplaints();
   }));
 
+test("a link opens an earlier decision, and the focus follows to Why and back", () =>
+  withPage({}, async (page) => {
+    await page.open(link(30000).replace("mon=c", "event=2"));
+    await expectDecision(page, "mon.a: starts");
+    const expectTab = (name) => page.region.getByRole("tab", { name }).and(page.page.locator(":focus")).waitFor();
+    await page.button("What led to this").press("Enter");
+    await expectTab("Why");
+    await page.button("Show the code").press("Enter");
+    await expectTab("Code");
+    await expectDecision(page, "mon.a: starts");
+  }));
+
 test("the tab keeps following its monitor during playback, up to a breakpoint", () =>
   withPage({}, async (page) => {
     await page.open(link(9000, "monitors 3\nat 10s quorum enter c\nat 12s quorum enter c"));

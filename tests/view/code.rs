@@ -285,8 +285,27 @@ fn stepping_visits_the_same_decisions_in_both_directions_and_skips_routine_traff
     }
     assert!((24_000_000..26_000_000).contains(&player.now().0), "the last decision ends the failover");
     while let Some(event) = visited.pop() {
-        assert_eq!(player.decision_before(mon, event).map(|it| it.id), visited.last().copied());
+        assert_eq!(player.decision_before(mon, Some(event)).map(|it| it.id), visited.last().copied());
     }
+}
+
+#[test]
+fn stepping_back_reaches_decisions_that_a_long_run_has_discarded() {
+    let (mut player, mon) = (play(&format!("edition modern\n{FAILOVER}"), 3600), MonId(2));
+    assert_eq!(player.latest_decision(mon), None);
+    let target = player.decision_before(mon, None).expect("an earlier decision");
+    player.go_to_moment(target.at, Some(target.id.get()));
+    assert_eq!(player.latest_decision(mon), Some(last_event(&player, 2, Branch::AClaim5).id));
+}
+
+#[test]
+fn monitor_that_has_exited_is_not_said_to_start_a_round() {
+    let player = play("monitors 3\nat 10s quorum exit c", 16);
+    let event = last_event(&player, 2, Branch::Expire2a);
+    let decision = explain(&player, event);
+    assert_eq!(decision.functions[0].call_stack(None).expect("a deciding line")[1].name(), "start");
+    assert!(decision.sentence.text().ends_with("it is not participating, so it sends no proposal."));
+    assert!(!DecisionCode::summary(&player, event, Lang::En).contains("new round"));
 }
 
 #[test]

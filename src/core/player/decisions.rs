@@ -19,8 +19,14 @@ impl Player {
         self.events().iter().rfind(|event| is_decision(event, mon)).map(|event| event.id)
     }
 
-    pub fn decision_before(&self, mon: MonId, event: EventId) -> Option<Event> {
-        self.known_between(0, event.get() - 1).iter().rfind(|event| is_decision(event, mon)).copied()
+    /// Returns the monitor's last decision before `event`, or by default before the current position. If a long run
+    /// has discarded it, returns the monitor's last state change, because seeking there restores the events.
+    pub fn decision_before(&self, mon: MonId, event: Option<EventId>) -> Option<Event> {
+        let last_id = event.map_or(self.world.last_event(), |event| event.get() - 1);
+        let is_discarded = |mark: &&Event| mark.id.get() <= last_id.min(self.trace.window_offset);
+        let mut marks = self.known_marks().iter().filter(is_discarded);
+        let decision = self.known_between(0, last_id).iter().rfind(|event| is_decision(event, mon));
+        decision.or_else(|| marks.rfind(|mark| mark.kind == EventKind::State && mark.mon == Some(mon))).copied()
     }
 
     /// Returns the monitor's first decision after `event`, or by default after the current position.

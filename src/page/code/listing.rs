@@ -38,7 +38,9 @@ pub fn Listing(ListingProps { function, lang }: &ListingProps) -> Html {
                 <><span>{ label }</span>{ " " }if is_reached { <em>{ lang.say(Phrase::CodePassed) }</em> }</>
             };
             rows.push(html! {
-                <li key={format!("checks {index}")} class={is_reached.then_some("reached")}>{ toggle(&open_checks, index, content) }</li>
+                <li key={format!("checks {index}")} class={is_reached.then_some("reached")}>
+                    { toggle(&open_checks, index, content) }
+                </li>
             });
         }
         for (index, line) in (index..).zip(group).filter(|_| !is_folded) {

@@ -38,7 +38,8 @@ pub fn DecisionView(props: &DecisionProps) -> Html {
         return html! { <p class="decision dim">{ about_monitor(Phrase::CodeNoDecision, run, mon, lang) }</p> };
     };
     let render_function = |(index, root): (usize, &CodeFunction)| {
-        html! { <CallStack key={format!("{event:?} {index}")} root={root.clone()} function={function.clone()} {lang} /> }
+        let key = format!("{event:?} {index}");
+        html! { <CallStack {key} root={root.clone()} function={function.clone()} {lang} /> }
     };
     html! {
         <div class="decision">
@@ -121,7 +122,7 @@ pub fn DecisionButtons(props: &DecisionButtonsProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let target = run.with_player(|player| match is_forward {
                 true => player.decision_after(mon, event),
-                false => player.decision_before(mon, event?),
+                false => player.decision_before(mon, event),
             });
             match target.filter(|target| on_step.emit(*target)) {
                 Some(target) => {

@@ -3,7 +3,7 @@
 use monscope_core::internal::Listings;
 use monscope_core::mon::{Branch, MonId};
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::sim::{Event, EventId};
+use monscope_core::sim::Event;
 use monscope_core::text::Phrase;
 use yew::prelude::*;
 
@@ -11,35 +11,40 @@ use super::PanelEntry;
 use super::event_details::breakpoint_button;
 use super::inspect::inspected_monitor;
 use crate::page::code::{DecisionButtons, DecisionView};
-use crate::page::state::{CODE_TAB, Change, Dialog, PageHandle, UpdateRate, use_page, use_run_at};
+use crate::page::state::{CODE_TAB, Change, Dialog, Followed, PageHandle, UpdateRate, use_page, use_run_at};
 use crate::page::widgets::select;
 
 pub const PANEL: PanelEntry =
     PanelEntry { id: CODE_TAB, title: Phrase::CodeTitle, shortcut_key: "2", view: |_| html! { <CodeView /> } };
 
-/// Returns the monitor to follow and its decision. A selected decision lasts until the clock moves.
-fn current_decision(page: &PageHandle) -> (MonId, Option<EventId>) {
-    page.run.with_player(|player| {
-        let followed = page.followed.filter(|followed| followed.mon.index() < player.world().monitors().len());
-        let mon = followed.map_or_else(|| inspected_monitor(page), |followed| followed.mon);
-        (mon, followed.and_then(|followed| followed.decision(&page.run)).or_else(|| player.latest_decision(mon)))
-    })
+/// Returns what the tab follows. Until the reader chooses, that is the event or the monitor in the URL.
+fn followed(page: &PageHandle) -> Followed {
+    let monitor_count = page.run.with_player(|player| player.world().monitors().len());
+    let chosen = page.followed.filter(|followed| followed.mon.index() < monitor_count);
+    chosen
+        .or_else(|| Followed::event(&page.run, page.selected_event?))
+        .unwrap_or_else(|| Followed::monitor(inspected_monitor(page)))
 }
 
 #[component]
 fn CodeView() -> Html {
     let page = &use_page();
     let (run, lang) = (&page.run, page.lang);
-    let (mon, event, is_up) = use_run_at(UpdateRate::Text, run, {
+    let (mon, event, is_up, is_seeking) = use_run_at(UpdateRate::Text, run, {
         let page = page.clone();
         move |run| {
-            let (mon, event) = current_decision(&page);
-            (mon, event, run.with_player(|player| player.world().process(mon).up))
+            let followed @ Followed { mon, .. } = followed(&page);
+            let event = followed.decision(run).or_else(|| run.with_player(|player| player.latest_decision(mon)));
+            (mon, event, run.with_player(|player| player.world().process(mon).up), run.seek_progress().is_some())
         }
     });
-    use_effect_with((mon, page.followed.is_some()), {
+    use_effect_with((mon, page.followed.is_some(), is_seeking), {
         let page = page.clone();
-        move |_| page.dispatch(Change::ConfirmFollowed(mon))
+        move |_| {
+            if !is_seeking {
+                page.dispatch(Change::ConfirmFollowed(followed(&page)));
+            }
+        }
     });
     let on_select = page.callback(|page, index| page.dispatch(Change::Select(Some(MonId(index as u8)))));
     let on_step = {
@@ -68,7 +73,9 @@ fn CodeView() -> Html {
             if let Some(decision) = decision {
                 <p class="code-links">
                     if page.parts.has(Panel::Why) {
-                        <button type="button" class="text-button" onclick={on_explain}>{ lang.say(Phrase::WhyExplain) }</button>
+                        <button type="button" class="text-button" onclick={on_explain}>
+                            { lang.say(Phrase::WhyExplain) }
+                        </button>
                     }
                     { breakpoint_button(page, event, "text-button") }
                     { for decision.branches().map(|branch| reference_link(page, branch)) }

@@ -115,7 +115,8 @@ fn code_button(page: &PageHandle, event: EventId) -> Option<Html> {
         page.select_decision(event);
         page.dispatch(Change::Tab(super::code::PANEL.id));
     });
-    Some(html! { <button type="button" class="text-button" {onclick}>{ page.lang.say(Phrase::CodeShow) }</button> })
+    let label = page.lang.say(Phrase::CodeShow);
+    Some(html! { <button type="button" class="text-button show-code" {onclick}>{ label }</button> })
 }
 
 /// Whether the target of the last jump is still selected.

@@ -46,7 +46,7 @@ pub fn Stage(props: &StageProps) -> Html {
         let (ring, lang) = (ring.clone(), ui.lang);
         let highlights = Highlights {
             selected_mon: ui.selected,
-            mentioned_mon: if ui.tab == CODE_TAB { ui.selected } else { prose::step_monitor(run) },
+            mentioned_mon: if ui.tab == CODE_TAB { ui.followed.map(|it| it.mon) } else { prose::step_monitor(run) },
             picked_mons: ui.picked_mons.clone(),
         };
         use_effect(move || ring.set_highlights(highlights, lang));

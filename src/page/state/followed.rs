@@ -19,12 +19,10 @@ impl Followed {
         Self { mon, selection: None }
     }
 
-    /// Follows the monitor that an event belongs to, and selects the event's decision, if it has one.
+    /// Selects the decision that an event belongs to, if there is one.
     pub fn event(run: &RunHandle, event: EventId) -> Option<Self> {
-        run.with_player(|player| match player.decision_of(event) {
-            Some(decision) => Some(Self { mon: decision.mon?, selection: Some((decision.id, position(run))) }),
-            None => player.known_event(event)?.mon.map(Self::monitor),
-        })
+        let decision = run.with_player(|player| player.decision_of(event).copied())?;
+        Some(Self { mon: decision.mon?, selection: Some((decision.id, position(run))) })
     }
 
     /// Returns the selected decision, unless the run has moved on.

@@ -184,7 +184,7 @@ pub enum Change {
     SelectEvent(Option<EventId>),
     Follow(Followed),
     /// The Code tab is showing this monitor, which becomes the selected one.
-    ConfirmFollowed(MonId),
+    ConfirmFollowed(Followed),
     InspectSecond(bool),
     Axis(Axis),
     ShowBreakpoints(bool),
@@ -244,10 +244,7 @@ impl Reducible for UiState {
             Change::PickAll(mons) => ui.picked_mons = mons,
             Change::Select(mon) => (ui.selected, ui.followed) = (mon, mon.map(Followed::monitor).or(ui.followed)),
             Change::Follow(followed) => ui.followed = Some(followed),
-            Change::ConfirmFollowed(mon) => {
-                ui.selected = Some(mon);
-                ui.followed = ui.followed.filter(|followed| followed.mon == mon).or(Some(Followed::monitor(mon)));
-            }
+            Change::ConfirmFollowed(followed) => (ui.selected, ui.followed) = (Some(followed.mon), Some(followed)),
             Change::SelectEvent(event) => ui.selected_event = event,
             Change::InspectSecond(is_second) if is_second == ui.inspects_second => {}
             // Clear the selections, because event, message and monitor ids differ between the runs.

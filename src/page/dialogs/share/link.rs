@@ -15,7 +15,7 @@ use super::{compress, has_questions};
 use crate::page::browser::scripts;
 use crate::page::navigation::Params;
 use crate::page::panels;
-use crate::page::state::{Followed, PageHandle, RunHandle, UiState, View};
+use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
 
 /// Returns the URL fragment that opens the run at the current playback position.
 pub fn fragment(page: &PageHandle) -> String {
@@ -36,6 +36,13 @@ pub(super) fn share_options(page: &PageHandle) -> PageOptions {
     }
     page.run.with_player(|player| {
         let is_story = player.steps().len() > 1 && player.by_hand() == 0;
+        let (mon, event) = match page.followed.filter(|_| page.tab == CODE_TAB) {
+            Some(followed) => (
+                Some(followed.mon).filter(|mon| mon.index() < player.world().monitors().len()),
+                followed.decision(&page.run),
+            ),
+            None => (page.selected_monitor(), page.selected_event),
+        };
         let to_rank = |mon| Named::Rank(player.starting_rank(mon).0);
         PageOptions {
             at: options.at.or(is_story.then(|| player.now())),
@@ -46,9 +53,9 @@ pub(super) fn share_options(page: &PageHandle) -> PageOptions {
             show: page.parts.requested_panels.clone(),
             // Omit the first panel from the link, because it opens by default.
             panel: panels::url_panel_for_id(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
-            mon: page.selected_monitor().filter(|_| page.view == View::Run).map(to_rank),
+            mon: mon.filter(|_| page.view == View::Run).map(to_rank),
             // When two runs are compared, omit an event of the second: links can refer only to the first run.
-            event: page.selected_event.filter(|_| !page.for_inspected_run().run.is_second()).map(EventId::get),
+            event: event.filter(|_| !page.for_inspected_run().run.is_second()).map(EventId::get),
             theme: page.theme,
             ..options
         }
@@ -71,8 +78,6 @@ pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState)
         }
         let event = options.event.and_then(NonZeroU32::new).map(EventId);
         ui.selected_event = event.filter(|event| player.event(*event).is_some());
-        let followed = ui.selected_event.and_then(|event| Followed::event(run, event));
-        ui.followed = followed.filter(|followed| ui.selected.is_none_or(|mon| mon == followed.mon));
     });
 }
 
