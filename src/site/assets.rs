@@ -8,7 +8,7 @@ use anyhow::Result;
 use fs_err as fs;
 
 use crate::files::{copy_dir, copy_file, list_files};
-use crate::{Sources, course};
+use crate::{Sources, convert_sections, course};
 
 /// The folders of `www` whose files are copied to the site's root, so that their published URLs keep working.
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
@@ -82,7 +82,7 @@ fn write_gallery(gallery_dir: &Path, site_dir: &Path) -> Result<()> {
     Ok(fs::write(site_dir.join("gallery.txt"), text)?)
 }
 
-/// Writes one catalog for each translation, with the texts of both the scripts and the wasm.
+/// Writes each language's sections of the manual, and one catalog per translation for both the scripts and the wasm.
 fn write_languages(sources: &Sources, site_dir: &Path) -> Result<()> {
     let mut catalog_by_lang = BTreeMap::<String, String>::new();
     let files = [list_files(&sources.page.join("www/languages"))?, list_files(&sources.core.join("text/locales"))?];
@@ -90,6 +90,9 @@ fn write_languages(sources: &Sources, site_dir: &Path) -> Result<()> {
         if let Some((tag, _)) = name.split_once('/').filter(|(tag, _)| *tag != "en") {
             catalog_by_lang.entry(tag.to_owned()).or_default().extend([&fs::read_to_string(path)?, "\n"]);
         }
+    }
+    for tag in catalog_by_lang.keys().map(String::as_str).chain(["en"]) {
+        fs::write(site_dir.join(format!("sections.{tag}.txt")), convert_sections(&sources.page.join("docs"), tag)?)?;
     }
     for (tag, text) in catalog_by_lang {
         fs::write(site_dir.join(format!("words.{tag}.txt")), text)?;

@@ -19,14 +19,14 @@ pub(crate) fn expand(markdown: &str, docs_dir: &Path, lang: &str) -> Result<Stri
     markdown.split_inclusive('\n').map(expand_line).collect()
 }
 
-struct Figure<'a> {
+pub(crate) struct Figure<'a> {
     alt: &'a str,
     image_url: &'a str,
-    scenario_url: &'a str,
+    pub(crate) scenario_url: &'a str,
 }
 
 impl<'a> Figure<'a> {
-    fn parse(line: &'a str) -> Option<Self> {
+    pub(crate) fn parse(line: &'a str) -> Option<Self> {
         let (image, scenario_url) = line.strip_prefix("[![")?.strip_suffix(')')?.rsplit_once(")](")?;
         let (alt, image_url) = image.rsplit_once("](")?;
         scenario_url.ends_with(".txt").then_some(Self { alt, image_url, scenario_url })

@@ -12,6 +12,7 @@ mod html;
 mod manual;
 mod markdown;
 mod minify;
+mod sections;
 
 use std::path::{Path, PathBuf};
 
@@ -22,6 +23,7 @@ pub use assets::add_package_files;
 pub use book::write_book_sources;
 pub use course::localize_lesson;
 pub use files::{copy_dir, list_files};
+pub use sections::convert_sections;
 
 /// The source directories of the page and core packages. Both are needed because they are nested only in a checkout.
 #[derive(Debug)]

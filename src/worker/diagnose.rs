@@ -8,7 +8,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-use crate::{Host, examples, guides};
+use crate::{Host, examples};
 
 /// The size of each file slice. Slices are used because the Streams API, with its smaller chunks, takes three times as
 /// long.
@@ -36,7 +36,8 @@ pub async fn files(files: &[File], known_file_count: usize, host: &Host, lang: L
             break;
         }
     }
-    session.finish(|title| guides::find_by_title(title, lang))
+    // The page fetches the text of the guides.
+    session.finish(|_| Vec::new())
 }
 
 pub fn example(symptom: Symptom, lang: Lang) -> Outcome {
@@ -45,7 +46,7 @@ pub fn example(symptom: Symptom, lang: Lang) -> Outcome {
         session.reader().begin(name);
         session.reader().feed(bytes);
     }
-    session.finish(|title| guides::find_by_title(title, lang))
+    session.finish(|_| Vec::new())
 }
 
 fn new_session(lang: Lang) -> Session {

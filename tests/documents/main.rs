@@ -16,6 +16,7 @@ mod pasted;
 mod printed;
 mod prose;
 mod remarks;
+mod sections;
 mod text;
 mod translations;
 mod troubleshooting;

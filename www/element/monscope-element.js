@@ -13,7 +13,11 @@ const SHEET = new URL("monscope.sheet.txt", import.meta.url);
 const GALLERY = new URL("gallery.txt", import.meta.url);
 
 /** URLs that the wasm asks for by file name. */
-const FILES = { "monscope.sheet.txt": SHEET.href };
+const FILES = {
+  "monscope.sheet.txt": SHEET,
+  "sections.en.txt": new URL("sections.en.txt", import.meta.url),
+  "sections.zh.txt": new URL("sections.zh.txt", import.meta.url),
+};
 
 /** Translates the standalone page, which stays in English if that fails. @param {HTMLElement} host */
 async function translatePage(host) {
@@ -37,7 +41,7 @@ const loadApp = once(async () => {
   paintHere().catch(() => {});
   /** What the wasm can't have by itself. */
   const kit = {
-    address: (file) => FILES[file] ?? "",
+    address: (file) => FILES[file]?.href ?? "",
     catalog: catalogOf,
     painter,
     /** @param {Parameters<typeof import("./files.js").run>} job */

@@ -260,6 +260,7 @@ phrases! {
     WhyStop = "Stop here next time",
     WhyStopTitle = "Stop the next time {mon} takes branch {id}",
     ManualTitle = "How the election works",
+    GuidesUnavailable = "The guides could not be loaded. They are also in the manual, under Troubleshooting.",
     ManualLoading = "Loading the explanation…",
     ManualUnavailable = "The explanation could not be loaded. Check your connection, then reopen this dialog.",
     ManualExample = "Open an example of this step",

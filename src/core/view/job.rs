@@ -23,7 +23,7 @@ pub enum Job {
     },
     /// Diagnoses a recorded example.
     Example(Symptom),
-    /// Returns a section of `docs/election.md`.
+    /// Unused, but released. The page now fetches the manual itself.
     Manual(Topic),
     /// Renders an animated SVG. `light` and `dark` are the color palettes of the two themes.
     Animation { run: Drawing, light: Vec<String>, dark: Vec<String> },

@@ -1,4 +1,4 @@
-//! Maps each procedure to the section of `docs/election.md` that explains it.
+//! The sections of the manual that the page shows, and the one that explains each procedure.
 
 use serde::{Deserialize, Serialize};
 
@@ -30,6 +30,33 @@ pub struct Section {
     pub title: String,
     pub blocks: Vec<Block>,
     pub scenario: String,
+}
+
+impl Section {
+    /// Reads the sections of `docs/CHAPTER.md` from a file that `src/site/sections.rs` wrote. Returns `None` if the
+    /// text has another format or version.
+    #[doc(hidden)]
+    pub fn parse_chapter(text: &str, chapter: &str) -> Option<Vec<Self>> {
+        let mut lines = text.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
+        lines.next().filter(|line| *line == ("monscope-sections", "1"))?;
+        lines.find(|line| *line == ("chapter", chapter))?;
+        let mut sections = Vec::new();
+        for (tag, text) in lines.take_while(|(tag, _)| *tag != "chapter") {
+            if tag == "section" {
+                sections.push(Self::default());
+            }
+            let Self { title, blocks, scenario } = sections.last_mut()?;
+            match (tag, blocks.last_mut()) {
+                ("section", _) => *title = text.into(),
+                ("p", _) => blocks.push(Block::Paragraph(text.into())),
+                ("ol" | "ul", _) => blocks.push(Block::List { is_numbered: tag == "ol", items: Vec::new() }),
+                ("li", Some(Block::List { items, .. })) => items.push(text.into()),
+                ("scenario", _) => scenario.extend([text, "\n"]),
+                _ => return None,
+            }
+        }
+        Some(sections)
+    }
 }
 
 impl Topic {

@@ -1,18 +1,17 @@
 //! A dialog about one branch of the monitor's logic: its meaning, its section of the manual, and all other branches.
 
+use monscope_core::internal::Listings;
 use monscope_core::mon::Branch;
 use monscope_core::mon::branches::{BRANCHES, Procedure};
 use monscope_core::scenario::parse;
-use monscope_core::view::job::{Job, Response};
 use monscope_core::view::manual::{Section, Topic};
 use monscope_core::view::why::ids_of;
-use monscope_core::view::wording::{Lang, Phrase};
-use web_sys::AbortController;
+use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::scripts::run_job;
+use crate::page::code::Listing;
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{Modal, render_blocks, use_loaded, with_code};
+use crate::page::widgets::{Modal, load_chapter, render_blocks, use_loaded, with_code};
 
 #[derive(PartialEq, Properties)]
 pub struct ReferenceProps {
@@ -23,7 +22,8 @@ pub struct ReferenceProps {
 pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
     let page = &use_page();
     let (current_branch, lang) = (props.branch, page.lang);
-    let section = use_loaded((Topic::of(current_branch.procedure()), lang), load_section);
+    let section = use_loaded(("election", lang), load_chapter)
+        .map(|sections| sections?.into_iter().nth(Topic::of(current_branch.procedure()) as usize));
     let mut procedures = vec![current_branch.procedure()];
     for branch in BRANCHES {
         if !procedures.contains(&branch.procedure()) {
@@ -49,6 +49,7 @@ pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
     let children = html! {
         <div class="reference" tabindex="0">
             <dl>{ branch_entry(current_branch, Some("here")) }</dl>
+            { listing_view(page, current_branch) }
             <div class="manual">{ explanation }</div>
             <h3>{ lang.say(Phrase::ReferenceTitle) }</h3>
             <p>{ lang.say(Phrase::ReferenceHint) }</p>
@@ -58,12 +59,18 @@ pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
     html! { <Modal title={lang.say(Phrase::ManualTitle)} is_sticky=false>{ children }</Modal> }
 }
 
-/// Loads a section of the manual from the worker, which keeps the text out of the page's initial download.
-async fn load_section((topic, lang): (Topic, Lang)) -> Option<Section> {
-    match run_job(Job::Manual(topic), Vec::new(), lang, &AbortController::new().ok()?, |_| ()).await? {
-        Response::Section(section) => Some(section),
-        _ => None,
-    }
+/// Shows the function that contains `branch`, with the branch's lines highlighted.
+fn listing_view(page: &PageHandle, branch: Branch) -> Option<Html> {
+    let (listings, edition) = (Listings::embedded(), page.run.with_player(|player| player.scenario().edition));
+    let name = listings.functions(edition).find(|function| function.branches().any(|other| other == branch))?.name();
+    let mut function = listings.function(edition, name)?;
+    function.lines.iter_mut().for_each(|line| line.is_deciding = line.branches.contains(&branch));
+    Some(html! {
+        <>
+            <p class="call-stack"><b>{ &function.signature }</b><small>{ page.lang.say(Phrase::CodePseudocode) }</small></p>
+            <Listing {function} lang={page.lang} />
+        </>
+    })
 }
 
 fn section_view(page: &PageHandle, section: &Section) -> Html {

@@ -16,7 +16,7 @@ use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::panels::recorded_log::RecordedLog;
 use crate::page::state::case::{CaseChange, OpenCase};
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{CopyButton, focus, render_blocks, toggle_group, with_code};
+use crate::page::widgets::{CopyButton, focus, load_chapter, render_blocks, toggle_group, use_loaded, with_code};
 
 #[component]
 pub(super) fn Report() -> Html {
@@ -141,7 +141,7 @@ fn report_body(page: &PageHandle, open_case: &OpenCase, variant: &Variant, repor
             }
             <div class="case-guides">
                 { render_heading(Phrase::CaseGuides) }
-                { for open_case.case.guides.iter().map(render_guide) }
+                <Guides guides={open_case.case.guides.clone()} {lang} />
             </div>
         </>
     }
@@ -196,8 +196,24 @@ fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<Str
     (text, Some(Phrase::CaseLabelled.with("label", text).with("text", &simulation.label).text(lang)))
 }
 
-fn render_guide(guide: &Guide) -> Html {
-    html! { <details><summary>{ &guide.title }</summary>{ render_blocks(&guide.blocks) }</details> }
+#[derive(PartialEq, Properties)]
+struct GuidesProps {
+    guides: Vec<Guide>,
+    lang: Lang,
+}
+
+#[component]
+fn Guides(GuidesProps { guides, lang }: &GuidesProps) -> Html {
+    let sections = match use_loaded(("troubleshooting", *lang), load_chapter) {
+        Some(Some(sections)) => sections,
+        Some(None) => return html! { <p>{ lang.say(Phrase::GuidesUnavailable) }</p> },
+        None => Vec::new(),
+    };
+    let render_guide = |guide: &Guide| {
+        let text = sections.iter().find(|section| section.title == guide.title).map(|it| render_blocks(&it.blocks));
+        html! { <details><summary>{ &guide.title }</summary>{ text }</details> }
+    };
+    guides.iter().map(render_guide).collect()
 }
 
 fn action_buttons(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {

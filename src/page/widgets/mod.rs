@@ -14,4 +14,4 @@ pub use focus::{arrow_key_target, focus, keep_focus, on_tab_list_key, sibling_bu
 pub use loaded::use_loaded;
 pub use modal::Modal;
 pub use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
-pub use text::{code_spans, render_blocks, with_code};
+pub use text::{code_spans, load_chapter, render_blocks, with_code};

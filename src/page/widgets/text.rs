@@ -1,7 +1,12 @@
 //! Renders text with code spans in backticks, and the paragraphs and lists of the manual.
 
+use monscope_core::text::Lang;
 use monscope_core::view::case::Block;
+use monscope_core::view::manual::Section;
 use yew::prelude::*;
+
+use crate::page::browser::fetch_text;
+use crate::page::browser::scripts::asset_url;
 
 /// Splits a text at its backticks, and marks the parts that are code. Unpaired backticks are ordinary text.
 pub fn code_spans(text: &str) -> impl Iterator<Item = (&str, bool)> {
@@ -32,4 +37,9 @@ pub fn render_blocks(blocks: &[Block]) -> Html {
         },
     };
     blocks.iter().map(render_block).collect()
+}
+
+/// Fetches the sections of `docs/CHAPTER.md`, which are not part of the page's initial download.
+pub async fn load_chapter((chapter, lang): (&'static str, Lang)) -> Option<Vec<Section>> {
+    Section::parse_chapter(&fetch_text(&asset_url(&format!("sections.{}.txt", lang.tag()))).await.ok()?, chapter)
 }
