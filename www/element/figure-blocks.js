@@ -1,10 +1,80 @@
 // Turns each fenced block ```mon-figure into a <mon-figure>. Lines such as `:from: 10s` at its top set attributes.
-import { convertBlocks } from "./fences.js";
+// monscope-blocks.js uses the same conversion for <mon-scope>.
 import "./monscope-figure.js";
+import { readText } from "./telling.js";
 
 const OPTIONS = "id scenario src from to loop autoplay steps view seed theme lang actions page".split(" ");
 const OPTION_LINE = new RegExp(`^\\s*:(${OPTIONS.join("|")}):(.*)\n?`);
 const MAX_PRINT_DELAY_MS = 20_000;
+
+/**
+ * @typedef {object} BlockKind
+ * @property {string} language the word after the fence
+ * @property {string} tag
+ * @property {string[]} options the attributes that a block can set
+ * @property {string} url its query sets attributes on all blocks
+ * @property {(element: HTMLElement, text: string) => void} [fill] by default, the text becomes the element's content
+ */
+
+/**
+ * The options after the language. Some tools separate them with commas, and others with spaces.
+ * @param {HTMLElement} mark
+ * @param {string[]} known
+ */
+function optionsOf(mark, known) {
+  const options = [];
+  // highlight.js, which many sites have, leaves a word of its own.
+  const words = `${mark.className} ${mark.dataset.language ?? ""}`.split(/[\s,]+/).filter((name) => name !== "hljs");
+  for (const word of words) {
+    const [name, value = ""] = word.split("=");
+    if (known.includes(name)) options.push([name, value]);
+    // `show=stage,transport` was split too. Other classes are not just lowercase letters.
+    else if (options.at(-1)?.[0] === "show" && /^[a-z]+$/.test(word)) options.at(-1)[1] += `,${word}`;
+  }
+  // MkDocs makes attributes of them.
+  const own = known.filter((name) => mark.hasAttribute(name));
+  return [...options, ...own.map((name) => [name, mark.getAttribute(name)])];
+}
+
+/** @param {BlockKind} kind */
+function convert({ language, tag, options, url, fill = (element, text) => element.append(text) }) {
+  // Docusaurus says so while React still compares the page with what it would have made.
+  if (document.documentElement.dataset.hasHydrated === "false") return;
+  for (const code of document.querySelectorAll("pre > code")) {
+    // Tools put the language on the code, on an ancestor, or (MkDocs) in a bare class.
+    const mark = code.closest(`[class*=language-${language}], [data-language^=${language}], pre.${language}`);
+    // A block inside an element is that element's scenario.
+    if (!(mark instanceof HTMLElement) || code.closest("mon-figure, mon-scope")) continue;
+    const cluster = document.createElement(tag);
+    for (const [name, value] of optionsOf(mark, options)) cluster.setAttribute(name, value);
+    fill(cluster, readText(code.childNodes));
+    for (const [name, value] of new Map(new URL(url).searchParams)) {
+      // A figure with steps waits for its links, unless the block itself asks for autoplay.
+      if (name === "autoplay" && cluster.hasAttribute("steps")) continue;
+      if (options.includes(name) && !cluster.hasAttribute(name)) cluster.setAttribute(name, value);
+    }
+    // Some tools add a frame with a copy button.
+    const frame = code.closest(`div[class*=language-${language}], .expressive-code`);
+    if (frame instanceof HTMLElement) {
+      // The frame stays, unstyled: React and Vue remove it themselves when they leave the page.
+      frame.style.display = "contents";
+      frame.replaceChildren(cluster);
+    } else code.parentElement.replaceWith(cluster);
+  }
+}
+
+/** @param {BlockKind} kind */
+export function convertBlocks(kind) {
+  // Servers import this, too.
+  if (!globalThis.document) return;
+  convert(kind);
+  // Many sites change their pages without reloading.
+  new MutationObserver(() => convert(kind)).observe(document.documentElement, {
+    attributeFilter: ["data-has-hydrated"],
+    childList: true,
+    subtree: true,
+  });
+}
 
 /**
  * An unknown option stays in the text, where the figure reports it.

@@ -1,4 +1,4 @@
-//! Reads fenced code blocks as `fences.js`, `figure-blocks.js` and `monscope-blocks.js` in `www/element` do.
+//! Reads fenced code blocks as `figure-blocks.js`, `figure-blocks.js` and `monscope-blocks.js` in `www/element` do.
 
 use std::collections::BTreeMap;
 

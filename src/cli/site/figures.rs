@@ -36,7 +36,7 @@ pub(super) fn write_element_files(folder: &Path, site: Site) -> Result<()> {
 
 /// Writes `package.json`, the type declarations, and the adapters for Markdown sites and bundlers.
 pub(super) fn write_package_files(folder: &Path, site: Site) -> Result<()> {
-    copy_site_files(folder, site, &["fences.js", "figure.d.ts", "figure.jsx", "monscope.d.ts"])?;
+    copy_site_files(folder, site, &["figure.d.ts", "figure.jsx", "monscope.d.ts"])?;
     // Rename the script to match the full package, so that users can switch packages without changing their
     // configuration.
     output::write_file(&folder.join("monscope-blocks.js"), site.file("figure-blocks.js")?)?;
