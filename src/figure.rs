@@ -20,8 +20,9 @@ impl Figure {
         kit: Kit,
         find_links: Function,
         page_url: Option<String>,
+        listings: Option<String>,
     ) -> Result<Self, JsValue> {
-        MountedFigure::new(host, container, text, kit, find_links, page_url).map(Self)
+        MountedFigure::new(host, container, text, kit, find_links, page_url, listings).map(Self)
     }
 
     pub fn run(&self) -> Run {

@@ -16,6 +16,7 @@ pub use crate::experiment::simulation::Simulation;
 pub use crate::figure::actions::action_label;
 pub use crate::figure::check::{FigureReport, Finding, FindingKind, check_figure, check_scenario};
 pub use crate::figure::clip::{Clip, ClipSegment};
+pub use crate::figure::code::CodeSpec;
 pub use crate::figure::cue::Cue;
 pub use crate::figure::layout::figure_layout;
 pub use crate::figure::links::{LinkAttributes, ProseLink, badge_colors};

@@ -8,7 +8,7 @@ use anyhow::Result;
 use fs_err as fs;
 
 use crate::files::{copy_dir, copy_file, list_files};
-use crate::{Sources, convert_sections, course};
+use crate::{Sources, convert_sections, course, listings};
 
 /// The folders of `www` whose files are copied to the site's root, so that their published URLs keep working.
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
@@ -36,13 +36,14 @@ const ELEMENT_STYLES: [&str; 18] = [
 ];
 
 /// The style sheets that are concatenated into `figure.css`, in cascade order.
-const FIGURE_STYLES: [&str; 5] = ["monscope", "controls", "sequence", "prose", "figure"];
+const FIGURE_STYLES: [&str; 6] = ["monscope", "controls", "sequence", "code", "prose", "figure"];
 
 pub(crate) fn write(sources: &Sources, site_dir: &Path) -> Result<()> {
     let www = sources.page.join("www");
     for dir in FLATTENED_DIRS {
         copy_dir(&www.join(dir), site_dir)?;
     }
+    copy_file(&sources.core.join(listings::PATH), &site_dir.join("listings.txt"))?;
     course::write(sources, site_dir)?;
     write_styles(&www.join("styles"), site_dir)?;
     write_gallery(&sources.core.join("scenario/gallery"), site_dir)?;

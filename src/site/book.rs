@@ -5,16 +5,17 @@ use std::path::Path;
 use anyhow::Result;
 use fs_err as fs;
 
-use crate::figures;
 use crate::files::{copy_dir, list_files};
 use crate::markdown::chapter_lang;
+use crate::{figures, listings};
 
 /// Copies `docs_dir` to `output_dir`, makes its figures live, and marks the language of translated chapters.
 pub fn write_book_sources(docs_dir: &Path, output_dir: &Path) -> Result<()> {
     copy_dir(docs_dir, output_dir)?;
+    let listings = fs::read_to_string(docs_dir.join("../src/core").join(listings::PATH))?;
     for (name, path) in list_files(docs_dir)? {
         let Some(lang) = name.strip_suffix(".md").map(chapter_lang) else { continue };
-        let mut markdown = figures::expand(&fs::read_to_string(path)?, docs_dir, lang)?;
+        let mut markdown = figures::expand(&fs::read_to_string(path)?, docs_dir, &listings, lang)?;
         if lang != "en" {
             markdown = format!("<div lang=\"{lang}\">\n\n{markdown}\n\n</div>\n");
         }

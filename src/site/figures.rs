@@ -7,14 +7,20 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use fs_err as fs;
 
+use crate::listings;
+
 /// Replaces each line of the form `[![alt](image.svg)](scenario.txt)` with a `<mon-figure>` that is paused at the
-/// scenario's note.
-pub(crate) fn expand(markdown: &str, docs_dir: &Path, lang: &str) -> Result<String> {
+/// scenario's note. A comment `# figure: ATTRIBUTES` in the scenario adds attributes. Also expands links to `listings`.
+pub(crate) fn expand(markdown: &str, docs_dir: &Path, listings: &str, lang: &str) -> Result<String> {
     let expand_line = |line: &str| {
+        if let Some(label) = listings::parse_link(line) {
+            return listings::render(label, listings);
+        }
         let Some(figure) = Figure::parse(line.trim_end()) else { return Ok(line.to_owned()) };
         let scenario = fs::read_to_string(docs_dir.join(figure.scenario_url))?;
         let time = note_time(&scenario).with_context(|| format!("cannot show docs/{}", figure.scenario_url))?;
-        Ok(figure.render(time, lang))
+        let attributes = scenario.lines().find_map(|line| line.strip_prefix("# figure:"));
+        Ok(figure.render(time, lang, attributes.unwrap_or_default()))
     };
     markdown.split_inclusive('\n').map(expand_line).collect()
 }
@@ -32,13 +38,13 @@ impl<'a> Figure<'a> {
         scenario_url.ends_with(".txt").then_some(Self { alt, image_url, scenario_url })
     }
 
-    fn render(&self, time: &str, lang: &str) -> String {
+    fn render(&self, time: &str, lang: &str, attributes: &str) -> String {
         let [alt, image_url, scenario_url, time] = [self.alt, self.image_url, self.scenario_url, time]
             .map(|value| value.replace('&', "&amp;").replace('"', "&quot;"));
         let caption = if lang == "zh" { "场景文件" } else { "Scenario file" };
         format!(
             r#"<figure class="scenario">
-<mon-figure src="{scenario_url}" from="{time}" lang="{lang}">
+<mon-figure src="{scenario_url}" from="{time}" lang="{lang}"{attributes}>
 <img src="{image_url}" alt="{alt}" loading="lazy" width="100%">
 </mon-figure>
 <figcaption><a href="{scenario_url}">{caption}</a></figcaption>
@@ -62,7 +68,7 @@ mod tests {
 
     #[test]
     fn only_an_image_that_links_to_a_scenario_is_a_figure() {
-        let html = Figure::parse(r#"[![A "b" (c)](a.svg)](a.txt)"#).expect("a figure").render("2s", "zh");
+        let html = Figure::parse(r#"[![A "b" (c)](a.svg)](a.txt)"#).expect("a figure").render("2s", "zh", "");
         assert!(html.contains(r#"<mon-figure src="a.txt" from="2s" lang="zh">"#), "{html}");
         assert!(html.contains(r#"<img src="a.svg" alt="A &quot;b&quot; (c)""#), "{html}");
         for line in ["![a](a.svg)", "[a](a.txt)", "[![a](a.svg)](a.md)"] {

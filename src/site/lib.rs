@@ -9,6 +9,7 @@ mod course;
 mod figures;
 mod files;
 mod html;
+mod listings;
 mod manual;
 mod markdown;
 mod minify;
@@ -52,7 +53,7 @@ pub enum Profile {
 pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> {
     assets::write(sources, site)?;
     article::write(&sources.page.join("docs"), site, profile)?;
-    manual::write(&sources.page.join("docs"), site, profile)?;
+    manual::write(&sources.page.join("docs"), &fs::read_to_string(sources.core.join(listings::PATH))?, site, profile)?;
     let index = site.join("index.html");
     fs::write(&index, html::post_process(&fs::read_to_string(&index)?, profile)?)?;
     if profile == Profile::Release {

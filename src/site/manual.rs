@@ -10,7 +10,7 @@ use crate::files::copy_file;
 use crate::markdown::{Page, chapter_lang, chapter_path};
 use crate::{Profile, figures, html};
 
-pub(crate) fn write(docs_dir: &Path, site_dir: &Path, profile: Profile) -> Result<()> {
+pub(crate) fn write(docs_dir: &Path, listings: &str, site_dir: &Path, profile: Profile) -> Result<()> {
     let manual_dir = site_dir.join("manual");
     fs::create_dir_all(&manual_dir)?;
     let write_page = |stem: &str, markdown: &str| -> Result<()> {
@@ -20,7 +20,7 @@ pub(crate) fn write(docs_dir: &Path, site_dir: &Path, profile: Profile) -> Resul
             _ if stem == "index" => ("../index.html", "Open monscope"),
             _ => ("index.html", "Contents"),
         };
-        let markdown = figures::expand(markdown, docs_dir, lang)?;
+        let markdown = figures::expand(markdown, docs_dir, listings, lang)?;
         let head = r#"<link rel="stylesheet" href="../manual.css">"#;
         let page = Page { lang, root_url: "../", head, home_url: footer_link.0, footer_link }.render(&markdown);
         let page = page.with_context(|| format!("cannot render docs/{stem}.md"))?;

@@ -11,6 +11,7 @@ use fs_err as fs;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use crate::figures::Figure;
+use crate::listings;
 
 /// Returns the content of `sections.LANG.txt`.
 pub fn convert_sections(docs_dir: &Path, lang: &str) -> Result<String> {
@@ -25,7 +26,7 @@ pub fn convert_sections(docs_dir: &Path, lang: &str) -> Result<String> {
                 if let Some(figure) = Figure::parse(line) {
                     let scenario = fs::read_to_string(docs_dir.join(figure.scenario_url))?;
                     output.extend(scenario.lines().flat_map(|line| ["scenario ", line, "\n"]));
-                } else {
+                } else if listings::parse_link(line).is_none() {
                     writeln!(prose, "{line}")?;
                 }
             }

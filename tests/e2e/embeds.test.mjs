@@ -290,6 +290,20 @@ for (const site of ["html", "sphinx", "sphinx-linked", "mdbook", "vite", "webpac
       if (site === "sphinx-linked") assert.match(await link.getAttribute("href"), /^https:\/\/docs\.example\.org\//);
       else assert.equal(await link.count(), 0);
       assert.equal(loaded.filter((name) => name.endsWith(".wasm")).length, 1, loaded.join("\n"));
+      await page.page.locator("mon-figure").evaluate((host) => host.setAttribute("view", "code"));
+      await page.page.getByRole("button", { name: "Next decision" }).waitFor();
       page.assertNoComplaints();
+    }));
+}
+
+for (const site of ["sphinx", "vite", "webpack"]) {
+  test(`the reference dialog finds its text (${site})`, () =>
+    withPage({}, async (page) => {
+      await page.page.goto(`${page.origin}/embed/${site}/`);
+      await page.page.evaluate(() => {
+        document.body.innerHTML = '<mon-scope show="code" t="5000" autoplay="0">monitors 3</mon-scope>';
+      });
+      await page.page.getByRole("button", { name: /in the election reference/ }).first().click();
+      await page.page.getByRole("button", { name: "Open an example of this step" }).waitFor();
     }));
 }

@@ -162,6 +162,17 @@ class Figures(FigureDocumentation):
         self.write("index", EXAMPLE.replace(":from:", ":view: sequence\n   :from:"))
         self.assertIn('</pre><img src="_images/', self.html())
 
+    def test_a_code_figure_has_checked_options_and_a_picture(self) -> None:
+        example = EXAMPLE.replace(":from:", ":view: code\n   :mon: mon.c\n   :function: defer\n   :from:")
+        self.write("index", example)
+        html = self.html()
+        for text in ('view="code"', ' mon="c"', 'function="defer"', '</pre><img src="_images/'):
+            self.assertIn(text, html)
+        self.write("index", example.replace("defer", "deferr"))
+        self.html("WARNING: monscope: function: `deferr` is not a function")
+        self.write("index", example.replace(":mon: mon.c", ":mon: z"))
+        self.html("WARNING: monscope: mon: `z` is not a monitor")
+
     def test_only_figures_warn_about_a_missing_cli(self) -> None:
         self.cli.unlink()
         self.write("index", f"{EXAMPLE}{BUILT_IN}\n.. monscope::\n\n   monitors 3\n")

@@ -13,7 +13,8 @@ export type { Action, Cluster, ClusterEvent, SavedScenario, Scenario, Snapshot }
  * | `loop`, `autoplay` | flags: repeat playback, and start it when the figure is visible |
  * | `steps` | flag: the links are steps, and each always starts from the state in which the previous one stops |
  * | `actions` | one button for each action: `kill b; restart a` |
- * | `view` | `cluster` or `sequence` |
+ * | `view` | `cluster`, `sequence` or `code` |
+ * | `mon`, `function` | for the code view: the monitor to follow, and the function to open on, such as `defer` |
  * | `page` | the URL of the full page, for the link *Open in monscope*; an empty value hides the link |
  * | `seed`, `theme`, `lang` | as for `<mon-scope>` |
  *
@@ -21,7 +22,7 @@ export type { Action, Cluster, ClusterEvent, SavedScenario, Scenario, Snapshot }
  * `data-mon="b"`. With `steps`, `data-reset` starts a step at `from`, and `data-expect="leader b"` states its outcome.
  *
  * The figure has the CSS custom properties and events of `<mon-scope>`, except `monscope-answer`. Its parts are
- * `stage`, `caption`, `time` and `tools`.
+ * `stage`, `caption`, `time`, `tools` and `code`.
  */
 export interface MonFigureElement extends HTMLElement {
   /**
@@ -41,7 +42,9 @@ export interface MonFigureAttributes {
   autoplay?: boolean | "";
   steps?: boolean | "";
   actions?: string;
-  view?: "cluster" | "sequence";
+  view?: "cluster" | "sequence" | "code";
+  mon?: string;
+  function?: string;
   page?: string;
   seed?: number | string;
   theme?: "auto" | "light" | "dark";

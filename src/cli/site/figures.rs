@@ -7,11 +7,12 @@ use crate::error::{Error, Result};
 use crate::output;
 
 /// The files that `<mon-figure>` needs, plus the license. `site.js` is not listed, because it is generated.
-const ELEMENT_FILES: [&str; 12] = [
+const ELEMENT_FILES: [&str; 13] = [
     "LICENSE-MIT",
     "cluster.js",
     "failure.js",
     "figure.sheet.txt",
+    "listings.txt",
     "loader.js",
     "monscope-figure-app.js",
     "monscope-figure-app_bg.wasm",

@@ -13,6 +13,7 @@ use crate::scenario::mistakes::{has_joined_lines, probable_mistakes};
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{DocError, Expect, Place, Scenario, When};
 use crate::text::{Lang, Phrase, Said};
+use crate::view::code::Listings;
 
 /// The number of simulation steps after which the remaining `expect` lines are reported as unchecked.
 const MAX_STEPS: usize = 2_000_000;
@@ -66,6 +67,7 @@ pub fn check_figure(
     };
     (report.findings, report.start) = (check_scenario(text, &spec.scenario), spec.from);
     let mut player = spec.new_player();
+    report.findings.extend(check_code(&spec, get_attribute, &player));
     for index in 0..links.len() {
         let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
         match check_link(&spec, &links[index], &links[..index], &mut player, lang, &mut add_finding) {
@@ -74,6 +76,21 @@ pub fn check_figure(
         }
     }
     report
+}
+
+/// Checks `mon` and `function`. `player` is at the figure's start.
+fn check_code(spec: &FigureSpec, get_attribute: &dyn Fn(&str) -> Option<String>, player: &Player) -> Option<Finding> {
+    let finding = |kind, error| Finding { link: None, kind, error };
+    let Some(code) = spec.code() else {
+        let name = ["mon", "function"].into_iter().find(|name| get_attribute(name).is_some())?;
+        return Some(finding(FindingKind::ProbableMistake, attribute_error(name, Phrase::FigureNeedsCode)));
+    };
+    if let Err(error) = code.check_function(Listings::embedded(), spec.scenario.edition) {
+        return Some(finding(FindingKind::Invalid, error));
+    }
+    // A step may lead to the call.
+    (code.function.is_some() && !spec.has_steps && code.latest_call(Listings::embedded(), player).is_none())
+        .then(|| finding(FindingKind::ProbableMistake, attribute_error("function", Phrase::FigureNoCall)))
 }
 
 /// Follows a link, and returns its final caption.

@@ -84,6 +84,11 @@ impl Clip {
         Some((clip.ending_at(ending.at.max(segment.end)), segment, stop))
     }
 
+    /// Returns a clip with the same end and another start.
+    pub fn starting_at(&self, player: &Player, start: Time) -> Self {
+        Self::from_range(player, start, self.end())
+    }
+
     fn from_range(player: &Player, start: Time, until: Time) -> Self {
         let mut player = player.clone();
         player.seek(start);

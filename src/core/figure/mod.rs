@@ -4,6 +4,7 @@ pub(crate) mod actions;
 pub(crate) mod check;
 mod claim;
 pub(crate) mod clip;
+pub(crate) mod code;
 pub(crate) mod cue;
 mod ending;
 pub(crate) mod layout;

@@ -1,6 +1,7 @@
 //! Reads and validates the scenario and the attributes of a figure.
 
 use super::actions::{introduce_monitors, parse_actions};
+use super::code::CodeSpec;
 use super::ending::Ending;
 use super::links::LinkAttributes;
 use crate::input::{mask_secret_keys, parse_scenario_only};
@@ -22,10 +23,12 @@ const MAX_SEEK_STEPS: usize = 500_000;
 const LEAD_IN_DURATION: Span = Span::from_secs(2);
 
 /// The diagram that a figure shows, as chosen by its `view` attribute.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FigureView {
     Cluster,
     Sequence,
+    /// The cluster, and one monitor's decision as pseudocode.
+    Code(CodeSpec),
 }
 
 /// A figure's scenario and validated attributes.
@@ -88,19 +91,28 @@ impl FigureSpec {
         let mut player = Player::new(scenario.clone());
         check_reachable("from", from, &mut player)?;
         check_reachable("to", to.unwrap_or(last_scripted_time(&player)), &mut player)?;
-        let parse_view = |value: String| parse_choice("view", Phrase::FigureView, &value, &["cluster", "sequence"]);
+        let parse_view =
+            |value: String| parse_choice("view", Phrase::FigureView, &value, &["cluster", "sequence", "code"]);
         Ok(Self {
             from,
             to,
             should_loop: get_attribute("loop").map_or(Ok(should_loop), |value| parse_flag("loop", &value))?,
             autoplay: options.autoplay == Some(true),
-            view: [FigureView::Cluster, FigureView::Sequence][get_attribute("view").map_or(Ok(0), parse_view)?],
+            view: match get_attribute("view").map_or(Ok(0), parse_view)? {
+                0 => FigureView::Cluster,
+                1 => FigureView::Sequence,
+                _ => FigureView::Code(CodeSpec::parse(&get_attribute, &player)?),
+            },
             actions: parse_actions("actions", &buttons, &scenario)?,
             has_steps,
             offers_commands,
             last_link_time: links.iter().filter_map(|link| parse_time("", link.play.as_ref()?.trim()).ok()).max(),
             scenario,
         })
+    }
+
+    pub const fn code(&self) -> Option<&CodeSpec> {
+        if let FigureView::Code(code) = &self.view { Some(code) } else { None }
     }
 
     /// Creates a player for the unmodified scenario, positioned at the figure's start time.

@@ -360,3 +360,33 @@ fn errors_name_their_cause() -> Result<(), DocError> {
     }
     Ok(())
 }
+
+#[test]
+fn a_code_figure_follows_the_named_monitor_or_the_last_running_one() -> Result<(), DocError> {
+    let followed = |text, attributes| parse_figure(text, attributes).map(|spec| spec.code().map(|code| code.mon.0));
+    assert_eq!(followed("monitors 3", &[("view", "code"), ("mon", " mon.b ")])?, Some(1));
+    assert_eq!(followed("monitors 3", &[("view", "code")])?, Some(2));
+    assert_eq!(followed("monitors 3\nat 5s kill c", &[("view", "code")])?, Some(1));
+    assert_eq!(followed("monitors 1\nat 5s kill a", &[("view", "code")])?, Some(0));
+    assert_eq!(followed("monitors 3", &[("mon", "x"), ("function", "x")])?, None, "released pages keep working");
+    Ok(())
+}
+
+#[test]
+fn the_checker_reports_wrong_monitors_and_functions() {
+    use FindingKind::{Invalid, ProbableMistake};
+    let findings = |view, attribute| check("monitors 3", &[("view", view), ("from", "5s"), attribute], &[]).findings;
+    assert_eq!(findings("code", ("function", "defer")), []);
+    for (view, attribute, kind, expected) in [
+        ("code", ("mon", "x"), Invalid, "mon: `x` is not a monitor"),
+        ("code", ("mon", ""), Invalid, "mon: "),
+        ("code", ("mon", "7"), Invalid, "mon: "),
+        ("code", ("function", "deferr"), Invalid, "did you mean `defer`?"),
+        ("code", ("function", "declare_victory"), Invalid, "function: `declare_victory` is not a function in this"),
+        ("code", ("function", "victory"), ProbableMistake, "function: the monitor has not called"),
+        ("cluster", ("mon", "a"), ProbableMistake, "mon: the browser ignores"),
+    ] {
+        let found: Vec<_> = findings(view, attribute).iter().map(|it| (it.kind, it.error.to_string())).collect();
+        assert!(found.len() == 1 && found[0].0 == kind && found[0].1.contains(expected), "{attribute:?}: {found:?}");
+    }
+}

@@ -57,7 +57,7 @@ pub fn variable_table(variables: &[Story]) -> Html {
     html! { <dl class="variables">{ for variables.iter().map(render_row) }</dl> }
 }
 
-fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: Lang) -> String {
+pub fn about_monitor(phrase: Phrase, run: &RunHandle, mon: MonId, lang: Lang) -> String {
     phrase.with("mon", run.with_player(|player| Names { player, lang }.mon(mon))).text(lang)
 }
 

@@ -1,9 +1,10 @@
 //! Mounts and unmounts the content of a `<mon-figure>` element.
 
 use std::rc::Rc;
+use std::sync::OnceLock;
 
 use js_sys::{Array, Function};
-use monscope_core::internal::{FigureSpec, FigureView};
+use monscope_core::internal::{FigureSpec, FigureView, Listings};
 use monscope_core::player::api::calls::Problem;
 use monscope_core::scenario::DocError;
 use wasm_bindgen::{JsCast, JsValue};
@@ -21,6 +22,9 @@ use crate::page::sequence::ColumnHighlight;
 use crate::page::stage::ring::{Highlights, Ring};
 use crate::page::state::RunHandle;
 
+/// Shared by all code figures on the page.
+static LISTINGS: OnceLock<Listings> = OnceLock::new();
+
 /// A figure that is rendered in a `<mon-figure>` element, with the state that it needs until it is unmounted.
 pub struct MountedFigure {
     host: HtmlElement,
@@ -35,7 +39,7 @@ pub struct MountedFigure {
 
 impl MountedFigure {
     /// Renders the figure into `container`. `text` is the scenario's source. `find_links` returns the links in the host
-    /// page's text that control this figure.
+    /// page's text that control this figure. `listings` is the text of `listings.txt`, which only a code figure needs.
     pub fn new(
         host: HtmlElement,
         container: &HtmlElement,
@@ -43,18 +47,27 @@ impl MountedFigure {
         kit: scripts::Kit,
         find_links: Function,
         page_url: Option<String>,
+        listings: Option<String>,
     ) -> Result<Self, JsValue> {
         scripts::set_kit(kit);
         let lang = resolve_language(&host);
         warn_about_joined_lines(&host, text);
         let link_elements = call_for_elements(&find_links);
-        let spec = parse_spec(&host, text, &link_elements).map_err(|error| to_js(&Problem::new(&error, lang)))?;
+        let to_problem = |error| to_js(&Problem::new(&error, lang));
+        let spec = parse_spec(&host, text, &link_elements).map_err(to_problem)?;
+        let listings = listings.map(|text| LISTINGS.get_or_init(|| Listings::parse(&text)));
+        if let Some((code, listings)) = spec.code().zip(listings) {
+            code.check_function(listings, spec.scenario.edition).map_err(to_problem)?;
+        }
         let run = RunHandle::without_comparison(spec.scenario.clone());
         let events = ElementEvents::new(host.clone(), &run, lang);
-        let controller = Controller::new(run, spec, lang, Callback::from(move |error| events.report_errors(&[error])));
+        let controller =
+            Controller::new(run, spec, listings, lang, Callback::from(move |error| events.report_errors(&[error])));
         let make_error = || to_js(&cannot_render_error(lang));
         let ring = match controller.spec.view {
-            FigureView::Cluster => Some(Ring::for_figure(container, &controller.run, lang).ok_or_else(make_error)?),
+            FigureView::Cluster | FigureView::Code(_) => {
+                Some(Ring::for_figure(container, &controller.run, lang).ok_or_else(make_error)?)
+            }
             FigureView::Sequence => None,
         };
         let links = ProseLinks::new(controller.clone());
@@ -89,12 +102,17 @@ impl MountedFigure {
         parse_spec(&self.host, &self.text, &elements).is_ok_and(|spec| spec == *current)
     }
 
-    /// Highlights the monitor that `link` refers to. `None` clears the highlight.
+    /// Highlights the monitor that `link` refers to. `None` clears the highlight. Also marks the monitor that a code
+    /// figure follows.
     pub fn highlight(&self, link: Option<&HtmlElement>) {
         let mentioned_mon = link.and_then(|link| self.links.parse(link).ok()?.monitor);
         self.column.set(mentioned_mon);
         if let Some(ring) = &self.ring {
-            ring.set_highlights(Highlights { mentioned_mon, ..Highlights::default() }, self.controller.lang);
+            let selected_mon = self.controller.spec.code().map(|code| code.mon);
+            ring.set_highlights(
+                Highlights { selected_mon, mentioned_mon, ..Highlights::default() },
+                self.controller.lang,
+            );
         }
     }
 

@@ -4,17 +4,18 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Clip, Cue, FigureSpec, LinkAttributes};
+use monscope_core::internal::{Clip, Cue, FigureSpec, LinkAttributes, Listings};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
 use monscope_core::scenario::{Action, DocError, Place, Scenario};
+use monscope_core::sim::{Event, EventId};
 use monscope_core::text::Lang;
 use monscope_core::view::note::reading_ms;
 use yew::Callback;
 
 use crate::page::browser::prefers_reduced_motion;
-use crate::page::state::{RunHandle, Subscription, UpdateRate};
+use crate::page::state::{Followed, RunHandle, Subscription, UpdateRate};
 
 /// How long a looping figure shows its last frame.
 const LOOP_PAUSE_MS: u32 = 2_000;
@@ -37,6 +38,10 @@ pub struct Controller {
     pub run: RunHandle,
     pub spec: FigureSpec,
     pub lang: Lang,
+    /// Only a code figure has listings.
+    pub listings: Option<&'static Listings>,
+    /// The decision that a code figure opened on or stepped to.
+    selection: Cell<Option<Followed>>,
     weak_self: Weak<Self>,
     /// The cached clip (the range that the figure plays), and the version that it was built for. It has no version
     /// while a link is changing the run.
@@ -70,7 +75,13 @@ fn script_version(run: &RunHandle) -> ScriptVersion {
 }
 
 impl Controller {
-    pub fn new(run: RunHandle, spec: FigureSpec, lang: Lang, on_error: Callback<DocError>) -> Rc<Self> {
+    pub fn new(
+        run: RunHandle,
+        spec: FigureSpec,
+        listings: Option<&'static Listings>,
+        lang: Lang,
+        on_error: Callback<DocError>,
+    ) -> Rc<Self> {
         let controller = Rc::new_cyclic(|weak_self: &Weak<Self>| Self {
             weak_self: weak_self.clone(),
             cached_clip: RefCell::new((
@@ -92,6 +103,8 @@ impl Controller {
             }),
             run,
             spec,
+            listings,
+            selection: Cell::new(None),
             lang,
         });
         controller.open_at(controller.spec.from);
@@ -186,6 +199,26 @@ impl Controller {
     pub fn pause_at(&self, at: Time) {
         self.pause();
         self.seek(at);
+    }
+
+    pub fn selected_decision(&self) -> Option<EventId> {
+        self.selection.get()?.decision(&self.run)
+    }
+
+    /// Pauses right after a decision. Returns `false` if it is after the clip. An earlier one extends the clip, because
+    /// even the decision that the figure opens on precedes `from`.
+    pub fn step_to(&self, decision: &Event) -> bool {
+        self.pause();
+        let clip = self.clip();
+        if decision.at > clip.end().max(self.run.now()) {
+            return false;
+        }
+        if decision.at < clip.start() {
+            self.cached_clip.borrow_mut().1 = Rc::new(self.run.with_player(|it| clip.starting_at(it, decision.at)));
+        }
+        self.run.go_to_decision(decision);
+        self.select(Some(decision.id));
+        true
     }
 
     /// Discards the reader's actions, and plays the original scenario or its first step.
@@ -293,6 +326,14 @@ impl Controller {
         // Disable the run's looping, because `on_run_change` loops the figure.
         self.run.set_loop_range(None);
         self.seek(at);
+        if let Some((code, listings)) = self.spec.code().zip(self.listings).filter(|_| at == self.spec.from) {
+            self.select(self.run.with_player(|player| code.latest_call(listings, player)));
+        }
+    }
+
+    fn select(&self, decision: Option<EventId>) {
+        self.selection.set(decision.and_then(|decision| Followed::event(&self.run, decision)));
+        self.run.refresh();
     }
 
     /// Seeks synchronously, unlike `RunHandle::go_to`, so that the caller can apply an action at the new time

@@ -1,6 +1,7 @@
 //! The content of `<mon-figure>`: one view of the run, a caption and a few controls.
 
 mod caption;
+mod code;
 mod controller;
 mod links;
 mod print;
@@ -23,6 +24,7 @@ use super::stage::ring::Ring;
 use super::state::{UpdateRate, use_run_at};
 use super::widgets::{icon_button, page_link};
 use caption::Caption;
+use code::Code;
 pub use controller::Controller;
 pub use links::ProseLinks;
 use scrubber::Scrubber;
@@ -104,6 +106,9 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
                 <Playback {controller} />
                 if !controller.spec.actions.is_empty() {
                     <Actions {controller} />
+                }
+                if let Some((code, listings)) = controller.spec.code().zip(controller.listings) {
+                    <Code {controller} code={code.clone()} {listings} />
                 }
                 { full_page_link }
             </figure>

@@ -19,7 +19,7 @@ pub(super) fn render_images(controller: &Controller, container: &Element) -> Str
     let (run, lang) = (&controller.run, controller.lang);
     let text_scale = read_palette(container).map_or(1.0, |palette| measure_text_scale(&palette.font));
     let render_image = |(class, width)| match controller.spec.view {
-        FigureView::Cluster => {
+        FigureView::Cluster | FigureView::Code(_) => {
             let scene = Scene { now: run.now(), ..(*run.scene()).clone() };
             let room = Room { width, height: CLUSTER_HEIGHT, text: text_scale, clear: Vec::new() };
             let (layout, mut moving) = (figure_layout(&room, &scene, lang), Moving::default());

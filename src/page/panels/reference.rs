@@ -67,7 +67,9 @@ fn listing_view(page: &PageHandle, branch: Branch) -> Option<Html> {
     function.lines.iter_mut().for_each(|line| line.is_deciding = line.branches.contains(&branch));
     Some(html! {
         <>
-            <p class="call-stack"><b>{ &function.signature }</b><small>{ page.lang.say(Phrase::CodePseudocode) }</small></p>
+            <p class="call-stack">
+                <b>{ &function.signature }</b><small>{ page.lang.say(Phrase::CodePseudocode) }</small>
+            </p>
             <Listing {function} lang={page.lang} />
         </>
     })

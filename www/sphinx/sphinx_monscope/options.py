@@ -128,7 +128,9 @@ FIGURE_ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "to": _time,
     "loop": _flag,
     "steps": _flag,
-    "view": lambda value: one_of("a view", value, ("cluster", "sequence")),
+    "view": lambda value: one_of("a view", value, ("cluster", "sequence", "code")),
+    "mon": _monitor,
+    "function": str,
     "actions": _actions,
     "page": str,
 }

@@ -1,0 +1,55 @@
+//! The part of a code figure that shows the followed monitor's decision.
+
+use std::rc::Rc;
+
+use monscope_core::internal::{CodeSpec, Listings};
+use monscope_core::text::Phrase;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::Controller;
+use crate::page::browser::use_element;
+use crate::page::code::{DecisionButtons, DecisionView, about_monitor};
+use crate::page::state::{UpdateRate, use_run_at};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct CodeProps {
+    pub controller: Rc<Controller>,
+    pub code: CodeSpec,
+    pub listings: &'static Listings,
+}
+
+#[component]
+pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html {
+    let (run, lang, mon, pane) = (&controller.run, controller.lang, code.mon, use_node_ref());
+    let (event, is_up) = use_run_at(UpdateRate::Text, run, {
+        let controller = controller.clone();
+        move |run| {
+            let selected = controller.selected_decision();
+            run.with_player(|player| (selected.or_else(|| player.latest_decision(mon)), player.world().process(mon).up))
+        }
+    });
+    use_element(&pane, event, |pane: Element| reveal_deciding_line(&pane));
+    let controller = controller.clone();
+    let on_step = move |decision| controller.step_to(&decision);
+    html! {
+        <div class="figure-code" part="code">
+            <div class="code-tools"><DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} /></div>
+            <div class="code-pane" ref={pane} tabindex="0" role="group" aria-label={lang.say(Phrase::CodeTitle)}>
+                if !is_up { <p class="dim">{ about_monitor(Phrase::CodeDown, run, mon, lang) }</p> }
+                <DecisionView run={run.clone()} {mon} {event} {lang} listings={*listings}
+                    function={code.function.clone().map(AttrValue::from)} />
+            </div>
+        </div>
+    }
+}
+
+/// Scrolls only the pane. `scrollIntoView` would also scroll the host page.
+fn reveal_deciding_line(pane: &Element) -> Option<()> {
+    pane.set_scroll_top(0);
+    let lines = pane.query_selector_all(".pseudocode [aria-current] > :first-child").ok()?;
+    let line: Element = lines.item(lines.length().checked_sub(1)?)?.unchecked_into();
+    pane.set_scroll_top((line.get_bounding_client_rect().bottom() - pane.get_bounding_client_rect().bottom()) as i32);
+    Some(())
+}

@@ -1,0 +1,46 @@
+//! Expands the manual's links to `listings.txt`, so that the pseudocode can be read without JavaScript.
+
+use anyhow::{Result, ensure};
+
+/// The path of the listings in the core package.
+pub(crate) const PATH: &str = "view/code/listings.txt";
+
+/// Returns the link's text, if the line consists of a link to the listings.
+pub(crate) fn parse_link(line: &str) -> Option<&str> {
+    line.trim_end().strip_prefix('[')?.strip_suffix(&format!("](../src/core/{PATH})"))
+}
+
+/// Renders both editions of each function that `label` names in backticks.
+pub(crate) fn render(label: &str, listings: &str) -> Result<String> {
+    let mut markdown = format!("<details class=\"listings\">\n<summary>{}</summary>\n\n", label.replace('`', ""));
+    for name in label.split('`').skip(1).step_by(2) {
+        let length_before = markdown.len();
+        for (header, body) in listings.split("\n== ").skip(1).filter_map(|block| block.split_once('\n')) {
+            let (edition, signature) = header.trim_end().split_once(' ').unwrap_or_default();
+            if signature.split([':', '(']).any(|part| part == name) {
+                let editions = edition.replace("both", "luminous, modern");
+                let body =
+                    body.lines().map(|line| line.replace(" routine", "").trim_end_matches([' ', '|']).to_owned());
+                let body = Vec::from_iter(body).join("\n");
+                markdown += &format!("`{signature}` ({editions})\n\n```text\n{}\n```\n\n", body.trim_end());
+            }
+        }
+        ensure!(markdown.len() > length_before, "{PATH} has no function `{name}`");
+    }
+    Ok(markdown + "</details>\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_expands_to_both_editions_with_branch_ids() -> Result<()> {
+        let listings = "\n== luminous A::f(x)\na | routine F-1\n\n== modern B::f\nb | routine\n\n== both A::f2\nc\n";
+        let markdown = render("Pseudocode: `f`", listings)?;
+        assert!(markdown.contains("`A::f(x)` (luminous)\n\n```text\na | F-1\n```"), "{markdown}");
+        assert!(markdown.contains("`B::f` (modern)\n\n```text\nb\n```") && !markdown.contains("f2"), "{markdown}");
+        assert!(render("`f`, `g`", listings).is_err());
+        Ok(())
+    }
+}

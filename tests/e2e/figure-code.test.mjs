@@ -1,0 +1,114 @@
+// <mon-figure view="code">, which shows one monitor's decisions as pseudocode.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+
+/** @typedef {import("./monscope-page.mjs").MonscopePage} Page */
+
+const withPage = harness();
+const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
+const SCENARIO = "monitors 3\nlatency 100ms";
+
+/** @param {string} attributes */
+const figureWith = (attributes) => `<mon-figure id="f" ${attributes}><pre>${SCENARIO}</pre></mon-figure>`;
+
+/** Opens an article with a 700 px column. @param {Page} page @param {string} content */
+async function open(page, content) {
+  const body = `<!doctype html><html lang="en"><title>Figure</title><meta name="color-scheme" content="light dark">
+    <script type="module" src="/docs/monscope/figure-blocks.js"></script>
+    <main style="max-width: 700px">${content}</main>`;
+  await page.page.route("**/figure.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.page.goto(`${page.origin}/figure.html`);
+}
+
+/** @param {Page} page */
+const timeOf = (page) => page.page.evaluate(() => document.querySelector("mon-figure").cluster.snapshot().at_ms);
+/** @param {Page} page @param {string} name */
+const listing = (page, name) => page.page.getByRole("list", { name });
+/** @param {Page} page @param {string} name */
+const button = (page, name) => page.page.getByRole("button", { name, exact: true });
+
+for (const width of [1366, 360]) {
+  test(`loading and stepping move nothing, and the figure is accessible and prints (${width} px)`, () =>
+    withPage({ viewport: { width, height: 1000 }, hasTouch: width < 400 }, async (page) => {
+      await page.page.addInitScript({ path: AXE });
+      const request = new Promise((resolve) => void page.page.route("**/listings.txt", resolve));
+      await open(page, figureWith('view="code" mon="b" function="defer" from="350ms" to="520ms" actions="kill a"'));
+      const [route, host] = [await request, page.page.locator("mon-figure")];
+      const reserved = await host.boundingBox();
+      await route.continue();
+      await listing(page, "Elector::defer").waitFor();
+      assert.match(await host.locator(".mon.selected [aria-label]").getAttribute("aria-label"), /^mon\.b/);
+      for (const colorScheme of ["dark", "light"]) {
+        await page.page.emulateMedia({ colorScheme });
+        await host.locator(`[data-theme=${colorScheme}]`).waitFor();
+        await page.settle();
+        assert.deepEqual(await host.evaluate(async (it) => (await axe.run(it)).violations), []);
+      }
+
+      const [previous, next] = [button(page, "Previous decision"), button(page, "Next decision")];
+      const position = await next.boundingBox();
+      for (const [control, message, time] of [[previous, "No earlier decision", 0], [next, "No later decision", 500]]) {
+        for (let step = 0; step < 12 && !(await host.getByText(message).count()); step++) {
+          await control.press("Enter");
+          assert.deepEqual([await host.boundingBox(), await next.boundingBox()], [reserved, position]);
+        }
+        assert.equal(Math.round(await timeOf(page)), time);
+      }
+
+      await page.page.emulateMedia({ media: "print" });
+      await listing(page, "Paxos::handle_collect").waitFor();
+      assert.equal(await next.count(), 0);
+      assert.ok(await host.getByRole("group", { name: "Code" }).evaluate((it) => it.scrollHeight === it.clientHeight));
+      page.assertNoComplaints();
+    }));
+}
+
+test("the listing of a fenced block follows steps, Play, the scrubber and actions", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const options = ":id: f\n:view: code\n:mon: b\n:function: victory\n:steps:\n:from: 5s\n:actions: kill b";
+    await open(page, `<a href="#f" data-do="kill a" data-play="victory">Fail over</a>
+      <pre><code class="language-mon-figure">${options}\n${SCENARIO}</code></pre>`);
+    await page.ready();
+    const victory = listing(page, "Elector::victory");
+    await page.page.getByRole("link", { name: "Fail over" }).click();
+    await page.expectVisible(victory);
+    await button(page, "Previous decision").click();
+    await page.expectVisible(listing(page, "Elector::handle_ack"));
+    await button(page, "Play").click();
+    await page.expectVisible(victory);
+    await page.page.getByRole("slider").press("Home");
+    await button(page, "Next decision").click();
+    await page.expectVisible(listing(page, "Paxos::lease_timeout"));
+    await button(page, "Kill mon.b").click();
+    await page.expectVisible(page.page.getByText("mon.b is down now."));
+    page.assertNoComplaints();
+  }));
+
+test("only a code figure downloads the listings, and it reports what prevents it from starting", () =>
+  withPage({}, async (page) => {
+    const hasListings = (name) =>
+      readFileSync(new URL(`../../dist/${name}_bg.wasm`, import.meta.url)).includes("== both Monitor::bootstrap");
+    assert.deepEqual(["monscope-page", "monscope-figure-app"].map(hasListings), [true, false]);
+    const requests = page.watchRequests();
+    await open(page, figureWith(""));
+    await page.ready();
+    assert.ok(!requests.some((name) => name.endsWith("listings.txt")));
+
+    const expectError = async (name, value, hasText) => {
+      await page.page.locator("mon-figure").evaluate((host, pair) => host.setAttribute(...pair), [name, value]);
+      await page.page.getByRole("alert").filter({ hasText }).waitFor();
+    };
+    for (const [respond, message] of [
+      [(route) => route.abort(), "Failed to fetch"],
+      [(route) => route.fulfill({ status: 404 }), "404"],
+      [(route) => route.fulfill({ body: "<!doctype html>" }), "the file contains no pseudocode"],
+    ]) {
+      await page.page.route("**/listings.txt", respond, { times: 1 });
+      await expectError("view", "code", `listings.txt: ${message}`);
+    }
+    await expectError("function", "deferr", "did you mean `defer`?");
+    await expectError("mon", "z", "mon: `z` is not a monitor");
+  }));
