@@ -54,6 +54,7 @@ describe("the book", () => {
           await start(page, element);
           await element.getByRole("note").filter({ hasText: text[lang] }).waitFor();
           await element.getByRole("button", { name: play, exact: true }).waitFor();
+          await element.locator(`.reached [title^="${branch}:"]`).first().waitFor();
           await page.frames();
           assert.equal(await timeOf(element), at_ms, file);
           // The CLI's tests check that this expectation holds.
@@ -98,11 +99,13 @@ describe("the book", () => {
       await page.page.waitForURL(/election\.html#defer$/);
     }));
 
-  test("without JavaScript, a figure is an image in the language of the page", () =>
+  test("without JavaScript, a figure is an image in the language of the page, and the pseudocode is text", () =>
     withPage({ javaScriptEnabled: false }, async (page) => {
       await open(page, "election.zh");
       const image = page.page.locator("mon-figure img").first();
       await image.waitFor();
       assert.match(await image.getAttribute("src"), /\.zh\.svg$/);
+      await page.page.getByText("伪代码：defer").click();
+      for (const id of ["| DEFER-3", "| A-DEFER-4"]) await page.page.getByText(id).waitFor();
     }));
 });

@@ -3,7 +3,10 @@
 use std::path::Path;
 use std::{fs, io};
 
+use monscope_core::internal::{DecisionCode, FigureSpec, Listings};
+use monscope_core::mon::Edition;
 use monscope_core::mon::branches::Branch;
+use monscope_core::text::Lang;
 use monscope_core::view::manual::Topic;
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
@@ -52,6 +55,42 @@ fn each_scenario_demonstrates_a_branch_that_its_section_mentions() {
             assert!(scenario.contains(&expectation), "{name}: missing `{expectation}`");
         }
         run_in(DOCS_DIR, &format!("run {name}.txt --format text"));
+    }
+}
+
+#[test]
+fn each_figure_opens_on_the_function_that_takes_its_branch() {
+    let listings = Listings::embedded();
+    let opens_elsewhere = |name: &String| {
+        let scenario = read_doc(&format!("{name}.txt"));
+        let (time, id) = parse_note(&scenario);
+        let comment = scenario.lines().find(|line| line.starts_with("# figure:")).expect("the figure's attributes");
+        let attributes = format!("{comment} from=\"{time}\"");
+        let get_attribute =
+            |name: &str| Some(attributes.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0.into());
+        let spec = FigureSpec::parse(&scenario, &get_attribute, &[]).expect("a valid figure");
+        let (code, player) = (spec.code().expect("a code figure"), spec.new_player());
+        let event = code.latest_call(listings, &player).or(player.latest_decision(code.mon)).expect("a decision");
+        let functions = DecisionCode::new(listings, &player, event, Lang::En).expect("its code").functions;
+        let shown = functions
+            .iter()
+            .map(|root| root.call_stack(code.function.as_deref()).and_then(|mut it| it.pop()).unwrap_or(root));
+        !shown.flat_map(|it| &it.lines).any(|line| line.is_taken && line.branches.iter().any(|it| it.id() == id))
+    };
+    let wrong: Vec<_> = read_sections("").into_iter().map(|(_, name)| name).filter(opens_elsewhere).collect();
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn both_languages_link_to_every_listing() {
+    for (lang, lang_suffix) in LANGUAGES {
+        let page = read_doc(&format!("election{lang_suffix}.md"));
+        let links: String = page.lines().filter(|line| line.ends_with("/listings.txt)")).collect();
+        for function in
+            [Edition::Luminous, Edition::Modern].into_iter().flat_map(|it| Listings::embedded().functions(it))
+        {
+            assert!(links.contains(&format!("`{}`", function.name())), "{lang}: {}", function.signature);
+        }
     }
 }
 
