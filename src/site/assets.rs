@@ -14,7 +14,7 @@ use crate::{Sources, convert_sections, course, listings};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The style sheets that are concatenated into `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 18] = [
+const ELEMENT_STYLES: [&str; 16] = [
     "monscope",
     "controls",
     "bar",
@@ -28,12 +28,13 @@ const ELEMENT_STYLES: [&str; 18] = [
     "comparison",
     "lesson",
     "learn",
-    "editor",
     "recorded",
     "troubleshoot",
-    "experiments",
     "print",
 ];
+
+/// The style sheets of `tools.css`, which loads with the wasm so that it does not delay the preview.
+const TOOL_STYLES: [&str; 2] = ["editor", "experiments"];
 
 /// The style sheets that are concatenated into `figure.css`, in cascade order.
 const FIGURE_STYLES: [&str; 6] = ["monscope", "controls", "sequence", "code", "prose", "figure"];
@@ -63,12 +64,12 @@ pub fn add_package_files(sources: &Sources, site_dir: &Path) -> Result<()> {
 }
 
 fn write_styles(styles_dir: &Path, site_dir: &Path) -> Result<()> {
-    let read_sheet = |name: &str| fs::read_to_string(styles_dir.join(format!("{name}.css")));
-    fs::write(
-        site_dir.join("monscope.css"),
-        ELEMENT_STYLES.into_iter().map(read_sheet).collect::<Result<String, _>>()?,
-    )?;
-    fs::write(site_dir.join("figure.css"), FIGURE_STYLES.into_iter().map(read_sheet).collect::<Result<String, _>>()?)?;
+    let read_sheet = |name: &&str| fs::read_to_string(styles_dir.join(format!("{name}.css")));
+    for (file, names) in
+        [("monscope.css", &ELEMENT_STYLES[..]), ("tools.css", &TOOL_STYLES), ("figure.css", &FIGURE_STYLES)]
+    {
+        fs::write(site_dir.join(file), names.iter().map(read_sheet).collect::<Result<String, _>>()?)?;
+    }
     Ok(())
 }
 

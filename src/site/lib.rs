@@ -61,6 +61,7 @@ pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> 
     }
     // The custom elements fetch their styles as .txt files, because bundlers and their servers transform *.css files.
     fs::copy(site.join("monscope.css"), site.join("monscope.sheet.txt"))?;
+    fs::rename(site.join("tools.css"), site.join("tools.sheet.txt"))?;
     fs::rename(site.join("figure.css"), site.join("figure.sheet.txt"))?;
     Ok(())
 }

@@ -56,6 +56,7 @@ export const HOST_STYLE = `
 
 /**
  * Returns a function that fetches a style sheet once, and resolves to a function that applies it to an element.
+ * That function returns the element's sheets, so that another one can be applied after them.
  * @param {URL} url
  * @param {CSSStyleSheet[]} room the styles that give the element its size
  */
@@ -64,9 +65,11 @@ export function styleLoader(url, room) {
     const older = CSS.supports("color", "light-dark(red, red)") ? undefined : await import("./older.js");
     const [sheet, text] = [new CSSStyleSheet(), await fetchText(url)];
     sheet.replaceSync(older ? older.spell(text) : text);
-    return (/** @type {HTMLElement} */ element) => {
-      element.shadowRoot.adoptedStyleSheets = [...room, sheet];
+    return (/** @type {HTMLElement} */ element, earlierSheets = room) => {
+      const sheets = [...earlierSheets, sheet];
+      element.shadowRoot.adoptedStyleSheets = sheets;
       older?.follow(element);
+      return sheets;
     };
   });
 }

@@ -10,6 +10,7 @@ import { catalogOf, languageOf, tell, textOf, translations } from "./telling.js"
 const WASM = new URL("monscope-page_bg.wasm", import.meta.url);
 // Style sheets by the name of `.css` they would take for those of the site.
 const SHEET = new URL("monscope.sheet.txt", import.meta.url);
+const TOOLS_SHEET = new URL("tools.sheet.txt", import.meta.url);
 const GALLERY = new URL("gallery.txt", import.meta.url);
 
 /** URLs that the wasm asks for by file name. */
@@ -29,13 +30,18 @@ async function translatePage(host) {
 }
 
 const loadStyle = styleLoader(SHEET, room);
+const loadToolsStyle = styleLoader(TOOLS_SHEET, room);
 
 const loadApp = once(async () => {
   const started = loadWasm(WASM, import("./monscope-page.js"));
   // Reported below.
   started.catch(() => {});
   const [{ paintApart, paintHere, painter }, api] = await Promise.all([import("./apart.js"), import("./cluster.js")]);
-  const [{ createRun, mount }] = await Promise.all([started, paintApart(started, paintsSlowly())]);
+  const [{ createRun, mount }, applyToolsStyle] = await Promise.all([
+    started,
+    loadToolsStyle(),
+    paintApart(started, paintsSlowly()),
+  ]);
   api.enableClusters(createRun);
   // For what the other thread can't do.
   paintHere().catch(() => {});
@@ -47,7 +53,7 @@ const loadApp = once(async () => {
     /** @param {Parameters<typeof import("./files.js").run>} job */
     run: (...job) => import("./files.js").then(({ run }) => run(...job)),
   };
-  return { mount, kit };
+  return { mount, kit, applyToolsStyle };
 });
 
 const ATTRIBUTES =
@@ -145,7 +151,7 @@ class MonScope extends Base {
     loading?.catch(() => {});
     const [applyStyle] = await preview;
     if (session.isOver) return;
-    applyStyle(this);
+    const sheets = applyStyle(this);
     this.shadowRoot.replaceChildren(this.#spacer);
     poster.show(language);
     enlarge(this);
@@ -154,8 +160,9 @@ class MonScope extends Base {
       this.setAttribute("autoplay", "");
       loading = load();
     }
-    const [text, { mount, kit }] = await loading;
+    const [text, { mount, kit, applyToolsStyle }] = await loading;
     if (session.isOver) return;
+    applyToolsStyle(this, sheets);
     this.#lifecycle.mount(() => mount(this, this.shadowRoot, text, kit, poster.stop()));
     enlarge(this);
     // The preview stays until the cluster has been drawn.
