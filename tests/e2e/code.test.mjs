@@ -90,6 +90,19 @@ test("a link opens an earlier decision, and the focus follows to Why and back", 
     await expectDecision(page, "mon.a: starts");
   }));
 
+test("show offers the tab by itself, or through Why", () =>
+  withPage({}, async (page) => {
+    const tabs = () => page.region.getByRole("tab").allInnerTexts();
+    await page.open(link(20000).replace("panel=code", "show=stage,code"));
+    await expectDecision(page, /^mon\.c received propose/);
+    assert.deepEqual(await tabs(), ["Code"]);
+    await page.open(link(20000).replace("panel=code", "show=stage,why"));
+    assert.deepEqual(await tabs(), ["Why"]);
+    await page.eventDetails();
+    await page.button("Show the code").click();
+    await expectDecision(page, /^mon\.b received ack/);
+  }));
+
 test("the tab keeps following its monitor during playback, up to a breakpoint", () =>
   withPage({}, async (page) => {
     await page.open(link(9000, "monitors 3\nat 10s quorum enter c\nat 12s quorum enter c"));

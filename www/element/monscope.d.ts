@@ -101,7 +101,7 @@ export class Cluster {
  * | `load` | `click`: nothing but a picture is fetched until somebody wants the cluster |
  * | `poster` | the address of a picture to show until the cluster is there |
  * | `speed` | 0.01 to 100; 1 is real time |
- * | `show` | the parts to show, of `stage,transport,timeline,why,sequence,inspect,log`; all by default |
+ * | `show` | the parts to show, of `stage,transport,timeline,why,code,sequence,inspect,log`; all by default |
  * | `notes` | `wait`: time stops at each note until the reader goes on; `run`: it doesn't |
  * | `present` | ring and note alone, in large |
  * | `embed` | without the bar, which `show` leaves out as well |

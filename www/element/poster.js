@@ -20,7 +20,7 @@ const LABELS = {
   zh: { modes: ["学习", "沙盒", "故障排查"], loading: "正在加载…", start: "开始" },
 };
 const OFF = /^(0|false|no|off)$/;
-const PANELS = /why|sequence|inspect|log|what/;
+const PANELS = /why|code|sequence|inspect|log|what/;
 
 /**
  * What is to be seen, as far as that can be told before the cluster is there.

@@ -1,5 +1,6 @@
 /** Matches an element that shows a part above its timeline. */
-const ABOVE_TIMELINE = "[show*=stage], [show*=why], [show*=sequence], [show*=inspect], [show*=log], [show*=what]";
+const ABOVE_TIMELINE =
+  "[show*=stage], [show*=why], [show*=code], [show*=sequence], [show*=inspect], [show*=log], [show*=what]";
 
 // The room that an element takes on its page. It stands in a script, so that it is there before any style sheet is:
 // what is below the element doesn't move when that comes.

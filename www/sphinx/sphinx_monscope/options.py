@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 
-PARTS = ("stage", "transport", "timeline", "why", "inspect", "log", "sequence")
+PARTS = ("stage", "transport", "timeline", "why", "inspect", "log", "sequence", "code")
 PHASES = ("detect", "probe", "propose", "vote", "wait", "victory", "recover", "commit")
 THEMES = ("auto", "light", "dark")
 SPEED_RANGE = "a number from 0.01 to 100, with at most three decimal places"
