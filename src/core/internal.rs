@@ -55,6 +55,7 @@ pub use crate::view::episodes::{ConclusionText, EpisodeText, EpisodeView, StepTe
 pub use crate::view::film::slides::SlideDeck;
 pub use crate::view::narration::{highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};
+pub use crate::view::practice::{Practice, PracticeCommand, PracticeQuestion};
 pub use crate::view::release_caveat::{clock_jump_caveat, release_caveat};
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,

@@ -13,9 +13,9 @@ use monscope_core::text::Lang;
 use monscope_test_support::dice::Dice;
 use monscope_test_support::transcript;
 
-const FAILOVER: &str = "monitors 5\nlatency 40ms\nat 10s kill a";
+pub const FAILOVER: &str = "monitors 5\nlatency 40ms\nat 10s kill a";
 
-fn play(text: &str, seconds: u64) -> Player {
+pub fn play(text: &str, seconds: u64) -> Player {
     let mut player = Player::new(scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")));
     player.advance_to(Time::from_ms(seconds * 1000));
     player
@@ -112,7 +112,7 @@ fn check_run(player: &Player) -> Vec<Branch> {
     events.flat_map(|event| check_decision(player, event)).collect()
 }
 
-fn random_scenario(seed: u64) -> String {
+pub fn random_scenario(seed: u64) -> String {
     let mut dice = Dice::new(seed);
     let count = 3 + dice.below(4);
     let mut text = format!("monitors {count}\nseed {seed}\nlatency 5ms..{}ms\n", dice.one(&[20, 300, 3000]));

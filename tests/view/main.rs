@@ -13,6 +13,7 @@ mod menus;
 mod narration;
 mod outage;
 mod overlays;
+mod practice;
 mod releases;
 mod sentences;
 mod source;

@@ -71,6 +71,8 @@ impl ListedLesson {
 pub enum LearnEntry {
     Lesson(ListedLesson),
     Story(&'static Entry),
+    /// "Be a monitor".
+    Exercise,
 }
 
 impl LearnEntry {
@@ -83,7 +85,9 @@ impl LearnEntry {
             let lessons = lessons.iter().filter(|lesson| lesson.topic == topic).cloned().map(Self::Lesson);
             let stories =
                 GALLERY.iter().filter(|story| story_topic(story) == topic && !is_nested(story)).map(Self::Story);
-            let entries: Vec<_> = lessons.chain(stories).filter(|entry| entry.matches(query, lang)).collect();
+            let exercise = (topic == Phrase::GalleryFirstSteps).then_some(Self::Exercise);
+            let entries: Vec<_> =
+                lessons.chain(stories).chain(exercise).filter(|entry| entry.matches(query, lang)).collect();
             (!entries.is_empty()).then_some((topic, entries))
         };
         TOPICS.into_iter().filter_map(build_section).collect()
@@ -102,6 +106,7 @@ impl LearnEntry {
         match self {
             Self::Lesson(lesson) => lesson.path.url(),
             Self::Story(story) => story.slug.to_owned(),
+            Self::Exercise => "be-a-monitor".to_owned(),
         }
     }
 
@@ -109,6 +114,7 @@ impl LearnEntry {
         match self {
             Self::Lesson(lesson) => &lesson.summary,
             Self::Story(story) => lang.told(story.line),
+            Self::Exercise => lang.say(Phrase::PracticeSummary),
         }
     }
 
@@ -117,6 +123,7 @@ impl LearnEntry {
         match self {
             Self::Lesson(lesson) => Phrase::LearnLesson.with("n", lesson.number),
             Self::Story(_) => Phrase::StoryTitle.into(),
+            Self::Exercise => Phrase::PracticeTitle.into(),
         }
     }
 
@@ -128,6 +135,7 @@ impl LearnEntry {
                 let asks = lesson.scenario.iter().flat_map(|scenario| &scenario.asks);
                 asks.map(|ask| ask.at).fold(MAX_THUMBNAIL_TIME, Time::min)
             }
+            Self::Exercise => Time::from_ms(100),
             Self::Story(story) => {
                 let time_override = THUMBNAIL_OVERRIDES_MS.iter().find(|(slug, _)| *slug == story.slug);
                 time_override.map_or(story.moment, |(_, ms)| Time::from_ms(*ms))
@@ -158,6 +166,10 @@ impl LearnEntry {
         match self {
             _ if query.is_empty() => true,
             Self::Story(story) => story.speaks_of(query, lang),
+            Self::Exercise => {
+                let phrases = [Phrase::PracticeExercise, Phrase::PracticeTitle, Phrase::PracticeSummary];
+                matches_query(&phrases.map(|phrase| lang.say(phrase)).join(" "), query)
+            }
             Self::Lesson(lesson) => {
                 let kind = self.kind_label().text(lang);
                 let mut texts = vec![kind.as_str(), &lesson.summary];
@@ -189,7 +201,7 @@ mod tests {
     #[test]
     fn each_story_leads_to_the_next_one_in_the_list() {
         let entries = LearnEntry::by_topic(&[], "", Lang::En).into_iter().flat_map(|(_, entries)| entries);
-        let entries: Vec<_> = entries.collect();
+        let entries: Vec<_> = entries.filter(|entry| *entry != LearnEntry::Exercise).collect();
         assert_eq!(entries.len(), GALLERY.len());
         assert_eq!(entries.last().cloned(), GALLERY.last().map(LearnEntry::Story));
         for pair in entries.windows(2) {

@@ -31,6 +31,11 @@ impl Player {
         self.stop_conditions.question_at = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
     }
 
+    /// Sets or clears the time beyond which the run cannot advance.
+    pub(crate) const fn set_question_time(&mut self, at: Option<Time>) {
+        self.stop_conditions.question_at = at;
+    }
+
     /// Returns the text of the current note in `lang`.
     pub fn note_in(&self, lang: Lang) -> Option<&str> {
         self.note().and(self.step_told()).map(|note_index| self.scenario.note_in(note_index, lang))

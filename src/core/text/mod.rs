@@ -57,6 +57,7 @@ mod page;
 mod paste;
 mod peers;
 mod phases;
+mod practice;
 mod recorded;
 mod run;
 mod sequence;
@@ -108,6 +109,7 @@ pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
     ("peers", peers::ALL),
     ("episodes", episodes::ALL),
     ("code", code::ALL),
+    ("practice", practice::ALL),
 ];
 
 /// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts

@@ -24,6 +24,7 @@ pub mod menu;
 pub(crate) mod narration;
 pub mod note;
 pub(crate) mod phase_bar;
+pub(crate) mod practice;
 mod real_comparison;
 pub(crate) mod recording;
 pub(crate) mod release_caveat;

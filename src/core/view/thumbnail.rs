@@ -1,5 +1,6 @@
 //! Thumbnails for the list of stories and lessons.
 
+use super::practice::Practice;
 use super::still::render_thumbnail;
 use crate::lesson::outline::LearnEntry;
 
@@ -7,6 +8,7 @@ use crate::lesson::outline::LearnEntry;
 pub fn entry_thumbnail(entry: &LearnEntry) -> Option<String> {
     let scenario = match entry {
         LearnEntry::Story(story) => story.scenario(),
+        LearnEntry::Exercise => Practice::exercise(1),
         LearnEntry::Lesson(lesson) => lesson.scenario.as_deref()?.clone(),
     };
     Some(render_thumbnail(scenario, entry.thumbnail_time()))

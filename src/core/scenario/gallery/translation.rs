@@ -10,8 +10,8 @@ use crate::text::{Lang, Phrase};
 /// English text, so translating one requires this lookup. The ids do not depend on the wording, so a reworded text
 /// keeps its translation.
 static IDS_BY_ENGLISH_TEXT: LazyLock<BTreeMap<&str, String>> = LazyLock::new(|| {
-    let sandbox_title = (Phrase::NavSandboxTitle.id.to_owned(), Phrase::NavSandboxTitle.english);
-    let texts = GALLERY.iter().flat_map(Entry::translatable_texts).chain([sandbox_title]);
+    let titles = [Phrase::NavSandboxTitle, Phrase::PracticeExercise].map(|title| (title.id.to_owned(), title.english));
+    let texts = GALLERY.iter().flat_map(Entry::translatable_texts).chain(titles);
     texts.map(|(id, english)| (english, id)).collect()
 });
 

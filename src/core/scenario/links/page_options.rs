@@ -17,7 +17,7 @@ const SPEED_RANGE_MILLI: (u64, u64) = (10, 100_000);
 
 const OPTION_NAMES: &[&str] = &[
     "scenario", "s", "seed", "t", "events", "autoplay", "speed", "show", "panel", "mon", "event", "theme", "lang",
-    "embed", "notes", "present", "src", "mode",
+    "embed", "notes", "present", "src", "mode", "practice",
 ];
 
 /// A part of the page that an option can show or select.
@@ -194,10 +194,11 @@ impl PageOptions {
             "present" => self.presents = parse_flag(name, value)?,
             "notes" => self.waits_at_notes = Some(parse_choice(name, Phrase::LinkNotes, value, &["wait", "run"])? == 0),
             "theme" => self.theme = Theme::ALL[parse_choice(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
-            // The page reads `mode`, `lang`, `open` and `example` directly, so they are not stored here.
+            // The page reads `mode`, `practice`, `lang`, `open` and `example` directly, so they are not stored here.
             "mode" => {
                 parse_choice(name, Phrase::LinkMode, value, &["learn", "stories", "sandbox", "troubleshoot"])?;
             }
+            "practice" => _ = parse_flag(name, value)?,
             "lang" | "open" | "example" => {}
             "show" => return self.set_visible_panels(value),
             _ => return Err(unknown_value_error(name, Phrase::LinkOption, name, OPTION_NAMES)),

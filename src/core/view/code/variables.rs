@@ -229,7 +229,7 @@ impl<'a> Variables<'a> {
 }
 
 /// Returns the rank that the sender of an election message used, which can differ from its rank in either monmap.
-fn sender_rank(event: EventValues<'_>) -> Option<Rank> {
+pub(in crate::view) fn sender_rank(event: EventValues<'_>) -> Option<Rank> {
     let Some(Body::Election(_)) = event.transition.said else { return None };
     let player = event.names.player;
     match event.recorded("from") {

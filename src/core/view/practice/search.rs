@@ -1,0 +1,89 @@
+//! Finds the election decisions of a run, and the rule behind each.
+
+use super::choice::Choice;
+use crate::mon::{Branch, Kind, MonId, Span, State, Time, Timer};
+use crate::player::Player;
+use crate::sim::{Event, EventKind};
+
+/// How often a monitor is asked about one rule, at most.
+const MAX_REPEATS: usize = 3;
+/// How long before an election a replay starts, at most.
+const MAX_LEAD_IN: Span = Span::from_secs(60);
+
+/// The answer is part of a rule, because the last ack and an earlier one take the same branch.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Rule {
+    pub branches: Vec<Branch>,
+    pub answer: Choice,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Decision {
+    pub event: Event,
+    pub rule: Rule,
+}
+
+fn is_election_input(event: &Event) -> bool {
+    match event.kind {
+        EventKind::Deliver => matches!(event.message, Some(Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak)),
+        kind => kind == EventKind::Timer && event.timer == Some(Timer::Election),
+    }
+}
+
+fn is_election_branch(branch: &Branch) -> bool {
+    let function = branch.procedure().ceph_function();
+    function.starts_with("Elect") && !function.contains("ping") || function.ends_with("_ms_dispatch")
+}
+
+/// Returns the decisions from `start` on, up to a lesson's unanswered question. Moves the player to `start`.
+pub(super) fn find_decisions(player: &mut Player, mon: Option<MonId>, start: Time) -> Vec<Decision> {
+    seek_before(player, start);
+    let mut inputs: Vec<(Event, Vec<Kind>)> = Vec::new();
+    player.find_ahead(|event| {
+        if is_election_input(event) && (mon.is_none() || event.mon == mon) && Some(event.at) != player.question_time() {
+            inputs.push((*event, Vec::new()));
+        } else if let Some((_, sent)) = inputs.last_mut().filter(|(input, _)| event.cause == Some(input.id)) {
+            match event.kind {
+                EventKind::Send => sent.extend(event.message),
+                // A failed assertion is not a rule to learn.
+                EventKind::Abort => drop(inputs.pop()),
+                _ => {}
+            }
+        }
+        false
+    });
+    let mut decisions: Vec<Decision> = Vec::new();
+    for (event, sent) in inputs {
+        let branches = event.branches().filter(is_election_branch).collect();
+        let rule = Rule { branches, answer: Choice::taken(&event, &sent) };
+        let repeats = decisions.iter().filter(|other| other.event.mon == event.mon && other.rule == rule);
+        if !rule.branches.is_empty() && repeats.count() < MAX_REPEATS {
+            decisions.push(Decision { event, rule });
+        }
+    }
+    decisions
+}
+
+/// Returns the time of the action that preceded the monitor's latest election.
+pub(super) fn latest_election_start(player: &Player, mon: Option<MonId>) -> Time {
+    let mut marks = player.known_marks().iter().rev().skip_while(|mark| mark.at > player.now());
+    let is_election = |mark: &&Event| {
+        mark.kind == EventKind::State && mark.state == State::Electing && (mon.is_none() || mark.mon == mon)
+    };
+    let earliest = Time(marks.find(is_election).map_or(0, |mark| mark.at.0.saturating_sub(MAX_LEAD_IN.0)));
+    marks.find(|mark| mark.kind == EventKind::User).map_or(earliest, |action| action.at.max(earliest))
+}
+
+fn seek_before(player: &mut Player, at: Time) {
+    match at.0.checked_sub(1) {
+        Some(micros) => player.seek(Time(micros)),
+        None => player.restart(),
+    }
+}
+
+/// Moves to just before an event. Returns `false` if the event is in the middle of a simulation step.
+pub(super) fn pause_before(player: &mut Player, event: &Event) -> bool {
+    seek_before(player, event.at);
+    while player.world().last_event() + 1 < event.id.get() && player.go_on().is_some() {}
+    player.world().last_event() < event.id.get()
+}
