@@ -39,7 +39,7 @@ const IN_PAGE: Arrows = &[
     ("editor", &["browser", "state", "widgets"]),
     ("panels", &["browser", "code", "editor", "sequence", "stage", "state", "widgets"]),
     ("experiments", &["browser", "panels", "stage", "state", "widgets"]),
-    ("story", &["browser", "stage", "state", "widgets"]),
+    ("story", &["browser", "code", "stage", "state", "widgets"]),
     ("troubleshoot", &["browser", "panels", "stage", "state", "widgets"]),
     ("navigation", &["browser", "state", "story", "troubleshoot"]),
     (

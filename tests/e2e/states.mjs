@@ -5,6 +5,7 @@ import { STATES as COMPARE_STATES } from "./states/compare.mjs";
 import { STATES as LESSON_STATES } from "./states/lesson.mjs";
 import { STATES as OVERLAY_STATES } from "./states/overlays.mjs";
 import { STATES as EDITOR_STATES } from "./states/editor.mjs";
+import { STATES as PRACTICE_STATES } from "./states/practice.mjs";
 import { STATES as TIMELINE_STATES } from "./states/timeline.mjs";
 import { STATES as TROUBLESHOOT_STATES } from "./states/troubleshoot.mjs";
 
@@ -60,6 +61,7 @@ export const STATES = [
   },
   ...EXPERIMENT_STATES,
   ...LESSON_STATES,
+  ...PRACTICE_STATES,
   ...OVERLAY_STATES,
   ...EDITOR_STATES,
   ...COMPARE_STATES,

@@ -34,7 +34,7 @@ use super::stage::{Stage, comparison, verdict};
 
 use super::phases::{EpisodeRow, PhaseButtons, PhaseSentence};
 use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
-use super::story::{self, Course, Story, TimelineCover};
+use super::story::{self, Course, PracticeView, Story, TimelineCover};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
 
@@ -72,6 +72,8 @@ enum ColumnContent {
     Sandbox,
     /// A story or lesson above the panels.
     Story,
+    /// Practice, which has the layout of a story, but no panels or tools.
+    Practice,
     /// A banner that names the fix being simulated, above the panels.
     Simulation,
     /// The list of stories and lessons.
@@ -88,6 +90,7 @@ impl ColumnContent {
             View::Lessons => Self::LessonList,
             View::Troubleshoot if page.case.has_cluster() => Self::Report,
             View::Troubleshoot => Self::Symptoms,
+            View::Run if page.run.is_practicing() => Self::Practice,
             View::Run if page.run.story().is_shown() => Self::Story,
             View::Run if troubleshoot::is_simulating(page) => Self::Simulation,
             View::Run => Self::Sandbox,
@@ -97,7 +100,7 @@ impl ColumnContent {
     const fn attribute_value(self) -> &'static str {
         match self {
             Self::Sandbox => "sandbox",
-            Self::Story => "story",
+            Self::Story | Self::Practice => "story",
             Self::Simulation => "simulation",
             Self::LessonList => "learn",
             Self::Symptoms => "symptoms",
@@ -109,10 +112,11 @@ impl ColumnContent {
         match self {
             Self::Sandbox => Html::default(),
             Self::Story => html! { <Story /> },
+            Self::Practice => html! { <PracticeView /> },
             Self::Simulation => html! { <SimulationBanner /> },
             Self::LessonList => {
-                let story_url = move |slug: &str| share::page_url(standalone, &format!("scenario={slug}&notes=wait"));
-                html! { <div key="learn" class="column"><Course {story_url} /></div> }
+                let page_url = move |fragment: String| share::page_url(standalone, &fragment);
+                html! { <div key="learn" class="column"><Course {page_url} /></div> }
             }
             Self::Symptoms | Self::Report => html! { <div key="case" class="column"><Troubleshoot /></div> },
         }
@@ -131,8 +135,9 @@ pub fn App(props: &AppProps) -> Html {
     let (revision, _) = use_run(run, |run| (run.revision(), run.export_progress()));
     let load_count = revision.loads;
     let column = ColumnContent::from_page(&page);
+    let in_practice = column == ColumnContent::Practice;
     let (is_run_view, in_story, is_question_open) =
-        (page.view == View::Run, column == ColumnContent::Story, story.is_question_open());
+        (page.view == View::Run, in_practice || column == ColumnContent::Story, story.is_question_open());
     let has_panels = is_run_view && panels::available_panels(&page).next().is_some();
     let shows_editor = is_run_view && page.tab == EDITOR_TAB;
     let has_duration = run.recording().is_none_or(|recording| recording.has_duration());
@@ -183,17 +188,22 @@ pub fn App(props: &AppProps) -> Html {
     };
     let uses_phase_axis = has_phase_axis(&page);
     // A comparison has no caption, because it would apply to only one of the runs.
-    let mut caption = (is_run_view && second_page.is_none() && !story.is_followed())
+    let mut caption = (is_run_view && second_page.is_none() && !story.is_followed() && !in_practice)
         .then(|| html! { <PhaseSentence run={run.clone()} lang={page.lang} /> });
     // On a phone, the tools would otherwise separate the caption from the cluster.
     let stage_caption = caption
         .take_if(|_| width_class == WidthClass::Phone && shown_parts.has_all() && !in_story && !page.is_presenting);
+    let story_state = match story.is_followed() || story.is_task_open() {
+        _ if in_practice => "practice",
+        true => "told",
+        false => "left",
+    };
     let bool_attr = |is_set: bool| is_set.then_some("");
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.attribute_value()}
             data-view={mode_name(page.view).unwrap_or("run")}
-            data-story={in_story.then(|| if story.is_followed() || story.is_task_open() { "told" } else { "left" })}
+            data-story={in_story.then_some(story_state)}
             data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
             data-asks={bool_attr(is_question_open)}
             data-expanded={bool_attr(in_story && has_panels && panels::is_expanded(&page))}
@@ -232,7 +242,7 @@ pub fn App(props: &AppProps) -> Html {
             }
             { notifications::view(&page) }
             <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
-            if shown_parts.has_all() && is_run_view {
+            if shown_parts.has_all() && is_run_view && !in_practice {
                 <Toolbar {in_story} />
             }
             if has_time_bar {
@@ -258,7 +268,7 @@ pub fn App(props: &AppProps) -> Html {
                 </div>
             }
             // The panels come after the playback controls, so that Tab reaches Pause before their many links.
-            if has_panels {
+            if has_panels && !in_practice {
                 { with_page_context(&inspected_page, html! { <Panels {in_story} {width_class} /> }) }
             }
             if shown_parts.has_top_bar() {

@@ -1,7 +1,7 @@
 //! Reads an element's configuration from its attributes, its text content, or the page's URL.
 
 use monscope_core::input;
-use monscope_core::internal::has_joined_lines;
+use monscope_core::internal::{Practice, has_joined_lines};
 use monscope_core::scenario::gallery;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{DocError, Scenario};
@@ -34,6 +34,8 @@ pub struct ElementConfig {
     pub standalone: bool,
     /// The mode requested in the URL, if any. Always `None` for an embedded element.
     pub mode: Option<Mode>,
+    /// Whether the URL opens Practice. Without a run, it opens the exercise "Be a monitor".
+    pub opens_practice: bool,
 }
 
 impl ElementConfig {
@@ -53,7 +55,9 @@ impl ElementConfig {
             warn_about_joined_lines(host, document);
             parse_attributes(host, document)
         };
-        Self { options, errors, standalone, mode: standalone.then(|| Mode::from_params(&Params::current())).flatten() }
+        let params = if standalone { Params::current() } else { Params::default() };
+        let opens_practice = matches!(params.get("practice").as_deref(), Some("" | "1" | "true" | "practice"));
+        Self { options, errors, standalone, mode: Mode::from_params(&params), opens_practice }
     }
 
     /// Whether playback starts automatically. By default, only the standalone page plays, unless it opens a paused
@@ -70,7 +74,7 @@ impl ElementConfig {
         let options = &self.options;
         match options.waits_at_notes {
             Some(should_pause) => should_pause.then_some(StoryStart::Paused),
-            None if !self.standalone || self.specifies_run() => None,
+            None if !self.standalone || self.opens_practice || self.specifies_run() => None,
             None => match self.mode {
                 None => Some(StoryStart::Playing),
                 Some(Mode::Sandbox) => None,
@@ -126,6 +130,7 @@ impl ElementConfig {
             (Some(text), _) => input::read(text)?,
             (None, Some(entry)) => entry.scenario(),
             (None, None) if self.mode == Some(Mode::Sandbox) => sandbox_scenario(),
+            (None, None) if self.opens_practice => Practice::exercise(options.seed.unwrap_or(1)),
             (None, None) => gallery::first(),
         };
         if let Some(seed) = options.seed {

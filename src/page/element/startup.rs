@@ -4,6 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
+use monscope_core::internal::Practice;
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Call, Problem};
 use monscope_core::scenario::links::share_link::read_in_part;
@@ -138,8 +139,12 @@ impl Page {
             // event. Ignore the error for a time that has already passed.
             let _ = run.handle_call(Call::RunUntil(Time::from_ms(preview_ms as u64)));
         }
+        if config.standalone && ui.view == View::Run {
+            open_practice(&config, &run, &mut ui);
+        }
         // Do not autoplay a lesson unless `autoplay` was set explicitly.
-        let autoplay = autoplay && (!run.story().has_questions() || config.options.autoplay.is_some());
+        let autoplay =
+            autoplay && !run.is_practicing() && (!run.story().has_questions() || config.options.autoplay.is_some());
         if config.standalone {
             SavedRun::offer_previous_for_undo(&run);
         }
@@ -248,6 +253,19 @@ impl Page {
         if let Some(dispatcher) = self.initial_state.dispatcher.get() {
             dispatcher.dispatch(change);
         }
+    }
+}
+
+/// Resumes Practice after a reload, or starts it if the URL asks for it.
+fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
+    let EntryState { index, practice_bookmark, .. } = EntryState::current();
+    let was_stopped = index.is_some() && practice_bookmark.is_empty();
+    if !run.resume_practice(&practice_bookmark)
+        && config.opens_practice
+        && !was_stopped
+        && !run.start_practice(|player| Practice::new(player, ui.selected, config.options.at.unwrap_or_default()))
+    {
+        ui.notice.get_or_insert_default().lines.push(ui.lang.plain(Phrase::PracticeNothing));
     }
 }
 

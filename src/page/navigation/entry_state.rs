@@ -10,24 +10,30 @@ use crate::page::state::RunHandle;
 #[derive(Clone, Default, PartialEq)]
 pub struct EntryState {
     /// The position in the tab's history. `None` if the page has not written this entry yet.
-    pub(super) index: Option<u32>,
+    pub index: Option<u32>,
     /// The user's progress in the current lesson, as encoded by [`Lesson::bookmark`].
     pub lesson_bookmark: String,
+    /// The state of Practice, or empty.
+    pub practice_bookmark: String,
 }
 
 impl EntryState {
     pub(super) fn new(index: Option<u32>, run: &RunHandle) -> Self {
-        Self { index, lesson_bookmark: run.story().with_lesson(Lesson::bookmark) }
+        let practice_bookmark = run.practice(|practice, _| practice.bookmark().to_owned()).unwrap_or_default();
+        Self { index, lesson_bookmark: run.story().with_lesson(Lesson::bookmark), practice_bookmark }
     }
 
     pub fn current() -> Self {
         let text = top_level_history().and_then(|history| history.state().ok()?.as_string()).unwrap_or_default();
-        let (index, lesson_bookmark) = text.split_once(' ').unwrap_or_default();
-        Self { index: index.parse().ok(), lesson_bookmark: lesson_bookmark.to_owned() }
+        let mut fields = text.split(' ');
+        let [index, lesson_bookmark, practice_bookmark] =
+            std::array::from_fn(|_| fields.next().unwrap_or_default().to_owned());
+        Self { index: index.parse().ok(), lesson_bookmark, practice_bookmark }
     }
 
     pub(super) fn to_js(&self) -> JsValue {
-        format!("{} {}", self.index.map(|index| index.to_string()).unwrap_or_default(), self.lesson_bookmark).into()
+        let index = self.index.map(|index| index.to_string()).unwrap_or_default();
+        format!("{index} {} {}", self.lesson_bookmark, self.practice_bookmark).into()
     }
 }
 

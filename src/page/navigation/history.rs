@@ -29,6 +29,7 @@ struct Route {
     title: String,
     mode: Mode,
     example: Option<Symptom>,
+    exercise_seed: Option<u64>,
 }
 
 impl Route {
@@ -44,6 +45,7 @@ impl Route {
             title,
             mode: Mode::from_page(page),
             example: shown_example(page),
+            exercise_seed: page.run.exercise_seed().filter(|_| shows_run),
         }
     }
 }
@@ -194,6 +196,9 @@ fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
         // Treat the hidden run as the one that the URL opens, unless the user has applied actions to it.
         return (with_mode(params, page), unchanged_scenario().filter(|_| page.view != View::Troubleshoot));
     }
+    if let Some(seed) = page.run.exercise_seed() {
+        return (params.with("practice", "1").with("seed", &seed.to_string()), unchanged_scenario());
+    }
     let built_in_entry =
         page.run.with_player(|player| player.built_in().filter(|entry| entry.seed() == player.scenario().seed));
     let params = match (page.run.src(), built_in_entry) {
@@ -315,6 +320,7 @@ fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
         entry.save();
     }
     restore_saved_run(page, &saved_run, &written_state.lesson_bookmark);
+    page.run.resume_practice(&written_state.practice_bookmark);
     let url_scenario = (!saved_run.is_changed).then(|| page.run.with_player(Player::as_made));
     current_entry.replace(Some(HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario) }));
 }

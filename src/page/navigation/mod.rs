@@ -5,6 +5,7 @@ mod history;
 mod saved_run;
 mod url;
 
+use monscope_core::internal::Practice;
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -37,7 +38,7 @@ impl Mode {
         match page.view {
             View::Lessons => Self::Learn,
             View::Troubleshoot => Self::Troubleshoot,
-            View::Run if page.run.story().is_shown() => Self::Learn,
+            View::Run if page.run.story().is_shown() || page.run.exercise_seed().is_some() => Self::Learn,
             View::Run if troubleshoot::is_simulating(page) => Self::Troubleshoot,
             View::Run => Self::Sandbox,
         }
@@ -119,14 +120,17 @@ pub fn shown_example(page: &PageHandle) -> Option<Symptom> {
 /// Reopens the user's draft or latest sandbox run, or starts a new sandbox run if there is neither.
 fn open_sandbox(page: &PageHandle) {
     page.run.show_recording(None);
-    if !page.run.story().is_shown() && !troubleshoot::is_simulating(page) {
+    if page.run.exercise_seed().is_none() && !page.run.story().is_shown() && !troubleshoot::is_simulating(page) {
         return;
     }
     if !page.is_editing() && page.resume_editor() {
         return;
     }
     let is_sandbox_run = |scenario: &Scenario| {
-        scenario.notes.len() < 2 && scenario.asks.is_empty() && !troubleshoot::is_real_cluster(page, scenario)
+        scenario.notes.len() < 2
+            && scenario.asks.is_empty()
+            && !Practice::is_exercise(scenario)
+            && !troubleshoot::is_real_cluster(page, scenario)
     };
     if page.run.restore_latest(is_sandbox_run) {
         page.dispatch(Change::RunLoaded);
@@ -139,6 +143,7 @@ fn open_sandbox(page: &PageHandle) {
 pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmark: &str) {
     let run = &page.run;
     let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved_run.position;
+    run.stop_practice();
 
     if saved_run.view == View::Troubleshoot {
         example_change_from_url(&page.case).into_iter().for_each(|change| page.dispatch(Change::Case(change)));

@@ -61,12 +61,16 @@ fn CodeView() -> Html {
         page.dispatch(Change::SelectEvent(event));
         page.dispatch(Change::ExpandWhy);
     });
+    let on_practice = page.on_single_click(move |page| page.start_practice(Some(mon), page.run.now()));
     let decision = run.with_player(|player| player.known_event(event?).copied());
     html! {
         <div class="panel">
             <div class="code-tools">
                 { select("line", lang.say(Phrase::CodeMonitor), page.full_names(), mon.index(), on_select) }
                 <DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} />
+                <button type="button" class="line start-practice" onclick={on_practice}>
+                    { lang.say(Phrase::PracticeTitle) }
+                </button>
             </div>
             if !is_up { <p class="dim">{ Phrase::CodeDown.with("mon", page.full_name(mon)).text(lang) }</p> }
             <DecisionView run={run.clone()} {mon} {event} {lang} listings={Listings::embedded()} />

@@ -1,5 +1,6 @@
 //! User commands: applying and undoing actions, and opening scenarios.
 
+use monscope_core::internal::Practice;
 use monscope_core::mon::{MonId, State, Time};
 use monscope_core::scenario::gallery::Entry;
 use monscope_core::scenario::{Action, How, Scenario};
@@ -8,7 +9,7 @@ use monscope_core::view::still::title;
 use monscope_core::view::wording::{Line, Phrase, Said};
 
 use super::PageHandle;
-use super::ui_state::{Change, Menu, Tool};
+use super::ui_state::{Change, Menu, Tool, View};
 use crate::page::browser::prefers_reduced_motion;
 
 impl PageHandle {
@@ -129,6 +130,26 @@ impl PageHandle {
             run.story().go_to_step(0);
         }
         self.dispatch(Change::CollapseWhy);
+    }
+
+    /// Starts Practice as `mon`, or as all monitors, or explains why there is nothing to ask.
+    pub fn start_practice(&self, mon: Option<MonId>, from: Time) {
+        if self.run.is_second() {
+            // Only the first run of a comparison can pause between two events.
+            return self.open_practice(self.run.with_player(|player| player.as_made()), mon, from);
+        }
+        self.dispatch(Change::View(View::Run));
+        self.dispatch(Change::SelectEvent(None));
+        if !self.run.start_practice(|player| Practice::new(player, mon, from)) {
+            self.notify(false, self.lang.plain(Phrase::PracticeNothing));
+        }
+    }
+
+    pub fn open_practice(&self, scenario: Scenario, mon: Option<MonId>, from: Time) {
+        let page = Self::new(&self.run.first(), &self.ui);
+        page.load(scenario, Time::ZERO, false);
+        page.run.story().skip_questions_before(from);
+        page.start_practice(mon, from);
     }
 
     /// Loads a scenario and plays it from `at`.

@@ -2,6 +2,7 @@
 
 use monscope_core::internal::task_summary;
 use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Verdict, answer_labels};
+use monscope_core::mon::Rank;
 use monscope_core::scenario::gallery::{self, Entry};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
@@ -78,17 +79,12 @@ fn render_question(page: &PageHandle, ask_index: usize) -> Html {
         labels.iter().all(|label| label.range.is_some() || label.text.len() <= MAX_SHORT_ANSWER_BYTES);
     let has_hint = !page.is_presenting && labels.iter().any(|label| label.monitor.is_some());
     let (scene, (verdicts, revealed_explanations)) = (page.run.scene(), render_verdicts(page));
-    let answer_button = |(index, label): (usize, &AnswerLabel)| {
+    let render_answer = |(index, label): (usize, &AnswerLabel)| {
         let rank = label.monitor.and_then(|mon| scene.mon(mon)?.rank);
         html! {
             // Keyed, so that the focus does not stay on an answer when the next question follows at once.
             <li key={format!("{ask_index}.{index}")}>
-                <button type="button" class="line" onclick={command_callback(page, Command::Answer(index))}>
-                    if let Some(rank) = rank {
-                        <small aria-hidden="true">{ rank.0 }</small>
-                    }
-                    <b>{ with_code(&label.text) }</b>
-                </button>
+                { answer_button(&label.text, rank, command_callback(page, Command::Answer(index))) }
             </li>
         }
     };
@@ -104,9 +100,20 @@ fn render_question(page: &PageHandle, ask_index: usize) -> Html {
                 <p class="story-hint">{ page.lang.say(Phrase::QuestionPickMonitor) }</p>
             }
             <ul class={classes!("answers", are_answers_short.then_some("short"))}>
-                { for labels.iter().enumerate().map(answer_button) }
+                { for labels.iter().enumerate().map(render_answer) }
             </ul>
         </>
+    }
+}
+
+pub(super) fn answer_button(text: &str, rank: Option<Rank>, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button type="button" class="line" {onclick}>
+            if let Some(rank) = rank {
+                <small aria-hidden="true">{ rank.0 }</small>
+            }
+            <b>{ with_code(text) }</b>
+        </button>
     }
 }
 

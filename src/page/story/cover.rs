@@ -22,7 +22,8 @@ pub fn TimelineCover() -> Html {
         }
         _ => Vec::new(),
     };
-    use_element(&cover, labels.clone(), {
+    let is_shown = page.view == View::Run && page.run.story().is_question_open();
+    use_element(&cover, (is_shown, labels.clone()), {
         let labels = labels.clone();
         move |cover: Element| {
             position_ranges(&cover, &labels);
@@ -30,7 +31,7 @@ pub fn TimelineCover() -> Html {
             listen(&cover, &["pointerdown", "pointermove", "pointerup"], Event::stop_propagation)
         }
     });
-    if labels.is_empty() {
+    if !is_shown {
         return Html::default();
     }
     let has_ranges = labels.iter().any(|label| label.range.is_some());
@@ -42,7 +43,7 @@ pub fn TimelineCover() -> Html {
     html! {
         <div class={classes!("unseen", has_ranges.then_some("ranges"))} aria-hidden="true" ref={cover}>
             { for labels.iter().enumerate().filter_map(render_range) }
-            <span class="unseen-label">{ page.lang.say(Phrase::QuestionHidden) }</span>
+            if !labels.is_empty() { <span class="unseen-label">{ page.lang.say(Phrase::QuestionHidden) }</span> }
         </div>
     }
 }

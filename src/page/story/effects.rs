@@ -1,7 +1,7 @@
 //! The story's side effects: timers, the element's answer event, focus and scrolling.
 
 use gloo_timers::callback::Timeout;
-use monscope_core::lesson::{Command, Lesson, Phase};
+use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::view::note::reading_ms;
 use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, CustomEventInit, Element, ShadowRoot};
@@ -55,18 +55,22 @@ pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
     let (run, section) = (page.run.clone(), section.clone());
     use_effect(move || {
         for report in run.story().take_answer_reports() {
-            let init = CustomEventInit::new();
-            init.set_bubbles(true);
-            init.set_composed(true);
-            init.set_detail(&to_js(&report));
-            let event = CustomEvent::new_with_event_init_dict("monscope-answer", &init).ok();
-            let root = section.cast::<Element>().as_ref().and_then(shadow_root);
-            if let Some((root, event)) = root.zip(event) {
-                // Dispatching fails only for an event that is already being dispatched.
-                let _ = root.host().dispatch_event(&event);
-            }
+            dispatch_answer(&section, &report);
         }
     });
+}
+
+pub(super) fn dispatch_answer(section: &NodeRef, report: &AnswerReport) {
+    let init = CustomEventInit::new();
+    init.set_bubbles(true);
+    init.set_composed(true);
+    init.set_detail(&to_js(report));
+    let event = CustomEvent::new_with_event_init_dict("monscope-answer", &init).ok();
+    let root = section.cast::<Element>().as_ref().and_then(shadow_root);
+    if let Some((root, event)) = root.zip(event) {
+        // Dispatching fails only for an event that is already being dispatched.
+        let _ = root.host().dispatch_event(&event);
+    }
 }
 
 /// Sets `data-lesson` on the element while it has a lesson, which needs more height than a story.
@@ -116,8 +120,7 @@ pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &St
 
 /// Scrolls the text to the top at each step, and makes it focusable for keyboard scrolling if it overflows.
 #[hook]
-pub(super) fn use_scrolling(page: &PageHandle, text: &NodeRef, position: &StoryPosition) {
-    let step_key = (position.step_index, position.phase.clone(), page.run.revision().loads);
+pub(super) fn use_scrolling<K: PartialEq + 'static>(text: &NodeRef, step_key: K) {
     use_element(text, step_key, |text_element: Element| {
         text_element.set_scroll_top(0);
         let observed_element = text_element.clone();

@@ -7,6 +7,7 @@ mod cover;
 mod effects;
 mod footer;
 mod list;
+mod practice;
 mod storage;
 
 use monscope_core::lesson::{Command, Lesson, Phase, answer_labels};
@@ -21,6 +22,7 @@ pub use course::translated_src;
 use course::{CoursePosition, use_placement};
 pub use cover::TimelineCover;
 pub use list::Course;
+pub use practice::PracticeView;
 
 /// Where the reader is in the story.
 #[derive(Clone, PartialEq)]
@@ -66,7 +68,7 @@ pub fn Story() -> Html {
     effects::use_answer_events(page, &section_ref);
     effects::use_lesson_attribute(page, &section_ref);
     effects::use_step_focus(page, &section_ref, &position);
-    effects::use_scrolling(page, &text_ref, &position);
+    effects::use_scrolling(&text_ref, (position.step_index, position.phase.clone(), page.run.revision().loads));
     let class = classes!(
         "story",
         page.run.story().has_questions().then_some("lesson"),

@@ -17,9 +17,28 @@ use crate::page::navigation::Params;
 use crate::page::panels;
 use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
 
+pub(super) const PRACTICE_PREFIX: &str = "practice=1&";
+
 /// Returns the URL fragment that opens the run at the current playback position.
 pub fn fragment(page: &PageHandle) -> String {
-    share_options(page).to_fragment(None)
+    match practice_options(page) {
+        Some(options) => [PRACTICE_PREFIX, &options.to_fragment(None)].concat(),
+        None => share_options(page).to_fragment(None),
+    }
+}
+
+/// During Practice, returns the options that follow [`PRACTICE_PREFIX`] in a link to its first question.
+pub(super) fn practice_options(page: &PageHandle) -> Option<PageOptions> {
+    page.run.practice(|practice, player| match practice.exercise_seed {
+        Some(seed) => PageOptions { seed: Some(seed), theme: page.theme, ..PageOptions::default() },
+        None => PageOptions {
+            at: Some(practice.start),
+            events: None,
+            event: None,
+            mon: practice.mon.map(|mon| Named::Rank(player.starting_rank(mon).0)),
+            ..share_options(page)
+        },
+    })
 }
 
 /// Returns the URL of the standalone page with `fragment` appended, or `None` if that page is not deployed.

@@ -12,8 +12,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use self::link::{
+    PRACTICE_PREFIX, base_url, folder_url, has_standalone_page, practice_options, share_options, use_link,
+};
 pub use self::link::{apply_selection, fragment, is_local_url, page_url, short_link};
-use self::link::{base_url, folder_url, has_standalone_page, share_options, use_link};
 use super::export;
 use crate::page::browser::{icon, use_element};
 use crate::page::navigation::{self, Params};
@@ -174,12 +176,13 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
         (page.view != View::Run && !is_real_cluster).then(|| navigation::with_mode(Params::default(), page).text());
     let options = use_memo(load_count, |_| match share_options(page) {
         PageOptions { text, theme, .. } if is_real_cluster => PageOptions { text, theme, ..PageOptions::default() },
-        options => options,
+        options => practice_options(page).unwrap_or(options),
     });
     let link = use_link(&options, &base_url(props.standalone));
     let link = match &mode_fragment {
         Some(fragment) => base_url(props.standalone) + fragment,
         None if is_real_cluster => link.replacen('#', "#mode=troubleshoot&", 1),
+        None if page.run.is_practicing() => link.replacen('#', &["#", PRACTICE_PREFIX].concat(), 1),
         None => link,
     };
     let copy_button = use_copy_button(page, &link);
@@ -190,6 +193,8 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
         <div class="paste">
             if is_real_cluster {
                 <p>{ lang.say(Phrase::ShareCluster) }</p>
+            } else if mode_fragment.is_none() && page.run.is_practicing() {
+                <p>{ lang.say(Phrase::PracticeLink) }</p>
             } else if mode_fragment.is_none() {
                 <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
             }

@@ -50,7 +50,10 @@ impl RunHandle {
     pub fn comparison<T>(&self, read: impl FnOnce(&Comparison) -> T) -> Option<T> {
         let first_run = self.first();
         let ComparisonRole::First(second) = &first_run.0.role else { return None };
-        let is_shown = |second: &&SecondRun| !first_run.is_recorded() && second.comparison.includes(first_run.now());
+        // In Practice, the second run would show the answer.
+        let is_shown = |second: &&SecondRun| {
+            !first_run.is_recorded() && !first_run.is_practicing() && second.comparison.includes(first_run.now())
+        };
         second.borrow().as_ref().filter(is_shown).map(|second| read(&second.comparison))
     }
 }

@@ -7,6 +7,7 @@ mod comparison;
 mod episodes;
 mod phases;
 mod playback;
+mod practice;
 mod previous;
 mod refresh_rate;
 mod seek;
@@ -19,7 +20,7 @@ use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_render::AnimationFrame;
-use monscope_core::internal::Phases;
+use monscope_core::internal::{Phases, Practice};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
 use monscope_core::player::{Clock, Player};
@@ -93,6 +94,9 @@ struct RunState {
     /// The URL that the scenario was fetched from.
     src: RefCell<Option<Rc<str>>>,
     story: story::StoryState,
+    practice: RefCell<Option<Box<Practice>>>,
+    /// The time at which Practice interrupted a story.
+    practice_return_time: Cell<Option<Time>>,
     /// The runs that were replaced, oldest first.
     previous_runs: RefCell<Vec<previous::PreviousRun>>,
     /// A seek in progress that is spread over several frames.
@@ -147,6 +151,8 @@ impl RunHandle {
             revision: Cell::default(),
             src: RefCell::new(None),
             story: story::StoryState::default(),
+            practice: RefCell::new(None),
+            practice_return_time: Cell::new(None),
             previous_runs: RefCell::default(),
             background_seek: RefCell::new(None),
             export_progress: Cell::new(None),
@@ -370,6 +376,7 @@ impl RunHandle {
         self.0.loop_range.set(first_scenario_loop(&scenario));
         *self.player_mut() = new_player(scenario);
         self.0.src.take();
+        self.0.practice.take();
         self.0.on_story_loaded();
     }
 }

@@ -32,7 +32,7 @@ impl StoryHandle<'_> {
         self.run.first().0.with_lesson(read)
     }
 
-    /// Whether a question waits for its answer. The page then hides everything that could give it away.
+    /// Whether a question is open, or Practice is running. The page then hides everything that could reveal an answer.
     pub fn is_question_open(&self) -> bool {
         !self.run.first().is_recorded() && self.run.first().0.is_question_open()
     }
@@ -126,6 +126,9 @@ impl StoryHandle<'_> {
     }
 
     pub fn send(&self, command: Command) {
+        if self.run.is_practicing() {
+            return;
+        }
         let is_playing = self.run.is_playing();
         // Save the run for Undo only if it has user actions. Do so first, because the command may end the task.
         let snapshot = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
@@ -200,7 +203,9 @@ impl RunState {
 
     /// Updates the lesson before a redraw, and pauses if a question is open.
     pub(super) fn sync_story(&self) {
-        self.with_lesson_mut(Lesson::sync);
+        if !self.sync_practice() {
+            self.with_lesson_mut(Lesson::sync);
+        }
         if self.is_question_open() {
             self.playback.is_playing.set(false);
         }
@@ -245,7 +250,8 @@ impl RunState {
     }
 
     fn is_question_open(&self) -> bool {
-        self.has_questions() && matches!(self.with_lesson(Lesson::phase), Phase::Question(_))
+        self.practice.borrow().is_some()
+            || self.has_questions() && matches!(self.with_lesson(Lesson::phase), Phase::Question(_))
     }
 
     /// Whether the page shows a story, even one that the user has left.
@@ -254,7 +260,9 @@ impl RunState {
     }
 
     fn is_story_followed(&self) -> bool {
-        self.has_story() && !matches!(self.with_lesson(Lesson::phase), Phase::Left | Phase::Task(..))
+        self.practice.borrow().is_none()
+            && self.has_story()
+            && !matches!(self.with_lesson(Lesson::phase), Phase::Left | Phase::Task(..))
     }
 
     fn pause_at_notes_after(&self) -> Option<Time> {

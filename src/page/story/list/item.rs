@@ -1,7 +1,8 @@
 //! Renders and opens one entry of the Learn list.
 
-use monscope_core::internal::LearnEntry;
+use monscope_core::internal::{LearnEntry, Practice};
 use monscope_core::lesson::Progress;
+use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
 use wasm_bindgen_futures::spawn_local;
@@ -16,7 +17,7 @@ use crate::page::widgets::link;
 
 pub(super) struct ItemContext<'a> {
     pub(super) page: &'a PageHandle,
-    pub(super) story_url: &'a Callback<&'static str, Option<String>>,
+    pub(super) page_url: &'a Callback<String, Option<String>>,
     pub(super) progress: &'a Progress,
     /// The id of the open lesson or story.
     pub(super) current_id: Option<String>,
@@ -24,7 +25,7 @@ pub(super) struct ItemContext<'a> {
 
 /// Renders an entry with its stories. A nested story is a single line, without a thumbnail or summary.
 pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: bool) -> Html {
-    let ItemContext { page, story_url, progress, current_id } = context;
+    let ItemContext { page, page_url, progress, current_id } = context;
     let (lang, id) = (page.lang, entry.id());
     let (class, title, url) = match entry {
         LearnEntry::Lesson(lesson) => {
@@ -32,7 +33,10 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: boo
                 lesson.scenario.as_deref().map(|scenario| course::lesson_title(&lesson.path, Some(scenario), lang));
             (Some("with-questions"), title.unwrap_or_else(|| "…".to_owned()), course::page_url(&lesson.path, lang))
         }
-        LearnEntry::Story(story) => (None, lang.told(story.headline()).to_owned(), story_url.emit(story.slug)),
+        LearnEntry::Story(story) => {
+            (None, lang.told(story.headline()).to_owned(), page_url.emit(format!("scenario={}&notes=wait", story.slug)))
+        }
+        LearnEntry::Exercise => (None, lang.owned(Phrase::PracticeExercise), page_url.emit("practice=1".to_owned())),
     };
     let finished_label = entry.is_finished(progress).then(|| Phrase::LearnFinished.into());
     let is_finished = finished_label.is_some();
@@ -65,6 +69,7 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: boo
 pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
     match entry {
         LearnEntry::Story(story) => page.open_built_in(story),
+        LearnEntry::Exercise => page.open_practice(Practice::exercise(1), None, Time::ZERO),
         LearnEntry::Lesson(lesson) => match &lesson.scenario {
             Some(scenario) => page.open_story(Scenario::clone(scenario), Some(&lesson.path.url())),
             None => spawn_local(course::open_lesson(page.clone(), lesson.path.clone())),

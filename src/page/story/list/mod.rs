@@ -19,12 +19,12 @@ use crate::page::widgets::focus;
 
 #[derive(PartialEq, Properties)]
 pub struct CourseProps {
-    /// Returns the URL for the slug of a story.
-    pub story_url: Callback<&'static str, Option<String>>,
+    /// Returns the URL of the standalone page with a fragment.
+    pub page_url: Callback<String, Option<String>>,
 }
 
 #[component]
-pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
+pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
     let page = &use_page();
     let (lang, heading, search_field) = (page.lang, use_node_ref(), use_node_ref());
     let (progress, retry_count) = (use_state(storage::load), use_state(|| 0_u32));
@@ -60,7 +60,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
         event.prevent_default();
         first_entry.iter().for_each(|entry| item::open(page, entry));
     });
-    let context = item::ItemContext { page, story_url, progress: &progress, current_id: super::course::entry_id(page) };
+    let context = item::ItemContext { page, page_url, progress: &progress, current_id: super::course::entry_id(page) };
     let render_topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
         let stories: Vec<_> = entries.iter().flat_map(|entry| entry.stories(&page.query)).collect();
         let finished_count = entries.iter().chain(&stories).filter(|entry| entry.is_finished(&progress)).count();
