@@ -78,7 +78,7 @@ test("Practice replays a past election, hides its outcome, and survives a reload
     await openSharedLink(page);
     assert.deepEqual([await question.innerText(), await page.now()], [prompt, askedAt]);
 
-    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(30000));
+    await page.seek(30000);
     await page.button("Practice").waitFor();
     assert.equal(await page.now(), 30000);
     page.assertNoComplaints();

@@ -116,7 +116,9 @@ fn render_question(
                 { variable_table(&question.variables) }
                 { for question.remarks.iter().map(|remark| html! { <p>{ with_code(remark) }</p> }) }
             </div>
-            <h1 class="question" tabindex="-1" aria-describedby="practice-state">{ svg::headline(&question.prompt) }</h1>
+            <h1 class="question" tabindex="-1" aria-describedby="practice-state">
+                { svg::headline(&question.prompt) }
+            </h1>
             <ul class="answers">{ for (0..).zip(&question.choices).map(render_choice) }</ul>
             if let Some(function) = question.rules.clone() {
                 <details>

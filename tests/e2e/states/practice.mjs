@@ -1,4 +1,4 @@
-// The states of Practice. See STATES in ../states.mjs.
+// The states of Practice. See STATES in ../states.mjs. Their URLs differ, because opening the same URL resumes it.
 
 /**
  * Returns locators for Practice.
@@ -21,13 +21,13 @@ export const STATES = [
   {
     name: "the verdict on a practice answer",
     part: ".story",
-    search: "?practice=1",
+    search: "?practice=1&seed=2",
     enter: (page) => practiceOf(page).button("Only call an election").click(),
   },
   {
     name: "the results of a practice",
     part: ".story",
-    search: "?practice=1",
+    search: "?seed=1&practice=1",
     async enter(page) {
       await practiceOf(page).button("Only call an election").click();
       await practiceOf(page).button("Stop practicing").click();
