@@ -105,11 +105,11 @@ async function embed(page, attributes) {
   await page.ready();
 }
 
-test("in a column of 320 px all five tabs are visible, and cluster and tabs stay put", () =>
+test("in a column of 320 px all six tabs are visible, and cluster and tabs stay put", () =>
   withPage({ viewport: { width: 336, height: 940 } }, async (page) => {
     await embed(page, "");
     const tabs = await page.region.getByRole("tab").all();
-    assert.equal(tabs.length, 5);
+    assert.equal(tabs.length, 6);
     for (const tab of tabs) await assertInView(page, tab);
     const positions = async () => [await discs(page), await tabs[0].boundingBox()];
     const first = await positions();

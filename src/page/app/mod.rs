@@ -207,7 +207,7 @@ pub fn App(props: &AppProps) -> Html {
             data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
             data-asks={bool_attr(is_question_open)}
             data-expanded={bool_attr(in_story && has_panels && panels::is_expanded(&page))}
-            data-panel={(page.view == View::Run).then_some(page.tab)} data-editor={bool_attr(shows_editor)}
+            data-panel={(is_run_view && !in_practice).then_some(page.tab)} data-editor={bool_attr(shows_editor)}
             data-over={page.open_sheet_name()} data-stops={bool_attr(page.shows_breakpoints)}
             data-armed={bool_attr(page.tool != Tool::Select)} data-noted={bool_attr(has_notes)}
             data-blank={bool_attr(page.is_screen_blank)}
