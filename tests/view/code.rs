@@ -217,6 +217,16 @@ fn listings_agree_with_the_written_scenarios() {
 }
 
 #[test]
+fn recovery_is_one_call_and_claims_no_missing_version() {
+    let player = play(include_str!("../../docs/election/paxos-recovery.txt"), 90);
+    let decision = explain(&player, last_event(&player, 1, Branch::HandleLast7Previous));
+    let calls: Vec<_> = decision.functions.iter().filter(|function| function.name() == "handle_last").collect();
+    assert_eq!(calls.len(), 1);
+    let line = calls[0].lines.iter().find(|line| line.branches == [Branch::HandleLast4]).expect("a line");
+    assert_eq!((line.is_taken, line.answer), (true, None));
+}
+
+#[test]
 fn deferral_shows_its_path_values_and_variables() {
     let player = play(FAILOVER, 20);
     let decision = explain(&player, last_event(&player, 2, Branch::Propose7a));

@@ -225,7 +225,7 @@ phrases! {
     WhyDid = "{mon}: {what}",
     WhyAt = "at {at} s",
     WhyAfterSent = "at {at} s, {span} after it was sent",
-    WhyAfterSet = "at {at} s, {span} after it was set",
+    WhyAfterSet = "at {at} s, {span} after the timer was set",
     WhyPeerDown = "{peer} was not running when the message was sent.",
     WhyEndDied = "The sender or the receiver died while the message was in flight.",
     WhySessionDropped = "The session was closed because a monitor's rank had changed.",

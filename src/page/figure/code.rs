@@ -48,7 +48,8 @@ pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html
 /// Scrolls only the pane. `scrollIntoView` would also scroll the host page.
 fn reveal_deciding_line(pane: &Element) -> Option<()> {
     pane.set_scroll_top(0);
-    let lines = pane.query_selector_all(".pseudocode [aria-current] > :first-child").ok()?;
+    let listing = [".pseudocode", ".listing"].into_iter().find_map(|selector| pane.query_selector(selector).ok()?)?;
+    let lines = listing.query_selector_all("[aria-current] > :first-child").ok()?;
     let line: Element = lines.item(lines.length().checked_sub(1)?)?.unchecked_into();
     pane.set_scroll_top((line.get_bounding_client_rect().bottom() - pane.get_bounding_client_rect().bottom()) as i32);
     Some(())

@@ -118,8 +118,8 @@ pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
     let prefix_of = |id: &Branch| ParsedBranchId::parse(id.id()).prefix;
     for group in branches.chunk_by_mut(|a, b| prefix_of(a) == prefix_of(b)) {
         let sort_key = |id: &Branch| {
-            let ParsedBranchId { number, suffix, .. } = ParsedBranchId::parse(id.id());
-            (number, suffix)
+            let parsed_id = ParsedBranchId::parse(id.id());
+            (parsed_id.number, parsed_id.sub_label())
         };
         let unsorted_group = group.to_vec();
         group.sort_by_cached_key(|id| {
@@ -373,7 +373,8 @@ mod tests {
         let branches = ids_of(Procedure::HandleLast);
         let index_of = |branch| branches.iter().position(|id| *id == branch);
         assert!(index_of(Branch::HandleLast7) < index_of(Branch::HandleLast7Uncommitted));
-        assert!(index_of(Branch::HandleLast7Uncommitted) < index_of(Branch::HandleLast8));
+        assert!(index_of(Branch::HandleLast7Uncommitted) < index_of(Branch::HandleLast7Previous));
+        assert!(index_of(Branch::HandleLast7Previous) < index_of(Branch::HandleLast8));
     }
 
     #[test]
