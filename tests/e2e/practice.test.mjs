@@ -62,6 +62,7 @@ test("Practice replays a past election, hides its outcome, and survives a reload
     await practice.getByText("replay of an earlier election").waitFor();
     const [askedAt, prompt] = [await page.now(), await question.innerText()];
     assert.doesNotMatch(await page.region.innerText(), /Victory|is the leader|Kill/);
+    assert.equal(await page.region.getByRole("button", { name: /^mon\.[abde].*unknown/ }).count(), 4);
     for (const key of [" ", ".", "n", "Home", "u", "PageDown"]) await page.page.keyboard.press(key);
     assert.equal(await page.now(), askedAt);
 

@@ -9,6 +9,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::Event;
 use monscope_core::text::Lang;
+use monscope_core::view::gather;
 
 use crate::code::{FAILOVER, play, random_scenario};
 
@@ -36,12 +37,22 @@ fn describes(text: &str, player: &Player, event: &Event) -> bool {
     facts.iter().all(|(words, has_happened)| text.contains(words) == *has_happened)
 }
 
+fn assert_only_own_knowledge_is_drawn(practice: &Practice, player: &Player, event: &Event) {
+    let mut scene = gather(player);
+    practice.conceal(&mut scene);
+    let known = scene.monitors.iter().filter(|mon| mon.exists() && mon.state.is_some());
+    assert_eq!(known.map(|mon| Some(mon.id)).collect::<Vec<_>>(), [event.mon]);
+    assert!(scene.flights.iter().all(|flight| (Some(flight.to), Some(flight.kind)) == (event.mon, event.message)));
+    assert!(scene.cuts.is_empty() && scene.leader.is_none());
+}
+
 /// Answers every question. Returns each decision with its question and its right choice.
 fn complete(practice: &mut Practice, player: &mut Player, is_right: bool) -> Vec<(Event, PracticeQuestion, String)> {
     let mut asked = Vec::new();
     while let Some((event, question)) = practice.decision().zip(practice.question(player, Lang::En)) {
         assert_eq!(player.world().last_event() + 1, event.id.get());
         assert!(practice.holds(player) && practice.verdict(player, Lang::En).is_none() && question.rules.is_some());
+        assert_only_own_knowledge_is_drawn(practice, player, &event);
         let count = question.choices.len();
         let right: Vec<_> = (0..count).filter(|index| describes(&question.choices[*index], player, &event)).collect();
         assert_eq!(right.len(), 1, "{:?}\n{event:?}\n{}", question.choices, player.scenario().to_text());

@@ -142,8 +142,10 @@ pub fn App(props: &AppProps) -> Html {
     let shows_editor = is_run_view && page.tab == EDITOR_TAB;
     let has_duration = run.recording().is_none_or(|recording| recording.has_duration());
     let has_cluster = !matches!(column, ColumnContent::LessonList | ColumnContent::Symptoms);
-    let has_time_bar =
-        (shown_parts.has(Panel::Transport) || shown_parts.has(Panel::Timeline)) && has_cluster && has_duration;
+    let has_time_bar = (shown_parts.has(Panel::Transport) || shown_parts.has(Panel::Timeline))
+        && has_cluster
+        && has_duration
+        && !in_practice;
 
     use_playback(initial, &root);
     let (second_page, inspected_page) = (page.for_second_run(), page.for_inspected_run());

@@ -133,9 +133,9 @@ fn render_question(
     }
 }
 
-fn render_results(page: &PageHandle, score: &str, missed_rules: &[(String, String)]) -> Html {
-    let render_rule = |(answer, rule): &(String, String)| {
-        html! { <li class="outcome-box"><b>{ answer }</b><p>{ with_code(rule) }</p></li> }
+fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) -> Html {
+    let render_rule = |[question, answer, rule]: &[String; 3]| {
+        html! { <li class="outcome-box"><p>{ question }</p><b>{ answer }</b><p>{ with_code(rule) }</p></li> }
     };
     html! {
         <>

@@ -6,6 +6,7 @@
 mod choice;
 mod exercise;
 mod question;
+mod scene;
 mod search;
 
 pub use question::PracticeQuestion;
@@ -53,8 +54,8 @@ pub struct Practice {
     upcoming: std::vec::IntoIter<Decision>,
     /// `None` once the practice is finished.
     current: Option<OpenQuestion>,
-    /// The answered decisions, and whether each answer was correct.
-    answers: Vec<(Decision, bool)>,
+    /// The answered questions, and whether each answer was correct.
+    answers: Vec<(OpenQuestion, bool)>,
     /// The player's time and latest event.
     position: (Time, u32),
     /// Where a lesson's unanswered question stopped the player before the practice began.
@@ -113,7 +114,7 @@ impl Practice {
                 let (chosen, event) = (*current.choices.get(usize::from(index))?, current.decision.event);
                 let right = chosen == current.decision.rule.answer;
                 current.chosen = Some(chosen);
-                self.answers.push((current.decision.clone(), right));
+                self.answers.push((current.clone(), right));
                 self.bookmark.push(char::from(b'0' + index));
                 report = Some(AnswerReport {
                     at_ms: event.at.0 as f64 / 1_000.0,
@@ -143,7 +144,7 @@ impl Practice {
     fn next_question(&mut self, player: &mut Player) -> Option<OpenQuestion> {
         let is_wanted = |decision: &Decision| {
             self.answers.len() < MAX_QUESTIONS
-                && !self.answers.iter().any(|(other, right)| *right && other.rule == decision.rule)
+                && !self.answers.iter().any(|(other, right)| *right && other.decision.rule == decision.rule)
         };
         self.upcoming.by_ref().filter(is_wanted).find_map(|decision| {
             player.seek(decision.event.at);
@@ -201,17 +202,19 @@ impl Practice {
         phrase.with("n", self.answers.len() as u64 + u64::from(is_asking)).with("right", correct_count as u64)
     }
 
-    /// Returns the correct answer and the explanation of each rule that was missed at least once.
-    pub fn missed_rules(&self, player: &Player, lang: Lang) -> Vec<(String, String)> {
-        let mut missed: Vec<&Decision> = Vec::new();
-        for (decision, right) in &self.answers {
-            if !right && missed.iter().all(|other| other.rule != decision.rule) {
-                missed.push(decision);
+    /// Returns the question, the correct answer and the explanation of each rule that was missed at least once.
+    pub fn missed_rules(&self, player: &Player, lang: Lang) -> Vec<[String; 3]> {
+        let mut missed: Vec<&OpenQuestion> = Vec::new();
+        for (question, right) in &self.answers {
+            if !right && missed.iter().all(|other| other.decision.rule != question.decision.rule) {
+                missed.push(question);
             }
         }
-        let describe = |Decision { event, rule }: &Decision| {
+        let describe = |question: &OpenQuestion| {
+            let Decision { event, rule } = &question.decision;
             let sentences: Vec<_> = rule.branches.iter().map(|branch| lang.branch(*branch).sentence).collect();
-            (rule.answer.label(event, player, lang), sentences.join(" "))
+            let prompt = PracticeQuestion::new(question, player, lang).text();
+            [prompt, rule.answer.label(event, player, lang), sentences.join(" ")]
         };
         missed.into_iter().map(describe).collect()
     }

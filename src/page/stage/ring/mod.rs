@@ -268,6 +268,7 @@ impl RingInner {
         let (mut scene, now) = (run.scene(), run.now());
         if run.story().is_question_open() {
             Rc::make_mut(&mut scene).conceal_answer();
+            run.practice(|practice, _| practice.conceal(Rc::make_mut(&mut scene)));
         }
         let Ok(mut state) = self.state.try_borrow_mut() else {
             return;
