@@ -227,6 +227,16 @@ fn recovery_is_one_call_and_claims_no_missing_version() {
 }
 
 #[test]
+fn quorum_exit_has_readable_headlines_and_marks_a_statement() {
+    let player = play("monitors 3\nat 10s quorum exit a", 20);
+    let [exit, timeout] = [Branch::Exit1, Branch::Expire2a].map(|it| explain(&player, last_event(&player, 0, it)));
+    assert_eq!(exit.head.before, "mon.a: leaves the quorum");
+    assert_eq!(timeout.head.before, "mon.a: election timer (no election, not participating)");
+    let line = exit.functions[0].lines.iter().find(|line| line.is_deciding).expect("a deciding line");
+    assert_eq!(line.action, "participating = false");
+}
+
+#[test]
 fn deferral_shows_its_path_values_and_variables() {
     let player = play(FAILOVER, 20);
     let decision = explain(&player, last_event(&player, 2, Branch::Propose7a));

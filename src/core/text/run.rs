@@ -223,6 +223,7 @@ phrases! {
     WhyLost = "{message} from {mon} to {peer} was lost",
     WhySent = "{mon} sent {message} to {peer}",
     WhyDid = "{mon}: {what}",
+    WhyWithOutcome = "{what} ({outcome})",
     WhyAt = "at {at} s",
     WhyAfterSent = "at {at} s, {span} after it was sent",
     WhyAfterSet = "at {at} s, {span} after the timer was set",

@@ -57,6 +57,16 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
     }
 }
 
+/// Describes an event and its outcome as plain text. A log line separates the two only by style.
+pub(in crate::view) fn summary(player: &Player, event: &Event, lang: Lang) -> String {
+    let formatter = EventFormatter { player, event, lang };
+    let (description, outcome) = (formatter.describe_event().text(), formatter.describe_outcome());
+    if outcome.is_empty() {
+        return description;
+    }
+    Phrase::WhyWithOutcome.with("what", description).with("outcome", outcome).text(lang)
+}
+
 /// Briefly describes an event's outcome. `_future_events` is unused, but is part of the released signature.
 pub fn outcome(player: &Player, event: &Event, _future_events: &[Event], lang: Lang) -> String {
     EventFormatter { player, event, lang }.describe_outcome()

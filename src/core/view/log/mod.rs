@@ -7,6 +7,7 @@ pub use filter::{Filter, Kinds, is_essential};
 
 use std::num::NonZeroU32;
 
+pub(super) use self::format::summary;
 pub use self::format::{LogLine, branches, icon, line, message, outcome, short_name, timecheck};
 use crate::mon::{Span, Time};
 use crate::sim::{Event, EventId, EventKind};

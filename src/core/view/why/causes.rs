@@ -175,7 +175,7 @@ fn describe_cause(names: Names<'_>, event: &Event, prevented_message: bool) -> S
     let arming_event = event.cause.and_then(|cause| names.player.known_event(cause));
     let timer_duration = arming_event.map(|arming_event| lang.span_whole(event.at.since(arming_event.at)));
     let log_text = match phrase {
-        Phrase::WhyDid => log::line(names.player, event, lang).words.text(),
+        Phrase::WhyDid => log::summary(names.player, event, lang),
         _ => String::new(),
     };
     phrase

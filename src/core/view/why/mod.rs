@@ -161,7 +161,7 @@ pub(super) fn headline(names: Names<'_>, event: &Event) -> Head {
             return Head { before, ..Head::default() };
         }
         _ => {
-            let description = log::line(player, event, lang).words.text();
+            let description = log::summary(player, event, lang);
             let before = Phrase::WhyDid.with("mon", &mon_name).with("what", &description).text(lang);
             return Head { before, ..Head::default() };
         }
