@@ -111,3 +111,12 @@ test("Practice returns to a lesson or a comparison, and says when it has nothing
     await page.region.getByText("No election decision was found to practice").first().waitFor();
     page.assertNoComplaints();
   }));
+
+test("on a phone, the hint scrolls into view when it opens", () =>
+  withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
+    await page.open("?practice=1");
+    const { practice } = practiceOf(page);
+    await practice.getByText("Hint: show the rules").click();
+    const lastLine = practice.getByRole("listitem").last();
+    await page.until(async () => (await lastLine.boundingBox()).y < 720, "the whole listing is on the screen");
+  }));

@@ -86,6 +86,8 @@ fn exactly_one_choice_is_right_and_the_question_determines_it() {
                 assert_eq!(*answers.entry(shown).or_insert(answer.clone()), answer);
                 let mut margins = question.variables.iter().filter(|row| row.name == "ignore_propose_margin");
                 assert!(margins.all(|row| row.words.text() == "0.000500"));
+                let has_scores = question.variables.iter().any(|row| row.name.ends_with("tracker"));
+                assert_eq!(question.remarks.iter().any(|remark| remark.contains("counts as -1")), has_scores);
                 kinds.insert(shape(&answer));
             }
             assert_eq!(practice.missed_rules(&player, Lang::En).is_empty(), is_right);

@@ -21,6 +21,8 @@ phrases! {
     PracticeMessage = "You receive {message} from {mon}, rank {rank}. What do you do?",
     PracticeTimeout = "Your election timer fires. What do you do?",
     PracticeHint = "Hint: show the rules",
+    PracticeStart = "`start()` does nothing if the monitor is not participating.",
+    PracticeScores = "Each tracker lists total scores by rank. The score of a disallowed rank counts as -1.",
     PracticeDispatch = "`from` is the sender's rank. A monitor drops election messages while it is probing, \
         synchronizing or not participating. It also drops those from an older epoch, except proposals. A newer monmap \
         makes it probe again.",

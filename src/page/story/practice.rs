@@ -106,6 +106,8 @@ fn render_question(
     on_command: &dyn Fn(PracticeCommand) -> Callback<MouseEvent>,
 ) -> Html {
     let lang = page.lang;
+    let hint = if question.prompt.message.is_some() { Phrase::PracticeDispatch } else { Phrase::PracticeStart };
+    let ontoggle = |event: Event| scroll_into_view(&event.target_unchecked_into());
     let render_choice = |(index, text): (u8, &String)| {
         html! { <li>{ content::answer_button(text, None, on_command(PracticeCommand::Answer(index))) }</li> }
     };
@@ -121,12 +123,10 @@ fn render_question(
             </h1>
             <ul class="answers">{ for (0..).zip(&question.choices).map(render_choice) }</ul>
             if let Some(function) = question.rules.clone() {
-                <details>
+                <details {ontoggle}>
                     <summary>{ lang.say(Phrase::PracticeHint) }</summary>
                     <Listing {function} {lang} />
-                    if question.prompt.message.is_some() {
-                        <p class="story-hint">{ with_code(lang.say(Phrase::PracticeDispatch)) }</p>
-                    }
+                    <p class="story-hint">{ with_code(lang.say(hint)) }</p>
                 </details>
             }
         </>

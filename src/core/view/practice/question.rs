@@ -20,7 +20,7 @@ pub struct PracticeQuestion {
     /// For example, "You are mon.c, rank 2."
     pub role: String,
     pub variables: Vec<Story>,
-    /// What is unusual about the sender.
+    /// How to read the scores, and what is unusual about the sender.
     pub remarks: Vec<&'static str>,
     pub prompt: Head,
     pub choices: Vec<String>,
@@ -45,10 +45,13 @@ impl PracticeQuestion {
             None => (lang.owned(Phrase::PracticeTimeout), String::new()),
         };
         let strategy = monitor.elector.modern().map(|elector| elector.logic.strategy);
+        let variables = list_variables(names, event.message, transition);
+        let score_remark = variables.iter().any(|row| row.name == "peer_tracker").then_some(Phrase::PracticeScores);
+        let remarks = score_remark.into_iter().chain(event.branches().filter_map(sender_remark));
         Self {
             role: about(Phrase::PracticeRole, event.mon, monitor.rank).text(lang),
-            variables: list_variables(names, event.message, transition),
-            remarks: event.branches().filter_map(sender_remark).map(|phrase| lang.say(phrase)).collect(),
+            variables,
+            remarks: remarks.map(|phrase| lang.say(phrase)).collect(),
             prompt: Head { before, after, ..why::headline(names, event) },
             choices: choices.iter().map(|choice| choice.label(event, player, lang)).collect(),
             rules: Listings::embedded().function(monitor.edition, handler_name(event.message, strategy)),
