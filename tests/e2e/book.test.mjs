@@ -54,7 +54,7 @@ describe("the book", () => {
           await start(page, element);
           await element.getByRole("note").filter({ hasText: text[lang] }).waitFor();
           await element.getByRole("button", { name: play, exact: true }).waitFor();
-          await element.locator(`.reached [title^="${branch}:"]`).first().waitFor();
+          await element.locator(".reached").getByTitle(new RegExp(`^${branch}:`, "m")).first().waitFor();
           await page.frames();
           assert.equal(await timeOf(element), at_ms, file);
           // The CLI's tests check that this expectation holds.

@@ -77,7 +77,8 @@ fn line_content(line: &CodeLine, omitted_keyword: &str, has_run: bool, lang: Lan
     let result = if line.has_failed { lang.say(Phrase::CodeAssertionFailed) } else { &line.result };
     let notes: Vec<&str> = [&line.values, answer, result].into_iter().filter(|note| !note.is_empty()).collect();
     // The branches' sentences explain a line in the reader's language.
-    let title = line.branches.first().map(|branch| [branch.id(), ": ", lang.branch(*branch).sentence].concat());
+    let sentences = line.branches.iter().map(|branch| [branch.id(), ": ", lang.branch(*branch).sentence].concat());
+    let title = sentences.reduce(|title, sentence| title + "\n" + &sentence);
     html! {
         <>
             <span {title}>
