@@ -38,7 +38,7 @@ run: setup-run ## install missing tools, build the page and open it in the brows
 	$(env) cargo run --locked --package monscope --profile quick --features quick-page
 
 serve: setup-serve ## install missing tools, then serve the page with live reload at http://127.0.0.1:8080/
-	@echo 'The page will be at http://127.0.0.1:8080/ once it is built; Ctrl-C ends it.'
+	@echo 'The page will be at http://127.0.0.1:8080/ once it is built. Press Ctrl-C to stop the server.'
 	@$(env) trunk serve
 
 # The compiler often uses only one core, so native and wasm steps run side by side.

@@ -2,7 +2,7 @@
 import process from "node:process";
 
 console.error(`
-monscope's package has the page inside, which is built from Rust. In a checkout of the repository:
+npm cannot install monscope from its repository, because the package is compiled from Rust. Build it in a checkout:
 
   make dist
   npm install <the checkout>/target/dist/monscope-*.tgz

@@ -38,7 +38,7 @@ ensure_packages() {
   local missing
   mapfile -t missing < <(missing_packages)
   [ "${#missing[@]}" -eq 0 ] && return
-  apt_install "the build and the tests use them" "${missing[@]}"
+  apt_install "build and test dependencies" "${missing[@]}"
   hash -r
   . .ci/env
 }
@@ -48,7 +48,7 @@ mend_packages() {
   have dpkg || return 0
   [ -n "$(dpkg --audit 2>/dev/null)" ] || return 0
   say "finishing an interrupted installation of Debian packages (dpkg --configure -a)"
-  become_root || die "please run as root: dpkg --configure -a"
+  become_root || die "root privileges are required. Run as root: dpkg --configure -a"
   long dpkg as_root dpkg --configure -a || true
   long apt as_root apt-get -y -o DPkg::Lock::Timeout=600 --fix-broken install || true
 }
@@ -59,15 +59,15 @@ lists_are_new=
 apt_install() {
   local why=$1
   shift
-  have apt-get || die "these are missing: $*. Please install them (the names are Debian's), then run this again."
-  become_root || die "these Debian packages are missing: $*. Please run as root: apt-get install $*"
+  have apt-get || die "missing packages (Debian names): $*. Install them, then try again."
+  become_root || die "missing Debian packages: $*. Run as root: apt-get install $*"
   say "installing Debian packages ($why): $*"
   if [ -z "$lists_are_new" ]; then
-    long apt-update as_root apt-get -o DPkg::Lock::Timeout=600 update || say "going on with the lists that are there"
+    long apt-update as_root apt-get -o DPkg::Lock::Timeout=600 update || say "using the existing package lists"
     lists_are_new=yes
   fi
   long apt as_root apt-get -y --no-install-recommends --no-remove -o DPkg::Lock::Timeout=600 install "$@" ||
-    die "apt could not install: $*. Please install them by hand, then run this again."
+    die "apt could not install: $*. Install them manually, then try again."
 }
 
 as_root() {

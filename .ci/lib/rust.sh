@@ -28,28 +28,28 @@ ensure_rust() {
     return
   fi
   if have rustup; then
-    die "no Rust $RUST_OLDEST or newer with the target wasm32-unknown-unknown: please run 'rustup update stable'," \
+    die "Rust $RUST_OLDEST or later with the wasm32-unknown-unknown target is required. Run 'rustup update stable'," \
       "then 'rustup target add wasm32-unknown-unknown'."
   fi
-  die "Rust is missing. Please install it from https://rustup.rs, then run this again."
+  die "Rust is not installed. Install it from https://rustup.rs, then try again."
 }
 
 # The usual road. It fails softly: an old toolchain or a server out of reach leaves Debian's compiler to be tried.
 rustup_road() {
   if ! new_enough; then
-    say "rustup's Rust is older than $RUST_OLDEST ('rustup update stable' would change that)"
+    say "the rustup toolchain is older than Rust $RUST_OLDEST; to update it, run 'rustup update stable'"
     return 1
   fi
   if ! rustup_server_answers; then
-    say "rustup's server is out of reach just now"
+    say "cannot reach rustup's download server"
     return 1
   fi
   if ! wasm_std_on_path; then
-    say "adding the target wasm32-unknown-unknown with rustup: the page is WebAssembly"
+    say "installing the wasm32-unknown-unknown target with rustup"
     long rustup rustup target add wasm32-unknown-unknown || return 1
   fi
   if ! lints_ready; then
-    say "adding rustfmt and clippy with rustup: the tests include them"
+    say "installing rustfmt and Clippy with rustup"
     long rustup rustup component add rustfmt clippy || return 1
   fi
   rust_ready
@@ -68,7 +68,7 @@ debian_road() {
     is_installed "$package" || missing+=("$package")
   done
   [ -e /etc/ssl/certs/ca-certificates.crt ] || missing+=(ca-certificates)
-  if [ "${#missing[@]}" -gt 0 ]; then apt_install "Debian's current Rust" "${missing[@]}"; fi
+  if [ "${#missing[@]}" -gt 0 ]; then apt_install "the Rust toolchain" "${missing[@]}"; fi
 
   # The linker of the same LLVM as the compiler.
   local llvm
@@ -76,7 +76,7 @@ debian_road() {
   is_installed "lld-$llvm" || apt_install "the linker for WebAssembly" "lld-$llvm"
 
   local sysroot
-  sysroot=$(debian_sysroot) || die "Debian's rustc-web is not installed, although apt said so."
+  sysroot=$(debian_sysroot) || die "rustc-web is not fully installed. Run as root: apt-get install rustc-web"
   [ -d "$sysroot" ] || make_sysroot "$sysroot" "/usr/lib/llvm-$llvm/bin/lld"
   export MONSCOPE_ROAD=debian
 }
@@ -92,8 +92,8 @@ make_sysroot() {
   source=$MONSCOPE_CACHE/build/${place##*/}
   made=$(new_folder sysroot)
   host=$(/usr/bin/rustc -vV | sed -n 's/^host: //p')
-  say "building the standard library for wasm32-unknown-unknown from Debian's source: Debian has no such package"
-  build_std "$source" || die "the standard library could not be built."
+  say "building the standard library for wasm32-unknown-unknown from source, because Debian does not package it"
+  build_std "$source" || die "cannot build the standard library. See the log above."
 
   libs=$made/lib/rustlib
   mkdir -p "$made/bin" "$libs/wasm32-unknown-unknown/lib" "$libs/$host/bin"

@@ -2,11 +2,11 @@
 # shellcheck shell=bash
 
 say() {
-  printf 'set-up: %s\n' "$*"
+  printf 'setup: %s\n' "$*"
 }
 
 die() {
-  printf 'set-up: %s\n' "$*" >&2
+  printf 'setup: error: %s\n' "$*" >&2
   exit 1
 }
 
@@ -24,7 +24,7 @@ long() {
   while kill -0 "$child" 2>/dev/null; do
     sleep 0.5
     if ((SECONDS - started >= next)); then
-      printf 'set-up:   %s, %d s: %s\n' "$name" "$((SECONDS - started))" "$(last_line "$log")"
+      printf 'setup:   %s, %d s: %s\n' "$name" "$((SECONDS - started))" "$(last_line "$log")"
       ((next += 15))
     fi
   done
@@ -33,7 +33,7 @@ long() {
     return 0
   fi
   child=
-  printf 'set-up: %s failed. The end of %s:\n' "$name" "$log" >&2
+  printf 'setup: %s failed. Last lines of %s:\n' "$name" "$log" >&2
   tail -n 25 "$log" >&2
   return 1
 }
@@ -56,7 +56,7 @@ take_lock() {
   if have flock; then
     exec 9>"$MONSCOPE_CACHE/lock"
     if ! flock -n 9; then
-      say "waiting for another set-up (or what an interrupted one left running) to end"
+      say "waiting for another setup process to release $MONSCOPE_CACHE/lock"
       flock 9
     fi
   fi

@@ -47,16 +47,16 @@ sphinx_ready() {
 
 ensure_tools() {
   wasm_bindgen_ready ||
-    cargo_tool wasm-bindgen "$WASM_BINDGEN_VERSION" "it writes the JavaScript around the wasm" \
+    cargo_tool wasm-bindgen "$WASM_BINDGEN_VERSION" "generates the JavaScript bindings" \
       wasm-bindgen-cli --no-default-features
   trunk_ready || conda_tool trunk "$TRUNK_VERSION" ||
-    cargo_tool trunk "$TRUNK_VERSION" "it builds and serves the page" trunk --no-default-features --features rustls
+    cargo_tool trunk "$TRUNK_VERSION" "builds and serves the page" trunk --no-default-features --features rustls
   wasm_opt_ready ||
-    npm_tool binaryen "$BINARYEN_VERSION" "its wasm-opt makes the wasm smaller"
+    npm_tool binaryen "$BINARYEN_VERSION" "provides wasm-opt"
   esbuild_ready ||
-    npm_tool esbuild "$ESBUILD_VERSION" "it makes scripts and style sheets smaller"
+    npm_tool esbuild "$ESBUILD_VERSION" "minifies scripts and style sheets"
   mdbook_ready || conda_tool mdbook "$MDBOOK_VERSION" ||
-    cargo_tool mdbook "$MDBOOK_VERSION" "it builds the manual" mdbook --no-default-features
+    cargo_tool mdbook "$MDBOOK_VERSION" "builds the manual" mdbook --no-default-features
   sphinx_ready || sphinx
 }
 
@@ -77,10 +77,10 @@ cargo_tool() {
   local name=$1 version=$2 why=$3 crate=$4 made
   shift 4
   made=$(new_folder "$name")
-  say "building $name $version ($why): this takes minutes, once"
+  say "compiling $name $version ($why); this takes a few minutes, and the result is cached"
   if ! cargo_install "$name" "$made" "$crate@$version" --locked "$@" 2>/dev/null; then
-    say "not all that it was released with is to be had here: going on with the nearest versions"
-    cargo_install "$name" "$made" "$crate@$version" "$@" || die "$name could not be built."
+    say "cannot build $name with its locked dependencies; retrying with the latest compatible versions"
+    cargo_install "$name" "$made" "$crate@$version" "$@" || die "cannot build $name. See the log above."
   fi
   put_in_place "$made" "$MONSCOPE_CACHE/tools/$name-$version"
   rm -rf "$MONSCOPE_CACHE/build/$name"
@@ -101,7 +101,7 @@ npm_tool() {
   made=$(new_folder "$name")
   say "installing $name $version from npm ($3)"
   long "$name" npm install --global --prefix "$made" --no-audit --no-fund "$name@$version" ||
-    die "$name could not be installed."
+    die "cannot install $name. See the log above."
   put_in_place "$made" "$MONSCOPE_CACHE/tools/$name-$version"
 }
 
@@ -110,10 +110,10 @@ npm_tool() {
 sphinx() {
   local made
   made=$(new_folder sphinx)
-  say "installing Sphinx $SPHINX_VERSION, mypy, ruff and lychee from PyPI: they build the docs, check Python and links"
-  long sphinx-venv python3 -m venv "$made" || die "no Python environment could be made."
+  say "installing Sphinx $SPHINX_VERSION, mypy, ruff and lychee from PyPI (documentation and lint tools)"
+  long sphinx-venv python3 -m venv "$made" || die "cannot create a Python virtual environment. See the log above."
   long sphinx "$made/bin/python" -m pip install --disable-pip-version-check --requirement .ci/sphinx.txt ||
-    die "Sphinx could not be installed."
+    die "cannot install the Python packages. See the log above."
   cp .ci/sphinx.txt "$made/packages.txt"
   put_in_place "$made" "$MONSCOPE_CACHE/tools/sphinx-$SPHINX_VERSION"
 }
