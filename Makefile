@@ -7,7 +7,7 @@ endif
 .PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-core \
 	test-long test-wasm test-api test-sphinx test-released test-page test-page-long test-optimized test-browsers \
 	test-ceph examples-all branches bench test-released-rust test-released-sets test-exhaustive bench-page \
-	bench-smoke lint-native lint-web shots book figures links clean
+	bench-smoke lint-native lint-web shots book figures links clean check notices
 
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 # Cargo would try to join the job server of a parallel make, which is closed to it.
@@ -81,6 +81,11 @@ figures: ## redraw the images in docs/primer, docs/election and docs/experiments
 links: ## check the links and anchors of the Markdown files
 	.ci/links markdown
 
+notices: setup-notices ## update the third-party license notices after a change to Cargo.lock
+	$(env) cargo fetch --locked
+	$(env) cargo about generate --frozen --fail --manifest-path src/app/Cargo.toml --features web \
+		--config .ci/notices/about.toml --output-file www/page/THIRD-PARTY-NOTICES.txt .ci/notices/template.hbs
+
 release: dist book ## build all release files into one folder, with checksums
 	.ci/release
 
@@ -93,8 +98,13 @@ test-sphinx: ## test the Sphinx extension, and `monscope check` on built sites; 
 examples: setup-docs dist ## build the example sites in examples/embed
 	.ci/examples
 
-examples-all: setup-docs dist ## also build the slow examples: Jupyter, Docusaurus, Starlight and Hugo
+examples-all: setup-docs dist ## build and test all example sites, including the slow ones
 	.ci/examples all
+	$(env) $(page_tests) ./embeds.test.mjs
+
+check: setup-run ## check that the CLI and the page compile with the installed Rust version
+	$(env) cargo check --locked --package monscope --features dev-targets
+	$(env) cargo check --locked $(wasm)
 
 fmt: ## format the Rust code
 	$(env) cargo fmt --all

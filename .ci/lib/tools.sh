@@ -3,7 +3,8 @@
 
 # A tool that is not needed counts as ready.
 tools_ready() {
-  trunk_ready && wasm_bindgen_ready && wasm_opt_ready && esbuild_ready && mdbook_ready && sphinx_ready
+  trunk_ready && wasm_bindgen_ready && wasm_opt_ready && esbuild_ready && mdbook_ready && sphinx_ready &&
+    cargo_about_ready
 }
 
 trunk_ready() {
@@ -39,6 +40,11 @@ mdbook_ready() {
   [ "$(mdbook --version 2>/dev/null)" = "mdbook v$MDBOOK_VERSION" ]
 }
 
+cargo_about_ready() {
+  needs cargo-about || return 0
+  [ "$(cargo-about --version 2>/dev/null)" = "cargo-about $CARGO_ABOUT_VERSION" ]
+}
+
 # The link to the system's Python breaks when that one goes; and the list of packages may have changed.
 sphinx_ready() {
   needs python || return 0
@@ -58,6 +64,8 @@ ensure_tools() {
   mdbook_ready || conda_tool mdbook "$MDBOOK_VERSION" ||
     cargo_tool mdbook "$MDBOOK_VERSION" "builds the manual" mdbook --no-default-features
   sphinx_ready || sphinx
+  cargo_about_ready ||
+    cargo_tool cargo-about "$CARGO_ABOUT_VERSION" "collects the licenses of dependencies" cargo-about --features cli
 }
 
 # conda_tool NAME VERSION: ready-made from conda-forge, where there is micromamba: seconds instead of minutes.

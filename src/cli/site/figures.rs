@@ -6,9 +6,10 @@ use super::Site;
 use crate::error::{Error, Result};
 use crate::output;
 
-/// The files that `<mon-figure>` needs, plus the license. `site.js` is not listed, because it is generated.
+/// The files that `<mon-figure>` needs, plus the notices, which include monscope's own license. `site.js` is not
+/// listed, because it is generated.
 const ELEMENT_FILES: [&str; 13] = [
-    "LICENSE-MIT",
+    "THIRD-PARTY-NOTICES.txt",
     "cluster.js",
     "failure.js",
     "figure.sheet.txt",
