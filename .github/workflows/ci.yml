@@ -1,0 +1,34 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # `.ci/setup` installs Debian 12 packages. Rust is pinned, because each release adds Clippy lints.
+    container:
+      image: rust:1.95-bookworm
+      options: --init --shm-size=2g
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
+      - uses: actions/cache@v5
+        with:
+          path: ~/.cache/monscope/tools
+          key: tools-${{ hashFiles('.ci/versions', '.ci/sphinx.txt') }}
+      - run: .ci/run

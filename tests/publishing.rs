@@ -1,0 +1,36 @@
+//! Checks that the license notices and the workflows agree with the manifests.
+#![cfg(not(target_arch = "wasm32"))]
+
+use std::collections::BTreeSet;
+use std::process::Command;
+
+/// Returns "name vVERSION" for each crate that is linked into a package.
+fn linked_crates(package_args: &[&str]) -> BTreeSet<String> {
+    let output = Command::new(env!("CARGO"))
+        .args(["tree", "--locked", "--edges=normal,no-proc-macro", "--prefix=none"])
+        .args(package_args)
+        .output()
+        .expect("cargo runs");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let tree = String::from_utf8_lossy(&output.stdout);
+    tree.lines().filter_map(|line| line.split(" (").next()).map(str::to_owned).collect()
+}
+
+#[test]
+fn the_notices_list_every_crate_in_the_wasm_and_the_cli() {
+    let listed: BTreeSet<_> = include_str!("../www/page/THIRD-PARTY-NOTICES.txt").lines().map(str::trim).collect();
+    for crates in [
+        linked_crates(&["--package=monscope-page", "--features=web", "--target=wasm32-unknown-unknown"]),
+        linked_crates(&["--package=monscope", "--no-default-features", "--target=x86_64-unknown-linux-gnu"]),
+    ] {
+        assert!(crates.iter().any(|name| name.starts_with("serde v")), "{crates:?}");
+        let missing: Vec<_> = crates.iter().filter(|name| !listed.contains(name.as_str())).collect();
+        assert!(missing.is_empty(), "run `make notices` to add {missing:?}");
+    }
+}
+
+#[test]
+fn the_weekly_workflow_checks_the_minimum_rust_version() {
+    let job = concat!("{ target: check, rust: \"", env!("CARGO_PKG_RUST_VERSION"), "\" }");
+    assert!(include_str!("../.github/workflows/weekly.yml").contains(job), "weekly.yml has no job {job}");
+}
