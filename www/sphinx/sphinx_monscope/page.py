@@ -45,7 +45,7 @@ class mon_link(nodes.inline):  # noqa: N801
 
 
 def static_path(config: Config) -> str:
-    """Where the files go below ``_static``. It includes the version, so that caches never mix two."""
+    """Where the files go below ``_static``."""
     return f"monscope/{files.version(config)}/"
 
 
