@@ -1,5 +1,5 @@
-//! The order of this repository, as tests: which way arrows point, how long lines and files may be, what must not be
-//! left lying about. Words that are looked for are put together from pieces, so that this file passes, too.
+//! Repository checks: module dependencies, size limits, leftover markers and version consistency. Forbidden strings are
+//! built with `concat!` so that this file passes its own checks.
 #![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,10 +9,10 @@ use std::path::{Path, PathBuf};
 const LINE_LENGTH_MAX: usize = 120;
 const FILE_LINES_MAX: usize = 600;
 
-/// What each part may name besides itself; a part that isn't listed may name all, but in no circle.
-type Arrows = &'static [(&'static str, &'static [&'static str])];
+/// The modules that each module may depend on. An unlisted module may depend on any other, but cycles are forbidden.
+type DependencyRules = &'static [(&'static str, &'static [&'static str])];
 
-const IN_CORE: Arrows = &[
+const CORE_DEPENDENCIES: DependencyRules = &[
     ("mon", &[]),
     ("text", &[]),
     ("shell", &[]),
@@ -26,7 +26,7 @@ const IN_CORE: Arrows = &[
     ("lesson", &["mon", "player", "scenario", "text"]),
 ];
 
-const IN_PAGE: Arrows = &[
+const PAGE_DEPENDENCIES: DependencyRules = &[
     ("browser", &[]),
     ("state", &["browser"]),
     ("widgets", &["browser", "state"]),
@@ -52,7 +52,7 @@ const WEB_CRATES: &[&str] = &["gloo", "js-sys", "serde-wasm-bindgen", "wasm-bind
 
 /// A text file of the repository.
 struct File {
-    /// Its path from the root, with `/`.
+    /// Relative to the repository root, with `/` as the separator.
     path: String,
     text: String,
 }
@@ -67,32 +67,32 @@ impl File {
     }
 }
 
-/// Every file that people write, test data aside.
+/// Returns the source and documentation files, without build output, lock files and test data.
 fn files() -> Vec<File> {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     let mut found = Vec::new();
-    collect(&root, "", &mut found);
+    collect_files(&root, "", &mut found);
     assert!(found.iter().any(|file| file.path == "src/core/lib.rs"), "the walk finds the source");
     found
 }
 
-fn collect(folder: &Path, prefix: &str, found: &mut Vec<File>) {
+fn collect_files(folder: &Path, prefix: &str, found: &mut Vec<File>) {
     const SKIPPED: &[&str] = &[".git", "target", "dist", "node_modules", "data", "LICENSE-APACHE", "LICENSE-MIT"];
-    const LOCKS: &[&str] = &["Cargo.lock", "package-lock.json"];
-    const TEXT: &[&str] =
+    const LOCK_FILES: &[&str] = &["Cargo.lock", "package-lock.json"];
+    const TEXT_EXTENSIONS: &[&str] =
         &["css", "hbs", "html", "js", "json", "md", "mjs", "py", "rs", "rst", "sh", "svg", "toml", "ts"];
     let entries = fs::read_dir(folder).expect("a folder of the repository can be read");
     for entry in entries.map(|entry| entry.expect("so can its entries")) {
         let name = entry.file_name().to_string_lossy().into_owned();
-        let (path, place) = (format!("{prefix}{name}"), entry.path());
-        if SKIPPED.contains(&name.as_str()) || LOCKS.contains(&name.as_str()) {
+        let (path, full_path) = (format!("{prefix}{name}"), entry.path());
+        if SKIPPED.contains(&name.as_str()) || LOCK_FILES.contains(&name.as_str()) {
             continue;
         }
-        let known = place.extension().is_some_and(|ext| TEXT.iter().any(|text| ext == *text));
-        if place.is_dir() {
-            collect(&place, &format!("{path}/"), found);
-        } else if known || prefix == ".ci/" || name == "Makefile" {
-            let text = fs::read_to_string(&place).expect("source is UTF-8");
+        let is_text = full_path.extension().is_some_and(|ext| TEXT_EXTENSIONS.iter().any(|text| ext == *text));
+        if full_path.is_dir() {
+            collect_files(&full_path, &format!("{path}/"), found);
+        } else if is_text || prefix == ".ci/" || name == "Makefile" {
+            let text = fs::read_to_string(&full_path).expect("source is UTF-8");
             found.push(File { path, text });
         }
     }
@@ -102,179 +102,182 @@ fn read(path: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).expect("a file of the repository")
 }
 
-fn assert_none(complaints: &[String]) {
-    assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));
+fn assert_no_errors(errors: &[String]) {
+    assert!(errors.is_empty(), "\n{}\n", errors.join("\n"));
 }
 
-/// The modules that lead to a file below a folder: `why` for `src/core/view/why/mod.rs` below `src/core/view/`.
+/// Returns a file's module path relative to `root`: `why` for `src/core/view/why/mod.rs` under `src/core/view/`.
 fn modules<'a>(path: &'a str, root: &str) -> Vec<&'a str> {
-    let below = path.strip_prefix(root).and_then(|path| path.strip_suffix(".rs"));
-    let modules = below.into_iter().flat_map(|below| below.split('/'));
+    let relative = path.strip_prefix(root).and_then(|path| path.strip_suffix(".rs"));
+    let modules = relative.into_iter().flat_map(|relative| relative.split('/'));
     modules.filter(|module| !["lib", "mod"].contains(module)).collect()
 }
 
-/// The parts that a piece of Rust names behind a prefix: `crate::sim::…`, and each of `crate::{mon, sim::…}`.
-fn parts_named(text: &str, prefix: &str) -> BTreeSet<String> {
-    let mut named = BTreeSet::new();
+/// Returns the modules that follow `prefix` in Rust source, as in `crate::sim::…` or `crate::{mon, sim::…}`.
+fn referenced_modules(text: &str, prefix: &str) -> BTreeSet<String> {
+    let mut referenced = BTreeSet::new();
     for (at, word) in text.match_indices(prefix) {
         let rest = &text[at + word.len()..];
         let Some(group) = rest.strip_prefix('{') else {
-            named.insert(identifier(rest));
+            referenced.insert(leading_identifier(rest));
             continue;
         };
         let mut depth = 0_u32;
-        let mut start = true;
-        for (index, letter) in group.char_indices() {
-            match letter {
+        let mut at_item_start = true;
+        for (index, character) in group.char_indices() {
+            match character {
                 '{' => depth += 1,
                 '}' if depth == 0 => break,
                 '}' => depth -= 1,
-                ',' if depth == 0 => start = true,
-                _ if start && !letter.is_whitespace() => {
-                    named.insert(identifier(&group[index..]));
-                    start = false;
+                ',' if depth == 0 => at_item_start = true,
+                _ if at_item_start && !character.is_whitespace() => {
+                    referenced.insert(leading_identifier(&group[index..]));
+                    at_item_start = false;
                 }
                 _ => {}
             }
         }
     }
-    named.remove("");
-    named
+    referenced.remove("");
+    referenced
 }
 
-fn identifier(text: &str) -> String {
-    text.chars().take_while(|letter| letter.is_alphanumeric() || *letter == '_').collect()
+fn leading_identifier(text: &str) -> String {
+    text.chars().take_while(|character| character.is_alphanumeric() || *character == '_').collect()
 }
 
-/// Which part below a folder names which, with a file that does. `crate_path`: how Rust calls the folder.
-fn arrows(root: &str, crate_path: &str) -> BTreeMap<(String, String), String> {
+/// Maps each dependency between the modules in `root` to a file that has it. `crate_path` is the Rust path of `root`.
+fn dependencies(root: &str, crate_path: &str) -> BTreeMap<(String, String), String> {
     let files = files();
-    let parts: BTreeSet<&str> = files.iter().filter_map(|file| modules(&file.path, root).first().copied()).collect();
-    let mut arrows = BTreeMap::new();
+    let top_modules: BTreeSet<&str> =
+        files.iter().filter_map(|file| modules(&file.path, root).first().copied()).collect();
+    let mut dependencies = BTreeMap::new();
     for file in &files {
         let modules = modules(&file.path, root);
         let Some(from) = modules.first() else {
             continue;
         };
-        let mut named = parts_named(&file.text, crate_path);
-        named.extend(parts_named(&file.text, &"super::".repeat(modules.len())));
-        for to in named {
+        let mut referenced = referenced_modules(&file.text, crate_path);
+        referenced.extend(referenced_modules(&file.text, &"super::".repeat(modules.len())));
+        for to in referenced {
             // Any module may re-export its released paths from `compat`.
-            if to != *from && to != "compat" && parts.contains(to.as_str()) {
-                arrows.insert(((*from).to_owned(), to), file.path.clone());
+            if to != *from && to != "compat" && top_modules.contains(to.as_str()) {
+                dependencies.insert(((*from).to_owned(), to), file.path.clone());
             }
         }
     }
-    assert!(!arrows.is_empty(), "{root} has parts that name each other");
-    arrows
+    assert!(!dependencies.is_empty(), "{root} has parts that name each other");
+    dependencies
 }
 
 #[test]
-fn names_are_found_in_paths_and_groups() {
-    let named = |text| parts_named(text, "crate::").into_iter().collect::<Vec<_>>().join(" ");
-    assert_eq!(named("use crate::mon::{Kind, MonId};"), "mon");
-    assert_eq!(named("use crate::{\n    mon::{self, Rank},\n    sim,\n};"), "mon sim");
-    assert_eq!(named("let x = crate::play::Player::new(crate::scenario::Seed(1));"), "play scenario");
+fn module_references_are_found_in_paths_and_use_groups() {
+    let references = |text| referenced_modules(text, "crate::").into_iter().collect::<Vec<_>>().join(" ");
+    assert_eq!(references("use crate::mon::{Kind, MonId};"), "mon");
+    assert_eq!(references("use crate::{\n    mon::{self, Rank},\n    sim,\n};"), "mon sim");
+    assert_eq!(references("let x = crate::play::Player::new(crate::scenario::Seed(1));"), "play scenario");
 }
 
 #[test]
-fn arrows_point_one_way() {
-    check_arrows(&arrows("src/core/", "crate::"), IN_CORE);
-    check_arrows(&arrows("src/page/", "crate::page::"), IN_PAGE);
+fn module_dependencies_follow_the_layers_and_have_no_cycles() {
+    check_dependencies(&dependencies("src/core/", "crate::"), CORE_DEPENDENCIES);
+    check_dependencies(&dependencies("src/page/", "crate::page::"), PAGE_DEPENDENCIES);
 }
 
-fn check_arrows(arrows: &BTreeMap<(String, String), String>, rules: Arrows) {
-    let mut complaints = Vec::new();
-    for ((from, to), path) in arrows {
-        let rule = rules.iter().find(|(part, _)| part == from);
+fn check_dependencies(dependencies: &BTreeMap<(String, String), String>, rules: DependencyRules) {
+    let mut errors = Vec::new();
+    for ((from, to), path) in dependencies {
+        let rule = rules.iter().find(|(module, _)| module == from);
         if rule.is_some_and(|(_, allowed)| !allowed.contains(&to.as_str())) {
-            complaints.push(format!("{path}: `{from}` must not name `{to}`"));
+            errors.push(format!("{path}: `{from}` must not name `{to}`"));
         }
     }
-    assert_none(&complaints);
+    assert_no_errors(&errors);
 
-    // Whatever the names: take away parts that name none of the rest, until none is left.
-    let mut rest: BTreeSet<&String> = arrows.keys().flat_map(|(from, to)| [from, to]).collect();
-    while !rest.is_empty() {
-        let leaf =
-            rest.iter().copied().find(|part| arrows.keys().all(|(from, to)| from != *part || !rest.contains(to)));
-        let leaf = leaf.unwrap_or_else(|| panic!("these name each other in a circle: {rest:?}"));
-        rest.remove(leaf);
+    // Detect cycles by repeatedly removing a module that depends on none of the remaining ones.
+    let mut remaining: BTreeSet<&String> = dependencies.keys().flat_map(|(from, to)| [from, to]).collect();
+    while !remaining.is_empty() {
+        let leaf = remaining
+            .iter()
+            .copied()
+            .find(|module| dependencies.keys().all(|(from, to)| from != *module || !remaining.contains(to)));
+        let leaf = leaf.unwrap_or_else(|| panic!("these name each other in a circle: {remaining:?}"));
+        remaining.remove(leaf);
     }
 }
 
 #[test]
-fn the_core_knows_no_web_crate() {
+fn the_core_depends_on_no_web_crate() {
     let manifest = read("src/core/Cargo.toml");
-    let mut complaints = Vec::new();
+    let mut errors = Vec::new();
     for name in WEB_CRATES {
         if manifest.lines().any(|line| line.trim_start().starts_with(name)) {
-            complaints.push(format!("src/core/Cargo.toml: {name}"));
+            errors.push(format!("src/core/Cargo.toml: {name}"));
         }
-        let in_rust = format!("{}::", name.replace('-', "_"));
+        let path_prefix = format!("{}::", name.replace('-', "_"));
         for file in files().iter().filter(|file| !modules(&file.path, "src/core/").is_empty()) {
-            if file.text.contains(&in_rust) {
-                complaints.push(format!("{}: {in_rust}", file.path));
+            if file.text.contains(&path_prefix) {
+                errors.push(format!("{}: {path_prefix}", file.path));
             }
         }
     }
-    assert_none(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
 fn lines_and_files_are_short() {
-    let mut complaints = Vec::new();
+    let mut errors = Vec::new();
     for file in files().iter().filter(|file| !file.has_extension(&["json", "md", "svg"])) {
         for (number, line) in file.lines() {
             let length = line.chars().count();
             if length > LINE_LENGTH_MAX {
-                complaints.push(format!("{}:{number}: {length} characters", file.path));
+                errors.push(format!("{}:{number}: {length} characters", file.path));
             }
         }
         let lines = file.lines().count();
         if lines > FILE_LINES_MAX {
-            complaints.push(format!("{}: {lines} lines", file.path));
+            errors.push(format!("{}: {lines} lines", file.path));
         }
     }
-    assert_none(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn nothing_is_left_lying_about() {
+fn no_file_contains_unfinished_work_markers_or_machine_paths() {
     let markers = [concat!("TO", "DO"), concat!("FIX", "ME")];
     let machine_paths = [concat!("/wo", "rk/"), concat!("/ro", "ot/"), concat!("/ho", "me/")];
-    let mut complaints = Vec::new();
+    let mut errors = Vec::new();
     for file in files() {
         for (number, line) in file.lines() {
             for word in markers.iter().chain(&machine_paths) {
                 if line.contains(word) {
-                    complaints.push(format!("{}:{number}: {word}", file.path));
+                    errors.push(format!("{}:{number}: {word}", file.path));
                 }
             }
         }
     }
-    assert_none(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn nothing_is_styled_or_scripted_inline() {
+fn the_page_has_no_inline_styles_or_script_urls() {
     let inline = [concat!("sty", "le="), concat!("<sty", "le"), concat!("sty", "le:="), concat!("javascript", ":")];
-    let mut complaints = Vec::new();
+    let mut errors = Vec::new();
     for file in files() {
-        // The core prints pictures that are files of their own: those carry their style with them.
+        // The core exports standalone images, which must embed their styles.
         let is_page = !file.path.starts_with("src/core/")
             && ["src/", "www/", "index.html"].iter().any(|start| file.path.starts_with(start));
         for (number, line) in file.lines().filter(|_| is_page) {
             for word in inline {
-                // `font-style=` and the like are SVG's, and allowed.
+                // SVG attributes such as `font-style=` are allowed.
                 let starts_a_word = |at: usize| !line[..at].ends_with(|c: char| c.is_alphanumeric() || c == '-');
                 if line.match_indices(word).any(|(at, _)| starts_a_word(at)) {
-                    complaints.push(format!("{}:{number}: {word}", file.path));
+                    errors.push(format!("{}:{number}: {word}", file.path));
                 }
             }
         }
     }
-    assert_none(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
@@ -300,7 +303,7 @@ fn the_packages_have_one_version() {
     let line = manifest.lines().find(|line| line.starts_with("version = ")).expect("Cargo.toml names a version");
     let version = line.trim_start_matches("version = ").trim_matches('"');
     assert!(read("www/sphinx/pyproject.toml").contains(line), "Sphinx");
-    for (path, named) in [
+    for (path, expected) in [
         ("www/package.json", format!("\"version\": \"{version}\"")),
         ("www/README.md", format!("monscope-{version}/")),
         ("README.md", format!("monscope-{version}/")),
@@ -313,12 +316,12 @@ fn the_packages_have_one_version() {
         ("examples/embed/starlight/astro.config.mjs", format!("monscope-{version}/")),
         ("examples/embed/vitepress/.vitepress/config.js", format!("monscope-{version}/")),
     ] {
-        assert!(read(path).contains(&named), "{path}: {named}");
+        assert!(read(path).contains(&expected), "{path}: {expected}");
     }
 }
 
 #[test]
-fn lock_files_name_no_mirror() {
+fn lock_files_contain_no_mirror_urls() {
     let canonical = "source = \"registry+https://github.com/rust-lang/crates.io-index\"";
     let sources = read("Cargo.lock");
     assert!(sources.lines().filter(|line| line.starts_with("source")).all(|line| line == canonical));

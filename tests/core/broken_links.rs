@@ -1,10 +1,9 @@
-//! Random clusters of electors with broken links: what happens seldom and is allowed, and what must never happen.
+//! Election safety in random clusters with broken links.
 //!
-//! The world is that of Ceph's own unit test; each pair of three to five monitors is broken with a probability of 1/4,
-//! both ways or one way, and somebody starts an election now and then. Two victories in one epoch do happen (FAIL-2).
-//! In no run may two leaders of an epoch both have the consent of their whole quorum, may a monitor follow two leaders
-//! in an epoch, or an assertion of Ceph's fail (SAFE-6). How often the first happens is pinned: it changes only when
-//! the electors do.
+//! The harness models Ceph's election unit test. Each link among three to five monitors is broken with probability 1/4,
+//! in one or both directions, and elections start at random. An epoch can have two victories (FAIL-2); their frequency
+//! is pinned to detect changes in the electors. It must never have two fully accepted quorums or a monitor that follows
+//! two leaders, and no Ceph assertion may fail (SAFE-6).
 
 use std::collections::BTreeMap;
 
@@ -17,40 +16,38 @@ use monscope_test_support::dice::Dice;
 const RUNS: u64 = 3_000;
 const STEPS: u32 = 30;
 
-/// How the links are broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Breaks {
+enum CutDirection {
     BothWays,
     OneWay,
 }
 
-/// What was seen in many runs: runs with it, each.
+/// The number of runs in which each anomaly occurred.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Seen {
+struct AnomalyCounts {
     two_victories: u32,
     two_quorums: u32,
-    two_followed: u32,
-    assertions: u32,
+    two_leaders_followed: u32,
+    failed_assertions: u32,
 }
 
-/// Whose name stands first in each epoch, and was it joined by another's?
 #[derive(Default)]
-struct Names(BTreeMap<u32, Vec<String>>);
+struct LeadersByEpoch(BTreeMap<u32, Vec<String>>);
 
-impl Names {
-    fn note(&mut self, epoch: u32, name: &str) {
+impl LeadersByEpoch {
+    fn record(&mut self, epoch: u32, name: &str) {
         let names = self.0.entry(epoch).or_default();
         if !names.iter().any(|known| known == name) {
             names.push(name.to_owned());
         }
     }
 
-    fn two(&self) -> bool {
+    fn has_conflict(&self) -> bool {
         self.0.values().any(|names| names.len() > 1)
     }
 }
 
-fn cluster(strategy: Strategy, dice: &mut Dice, breaks: Breaks) -> World {
+fn random_cluster(strategy: Strategy, dice: &mut Dice, direction: CutDirection) -> World {
     let n = 3 + dice.below(3) as usize;
     let mut world = World::new(Plan { monitors: n, strategy, ping_interval: 1, half_life: Real::of(5.0) });
     if strategy != Strategy::Classic && dice.once_in(2) {
@@ -59,20 +56,19 @@ fn cluster(strategy: Strategy, dice: &mut Dice, breaks: Breaks) -> World {
     for a in 0..n as u8 {
         for b in a + 1..n as u8 {
             if dice.once_in(4) {
-                let turned = breaks == Breaks::OneWay && dice.once_in(2);
-                let (from, to) = if turned { (b, a) } else { (a, b) };
+                let is_reversed = direction == CutDirection::OneWay && dice.once_in(2);
+                let (from, to) = if is_reversed { (b, a) } else { (a, b) };
                 world.block(Rank(from), Rank(to), true);
-                world.block(Rank(to), Rank(from), breaks == Breaks::BothWays);
+                world.block(Rank(to), Rank(from), direction == CutDirection::BothWays);
             }
         }
     }
     world
 }
 
-/// Plays one run; what was seen in it.
-fn play(strategy: Strategy, seed: u64, breaks: Breaks, first_boot: bool) -> Seen {
+fn play(strategy: Strategy, seed: u64, direction: CutDirection, first_boot: bool) -> AnomalyCounts {
     let mut dice = Dice::new(seed);
-    let mut world = cluster(strategy, &mut dice, breaks);
+    let mut world = random_cluster(strategy, &mut dice, direction);
     if !first_boot {
         for owner in &mut world.owners {
             owner.logic.store.epoch = 2;
@@ -88,75 +84,71 @@ fn play(strategy: Strategy, seed: u64, breaks: Breaks, first_boot: bool) -> Seen
         }
         world.step();
     }
-    count(&world.log, world.aborted)
+    count_anomalies(&world.log, world.aborted)
 }
 
-/// What the log of a run says.
-fn count(log: &[String], aborted: bool) -> Seen {
-    let (mut won, mut formed) = (Names::default(), Names::default());
-    let mut followed: BTreeMap<String, Names> = BTreeMap::new();
-    for told in log {
-        let (rank, deeds) = told.split_once(' ').expect("the log says who");
-        for deed in deeds.split(", ") {
-            let words: Vec<&str> = deed.split(' ').collect();
+fn count_anomalies(log: &[String], aborted: bool) -> AnomalyCounts {
+    let (mut won, mut formed) = (LeadersByEpoch::default(), LeadersByEpoch::default());
+    let mut followed: BTreeMap<String, LeadersByEpoch> = BTreeMap::new();
+    for line in log {
+        let (rank, events) = line.split_once(' ').expect("the log says who");
+        for event in events.split(", ") {
+            let words: Vec<&str> = event.split(' ').collect();
             let epoch = |word: usize| words[word].parse().expect("an epoch");
             match words[0] {
-                "victory" => won.note(epoch(1), rank),
-                "quorum" => formed.note(epoch(1), rank),
-                "peon" => followed.entry(rank.to_owned()).or_default().note(epoch(2), words[1]),
+                "victory" => won.record(epoch(1), rank),
+                "quorum" => formed.record(epoch(1), rank),
+                "peon" => followed.entry(rank.to_owned()).or_default().record(epoch(2), words[1]),
                 _ => {}
             }
         }
     }
-    Seen {
-        two_victories: u32::from(won.two()),
-        two_quorums: u32::from(formed.two()),
-        two_followed: u32::from(followed.values().any(Names::two)),
-        assertions: u32::from(aborted),
+    AnomalyCounts {
+        two_victories: u32::from(won.has_conflict()),
+        two_quorums: u32::from(formed.has_conflict()),
+        two_leaders_followed: u32::from(followed.values().any(LeadersByEpoch::has_conflict)),
+        failed_assertions: u32::from(aborted),
     }
 }
 
-fn seen(strategy: Strategy, breaks: Breaks, first_boot: bool) -> Seen {
-    let mut all = Seen::default();
+fn count_over_all_seeds(strategy: Strategy, direction: CutDirection, first_boot: bool) -> AnomalyCounts {
+    let mut total = AnomalyCounts::default();
     for seed in 0..RUNS {
-        let one = play(strategy, seed, breaks, first_boot);
-        all.two_victories += one.two_victories;
-        all.two_quorums += one.two_quorums;
-        all.two_followed += one.two_followed;
-        all.assertions += one.assertions;
+        let run = play(strategy, seed, direction, first_boot);
+        total.two_victories += run.two_victories;
+        total.two_quorums += run.two_quorums;
+        total.two_leaders_followed += run.two_leaders_followed;
+        total.failed_assertions += run.failed_assertions;
     }
-    all
+    total
 }
 
-/// Clusters that were settled in epoch 2.
 #[test]
-fn two_victories_happen_and_nothing_worse() {
+fn double_victories_are_the_only_anomaly_in_a_settled_cluster() {
     let victories =
         [(Strategy::Classic, [119, 37]), (Strategy::Disallow, [106, 40]), (Strategy::Connectivity, [15, 0])];
-    check(&victories, false);
+    assert_anomaly_counts(&victories, false);
 }
 
-/// Clusters that start for the first time.
 #[test]
-fn the_same_at_the_first_boot() {
+fn double_victories_are_the_only_anomaly_at_first_boot() {
     let victories =
         [(Strategy::Classic, [120, 35]), (Strategy::Disallow, [107, 41]), (Strategy::Connectivity, [31, 5])];
-    check(&victories, true);
+    assert_anomaly_counts(&victories, true);
 }
 
-fn check(victories: &[(Strategy, [u32; 2])], first_boot: bool) {
+fn assert_anomaly_counts(victories: &[(Strategy, [u32; 2])], first_boot: bool) {
     for (strategy, counts) in victories {
-        for (breaks, count) in [Breaks::BothWays, Breaks::OneWay].into_iter().zip(counts) {
-            let seen = seen(*strategy, breaks, first_boot);
-            let only = Seen { two_victories: *count, ..Seen::default() };
-            assert_eq!(seen, only, "{strategy:?}, {breaks:?}");
+        for (direction, expected_count) in [CutDirection::BothWays, CutDirection::OneWay].into_iter().zip(counts) {
+            let actual = count_over_all_seeds(*strategy, direction, first_boot);
+            let expected = AnomalyCounts { two_victories: *expected_count, ..AnomalyCounts::default() };
+            assert_eq!(actual, expected, "{strategy:?}, {direction:?}");
         }
     }
 }
 
-/// What would be counted if it happened.
 #[test]
-fn what_must_not_happen_would_be_seen() {
+fn every_anomaly_is_detected_in_a_synthetic_log() {
     let log = [
         "0 bump 2, victory 2 {0 2}",
         "2 bump 2, peon 0 2",
@@ -164,11 +156,11 @@ fn what_must_not_happen_would_be_seen() {
         "1 bump 2, victory 2 {1 2}",
         "2 bump 2, peon 1 2",
         "1 quorum 2 {1 2}",
-        // Refused, so nobody is followed.
+        // A rejected victory does not count as following a leader.
         "3 bump 2, bump 3, start 3 = reject 0 2",
         "3 bump 4, peon 0 4",
     ];
-    let all = Seen { two_victories: 1, two_quorums: 1, two_followed: 1, assertions: 1 };
-    assert_eq!(count(&log.map(str::to_owned), true), all);
-    assert_eq!(count(&[], false), Seen::default());
+    let all = AnomalyCounts { two_victories: 1, two_quorums: 1, two_leaders_followed: 1, failed_assertions: 1 };
+    assert_eq!(count_anomalies(&log.map(str::to_owned), true), all);
+    assert_eq!(count_anomalies(&[], false), AnomalyCounts::default());
 }

@@ -20,7 +20,7 @@ fn with_each_seed(lesson: &str) -> impl Iterator<Item = Scenario> + use<> {
     (0..100).map(move |seed| Scenario { seed, ..scenario.clone() })
 }
 
-fn second(first: &Scenario) -> Scenario {
+fn second_run(first: &Scenario) -> Scenario {
     first.second_run().expect("a valid comparison")
 }
 
@@ -30,7 +30,7 @@ fn seconds(seconds: u64) -> Time {
 
 /// The outcomes of both runs at this time.
 fn outcomes(first: &Scenario, at: Time) -> [Outcome; 2] {
-    [first.plain(), second(first)].map(|scenario| {
+    [first.plain(), second_run(first)].map(|scenario| {
         let mut player = Player::new(scenario);
         player.advance_to(at);
         Outcome::of(player.world())
@@ -41,7 +41,7 @@ fn outcomes(first: &Scenario, at: Time) -> [Outcome; 2] {
 #[track_caller]
 fn assert_second_run(first: &Scenario, claims: &[&str]) {
     let lines: Vec<String> = claims.iter().map(|claim| format!("expect {claim}")).collect();
-    let scenario = read(&format!("{}{}\n", second(first).to_text(), lines.join("\n"))).expect("valid claims");
+    let scenario = read(&format!("{}{}\n", second_run(first).to_text(), lines.join("\n"))).expect("valid claims");
     let last = scenario.expects.iter().map(|expect| expect.when.time()).max().expect("a claim");
     let mut player = Player::new(scenario);
     player.advance_to(last + Span::from_secs(1));
@@ -73,7 +73,7 @@ fn connectivity_needs_one_election_where_classic_has_a_storm() {
     assert!(classic.elections >= 7, "{classic:?}");
     assert_eq!(connectivity.elections, 1);
     assert!(classic.blocked > connectivity.blocked);
-    let difference = first_difference(&first, &second(&first), seconds(105)).expect("the runs differ");
+    let difference = first_difference(&first, &second_run(&first), seconds(105)).expect("the runs differ");
     assert!(seconds(30) < difference && difference < seconds(41), "{difference}");
 }
 
@@ -110,7 +110,7 @@ fn quorum_exit_is_only_a_little_faster_than_a_kill() {
     let [exit, kill] = outcomes(&first, seconds(33));
     assert!(Span::from_secs(10) < exit.blocked && exit.blocked < kill.blocked, "{exit:?} {kill:?}");
     assert!(kill.blocked < exit.blocked + Span::from_secs(2), "{exit:?} {kill:?}");
-    let difference = first_difference(&first, &second(&first), seconds(33)).expect("the runs differ");
+    let difference = first_difference(&first, &second_run(&first), seconds(33)).expect("the runs differ");
     assert!(seconds(23) < difference && difference < seconds(24), "{difference}");
 }
 
@@ -123,14 +123,14 @@ fn in_lesson_2_the_cluster_of_three_keeps_a_quorum() {
 
 #[test]
 fn in_lesson_6_a_kill_usually_takes_only_a_little_longer() {
-    let mut prompt = 0;
+    let mut on_time_count = 0;
     for first in with_each_seed(include_str!("../../www/course/06-leaving-politely/lesson.txt")) {
         assert_second_run(&first, &["at 10s leader 0", "at 12s state 0 down", "at 23.9s leader none"]);
-        let mut player = Player::new(second(&first));
+        let mut player = Player::new(second_run(&first));
         player.advance_to(Time::from_ms(24_500));
-        prompt += u32::from(player.world().leader() == Some(MonId(1)));
+        on_time_count += u32::from(player.world().leader() == Some(MonId(1)));
     }
-    assert!(prompt >= 80, "mon.b leads at the time of the note with only {prompt} of 100 seeds");
+    assert!(on_time_count >= 80, "mon.b leads at the time of the note with only {on_time_count} of 100 seeds");
 }
 
 #[test]

@@ -13,17 +13,17 @@ use monscope_site::localize_lesson;
 
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
-fn folder() -> PathBuf {
+fn course_dir() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/course")
 }
 
 fn script(name: &str) -> String {
-    fs::read_to_string(folder().join(name).join("lesson.txt")).expect("a lesson")
+    fs::read_to_string(course_dir().join(name).join("lesson.txt")).expect("a lesson")
 }
 
 /// The lessons in order, each as the build writes it for every language.
 fn lessons() -> Vec<(String, Vec<Scenario>)> {
-    let names = fs::read_to_string(folder().join("lessons.txt")).expect("the list of lessons");
+    let names = fs::read_to_string(course_dir().join("lessons.txt")).expect("the list of lessons");
     let lesson = |name: &str| {
         let texts = LANGUAGES.map(|tag| localize_lesson(&script(name), tag).expect("a valid script"));
         let read = |text: String| read(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -32,12 +32,12 @@ fn lessons() -> Vec<(String, Vec<Scenario>)> {
     names.lines().map(lesson).collect()
 }
 
-fn unmet(scenario: &Scenario) -> Vec<String> {
-    unmet_by(Player::new(scenario.clone()))
+fn unmet_expectations(scenario: &Scenario) -> Vec<String> {
+    play_and_list_unmet(Player::new(scenario.clone()))
 }
 
 /// Plays to the last expectation, and returns those that failed.
-fn unmet_by(mut player: Player) -> Vec<String> {
+fn play_and_list_unmet(mut player: Player) -> Vec<String> {
     let last = player.scenario().expects.iter().map(|expect| expect.when.time()).max();
     player.advance_to(last.expect("a lesson expects something") + Span(1));
     let unmet = player.score().rows().iter().filter(|(_, met)| *met != Met::Yes);
@@ -45,7 +45,7 @@ fn unmet_by(mut player: Player) -> Vec<String> {
 }
 
 /// A run in which the learner gives this answer to every question, or the last answer if there are fewer.
-fn answering(scenario: &Scenario, answer: usize) -> Player {
+fn player_with_answer(scenario: &Scenario, answer: usize) -> Player {
     let choice = |(index, ask): (usize, &Ask)| match scenario.is_task(index) {
         true => String::new(),
         false => answer.min(ask.answers.len() - 1).to_string(),
@@ -58,7 +58,7 @@ fn answering(scenario: &Scenario, answer: usize) -> Player {
 
 #[test]
 fn the_list_has_every_lesson() {
-    let mut folders: Vec<String> = fs::read_dir(folder())
+    let mut folders: Vec<String> = fs::read_dir(course_dir())
         .expect("the course")
         .map(|entry| entry.expect("a file of it"))
         .filter(|entry| entry.path().is_dir())
@@ -70,7 +70,7 @@ fn the_list_has_every_lesson() {
 
 #[test]
 fn every_claim_holds_for_a_hundred_seeds_and_every_answer() {
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for (name, scenarios) in lessons() {
         let mut scenario = scenarios[0].clone();
         let has_branches = script(&name).contains("\non ");
@@ -78,12 +78,12 @@ fn every_claim_holds_for_a_hundred_seeds_and_every_answer() {
         for seed in 0..100 {
             scenario.seed = seed;
             for answer in 0..answers {
-                let unmet = unmet_by(answering(&scenario, answer));
-                wrong.extend(unmet.iter().map(|line| format!("{name}, seed {seed}, answer {answer}: {line}")));
+                let unmet = play_and_list_unmet(player_with_answer(&scenario, answer));
+                failures.extend(unmet.iter().map(|line| format!("{name}, seed {seed}, answer {answer}: {line}")));
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn every_note_is_checked_at_its_own_frame() {
 fn the_run_plays_the_action_that_the_learner_chooses() {
     let lessons = lessons();
     let at = |lesson: usize, answer: usize, seconds: u64| {
-        let mut player = answering(&lessons[lesson - 1].1[0], answer);
+        let mut player = player_with_answer(&lessons[lesson - 1].1[0], answer);
         player.advance_to(Time::from_ms(seconds * 1_000));
         player
     };
@@ -118,7 +118,7 @@ fn the_run_plays_the_action_that_the_learner_chooses() {
 }
 
 #[test]
-fn each_question_is_answered_and_each_belief_spoken_to() {
+fn questions_and_wrong_answers_are_explained_and_tasks_start_unsolved() {
     for (name, scenarios) in lessons() {
         for scenario in scenarios {
             assert_eq!(scenario.remarks(), [], "{name}");
@@ -126,33 +126,33 @@ fn each_question_is_answered_and_each_belief_spoken_to() {
                 let asks = scenario.asks.iter().enumerate();
                 asks.filter(|(index, _)| scenario.is_task(*index) == task).map(|(_, ask)| ask).collect::<Vec<&Ask>>()
             };
-            let (free, asked) = (of_kind(true), of_kind(false));
-            assert!((3..=6).contains(&asked.len()), "{name}: {} questions", asked.len());
-            assert_eq!(free.len(), 2, "{name}: things to try");
-            for ask in &asked {
-                let told = scenario.notes.iter().any(|note| note.at > ask.at);
-                assert!(told, "{name}: no note answers “{}”", ask.question);
+            let (tasks, questions) = (of_kind(true), of_kind(false));
+            assert!((3..=6).contains(&questions.len()), "{name}: {} questions", questions.len());
+            assert_eq!(tasks.len(), 2, "{name}: things to try");
+            for ask in &questions {
+                let is_answered = scenario.notes.iter().any(|note| note.at > ask.at);
+                assert!(is_answered, "{name}: no note answers “{}”", ask.question);
                 assert!(ask.answers.iter().any(|answer| answer.right), "{name}: {}", ask.question);
                 for answer in ask.answers.iter().filter(|answer| !answer.right) {
                     assert!(answer.because.is_some(), "{name}: {}: {}", ask.question, answer.text);
                 }
             }
-            for ask in free {
+            for ask in tasks {
                 assert_eq!(Some(ask.at), scenario.notes.last().map(|note| note.at), "{name}: {}", ask.question);
-                let wanted = &ask.answers[0].text;
-                assert!(Breakpoint::read(wanted, &scenario).is_ok(), "{name}: {wanted}");
-                let not_yet = match wanted.strip_prefix("never ") {
+                let goal = &ask.answers[0].text;
+                assert!(Breakpoint::read(goal, &scenario).is_ok(), "{name}: {goal}");
+                let goal_unmet = match goal.strip_prefix("never ") {
                     Some(rest) => format!("{}expect at {}s {rest}", scenario.to_text(), ask.at),
-                    None => format!("{}expect at {}s never {wanted}", scenario.to_text(), ask.at),
+                    None => format!("{}expect at {}s never {goal}", scenario.to_text(), ask.at),
                 };
-                let not_yet = read(&not_yet).unwrap_or_else(|error| panic!("{name}: {wanted}: {error}"));
-                assert_eq!(unmet(&not_yet), [""; 0], "{name}: that is so already");
+                let goal_unmet = read(&goal_unmet).unwrap_or_else(|error| panic!("{name}: {goal}: {error}"));
+                assert_eq!(unmet_expectations(&goal_unmet), [""; 0], "{name}: that is so already");
             }
         }
     }
 }
 
-/// Every text that a learner can see, with what its answers refer to.
+/// Returns the title, notes, questions and answer explanations.
 fn texts(scenario: &Scenario, lang: Lang) -> Vec<String> {
     let mut texts = vec![scenario.title_in(lang).to_owned()];
     texts.extend((0..scenario.notes.len()).map(|note| scenario.note_in(note, lang).to_owned()));
@@ -165,7 +165,7 @@ fn texts(scenario: &Scenario, lang: Lang) -> Vec<String> {
 }
 
 #[test]
-fn each_built_file_shows_what_its_script_says_in_that_language() {
+fn each_localized_lesson_matches_its_source_script() {
     for (name, scenarios) in lessons() {
         let script = read(&script(&name)).expect("a lesson");
         for (built, lang) in scenarios.iter().zip([Lang::En, Lang::Zh]) {
@@ -179,7 +179,11 @@ fn each_built_file_shows_what_its_script_says_in_that_language() {
                 assert_eq!(Verdict::new(built, ask, None, lang), Verdict::new(&script, ask, None, lang), "{name}");
             }
             for answer in 0..5 {
-                assert_eq!(answering(built, answer).script(), answering(&script, answer).script(), "{name}");
+                assert_eq!(
+                    player_with_answer(built, answer).script(),
+                    player_with_answer(&script, answer).script(),
+                    "{name}"
+                );
             }
         }
     }
@@ -206,7 +210,7 @@ fn every_question_has_an_id() {
     }
 }
 
-/// Each question text of f725a9c must count for its lesson, whichever language is open now.
+/// Release f725a9c stored progress by question text. It must still count, whichever language is selected now.
 #[test]
 fn guesses_that_f725a9c_stored_still_count_in_both_languages() {
     let released: serde_json::Value =

@@ -11,13 +11,13 @@ use monscope_core::scenario::{Action, gallery, read};
 use monscope_core::text::Lang;
 use monscope_test_support::dice::Dice;
 
-fn played(text: &str, seconds: u64) -> Player {
+fn play_until(text: &str, seconds: u64) -> Player {
     let mut player = Player::new(read(&text.replace("; ", "\n")).unwrap_or_else(|error| panic!("{text}: {error}")));
     player.advance_to(Time::from_ms(seconds * 1_000));
     player
 }
 
-/// The episodes after startup, and the repair.
+/// Formats the episodes after startup.
 fn transcript(player: &Player, episodes: &mut Episodes, lang: Lang) -> String {
     episodes.complete(player, usize::MAX);
     let mut out = String::new();
@@ -66,7 +66,8 @@ fn explanations_match_the_transcript() {
     ];
     let mut out = String::new();
     for (script, lang) in scripts.iter().map(|script| (*script, Lang::En)).chain([(scripts[0], Lang::Zh)]) {
-        let mut player = gallery::find(script).map_or_else(|| played(script, 0), |entry| Player::new(entry.scenario()));
+        let mut player =
+            gallery::find(script).map_or_else(|| play_until(script, 0), |entry| Player::new(entry.scenario()));
         player.advance_to(Time::from_ms(150_000));
         let mut episodes = Episodes::default();
         out += &format!("# {script}\n{}", transcript(&player, &mut episodes, lang));
@@ -83,7 +84,7 @@ fn explanations_match_the_transcript() {
 #[test]
 fn each_moment_of_a_failover_shows_its_messages() {
     for seed in 0..10 {
-        let mut player = played(&format!("monitors 5; seed {seed}; at 10s kill a"), 10);
+        let mut player = play_until(&format!("monitors 5; seed {seed}; at 10s kill a"), 10);
         let (episodes, mut seen) = (Episodes::new(&player), Vec::new());
         while let Some(stop) = episodes.next_stop(&player) {
             let previous = player.now();
@@ -112,7 +113,7 @@ fn each_moment_of_a_failover_shows_its_messages() {
 #[test]
 fn playback_has_a_caption_per_phase_and_then_runs_in_real_time() {
     for action in ["kill a", "kill a b c", "cut a - b", "quorum exit a"] {
-        let mut player = played(&format!("monitors 5; at 10s {action}"), 10);
+        let mut player = play_until(&format!("monitors 5; at 10s {action}"), 10);
         let (mut phases, mut clock, mut captions) = (Phases::analyzed(&player), PhaseClock::default(), Vec::new());
         let first_phase = phases.current_index(&player);
         while !phases.episodes.is_settled(&player) {
@@ -129,7 +130,7 @@ fn playback_has_a_caption_per_phase_and_then_runs_in_real_time() {
 
 #[test]
 fn the_caption_describes_a_sync() {
-    let mut player = played("monitors 3; at 10s kill c; at 30s commit 50; at 40s restart c", 40);
+    let mut player = play_until("monitors 3; at 10s kill c; at 30s commit 50; at 40s restart c", 40);
     let mut captions = Vec::new();
     for _ in 0..50 {
         player.step();
@@ -141,7 +142,7 @@ fn the_caption_describes_a_sync() {
 }
 
 #[test]
-fn the_text_stays_while_faults_recur_and_names_those_that_persist() {
+fn text_is_stable_during_recurring_faults_and_names_persistent_faults() {
     let flap = "every 10s from 30s to 600s cut d - e then heal after 5s";
     for (fault, repetition, outcome, persistent) in [
         (
@@ -154,7 +155,7 @@ fn the_text_stays_while_faults_recur_and_names_those_that_persist() {
         ("kill a b c", flap, Outcome::NoQuorum, "mon.c are down."),
         ("kill c", flap, Outcome::Quorum, "mon.c is down."),
     ] {
-        let mut player = played(&format!("monitors 5; at 10s {fault}; {repetition}"), 90);
+        let mut player = play_until(&format!("monitors 5; at 10s {fault}; {repetition}"), 90);
         let mut phases = Phases::new(&player);
         let shown = oracle::screen_text(&player, &mut phases);
         let episode = phases.episodes.current(&player).expect("an episode");
@@ -173,7 +174,7 @@ fn the_text_stays_while_faults_recur_and_names_those_that_persist() {
 fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
     for seed in 0..30 {
         let mut dice = Dice::new(seed);
-        let mut player = played(
+        let mut player = play_until(
             dice.one(&[
                 "monitors 5; at 40s restart a",
                 "monitors 5; every 9s from 9s to 900s restart e",
@@ -201,7 +202,7 @@ fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
 
 #[test]
 fn under_random_loss_a_later_election_begins_a_new_episode() {
-    let player = played("monitors 5; session lossy; loss 0.05", 3_000);
+    let player = play_until("monitors 5; session lossy; loss 0.05", 3_000);
     let episodes = Episodes::new(&player);
     assert!(episodes.begun(&player).len() > 2);
     for episode in episodes.begun(&player).skip(1) {
@@ -211,7 +212,7 @@ fn under_random_loss_a_later_election_begins_a_new_episode() {
 
 #[test]
 fn a_chance_victory_is_the_first_step_of_a_new_episode() {
-    let player = played(&random::scenario_text(1_246), 2_100);
+    let player = play_until(&random::scenario_text(1_246), 2_100);
     let episodes = Episodes::new(&player);
     let episode = episodes.current(&player).expect("an episode");
     assert!(episode.actions.is_empty() && episode.outcome() == Outcome::NoQuorum);
@@ -221,7 +222,7 @@ fn a_chance_victory_is_the_first_step_of_a_new_episode() {
 #[test]
 fn an_open_question_hides_the_conclusion_and_the_schedule() {
     let script = "monitors 3; at 10s cut b - c; ask 10s \"Who leads?\" 0* 1; at 30s kill a";
-    let mut player = played(script, 10);
+    let mut player = play_until(script, 10);
     let visible = |player: &Player| {
         let phases = Phases::analyzed(player);
         let is_scheduled = phases.episodes.row(player, false, Lang::En).iter().any(|it| it.kind == ChipKind::Scheduled);
@@ -236,7 +237,8 @@ fn an_open_question_hides_the_conclusion_and_the_schedule() {
 
 #[test]
 fn the_row_folds_repetitions_and_marks_notes() {
-    let player = played("monitors 3; every 20s from 10s to 9000s restart c; note 5s \"Watch.\"; at 9500s kill a", 500);
+    let player =
+        play_until("monitors 3; every 20s from 10s to 9000s restart c; note 5s \"Watch.\"; at 9500s kill a", 500);
     let labels: Vec<_> = Episodes::new(&player).row(&player, true, Lang::En).into_iter().map(|it| it.label).collect();
     assert_eq!(
         labels,
@@ -253,7 +255,7 @@ fn the_row_folds_repetitions_and_marks_notes() {
 
 #[test]
 fn a_large_cluster_is_analyzed_in_slices() {
-    let player = played("monitors 31; edition modern; at 2s kill 0", 30);
+    let player = play_until("monitors 31; edition modern; at 2s kill 0", 30);
     let mut episodes = Episodes::default();
     let slice_count = (0..).take_while(|_| !episodes.analyze_slice(&player)).count();
     assert!(slice_count > 10);

@@ -1,178 +1,181 @@
-//! Every state that a few monitors can reach: electors of both editions, without probing and Paxos, in epochs up to 5.
+//! Model checking: explores every reachable state of a few electors, in both editions, up to epoch 5. Probing and Paxos
+//! are not modeled.
 //!
-//! Messages keep their order on each of the links and take any time; election timers, and where the plan says so calls
-//! for elections, losses and restarts, come at any moment. SAFE-1 to 5, 6a and 7 and every assertion of Ceph's are
-//! checked with every transition.
+//! Each link delivers messages in order, with arbitrary delay. Election timers can fire at any moment, as can the
+//! election calls, losses and restarts that the configuration allows. Every transition is checked against SAFE-1 to 5,
+//! 6a, 7 and Ceph's assertions.
 //!
-//! The search is our own, and small, because monitors have so few states of their own: what one of them makes of an
-//! input is worked out once and looked up from then on, which makes each step some 20 times cheaper than calling the
-//! code again. `cargo test --profile test-fast --test core exhaustive -- --ignored --nocapture`
-//! prints counts and shortest ways.
+//! A single monitor has few states, so this custom search memoizes its reaction to each input, which makes a transition
+//! about 20 times cheaper. To print the state counts and shortest traces, run
+//! `cargo test --profile test-fast --test core exhaustive -- --ignored --nocapture`.
 
-mod brain;
+mod adapter;
 mod cluster;
+mod interner;
 mod node;
-mod places;
 mod search;
 
-use brain::Rules;
-use cluster::Plan;
+use adapter::Rules;
+use cluster::SearchConfig;
 use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::{Kind, Rank, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::EventKind;
-use search::{Found, SIGHTS, search};
+use search::{GOALS, SearchResult, search};
 
 const LUMINOUS: Option<Strategy> = None;
 const CLASSIC: Option<Strategy> = Some(Strategy::Classic);
 const DISALLOW: Option<Strategy> = Some(Strategy::Disallow);
 const CONNECTIVITY: Option<Strategy> = Some(Strategy::Connectivity);
 
-/// Three that never started, any message may be lost, and one process may end and start again over its store.
+/// For three monitors: first boot, arbitrary message loss, and one restart that keeps the store.
 ///
-/// Of the messages on a link the latest four are kept, and a repetition of the latest is lost. (With eight, more than
-/// there ever are, luminous has 3.2 million states and the same states of single monitors.)
-const fn three(rules: Rules) -> Plan {
-    Plan {
+/// A link keeps its latest four messages, and drops a duplicate of the latest. With a capacity of eight, which is never
+/// reached, luminous has 3.2 million cluster states but no additional monitor states.
+const fn lossy_first_boot(rules: Rules) -> SearchConfig {
+    SearchConfig {
         rules,
         settled: false,
-        lossy: Some(4),
+        lossy_capacity: Some(4),
         crashes: 1,
-        calls: Some(0),
-        vain_timers: None,
+        election_calls: Some(0),
+        failed_timeouts: None,
         epoch_max: 5,
-        keep_dead: false,
+        keep_obsolete: false,
     }
 }
 
-/// Five that are settled in epoch 2, no message is lost, and two elections may be called, each by anybody.
-const fn five(rules: Rules) -> Plan {
-    Plan {
+/// For five monitors: a quorum in epoch 2, no message loss, and up to two elections called by any monitor.
+const fn lossless_settled(rules: Rules) -> SearchConfig {
+    SearchConfig {
         rules,
         settled: true,
-        lossy: None,
+        lossy_capacity: None,
         crashes: 0,
-        calls: Some(2),
-        vain_timers: None,
+        election_calls: Some(2),
+        failed_timeouts: None,
         epoch_max: 5,
-        keep_dead: false,
+        keep_obsolete: false,
     }
 }
 
-/// Searches, prints what was found, and compares the number of states: a search that ends too early, or takes
-/// different states for the same, finds fewer and would show nothing else. When the electors change, take over the
-/// printed number, and the sum in `docs/accuracy.md`.
-fn count(name: &str, plan: Plan, states: usize) -> Found {
-    let found = search(plan);
-    println!("{name}: {} states, {} steps, {} states of a monitor", found.states, found.steps, found.monitors.len());
-    let ids: Vec<_> = found.branches.iter().map(|branch| branch.id()).collect();
+/// Runs the search and prints the result. The state count is pinned because a search that ends early or merges distinct
+/// states would otherwise pass. When the electors change, update it and the sum in `docs/accuracy.md`.
+fn check_model(name: &str, config: SearchConfig, expected_states: usize) -> SearchResult {
+    let result = search(config);
+    println!(
+        "{name}: {} states, {} steps, {} states of a monitor",
+        result.states,
+        result.transitions,
+        result.monitor_states.len()
+    );
+    let ids: Vec<_> = result.branches.iter().map(|branch| branch.id()).collect();
     println!("  branches: {}", ids.join(" "));
-    for (sight, way) in SIGHTS.iter().zip(&found.sights) {
-        let way = way.as_ref();
-        let way = way.unwrap_or_else(|| panic!("{name}: {sight:?} never happens"));
-        println!("  {sight:?} after {} steps:", way.len());
-        for (number, told) in way.iter().enumerate() {
-            println!("    {:2}. {}", number + 1, told.line);
+    for (goal, trace) in GOALS.iter().zip(&result.traces) {
+        let trace = trace.as_ref();
+        let trace = trace.unwrap_or_else(|| panic!("{name}: {goal:?} never happens"));
+        println!("  {goal:?} after {} steps:", trace.len());
+        for (number, step) in trace.iter().enumerate() {
+            println!("    {:2}. {}", number + 1, step.line);
         }
     }
-    assert_eq!(found.states, states, "{name}: the number of states");
-    found
+    assert_eq!(result.states, expected_states, "{name}: the number of states");
+    result
 }
 
-/// FAIL-2 is found, and the gallery shows the way that was found: message by message.
+/// The story must match the shortest trace to FAIL-2, message by message.
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn three_luminous() {
-    let found = count("luminous, three", three(Rules::new(LUMINOUS, 3, &[], &[])), 740_493);
-    let [_, _, two_victories] = found.sights;
-    let way = two_victories.expect("FAIL-2 is found");
-    assert_eq!(way.len(), 9);
-    let found: Vec<Sent> = way
+fn three_luminous_monitors_are_safe_and_reproduce_the_two_victories_story() {
+    let result = check_model("luminous, three", lossy_first_boot(Rules::new(LUMINOUS, 3, &[], &[])), 740_493);
+    let [_, _, two_victories] = result.traces;
+    let trace = two_victories.expect("FAIL-2 is found");
+    assert_eq!(trace.len(), 9);
+    let sent: Vec<SentMessage> = trace
         .iter()
-        .flat_map(|told| &told.sent)
+        .flat_map(|step| &step.sent)
         .map(|(from, to, message)| (*from, *to, message.kind(), message.epoch()))
         .collect();
-    assert_eq!(found, sent_in("two-victories", found.len()));
+    assert_eq!(sent, story_messages("two-victories", sent.len()));
 }
 
-/// From, to, what, in which epoch.
-type Sent = (Rank, Rank, Kind, u32);
+/// Sender, receiver, kind and epoch.
+type SentMessage = (Rank, Rank, Kind, u32);
 
-/// The first election messages of a scenario of the gallery. Epochs count from its first round, as on an empty disk.
-fn sent_in(slug: &str, count: usize) -> Vec<Sent> {
+/// Returns the first election messages of a story. Epochs are renumbered from 1, as with an empty store.
+fn story_messages(slug: &str, limit: usize) -> Vec<SentMessage> {
     let entry = gallery::find(slug).expect("it is in the gallery");
     let mut player = Player::new(scenario::read(entry.text).expect("it is no mistake"));
     player.advance_to(Time::from_ms(60_000));
     let events = player.events().iter();
     let sends = events.filter(|event| event.kind == EventKind::Send);
-    let of_elections = sends.filter_map(|event| {
+    let election_messages = sends.filter_map(|event| {
         let kind = event.message?;
-        let is = matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak);
+        let is_election = matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak);
         let rank = |mon| player.starting_rank(mon);
-        is.then_some((rank(event.mon?), rank(event.peer?), kind, event.message_epoch))
+        is_election.then_some((rank(event.mon?), rank(event.peer?), kind, event.message_epoch))
     });
-    let sent: Vec<Sent> = of_elections.take(count).collect();
-    let before = sent.first().map_or(0, |(_, _, _, epoch)| epoch - 1);
-    let from_1 = |(from, to, kind, epoch)| (from, to, kind, epoch - before);
-    sent.into_iter().map(from_1).collect()
+    let sent: Vec<SentMessage> = election_messages.take(limit).collect();
+    let epoch_offset = sent.first().map_or(0, |(_, _, _, epoch)| epoch - 1);
+    let renumber = |(from, to, kind, epoch)| (from, to, kind, epoch - epoch_offset);
+    sent.into_iter().map(renumber).collect()
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn three_classic() {
-    count("classic, three", three(Rules::new(CLASSIC, 3, &[], &[])), 1_158_702);
+fn three_monitors_are_safe_with_the_classic_strategy() {
+    check_model("classic, three", lossy_first_boot(Rules::new(CLASSIC, 3, &[], &[])), 1_158_702);
 }
 
-/// Who may not lead comes last in the order, and nothing else: as many states as in classic.
+/// Disallowing a monitor only moves it to the end of the preference order, so the state count equals classic's.
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn three_disallow() {
-    count("disallow, three", three(Rules::new(DISALLOW, 3, &[0], &[])), 1_158_702);
+fn three_monitors_are_safe_with_the_disallow_strategy() {
+    check_model("disallow, three", lossy_first_boot(Rules::new(DISALLOW, 3, &[0], &[])), 1_158_702);
 }
 
-/// The link between mon.a and mon.b scores 0, so mon.c is the best, and the other two are as good as each other.
+/// The link between mon.a and mon.b scores 0, so mon.c has the best score and the other two are tied.
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn three_connectivity() {
+fn three_monitors_are_safe_with_the_connectivity_strategy() {
     let rules = Rules::new(CONNECTIVITY, 3, &[], &[(0, 1)]);
-    count("connectivity, three", three(rules), 1_043_423);
+    check_model("connectivity, three", lossy_first_boot(rules), 1_043_423);
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn five_luminous() {
-    count("luminous, five", five(Rules::new(LUMINOUS, 5, &[], &[])), 1_898_948);
+fn five_luminous_monitors_are_safe() {
+    check_model("luminous, five", lossless_settled(Rules::new(LUMINOUS, 5, &[], &[])), 1_898_948);
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn five_classic() {
-    count("classic, five", five(Rules::new(CLASSIC, 5, &[], &[])), 3_206_299);
+fn five_monitors_are_safe_with_the_classic_strategy() {
+    check_model("classic, five", lossless_settled(Rules::new(CLASSIC, 5, &[], &[])), 3_206_299);
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn five_disallow() {
-    count("disallow, five", five(Rules::new(DISALLOW, 5, &[0, 1], &[])), 2_957_872);
+fn five_monitors_are_safe_with_the_disallow_strategy() {
+    check_model("disallow, five", lossless_settled(Rules::new(DISALLOW, 5, &[0, 1], &[])), 2_957_872);
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn five_connectivity() {
+fn five_monitors_are_safe_with_the_connectivity_strategy() {
     let rules = Rules::new(CONNECTIVITY, 5, &[4], &[(0, 1)]);
-    count("connectivity, five", five(rules), 3_449_105);
+    check_model("connectivity, five", lossless_settled(rules), 3_449_105);
 }
 
-/// What the search would say if something did not hold: here the electors are classic, and the properties are told that
-/// mon.a may not lead.
+/// Provokes a violation: the properties treat mon.a as disallowed, but the classic strategy ignores that setting.
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn what_does_not_hold_is_told_with_the_shortest_way_to_it() {
-    let plan = three(Rules::new(CLASSIC, 3, &[0], &[]));
-    let said = std::panic::catch_unwind(|| search(plan)).expect_err("votes go to mon.a");
-    let said = said.downcast::<String>().expect("a panic with values");
-    let lines: Vec<_> = said.lines().collect();
+fn a_violation_is_reported_with_its_shortest_trace() {
+    let config = lossy_first_boot(Rules::new(CLASSIC, 3, &[0], &[]));
+    let message = std::panic::catch_unwind(|| search(config)).expect_err("votes go to mon.a");
+    let message = message.downcast::<String>().expect("a panic with values");
+    let lines: Vec<_> = message.lines().collect();
     assert_eq!(
         lines,
         [
@@ -186,21 +189,19 @@ fn what_does_not_hold_is_told_with_the_shortest_way_to_it() {
     );
 }
 
-/// Messages that nobody will ever care for are taken off their links. That saves states of the cluster, and loses none
-/// of a monitor.
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn dead_messages_make_no_difference() {
+fn pruning_obsolete_messages_shrinks_the_search_and_loses_no_monitor_state() {
     let disallowed: [&[u8]; 4] = [&[], &[], &[0], &[0]];
     let strategies = [LUMINOUS, CLASSIC, DISALLOW, CONNECTIVITY];
     for (strategy, disallowed) in strategies.into_iter().zip(disallowed) {
         let rules = Rules::new(strategy, 3, disallowed, &[(0, 1)]);
-        let small = Plan { lossy: Some(2), crashes: 0, ..three(rules) };
-        let whole = Plan { keep_dead: true, ..small.clone() };
-        let (small, whole) = (search(small), search(whole));
-        assert_eq!(small.monitors, whole.monitors);
-        let lengths = |found: Found| found.sights.map(|way| way.map(|way| way.len()));
-        assert!(small.states * 3 < whole.states * 2);
-        assert_eq!(lengths(small), lengths(whole));
+        let pruned = SearchConfig { lossy_capacity: Some(2), crashes: 0, ..lossy_first_boot(rules) };
+        let unpruned = SearchConfig { keep_obsolete: true, ..pruned.clone() };
+        let (pruned, unpruned) = (search(pruned), search(unpruned));
+        assert_eq!(pruned.monitor_states, unpruned.monitor_states);
+        let lengths = |result: SearchResult| result.traces.map(|trace| trace.map(|trace| trace.len()));
+        assert!(pruned.states * 3 < unpruned.states * 2);
+        assert_eq!(lengths(pruned), lengths(unpruned));
     }
 }

@@ -1,9 +1,8 @@
-//! What was done to real clusters, simulated: the same stories come out.
+//! Compares simulations with recordings of the same faults on real clusters.
 //!
-//! The command `cargo run --release --example field` simulates every run under 200 seeds and writes down what came of
-//! it; here that is held against the real runs, and a few seeds against that. The same seeds give the same runs, so
-//! that nothing here is left to chance. After a change of behaviour, look at the table and let the command write
-//! `tests/core/field/expected.jsonl` anew (`--expect`).
+//! `cargo run --release --example field` simulates each recorded run with 200 seeds. These tests compare its stored
+//! summary with the real runs, and with a few fixed seeds. After a change in behavior, review the command's table and
+//! rerun it with `--expect` to update `tests/core/field/expected.jsonl`.
 
 use std::path::PathBuf;
 
@@ -19,27 +18,27 @@ use monscope_test_support::field::{expected, measure, play, reasons, recording, 
 /// Seeds for each run; most rows have three or four runs.
 const SEEDS: u64 = 12;
 
-fn data(name: &str) -> PathBuf {
+fn data_path(name: &str) -> PathBuf {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     root.join("tests/core/field").join(name)
 }
 
 fn runs() -> Vec<Run> {
-    let (runs, complaints) = recording::read(&data("runs.jsonl.gz")).expect("the recorded runs can be read");
-    assert!(complaints.is_empty(), "{complaints:?}");
+    let (runs, errors) = recording::read(&data_path("runs.jsonl.gz")).expect("the recorded runs can be read");
+    assert!(errors.is_empty(), "{errors:?}");
     runs
 }
 
 fn expectations() -> Vec<(String, Summary)> {
-    expected::read(&data("expected.jsonl")).expect("the expectations can be read")
+    expected::read(&data_path("expected.jsonl")).expect("the expectations can be read")
 }
 
-/// The rows of the real runs, with what 200 seeds gave on the simulated side.
+/// Pairs the real runs with the stored results of 200 seeds.
 fn expected_rows() -> Vec<Row> {
-    let known = expectations();
+    let stored = expectations();
     let mut rows = compare(&runs(), |_| true, 0).rows;
-    assert_eq!(rows.len(), known.len(), "every row has its expectation");
-    for (row, (name, simulated)) in rows.iter_mut().zip(known) {
+    assert_eq!(rows.len(), stored.len(), "every row has its expectation");
+    for (row, (name, simulated)) in rows.iter_mut().zip(stored) {
         assert_eq!(row.name(), name);
         row.simulated = simulated;
     }
@@ -47,15 +46,15 @@ fn expected_rows() -> Vec<Row> {
 }
 
 #[test]
-fn what_is_written_down_is_read_back() {
-    let known = expectations();
-    let text = expected::to_text(known.iter().map(|(name, summary)| (name.clone(), summary)));
-    let written = std::fs::read_to_string(data("expected.jsonl")).expect("it can be read");
+fn stored_expectations_round_trip() {
+    let stored = expectations();
+    let text = expected::to_text(stored.iter().map(|(name, summary)| (name.clone(), summary)));
+    let written = std::fs::read_to_string(data_path("expected.jsonl")).expect("it can be read");
     assert_eq!(text, written);
 }
 
 #[test]
-fn the_document_of_a_chain_plays_the_same_story() {
+fn an_exported_scenario_reproduces_the_outcome() {
     let runs = runs();
     for chain in script::chains(&runs).iter().step_by(7) {
         let run = chain[0];
@@ -64,75 +63,73 @@ fn the_document_of_a_chain_plays_the_same_story() {
         let mut player = Player::new(read(&document).expect("it can be read"));
         let (origin, last) = (played.origins[0], run.phases.last().expect("it has a phase"));
         player.advance_to(origin + last.at + last.length);
-        let again = measure::outcome(player.world(), player.events(), origin + last.at);
+        let replayed = measure::outcome(player.world(), player.events(), origin + last.at);
         let outcomes = played.outcomes[0].as_ref().expect("it begins alike");
-        assert_eq!(Some(&again), outcomes.last(), "{document}");
+        assert_eq!(Some(&replayed), outcomes.last(), "{document}");
     }
 }
 
 #[test]
-fn every_real_run_lies_among_the_simulated_or_the_table_says_why_not() {
-    let mut complaints = String::new();
+fn every_difference_from_a_real_run_has_a_documented_reason() {
+    let mut errors = String::new();
     for row in expected_rows() {
         let differences = row.differences();
         if differences.iter().any(|difference| difference.reason.is_none()) {
-            complaints.push_str(&row.to_text());
+            errors.push_str(&row.to_text());
         }
     }
-    assert!(complaints.is_empty(), "\n{}\n{complaints}", heading());
+    assert!(errors.is_empty(), "\n{}\n{errors}", heading());
 }
 
 #[test]
-fn every_reason_is_for_some_row() {
+fn every_documented_reason_matches_a_row() {
     let rows = expected_rows();
-    for (scenario, part, why) in reasons::all() {
+    for (scenario, part, reason) in reasons::all() {
         let fits = |row: &Row| row.scenario == scenario && row.name().contains(part);
-        assert!(rows.iter().any(fits), "{scenario} {part}: {why}");
+        assert!(rows.iter().any(fits), "{scenario} {part}: {reason}");
     }
-    // Not a fault: with other luck it may be needed again.
-    for idle in table::idle_reasons(&rows) {
-        println!("no row needs this reason at present: {idle}");
+    // An unused reason is not an error: other seeds may need it.
+    for unused in table::idle_reasons(&rows) {
+        println!("no row needs this reason at present: {unused}");
     }
 }
 
 #[test]
-fn a_few_seeds_give_what_many_gave() {
+fn a_few_seeds_agree_with_the_stored_results() {
     let quick: Compared = compare(&runs(), |_| true, SEEDS);
     assert_eq!(quick.runs, 198);
     assert_eq!(quick.violations, 0, "every property holds in all of them");
-    let mut complaints = Vec::new();
-    for (row, wanted) in quick.rows.iter().zip(expected_rows()) {
-        complaints.extend(unlike(row, &wanted.simulated));
+    let mut errors = Vec::new();
+    for (row, expected_row) in quick.rows.iter().zip(expected_rows()) {
+        errors.extend(deviations(row, &expected_row.simulated));
     }
-    assert!(complaints.is_empty(), "\n{}", complaints.join("\n"));
+    assert!(errors.is_empty(), "\n{}", errors.join("\n"));
 }
 
-/// Where these outcomes are not those that are known. Another order of chance may lead a little out of the known
-/// bounds, and leaves out what is rare.
-fn unlike(row: &Row, known: &Summary) -> Vec<String> {
-    let mut complaints = Vec::new();
-    let found = row.simulated.names(0);
-    for (end, count) in known.names(0) {
-        let share = count * row.simulated.of / known.of.max(1);
-        let occurs = found.iter().any(|(other, _)| *other == end);
-        if share >= 8 && !occurs {
-            complaints.push(format!("{}: {end} does not occur any more", row.name()));
+/// Lists the deviations from the stored summary. A different random sequence may exceed its bounds slightly or miss
+/// rare outcomes, so both are tolerated.
+fn deviations(row: &Row, stored: &Summary) -> Vec<String> {
+    let mut errors = Vec::new();
+    let actual = row.simulated.names(0);
+    for (end, count) in stored.names(0) {
+        let expected_count = count * row.simulated.of / stored.of.max(1);
+        let occurs = actual.iter().any(|(other, _)| *other == end);
+        if expected_count >= 8 && !occurs {
+            errors.push(format!("{}: {end} does not occur any more", row.name()));
         }
     }
     for (column, name) in COUNTED.iter().enumerate() {
-        let (range, known) = (row.simulated.range(column), known.range(column));
+        let (range, stored) = (row.simulated.range(column), stored.range(column));
         let slack = |bound: u64| {
             if column < COUNTS { 2 + bound / 4 } else { 1_000_000 + bound / 10 }
         };
-        let fits = match (range.span, known.span) {
-            (Some((least, most)), Some((lower, upper))) => {
-                least + slack(lower) >= lower && most <= upper + slack(upper)
-            }
-            (found, _) => found.is_none(),
+        let fits = match (range.span, stored.span) {
+            (Some((min, max)), Some((lower, upper))) => min + slack(lower) >= lower && max <= upper + slack(upper),
+            (actual, _) => actual.is_none(),
         };
         if !fits {
-            complaints.push(format!("{}: {name} is {:?}, not {:?}", row.name(), range.span, known.span));
+            errors.push(format!("{}: {name} is {:?}, not {:?}", row.name(), range.span, stored.span));
         }
     }
-    complaints
+    errors
 }

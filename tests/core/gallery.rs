@@ -1,4 +1,4 @@
-//! The built-in scenarios do what they say: every expectation is met, and not only with the seed they are shown with.
+//! Checks the expectations, notes and metadata of the built-in scenarios.
 
 use monscope_core::mon::{MonId, Rank, RankSet, Span, Time};
 use monscope_core::player::{Met, Player};
@@ -7,13 +7,13 @@ use monscope_core::scenario::{self, Action, Scenario, When};
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{gather, verdict};
 
-fn read(slug: &str) -> Scenario {
+fn read_story(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("{slug} is not there"));
     scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
-/// Plays until a second after the last expectation; what was not met.
-fn unmet(scenario: &Scenario) -> Vec<String> {
+/// Plays until one second after the last expectation, and returns those that failed.
+fn unmet_expectations(scenario: &Scenario) -> Vec<String> {
     let last = scenario.expects.iter().map(|expect| expect.when.time()).max();
     let mut player = Player::new(scenario.clone());
     player.advance_to(last.unwrap_or(Time::ZERO) + Span::from_secs(1));
@@ -22,27 +22,27 @@ fn unmet(scenario: &Scenario) -> Vec<String> {
     unmet.map(|(expect, _)| scenario.expect_line(expect)).collect()
 }
 
-/// The page begins with it before it can read any document.
+/// The page starts with this scenario before it can parse any text.
 #[test]
-fn the_first_one_is_what_its_text_says() {
-    assert_eq!(first(), read(FIRST));
+fn the_hardcoded_first_scenario_matches_its_text() {
+    assert_eq!(first(), read_story(FIRST));
 }
 
 #[test]
 fn every_expectation_is_met() {
     for entry in GALLERY {
-        assert_eq!(unmet(&read(entry.slug)), [""; 0], "{}", entry.slug);
+        assert_eq!(unmet_expectations(&read_story(entry.slug)), [""; 0], "{}", entry.slug);
     }
 }
 
-/// A reader may well change the seed: what is said must hold for the cluster, not for one run.
+/// Readers can change the seed, so a story's claims must not depend on it.
 #[test]
 fn every_expectation_is_met_with_other_seeds() {
     for entry in GALLERY {
-        let mut scenario = read(entry.slug);
+        let mut scenario = read_story(entry.slug);
         for seed in 100..130 {
             scenario.seed = seed;
-            assert_eq!(unmet(&scenario), [""; 0], "{} with seed {seed}", entry.slug);
+            assert_eq!(unmet_expectations(&scenario), [""; 0], "{} with seed {seed}", entry.slug);
         }
     }
 }
@@ -51,7 +51,7 @@ fn every_expectation_is_met_with_other_seeds() {
 #[test]
 fn the_last_note_is_checked_at_its_own_time() {
     for entry in GALLERY {
-        let scenario = read(entry.slug);
+        let scenario = read_story(entry.slug);
         let last = scenario.notes.last().expect("a story has notes").at;
         let is_checked = scenario.expects.iter().any(|expect| expect.when == When::At(last) && !expect.never);
         assert!(is_checked, "{}: no `expect at` line at {last}", entry.slug);
@@ -61,7 +61,7 @@ fn the_last_note_is_checked_at_its_own_time() {
 #[test]
 fn a_story_ends_with_a_working_quorum_unless_its_point_is_the_loss_of_quorum() {
     for entry in GALLERY {
-        let scenario = read(entry.slug);
+        let scenario = read_story(entry.slug);
         let last = scenario.notes.last().expect("a story has notes").at;
         let mut player = Player::new(scenario);
         player.advance_to(last);
@@ -70,23 +70,22 @@ fn a_story_ends_with_a_working_quorum_unless_its_point_is_the_loss_of_quorum() {
 }
 
 #[test]
-fn each_is_told_and_checked_and_has_a_name_of_its_own() {
+fn every_story_has_notes_expectations_and_a_unique_title_and_round_trips() {
     assert!(GALLERY.len() >= 9);
-    for (place, entry) in GALLERY.iter().enumerate() {
-        let scenario = read(entry.slug);
+    for (index, entry) in GALLERY.iter().enumerate() {
+        let scenario = read_story(entry.slug);
         assert_eq!(scenario.title, entry.title());
         assert!(!scenario.title.is_empty(), "{}", entry.slug);
         assert!(scenario.notes.len() >= 2 && scenario.expects.len() >= 2, "{}", entry.slug);
-        assert!(GALLERY[..place].iter().all(|other| other.title() != entry.title()));
-        assert!(GALLERY[..place].iter().all(|other| other.headline() != entry.headline()));
-        // What is printed is the same scenario.
+        assert!(GALLERY[..index].iter().all(|other| other.title() != entry.title()));
+        assert!(GALLERY[..index].iter().all(|other| other.headline() != entry.headline()));
         assert_eq!(scenario::read(&scenario.to_text()).as_ref(), Ok(&scenario), "{}", entry.slug);
         assert_eq!(scenario::read(&scenario.to_json()).as_ref(), Ok(&scenario), "{}", entry.slug);
     }
 }
 
 #[test]
-fn the_list_has_every_scenario_in_its_group_with_a_line_about_it() {
+fn every_story_is_listed_in_its_group_with_a_short_description() {
     let listed = Group::ALL.into_iter().flat_map(Group::entries);
     assert!(listed.eq(GALLERY), "the groups are in the order of the list");
     for group in Group::ALL {
@@ -95,14 +94,14 @@ fn the_list_has_every_scenario_in_its_group_with_a_line_about_it() {
     }
     for entry in GALLERY {
         let line = entry.line;
-        // As wide as a column of the list.
+        // The description must fit in a column of the list.
         assert!(line.ends_with('.') && line.len() <= 60, "{line}");
         assert!(!line.contains('`') && line != entry.headline(), "{line}");
     }
 }
 
 #[test]
-fn a_search_finds_what_notes_speak_of() {
+fn search_matches_notes_but_not_settings() {
     let found = |words: &str| -> Vec<&str> {
         let found = GALLERY.iter().filter(|entry| entry.speaks_of(words, Lang::default()));
         found.map(|entry| entry.slug).collect()
@@ -113,9 +112,8 @@ fn a_search_finds_what_notes_speak_of() {
     assert_eq!(found("latency"), [""; 0], "settings are no words for people");
 }
 
-/// Ways in which elections are known to fail, each with an id: the scenario that shows each, and
-/// its expectations that say so.
-const FAILURES: &[(&str, &str, &[&str])] = &[
+/// The known failure modes: ID, the scenario that demonstrates it, and the expectations that prove it.
+const FAILURE_MODES: &[(&str, &str, &[&str])] = &[
     ("FAIL-1", "broken-link", &["by 60s leaders >= 2", "by 60s leader 1", "by 100s victories >= 6"]),
     ("FAIL-2", "two-victories", &["by 8s victories >= 2 branch HVIC-4 mon 2 two_leaders"]),
     ("FAIL-3", "old-proposal", &["by 13s branch PROPOSE-5a mon 2 branch PROPOSE-7a mon 2"]),
@@ -138,113 +136,119 @@ const FAILURES: &[(&str, &str, &[&str])] = &[
 ];
 
 #[test]
-fn every_known_failure_is_shown() {
-    let ids = FAILURES.iter().map(|(id, _, _)| (*id).to_owned());
+fn every_known_failure_mode_has_a_story() {
+    let ids = FAILURE_MODES.iter().map(|(id, _, _)| (*id).to_owned());
     assert!(ids.eq((1..=12).map(|number| format!("FAIL-{number}"))));
-    for (id, slug, said) in FAILURES {
-        let scenario = read(slug);
+    for (id, slug, expectations) in FAILURE_MODES {
+        let scenario = read_story(slug);
         let expects = scenario.expects.iter();
         let lines: Vec<_> = expects.map(|expect| scenario.expect_line(expect)).collect();
-        for expected in *said {
+        for expected in *expectations {
             let line = format!("expect {expected}");
             assert!(lines.contains(&line), "{id}: {line} is not in {slug}: {lines:#?}");
         }
     }
 }
 
-/// Calls an election at 90 s, at the monitor that leads; who leads then, with whom, and how many victories it took.
+/// Makes the leader call an election at 90 s. Returns the resulting leader, quorum and number of victories.
 fn elect_again(scenario: Scenario) -> (MonId, RankSet, u32) {
     let mut player = Player::new(scenario);
     player.advance_to(Time::from_ms(90_000));
     let leader = player.world().leader().expect("one site has a quorum");
     let before = player.world().victories();
-    let asked = player.apply(Action::QuorumEnter(leader));
-    assert!(asked.is_ok());
+    let result = player.apply(Action::QuorumEnter(leader));
+    assert!(result.is_ok());
     player.advance_to(Time::from_ms(118_000));
     assert_eq!(player.world().leader(), Some(leader));
     let quorum = player.world().monitor(leader).quorum;
     (leader, quorum, player.world().victories() - before)
 }
 
-/// FAIL-11 as it was before A-CONN-1: a cluster whose map says the same of who may lead, and nothing of stretch mode.
-/// In the middle of an election the tiebreaker follows the others into a newer epoch, and refuses its own side's claim.
+/// FAIL-11 without A-CONN-1: the monmap disallows the same leaders, but stretch mode is off. During an election, the
+/// tiebreaker follows the other site into a newer epoch and rejects its own side's victory.
 #[test]
-fn without_its_rule_the_tiebreaker_refuses_a_victory() {
-    let mut stretched = read("two-sites");
+fn without_stretch_mode_the_tiebreaker_rejects_a_victory() {
+    let mut stretched = read_story("two-sites");
     let latency = Span::from_ms(40);
     stretched.network.latency = (latency, latency);
     let (leader, quorum, victories) = elect_again(stretched.clone());
     assert_eq!(victories, 1);
-    let mut without = stretched;
+    let mut unstretched = stretched;
     let lost = (0..5).map(MonId).filter(|mon| !quorum.contains(Rank(mon.0)));
-    without.disallowed = lost.chain(without.tiebreaker.take()).collect();
-    without.monitors.iter_mut().for_each(|mon| mon.location = None);
-    assert_eq!(elect_again(without), (leader, quorum, 2));
+    unstretched.disallowed = lost.chain(unstretched.tiebreaker.take()).collect();
+    unstretched.monitors.iter_mut().for_each(|mon| mon.location = None);
+    assert_eq!(elect_again(unstretched), (leader, quorum, 2));
 }
 
-/// What the page says above the stage, at every second of every scenario.
+/// The verdict is the text above the stage.
 #[test]
-fn what_is_said_of_an_outage_is_true_at_every_second() {
+fn the_outage_verdict_is_consistent_at_every_second() {
     for entry in GALLERY {
-        let scenario = read(entry.slug);
-        let last = scenario.script.iter().map(|deed| deed.at).max();
+        let scenario = read_story(entry.slug);
+        let last = scenario.script.iter().map(|scripted| scripted.at).max();
         let end = last.unwrap_or_default() + Span::from_secs(60);
         let mut player = Player::new(scenario);
         let mut instants: Vec<Time> = (0..=end.0 / 1_000_000).map(|s| Time(s * 1_000_000)).collect();
-        // Right after something was done, most can go wrong.
-        let deeds = player.script().iter();
-        instants.extend(deeds.flat_map(|deed| [deed.at, deed.at + Span(1), deed.at + Span::from_ms(4)]));
+        // Errors are most likely immediately after an action.
+        let script = player.script().iter();
+        instants
+            .extend(script.flat_map(|scripted| [scripted.at, scripted.at + Span(1), scripted.at + Span::from_ms(4)]));
         instants.sort();
         for at in instants {
             player.advance_to(at);
             let scene = gather(&player);
-            let said = verdict(&scene, at, Lang::En);
-            let said = [said.headline, said.count, said.line, said.since].map(|line| line.text());
-            let here = format!("{} at {at}: {said:?}", entry.slug);
-            assert!(!said.concat().contains("0.00 s"), "{here}");
-            assert!(!said.concat().contains(" 0.0 s"), "{here}");
-            assert_eq!(said[0].contains("leads in"), scene.unwritable_since.is_none(), "{here}");
-            if let (Some(because), Some(since)) = (&scene.because, scene.unwritable_since) {
-                assert!(because.at <= since, "a cause that came later: {here}");
-                assert!(at.since(since) <= because.unwritable, "{here}");
-                assert!(because.unwritable <= at.since(because.at), "{here}");
+            let texts = verdict(&scene, at, Lang::En);
+            let texts = [texts.headline, texts.count, texts.line, texts.since].map(|line| line.text());
+            let context = format!("{} at {at}: {texts:?}", entry.slug);
+            assert!(!texts.concat().contains("0.00 s"), "{context}");
+            assert!(!texts.concat().contains(" 0.0 s"), "{context}");
+            assert_eq!(texts[0].contains("leads in"), scene.unwritable_since.is_none(), "{context}");
+            if let (Some(cause), Some(since)) = (&scene.because, scene.unwritable_since) {
+                assert!(cause.at <= since, "a cause that came later: {context}");
+                assert!(at.since(since) <= cause.unwritable, "{context}");
+                assert!(cause.unwritable <= at.since(cause.at), "{context}");
             }
-            let number = said[1].strip_prefix("for ");
-            assert!(number.is_none_or(|number| !said[3].contains(number)), "said twice: {here}");
+            let number = texts[1].strip_prefix("for ");
+            assert!(number.is_none_or(|number| !texts[3].contains(number)), "said twice: {context}");
         }
     }
 }
 
-/// Each begins with what was done, whoever has noticed, and names it.
+/// An outage starts at the action, even if no monitor has detected it yet.
 #[test]
-fn the_cause_of_an_outage_is_what_was_done_then() {
-    for (slug, at_ms, count, because) in [
+fn an_outage_is_attributed_to_the_action_that_started_it() {
+    for (slug, at_ms, count, cause) in [
         ("leader-dies", 15_000, "for 3.0 s", "Cause: the scenario killed mon.a."),
         ("peon-dies", 15_000, "for 3.0 s", "Cause: the scenario killed mon.e."),
         ("leader-cut-off", 15_000, "for 3.0 s", "Cause: the scenario partitioned the network: a b | c d e."),
         ("paused-leader", 28_000, "for 3.0 s", "Cause: the scenario paused mon.a."),
         ("commit-lost-leader", 20_900, "for 0.90 s", "Cause: the scenario cut b → a."),
     ] {
-        let mut player = Player::new(read(slug));
+        let mut player = Player::new(read_story(slug));
         player.advance_to(Time::from_ms(at_ms));
-        let said = verdict(&gather(&player), player.now(), Lang::En);
-        let said = [said.headline, said.count, said.since].map(|line| line.text());
-        assert_eq!(said, ["Map updates blocked ", count, because], "{slug}");
+        let texts = verdict(&gather(&player), player.now(), Lang::En);
+        let texts = [texts.headline, texts.count, texts.since].map(|line| line.text());
+        assert_eq!(texts, ["Map updates blocked ", count, cause], "{slug}");
     }
 }
 
 #[test]
-fn notes_are_plain_words_or_commands_and_tell_of_all_that_is_done() {
+fn no_action_follows_the_last_note_and_backticks_enclose_only_commands() {
     for entry in GALLERY {
-        let scenario = read(entry.slug);
+        let scenario = read_story(entry.slug);
         let last = scenario.notes.iter().map(|note| note.at).max();
-        let late = scenario.script.iter().find(|deed| Some(deed.at) > last);
+        let late = scenario.script.iter().find(|scripted| Some(scripted.at) > last);
         assert_eq!(late, None, "{}", entry.slug);
         for note in scenario.notes {
-            // Only a command stands between backticks.
             let mut commands = note.text.split('`').skip(1).step_by(2);
-            let known = |words: &str| ["quorum ", "ceph ", "monscope "].iter().any(|start| words.starts_with(start));
-            assert!(commands.all(known) && note.text.matches('`').count() % 2 == 0, "{}: {}", entry.slug, note.text);
+            let is_command =
+                |words: &str| ["quorum ", "ceph ", "monscope "].iter().any(|start| words.starts_with(start));
+            assert!(
+                commands.all(is_command) && note.text.matches('`').count() % 2 == 0,
+                "{}: {}",
+                entry.slug,
+                note.text
+            );
         }
     }
 }

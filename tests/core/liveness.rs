@@ -1,4 +1,4 @@
-//! LIVE-1 to 5: what a cluster comes to, each under the conditions it states, in both editions.
+//! The liveness properties LIVE-1 to 5, each tested under its own preconditions.
 
 mod connected;
 mod majority;
@@ -13,24 +13,23 @@ use monscope_core::sim::{Event, EventKind};
 use monscope_test_support::cluster;
 use monscope_test_support::dice::Dice;
 
-type Kind = (Edition, Strategy);
+type Variant = (Edition, Strategy);
 
-const KINDS: [Kind; 4] = [
+const VARIANTS: [Variant; 4] = [
     (Edition::Luminous, Strategy::Classic),
     (Edition::Modern, Strategy::Classic),
     (Edition::Modern, Strategy::Disallow),
     (Edition::Modern, Strategy::Connectivity),
 ];
 
-/// Ceph's waiting times: a candidate's, a deferring monitor's, a probe's.
-const CANDIDATE: Span = Span::from_secs(5);
-const DEFERRAL: Span = Span::from_secs(6);
-const PROBE: Span = Span::from_secs(2);
-/// A few messages there and back, each of 60 ms at most.
-const MESSAGES: Span = Span::from_ms(600);
+const CANDIDATE_TIMEOUT: Span = Span::from_secs(5);
+const DEFERRAL_TIMEOUT: Span = Span::from_secs(6);
+const PROBE_TIMEOUT: Span = Span::from_secs(2);
+/// Time for a few round trips, at up to 60 ms per message.
+const LATENCY_ALLOWANCE: Span = Span::from_ms(600);
 
 /// `n` monitors that boot at 0 s.
-fn cluster((edition, strategy): Kind, n: usize, seed: u64) -> Scenario {
+fn cluster((edition, strategy): Variant, n: usize, seed: u64) -> Scenario {
     let mut scenario = cluster::scenario(n, seed);
     scenario.edition = edition;
     scenario.strategy = strategy;
@@ -38,49 +37,48 @@ fn cluster((edition, strategy): Kind, n: usize, seed: u64) -> Scenario {
     scenario
 }
 
-fn act(player: &mut Player, action: Action) {
-    let done = player.apply(action);
-    done.expect("it names monitors of the cluster");
+fn apply(player: &mut Player, action: Action) {
+    let result = player.apply(action);
+    result.expect("it names monitors of the cluster");
 }
 
 fn wait(player: &mut Player, span: Span) {
     player.advance_to(player.now() + span);
 }
 
-fn ids(n: usize) -> Vec<MonId> {
+fn mon_ids(n: usize) -> Vec<MonId> {
     (0..n as u8).map(MonId).collect()
 }
 
-fn since(player: &Player, start: Time) -> impl Iterator<Item = &Event> {
+fn events_since(player: &Player, start: Time) -> impl Iterator<Item = &Event> {
     player.events().iter().filter(move |event| event.at >= start)
 }
 
-/// The leader with the quorum that follows it.
-fn led(player: &Player) -> Option<(MonId, RankSet)> {
+fn leader_and_quorum(player: &Player) -> Option<(MonId, RankSet)> {
     let world = player.world();
     world.leader().map(|leader| (leader, world.monitor(leader).quorum))
 }
 
-/// When things came to be as they are now.
+/// Returns the time of the last state change.
 fn settled_at(player: &Player) -> Time {
     let events = player.events().iter().rev();
     let last = events.filter(|event| event.kind == EventKind::State).map(|event| event.at);
     last.max().unwrap_or(Time::ZERO)
 }
 
-/// How many rounds since an instant were spoilt: a proposal was thrown away by a monitor that probed, and nobody sends
-/// it again; or, by scores, by a peon that thought it not worth an election, while its leader went along.
-fn spoilt_rounds(player: &Player, start: Time) -> u64 {
-    let spoils = |event: &&Event| event.branches().any(|branch| matches!(branch, Branch::Gate3 | Branch::AConn2));
-    let rounds: BTreeSet<u32> = since(player, start).filter(spoils).map(|e| e.message_epoch).collect();
+/// Counts the rounds since `start` in which a proposal was dropped: by a probing monitor (proposals are not resent), or
+/// by a peon whose connectivity scores did not justify an election.
+fn count_wasted_rounds(player: &Player, start: Time) -> u64 {
+    let drops_proposal =
+        |event: &&Event| event.branches().any(|branch| matches!(branch, Branch::Gate3 | Branch::AConn2));
+    let rounds: BTreeSet<u32> = events_since(player, start).filter(drops_proposal).map(|e| e.message_epoch).collect();
     rounds.len() as u64
 }
 
-fn no_violations(player: &Player) {
+fn assert_no_violations(player: &Player) {
     assert_eq!(player.world().violations(), [], "{}", player.document().to_text());
 }
 
-/// Cuts these links from an instant on.
 fn cut_at(scenario: &mut Scenario, at: Time, links: &[(u8, u8)]) {
     for (a, b) in links {
         let (from, to, both, how) = (MonId(*a), MonId(*b), true, How::Drop);

@@ -1,4 +1,4 @@
-//! Clusters and their parts under everything that can happen to them.
+//! Tests of whole simulated clusters: safety, liveness, and the claims of stories, lessons and explanations.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod broken_links;

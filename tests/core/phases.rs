@@ -16,7 +16,7 @@ fn player(text: &str) -> Player {
 }
 
 /// The phases that start at or after `from`, up to `until`, without the steady ones.
-fn kinds(text: &str, from: u64, until: u64) -> Vec<PhaseKind> {
+fn phase_kinds(text: &str, from: u64, until: u64) -> Vec<PhaseKind> {
     let mut player = player(text);
     player.seek(Time::from_ms(from * 1_000));
     let range = Time::from_ms(from * 1_000)..Time::from_ms(until * 1_000);
@@ -29,18 +29,25 @@ fn a_failover_has_all_seven_phases() {
     use PhaseKind::{Commit, Detect, Probe, Propose, Recover, Victory, Vote, Wait};
     let failover = [Detect, Probe, Propose, Vote, Wait, Victory, Recover];
     for monitors in [3, 5, 9, 31] {
-        assert_eq!(kinds(&format!("monitors {monitors}\nat 12s kill a"), 12, 60), failover, "{monitors} monitors");
+        assert_eq!(
+            phase_kinds(&format!("monitors {monitors}\nat 12s kill a"), 12, 60),
+            failover,
+            "{monitors} monitors"
+        );
     }
     // The minority's endless elections are not part of the majority's phases.
-    assert_eq!(kinds("monitors 5\nat 12s partition a b | c d e", 12, 60), failover);
+    assert_eq!(phase_kinds("monitors 5\nat 12s partition a b | c d e", 12, 60), failover);
     // With every vote in, the winner does not wait.
-    assert_eq!(kinds("monitors 5\nat 12s kill a\nat 40s restart a", 40, 60), [Probe, Propose, Vote, Victory, Recover]);
+    assert_eq!(
+        phase_kinds("monitors 5\nat 12s kill a\nat 40s restart a", 40, 60),
+        [Probe, Propose, Vote, Victory, Recover]
+    );
     // No message is in flight while the leader writes the update to disk, but the phase goes on.
-    assert_eq!(kinds("monitors 3\nat 12s commit 1", 12, 60), [Commit]);
+    assert_eq!(phase_kinds("monitors 3\nat 12s commit 1", 12, 60), [Commit]);
     // An isolated monitor probes forever, which is neither a round nor a part of the next failover.
     let isolated = "monitors 5\nat 5s cut e - a\nat 5s cut e - b\nat 5s cut e - c\nat 5s cut e - d\nat 60s kill a";
-    assert_eq!(kinds(isolated, 40, 60), []);
-    assert_eq!(kinds(isolated, 60, 100)[..2], [Detect, Probe]);
+    assert_eq!(phase_kinds(isolated, 40, 60), []);
+    assert_eq!(phase_kinds(isolated, 60, 100)[..2], [Detect, Probe]);
 }
 
 #[test]
@@ -103,7 +110,7 @@ fn seconds_to_victory(monitors: usize, seed: u64, action: &str) -> f64 {
 }
 
 #[test]
-fn a_new_leader_is_crowned_after_about_eight_seconds() {
+fn playback_shows_a_new_leader_after_about_eight_seconds() {
     for action in ["kill a", "partition a b | c d e", "quorum exit a"] {
         let mut seconds: Vec<f64> = (0..10).map(|seed| seconds_to_victory(5, seed, action)).collect();
         seconds.sort_by(f64::total_cmp);

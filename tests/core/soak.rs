@@ -1,53 +1,53 @@
-//! Random faults without end: more than a million entries of the queue for each edition and strategy, every property
-//! checked at each of them.
+//! Soak tests: inject random faults for over a million queue entries per edition and strategy, and check every property
+//! after each entry.
 //!
-//! What fails is printed with its seed, as the shortest scenario that still fails: paste it into the page, or play it
-//! by `cargo run --example headless`. `SOAK=20` soaks 20 times as long.
+//! A failure prints its seed and a minimized scenario. Paste the scenario into the page, or run it with `monscope run`.
+//! `SOAK=20` runs 20 times as long.
 
 pub(crate) mod faults;
 
 use std::collections::BTreeMap;
 
-use faults::{Flavour, Run, end, flavours, minimised, play};
+use faults::{Flavour, Run, end_time, flavours, minimize, play};
 use monscope_core::mon::{Branch, Time};
 use monscope_core::scenario::{self, Action, Edition, How, Scenario, Scripted, Session, Share, Strategy};
 use monscope_core::sim::EventKind;
 
-/// Entries for each flavour, of which an edition with a strategy has two.
-const ENTRIES: u64 = 550_000;
+/// Each combination of edition and strategy has two flavours.
+const ENTRIES_PER_FLAVOUR: u64 = 550_000;
 
-/// What is wrong with a run; `None`: nothing.
-type Verdict = fn(&Run) -> Option<String>;
+/// Describes the failure in a run, if there is one.
+type FailureCheck = fn(&Run) -> Option<String>;
 
 /// Soaks the flavours of this edition and strategy.
 ///
 /// # Panics
-/// With the shortest scenario, when a property is broken: Ceph's assertions are among them.
-fn soaked(edition: Edition, strategy: Strategy) {
+/// If a property or a Ceph assertion is violated. The message contains a minimized scenario.
+fn soak(edition: Edition, strategy: Strategy) {
     let factor = std::env::var("SOAK").ok();
     let factor = factor.and_then(|factor| factor.parse().ok()).unwrap_or(1);
-    let is_meant = |flavour: &Flavour| (flavour.edition, flavour.strategy) == (edition, strategy);
-    for flavour in flavours().into_iter().filter(is_meant) {
-        match soak_one(flavour, ENTRIES * factor, Run::broken) {
+    let is_selected = |flavour: &Flavour| (flavour.edition, flavour.strategy) == (edition, strategy);
+    for flavour in flavours().into_iter().filter(is_selected) {
+        match soak_flavour(flavour, ENTRIES_PER_FLAVOUR * factor, Run::first_violation) {
             Ok((entries, scenarios)) => {
                 println!("{flavour:?}: {entries} entries in {scenarios} scenarios");
             }
-            Err(told) => panic!("{told}"),
+            Err(report) => panic!("{report}"),
         }
     }
 }
 
-/// Plays one scenario after the other until there were so many entries; how many there were, in how many scenarios.
+/// Plays scenarios until `min_entries` queue entries are processed. Returns the numbers of entries and scenarios.
 ///
 /// # Errors
-/// With what is wrong, the seed, and the shortest scenario.
-fn soak_one(flavour: Flavour, least: u64, broken: Verdict) -> Result<(u64, u64), String> {
+/// Returns the first failure, with its seed and a minimized scenario.
+fn soak_flavour(flavour: Flavour, min_entries: u64, check: FailureCheck) -> Result<(u64, u64), String> {
     let (mut entries, mut seed) = (0, 0);
-    while entries < least {
+    while entries < min_entries {
         let scenario = faults::scenario(flavour, seed);
-        let run = play(&scenario, end(&scenario));
-        if let Some(wrong) = broken(&run) {
-            return Err(format!("{flavour:?} seed {seed}: {wrong}\n{}", told(&scenario, broken)));
+        let run = play(&scenario, end_time(&scenario));
+        if let Some(failure) = check(&run) {
+            return Err(format!("{flavour:?} seed {seed}: {failure}\n{}", minimal_report(&scenario, check)));
         }
         entries += run.entries;
         seed += 1;
@@ -55,36 +55,35 @@ fn soak_one(flavour: Flavour, least: u64, broken: Verdict) -> Result<(u64, u64),
     Ok((entries, seed))
 }
 
-/// The shortest scenario that fails as this one does.
-fn told(scenario: &Scenario, broken: Verdict) -> String {
-    let until = end(scenario);
-    let short = minimised(scenario, |less| broken(&play(less, until)).is_some());
-    let wrong = broken(&play(&short, until)).unwrap_or_default();
-    format!("in short, {wrong} by {until} s in:\n\n{}", short.to_text())
+fn minimal_report(scenario: &Scenario, check: FailureCheck) -> String {
+    let until = end_time(scenario);
+    let minimal = minimize(scenario, |candidate| check(&play(candidate, until)).is_some());
+    let failure = check(&play(&minimal, until)).unwrap_or_default();
+    format!("in short, {failure} by {until} s in:\n\n{}", minimal.to_text())
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn luminous() {
-    soaked(Edition::Luminous, Strategy::Classic);
+fn luminous_is_safe_under_random_faults() {
+    soak(Edition::Luminous, Strategy::Classic);
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn modern_classic() {
-    soaked(Edition::Modern, Strategy::Classic);
+fn modern_classic_is_safe_under_random_faults() {
+    soak(Edition::Modern, Strategy::Classic);
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn modern_disallow() {
-    soaked(Edition::Modern, Strategy::Disallow);
+fn modern_disallow_is_safe_under_random_faults() {
+    soak(Edition::Modern, Strategy::Disallow);
 }
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn modern_connectivity() {
-    soaked(Edition::Modern, Strategy::Connectivity);
+fn modern_connectivity_is_safe_under_random_faults() {
+    soak(Edition::Modern, Strategy::Connectivity);
 }
 
 /// `BRANCH=GET-CHUNK-2 cargo test --profile test-fast --test core find_a_branch -- --ignored --nocapture`
@@ -94,22 +93,22 @@ fn modern_connectivity() {
 fn find_a_branch() {
     let id = std::env::var("BRANCH").unwrap_or_default();
     let branch = Branch::from_id(&id).unwrap_or_else(|| panic!("BRANCH={id} is no id"));
-    let takes = |scenario: &Scenario| {
-        let run = play(scenario, end(scenario));
+    let takes_branch = |scenario: &Scenario| {
+        let run = play(scenario, end_time(scenario));
         run.player.world().has_taken(branch, None)
     };
     let all = (0..1_000).flat_map(|seed| flavours().into_iter().map(move |flavour| (flavour, seed)));
     let mut scenarios = all.map(|(flavour, seed)| faults::scenario(flavour, seed));
-    match scenarios.find(|scenario| takes(scenario)) {
-        Some(long) => println!("{}", minimised(&long, takes).to_text()),
+    match scenarios.find(|scenario| takes_branch(scenario)) {
+        Some(original) => println!("{}", minimize(&original, takes_branch).to_text()),
         None => println!("none of 1000 scenarios of each kind takes {id}"),
     }
 }
 
-/// What is printed of a failure is the failure.
+/// A printed scenario must reproduce the failure.
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn random_scenarios_can_be_read_back() {
+fn random_scenarios_round_trip_through_text() {
     for flavour in flavours() {
         for seed in 0..20 {
             let scenario = faults::scenario(flavour, seed);
@@ -119,12 +118,11 @@ fn random_scenarios_can_be_read_back() {
     }
 }
 
-/// A violation is planted: that two win the same epoch, which does happen. It is told with its seed and a scenario that
-/// is short, that can be pasted, and in which it still happens.
+/// Provokes a failure by treating two victories in one epoch (FAIL-2) as a violation.
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn a_failure_is_told_by_a_short_scenario() {
-    let planted = |run: &Run| {
+fn a_failure_is_reported_with_its_seed_and_a_minimized_scenario() {
+    let find_double_victory = |run: &Run| {
         let victories = run.player.events().iter().filter(|e| e.kind == EventKind::Victory);
         let mut won: Vec<u32> = victories.map(|e| e.epoch).collect();
         won.sort_unstable();
@@ -132,19 +130,19 @@ fn a_failure_is_told_by_a_short_scenario() {
         twice.map(|pair| format!("two won epoch {}", pair[0]))
     };
     for flavour in flavours().into_iter().take(3) {
-        let told = soak_one(flavour, u64::MAX, planted).expect_err("FAIL-2 is common");
-        let (head, text) = told.split_once("\n\n").expect("the scenario comes last");
+        let report = soak_flavour(flavour, u64::MAX, find_double_victory).expect_err("FAIL-2 is common");
+        let (head, text) = report.split_once("\n\n").expect("the scenario comes last");
         let seed = head.split_once(" seed ").and_then(|(_, rest)| rest.split_once(':'));
         let seed: u64 = seed.expect("the seed is told").0.parse().expect("a number");
-        let long = faults::scenario(flavour, seed);
-        let short = scenario::read(text).expect("it can be pasted");
-        assert!(planted(&play(&long, end(&long))).is_some());
-        assert!(planted(&play(&short, end(&long))).is_some(), "{told}");
-        assert!(short.script.len() <= 5, "{told}");
+        let original = faults::scenario(flavour, seed);
+        let minimal = scenario::read(text).expect("it can be pasted");
+        assert!(find_double_victory(&play(&original, end_time(&original))).is_some());
+        assert!(find_double_victory(&play(&minimal, end_time(&original))).is_some(), "{report}");
+        assert!(minimal.script.len() <= 5, "{report}");
     }
 }
 
-/// What an action is, and in which way it is done.
+/// Returns the action's name and mode, without its targets.
 fn kind_of(action: &Action) -> String {
     let debug = format!("{action:?}");
     let name = debug.split(['(', ' ']).next().unwrap_or_default().to_owned();
@@ -160,26 +158,25 @@ fn kind_of(action: &Action) -> String {
     }
 }
 
-/// Everything that can be done is done, in every edition and strategy, often.
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn every_fault_is_among_them() {
-    let mut seen: BTreeMap<(String, bool), BTreeMap<String, u32>> = BTreeMap::new();
+fn each_fault_type_is_generated_often_for_every_edition_and_strategy() {
+    let mut counts: BTreeMap<(String, bool), BTreeMap<String, u32>> = BTreeMap::new();
     for flavour in flavours() {
         for seed in 0..150 {
             let scenario = faults::scenario(flavour, seed);
             let modern = flavour.edition == Edition::Modern;
-            let kinds = seen.entry((format!("{:?}", flavour.strategy), modern)).or_default();
-            let mut note = |what: String| *kinds.entry(what).or_default() += 1;
-            scenario.script.iter().for_each(|scripted| note(kind_of(&scripted.action)));
-            note(format!("session {}", scenario.network.session.name()));
+            let kinds = counts.entry((format!("{:?}", flavour.strategy), modern)).or_default();
+            let mut record = |kind: String| *kinds.entry(kind).or_default() += 1;
+            scenario.script.iter().for_each(|scripted| record(kind_of(&scripted.action)));
+            record(format!("session {}", scenario.network.session.name()));
         }
     }
     let all = "Boot, Kill, Restart, Pause, Resume, Wipe, Cut both false drop, Cut both true reset, Partition drop, \
         Partition reset, Heal one false, Heal one true, Latency one true, Latency one false, Loss one true, \
         Loss one false, Message drop, Message delay, Message duplicate, Message deliver, QuorumExit, QuorumEnter, \
         Terminate, KillHost, Commit, Add, Remove, session lossless, session messenger, session lossy";
-    for ((strategy, modern), kinds) in &seen {
+    for ((strategy, modern), kinds) in &counts {
         let rules = if *modern { ", SetStrategy, Disallow, Allow" } else { "" };
         for kind in format!("{all}{rules}").split(", ") {
             let count = kinds.get(kind).copied().unwrap_or(0);
@@ -188,20 +185,20 @@ fn every_fault_is_among_them() {
     }
 }
 
-/// A soak scenario with real sessions: some links are reset, and packets are lost.
-fn real(seed: u64, session: Session) -> Scenario {
+/// Returns a soak scenario with this session type, connection resets and, for most seeds, packet loss.
+fn session_scenario(seed: u64, session: Session) -> Scenario {
     let flavours = flavours();
     let flavour = flavours[seed as usize % flavours.len()];
     let mut scenario = faults::scenario(flavour, seed);
     scenario.network.session = session;
     scenario.network.duplicate = Share::NONE;
-    // What is done to single messages may well change their order.
-    let meddles = |scripted: &Scripted| matches!(scripted.action, Action::Message { .. });
-    scenario.script.retain(|scripted| !meddles(scripted));
+    // Actions on individual messages can reorder them.
+    let is_message_action = |scripted: &Scripted| matches!(scripted.action, Action::Message { .. });
+    scenario.script.retain(|scripted| !is_message_action(scripted));
     scenario.network.loss = [Share::NONE, Share(20_000), Share(200_000)][seed as usize % 3];
-    for (place, scripted) in scenario.script.iter_mut().enumerate() {
+    for (index, scripted) in scenario.script.iter_mut().enumerate() {
         if let Action::Cut { how, .. } | Action::Partition { how, .. } = &mut scripted.action
-            && place % 2 == 0
+            && index % 2 == 0
         {
             *how = How::Reset;
         }
@@ -211,11 +208,11 @@ fn real(seed: u64, session: Session) -> Scenario {
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn whatever_happens_a_messenger_keeps_the_order_and_the_cluster_its_promises() {
+fn messenger_sessions_preserve_message_order_and_safety() {
     for seed in 0..240 {
-        let scenario = real(seed, Session::Messenger);
-        let run = play(&scenario, end(&scenario));
-        assert_eq!(run.broken(), None, "seed {seed}:\n{}", scenario.to_text());
+        let scenario = session_scenario(seed, Session::Messenger);
+        let run = play(&scenario, end_time(&scenario));
+        assert_eq!(run.first_violation(), None, "seed {seed}:\n{}", scenario.to_text());
         let mut last = [[0; 16]; 16];
         for event in run.player.events() {
             if let (EventKind::Deliver, Some(to), Some(from), Some(cause)) =
@@ -231,11 +228,11 @@ fn whatever_happens_a_messenger_keeps_the_order_and_the_cluster_its_promises() {
 
 #[test]
 #[ignore = "slow; `make test-long` runs it"]
-fn runs_repeat_themselves_forwards_and_back() {
+fn seeking_back_and_forward_reproduces_the_state() {
     for session in [Session::Messenger, Session::Lossy] {
         for seed in 0..40 {
-            let scenario = real(seed, session);
-            let until = end(&scenario);
+            let scenario = session_scenario(seed, session);
+            let until = end_time(&scenario);
             let mut player = play(&scenario, until).player;
             player.advance_to(until);
             let hash = player.world().hash();

@@ -11,14 +11,14 @@ use monscope_core::text::Lang;
 use monscope_core::view::{Scene, gather};
 
 /// Returns ten times the period after which victories count as repeated elections: 1,200 s with default settings.
-pub(super) fn long_run(player: &Player) -> Span {
+pub(super) fn long_run_duration(player: &Player) -> Span {
     let world = player.world();
     let timeouts = world.monitors().iter().map(|it| it.options.mon_lease.max(it.options.mon_election_timeout));
     let uses_scores = world.monitors().iter().any(|it| it.monmap.rules.strategy == Strategy::Connectivity);
     Span(timeouts.max().expect("a monitor").0 * 240 * if uses_scores { 3 } else { 1 })
 }
 
-fn resolve(world: &World, mon: MonId, ranks: RankSet) -> MonSet {
+fn resolve_ranks(world: &World, mon: MonId, ranks: RankSet) -> MonSet {
     ranks.iter().filter_map(|rank| world.owner(world.monitor(mon).monmap.addr(rank)?)).collect()
 }
 
@@ -83,7 +83,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                     |it: &&Event| is_send(it, Kind::Ack) && (it.peer, it.message_epoch) == (Some(step.mon), step.epoch);
                 let is_counted = |voter| {
                     monitor.elector.epoch() == step.epoch
-                        && resolve(world, step.mon, monitor.elector.voters()).contains(voter)
+                        && resolve_ranks(world, step.mon, monitor.elector.voters()).contains(voter)
                 };
                 voters.iter().all(|voter| player.events().iter().rev().filter(is_ack).any(|it| it.mon == Some(voter)))
                     && blocked.iter().all(|voter| voters.contains(voter) && !is_counted(voter))
@@ -128,11 +128,11 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
         }
 }
 
-/// Plays on without further actions, and classifies what it sees.
-pub(super) fn long_outcome(player: &Player, settling_time: Span) -> Outcome {
+/// Continues the run without further actions, and classifies its outcome.
+pub(super) fn long_run_outcome(player: &Player, settling_time: Span) -> Outcome {
     let settled = player.ahead(player.now() + settling_time);
-    let middle = settled.ahead(player.now() + long_run(player).times_milli(800));
-    let end = middle.ahead(player.now() + long_run(player));
+    let middle = settled.ahead(player.now() + long_run_duration(player).times_milli(800));
+    let end = middle.ahead(player.now() + long_run_duration(player));
     let [settled, middle, end] = [&settled, &middle, &end].map(Player::world);
     match end.serving() {
         _ if end.victories() > middle.victories() => Outcome::RepeatedElections,
@@ -156,7 +156,7 @@ pub(super) fn is_conclusion_true(result: &EndState, world: &World) -> bool {
                 quorum.absent.iter().flat_map(|(absence, mons)| mons.iter().map(move |mon| (absence, mon)));
             let mut lower_ranks = leader.quorum.iter().filter(|rank| Some(*rank) < leader.rank);
             world.serving() == Some(leader.id)
-                && quorum.members == resolve(world, leader.id, leader.quorum)
+                && quorum.members == resolve_ranks(world, leader.id, leader.quorum)
                 && (quorum.reason == LeaderReason::Score
                     || lower_ranks.all(|rank| leader.monmap.disallowed_leaders().contains(rank)))
                 && absent.all(|(absence, mon)| match absence {

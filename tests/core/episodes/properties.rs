@@ -1,4 +1,4 @@
-//! Episodes are true of every story and of seeded random runs.
+//! Checks the episodes of every story and of seeded random runs against the oracle.
 
 use std::collections::BTreeMap;
 
@@ -63,24 +63,24 @@ impl Tally {
         }
         while !phases.episodes.search_repair_slice(&player) {}
         if !conclusion.is_provisional {
-            let actual = oracle::long_outcome(&player, Span::ZERO);
+            let actual = oracle::long_run_outcome(&player, Span::ZERO);
             if LATE_RACE_SEEDS.contains(&player.scenario().seed) {
                 assert_eq!(actual, Outcome::Undecided, "{name}");
                 let mut later = player.clone();
-                later.advance_to(player.now() + oracle::long_run(&player));
+                later.advance_to(player.now() + oracle::long_run_duration(&player));
                 let episodes = Episodes::new(&later);
                 let reported = episodes.current(&later).filter(|it| it.start > conclusion.at).map(|it| it.outcome());
-                assert_eq!(reported, Some(oracle::long_outcome(&later, Span::ZERO)), "{name}");
+                assert_eq!(reported, Some(oracle::long_run_outcome(&later, Span::ZERO)), "{name}");
                 self.check_steps(name, &later);
             } else if actual != outcome {
                 self.failures.push(format!("{outcome:?}, but later {actual:?}: {name}"));
             }
-            self.check_stillness(name, &mut player, &mut phases);
+            self.check_text_is_stable(name, &mut player, &mut phases);
         }
         self.check_repair(name, player, &phases.episodes);
     }
 
-    fn check_stillness(&mut self, name: &str, player: &mut Player, phases: &mut Phases) {
+    fn check_text_is_stable(&mut self, name: &str, player: &mut Player, phases: &mut Phases) {
         let shown = oracle::screen_text(player, phases);
         for _ in 0..40 {
             player.advance_to(player.now() + Span::from_ms(700));
@@ -99,7 +99,7 @@ impl Tally {
         for action in episodes.repair(&player) {
             player.apply(action.clone()).expect("a valid action");
         }
-        let actual = oracle::long_outcome(&player, Span::from_secs(400));
+        let actual = oracle::long_run_outcome(&player, Span::from_secs(400));
         if actual != Outcome::Quorum {
             self.failures.push(format!("`{label}` led to {actual:?}: {name}"));
         }
@@ -144,7 +144,7 @@ fn steps_are_true_among_sixty_overlapping_actions() {
     for flavour in faults::flavours() {
         for seed in 0..3 {
             let scenario = faults::scenario(flavour, seed);
-            let (end, mut player) = (faults::end(&scenario), Player::new(scenario));
+            let (end, mut player) = (faults::end_time(&scenario), Player::new(scenario));
             let mut phases = Phases::new(&player);
             while player.now() < end && player.world().last_event() < 20_000 {
                 player.advance_to(player.now() + Span::from_secs(5));

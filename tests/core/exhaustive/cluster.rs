@@ -1,196 +1,190 @@
-//! A cluster of a few monitors: everything that can happen to it next.
+//! The model's transition function.
 //!
-//! A state is a row of numbers: one for each monitor, one for each ordered link, one for what is left of the budget.
-//! What they stand for is kept once. What a monitor makes of an input is worked out once, too, and looked up from then
-//! on: it depends on nothing else.
+//! A state is an array of interned IDs: one per monitor, one per directed link, and one for the remaining budget. A
+//! monitor's reaction depends only on its own state and the input, so it is memoized.
 
 use monscope_core::mon::{Branch, Rank, RankSet};
 
-use super::brain::{Call, Message, Rules};
+use super::adapter::{Call, Message, Rules};
+use super::interner::Interner;
 use super::node::{Input, Node, Reaction, Role};
-use super::places::Interner;
 
-/// Messages that a link holds at most; each takes a byte.
-const LINK_MAX: usize = 8;
+/// A link is a `u64` with one byte per message.
+const LINK_CAPACITY: usize = 8;
 
-/// What may happen, and how much of it.
+/// The initial state and the bounds of a search. A limit of `None` means unlimited.
 #[derive(Clone, Debug)]
-pub(crate) struct Plan {
+pub(crate) struct SearchConfig {
     pub(crate) rules: Rules,
-    /// Everybody is settled in epoch 2; else nobody ever started.
+    /// Starts with a full quorum in epoch 2 instead of at first boot.
     pub(crate) settled: bool,
-    /// Messages may be lost; of those that a link holds, this many are kept. `None`: none is lost.
-    pub(crate) lossy: Option<usize>,
-    /// How many restarts of processes there may be.
+    /// Makes links lossy, and keeps at most this many messages on each. `None` makes them lossless.
+    pub(crate) lossy_capacity: Option<usize>,
+    /// The maximum number of process restarts.
     pub(crate) crashes: u8,
-    /// How many elections may be called by a settled monitor (its lease ran out, or somebody told it to).
-    pub(crate) calls: Option<u8>,
-    /// How many timers may fire that bring no victory.
-    pub(crate) vain_timers: Option<u8>,
+    /// The maximum number of elections called by quorum members, as after a lease timeout or a command.
+    pub(crate) election_calls: Option<u8>,
+    /// The maximum number of election timeouts that do not end in a victory.
+    pub(crate) failed_timeouts: Option<u8>,
     pub(crate) epoch_max: u32,
-    /// Leaves messages on their links that nobody will ever care for: more states, and nothing else.
-    pub(crate) keep_dead: bool,
+    /// Disables the pruning of messages that can no longer have an effect.
+    pub(crate) keep_obsolete: bool,
 }
 
-/// What may still happen.
+/// The unused part of the limits in [`SearchConfig`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Budget {
     crashes: u8,
-    calls: Option<u8>,
-    vain_timers: Option<u8>,
+    election_calls: Option<u8>,
+    failed_timeouts: Option<u8>,
 }
 
-/// Something that can happen, for those who read a trace.
+/// The label of a transition.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Action {
     pub(crate) mon: Rank,
     pub(crate) input: Input,
 }
 
-/// What is done with each state that can be next.
-pub(crate) trait Visit {
-    fn next(&mut self, state: &[u16], action: Action, reaction: &Reaction, cluster: &Look<'_>);
+/// Receives each successor of a state.
+pub(crate) trait Visitor {
+    fn visit(&mut self, state: &[u16], action: Action, reaction: &Reaction, view: &StateView<'_>);
 }
 
-/// The states' meaning.
+/// Resolves the node IDs in a state.
 #[derive(Debug)]
-pub(crate) struct Look<'a> {
+pub(crate) struct StateView<'a> {
     nodes: &'a Interner<Node>,
     monitors: usize,
 }
 
-impl Look<'_> {
+impl StateView<'_> {
     pub(crate) fn nodes<'s>(&'s self, state: &'s [u16]) -> impl Iterator<Item = &'s Node> {
-        state[..self.monitors].iter().map(|place| self.nodes.get(*place))
+        state[..self.monitors].iter().map(|id| self.nodes.get(*id))
     }
 }
 
 #[derive(Debug)]
 pub(crate) struct Cluster {
-    plan: Plan,
+    config: SearchConfig,
     nodes: Interner<Node>,
     messages: Interner<Message>,
-    /// Links by what they hold: a byte for each message, the oldest lowest, 0 for none.
+    /// Message queues. Each byte is a message ID plus one, or 0 if unused; the lowest byte is the oldest.
     links: Interner<u64>,
     budgets: Interner<Budget>,
-    /// By node, then by input: one more than the place of the reaction; 0: not worked out yet.
-    known: Vec<Vec<u32>>,
+    /// An index into `reactions` plus one, by node and input; 0 if not yet computed.
+    reaction_cache: Vec<Vec<u32>>,
     reactions: Vec<(u16, Reaction)>,
-    /// Room for the next state.
-    next: Vec<u16>,
+    /// Reused to avoid an allocation per transition.
+    next_buffer: Vec<u16>,
 }
 
 impl Cluster {
-    pub(crate) fn new(plan: Plan) -> Self {
+    pub(crate) fn new(config: SearchConfig) -> Self {
         Self {
-            plan,
+            config,
             nodes: Interner::new(),
             messages: Interner::new(),
             links: Interner::new(),
             budgets: Interner::new(),
-            known: Vec::new(),
+            reaction_cache: Vec::new(),
             reactions: Vec::new(),
-            next: Vec::new(),
+            next_buffer: Vec::new(),
         }
     }
 
     pub(crate) fn width(&self) -> usize {
-        let n = self.plan.rules.monitors;
+        let n = self.config.rules.monitors;
         n + n * (n - 1) + 1
     }
 
-    /// What there is to tell of this place's monitor.
-    pub(crate) fn describe(&self, place: u16) -> String {
-        format!("{:?}", self.nodes.get(place))
+    pub(crate) fn describe_node(&self, id: u16) -> String {
+        format!("{:?}", self.nodes.get(id))
     }
 
-    /// The places of the monitors in a state.
-    pub(crate) fn monitors<'s>(&self, state: &'s [u16]) -> &'s [u16] {
-        &state[..self.plan.rules.monitors]
+    pub(crate) fn node_ids<'s>(&self, state: &'s [u16]) -> &'s [u16] {
+        &state[..self.config.rules.monitors]
     }
 
-    pub(crate) fn first(&mut self) -> Vec<u16> {
-        let rules = &self.plan.rules;
-        let make = if self.plan.settled { Node::settled } else { Node::first_boot };
+    pub(crate) fn initial_state(&mut self) -> Vec<u16> {
+        let rules = &self.config.rules;
+        let make = if self.config.settled { Node::settled } else { Node::first_boot };
         let mut state: Vec<u16> = Vec::new();
         for me in RankSet::below(rules.monitors).iter() {
-            state.push(self.nodes.place(make(rules, me)));
+            state.push(self.nodes.intern(make(rules, me)));
         }
-        let empty = self.links.place(0);
+        let empty = self.links.intern(0);
         state.resize(self.width() - 1, empty);
-        state.push(self.budgets.place(Budget {
-            crashes: self.plan.crashes,
-            calls: self.plan.calls,
-            vain_timers: self.plan.vain_timers,
+        state.push(self.budgets.intern(Budget {
+            crashes: self.config.crashes,
+            election_calls: self.config.election_calls,
+            failed_timeouts: self.config.failed_timeouts,
         }));
         state
     }
 
-    /// Where the link between two monitors stands in a state.
-    fn link(&self, from: Rank, to: Rank) -> usize {
-        let n = self.plan.rules.monitors;
+    fn link_index(&self, from: Rank, to: Rank) -> usize {
+        let n = self.config.rules.monitors;
         let skipped = usize::from(to > from);
         n + from.index() * (n - 1) + to.index() - skipped
     }
 
-    /// Everything that can happen next. The order decides which of several shortest ways is found: in it messages are
-    /// heard as soon as may be, who is called last starts last, and timers wait.
-    pub(crate) fn expand(&mut self, state: &[u16], visit: &mut impl Visit) {
-        let mut everybody: Vec<Rank> = RankSet::below(self.plan.rules.monitors).iter().collect();
-        everybody.reverse();
-        for me in &everybody {
-            for from in everybody.iter().filter(|from| *from != me) {
-                self.expand_link(state, *from, *me, visit);
+    /// Visits every successor of `state`. The order breaks ties between shortest traces: deliveries come first, then
+    /// election calls, then timers, each from the highest rank down.
+    pub(crate) fn expand(&mut self, state: &[u16], visitor: &mut impl Visitor) {
+        let mut ranks: Vec<Rank> = RankSet::below(self.config.rules.monitors).iter().collect();
+        ranks.reverse();
+        for me in &ranks {
+            for from in ranks.iter().filter(|from| *from != me) {
+                self.expand_link(state, *from, *me, visitor);
             }
         }
-        for me in &everybody {
-            self.expand_start(state, *me, visit);
+        for me in &ranks {
+            self.expand_start(state, *me, visitor);
         }
-        for me in &everybody {
-            self.expand_timer(state, *me, visit);
+        for me in &ranks {
+            self.expand_timer_and_restart(state, *me, visitor);
         }
     }
 
-    /// An election is called.
-    fn expand_start(&mut self, state: &[u16], me: Rank, visit: &mut impl Visit) {
+    fn expand_start(&mut self, state: &[u16], me: Rank, visitor: &mut impl Visitor) {
         let role = self.nodes.get(state[me.index()]).role;
         let budget = *self.budgets.get(state[state.len() - 1]);
         let start = Input::Call(Call::Start);
         match role {
-            Role::Probing => self.apply(state, me, start, budget, None, visit),
-            Role::Leader | Role::Peon if budget.calls != Some(0) => {
-                let left = Budget { calls: less(budget.calls), ..budget };
-                self.apply(state, me, start, left, None, visit);
+            Role::Probing => self.apply(state, me, start, budget, None, visitor),
+            Role::Leader | Role::Peon if budget.election_calls != Some(0) => {
+                let remaining = Budget { election_calls: decrement(budget.election_calls), ..budget };
+                self.apply(state, me, start, remaining, None, visitor);
             }
             _ => {}
         }
     }
 
-    /// The timer fires, or the process ends and starts again.
-    fn expand_timer(&mut self, state: &[u16], me: Rank, visit: &mut impl Visit) {
+    fn expand_timer_and_restart(&mut self, state: &[u16], me: Rank, visitor: &mut impl Visitor) {
         let node = self.nodes.get(state[me.index()]);
-        let (timer, pristine) = (node.brain.timer(), node.brain.epoch() == 0);
+        let (is_timer_armed, never_started) = (node.elector.is_timer_armed(), node.elector.epoch() == 0);
         let budget = *self.budgets.get(state[state.len() - 1]);
-        if timer {
-            self.apply(state, me, Input::Call(Call::Timer), budget, None, visit);
+        if is_timer_armed {
+            self.apply(state, me, Input::Call(Call::Timer), budget, None, visitor);
         }
-        if budget.crashes > 0 && !pristine {
-            let left = Budget { crashes: budget.crashes - 1, ..budget };
-            self.apply(state, me, Input::Restart, left, None, visit);
+        if budget.crashes > 0 && !never_started {
+            let remaining = Budget { crashes: budget.crashes - 1, ..budget };
+            self.apply(state, me, Input::Restart, remaining, None, visitor);
         }
     }
 
-    /// A message arrives: the oldest; or a later one, and those before it are lost.
-    fn expand_link(&mut self, state: &[u16], from: Rank, to: Rank, visit: &mut impl Visit) {
-        let link = self.link(from, to);
+    /// Delivers the oldest message. A lossy link can also deliver a later one, and lose those before it.
+    fn expand_link(&mut self, state: &[u16], from: Rank, to: Rank, visitor: &mut impl Visitor) {
+        let link = self.link_index(from, to);
         let budget = *self.budgets.get(state[state.len() - 1]);
         let mut rest = *self.links.get(state[link]);
         while rest != 0 {
             let message = *self.messages.get((rest & 0xff) as u16 - 1);
             rest >>= 8;
-            let input = Input::Call(Call::Hear(from, message));
-            self.apply(state, to, input, budget, Some((link, rest)), visit);
-            if self.plan.lossy.is_none() {
+            let input = Input::Call(Call::Receive(from, message));
+            self.apply(state, to, input, budget, Some((link, rest)), visitor);
+            if self.config.lossy_capacity.is_none() {
                 break;
             }
         }
@@ -202,159 +196,160 @@ impl Cluster {
         me: Rank,
         input: Input,
         mut budget: Budget,
-        took: Option<(usize, u64)>,
-        visit: &mut impl Visit,
+        dequeued: Option<(usize, u64)>,
+        visitor: &mut impl Visitor,
     ) {
         let before = state[me.index()];
-        let place = self.react(before, input);
-        let (after, reaction) = &self.reactions[place];
+        let reaction_index = self.react(before, input);
+        let (after, reaction) = &self.reactions[reaction_index];
         let (after, sent) = (*after, reaction.sent.len());
-        // As good as a loss, and that costs no state of its own.
-        if self.plan.lossy.is_some() && took.is_some() && after == before && sent == 0 {
+        // An ignored message is equivalent to a lost one, which needs no separate state.
+        if self.config.lossy_capacity.is_some() && dequeued.is_some() && after == before && sent == 0 {
             return;
         }
-        if input == Input::Call(Call::Timer) && reaction.won.is_none() {
-            if budget.vain_timers == Some(0) {
+        if input == Input::Call(Call::Timer) && reaction.won_epoch.is_none() {
+            if budget.failed_timeouts == Some(0) {
                 return;
             }
-            budget.vain_timers = less(budget.vain_timers);
+            budget.failed_timeouts = decrement(budget.failed_timeouts);
         }
-        let epoch = self.nodes.get(after).brain.stored_epoch();
-        let beyond = epoch > self.plan.epoch_max && reaction.broken.is_none();
-        if beyond {
+        let epoch = self.nodes.get(after).elector.stored_epoch();
+        let exceeds_epoch_max = epoch > self.config.epoch_max && reaction.violation.is_none();
+        if exceeds_epoch_max {
             return;
         }
-        let mut next = std::mem::take(&mut self.next);
+        let mut next = std::mem::take(&mut self.next_buffer);
         next.clear();
         next.extend_from_slice(state);
         next[me.index()] = after;
-        if let Some((link, rest)) = took {
-            next[link] = self.links.place(rest);
+        if let Some((link, rest)) = dequeued {
+            next[link] = self.links.intern(rest);
         }
         for index in 0..sent {
-            let (to, message) = self.reactions[place].1.sent[index];
+            let (to, message) = self.reactions[reaction_index].1.sent[index];
             self.send(&mut next, me, to, message);
         }
         if after != before {
-            self.drop_dead(&mut next, me, input == Input::Restart);
+            self.drop_obsolete(&mut next, me, input == Input::Restart);
         }
         let last = next.len() - 1;
         if *self.budgets.get(state[last]) != budget {
-            next[last] = self.budgets.place(budget);
+            next[last] = self.budgets.intern(budget);
         }
-        let look = Look { nodes: &self.nodes, monitors: self.plan.rules.monitors };
+        let view = StateView { nodes: &self.nodes, monitors: self.config.rules.monitors };
         let action = Action { mon: me, input };
-        visit.next(&next, action, &self.reactions[place].1, &look);
-        self.next = next;
+        visitor.visit(&next, action, &self.reactions[reaction_index].1, &view);
+        self.next_buffer = next;
     }
 
-    /// The place of what this monitor makes of this input.
+    /// Returns an index into `reactions`, and computes the reaction on first use.
     fn react(&mut self, node: u16, input: Input) -> usize {
-        let number = match input {
+        let input_index = match input {
             Input::Restart => 0,
             Input::Call(Call::Start) => 1,
             Input::Call(Call::Timer) => 2,
-            Input::Call(Call::Hear(from, message)) => {
-                let message = usize::from(self.messages.place(message));
-                3 + message * self.plan.rules.monitors + from.index()
+            Input::Call(Call::Receive(from, message)) => {
+                let message = usize::from(self.messages.intern(message));
+                3 + message * self.config.rules.monitors + from.index()
             }
         };
         let row = usize::from(node);
-        if self.known.len() <= row {
-            self.known.resize(row + 1, Vec::new());
+        if self.reaction_cache.len() <= row {
+            self.reaction_cache.resize(row + 1, Vec::new());
         }
-        if self.known[row].len() <= number {
-            self.known[row].resize(number + 1, 0);
+        if self.reaction_cache[row].len() <= input_index {
+            self.reaction_cache[row].resize(input_index + 1, 0);
         }
-        if self.known[row][number] == 0 {
+        if self.reaction_cache[row][input_index] == 0 {
             let mut after = self.nodes.get(node).clone();
-            let reaction = after.handle(&self.plan.rules, input);
-            let after = self.nodes.place(after);
+            let reaction = after.handle(&self.config.rules, input);
+            let after = self.nodes.intern(after);
             self.reactions.push((after, reaction));
-            self.known[row][number] = self.reactions.len() as u32;
+            self.reaction_cache[row][input_index] = self.reactions.len() as u32;
         }
-        self.known[row][number] as usize - 1
+        self.reaction_cache[row][input_index] as usize - 1
     }
 
     fn send(&mut self, state: &mut [u16], from: Rank, to: Rank, message: Message) {
         let receiver = self.nodes.get(state[to.index()]);
-        if self.dead(message, from, receiver) {
+        if self.is_obsolete(message, from, receiver) {
             return;
         }
-        let code = u64::from(self.messages.place(message)) + 1;
+        let code = u64::from(self.messages.intern(message)) + 1;
         assert!(code < 256, "a message takes a byte");
-        let link = self.link(from, to);
-        let mut held = *self.links.get(state[link]);
-        let mut count = 8 - held.leading_zeros() as usize / 8;
-        if let Some(kept) = self.plan.lossy {
-            let newest = if count == 0 { 0 } else { held >> (8 * (count - 1)) };
+        let link = self.link_index(from, to);
+        let mut queue = *self.links.get(state[link]);
+        let mut count = 8 - queue.leading_zeros() as usize / 8;
+        if let Some(capacity) = self.config.lossy_capacity {
+            let newest = if count == 0 { 0 } else { queue >> (8 * (count - 1)) };
             if newest == code {
                 return;
             }
-            if count == kept {
-                held >>= 8;
+            if count == capacity {
+                queue >>= 8;
                 count -= 1;
             }
         }
-        assert!(count < LINK_MAX, "a link is full");
-        state[link] = self.links.place(held | code << (8 * count));
+        assert!(count < LINK_CAPACITY, "a link is full");
+        state[link] = self.links.intern(queue | code << (8 * count));
     }
 
-    /// Takes the messages to `me` off the links that it will never care for again: all, when its process ended.
-    fn drop_dead(&mut self, state: &mut [u16], me: Rank, all: bool) {
-        for from in RankSet::below(self.plan.rules.monitors).iter() {
+    /// Removes the obsolete messages addressed to `me`, or all of them after a restart.
+    fn drop_obsolete(&mut self, state: &mut [u16], me: Rank, has_restarted: bool) {
+        for from in RankSet::below(self.config.rules.monitors).iter() {
             if from == me {
                 continue;
             }
-            let link = self.link(from, me);
+            let link = self.link_index(from, me);
             let before = *self.links.get(state[link]);
             if before == 0 {
                 continue;
             }
             let receiver = self.nodes.get(state[me.index()]);
-            let (mut held, mut kept, mut count) = (before, 0, 0);
-            while held != 0 {
-                let code = held & 0xff;
-                held >>= 8;
+            let (mut queue, mut kept, mut count) = (before, 0, 0);
+            while queue != 0 {
+                let code = queue & 0xff;
+                queue >>= 8;
                 let message = *self.messages.get(code as u16 - 1);
-                if !all && !self.dead(message, from, receiver) {
+                if !has_restarted && !self.is_obsolete(message, from, receiver) {
                     kept |= code << (8 * count);
                     count += 1;
                 }
             }
             if kept != before {
-                state[link] = self.links.place(kept);
+                state[link] = self.links.intern(kept);
             }
         }
     }
 
-    /// Will `receiver` make nothing of this message, ever? Epochs only grow, a vote only gets better, nothing is
-    /// searched beyond the last epoch, and an old proposal may still cause an election before that.
-    fn dead(&self, message: Message, from: Rank, receiver: &Node) -> bool {
-        let brain = &receiver.brain;
-        let (epoch, rules) = (brain.stored_epoch(), &self.plan.rules);
-        let last = epoch == self.plan.epoch_max;
+    /// Returns whether the message can never affect `receiver`. Epochs only increase and votes only improve, but a
+    /// stale proposal can still trigger an election, so proposals are pruned only in the last epoch of the search.
+    fn is_obsolete(&self, message: Message, from: Rank, receiver: &Node) -> bool {
+        let elector = &receiver.elector;
+        let (epoch, rules) = (elector.stored_epoch(), &self.config.rules);
+        let is_last_epoch = epoch == self.config.epoch_max;
         match message {
-            _ if self.plan.keep_dead => false,
-            Message::Propose(proposed) if last => {
-                let best = brain.leader_acked().unwrap_or(receiver.me);
-                proposed < epoch || rules.order(from) > rules.order(best)
+            _ if self.config.keep_obsolete => false,
+            Message::Propose(proposed) if is_last_epoch => {
+                let best = elector.leader_acked().unwrap_or(receiver.me);
+                proposed < epoch || rules.preference_key(from) > rules.preference_key(best)
             }
             Message::Propose(_) => false,
-            Message::Ack(acked) => acked < epoch || last && !brain.candidate(),
-            Message::Victory(won, _) => won < epoch,
+            Message::Ack(acked) => acked < epoch || is_last_epoch && !elector.is_candidate(),
+            Message::Victory(won_epoch, _) => won_epoch < epoch,
         }
     }
 
     /// Every branch that any monitor took.
     pub(crate) fn branches(&self) -> Vec<Branch> {
-        let mut taken: Vec<Branch> = self.reactions.iter().flat_map(|(_, reaction)| &reaction.taken).copied().collect();
-        taken.sort_unstable();
-        taken.dedup();
-        taken
+        let mut branches: Vec<Branch> =
+            self.reactions.iter().flat_map(|(_, reaction)| &reaction.branches).copied().collect();
+        branches.sort_unstable();
+        branches.dedup();
+        branches
     }
 }
 
-fn less(budget: Option<u8>) -> Option<u8> {
-    budget.map(|left| left.saturating_sub(1))
+fn decrement(budget: Option<u8>) -> Option<u8> {
+    budget.map(|remaining| remaining.saturating_sub(1))
 }

@@ -1,174 +1,175 @@
-//! The search: breadth first, so that the first way found to anything is a shortest one.
+//! Breadth-first search, so the first trace found to a state is a shortest one.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use monscope_core::mon::{Branch, Rank};
 
-use super::brain::{Call, Message};
-use super::cluster::{Action, Cluster, Look, Plan, Visit};
+use super::adapter::{Call, Message};
+use super::cluster::{Action, Cluster, SearchConfig, StateView, Visitor};
+use super::interner::StateSet;
 use super::node::{Input, Reaction};
-use super::places::States;
 
-/// What must be found somewhere, lest nothing was searched.
+/// A situation that every search must reach, to show that it did not pass vacuously.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sight {
+pub(crate) enum Goal {
     Victory,
-    /// One leads, all the others follow it.
-    Everybody,
+    /// All monitors are in quorum in the same epoch.
+    FullQuorum,
     /// FAIL-2: two monitors declare victory in one epoch.
     TwoVictories,
 }
 
-pub(crate) const SIGHTS: [Sight; 3] = [Sight::Victory, Sight::Everybody, Sight::TwoVictories];
+pub(crate) const GOALS: [Goal; 3] = [Goal::Victory, Goal::FullQuorum, Goal::TwoVictories];
 
-/// What a search found.
 #[derive(Debug)]
-pub(crate) struct Found {
+pub(crate) struct SearchResult {
     pub(crate) states: usize,
-    /// Transitions between them.
-    pub(crate) steps: u64,
-    /// The different states of single monitors, in words.
-    pub(crate) monitors: BTreeSet<String>,
-    /// A shortest way to each of [`SIGHTS`]; `None`: never seen. Of several it is the one in which messages are heard
-    /// as soon as may be, and timers wait.
-    pub(crate) sights: [Option<Vec<Told>>; SIGHTS.len()],
+    pub(crate) transitions: u64,
+    /// The distinct states of individual monitors, in `Debug` format.
+    pub(crate) monitor_states: BTreeSet<String>,
+    /// A shortest trace to each of [`GOALS`], or `None` if it is unreachable. [`Cluster::expand`] breaks ties.
+    pub(crate) traces: [Option<Vec<TraceStep>>; GOALS.len()],
     pub(crate) branches: Vec<Branch>,
 }
 
-/// Something that happened on the way.
 #[derive(Clone, Debug)]
-pub(crate) struct Told {
-    /// In words.
+pub(crate) struct TraceStep {
     pub(crate) line: String,
-    /// Who sent which messages to whom.
+    /// Sender, receiver and message.
     pub(crate) sent: Vec<(Rank, Rank, Message)>,
 }
 
-struct Walk {
-    states: States,
-    at: usize,
-    steps: u64,
-    /// The state from which each was seen first, and what happened there.
-    sights: [Option<(usize, Action)>; SIGHTS.len()],
-    broken: Option<(usize, Action, String)>,
+struct Explorer {
+    states: StateSet,
+    current: usize,
+    transitions: u64,
+    /// For each goal, the source state and action of the first transition that reached it.
+    reached_goals: [Option<(usize, Action)>; GOALS.len()],
+    violation: Option<(usize, Action, String)>,
 }
 
-impl Visit for Walk {
-    fn next(&mut self, state: &[u16], action: Action, reaction: &Reaction, look: &Look<'_>) {
-        self.steps += 1;
-        if let Some(broken) = &reaction.broken {
-            self.broken.get_or_insert((self.at, action, broken.clone()));
+impl Visitor for Explorer {
+    fn visit(&mut self, state: &[u16], action: Action, reaction: &Reaction, view: &StateView<'_>) {
+        self.transitions += 1;
+        if let Some(violation) = &reaction.violation {
+            self.violation.get_or_insert((self.current, action, violation.clone()));
         }
-        self.states.add(state, self.at);
-        if reaction.won.is_none() && !reaction.lost {
+        self.states.add(state, self.current);
+        if reaction.won_epoch.is_none() && !reaction.lost {
             return;
         }
-        for (place, sight) in SIGHTS.into_iter().enumerate() {
-            if self.sights[place].is_none() && seen(sight, state, action, reaction, look) {
-                self.sights[place] = Some((self.at, action));
+        for (index, goal) in GOALS.into_iter().enumerate() {
+            if self.reached_goals[index].is_none() && is_reached(goal, state, action, reaction, view) {
+                self.reached_goals[index] = Some((self.current, action));
             }
         }
     }
 }
 
-fn seen(sight: Sight, state: &[u16], action: Action, reaction: &Reaction, look: &Look<'_>) -> bool {
-    let count = look.nodes(state).count();
-    match sight {
-        Sight::Victory => reaction.won.is_some(),
-        Sight::Everybody => {
-            let epoch = look.nodes(state).next().map(|node| node.brain.epoch());
-            look.nodes(state).all(|node| Some(node.brain.epoch()) == epoch && node.quorum.len() == count)
+fn is_reached(goal: Goal, state: &[u16], action: Action, reaction: &Reaction, view: &StateView<'_>) -> bool {
+    let count = view.nodes(state).count();
+    match goal {
+        Goal::Victory => reaction.won_epoch.is_some(),
+        Goal::FullQuorum => {
+            let epoch = view.nodes(state).next().map(|node| node.elector.epoch());
+            view.nodes(state).all(|node| Some(node.elector.epoch()) == epoch && node.quorum.len() == count)
         }
-        Sight::TwoVictories => {
-            reaction.won.is_some_and(|epoch| look.nodes(state).any(|node| node.me != action.mon && node.won == epoch))
-        }
+        Goal::TwoVictories => reaction
+            .won_epoch
+            .is_some_and(|epoch| view.nodes(state).any(|node| node.me != action.mon && node.won_epoch == epoch)),
     }
 }
 
 /// Searches all states that can be reached.
 ///
 /// # Panics
-/// With the shortest way to it, when a property does not hold in one of them.
-pub(crate) fn search(plan: Plan) -> Found {
-    let mut cluster = Cluster::new(plan);
-    let mut walk =
-        Walk { states: States::new(cluster.width()), at: 0, steps: 0, sights: [None; SIGHTS.len()], broken: None };
-    let first = cluster.first();
-    walk.states.add(&first, 0);
-    while walk.at < walk.states.len() && walk.broken.is_none() {
-        let state = walk.states.get(walk.at).to_vec();
-        cluster.expand(&state, &mut walk);
-        walk.at += 1;
+/// If a property is violated. The message contains the shortest trace.
+pub(crate) fn search(config: SearchConfig) -> SearchResult {
+    let mut cluster = Cluster::new(config);
+    let mut explorer = Explorer {
+        states: StateSet::new(cluster.width()),
+        current: 0,
+        transitions: 0,
+        reached_goals: [None; GOALS.len()],
+        violation: None,
+    };
+    let initial = cluster.initial_state();
+    explorer.states.add(&initial, 0);
+    while explorer.current < explorer.states.len() && explorer.violation.is_none() {
+        let state = explorer.states.get(explorer.current).to_vec();
+        cluster.expand(&state, &mut explorer);
+        explorer.current += 1;
     }
-    if let Some((at, action, broken)) = walk.broken.take() {
-        let way = way_to(&mut cluster, &walk.states, at, action);
-        let lines: Vec<_> = way.into_iter().map(|told| told.line).collect();
-        panic!("{broken} does not hold:\n{}", lines.join("\n"));
+    if let Some((index, action, violation)) = explorer.violation.take() {
+        let trace = trace_to(&mut cluster, &explorer.states, index, action);
+        let lines: Vec<_> = trace.into_iter().map(|step| step.line).collect();
+        panic!("{violation} does not hold:\n{}", lines.join("\n"));
     }
-    let mut met = BTreeSet::new();
-    for at in 0..walk.states.len() {
-        met.extend(cluster.monitors(walk.states.get(at)).iter().copied());
+    let mut node_ids = BTreeSet::new();
+    for index in 0..explorer.states.len() {
+        node_ids.extend(cluster.node_ids(explorer.states.get(index)).iter().copied());
     }
-    let sights = walk.sights.map(|sight| sight.map(|(at, action)| way_to(&mut cluster, &walk.states, at, action)));
-    Found {
-        states: walk.states.len(),
-        steps: walk.steps,
-        monitors: met.into_iter().map(|place| cluster.describe(place)).collect(),
-        sights,
+    let traces = explorer
+        .reached_goals
+        .map(|goal| goal.map(|(index, action)| trace_to(&mut cluster, &explorer.states, index, action)));
+    SearchResult {
+        states: explorer.states.len(),
+        transitions: explorer.transitions,
+        monitor_states: node_ids.into_iter().map(|id| cluster.describe_node(id)).collect(),
+        traces,
         branches: cluster.branches(),
     }
 }
 
-/// Looks for the action that leads to one state.
-struct Retrace<'a> {
-    wanted: &'a [u16],
-    told: Option<Told>,
+/// Finds the step that leads to `target`.
+struct StepToState<'a> {
+    target: &'a [u16],
+    step: Option<TraceStep>,
 }
 
-impl Visit for Retrace<'_> {
-    fn next(&mut self, state: &[u16], action: Action, reaction: &Reaction, _look: &Look<'_>) {
-        if self.told.is_none() && state == self.wanted {
-            self.told = Some(tell(action, reaction));
+impl Visitor for StepToState<'_> {
+    fn visit(&mut self, state: &[u16], action: Action, reaction: &Reaction, _view: &StateView<'_>) {
+        if self.step.is_none() && state == self.target {
+            self.step = Some(describe_step(action, reaction));
         }
     }
 }
 
-/// Looks for what an action brought.
-struct Last {
+/// Finds the step that performs `action`.
+struct StepForAction {
     action: Action,
-    told: Option<Told>,
+    step: Option<TraceStep>,
 }
 
-impl Visit for Last {
-    fn next(&mut self, _state: &[u16], action: Action, reaction: &Reaction, _look: &Look<'_>) {
+impl Visitor for StepForAction {
+    fn visit(&mut self, _state: &[u16], action: Action, reaction: &Reaction, _view: &StateView<'_>) {
         if (action.mon, action.input) == (self.action.mon, self.action.input) {
-            self.told.get_or_insert_with(|| tell(action, reaction));
+            self.step.get_or_insert_with(|| describe_step(action, reaction));
         }
     }
 }
 
-/// One line for each action on the way to a state, and one for the action after it.
-fn way_to(cluster: &mut Cluster, states: &States, at: usize, action: Action) -> Vec<Told> {
-    let mut last = Last { action, told: None };
-    cluster.expand(states.get(at), &mut last);
-    let mut way: Vec<Told> = last.told.into_iter().collect();
-    let mut at = at;
-    while at != 0 {
-        let from = states.reached_from(at);
-        let mut retrace = Retrace { wanted: states.get(at), told: None };
-        cluster.expand(states.get(from), &mut retrace);
-        way.extend(retrace.told);
-        at = from;
+/// Returns the steps from the initial state to the state at `index`, followed by `action`.
+fn trace_to(cluster: &mut Cluster, states: &StateSet, index: usize, action: Action) -> Vec<TraceStep> {
+    let mut last = StepForAction { action, step: None };
+    cluster.expand(states.get(index), &mut last);
+    let mut trace: Vec<TraceStep> = last.step.into_iter().collect();
+    let mut index = index;
+    while index != 0 {
+        let from = states.parent(index);
+        let mut finder = StepToState { target: states.get(index), step: None };
+        cluster.expand(states.get(from), &mut finder);
+        trace.extend(finder.step);
+        index = from;
     }
-    way.reverse();
-    way
+    trace.reverse();
+    trace
 }
 
-/// An action in a line.
-fn tell(action: Action, reaction: &Reaction) -> Told {
+fn describe_step(action: Action, reaction: &Reaction) -> TraceStep {
     let mon = |rank: u8| format!("mon.{}", char::from(b'a' + rank));
-    let word = |message: Message| match message {
+    let format_message = |message: Message| match message {
         Message::Propose(epoch) => format!("PROPOSE {epoch}"),
         Message::Ack(epoch) => format!("ACK {epoch}"),
         Message::Victory(epoch, quorum) => format!("VICTORY {epoch} {{{quorum}}}"),
@@ -178,14 +179,14 @@ fn tell(action: Action, reaction: &Reaction) -> Told {
         Input::Restart => write!(line, " restarts"),
         Input::Call(Call::Start) => write!(line, " starts"),
         Input::Call(Call::Timer) => write!(line, " timer"),
-        Input::Call(Call::Hear(from, message)) => {
-            write!(line, " hears {} from {}", word(message), mon(from.0))
+        Input::Call(Call::Receive(from, message)) => {
+            write!(line, " hears {} from {}", format_message(message), mon(from.0))
         }
     };
     for (index, (to, message)) in reaction.sent.iter().enumerate() {
         let sep = if index == 0 { ':' } else { ',' };
-        let _infallible = write!(line, "{sep} {} to {}", word(*message), mon(to.0));
+        let _infallible = write!(line, "{sep} {} to {}", format_message(*message), mon(to.0));
     }
     let sent = reaction.sent.iter();
-    Told { line, sent: sent.map(|(to, message)| (action.mon, *to, *message)).collect() }
+    TraceStep { line, sent: sent.map(|(to, message)| (action.mon, *to, *message)).collect() }
 }

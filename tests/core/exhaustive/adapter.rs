@@ -1,4 +1,4 @@
-//! An elector of either edition in the thinnest surroundings: what reaches it, and what it asks for.
+//! A minimal common interface to the luminous and modern electors.
 
 use std::sync::Arc;
 
@@ -11,9 +11,9 @@ use monscope_core::mon::monmap::{Addr, Member, MonMap, Name, Rules as MapRules};
 use monscope_core::mon::tracker::{ConnectionTracker, Real};
 use monscope_core::mon::{Branch, Kind, Rank, RankSet, Span};
 
-const ALL: Features = Features { con: 1, mon: 1 };
+const ALL_FEATURES: Features = Features { con: 1, mon: 1 };
 
-/// An election message, as small as it can be.
+/// An election message, reduced to the fields that the model needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Message {
     Propose(u32),
@@ -37,19 +37,19 @@ impl Message {
     }
 }
 
-/// What is called.
+/// An entry point of the elector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Call {
     /// The monitor's START-ELECTION.
     Start,
     /// The election timer fires.
     Timer,
-    Hear(Rank, Message),
+    Receive(Rank, Message),
 }
 
-/// What an elector asks of its monitor, as far as anything here listens.
+/// A request from an elector to its monitor. Effects that the model ignores are omitted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Asked {
+pub(crate) enum Request {
     /// JOIN-ELECTION or START-ELECTION: the quorum is forgotten.
     Elect,
     /// BOOTSTRAP
@@ -60,28 +60,28 @@ pub(crate) enum Asked {
     Abort(Branch),
 }
 
-/// Which code runs, and what it takes as given.
+/// The edition, strategy and cluster settings, which are constant during a search.
 #[derive(Clone, Debug)]
 pub(crate) struct Rules {
-    /// `None`: luminous.
+    /// `None` selects the luminous edition.
     pub(crate) strategy: Option<Strategy>,
     pub(crate) monitors: usize,
     pub(crate) disallowed: RankSet,
     map: Arc<MonMap>,
-    /// What each rank knows of the links; it never changes.
+    /// The connection scores, by rank.
     trackers: Vec<ConnectionTracker>,
 }
 
 impl Rules {
-    /// `dead`: pairs of ranks whose link the scores call dead. (Messages go through all the same.)
-    pub(crate) fn new(strategy: Option<Strategy>, monitors: usize, disallowed: &[u8], dead: &[(u8, u8)]) -> Self {
+    /// `dead_links` only affects the scores; those links still deliver messages.
+    pub(crate) fn new(strategy: Option<Strategy>, monitors: usize, disallowed: &[u8], dead_links: &[(u8, u8)]) -> Self {
         let ranks = || (0..).take(monitors);
         let members = ranks().map(|rank| Member::new(Name(rank), Addr(rank)));
         let own = ranks().map(|rank| {
             let mut tracker = ConnectionTracker::new(Some(Rank(rank)), Real::of(5.0), 5);
             for peer in ranks().filter(|peer| *peer != rank) {
-                // When scores are to be stored is of no interest.
-                let _store = if dead.contains(&(rank, peer)) || dead.contains(&(peer, rank)) {
+                // The model does not persist scores.
+                let _store = if dead_links.contains(&(rank, peer)) || dead_links.contains(&(peer, rank)) {
                     tracker.report_dead(Some(Rank(peer)), Real::ONE)
                 } else {
                     tracker.report_live(Some(Rank(peer)), Real::ONE)
@@ -106,8 +106,8 @@ impl Rules {
         }
     }
 
-    /// Whose leadership a monitor prefers; the least is the best.
-    pub(crate) fn order(&self, rank: Rank) -> (bool, i64, Rank) {
+    /// Orders candidates: the smallest key is the preferred leader.
+    pub(crate) fn preference_key(&self, rank: Rank) -> (bool, i64, Rank) {
         let score = match self.strategy {
             Some(Strategy::Connectivity) => self.trackers[0].total(Some(rank)).0.billionths(),
             _ => 0,
@@ -116,24 +116,23 @@ impl Rules {
     }
 }
 
-/// What an elector sees of its monitor.
+/// The monitor state that an elector reads.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Sight {
+pub(crate) struct MonitorView {
     pub(crate) me: Rank,
     pub(crate) quorum: RankSet,
     pub(crate) joined: bool,
 }
 
-/// An elector.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Brain {
+pub(crate) enum ElectorAdapter {
     Luminous(Elector),
-    /// With its owner's timer.
+    /// The flag records whether the election timer is armed.
     Modern(Box<ElectionLogic>, bool),
 }
 
-impl Brain {
-    /// That of a process that just started over this stored epoch.
+impl ElectorAdapter {
+    /// Creates the elector of a process that has just started.
     pub(crate) fn new(rules: &Rules, me: Rank, stored_epoch: u32) -> Self {
         let Some(strategy) = rules.strategy else {
             return Self::Luminous(Elector::new(stored_epoch));
@@ -144,10 +143,10 @@ impl Brain {
         Self::Modern(Box::new(logic), false)
     }
 
-    /// The same, settled behind this leader.
+    /// Creates an elector whose last election was won by `leader`.
     pub(crate) fn settled(rules: &Rules, me: Rank, epoch: u32, leader: Rank) -> Self {
-        let mut brain = Self::new(rules, me, epoch);
-        match &mut brain {
+        let mut adapter = Self::new(rules, me, epoch);
+        match &mut adapter {
             Self::Luminous(elector) => elector.epoch = epoch,
             Self::Modern(logic, _) => {
                 logic.epoch = epoch;
@@ -156,7 +155,7 @@ impl Brain {
                 logic.stable_tracker = Some(logic.peer_tracker.clone());
             }
         }
-        brain
+        adapter
     }
 
     pub(crate) fn epoch(&self) -> u32 {
@@ -173,14 +172,14 @@ impl Brain {
         }
     }
 
-    pub(crate) fn timer(&self) -> bool {
+    pub(crate) fn is_timer_armed(&self) -> bool {
         match self {
             Self::Luminous(elector) => elector.timer_armed,
-            Self::Modern(_, timer) => *timer,
+            Self::Modern(_, timer_armed) => *timer_armed,
         }
     }
 
-    pub(crate) fn candidate(&self) -> bool {
+    pub(crate) fn is_candidate(&self) -> bool {
         match self {
             Self::Luminous(elector) => elector.electing_me,
             Self::Modern(logic, _) => logic.electing_me,
@@ -201,25 +200,25 @@ impl Brain {
         }
     }
 
-    pub(crate) fn call(&mut self, rules: &Rules, sight: Sight, call: Call, path: &mut Path) -> Vec<Asked> {
+    pub(crate) fn call(&mut self, rules: &Rules, monitor: MonitorView, call: Call, path: &mut Path) -> Vec<Request> {
         match self {
             Self::Luminous(elector) => {
-                let asked = call_luminous(elector, rules, sight, call, path);
-                // In which order the acks came decides nothing.
+                let requests = call_luminous(elector, rules, monitor, call, path);
+                // The order of acks has no effect, so sorting merges equivalent states.
                 elector.acked_me.sort_by_key(|(rank, _)| *rank);
-                asked
+                requests
             }
-            Self::Modern(logic, timer) => {
-                let asked = call_modern(logic, timer, rules, sight, call, path);
-                forget_versions(logic, &rules.trackers[sight.me.index()]);
-                asked
+            Self::Modern(logic, timer_armed) => {
+                let requests = call_modern(logic, timer_armed, rules, monitor, call, path);
+                normalize_trackers(logic, &rules.trackers[monitor.me.index()]);
+                requests
             }
         }
     }
 }
 
-/// Scores never change here, so all trackers of a monitor add up to the same, whatever epoch stands in them.
-fn forget_versions(logic: &mut ElectionLogic, tracker: &ConnectionTracker) {
+/// Merges equivalent states: scores are constant here, so a monitor's trackers differ only in epoch and version.
+fn normalize_trackers(logic: &mut ElectionLogic, tracker: &ConnectionTracker) {
     logic.peer_tracker = tracker.clone();
     logic.store.scores = None;
     for kept in [&mut logic.stable_tracker, &mut logic.leader_tracker] {
@@ -227,14 +226,20 @@ fn forget_versions(logic: &mut ElectionLogic, tracker: &ConnectionTracker) {
     }
 }
 
-fn call_luminous(elector: &mut Elector, rules: &Rules, sight: Sight, call: Call, path: &mut Path) -> Vec<Asked> {
+fn call_luminous(
+    elector: &mut Elector,
+    rules: &Rules,
+    monitor: MonitorView,
+    call: Call,
+    path: &mut Path,
+) -> Vec<Request> {
     let view = elector::Surroundings {
-        me: sight.me,
+        me: monitor.me,
         monmap: &rules.map,
-        quorum: sight.quorum,
-        has_ever_joined: sight.joined,
-        supported: ALL,
-        required: ALL,
+        quorum: monitor.quorum,
+        has_ever_joined: monitor.joined,
+        supported: ALL_FEATURES,
+        required: ALL_FEATURES,
         election_timeout: Span::from_secs(5),
         watch: Watch::default(),
     };
@@ -243,31 +248,33 @@ fn call_luminous(elector: &mut Elector, rules: &Rules, sight: Sight, call: Call,
     match call {
         Call::Start => elector.start(&view, &mut out),
         Call::Timer => elector.expire(&view, &mut out),
-        Call::Hear(from, message) => {
+        Call::Receive(from, message) => {
             let op = match message {
                 Message::Propose(_) => ElectionOp::Propose,
                 Message::Ack(_) => ElectionOp::Ack,
-                Message::Victory(_, quorum) => ElectionOp::Victory { quorum, quorum_features: ALL.con, commands: true },
+                Message::Victory(_, quorum) => {
+                    ElectionOp::Victory { quorum, quorum_features: ALL_FEATURES.con, commands: true }
+                }
             };
             let election = Election {
                 op,
                 epoch: message.epoch(),
-                mon_features: ALL.mon,
+                mon_features: ALL_FEATURES.mon,
                 monmap: Arc::clone(&rules.map),
                 scoring: None,
             };
-            let arrival = Arrival { from, addr: Addr(from.0), con_features: ALL.con, election: &election };
+            let arrival = Arrival { from, addr: Addr(from.0), con_features: ALL_FEATURES.con, election: &election };
             elector.dispatch(&view, &arrival, &mut out);
         }
     }
-    effects.into_iter().filter_map(asked_by_luminous).collect()
+    effects.into_iter().filter_map(translate_luminous_effect).collect()
 }
 
-fn asked_by_luminous(effect: elector::ElectorEffect) -> Option<Asked> {
+fn translate_luminous_effect(effect: elector::ElectorEffect) -> Option<Request> {
     use elector::ElectorEffect;
     Some(match effect {
-        ElectorEffect::JoinElection | ElectorEffect::StartElection => Asked::Elect,
-        ElectorEffect::Bootstrap => Asked::Probe,
+        ElectorEffect::JoinElection | ElectorEffect::StartElection => Request::Elect,
+        ElectorEffect::Bootstrap => Request::Probe,
         ElectorEffect::Send { to, election } => {
             let message = match election.op {
                 ElectionOp::Propose => Message::Propose(election.epoch),
@@ -275,28 +282,28 @@ fn asked_by_luminous(effect: elector::ElectorEffect) -> Option<Asked> {
                 ElectionOp::Victory { quorum, .. } => Message::Victory(election.epoch, quorum),
                 ElectionOp::Nak { .. } => return None,
             };
-            Asked::Send(to, message)
+            Request::Send(to, message)
         }
-        ElectorEffect::Win { epoch, quorum, .. } => Asked::Win(epoch, quorum),
-        ElectorEffect::Lose { epoch, leader, quorum, .. } => Asked::Lose(epoch, leader, quorum),
-        ElectorEffect::Abort(branch) => Asked::Abort(branch),
+        ElectorEffect::Win { epoch, quorum, .. } => Request::Win(epoch, quorum),
+        ElectorEffect::Lose { epoch, leader, quorum, .. } => Request::Lose(epoch, leader, quorum),
+        ElectorEffect::Abort(branch) => Request::Abort(branch),
         _ => return None,
     })
 }
 
 fn call_modern(
     logic: &mut ElectionLogic,
-    timer: &mut bool,
+    timer_armed: &mut bool,
     rules: &Rules,
-    sight: Sight,
+    monitor: MonitorView,
     call: Call,
     path: &mut Path,
-) -> Vec<Asked> {
+) -> Vec<Request> {
     let view = modern::LogicView {
-        me: sight.me,
+        me: monitor.me,
         monitors: rules.monitors,
-        quorum: sight.quorum,
-        ever_participated: sight.joined,
+        quorum: monitor.quorum,
+        ever_participated: monitor.joined,
         disallowed: rules.disallowed,
         tiebreaker: None,
         marked_down: RankSet::EMPTY,
@@ -307,55 +314,61 @@ fn call_modern(
     match call {
         Call::Start => logic.start(&view, &mut out),
         Call::Timer => {
-            *timer = false;
+            *timer_armed = false;
             logic.end_election_period(&view, &mut out);
         }
-        Call::Hear(from, Message::Propose(epoch)) => {
+        Call::Receive(from, Message::Propose(epoch)) => {
             let scores = (logic.strategy == Strategy::Connectivity).then_some(&rules.trackers[from.index()]);
             logic.receive_propose(&view, from, epoch, scores, &mut out);
         }
-        // The owner's epoch filter.
-        Call::Hear(_, message) if message.epoch() < logic.epoch => {}
-        Call::Hear(from, Message::Ack(epoch)) => logic.receive_ack(&view, from, epoch, &mut out),
-        Call::Hear(from, Message::Victory(epoch, quorum)) => {
+        // In a real monitor, the owner of `ElectionLogic` drops these stale messages.
+        Call::Receive(_, message) if message.epoch() < logic.epoch => {}
+        Call::Receive(from, Message::Ack(epoch)) => logic.receive_ack(&view, from, epoch, &mut out),
+        Call::Receive(from, Message::Victory(epoch, quorum)) => {
             if logic.receive_victory_claim(&view, from, epoch, &mut out) {
-                accepted = Some(Asked::Lose(epoch, from, quorum));
+                accepted = Some(Request::Lose(epoch, from, quorum));
             }
         }
     }
-    let mut asked = Vec::new();
+    let mut requests = Vec::new();
     for effect in &effects {
-        ask_modern(effect, timer, sight.me, rules.monitors, &mut asked);
+        translate_modern_effect(effect, timer_armed, monitor.me, rules.monitors, &mut requests);
     }
     if let Some(lose) = accepted {
-        *timer = false;
-        asked.push(lose);
+        *timer_armed = false;
+        requests.push(lose);
     }
-    asked
+    requests
 }
 
-fn ask_modern(effect: &modern::LogicEffect, timer: &mut bool, me: Rank, monitors: usize, asked: &mut Vec<Asked>) {
+fn translate_modern_effect(
+    effect: &modern::LogicEffect,
+    timer_armed: &mut bool,
+    me: Rank,
+    monitors: usize,
+    requests: &mut Vec<Request>,
+) {
     use modern::LogicEffect;
     let others = |set: RankSet| set.iter().filter(move |rank| *rank != me);
     match effect {
-        LogicEffect::NotifyBumpEpoch | LogicEffect::TriggerNewElection => asked.push(Asked::Elect),
-        LogicEffect::ResetElection => asked.push(Asked::Probe),
+        LogicEffect::NotifyBumpEpoch | LogicEffect::TriggerNewElection => requests.push(Request::Elect),
+        LogicEffect::ResetElection => requests.push(Request::Probe),
         LogicEffect::ProposeToPeers { epoch, .. } => {
-            let propose = |to| Asked::Send(to, Message::Propose(*epoch));
-            asked.extend(others(RankSet::below(monitors)).map(propose));
+            let propose = |to| Request::Send(to, Message::Propose(*epoch));
+            requests.extend(others(RankSet::below(monitors)).map(propose));
         }
-        LogicEffect::Start => *timer = true,
+        LogicEffect::Start => *timer_armed = true,
         LogicEffect::DeferTo { to, epoch } => {
-            *timer = true;
-            asked.push(Asked::Send(*to, Message::Ack(*epoch)));
+            *timer_armed = true;
+            requests.push(Request::Send(*to, Message::Ack(*epoch)));
         }
         LogicEffect::MessageVictory { epoch, quorum } => {
-            *timer = false;
-            let claim = |to| Asked::Send(to, Message::Victory(*epoch, *quorum));
-            asked.extend(others(*quorum).map(claim));
-            asked.push(Asked::Win(*epoch, *quorum));
+            *timer_armed = false;
+            let claim = |to| Request::Send(to, Message::Victory(*epoch, *quorum));
+            requests.extend(others(*quorum).map(claim));
+            requests.push(Request::Win(*epoch, *quorum));
         }
-        LogicEffect::Abort(branch) => asked.push(Asked::Abort(*branch)),
+        LogicEffect::Abort(branch) => requests.push(Request::Abort(*branch)),
         LogicEffect::PersistEpoch(_) | LogicEffect::ValidateStore => {}
     }
 }
