@@ -23,12 +23,12 @@ fn scenarios(name: &str) -> Vec<Value> {
 fn calls_of_luminous(bencher: Bencher<'_, '_>) {
     let scripts: Vec<_> = scenarios("luminous.jsonl.gz").iter().map(luminous::Script::read).collect();
     let calls: usize = scripts.iter().map(|script| script.calls.len()).sum();
-    let mut seen = luminous::Seen::default();
+    let mut output = luminous::CallOutput::default();
     bencher.counter(ItemsCount::new(calls)).bench_local(|| {
         for script in &scripts {
             let mut nodes = script.nodes.clone();
             for call in &script.calls {
-                seen.run(&mut nodes[call.node], script, call);
+                output.run(&mut nodes[call.node], script, call);
             }
         }
     });
@@ -38,12 +38,12 @@ fn calls_of_luminous(bencher: Bencher<'_, '_>) {
 fn calls_of_modern(bencher: Bencher<'_, '_>, strategy: &str) {
     let scripts: Vec<_> = scenarios(&format!("modern-{strategy}.jsonl.gz")).iter().map(modern::Script::read).collect();
     let calls: usize = scripts.iter().map(|script| script.calls.len()).sum();
-    let mut seen = modern::Seen::default();
+    let mut output = modern::CallOutput::default();
     bencher.counter(ItemsCount::new(calls)).bench_local(|| {
         for script in &scripts {
             let mut nodes = script.nodes.clone();
             for (view, call) in &script.calls {
-                seen.run(&mut nodes[view.me.index()], view, call);
+                output.run(&mut nodes[view.me.index()], view, call);
             }
         }
     });

@@ -14,8 +14,8 @@ use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
 use monscope_core::mon::Branch;
-use monscope_test_support::branches::ledger::{self, Row};
-use monscope_test_support::branches::sources::{self, Way};
+use monscope_test_support::branches::report::{self, Row};
+use monscope_test_support::branches::sources::{self, SourceKind};
 
 /// How the list is printed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -49,8 +49,8 @@ fn main() -> ExitCode {
             return ExitCode::FAILURE;
         }
     };
-    let rows = ledger::rows(&sources);
-    let complaints = ledger::complaints(&rows);
+    let rows = report::rows(&sources);
+    let problems = report::find_problems(&rows);
     if !wanted.is_empty() && form == Form::Counts {
         form = Form::Names;
     }
@@ -63,10 +63,10 @@ fn main() -> ExitCode {
         }
         _ => {}
     }
-    for complaint in &complaints {
-        eprintln!("{complaint}");
+    for problem in &problems {
+        eprintln!("{problem}");
     }
-    if complaints.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    if problems.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 fn print<'a>(rows: impl Iterator<Item = &'a Row<'a>>, form: Form, tests: usize) -> io::Result<()> {
@@ -103,11 +103,11 @@ fn print<'a>(rows: impl Iterator<Item = &'a Row<'a>>, form: Form, tests: usize) 
 
 /// How many tests of each kind take it; or why none but crafted ones do.
 fn taken_by(row: &Row<'_>) -> String {
-    let count = |way: Way| row.taken_by.get(&way).map_or(0, Vec::len);
-    let counts: Vec<String> = Way::ALL
+    let count = |kind: SourceKind| row.taken_by.get(&kind).map_or(0, Vec::len);
+    let counts: Vec<String> = SourceKind::ALL
         .into_iter()
-        .filter(|way| count(*way) > 0)
-        .map(|way| format!("{} {}", way.name(), count(way)))
+        .filter(|kind| count(*kind) > 0)
+        .map(|kind| format!("{} {}", kind.name(), count(kind)))
         .collect();
     let counts = counts.join(", ");
     match row.crafted {
@@ -117,9 +117,9 @@ fn taken_by(row: &Row<'_>) -> String {
 }
 
 fn names(row: &Row<'_>, out: &mut impl Write) -> io::Result<()> {
-    for (way, names) in &row.taken_by {
+    for (kind, names) in &row.taken_by {
         for name in names {
-            writeln!(out, "  {:28}{} {name}", "", way.name())?;
+            writeln!(out, "  {:28}{} {name}", "", kind.name())?;
         }
     }
     Ok(())

@@ -1,14 +1,14 @@
-//! Every branch of the monitor is in the table, has a sentence, and is taken by a test; `cargo run --release
-//! --example branches` prints the list.
+//! Checks that every branch of the monitor is in the specification, has a description, and is taken by a test. `cargo
+//! run --release --example branches` prints the list.
 //!
-//! What is wrong is told line by line, and the last line says how many branches and complaints there are.
+//! Prints one line per problem, then a summary.
 
 use std::collections::BTreeSet;
 use std::process::ExitCode;
 
 use monscope_core::mon::Branch;
-use monscope_test_support::branches::ledger;
-use monscope_test_support::branches::sources::{self, Way};
+use monscope_test_support::branches::report;
+use monscope_test_support::branches::sources::{self, SourceKind};
 
 fn main() -> ExitCode {
     let sources = match sources::all() {
@@ -18,22 +18,22 @@ fn main() -> ExitCode {
             return ExitCode::FAILURE;
         }
     };
-    let rows = ledger::rows(&sources);
-    let complaints = ledger::complaints(&rows);
-    for way in Way::ALL {
-        let tests = sources.iter().filter(|source| source.way == way);
+    let rows = report::rows(&sources);
+    let problems = report::find_problems(&rows);
+    for kind in SourceKind::ALL {
+        let tests = sources.iter().filter(|source| source.kind == kind);
         let taken: BTreeSet<Branch> = tests.clone().flat_map(|t| t.taken.clone()).collect();
-        println!("{} of {}: {} branches", tests.count(), way.name(), taken.len());
+        println!("{} of {}: {} branches", tests.count(), kind.name(), taken.len());
     }
-    for complaint in &complaints {
-        println!("{complaint}");
+    for problem in &problems {
+        println!("{problem}");
     }
     let crafted = rows.iter().filter(|row| row.crafted.is_some()).count();
     println!(
         "branches: {}, taken by {} tests, {crafted} of them by crafted input only; {} complaints",
         rows.len(),
         sources.len(),
-        complaints.len()
+        problems.len()
     );
-    if complaints.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    if problems.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }

@@ -117,7 +117,7 @@ fn report(compared: &compare::Compared, quiet: bool) -> usize {
     }
     println!(
         "{} simulated runs; {} more did not begin as the real one; {} properties broken",
-        compared.simulated, compared.off, compared.violations
+        compared.simulated, compared.rejected_seeds, compared.violations
     );
     println!(
         "field: {} runs, {} rows, {with_reason} rows with a reason, {unexplained} unexplained",

@@ -1,9 +1,9 @@
-//! Replays recordings of Ceph's own election code against the code here: 0 mismatches.
+//! Replays recordings of Ceph's own election code against monscope, and fails on any mismatch.
 //!
-//! `CONFORMANCE_DIR=<folder>` replays every recording (`*.jsonl`, `*.jsonl.gz`) of that folder instead of the ones in
-//! `tests/conformance/`. The last line is `conformance: S scenarios, C calls, M mismatches`. A test of the rounds
-//! counts as a scenario, each of its operations and of its time steps as a call. A file of another kind and a line that
-//! isn't what it should be are told as errors, and fail.
+//! `CONFORMANCE_DIR=<folder>` replays that folder's recordings (`*.jsonl`, `*.jsonl.gz`) instead of those in
+//! `tests/conformance/`. The last line is `conformance: S scenarios, C calls, M mismatches`. In a rounds recording,
+//! each test counts as a scenario, and each operation or time step as a call. An unknown kind of file or a malformed
+//! line is an error, and fails the run.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -13,23 +13,22 @@ use monscope_test_support::conformance::{self, tally::Tally};
 mod mutant;
 
 fn main() -> ExitCode {
-    let named = std::env::var_os("CONFORMANCE_DIR").map(PathBuf::from);
-    let ours = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/conformance");
+    let custom_dir = std::env::var_os("CONFORMANCE_DIR").map(PathBuf::from);
+    let bundled_dir = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/conformance");
     let mut tally = Tally::default();
-    match conformance::recordings(named.as_ref().unwrap_or(&ours)) {
+    match conformance::recordings(custom_dir.as_ref().unwrap_or(&bundled_dir)) {
         Ok(files) => files.iter().for_each(|file| conformance::replay_file(file, &mut tally)),
-        Err(error) => tally.fault(&error),
+        Err(error) => tally.record_error(&error),
     }
-    // The recordings that come with the repository must be there and agree to the last bit, and a change of theirs must
-    // be noticed; a folder named by hand may hold anything.
-    let complete = named.is_some() || (tally.calls > 40_000 && tally.last_bits == 0);
-    let noticed = named.is_some() || mutant::all_are_noticed(&ours);
-    println!("reals: {} compared, {} agree but for the last bits", tally.reals, tally.last_bits);
-    if tally.faults > 0 {
-        println!("errors: {}, see above", tally.faults);
+    // Only the bundled recordings must also be complete, match bit for bit, and pass the mutation test.
+    let complete = custom_dir.is_some() || (tally.calls > 40_000 && tally.inexact_reals == 0);
+    let detected = custom_dir.is_some() || mutant::all_are_detected(&bundled_dir);
+    println!("reals: {} compared, {} agree but for the last bits", tally.reals, tally.inexact_reals);
+    if tally.errors > 0 {
+        println!("errors: {}, see above", tally.errors);
     }
     println!("conformance: {} scenarios, {} calls, {} mismatches", tally.scenarios, tally.calls, tally.mismatches);
-    if tally.mismatches == 0 && tally.faults == 0 && complete && noticed {
+    if tally.mismatches == 0 && tally.errors == 0 && complete && detected {
         ExitCode::SUCCESS
     } else {
         ExitCode::FAILURE

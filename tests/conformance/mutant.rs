@@ -1,4 +1,4 @@
-//! Does a replay notice anything? One place of every scenario is changed, and the change must be told, at its call.
+//! Mutation test of the replay: changes one value per scenario, and expects a mismatch at that call.
 
 use std::path::Path;
 
@@ -7,48 +7,52 @@ use serde_json::{Value, json};
 use monscope_test_support::conformance::tally::Tally;
 use monscope_test_support::conformance::{Kind, Recording, name_of, recordings, replay_scenario};
 
-/// Every change of every scenario is noticed, those of a folder's recordings.
-pub(crate) fn all_are_noticed(folder: &Path) -> bool {
-    let (mut changed, mut missed) = (0, 0);
+/// Whether the replay detects the mutation of every scenario in the folder.
+pub(crate) fn all_are_detected(folder: &Path) -> bool {
+    let (mut mutated, mut missed) = (0, 0);
     for file in recordings(folder).unwrap_or_default() {
         let Ok(recording) = Recording::open(&file) else {
             continue;
         };
         let kind = recording.kind();
         for (seed, mut scenario) in recording.flatten().enumerate() {
-            let Some((place, told)) = change(kind, &mut scenario, seed) else {
+            let Some((location, description)) = mutate(kind, &mut scenario, seed) else {
                 continue;
             };
-            changed += 1;
+            mutated += 1;
             let mut tally = Tally { quiet: true, ..Tally::default() };
             let replayed = replay_scenario("", kind, &scenario, &mut tally);
-            let first = tally.first.unwrap_or_default();
-            if replayed.is_err() || !first.contains(&place) {
+            let first_mismatch = tally.first_mismatch.unwrap_or_default();
+            if replayed.is_err() || !first_mismatch.contains(&location) {
                 missed += 1;
-                println!("{} line {}: {told} of{place} was changed, told was: {first}", name_of(&file), seed + 2);
+                println!(
+                    "{} line {}: {description} of{location} was changed, told was: {first_mismatch}",
+                    name_of(&file),
+                    seed + 2
+                );
             }
         }
     }
-    println!("changed recordings: {changed}, unnoticed: {missed}");
-    changed > 1_000 && missed == 0
+    println!("changed recordings: {mutated}, unnoticed: {missed}");
+    mutated > 1_000 && missed == 0
 }
 
-/// Changes one place; gives where, as the mismatch must tell it, and what.
-fn change(kind: Kind, scenario: &mut Value, seed: usize) -> Option<(String, &'static str)> {
+/// Changes one value. Returns the location that the mismatch must report, and a description of the value.
+fn mutate(kind: Kind, scenario: &mut Value, seed: usize) -> Option<(String, &'static str)> {
     if kind == Kind::Rounds {
-        return change_rounds(scenario, seed);
+        return mutate_rounds(scenario, seed);
     }
     let trackers = scenario["trackers"].as_array().map_or(0, Vec::len) as u64;
     let calls = scenario["calls"].as_array_mut()?;
     let index = seed * 7_919 % calls.len();
     let call = &mut calls[index];
-    let place = format!(" call {index}:");
+    let location = format!(" call {index}:");
     if call["assert"] == json!(true) {
         call["assert"] = json!(false);
         call["state"] = json!({});
-        return Some((place, "the assertion"));
+        return Some((location, "the assertion"));
     }
-    let told = match (seed % 4, call["returns"].as_bool()) {
+    let description = match (seed % 4, call["returns"].as_bool()) {
         (0, _) => {
             call["effects"].as_array_mut()?.push(json!({ "bootstrap": {} }));
             "an effect"
@@ -62,12 +66,12 @@ fn change(kind: Kind, scenario: &mut Value, seed: usize) -> Option<(String, &'st
             call["state"]["tracker"] = json!((index + 1) % trackers);
             "the tracker"
         }
-        _ => change_state(&mut call["state"], seed)?,
+        _ => mutate_state(&mut call["state"], seed)?,
     };
-    Some((place, told))
+    Some((location, description))
 }
 
-fn change_state(state: &mut Value, seed: usize) -> Option<&'static str> {
+fn mutate_state(state: &mut Value, seed: usize) -> Option<&'static str> {
     if let Some(epoch) = state["epoch"].as_u64().filter(|_| seed.is_multiple_of(3)) {
         state["epoch"] = json!(epoch + 1);
         return Some("the epoch");
@@ -76,22 +80,22 @@ fn change_state(state: &mut Value, seed: usize) -> Option<&'static str> {
         state["leader_acked"] = json!(acked + 1);
         return Some("the leader acked");
     }
-    let takes_part = state["participating"].as_bool()?;
-    state["participating"] = json!(!takes_part);
+    let participating = state["participating"].as_bool()?;
+    state["participating"] = json!(!participating);
     Some("whether it takes part")
 }
 
-fn change_rounds(test: &mut Value, seed: usize) -> Option<(String, &'static str)> {
+fn mutate_rounds(test: &mut Value, seed: usize) -> Option<(String, &'static str)> {
     let ops = test["ops"].as_array_mut()?;
-    let runs = |op: &Value| op["steps"].as_array().is_some_and(|steps| !steps.is_empty());
-    let (index, op) = (0..).zip(ops).find(|(_, op)| runs(op))?;
+    let has_steps = |op: &Value| op["steps"].as_array().is_some_and(|steps| !steps.is_empty());
+    let (index, op) = (0..).zip(ops).find(|(_, op)| has_steps(op))?;
     let steps = op["steps"].as_array_mut()?;
     let at = seed * 31 % steps.len();
     let step = &mut steps[at];
-    let place = format!(" op {index} step {}", step["t"]);
+    let location = format!(" op {index} step {}", step["t"]);
     let nodes = step["nodes"].as_array_mut()?;
     let node = seed % nodes.len();
     let epoch = nodes[node][1].as_u64()?;
     nodes[node][1] = json!(epoch + 1);
-    Some((place, "an epoch"))
+    Some((location, "an epoch"))
 }

@@ -3,7 +3,7 @@
 use monscope_core::mon::{Span, Time};
 use monscope_core::scenario::{Action, By, Scenario, Scripted};
 
-/// A cluster of `n` monitors that all boot at 0 s, with the pictures' latency of 20 to 60 ms.
+/// A cluster of `n` monitors that all boot at 0 s, with a latency of 20 to 60 ms.
 pub fn scenario(n: usize, seed: u64) -> Scenario {
     let mut scenario = Scenario { seed, ..Scenario::of(n) };
     scenario.network.latency = (Span::from_ms(20), Span::from_ms(60));

@@ -1,11 +1,10 @@
-//! Chance that is the same in every run.
+//! Reproducible random numbers.
 
-/// Numbers that look random and are the same in every run: SplitMix64.
+/// A seeded SplitMix64 generator.
 #[derive(Debug)]
 pub struct Dice(u64);
 
 impl Dice {
-    /// The numbers of this seed.
     pub const fn new(seed: u64) -> Self {
         Self(seed)
     }
@@ -18,17 +17,17 @@ impl Dice {
         z ^ (z >> 31)
     }
 
-    /// A number below `end`.
+    /// A number in `0..end`, or 0 if that range is empty.
     pub fn below(&mut self, end: u64) -> u64 {
         self.next() % end.max(1)
     }
 
-    /// One of these.
-    pub fn one<T: Copy>(&mut self, of: &[T]) -> T {
-        of[self.below(of.len() as u64) as usize]
+    /// Picks a random item.
+    pub fn one<T: Copy>(&mut self, items: &[T]) -> T {
+        items[self.below(items.len() as u64) as usize]
     }
 
-    /// Yes, once in `times`.
+    /// Returns true with probability `1 / times`.
     pub fn once_in(&mut self, times: u64) -> bool {
         self.below(times) == 0
     }

@@ -1,4 +1,4 @@
-//! Stories as scripts: a scenario, what to watch in it, and the transcript of what happened.
+//! Snapshot tests. A story is a scenario, a list of things to watch, and the expected transcript.
 //!
 //! ```text
 //! == A monitor joins by itself
@@ -9,10 +9,10 @@
 //!    …
 //! ```
 //!
-//! A story is played until the time behind `--`. Victories and exits are always in its transcript. The words
-//! after the time add every arrival of a message (`join`), other kinds of events (`write`), and the first time that a
-//! branch is taken; `f:` limits those behind it to one monitor. `UPDATE=1 cargo test --test core stories` writes the
-//! transcripts again: review them as a diff.
+//! A story runs until the time after `--`. Its transcript always lists victories and exits. The words after the time
+//! add every delivery of a message (`join`), other kinds of events (`write`), or the first time that a branch is taken.
+//! `f:` limits the words that follow it to one monitor. To regenerate the transcripts, run `UPDATE=1 cargo test --test
+//! core stories` and review the diff.
 
 use std::path::{Path, PathBuf};
 
@@ -21,18 +21,18 @@ use monscope_core::player::{Met, Player};
 use monscope_core::scenario::{self, Edition, Scenario};
 use monscope_core::sim::{Event, EventId, EventKind};
 
-/// So many victories in a row are told one by one.
-const WINS_MAX: usize = 5;
+/// Beyond this many consecutive victories, a transcript lists only the last one.
+const MAX_LISTED_WINS: usize = 5;
 
 pub struct Story {
-    /// Its file and its title.
+    /// `<file stem>: <title>`
     pub name: String,
     /// Everything before the transcript.
     script: String,
     transcript: String,
 }
 
-/// The files with stories, in order.
+/// The story files, sorted by name.
 pub fn files() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/stories");
     let entries = std::fs::read_dir(folder).expect("the folder with the stories");
@@ -51,29 +51,29 @@ pub fn read(file: &Path) -> Vec<Story> {
             stories.push(Story { name: format!("{file}: {title}"), script: String::new(), transcript: String::new() });
         }
         let story = stories.last_mut().expect("a title before all else");
-        let is_told = line.starts_with("   ");
-        let part = if is_told { &mut story.transcript } else { &mut story.script };
+        let is_transcript = line.starts_with("   ");
+        let part = if is_transcript { &mut story.transcript } else { &mut story.script };
         part.push_str(line);
         part.push('\n');
     }
     stories
 }
 
-/// What a story wants to have in its transcript.
+/// A request to include matching events in the transcript.
 struct Watch {
     mon: Option<MonId>,
-    what: What,
-    is_seen: bool,
+    target: Target,
+    has_matched: bool,
 }
 
 #[derive(Clone, Copy)]
-enum What {
+enum Target {
     Branch(Branch),
     Message(Kind),
     Event(EventKind),
 }
 
-impl What {
+impl Target {
     fn read(word: &str) -> Option<Self> {
         let message = || Kind::ALL.into_iter().find(|kind| kind.name() == word);
         let kinds = [EventKind::Boot, EventKind::Write, EventKind::Drop];
@@ -94,26 +94,28 @@ impl What {
 }
 
 impl Watch {
-    /// Which of these events it is about; of a branch the first one only.
+    /// Finds the first matching event. A branch matches only once per run.
     fn find(&mut self, player: &Player, events: &[Event]) -> Option<EventId> {
-        let is_its = |event: &&Event| self.mon.is_none() || self.mon == event.mon;
-        let mut events = events.iter().filter(is_its);
-        let event = match self.what {
-            What::Branch(_) if self.is_seen => None,
-            What::Branch(branch) if player.world().has_taken(branch, self.mon) => {
+        let matches_monitor = |event: &&Event| self.mon.is_none() || self.mon == event.mon;
+        let mut events = events.iter().filter(matches_monitor);
+        let event = match self.target {
+            Target::Branch(_) if self.has_matched => None,
+            Target::Branch(branch) if player.world().has_taken(branch, self.mon) => {
                 events.find(|event| event.kind.is_handled())
             }
-            What::Branch(_) => None,
-            What::Message(kind) => events.find(|event| event.kind == EventKind::Deliver && event.message == Some(kind)),
-            What::Event(kind) => events.find(|event| event.kind == kind),
+            Target::Branch(_) => None,
+            Target::Message(kind) => {
+                events.find(|event| event.kind == EventKind::Deliver && event.message == Some(kind))
+            }
+            Target::Event(kind) => events.find(|event| event.kind == kind),
         };
-        self.is_seen |= event.is_some();
+        self.has_matched |= event.is_some();
         event.map(|event| event.id)
     }
 }
 
 impl Story {
-    /// The scenario, and the words behind `--`.
+    /// The scenario, and the words after `--`.
     fn parts(&self) -> (Scenario, Vec<&str>) {
         let (scenario, words) = self.script.split_once("\n-- ").expect("a line with `--`");
         let (_, document) = scenario.split_once('\n').expect("a scenario");
@@ -121,20 +123,20 @@ impl Story {
         (scenario, words.split_whitespace().collect())
     }
 
-    /// Plays it, and shows the events of each step. Whatever the transcript says, no property may be violated, no
-    /// assertion of Ceph's fail, and what the scenario expects has to be met.
-    pub fn play(&self, mut look: impl FnMut(&Player, &[Event])) -> Player {
+    /// Runs the story and passes each step's events to `on_step`. Panics on a property violation, a failed Ceph
+    /// assertion or an unmet expectation, so that regenerating the transcript cannot hide them.
+    pub fn play(&self, mut on_step: impl FnMut(&Player, &[Event])) -> Player {
         let (scenario, words) = self.parts();
-        let probe = format!("monitors 1\nat {} boot", words[0]);
-        let until = scenario::read(&probe).expect("a time behind `--`").script[0].at;
+        let time_document = format!("monitors 1\nat {} boot", words[0]);
+        let until = scenario::read(&time_document).expect("a time behind `--`").script[0].at;
         let mut player = Player::new(scenario);
         while player.next_at().is_some_and(|at| at <= until) {
             let before = player.world().last_event();
             player.go_on();
             let events = player.known_between(before, player.world().last_event());
-            let aborts = events.iter().find(|event| event.kind == EventKind::Abort);
-            assert_eq!(aborts, None, "{}", self.name);
-            look(&player, events);
+            let abort = events.iter().find(|event| event.kind == EventKind::Abort);
+            assert_eq!(abort, None, "{}", self.name);
+            on_step(&player, events);
         }
         player.advance_to(until);
         for (expect, met) in player.score().rows() {
@@ -145,42 +147,42 @@ impl Story {
         player
     }
 
-    /// Its script, and the transcript of its run.
+    /// Runs the story, and returns its script followed by the new transcript.
     pub fn told(&self) -> String {
         let mut watches = self.watches();
         let mut lines = Vec::new();
         let mut wins = 0;
         let player = self.play(|player, events| {
             let found: Vec<_> =
-                watches.iter_mut().filter_map(|watch| Some((watch.find(player, events)?, watch.what))).collect();
+                watches.iter_mut().filter_map(|watch| Some((watch.find(player, events)?, watch.target))).collect();
             for event in events {
                 let mut ids = String::new();
-                for (_, what) in found.iter().filter(|(id, _)| *id == event.id) {
-                    if let What::Branch(branch) = what {
+                for (_, target) in found.iter().filter(|(id, _)| *id == event.id) {
+                    if let Target::Branch(branch) = target {
                         ids = format!("{ids} {}", branch.id());
                     }
                 }
-                let is_end = matches!(event.kind, EventKind::Victory | EventKind::Exit);
-                if !is_end && !found.iter().any(|(id, _)| *id == event.id) {
+                let is_always_listed = matches!(event.kind, EventKind::Victory | EventKind::Exit);
+                if !is_always_listed && !found.iter().any(|(id, _)| *id == event.id) {
                     continue;
                 }
                 wins = if event.kind == EventKind::Victory { wins + 1 } else { 0 };
-                let line = format!("{:<9} {} {ids}", event.at.to_string(), what(player, event));
-                // Of elections without end the latest one says enough.
-                if wins > WINS_MAX {
+                let line = format!("{:<9} {} {ids}", event.at.to_string(), describe_event(player, event));
+                // Keeps election storms short.
+                if wins > MAX_LISTED_WINS {
                     lines.pop();
                 }
-                if wins == WINS_MAX + 1 {
+                if wins == MAX_LISTED_WINS + 1 {
                     lines.push("…".to_owned());
                 }
                 lines.push(line);
             }
         });
-        for watch in watches.iter().filter(|watch| !watch.is_seen) {
-            let who = watch.mon.map_or("", |mon| name(&player, mon));
-            lines.push(format!("never     {} {who}", watch.what.name()));
+        for watch in watches.iter().filter(|watch| !watch.has_matched) {
+            let mon_name = watch.mon.map_or("", |mon| name(&player, mon));
+            lines.push(format!("never     {} {mon_name}", watch.target.name()));
         }
-        lines.push(format!("{:<9} {}", player.now().to_string(), end(&player)));
+        lines.push(format!("{:<9} {}", player.now().to_string(), describe_final_state(&player)));
         let lines = lines.iter().map(|line| format!("   {}\n", line.trim_end()));
         format!("{}\n{}", self.script.trim_end(), lines.collect::<String>())
     }
@@ -191,14 +193,14 @@ impl Story {
         let mut watches = Vec::new();
         for word in &words[1..] {
             if let Some(name) = word.strip_suffix(':') {
-                let place = scenario.monitors.iter().position(|mon| mon.name == name);
-                let place = place.unwrap_or_else(|| panic!("{}: who is `{name}`?", self.name));
-                mon = Some(MonId(place as u8));
+                let index = scenario.monitors.iter().position(|mon| mon.name == name);
+                let index = index.unwrap_or_else(|| panic!("{}: who is `{name}`?", self.name));
+                mon = Some(MonId(index as u8));
                 continue;
             }
-            let what = What::read(word);
-            let what = what.unwrap_or_else(|| panic!("{}: what is `{word}`?", self.name));
-            watches.push(Watch { mon, what, is_seen: false });
+            let target = Target::read(word);
+            let target = target.unwrap_or_else(|| panic!("{}: what is `{word}`?", self.name));
+            watches.push(Watch { mon, target, has_matched: false });
         }
         watches
     }
@@ -208,30 +210,30 @@ fn name(player: &Player, mon: MonId) -> &str {
     &player.scenario().monitors[mon.index()].name
 }
 
-/// An event in a few words: `b victory from a`.
-fn what(player: &Player, event: &Event) -> String {
-    let who = event.mon.map_or("", |mon| name(player, mon));
+/// For example, `b victory from a`.
+fn describe_event(player: &Player, event: &Event) -> String {
+    let mon_name = event.mon.map_or("", |mon| name(player, mon));
     let message = event.message.map_or("", Kind::name);
     let peer = event.peer.map_or("", |peer| name(player, peer));
-    let what = match event.kind {
+    let description = match event.kind {
         EventKind::Deliver => format!("{message} from {peer}"),
         EventKind::Send | EventKind::Drop => format!("{} {message} to {peer}", event.kind.name()),
         EventKind::Timer => format!("{} timer", event.timer.map_or("", |timer| timer.name())),
         EventKind::Victory => format!("wins epoch {}", event.epoch),
         kind => kind.name().to_owned(),
     };
-    format!("{who} {what}")
+    format!("{mon_name} {description}")
 }
 
-/// How a run ends: `a leads b c; d down; monmap 2; version 6 (d 1)`.
-fn end(player: &Player) -> String {
+/// For example, `a leads b c; down: d; monmap 2; versions 1 to 6 (d 1)`.
+fn describe_final_state(player: &Player) -> String {
     let world = player.world();
-    let names = |holds: &dyn Fn(&Monitor) -> bool| {
-        let all = world.monitors().iter().filter(|m| holds(m));
+    let names = |predicate: &dyn Fn(&Monitor) -> bool| {
+        let all = world.monitors().iter().filter(|m| predicate(m));
         let names: Vec<_> = all.map(|m| name(player, m.id)).collect();
         names.join(" ")
     };
-    let each = |value: &dyn Fn(&Monitor) -> u64| {
+    let summarize = |value: &dyn Fn(&Monitor) -> u64| {
         let highest = world.monitors().iter().map(value).max().unwrap_or_default();
         let lower = world.monitors().iter().filter(|m| value(m) != highest);
         let lower: Vec<_> = lower.map(|m| format!("{} {}", name(player, m.id), value(m))).collect();
@@ -241,9 +243,9 @@ fn end(player: &Player) -> String {
         }
     };
     let mut parts = Vec::new();
-    let mut add = |what: &str, value: String| {
+    let mut add = |label: &str, value: String| {
         if !value.is_empty() {
-            parts.push(format!("{what}{value}"));
+            parts.push(format!("{label}{value}"));
         }
     };
     let mut quorum = Vec::new();
@@ -257,14 +259,14 @@ fn end(player: &Player) -> String {
         add(name(player, leader), format!(" leads {peons}"));
     }
     for state in State::ALL {
-        let outside = names(&|m| m.state == state && !quorum.contains(&m.id));
-        add(&format!("{}: ", state.name()), outside);
+        let out_of_quorum = names(&|m| m.state == state && !quorum.contains(&m.id));
+        add(&format!("{}: ", state.name()), out_of_quorum);
     }
     add("never joined: ", names(&|m| !m.store.joined));
     add("with unanswered commands: ", names(&|m| !m.routed.is_empty() || !m.under_way.is_empty()));
-    add("monmap ", each(&|m| u64::from(m.monmap.epoch)));
-    let first = each(&|m| m.store.paxos.first_committed);
-    let last = each(&|m| m.store.paxos.last_committed);
+    add("monmap ", summarize(&|m| u64::from(m.monmap.epoch)));
+    let first = summarize(&|m| m.store.paxos.first_committed);
+    let last = summarize(&|m| m.store.paxos.last_committed);
     add("versions ", format!("{first} to {last}"));
     if player.scenario().edition == Edition::Modern
         && let Some(map) = world.newest_map()

@@ -2,8 +2,8 @@
 //!
 //! The tests in `monitor` and `stories` live here because the coverage report runs them too.
 
-pub mod ledger;
 mod monitor;
+pub mod report;
 pub mod sources;
 mod stories;
 mod taken;

@@ -1,4 +1,4 @@
-//! Everything that takes branches: recordings of Ceph's own code, the gallery, stories of clusters, single steps.
+//! The sources of branch coverage: Ceph recordings, the gallery, cluster stories and single-step tests.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -13,18 +13,17 @@ use super::stories::{joining, modern};
 use super::taken;
 use crate::{conformance, transcript};
 
-/// What kind of test takes a branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Way {
+pub enum SourceKind {
     /// A recording of Ceph's own code, replayed.
     Recording,
     Gallery,
     Story,
-    /// Input made up for a single monitor, elector or logic.
+    /// Crafted input for a single monitor or elector.
     Step,
 }
 
-impl Way {
+impl SourceKind {
     pub const ALL: [Self; 4] = [Self::Recording, Self::Gallery, Self::Story, Self::Step];
 
     pub const fn name(self) -> &'static str {
@@ -38,12 +37,12 @@ impl Way {
 }
 
 pub struct Source {
-    pub way: Way,
+    pub kind: SourceKind,
     pub name: String,
     pub taken: BTreeSet<Branch>,
 }
 
-/// Every test that takes branches, run.
+/// Runs every source and collects the branches that it takes.
 ///
 /// # Errors
 /// A recording or a scenario can't be read.
@@ -51,36 +50,36 @@ pub fn all() -> Result<Vec<Source>, String> {
     let mut sources = recordings()?;
     for entry in GALLERY {
         let scenario = scenario::read(entry.text).map_err(|error| format!("{}: {error}", entry.slug))?;
-        let whens = scenario.expects.iter().map(|expect| expect.when.time());
-        let until = whens.max().unwrap_or(Time::ZERO) + Span::from_secs(1);
-        let taken = taken::by(|| {
+        let deadlines = scenario.expects.iter().map(|expect| expect.when.time());
+        let until = deadlines.max().unwrap_or(Time::ZERO) + Span::from_secs(1);
+        let taken = taken::collect(|| {
             let mut player = Player::new(scenario.clone());
             player.advance_to(until);
-            taken::note_run(&player);
+            taken::record_run(&player);
         });
-        sources.push(Source { way: Way::Gallery, name: entry.slug.to_owned(), taken });
+        sources.push(Source { kind: SourceKind::Gallery, name: entry.slug.to_owned(), taken });
     }
     for story in transcript::files().iter().flat_map(|file| transcript::read(file)) {
         sources.push(Source {
-            way: Way::Story,
-            taken: taken::by(|| taken::note_run(&story.play(|_, _| {}))),
+            kind: SourceKind::Story,
+            taken: taken::collect(|| taken::record_run(&story.play(|_, _| {}))),
             name: story.name,
         });
     }
     let tests = [
-        (Way::Story, "joining", joining::TESTS),
-        (Way::Story, "modern", modern::TESTS),
-        (Way::Step, "editions", editions::TESTS),
-        (Way::Step, "forged", forged::TESTS),
-        (Way::Step, "learning", learning::TESTS),
-        (Way::Step, "steps", steps::TESTS),
-        (Way::Step, "values", values::TESTS),
+        (SourceKind::Story, "joining", joining::TESTS),
+        (SourceKind::Story, "modern", modern::TESTS),
+        (SourceKind::Step, "editions", editions::TESTS),
+        (SourceKind::Step, "forged", forged::TESTS),
+        (SourceKind::Step, "learning", learning::TESTS),
+        (SourceKind::Step, "steps", steps::TESTS),
+        (SourceKind::Step, "values", values::TESTS),
     ];
-    for (way, file, tests) in tests {
+    for (kind, file, tests) in tests {
         sources.extend(tests.iter().map(|(name, test)| Source {
-            way,
+            kind,
             name: format!("{file}::{name}"),
-            taken: taken::by(test),
+            taken: taken::collect(test),
         }));
     }
     Ok(sources)
@@ -96,7 +95,7 @@ fn recordings() -> Result<Vec<Source>, String> {
         for scenario in recording {
             conformance::replay_scenario(&name, kind, &scenario?, &mut tally)?;
         }
-        sources.push(Source { way: Way::Recording, name, taken: tally.taken });
+        sources.push(Source { kind: SourceKind::Recording, name, taken: tally.taken });
     }
     Ok(sources)
 }

@@ -1,4 +1,4 @@
-//! Which branches a test takes: noted while it runs, so that the list of branches can say which tests take them.
+//! Records the branches that a test takes, for the coverage report.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -12,30 +12,28 @@ thread_local! {
     static TAKEN: RefCell<BTreeSet<Branch>> = const { RefCell::new(BTreeSet::new()) };
 }
 
-/// Notes the steps of one input.
-pub(crate) fn note(path: &Path) {
+pub(crate) fn record_path(path: &Path) {
     let steps = path.steps().iter().map(|step| step.branch);
     TAKEN.with_borrow_mut(|taken| taken.extend(steps));
 }
 
-/// Notes everything that was taken in a run so far.
-pub(crate) fn note_run(player: &Player) {
+/// Records every branch that the run has taken so far.
+pub(crate) fn record_run(player: &Player) {
     let world = player.world();
     let ids = BRANCHES.iter().filter(|id| world.has_taken(**id, None));
     TAKEN.with_borrow_mut(|taken| taken.extend(ids));
 }
 
-/// Runs a test; what it took.
-pub(crate) fn by(test: impl FnOnce()) -> BTreeSet<Branch> {
+/// Runs a test and returns the branches that it recorded.
+pub(crate) fn collect(test: impl FnOnce()) -> BTreeSet<Branch> {
     TAKEN.take();
     test();
     TAKEN.take()
 }
 
-/// Names the tests of a file, so that others can run them, too; each must take something.
+/// Registers functions both as unit tests and for the coverage report. Each must record at least one branch.
 macro_rules! tests {
     ($($test:ident),+ $(,)?) => {
-        /// Every test of this file, by its name.
         pub(crate) const TESTS: &[(&str, fn())] = &[$((stringify!($test), $test)),+];
 
         #[cfg(test)]
@@ -43,7 +41,7 @@ macro_rules! tests {
             $(
                 #[test]
                 fn $test() {
-                    assert_ne!(super::super::taken::by(super::$test), Default::default());
+                    assert_ne!(super::super::taken::collect(super::$test), Default::default());
                 }
             )+
         }

@@ -12,10 +12,9 @@ use monscope_core::mon::{Rank, RankSet, Span};
 use serde_json::{Value, json};
 
 use super::read::{rank, ranks, uint};
-use super::tally::{Place, Tally};
+use super::tally::{Location, Tally};
 
-/// What a call does.
-enum Deed {
+enum Operation {
     Start,
     Expire,
     Participate(bool),
@@ -25,28 +24,27 @@ enum Deed {
     Restart(u32),
 }
 
-/// A call on a node, read and ready to be made.
+/// A parsed call from a recording.
 pub struct Call {
     /// The rank of its node.
     pub node: usize,
     monmap: Arc<MonMap>,
     quorum: RankSet,
     has_ever_joined: bool,
-    deed: Deed,
+    operation: Operation,
 }
 
-/// What a call gave. Reused from call to call.
+/// The output of the latest call. Reused to avoid allocations in the benchmark.
 #[derive(Default)]
-pub struct Seen {
+pub struct CallOutput {
     effects: Vec<ElectorEffect>,
     path: Path,
 }
 
-/// A scenario, read and ready to be run.
+/// A parsed scenario.
 pub struct Script {
-    /// The nodes as they are at the beginning, by rank.
+    /// The initial state of each node.
     pub nodes: Vec<Elector>,
-    /// Every call.
     pub calls: Vec<Call>,
     timeout: Span,
     /// What each node supports and requires.
@@ -57,37 +55,37 @@ pub struct Script {
 pub fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
     let script = Script::read(scenario);
     let mut nodes = script.nodes.clone();
-    let mut seen = Seen::default();
+    let mut output = CallOutput::default();
     for (index, call) in script.calls.iter().enumerate() {
         tally.calls += 1;
         let recorded = &scenario["calls"][index];
         let node = &mut nodes[call.node];
-        let stored = restarts_from(recorded).map_or(Value::Null, |_| node.stored_epoch.into());
-        seen.run(node, &script, call);
-        tally.note(&seen.path);
-        let (found, wanted) = (seen.told(node, &stored), expected(recorded));
-        if found != wanted {
-            let place = Place::call(file, scenario, index, recorded);
-            let told = format!("recorded {wanted}\n  here     {found}");
-            tally.mismatch(&place, &seen.path, &told);
+        let stored = restart_epoch(recorded).map_or(Value::Null, |_| node.stored_epoch.into());
+        output.run(node, &script, call);
+        tally.record_path(&output.path);
+        let (actual, expected) = (output.to_json(node, &stored), recorded_outcome(recorded));
+        if actual != expected {
+            let location = Location::call(file, scenario, index, recorded);
+            let details = format!("recorded {expected}\n  here     {actual}");
+            tally.record_mismatch(&location, &output.path, &details);
         }
-        load(node, recorded);
+        load_recorded_state(node, recorded);
     }
 }
 
 /// The recorded outcome in one comparable value.
-fn expected(call: &Value) -> Value {
+fn recorded_outcome(call: &Value) -> Value {
     json!({
         "effects": call["effects"],
         "assert": call["assert"].as_bool().unwrap_or(false),
         "state": call["state"],
         "returns": call["returns"],
-        "stored": restarts_from(call),
+        "stored": restart_epoch(call),
     })
 }
 
-/// The epoch that a restart finds stored; `None`: it is none, or its store was wiped.
-fn restarts_from(call: &Value) -> Option<u32> {
+/// The stored epoch that a restart loads. `None` for other calls, and for a wiped store.
+fn restart_epoch(call: &Value) -> Option<u32> {
     let restarts = call["call"] == "restart";
     Some(uint(&call["args"]["persisted_epoch"])).filter(|epoch| restarts && *epoch != 0)
 }
@@ -121,20 +119,20 @@ impl Script {
 impl Call {
     fn read(call: &Value, n: usize) -> Self {
         let (args, env) = (&call["args"], &call["env"]);
-        let deed = match call["call"].as_str().unwrap_or("") {
-            "start_election" => Deed::Start,
-            "expire" => Deed::Expire,
-            "stop_participating" => Deed::Participate(false),
-            "start_participating" => Deed::Participate(true),
-            "win_standalone_election" => Deed::Standalone,
-            "shutdown" => Deed::Shutdown,
-            "restart" => Deed::Restart(uint(&args["persisted_epoch"])),
+        let operation = match call["call"].as_str().unwrap_or("") {
+            "start_election" => Operation::Start,
+            "expire" => Operation::Expire,
+            "stop_participating" => Operation::Participate(false),
+            "start_participating" => Operation::Participate(true),
+            "win_standalone_election" => Operation::Standalone,
+            "shutdown" => Operation::Shutdown,
+            "restart" => Operation::Restart(uint(&args["persisted_epoch"])),
             "dispatch" => {
-                let stranger = args["in_monmap"] == json!(false);
+                let not_in_monmap = args["in_monmap"] == json!(false);
                 let from = rank(&args["from"]);
-                Deed::Dispatch {
+                Operation::Dispatch {
                     from,
-                    addr: Addr(if stranger { 200 } else { from.0 }),
+                    addr: Addr(if not_in_monmap { 200 } else { from.0 }),
                     con_features: args["con_features"].as_u64().unwrap_or(0),
                     election: Box::new(election(args, n)),
                 }
@@ -146,13 +144,13 @@ impl Call {
             monmap: monmap(n, uint(&env["monmap_epoch"]), 1),
             quorum: ranks(&env["quorum"]),
             has_ever_joined: env["has_ever_joined"].as_bool().unwrap_or(false),
-            deed,
+            operation,
         }
     }
 }
 
-impl Seen {
-    /// Makes a call and notes what it gave.
+impl CallOutput {
+    /// Makes the call and replaces the previous output.
     pub fn run(&mut self, elector: &mut Elector, script: &Script, call: &Call) {
         self.effects.clear();
         self.path.clear();
@@ -168,23 +166,23 @@ impl Seen {
             watch: Watch::default(),
         };
         let out = &mut Out { effects: &mut self.effects, path: &mut self.path };
-        match &call.deed {
-            Deed::Start => elector.start(&view, out),
-            Deed::Expire => elector.expire(&view, out),
-            Deed::Participate(false) => elector.stop_participating(),
-            Deed::Participate(true) => elector.start_participating(),
-            Deed::Standalone => elector.win_standalone(&view, out),
-            Deed::Shutdown => elector.shutdown(out),
-            Deed::Restart(stored) => *elector = Elector::new(*stored),
-            Deed::Dispatch { from, addr, con_features, election } => {
+        match &call.operation {
+            Operation::Start => elector.start(&view, out),
+            Operation::Expire => elector.expire(&view, out),
+            Operation::Participate(false) => elector.stop_participating(),
+            Operation::Participate(true) => elector.start_participating(),
+            Operation::Standalone => elector.win_standalone(&view, out),
+            Operation::Shutdown => elector.shutdown(out),
+            Operation::Restart(stored) => *elector = Elector::new(*stored),
+            Operation::Dispatch { from, addr, con_features, election } => {
                 let arrival = Arrival { from: *from, addr: *addr, con_features: *con_features, election };
                 elector.dispatch(&view, &arrival, out);
             }
         }
     }
 
-    /// The outcome in the form of [`expected`].
-    fn told(&self, elector: &Elector, stored: &Value) -> Value {
+    /// The outcome in the form of [`recorded_outcome`].
+    fn to_json(&self, elector: &Elector, stored: &Value) -> Value {
         let aborted = matches!(self.effects.last(), Some(ElectorEffect::Abort(_)));
         let effects: Vec<Value> = self.effects.iter().filter_map(effect).collect();
         let state = if aborted { Value::Null } else { state(elector) };
@@ -215,8 +213,8 @@ fn election(args: &Value, n: usize) -> Election {
     }
 }
 
-/// Takes over the recorded state, so that one fault is not counted twice.
-fn load(elector: &mut Elector, call: &Value) {
+/// Resynchronizes with the recording, so that one mismatch does not cause more.
+fn load_recorded_state(elector: &mut Elector, call: &Value) {
     for effect in call["effects"].as_array().into_iter().flatten() {
         if let Some(epoch) = effect.get("persist_epoch") {
             elector.stored_epoch = uint(epoch);
@@ -262,7 +260,7 @@ fn list(set: RankSet) -> Vec<u8> {
     set.iter().map(|rank| rank.0).collect()
 }
 
-/// An effect in the words of the recordings; `None`: they note it otherwise.
+/// An effect in the recording's format. `None` for an abort, which is recorded as `assert`.
 fn effect(effect: &ElectorEffect) -> Option<Value> {
     Some(match effect {
         ElectorEffect::PersistEpoch(epoch) => json!({ "persist_epoch": epoch }),
@@ -287,7 +285,7 @@ fn effect(effect: &ElectorEffect) -> Option<Value> {
             "mon_features": features.mon,
         }}),
         ElectorEffect::Send { to, election } => {
-            let (op, more) = match election.op {
+            let (op, extra_fields) = match election.op {
                 ElectionOp::Propose => ("propose", json!({})),
                 ElectionOp::Ack => ("ack", json!({})),
                 ElectionOp::Victory { quorum, quorum_features, .. } => {
@@ -297,7 +295,7 @@ fn effect(effect: &ElectorEffect) -> Option<Value> {
             };
             let (epoch, features) = (election.epoch, election.mon_features);
             let mut sent = json!({ "to": to.0, "op": op, "epoch": epoch, "mon_features": features });
-            for (key, value) in more.as_object().into_iter().flatten() {
+            for (key, value) in extra_fields.as_object().into_iter().flatten() {
                 sent[key] = value.clone();
             }
             json!({ "send": sent })

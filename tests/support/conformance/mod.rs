@@ -1,10 +1,10 @@
-//! Replaying folders and files of recordings.
+//! Reads and replays recordings of Ceph's election code.
 
 pub mod luminous;
 pub mod modern;
 mod read;
 mod rounds;
-mod shape;
+mod schema;
 pub mod tally;
 pub mod tracker;
 pub mod world;
@@ -17,25 +17,25 @@ use std::path::{Path, PathBuf};
 use flate2::read::GzDecoder;
 use serde_json::Value;
 
-pub use shape::Kind;
+pub use schema::Kind;
 use tally::Tally;
 
-/// Every recording of a folder, in the order of their names.
+/// The recordings in a folder, sorted by name.
 ///
 /// # Errors
 /// The folder can't be read, or there is no recording in it.
 pub fn recordings(folder: &Path) -> Result<Vec<PathBuf>, String> {
-    let told = |error: &dyn std::fmt::Display| format!("{}: {error}", folder.display());
+    let with_path = |error: &dyn std::fmt::Display| format!("{}: {error}", folder.display());
     let mut files = Vec::new();
-    for entry in std::fs::read_dir(folder).map_err(|e| told(&e))? {
-        let path = entry.map_err(|e| told(&e))?.path();
+    for entry in std::fs::read_dir(folder).map_err(|e| with_path(&e))? {
+        let path = entry.map_err(|e| with_path(&e))?.path();
         let name = path.to_string_lossy();
         if name.ends_with(".jsonl") || name.ends_with(".jsonl.gz") {
             files.push(path);
         }
     }
     if files.is_empty() {
-        return Err(told(&"no recordings (*.jsonl, *.jsonl.gz) here"));
+        return Err(with_path(&"no recordings (*.jsonl, *.jsonl.gz) here"));
     }
     files.sort();
     Ok(files)
@@ -54,26 +54,26 @@ pub struct Recording {
 }
 
 impl Recording {
-    /// What it records.
     pub const fn kind(&self) -> Kind {
         self.kind
     }
 
-    /// Opens a file and reads its head.
+    /// Opens a file and reads its header.
     ///
     /// # Errors
-    /// It can't be read, or it is no recording that can be replayed.
+    /// The file is unreadable, or is not a known kind of recording.
     pub fn open(file: &Path) -> Result<Self, String> {
         let name = name_of(file);
         let open = File::open(file).map_err(|error| format!("{name}: {error}"))?;
         let reader: Box<dyn Read> = if name.ends_with(".gz") { Box::new(GzDecoder::new(open)) } else { Box::new(open) };
-        let named = name.clone();
+        let error_prefix = name.clone();
         let mut lines = BufReader::new(reader).lines().zip(1..).map(move |(line, number)| {
-            let line = line.map_err(|error| format!("{named} line {number}: {error}"))?;
-            serde_json::from_str::<Value>(&line).map_err(|error| format!("{named} line {number}: malformed: {error}"))
+            let line = line.map_err(|error| format!("{error_prefix} line {number}: {error}"))?;
+            serde_json::from_str::<Value>(&line)
+                .map_err(|error| format!("{error_prefix} line {number}: malformed: {error}"))
         });
-        let head = lines.next().unwrap_or_else(|| Err(format!("{name}: the file is empty")))?;
-        let kind = Kind::of(&head).map_err(|error| format!("{name}: {error}"))?;
+        let header = lines.next().unwrap_or_else(|| Err(format!("{name}: the file is empty")))?;
+        let kind = Kind::of(&header).map_err(|error| format!("{name}: {error}"))?;
         Ok(Self { name, kind, lines: Box::new(lines) })
     }
 }
@@ -86,12 +86,12 @@ impl Iterator for Recording {
     }
 }
 
-/// Replays a file. What can't be replayed counts as a fault and is told; the rest of the file is replayed all the same.
+/// Replays a file. A line that cannot be replayed is reported as an error and skipped.
 pub fn replay_file(file: &Path, tally: &mut Tally) {
     let (scenarios, calls, before) = (tally.scenarios, tally.calls, tally.mismatches);
     match Recording::open(file) {
         Ok(mut recording) => {
-            // Line 1 is the head.
+            // Line 1 is the header.
             for number in 2.. {
                 let Some(line) = recording.next() else { break };
                 let (name, kind) = (&recording.name, recording.kind);
@@ -100,11 +100,11 @@ pub fn replay_file(file: &Path, tally: &mut Tally) {
                         .map_err(|error| format!("{name} line {number}: {error}"))
                 });
                 if let Err(error) = replayed {
-                    tally.fault(&error);
+                    tally.record_error(&error);
                 }
             }
         }
-        Err(error) => tally.fault(&error),
+        Err(error) => tally.record_error(&error),
     }
     println!(
         "{}: {} scenarios, {} calls, {} mismatches",
@@ -115,10 +115,10 @@ pub fn replay_file(file: &Path, tally: &mut Tally) {
     );
 }
 
-/// Replays one scenario, or one test of the rounds.
+/// Replays one scenario, or one test of a rounds recording.
 ///
 /// # Errors
-/// It has not the shape of one.
+/// The scenario is malformed, or the replay panics.
 pub fn replay_scenario(file: &str, kind: Kind, scenario: &Value, tally: &mut Tally) -> Result<(), String> {
     kind.check(scenario)?;
     tally.scenarios += 1;
@@ -128,7 +128,7 @@ pub fn replay_scenario(file: &str, kind: Kind, scenario: &Value, tally: &mut Tal
         Kind::Tracker => tracker::replay,
         Kind::Rounds => rounds::replay,
     };
-    // Code that panics must not hide what the rest of the recordings say.
+    // A panic must not hide the results of the remaining scenarios.
     catch_unwind(AssertUnwindSafe(|| replay(file, scenario, tally)))
         .map_err(|_| "the replay panicked, see above".to_owned())
 }

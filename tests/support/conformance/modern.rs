@@ -9,10 +9,10 @@ use monscope_core::mon::tracker::{ConnectionTracker, Real};
 use serde_json::{Value, json};
 
 use super::read::{Tables, maybe_rank, rank, ranks, real, uint};
-use super::tally::{Place, Tally};
+use super::tally::{Location, Tally};
 use super::tracker;
 
-/// A call on a node, read and ready to be made.
+/// A parsed call from a recording.
 pub enum Call {
     Start,
     EndElectionPeriod,
@@ -26,9 +26,9 @@ pub enum Call {
     Restart(Box<ElectionLogic>),
 }
 
-/// What a call gave. Reused from call to call.
+/// The output of the latest call. Reused to avoid allocations in the benchmark.
 #[derive(Debug, Default)]
-pub struct Seen {
+pub struct CallOutput {
     effects: Vec<LogicEffect>,
     path: Path,
     persist_scores: bool,
@@ -36,7 +36,6 @@ pub struct Seen {
     scores: Vec<Real>,
 }
 
-/// The strategy of that name.
 pub fn strategy(name: &Value) -> Strategy {
     match name.as_str() {
         Some("classic") => Strategy::Classic,
@@ -46,8 +45,8 @@ pub fn strategy(name: &Value) -> Strategy {
     }
 }
 
-/// What a scenario says of all its nodes.
-struct Head<'a> {
+/// The settings shared by all nodes of a scenario.
+struct Settings<'a> {
     scenario: &'a Value,
     strategy: Strategy,
     margin: Real,
@@ -56,7 +55,7 @@ struct Head<'a> {
     tables: Tables,
 }
 
-impl<'a> Head<'a> {
+impl<'a> Settings<'a> {
     fn read(scenario: &'a Value) -> Self {
         let persist_interval = u64::from(uint(&scenario["persist_interval"]));
         Self {
@@ -123,7 +122,7 @@ impl<'a> Head<'a> {
     }
 }
 
-impl Seen {
+impl CallOutput {
     fn clear(&mut self) {
         self.effects.clear();
         self.path.clear();
@@ -132,7 +131,7 @@ impl Seen {
         self.scores.clear();
     }
 
-    /// Makes a call and notes what it gave.
+    /// Makes the call and replaces the previous output.
     pub fn run(&mut self, node: &mut ElectionLogic, view: &LogicView, call: &Call) {
         self.clear();
         let out = &mut Out { effects: &mut self.effects, path: &mut self.path };
@@ -147,7 +146,7 @@ impl Seen {
             Call::Claim(from, epoch) => {
                 self.accepted = Some(node.receive_victory_claim(view, *from, *epoch, out));
             }
-            Call::Participate(takes_part) => node.participating = *takes_part,
+            Call::Participate(participating) => node.participating = *participating,
             Call::Tracker(call) => {
                 let (_, persist) = tracker::run(&mut node.peer_tracker, call);
                 if persist {
@@ -163,72 +162,76 @@ impl Seen {
         }
     }
 
-    /// Does it agree with the recorded effects and answer?
+    /// Whether the effects and the return value match the recording.
     fn agrees(&self, recorded: &Value, tables: &Tables, tally: &mut Tally) -> bool {
         let aborted = matches!(self.effects.last(), Some(LogicEffect::Abort(_)));
         if aborted != (recorded["assert"] == json!(true)) {
             return false;
         }
         let effects = &self.effects[..self.effects.len() - usize::from(aborted)];
-        let wanted = recorded["effects"].as_array().map_or(&[][..], Vec::as_slice);
+        let expected = recorded["effects"].as_array().map_or(&[][..], Vec::as_slice);
         let same_effects = if self.persist_scores {
             effects.is_empty() && tracker::same_effects(true, recorded)
         } else {
-            effects.len() == wanted.len()
-                && effects.iter().zip(wanted).all(|(here, wanted)| same_effect(here, wanted, tables, tally))
+            effects.len() == expected.len()
+                && effects.iter().zip(expected).all(|(actual, expected)| same_effect(actual, expected, tables, tally))
         };
-        same_effects && (aborted || self.same_answer(&recorded["returns"], tally))
+        same_effects && (aborted || self.same_return_value(&recorded["returns"], tally))
     }
 
-    fn same_answer(&self, returned: &Value, tally: &mut Tally) -> bool {
+    fn same_return_value(&self, returned: &Value, tally: &mut Tally) -> bool {
         match returned {
             Value::Array(scores) => {
                 scores.len() == self.scores.len()
-                    && scores.iter().zip(&self.scores).all(|(recorded, here)| tally.same_real(*here, real(recorded)))
+                    && scores
+                        .iter()
+                        .zip(&self.scores)
+                        .all(|(recorded, actual)| tally.same_real(*actual, real(recorded)))
             }
             _ => self.scores.is_empty() && returned.as_bool() == self.accepted,
         }
     }
 }
 
-fn same_effect(here: &LogicEffect, recorded: &Value, tables: &Tables, tally: &mut Tally) -> bool {
-    let wanted = |key: &str| recorded.get(key);
+fn same_effect(actual: &LogicEffect, recorded: &Value, tables: &Tables, tally: &mut Tally) -> bool {
+    let expected = |key: &str| recorded.get(key);
     let bare = |key: &str| *recorded == json!({ key: {} });
-    match here {
-        LogicEffect::PersistEpoch(epoch) => wanted("persist_epoch") == Some(&json!(epoch)),
+    match actual {
+        LogicEffect::PersistEpoch(epoch) => expected("persist_epoch") == Some(&json!(epoch)),
         LogicEffect::ValidateStore => bare("validate_store"),
         LogicEffect::NotifyBumpEpoch => bare("notify_bump_epoch"),
         LogicEffect::TriggerNewElection => bare("trigger_new_election"),
         LogicEffect::ResetElection => bare("reset_election"),
         LogicEffect::Start => bare("_start"),
-        LogicEffect::DeferTo { to, .. } => wanted("_defer_to") == Some(&json!(to.0)),
+        LogicEffect::DeferTo { to, .. } => expected("_defer_to") == Some(&json!(to.0)),
         LogicEffect::MessageVictory { quorum, .. } => {
-            wanted("message_victory").is_some_and(|set| ranks(set) == *quorum)
+            expected("message_victory").is_some_and(|set| ranks(set) == *quorum)
         }
-        LogicEffect::ProposeToPeers { epoch, scores } => wanted("propose_to_peers").is_some_and(|proposal| {
-            proposal["epoch"] == json!(epoch) && tally.same_maybe(scores.as_ref(), tables.tracker(&proposal["tracker"]))
+        LogicEffect::ProposeToPeers { epoch, scores } => expected("propose_to_peers").is_some_and(|proposal| {
+            proposal["epoch"] == json!(epoch)
+                && tally.same_optional_tracker(scores.as_ref(), tables.tracker(&proposal["tracker"]))
         }),
         LogicEffect::Abort(_) => false,
     }
 }
 
-/// A scenario, read and ready to be run.
+/// A parsed scenario.
 pub struct Script {
-    /// The nodes as they are at the beginning, by rank.
+    /// The initial state of each node.
     pub nodes: Vec<ElectionLogic>,
-    /// Every call, with what its node then sees.
+    /// Each call, with its node's view at that time.
     pub calls: Vec<(LogicView, Call)>,
     tables: Tables,
 }
 
 impl Script {
     pub fn read(scenario: &Value) -> Self {
-        let head = Head::read(scenario);
+        let settings = Settings::read(scenario);
         let recorded = scenario["calls"].as_array().into_iter().flatten();
         Self {
-            nodes: head.nodes(),
-            calls: recorded.map(|call| (head.view(call), head.call(call))).collect(),
-            tables: head.tables,
+            nodes: settings.nodes(),
+            calls: recorded.map(|call| (settings.view(call), settings.call(call))).collect(),
+            tables: settings.tables,
         }
     }
 }
@@ -236,30 +239,30 @@ impl Script {
 /// Replays one scenario.
 pub fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
     let Script { mut nodes, calls, tables } = Script::read(scenario);
-    let mut seen = Seen::default();
+    let mut output = CallOutput::default();
     for (index, (view, call)) in calls.iter().enumerate() {
         tally.calls += 1;
         let recorded = &scenario["calls"][index];
         let node = &mut nodes[view.me.index()];
-        let stored = stored_agrees(node, recorded, &tables, tally);
-        seen.run(node, view, call);
-        tally.note(&seen.path);
-        let agrees = seen.agrees(recorded, &tables, tally) && same_state(node, recorded, &tables, tally);
+        let stored = same_store(node, recorded, &tables, tally);
+        output.run(node, view, call);
+        tally.record_path(&output.path);
+        let agrees = output.agrees(recorded, &tables, tally) && same_state(node, recorded, &tables, tally);
         if !(stored && agrees) {
-            let mut told = String::new();
+            let mut details = String::new();
             for key in ["args", "env", "returns", "effects", "state"] {
-                let _infallible = write!(told, "{key} {} ", recorded[key]);
+                let _infallible = write!(details, "{key} {} ", recorded[key]);
             }
-            let _infallible = write!(told, "\n  here {seen:?}\n  {node:?} store agrees: {stored}");
-            let place = Place::call(file, scenario, index, recorded);
-            tally.mismatch(&place, &seen.path, &told);
-            load(node, recorded, &tables);
+            let _infallible = write!(details, "\n  here {output:?}\n  {node:?} store agrees: {stored}");
+            let location = Location::call(file, scenario, index, recorded);
+            tally.record_mismatch(&location, &output.path, &details);
+            load_recorded_state(node, recorded, &tables);
         }
     }
 }
 
-/// A restart takes what this node stored, unless the store was wiped.
-fn stored_agrees(node: &ElectionLogic, recorded: &Value, tables: &Tables, tally: &mut Tally) -> bool {
+/// Checks that a recorded restart loads what this node stored, unless the store was wiped.
+fn same_store(node: &ElectionLogic, recorded: &Value, tables: &Tables, tally: &mut Tally) -> bool {
     let args = &recorded["args"];
     if recorded["call"] != "restart" || args["persisted_epoch"] == 0 {
         return true;
@@ -268,7 +271,7 @@ fn stored_agrees(node: &ElectionLogic, recorded: &Value, tables: &Tables, tally:
     uint(&args["persisted_epoch"]) == node.store.epoch
         && tables
             .tracker(&args["persisted_tracker"])
-            .is_none_or(|stored| tally.same_maybe(image.as_ref(), Some(stored)))
+            .is_none_or(|stored| tally.same_optional_tracker(image.as_ref(), Some(stored)))
 }
 
 fn same_state(node: &ElectionLogic, recorded: &Value, tables: &Tables, tally: &mut Tally) -> bool {
@@ -278,7 +281,7 @@ fn same_state(node: &ElectionLogic, recorded: &Value, tables: &Tables, tally: &m
     }
     let number = |rank: Option<Rank>| rank.map_or(-1, |rank| i64::from(rank.0));
     let acked_me: Vec<u8> = node.acked_me.iter().map(|rank| rank.0).collect();
-    let here = json!({
+    let actual = json!({
         "epoch": node.epoch,
         "electing_me": node.electing_me,
         "leader_acked": number(node.leader_acked),
@@ -287,17 +290,19 @@ fn same_state(node: &ElectionLogic, recorded: &Value, tables: &Tables, tally: &m
         "last_election_winner": number(node.last_election_winner),
         "last_voted_for": number(node.last_voted_for),
     });
-    let plain = here.as_object().into_iter().flatten().all(|(key, value)| state[key] == *value);
-    let mut same = |here: Option<&ConnectionTracker>, key: &str| tally.same_maybe(here, tables.tracker(&state[key]));
+    let same_fields = actual.as_object().into_iter().flatten().all(|(key, value)| state[key] == *value);
+    let mut same = |actual: Option<&ConnectionTracker>, key: &str| {
+        tally.same_optional_tracker(actual, tables.tracker(&state[key]))
+    };
     let trackers = node.strategy != Strategy::Connectivity
         || (same(Some(&node.peer_tracker), "tracker")
             && same(node.stable_tracker.as_ref(), "stable")
             && same(node.leader_tracker.as_ref(), "leader_tracker"));
-    plain && trackers
+    same_fields && trackers
 }
 
-/// Takes over the recorded state, so that one fault is not counted twice.
-fn load(node: &mut ElectionLogic, recorded: &Value, tables: &Tables) {
+/// Resynchronizes with the recording, so that one mismatch does not cause more.
+fn load_recorded_state(node: &mut ElectionLogic, recorded: &Value, tables: &Tables) {
     for effect in recorded["effects"].as_array().into_iter().flatten() {
         if let Some(epoch) = effect.get("persist_epoch") {
             node.store.epoch = uint(epoch);

@@ -1,4 +1,4 @@
-//! Reading a recording's JSON: ranks, sets and numbers, and its tables of reports and trackers.
+//! Parses the JSON values of a recording.
 
 use std::sync::Arc;
 
@@ -6,12 +6,12 @@ use monscope_core::mon::tracker::{ConnectionReport, ConnectionTracker, Held, Pee
 use monscope_core::mon::{Rank, RankSet};
 use serde_json::Value;
 
-/// A whole number that isn't negative; 0 when it is absent.
+/// An unsigned integer; 0 if absent.
 pub fn uint(value: &Value) -> u32 {
     u32::try_from(value.as_u64().unwrap_or(0)).unwrap_or(u32::MAX)
 }
 
-/// A rank that is one.
+/// A required rank; 255 if absent or invalid.
 pub fn rank(value: &Value) -> Rank {
     Rank(u8::try_from(value.as_u64().unwrap_or(255)).unwrap_or(255))
 }
@@ -21,17 +21,16 @@ pub fn maybe_rank(value: &Value) -> Option<Rank> {
     value.as_u64().map(|_| rank(value))
 }
 
-/// A set of ranks.
 pub fn ranks(value: &Value) -> RankSet {
     value.as_array().into_iter().flatten().map(rank).collect()
 }
 
-/// A real number.
+/// NaN if absent.
 pub fn real(value: &Value) -> Real {
     Real::of(value.as_f64().unwrap_or(f64::NAN))
 }
 
-/// The entries of an object whose keys are ranks, -1 left out: no tracker looks at what is under it.
+/// The entries of an object keyed by rank. Skips rank -1, which trackers never read.
 pub fn by_rank(value: &Value) -> impl Iterator<Item = (Rank, &Value)> {
     value.as_object().into_iter().flatten().filter_map(|(key, value)| Some((Rank(key.parse().ok()?), value)))
 }
@@ -42,7 +41,7 @@ pub struct Tables {
 }
 
 impl Tables {
-    /// Reads both; `persist_interval` is not in the recorded trackers.
+    /// Takes `persist_interval` because the recorded trackers omit it.
     pub fn read(scenario: &Value, persist_interval: u64) -> Self {
         let list = |key: &str| scenario[key].as_array().into_iter().flatten();
         let reports: Vec<Arc<ConnectionReport>> = list("reports").map(report).collect();
@@ -65,7 +64,7 @@ impl Tables {
         Self { trackers: trackers.collect() }
     }
 
-    /// The tracker of that index; null: none.
+    /// Returns `None` for a null index.
     pub fn tracker(&self, index: &Value) -> Option<&ConnectionTracker> {
         self.trackers.get(usize::try_from(index.as_u64()?).ok()?)
     }

@@ -1,4 +1,4 @@
-//! Rounds: whole worlds of Ceph's own unit test, step by step.
+//! Rounds: replays Ceph's election unit tests, one time step at a time.
 
 use monscope_core::mon::Rank;
 use monscope_core::mon::tracker::{ConnectionTracker, Held};
@@ -6,40 +6,39 @@ use serde_json::{Value, json};
 
 use super::modern::strategy;
 use super::read::{Tables, by_rank, rank, real, uint};
-use super::tally::{Place, Tally};
+use super::tally::{Location, Tally};
 use super::world::{Body, Message, Owner, Plan, World};
 
-/// Where a test is.
 struct Replay<'a> {
     file: &'a str,
     test: &'a Value,
     op: usize,
     world: World,
-    /// False from a mismatch to the next world: what follows would only repeat it.
-    in_step: bool,
+    /// False from a mismatch until the next `new` operation, to suppress follow-on mismatches.
+    in_sync: bool,
 }
 
-/// Replays one test. Whether all its assertions held must be true of the recording, too.
+/// Replays one test. If it passed in Ceph, its assertions must also hold here.
 pub fn replay(file: &str, test: &Value, tally: &mut Tally) {
-    // Trackers are compared without it.
+    // The persist interval is not compared, so any value works.
     let tables = Tables::read(test, 0);
     let mut replay: Option<Replay<'_>> = None;
     for (op, recorded) in test["ops"].as_array().into_iter().flatten().enumerate() {
         tally.calls += 1;
         if recorded["op"] == "new" {
-            let plan = Plan {
+            let config = Plan {
                 monitors: uint(&recorded["n"]) as usize,
                 strategy: strategy(&recorded["strategy"]),
                 ping_interval: uint(&recorded["ping_interval"]),
                 half_life: real(&recorded["half_life"]),
             };
-            replay = Some(Replay { file, test, op, world: World::new(plan), in_step: true });
+            replay = Some(Replay { file, test, op, world: World::new(config), in_sync: true });
             continue;
         }
         let replay = replay.as_mut().unwrap_or_else(|| panic!("{}: no world before {recorded}", test["test"]));
         replay.op = op;
         replay.apply(recorded, &tables, tally);
-        tally.note(&replay.world.path);
+        tally.record_path(&replay.world.path);
     }
 }
 
@@ -68,21 +67,21 @@ impl Replay<'_> {
         let mut ran = 0;
         for step in steps {
             tally.calls += 1;
-            tally.note(&self.world.path);
+            tally.record_path(&self.world.path);
             self.world.path.clear();
-            let here = if self.world.step() {
+            let actual = if self.world.step() {
                 ran += 1;
-                row(&self.world)
+                snapshot(&self.world)
             } else {
                 json!("all is still")
             };
-            self.compare(step["t"].as_u64(), &here, step, tally);
+            self.compare(step["t"].as_u64(), &actual, step, tally);
         }
-        // The recording stopped where this would: at the limit, or when all was still.
-        let still = self.world.is_election_stable();
-        let here = json!([ran, still, max == ran || still]);
-        let wanted = json!([recorded["ran"], recorded["election_stable"], true]);
-        self.compare(None, &here, &wanted, tally);
+        // The replay must stop where the recording did: at the step limit, or once the election is stable.
+        let stable = self.world.is_election_stable();
+        let actual = json!([ran, stable, max == ran || stable]);
+        let expected = json!([recorded["ran"], recorded["election_stable"], true]);
+        self.compare(None, &actual, &expected, tally);
         if let Some(indices) = recorded["trackers"].as_array() {
             self.compare_scores(indices, &recorded["scores"], tables, tally);
         }
@@ -93,24 +92,24 @@ impl Replay<'_> {
         let mut same = owners.len() == indices.len();
         for (viewer, (owner, index)) in owners.iter().zip(indices).enumerate() {
             let tracker = &owner.logic.peer_tracker;
-            same &= tally.same_maybe(Some(tracker), tables.tracker(index));
+            same &= tally.same_optional_tracker(Some(tracker), tables.tracker(index));
             let totals = scores[viewer].as_array().into_iter().flatten();
             for (i, total) in (0..).zip(totals) {
                 same &= tally.same_real(tracker.total(Some(Rank(i))).0, real(total));
             }
         }
-        if self.in_step && !same {
-            let told = format!("recorded trackers {indices:?}\n  here {owners:?}");
-            self.fail(None, &told, tally);
+        if self.in_sync && !same {
+            let details = format!("recorded trackers {indices:?}\n  here {owners:?}");
+            self.fail(None, &details, tally);
         }
     }
 
     fn check(&mut self, recorded: &Value, tally: &mut Tally) {
-        let what = recorded["what"].as_str().unwrap_or("");
+        let expression = recorded["what"].as_str().unwrap_or("");
         let world = &self.world;
         let number = |rank: Option<Rank>| rank.map_or(-1, |rank| i64::from(rank.0));
-        let (predicate, argument) = what.split_once('(').unwrap_or((what, ""));
-        let here = match predicate {
+        let (predicate, argument) = expression.split_once('(').unwrap_or((expression, ""));
+        let actual = match predicate {
             "election_stable" => json!(world.is_election_stable()),
             "quorum_stable" => {
                 let steps = argument.trim_end_matches(')').parse();
@@ -124,36 +123,36 @@ impl Replay<'_> {
             "last_quorum_formed == presplit_quorum_time" => {
                 json!(recorded["right"] == world.last_quorum_formed)
             }
-            _ => panic!("unknown check {what}"),
+            _ => panic!("unknown check {expression}"),
         };
-        self.compare(None, &here, &recorded["value"], tally);
+        self.compare(None, &actual, &recorded["value"], tally);
         if self.test["passed"] == json!(true) {
-            self.compare(None, &here, &recorded["expect"], tally);
+            self.compare(None, &actual, &recorded["expect"], tally);
         }
     }
 
-    fn compare(&mut self, step: Option<u64>, here: &Value, recorded: &Value, tally: &mut Tally) {
-        if self.in_step && (here != recorded || self.world.aborted) {
-            let told = format!("recorded {recorded}\n  here     {here}");
-            self.fail(step, &told, tally);
+    fn compare(&mut self, step: Option<u64>, actual: &Value, recorded: &Value, tally: &mut Tally) {
+        if self.in_sync && (actual != recorded || self.world.aborted) {
+            let details = format!("recorded {recorded}\n  here     {actual}");
+            self.fail(step, &details, tally);
         }
     }
 
-    fn fail(&mut self, step: Option<u64>, told: &str, tally: &mut Tally) {
-        let place = Place::step(self.file, self.test, self.op, step);
-        tally.mismatch(&place, &self.world.path, told);
-        self.in_step = false;
+    fn fail(&mut self, step: Option<u64>, details: &str, tally: &mut Tally) {
+        let location = Location::step(self.file, self.test, self.op, step);
+        tally.record_mismatch(&location, &self.world.path, details);
+        self.in_sync = false;
     }
 }
 
-/// Sets scores and nothing else: no link is called alive or dead by it.
+/// Sets scores without marking any link alive or dead.
 fn edit_scores(owner: &mut Owner, args: &Value) {
     let mut held: Held = (*owner.logic.peer_tracker).clone();
-    let mut mine = (*held.my_report).clone();
+    let mut my_report = (*held.my_report).clone();
     for (peer, score) in by_rank(&args[1]) {
-        mine.set_score(peer, real(score));
+        my_report.set_score(peer, real(score));
     }
-    held.my_report = mine.into();
+    held.my_report = my_report.into();
     for (rank, scores) in by_rank(&args[2]) {
         let report = held.peer_reports.get(rank);
         let mut report = report.map(|report| (**report).clone()).unwrap_or_default();
@@ -185,8 +184,8 @@ fn list(set: monscope_core::mon::RankSet) -> Vec<u8> {
     set.iter().map(|rank| rank.0).collect()
 }
 
-/// The world after a step, as recorded.
-fn row(world: &World) -> Value {
+/// The world's state in the recording's format.
+fn snapshot(world: &World) -> Value {
     let number = |rank: Option<Rank>| rank.map_or(-1, |rank| i64::from(rank.0));
     let nodes: Vec<Value> = world
         .owners
@@ -213,7 +212,7 @@ fn row(world: &World) -> Value {
     json!({
         "t": world.now,
         "nodes": nodes,
-        "pending": world.queue.iter().filter(|message| message.elects()).count(),
+        "pending": world.queue.iter().filter(|message| message.is_election()).count(),
         "queue": queue(world),
         "formed": [
             world.last_quorum_formed,

@@ -1,4 +1,4 @@
-//! What a replay counts, how it compares reals, and how it tells of a mismatch.
+//! Replay statistics, floating-point comparison and mismatch reporting.
 
 use std::collections::BTreeSet;
 
@@ -8,34 +8,32 @@ use monscope_core::mon::tracker::{ConnectionReport, ConnectionTracker, Real};
 use serde_json::Value;
 
 /// Two reals agree if they differ by no more than this.
-const CLOSE: f64 = 1e-9;
-/// How many mismatches are told in full.
-const TOLD_MAX: usize = 10;
+const TOLERANCE: f64 = 1e-9;
+const MAX_PRINTED_MISMATCHES: usize = 10;
 
-/// What a replay counted.
 #[derive(Default)]
 pub struct Tally {
     pub scenarios: usize,
     pub calls: usize,
     pub mismatches: usize,
     /// Lines and files that could not be replayed.
-    pub faults: usize,
-    /// Reals compared.
+    pub errors: usize,
+    /// The number of floating-point comparisons.
     pub reals: usize,
-    /// Those that agree, but not to the last bit.
-    pub last_bits: usize,
+    /// Comparisons that were within the tolerance, but not bit-identical.
+    pub inexact_reals: usize,
     /// Every branch that was taken.
     pub taken: BTreeSet<Branch>,
-    /// Where the first mismatch was.
-    pub first: Option<String>,
-    /// Mismatches are counted, not told.
+    /// The location of the first mismatch.
+    pub first_mismatch: Option<String>,
+    /// Count mismatches without printing them.
     pub quiet: bool,
 }
 
-/// Where in a recording something was found.
-pub struct Place(String);
+/// A position in a recording, for messages.
+pub struct Location(String);
 
-impl Place {
+impl Location {
     /// A call of a scenario.
     pub fn call(file: &str, scenario: &Value, index: usize, call: &Value) -> Self {
         let number = &scenario["scenario"];
@@ -52,68 +50,68 @@ impl Place {
 }
 
 impl Tally {
-    /// Notes the branches of a call.
-    pub fn note(&mut self, path: &Path) {
+    pub fn record_path(&mut self, path: &Path) {
         self.taken.extend(path.steps().iter().map(|step| step.branch));
     }
 
-    /// Counts what can't be replayed, and tells why.
-    pub fn fault(&mut self, why: &str) {
-        self.faults += 1;
-        println!("error: {why}");
+    /// Counts and prints an error that prevented a replay.
+    pub fn record_error(&mut self, message: &str) {
+        self.errors += 1;
+        println!("error: {message}");
     }
 
-    /// Counts a mismatch and prints it, if there weren't too many before.
-    pub fn mismatch(&mut self, place: &Place, path: &Path, told: &str) {
+    /// Counts a mismatch. Only the first few are printed.
+    pub fn record_mismatch(&mut self, location: &Location, path: &Path, details: &str) {
         self.mismatches += 1;
-        self.first.get_or_insert_with(|| place.0.clone());
-        if self.mismatches <= TOLD_MAX && !self.quiet {
+        self.first_mismatch.get_or_insert_with(|| location.0.clone());
+        if self.mismatches <= MAX_PRINTED_MISMATCHES && !self.quiet {
             let branches: Vec<_> = path.steps().iter().map(|step| step.branch.id()).collect();
-            println!("mismatch: {}\n  branches {branches:?}\n  {told}", place.0);
+            println!("mismatch: {}\n  branches {branches:?}\n  {details}", location.0);
         }
     }
 
-    /// Do two reals agree?
-    pub fn same_real(&mut self, here: Real, recorded: Real) -> bool {
+    pub fn same_real(&mut self, actual: Real, recorded: Real) -> bool {
         self.reals += 1;
-        if here == recorded {
+        if actual == recorded {
             return true;
         }
-        let close = (here.get() - recorded.get()).abs() <= CLOSE;
-        self.last_bits += usize::from(close);
+        let close = (actual.get() - recorded.get()).abs() <= TOLERANCE;
+        self.inexact_reals += usize::from(close);
         close
     }
 
-    /// Do two reports agree?
-    fn same_report(&mut self, here: &ConnectionReport, recorded: &ConnectionReport) -> bool {
-        let about = |report: &ConnectionReport| (report.rank, report.epoch, report.version, report.peers());
-        about(here) == about(recorded)
-            && here.peers().iter().all(|peer| {
-                here.alive(peer) == recorded.alive(peer)
-                    && match (here.score(peer), recorded.score(peer)) {
-                        (Some(here), Some(recorded)) => self.same_real(here, recorded),
-                        (here, recorded) => here == recorded,
+    fn same_report(&mut self, actual: &ConnectionReport, recorded: &ConnectionReport) -> bool {
+        let metadata = |report: &ConnectionReport| (report.rank, report.epoch, report.version, report.peers());
+        metadata(actual) == metadata(recorded)
+            && actual.peers().iter().all(|peer| {
+                actual.alive(peer) == recorded.alive(peer)
+                    && match (actual.score(peer), recorded.score(peer)) {
+                        (Some(actual), Some(recorded)) => self.same_real(actual, recorded),
+                        (actual, recorded) => actual == recorded,
                     }
             })
     }
 
-    /// Do two trackers agree in all that is encoded, and in their own reports?
-    pub fn same_tracker(&mut self, here: &ConnectionTracker, recorded: &ConnectionTracker) -> bool {
-        let mut pairs = here.peer_reports.iter().zip(recorded.peer_reports.iter());
-        (here.rank, here.epoch, here.version) == (recorded.rank, recorded.epoch, recorded.version)
-            && self.same_real(here.half_life, recorded.half_life)
-            && self.same_report(&here.my_report, &recorded.my_report)
-            && here.peer_reports.iter().count() == recorded.peer_reports.iter().count()
-            && pairs.all(|((rank, here), (recorded_rank, recorded))| {
-                rank == recorded_rank && self.same_report(here, recorded)
+    /// Compares every encoded field, and the trackers' own reports.
+    pub fn same_tracker(&mut self, actual: &ConnectionTracker, recorded: &ConnectionTracker) -> bool {
+        let mut pairs = actual.peer_reports.iter().zip(recorded.peer_reports.iter());
+        (actual.rank, actual.epoch, actual.version) == (recorded.rank, recorded.epoch, recorded.version)
+            && self.same_real(actual.half_life, recorded.half_life)
+            && self.same_report(&actual.my_report, &recorded.my_report)
+            && actual.peer_reports.iter().count() == recorded.peer_reports.iter().count()
+            && pairs.all(|((rank, actual), (recorded_rank, recorded))| {
+                rank == recorded_rank && self.same_report(actual, recorded)
             })
     }
 
-    /// The same for trackers that may be absent.
-    pub fn same_maybe(&mut self, here: Option<&ConnectionTracker>, recorded: Option<&ConnectionTracker>) -> bool {
-        match (here, recorded) {
-            (Some(here), Some(recorded)) => self.same_tracker(here, recorded),
-            (here, recorded) => here.is_none() && recorded.is_none(),
+    pub fn same_optional_tracker(
+        &mut self,
+        actual: Option<&ConnectionTracker>,
+        recorded: Option<&ConnectionTracker>,
+    ) -> bool {
+        match (actual, recorded) {
+            (Some(actual), Some(recorded)) => self.same_tracker(actual, recorded),
+            (actual, recorded) => actual.is_none() && recorded.is_none(),
         }
     }
 }

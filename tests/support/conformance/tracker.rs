@@ -1,4 +1,4 @@
-//! The ConnectionTracker alone.
+//! Tracker: calls on a [`ConnectionTracker`] in isolation.
 
 use monscope_core::mon::decision::Path;
 use monscope_core::mon::tracker::{ConnectionTracker, Real};
@@ -6,9 +6,9 @@ use monscope_core::mon::{Branch, Rank};
 use serde_json::{Value, json};
 
 use super::read::{Tables, maybe_rank, rank, real, uint};
-use super::tally::{Place, Tally};
+use super::tally::{Location, Tally};
 
-/// A call on a tracker, read and ready to be made.
+/// A parsed call from a recording.
 pub enum Call {
     IncreaseEpoch(u32),
     IncreaseVersion,
@@ -25,7 +25,7 @@ pub enum Call {
 }
 
 impl Call {
-    /// Reads a recorded call that concerns a tracker; `None`: it doesn't.
+    /// Returns `None` if this is not a tracker call.
     pub fn read(call: &Value, tables: &Tables) -> Option<Self> {
         let args = &call["args"];
         let link = || (maybe_rank(&args["peer"]), real(&args["units"]));
@@ -49,7 +49,7 @@ impl Call {
 
 impl Call {
     /// A label that groups related calls in the report.
-    const fn part(&self) -> &'static str {
+    const fn label(&self) -> &'static str {
         match self {
             Self::IncreaseEpoch(_) | Self::IncreaseVersion | Self::Live(..) | Self::Dead(..) => "D2",
             Self::Merge(_) => "D3",
@@ -61,31 +61,30 @@ impl Call {
     }
 }
 
-/// What a call gave.
 #[derive(Debug, PartialEq)]
-pub enum Answer {
+pub enum ReturnValue {
     Nothing,
     Flag(bool),
     Total(Real, usize),
     Aborted(Branch),
 }
 
-/// Makes a call; gives its answer and whether the scores are to be stored.
-pub fn run(tracker: &mut ConnectionTracker, call: &Call) -> (Answer, bool) {
+/// Makes the call. Returns its result, and whether the scores must be persisted.
+pub fn run(tracker: &mut ConnectionTracker, call: &Call) -> (ReturnValue, bool) {
     let persist = match call {
         Call::IncreaseEpoch(epoch) => {
-            return (Answer::Flag(tracker.increase_epoch(*epoch)), false);
+            return (ReturnValue::Flag(tracker.increase_epoch(*epoch)), false);
         }
         Call::Total(rank) => {
             let (total, live) = tracker.total(*rank);
-            return (Answer::Total(total, live), false);
+            return (ReturnValue::Total(total, live), false);
         }
         Call::IsClean(rank, monitors) => {
-            return (Answer::Flag(tracker.is_clean(*rank, *monitors)), false);
+            return (ReturnValue::Flag(tracker.is_clean(*rank, *monitors)), false);
         }
-        Call::RankRemoved(gone, now) => match tracker.notify_rank_removed(*gone, *now) {
+        Call::RankRemoved(removed, new_rank) => match tracker.notify_rank_removed(*removed, *new_rank) {
             Ok(persist) => persist,
-            Err(branch) => return (Answer::Aborted(branch), false),
+            Err(branch) => return (ReturnValue::Aborted(branch), false),
         },
         Call::IncreaseVersion => tracker.increase_version(),
         Call::Live(peer, units) => tracker.report_live(*peer, *units),
@@ -108,12 +107,12 @@ pub fn run(tracker: &mut ConnectionTracker, call: &Call) -> (Answer, bool) {
             false
         }
     };
-    (Answer::Nothing, persist)
+    (ReturnValue::Nothing, persist)
 }
 
-/// A scenario, read and ready to be run.
+/// A parsed scenario.
 pub struct Script {
-    /// The nodes as they are at the beginning.
+    /// The initial state of each node.
     pub nodes: Vec<ConnectionTracker>,
     /// Every call, with the index of its node.
     pub calls: Vec<(usize, Call)>,
@@ -146,20 +145,20 @@ pub fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
         tally.calls += 1;
         let recorded = &scenario["calls"][index];
         let node = &mut nodes[*node];
-        let (answer, persist) = run(node, call);
+        let (result, persist) = run(node, call);
         let state = tables.tracker(&recorded["state"]["tracker"]);
-        let agrees = same_answer(&answer, recorded, tally)
+        let agrees = same_return_value(&result, recorded, tally)
             && same_effects(persist, recorded)
-            && (recorded["assert"] == json!(true) || tally.same_maybe(Some(node), state));
+            && (recorded["assert"] == json!(true) || tally.same_optional_tracker(Some(node), state));
         if !agrees {
-            let place = Place::call(file, scenario, index, recorded);
-            let told = format!(
-                "{}, recorded {} {} {state:?}\n  here     {answer:?} persist {persist} {node:?}",
-                call.part(),
+            let location = Location::call(file, scenario, index, recorded);
+            let details = format!(
+                "{}, recorded {} {} {state:?}\n  here     {result:?} persist {persist} {node:?}",
+                call.label(),
                 recorded["returns"],
                 recorded["effects"]
             );
-            tally.mismatch(&place, &Path::default(), &told);
+            tally.record_mismatch(&location, &Path::default(), &details);
             if let Some(state) = state {
                 *node = state.clone();
             }
@@ -167,18 +166,18 @@ pub fn replay(file: &str, scenario: &Value, tally: &mut Tally) {
     }
 }
 
-/// Do the recorded effects say that the scores are to be stored, or nothing?
+/// Whether the recording has exactly the persist effect if `persist` is set, and no effect otherwise.
 pub fn same_effects(persist: bool, recorded: &Value) -> bool {
     let store = json!({ "persist_connectivity_scores": {} });
     recorded["effects"] == Value::from_iter(persist.then_some(store))
 }
 
-fn same_answer(answer: &Answer, recorded: &Value, tally: &mut Tally) -> bool {
+fn same_return_value(result: &ReturnValue, recorded: &Value, tally: &mut Tally) -> bool {
     let returned = &recorded["returns"];
-    match answer {
-        Answer::Nothing => returned.is_null() && recorded["assert"].is_null(),
-        Answer::Flag(flag) => *returned == json!(flag),
-        Answer::Total(total, live) => tally.same_real(*total, real(&returned[0])) && returned[1] == json!(live),
-        Answer::Aborted(branch) => recorded["assert"] == json!(true) && *branch == Branch::C3,
+    match result {
+        ReturnValue::Nothing => returned.is_null() && recorded["assert"].is_null(),
+        ReturnValue::Flag(flag) => *returned == json!(flag),
+        ReturnValue::Total(total, live) => tally.same_real(*total, real(&returned[0])) && returned[1] == json!(live),
+        ReturnValue::Aborted(branch) => recorded["assert"] == json!(true) && *branch == Branch::C3,
     }
 }

@@ -1,5 +1,5 @@
-//! The world of Ceph's own unit test of its election logic: owners that do as little as an owner can, a network in
-//! which every message takes one time step, and no monitor, probing or Paxos.
+//! A model of the harness of Ceph's election unit tests: minimal owners, a network in which every message takes one
+//! time step, and no monitor, probing or Paxos.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -12,7 +12,6 @@ use monscope_core::mon::{Rank, RankSet};
 /// How many steps a candidate waits, a deferring owner waits, and a winner waits for its quorum.
 const TIMER_STEPS: i64 = 3;
 
-/// What to make a world of.
 #[derive(Clone, Copy, Debug)]
 pub struct Plan {
     pub monitors: usize,
@@ -23,23 +22,22 @@ pub struct Plan {
     pub half_life: Real,
 }
 
-/// One monitor, as far as this world has any.
+/// A minimal stand-in for the monitor that owns an `ElectionLogic`.
 #[derive(Debug)]
 pub struct Owner {
-    /// Its identity, whatever becomes of its rank.
+    /// Stays the same when ranks change.
     id: usize,
     pub rank: Rank,
     pub logic: ElectionLogic,
     pub quorum: RankSet,
-    /// -1: off.
+    /// Steps until the timer fires; -1 if it is not armed.
     pub timer_steps: i64,
-    /// Which timer was armed last: the election's, or the winner's.
+    /// True if the election timer was armed last, false if the victory timer was.
     pub timer_election: bool,
     pub victory_accepters: usize,
     pub ever_joined: bool,
 }
 
-/// What a message says.
 #[derive(Clone, Debug)]
 pub enum Body {
     Propose(u32, Option<ConnectionTracker>),
@@ -58,25 +56,23 @@ pub struct Message {
     pub from: Rank,
     pub to: Rank,
     pub body: Body,
-    /// The owner it goes to.
+    /// The id of the receiver.
     owner: usize,
-    /// What the sender knew, as the receiver decodes it.
+    /// The sender's scores, as the receiver decodes them.
     scores: Option<ConnectionTracker>,
 }
 
 impl Message {
-    /// Is it part of an election?
-    pub const fn elects(&self) -> bool {
+    pub const fn is_election(&self) -> bool {
         !matches!(self.body, Body::Ping | Body::Timeout)
     }
 }
 
-/// The world.
 pub struct World {
     pub owners: Vec<Owner>,
     pub disallowed: RankSet,
     pub ping_interval: u32,
-    /// (from, to): one way.
+    /// Blocked one-way links, as `(from, to)`.
     pub blocked: BTreeSet<(Rank, Rank)>,
     pub queue: Vec<Message>,
     /// Steps run.
@@ -87,47 +83,46 @@ pub struct World {
     pub last_leader: Option<Rank>,
     /// The branches taken since the path was last cleared.
     pub path: Path,
-    /// What happened since the log was last cleared, one entry for each call on a logic that showed.
+    /// One entry per election logic call with a notable effect, and one per quorum formed.
     pub log: Vec<String>,
     /// An assertion failed.
     pub aborted: bool,
 }
 
-/// What the owner makes of one call on its logic, for the log.
-fn told(effects: &[LogicEffect]) -> String {
-    let mut told = String::new();
+/// Formats the effects of one call for the log.
+fn describe_effects(effects: &[LogicEffect]) -> String {
+    let mut entry = String::new();
     let mut stored = 0;
     for effect in effects {
-        let comma = if told.is_empty() { "" } else { ", " };
+        let comma = if entry.is_empty() { "" } else { ", " };
         let _infallible = match effect {
             LogicEffect::PersistEpoch(epoch) => {
                 stored = *epoch;
                 Ok(())
             }
-            LogicEffect::NotifyBumpEpoch => write!(told, "{comma}bump {stored}"),
-            LogicEffect::ProposeToPeers { epoch, .. } => write!(told, "{comma}start {epoch}"),
-            LogicEffect::DeferTo { to, epoch } => write!(told, "{comma}ack {to} {epoch}"),
+            LogicEffect::NotifyBumpEpoch => write!(entry, "{comma}bump {stored}"),
+            LogicEffect::ProposeToPeers { epoch, .. } => write!(entry, "{comma}start {epoch}"),
+            LogicEffect::DeferTo { to, epoch } => write!(entry, "{comma}ack {to} {epoch}"),
             LogicEffect::MessageVictory { epoch, quorum } => {
-                write!(told, "{comma}victory {epoch} {{{quorum}}}")
+                write!(entry, "{comma}victory {epoch} {{{quorum}}}")
             }
-            LogicEffect::Abort(branch) => write!(told, "{comma}abort {}", branch.id()),
+            LogicEffect::Abort(branch) => write!(entry, "{comma}abort {}", branch.id()),
             _ => Ok(()),
         };
     }
-    told
+    entry
 }
 
 impl World {
-    /// Everybody is there, and nothing happened yet.
-    pub fn new(plan: Plan) -> Self {
+    pub fn new(config: Plan) -> Self {
         let owner = |id: usize| {
             let rank = Rank(id as u8);
             let margin = Real::parts(5, 10_000);
-            let fresh = ConnectionTracker::new(Some(rank), plan.half_life, 5);
+            let fresh = ConnectionTracker::new(Some(rank), config.half_life, 5);
             Owner {
                 id,
                 rank,
-                logic: ElectionLogic::new(plan.strategy, margin, Store::default(), fresh),
+                logic: ElectionLogic::new(config.strategy, margin, Store::default(), fresh),
                 quorum: RankSet::EMPTY,
                 timer_steps: -1,
                 timer_election: true,
@@ -136,9 +131,9 @@ impl World {
             }
         };
         Self {
-            owners: (0..plan.monitors).map(owner).collect(),
+            owners: (0..config.monitors).map(owner).collect(),
             disallowed: RankSet::EMPTY,
-            ping_interval: plan.ping_interval,
+            ping_interval: config.ping_interval,
             blocked: BTreeSet::new(),
             queue: Vec::new(),
             now: 0,
@@ -152,7 +147,7 @@ impl World {
         }
     }
 
-    /// Cuts or mends the link from one rank to another, one way.
+    /// Blocks or unblocks one direction of a link.
     pub fn block(&mut self, from: Rank, to: Rank, blocked: bool) {
         if blocked {
             self.blocked.insert((from, to));
@@ -166,24 +161,24 @@ impl World {
         self.call(rank.index(), ElectionLogic::start);
     }
 
-    /// Everybody does, in order.
+    /// Every owner starts an election, in rank order.
     pub fn start_all(&mut self) {
         for index in 0..self.owners.len() {
             self.call(index, ElectionLogic::start);
         }
     }
 
-    /// A rank leaves for good.
-    pub fn remove(&mut self, gone: Rank) {
-        self.owners.remove(gone.index());
+    /// Removes a monitor and renumbers the others.
+    pub fn remove(&mut self, removed: Rank) {
+        self.owners.remove(removed.index());
         for (owner, rank) in self.owners.iter_mut().zip(0..) {
             owner.rank = Rank(rank);
             let tracker = &mut owner.logic.peer_tracker;
-            self.aborted |= tracker.notify_rank_removed(gone, Some(owner.rank)).is_err();
+            self.aborted |= tracker.notify_rank_removed(removed, Some(owner.rank)).is_err();
         }
     }
 
-    /// Runs one step, unless all is still; false: it was.
+    /// Runs one step. Returns false, and does nothing, if the election is already stable.
     pub fn step(&mut self) -> bool {
         if self.is_election_stable() {
             return false;
@@ -200,25 +195,25 @@ impl World {
 
     // -- predicates
 
-    /// No timer runs, and no message of an election is on its way.
+    /// Whether no timer is armed and no election message is in flight.
     pub fn is_election_stable(&self) -> bool {
-        self.owners.iter().all(|owner| owner.timer_steps == -1) && !self.queue.iter().any(Message::elects)
+        self.owners.iter().all(|owner| owner.timer_steps == -1) && !self.queue.iter().any(Message::is_election)
     }
 
-    /// Has the quorum lasted for that many steps?
+    /// Whether a quorum exists, and either it has lasted more than `steps` or the election is stable.
     pub fn is_quorum_stable(&self, steps: i64) -> bool {
         let members = self.last_quorum_reported;
-        let still = |rank: Rank| {
+        let is_idle = |rank: Rank| {
             let owner = self.owners.get(rank.index());
             owner.is_none_or(|owner| owner.timer_steps == -1)
         };
         !members.is_empty()
             && self.last_quorum_formed >= self.last_quorum_change
-            && members.iter().all(still)
+            && members.iter().all(is_idle)
             && (self.now - steps > self.last_quorum_change || self.is_election_stable())
     }
 
-    /// Does everybody know the same winner, and may it lead?
+    /// Also requires that the winner is allowed to lead.
     pub fn all_agree_on_leader(&self) -> bool {
         let winner = |owner: &Owner| owner.logic.last_election_winner;
         let Some(first) = self.owners.first().map(winner) else {
@@ -228,7 +223,6 @@ impl World {
             && !first.is_some_and(|leader| self.disallowed.contains(leader))
     }
 
-    /// Is everybody in the same epoch?
     pub fn all_agree_on_epoch(&self) -> bool {
         let mut epochs = self.owners.iter().map(|owner| owner.logic.epoch);
         let first = epochs.next();
@@ -237,7 +231,7 @@ impl World {
 
     // -- the owners
 
-    /// Calls an owner's logic and does what it asks for.
+    /// Calls an owner's logic and applies the effects.
     fn call<T>(&mut self, index: usize, call: impl FnOnce(&mut ElectionLogic, &LogicView, &mut Out<'_>) -> T) -> T {
         let monitors = self.owners.len();
         let owner = &mut self.owners[index];
@@ -252,24 +246,24 @@ impl World {
         };
         let mut effects = Vec::new();
         let mut out = Out { effects: &mut effects, path: &mut self.path };
-        let given = call(&mut owner.logic, &view, &mut out);
-        let told = told(&effects);
-        if !told.is_empty() {
-            self.log.push(format!("{} {told}", view.me));
+        let result = call(&mut owner.logic, &view, &mut out);
+        let entry = describe_effects(&effects);
+        if !entry.is_empty() {
+            self.log.push(format!("{} {entry}", view.me));
         }
         for effect in effects {
-            self.act(index, effect);
+            self.apply_effect(index, effect);
         }
-        given
+        result
     }
 
-    fn act(&mut self, index: usize, effect: LogicEffect) {
+    fn apply_effect(&mut self, index: usize, effect: LogicEffect) {
         let monitors = self.owners.len();
         let owner = &mut self.owners[index];
         match effect {
-            LogicEffect::Start => owner.note_start(),
+            LogicEffect::Start => owner.on_start(),
             LogicEffect::ResetElection => {
-                owner.note_start();
+                owner.on_start();
                 self.call(index, ElectionLogic::start);
             }
             LogicEffect::ProposeToPeers { epoch, scores } => {
@@ -302,7 +296,7 @@ impl World {
         }
     }
 
-    /// Sends a message of an election; it ends the quorum of its sender, even if it doesn't get through.
+    /// Sends an election message. This ends the sender's quorum, even if the link is blocked.
     fn send(&mut self, index: usize, to: Rank, body: Body) {
         let owner = &self.owners[index];
         let from = owner.rank;
@@ -317,7 +311,7 @@ impl World {
 
     fn enqueue(&mut self, from: Rank, to: Rank, body: Body, scores: Option<ConnectionTracker>) {
         let cut = self.blocked.contains(&(from, to)) && !matches!(body, Body::Timeout);
-        // A stale rank may be nobody's.
+        // The rank may no longer exist after a removal.
         let receiver = self.owners.get(to.index()).filter(|_| !cut);
         if let Some(receiver) = receiver {
             self.queue.push(Message { from, to, body, owner: receiver.id, scores });
@@ -325,15 +319,15 @@ impl World {
     }
 
     fn deliver(&mut self, message: Message) {
-        let found = |owner: &Owner| owner.id == message.owner;
-        let Some(index) = self.owners.iter().position(found) else {
+        let is_receiver = |owner: &Owner| owner.id == message.owner;
+        let Some(index) = self.owners.iter().position(is_receiver) else {
             return;
         };
         let units = Real::of(f64::from(self.ping_interval));
         let from = message.from;
         let logic = &mut self.owners[index].logic;
-        // Whether the scores are to be stored makes no difference here.
-        let _stored = match message.body {
+        // This harness does not persist scores.
+        let _persist = match message.body {
             Body::Ping => logic.peer_tracker.report_live(Some(from), units),
             Body::Timeout => logic.peer_tracker.report_dead(Some(from), units),
             _ => false,
@@ -349,17 +343,20 @@ impl World {
             Body::Ack(acked) if acked >= epoch => self.call(index, |logic, view, out| {
                 logic.receive_ack(view, from, acked, out);
             }),
-            Body::Victory(won, quorum) if won >= epoch => self.claim(index, from, won, quorum),
-            Body::Accept(accepted) if accepted >= epoch => self.accept(index),
+            Body::Victory(won, quorum) if won >= epoch => self.receive_victory(index, from, won, quorum),
+            Body::Accept(accepted) if accepted >= epoch => self.receive_accept(index),
             _ => {}
         }
     }
 
-    fn claim(&mut self, index: usize, from: Rank, epoch: u32, quorum: RankSet) {
+    fn receive_victory(&mut self, index: usize, from: Rank, epoch: u32, quorum: RankSet) {
         let accepted = self.call(index, |logic, view, out| logic.receive_victory_claim(view, from, epoch, out));
-        if let Some(told) = self.log.last_mut() {
-            let _infallible =
-                if accepted { write!(told, ", peon {from} {epoch}") } else { write!(told, " = reject {from} {epoch}") };
+        if let Some(entry) = self.log.last_mut() {
+            let _infallible = if accepted {
+                write!(entry, ", peon {from} {epoch}")
+            } else {
+                write!(entry, " = reject {from} {epoch}")
+            };
         }
         if accepted {
             let owner = &mut self.owners[index];
@@ -370,7 +367,7 @@ impl World {
         }
     }
 
-    fn accept(&mut self, index: usize) {
+    fn receive_accept(&mut self, index: usize) {
         let owner = &mut self.owners[index];
         owner.victory_accepters += 1;
         if owner.victory_accepters != owner.quorum.len() {
@@ -399,12 +396,12 @@ impl World {
         if owner.timer_steps > 0 {
             owner.timer_steps -= 1;
             if owner.timer_steps == 0 {
-                // Until something arms it again.
+                // Disarm first, because the handler may arm the timer again.
                 owner.timer_steps = -1;
                 if owner.timer_election {
                     self.call(index, ElectionLogic::end_election_period);
                 } else {
-                    self.act(index, LogicEffect::ResetElection);
+                    self.apply_effect(index, LogicEffect::ResetElection);
                 }
             }
         }
@@ -432,8 +429,8 @@ impl World {
 }
 
 impl Owner {
-    /// `_start`
-    const fn note_start(&mut self) {
+    /// Ceph's `_start`.
+    const fn on_start(&mut self) {
         self.reset_timer();
         self.quorum = RankSet::EMPTY;
     }

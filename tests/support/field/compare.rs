@@ -1,4 +1,4 @@
-//! Every recorded run, simulated under many seeds, gathered into rows.
+//! Simulates every recorded run with many seeds, and groups the outcomes into rows.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
@@ -11,50 +11,49 @@ use super::script::chains;
 use super::summary::Summary;
 use super::table::Row;
 
-/// So many times as many seeds are tried for a run that does not begin as the real one.
-const TRIES: u64 = 4;
+/// Limits the retries for runs that do not reach the recorded initial state.
+const MAX_ATTEMPTS_PER_SEED: u64 = 4;
 
-/// What a comparison found.
 #[derive(Clone, Debug, Default)]
 pub struct Compared {
     pub rows: Vec<Row>,
     pub runs: usize,
     /// Simulated runs.
     pub simulated: usize,
-    /// Seeds with which a run did not begin as the real one.
-    pub off: usize,
-    /// Properties that must hold and did not.
+    /// Simulated runs that were discarded because their initial state differed from the recording.
+    pub rejected_seeds: usize,
+    /// The number of property violations.
     pub violations: usize,
 }
 
-/// What became of the runs of a chain under all seeds.
+/// The results of one chain. `outcomes` is indexed by run, seed and phase.
 #[derive(Default)]
-struct Simulated {
+struct ChainResults {
     outcomes: Vec<Vec<Vec<Outcome>>>,
-    off: usize,
+    rejected_seeds: usize,
     violations: usize,
 }
 
-/// Simulates each of these runs under `seeds` seeds.
-pub fn compare(all: &[Run], wanted: impl Fn(&Run) -> bool, seeds: u64) -> Compared {
+/// Simulates each selected run with `seeds` seeds.
+pub fn compare(all: &[Run], is_selected: impl Fn(&Run) -> bool, seeds: u64) -> Compared {
     let chains: Vec<Vec<&Run>> = chains(all)
         .into_iter()
         .filter_map(|mut chain| {
-            let last = chain.iter().rposition(|run| wanted(run))?;
+            let last = chain.iter().rposition(|run| is_selected(run))?;
             chain.truncate(last + 1);
             Some(chain)
         })
         .collect();
-    let results: Vec<Mutex<Simulated>> = chains.iter().map(|_| Mutex::default()).collect();
+    let results: Vec<Mutex<ChainResults>> = chains.iter().map(|_| Mutex::default()).collect();
     let next = AtomicUsize::new(0);
     let work = || {
         loop {
-            let place = next.fetch_add(1, Ordering::Relaxed);
-            let Some(chain) = chains.get(place) else {
+            let index = next.fetch_add(1, Ordering::Relaxed);
+            let Some(chain) = chains.get(index) else {
                 return;
             };
             let done = simulate(chain, seeds);
-            *results[place].lock().unwrap_or_else(PoisonError::into_inner) = done;
+            *results[index].lock().unwrap_or_else(PoisonError::into_inner) = done;
         }
     };
     let workers = thread::available_parallelism().map_or(1, usize::from);
@@ -63,54 +62,54 @@ pub fn compare(all: &[Run], wanted: impl Fn(&Run) -> bool, seeds: u64) -> Compar
             scope.spawn(work);
         }
     });
-    let mut compared = Compared::default();
+    let mut comparison = Compared::default();
     let mut found: Vec<(&Run, Vec<Vec<Outcome>>)> = Vec::new();
     for (chain, result) in chains.iter().zip(results) {
         let result = result.into_inner().unwrap_or_else(PoisonError::into_inner);
-        compared.off += result.off;
-        compared.violations += result.violations;
+        comparison.rejected_seeds += result.rejected_seeds;
+        comparison.violations += result.violations;
         let runs = chain.iter().copied().zip(result.outcomes);
-        found.extend(runs.filter(|(run, _)| wanted(run)));
+        found.extend(runs.filter(|(run, _)| is_selected(run)));
     }
     // In the order of the table, whichever chain a run belongs to.
     for run in all {
         if let Some((_, outcomes)) = found.iter().find(|(other, _)| std::ptr::eq(*other, run)) {
-            compared.runs += 1;
-            compared.simulated += outcomes.len();
-            gather(&mut compared.rows, run, outcomes);
+            comparison.runs += 1;
+            comparison.simulated += outcomes.len();
+            add_to_rows(&mut comparison.rows, run, outcomes);
         }
     }
-    compared
+    comparison
 }
 
-/// Plays a chain under so many seeds; and under more, while a run too often did not begin as the real one.
-fn simulate(chain: &[&Run], seeds: u64) -> Simulated {
-    let mut all = Simulated { outcomes: vec![Vec::new(); chain.len()], ..Simulated::default() };
-    // Chains of the same deeds under the same seed would be the same chain.
+/// Plays a chain until each run has `seeds` usable outcomes, or the attempts are exhausted.
+fn simulate(chain: &[&Run], seeds: u64) -> ChainResults {
+    let mut all = ChainResults { outcomes: vec![Vec::new(); chain.len()], ..ChainResults::default() };
+    // Each chain gets its own seeds; otherwise chains with the same interventions would give identical results.
     let base = chain[0].name.bytes().fold(0_u64, |all, byte| all.wrapping_mul(31).wrapping_add(u64::from(byte)));
-    for seed in 0..seeds * TRIES {
-        let lacks = all.outcomes.iter().any(|of_run| (of_run.len() as u64) < seeds);
-        if !lacks {
+    for seed in 0..seeds * MAX_ATTEMPTS_PER_SEED {
+        let needs_more = all.outcomes.iter().any(|samples| (samples.len() as u64) < seeds);
+        if !needs_more {
             break;
         }
         let played = play(chain, base.wrapping_add(seed));
         all.violations += played.violations;
-        for (of_run, outcomes) in all.outcomes.iter_mut().zip(played.outcomes) {
+        for (samples, outcomes) in all.outcomes.iter_mut().zip(played.outcomes) {
             match outcomes {
-                Some(outcomes) if (of_run.len() as u64) < seeds => of_run.push(outcomes),
+                Some(outcomes) if (samples.len() as u64) < seeds => samples.push(outcomes),
                 Some(_) => {}
-                None => all.off += 1,
+                None => all.rejected_seeds += 1,
             }
         }
     }
     all
 }
 
-/// Puts one run into the rows of its deeds.
-fn gather(rows: &mut Vec<Row>, run: &Run, simulated: &[Vec<Outcome>]) {
-    for (place, phase) in run.phases.iter().enumerate() {
+/// Adds each phase of a run to its row.
+fn add_to_rows(rows: &mut Vec<Row>, run: &Run, simulated: &[Vec<Outcome>]) {
+    for (index, phase) in run.phases.iter().enumerate() {
         let same = |row: &Row| (&row.scenario, &row.variant, &row.title) == (&run.scenario, &run.variant, &phase.title);
-        let known = rows.iter().position(same).unwrap_or_else(|| {
+        let row_index = rows.iter().position(same).unwrap_or_else(|| {
             rows.push(Row {
                 scenario: run.scenario.clone(),
                 variant: run.variant.clone(),
@@ -120,9 +119,9 @@ fn gather(rows: &mut Vec<Row>, run: &Run, simulated: &[Vec<Outcome>]) {
             });
             rows.len() - 1
         });
-        let row = &mut rows[known];
+        let row = &mut rows[row_index];
         row.real.push(phase.real.clone());
-        let outcomes = simulated.iter().map(|outcomes| &outcomes[place]);
+        let outcomes = simulated.iter().map(|outcomes| &outcomes[index]);
         outcomes.for_each(|outcome| row.simulated.add(outcome));
     }
 }

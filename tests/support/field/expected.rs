@@ -1,4 +1,4 @@
-//! The simulated side of the table as the repository has it: one row a line of JSON.
+//! The stored simulation results, `expected.jsonl`: one JSON line per table row.
 
 use std::fs;
 use std::path::Path;
@@ -7,24 +7,23 @@ use serde_json::{Value, json};
 
 use super::summary::Summary;
 
-/// These rows, to be written down.
 pub fn to_text<'a>(rows: impl Iterator<Item = (String, &'a Summary)>) -> String {
     rows.map(|(name, simulated)| format!("{}\n", json!([name, simulated.to_json()]))).collect()
 }
 
-/// What was written down, by the name of the row.
+/// Reads the name and summary of each row.
 ///
 /// # Errors
-/// When the file can't be read or says something else.
+/// The file is unreadable or malformed.
 pub fn read(file: &Path) -> Result<Vec<(String, Summary)>, String> {
-    let said = |why: &dyn std::fmt::Display| format!("{}: {why}", file.display());
-    let text = fs::read_to_string(file).map_err(|error| said(&error))?;
+    let with_path = |message: &dyn std::fmt::Display| format!("{}: {message}", file.display());
+    let text = fs::read_to_string(file).map_err(|error| with_path(&error))?;
     let row = |line: &str| {
-        let value: Value = serde_json::from_str(line).map_err(|error| said(&error))?;
+        let value: Value = serde_json::from_str(line).map_err(|error| with_path(&error))?;
         let name = value.get(0).and_then(Value::as_str);
         let summary = value.get(1).and_then(Summary::from_json);
         let found = name.map(str::to_owned).zip(summary);
-        found.ok_or_else(|| said(&"write it again by `--expect`"))
+        found.ok_or_else(|| with_path(&"write it again by `--expect`"))
     };
     text.lines().map(row).collect()
 }

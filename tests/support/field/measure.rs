@@ -8,42 +8,45 @@ use monscope_core::sim::{Event, EventId, EventKind, World};
 use super::outcome::Outcome;
 use super::play::digits;
 
-/// Who led at an instant.
+/// A leader and its quorum.
 #[derive(Clone, Debug)]
-struct Lead {
+struct Leadership {
     leader: MonId,
     quorum: RankSet,
     members: Vec<MonId>,
     epoch: u32,
 }
 
-/// What came of what was done at `from`, by now.
+/// Measures the phase from `from` until now.
 pub fn outcome(world: &World, events: &[Event], from: Time) -> Outcome {
     let begin = events.partition_point(|event| event.at < from);
     let (earlier, phase) = events.split_at(begin);
-    let highest = |events: &[Event]| events.iter().map(|event| event.epoch).max().unwrap_or(0);
-    let before = highest(earlier);
+    let max_epoch = |events: &[Event]| events.iter().map(|event| event.epoch).max().unwrap_or(0);
+    let before = max_epoch(earlier);
     let victories: Vec<&Event> = phase.iter().filter(|event| event.kind == EventKind::Victory).collect();
-    let starts = starts(phase);
-    let by_hand = starts.iter().find_map(|start| events.get(start.get() as usize - 1).filter(|start| is_call(start)));
+    let starts = election_starts(phase);
+    let first_call = starts
+        .iter()
+        .find_map(|start| events.get(start.get() as usize - 1).filter(|start| is_called_by_monitor(start)));
     let since = |event: &Event| event.at.since(from).0;
-    let lead = lead(world);
+    let leadership = current_leadership(world);
     Outcome {
-        end: lead
-            .as_ref()
-            .map_or_else(|| "none".to_owned(), |lead| format!("{}/{}", lead.leader.0, digits(lead.quorum))),
+        end: leadership.as_ref().map_or_else(
+            || "none".to_owned(),
+            |leadership| format!("{}/{}", leadership.leader.0, digits(leadership.quorum)),
+        ),
         first_quorum: victories.first().map_or_else(|| "-".to_owned(), |victory| digits(victory.quorum)),
         victories: victories.len() as u32,
         starts: starts.len() as u32,
-        rise: highest(phase).saturating_sub(before),
-        notice: by_hand.map(since),
-        victory: victories.first().map(|victory| since(victory)),
-        settle: lead.and_then(|lead| together(phase, &lead, from)).map(|span| span.0),
+        epoch_increase: max_epoch(phase).saturating_sub(before),
+        first_call_us: first_call.map(since),
+        first_victory_us: victories.first().map(|victory| since(victory)),
+        settle_us: leadership.and_then(|leadership| settle_time(phase, &leadership, from)).map(|span| span.0),
     }
 }
 
-/// The events that made somebody propose itself.
-fn starts(phase: &[Event]) -> BTreeSet<EventId> {
+/// The events that caused a monitor to send proposals.
+fn election_starts(phase: &[Event]) -> BTreeSet<EventId> {
     phase
         .iter()
         .filter(|event| event.kind == EventKind::Send && event.message == Some(Kind::Propose))
@@ -51,27 +54,29 @@ fn starts(phase: &[Event]) -> BTreeSet<EventId> {
         .collect()
 }
 
-/// Did the monitor itself call this election, as its log would say? The elector starts again by itself when its time is
-/// up, when a victory makes no sense, and when others may lead than before.
-fn is_call(start: &Event) -> bool {
+/// Whether Ceph would log this as calling an election. It does not when the elector restarts by itself: on a timeout,
+/// an unexpected victory, or a change of the disallowed leaders.
+fn is_called_by_monitor(start: &Event) -> bool {
     let by_elector = start.timer == Some(Timer::Election) || start.message == Some(Kind::Victory);
     !by_elector && start.branches().all(|branch| branch.id() != "C4-START")
 }
 
-/// The monitor in state leader; of several, the one with the highest epoch. One that is stopped leads nobody.
-fn lead(world: &World) -> Option<Lead> {
-    let leads = |m: &&Monitor| m.state == State::Leader && world.process(m.id).paused_by.is_none();
-    let leader = world.monitors().iter().filter(leads).max_by_key(|m| m.elector.epoch())?;
+/// The leader with the highest epoch, ignoring paused monitors.
+fn current_leadership(world: &World) -> Option<Leadership> {
+    let is_leader = |m: &&Monitor| m.state == State::Leader && world.process(m.id).paused_by.is_none();
+    let leader = world.monitors().iter().filter(is_leader).max_by_key(|m| m.elector.epoch())?;
     let members = leader.quorum.iter().filter_map(|rank| world.owner(leader.monmap.addr(rank)?)).collect();
-    Some(Lead { leader: leader.id, quorum: leader.quorum, members, epoch: leader.elector.epoch() })
+    Some(Leadership { leader: leader.id, quorum: leader.quorum, members, epoch: leader.elector.epoch() })
 }
 
-/// When the last member of the quorum was in it, if that came about in this phase.
-fn together(phase: &[Event], lead: &Lead, from: Time) -> Option<Span> {
-    let adopts = |event: &&Event| {
+/// The time until the last member joined the quorum, if that happened in this phase.
+fn settle_time(phase: &[Event], leadership: &Leadership, from: Time) -> Option<Span> {
+    let joins_quorum = |event: &&Event| {
         let kind = matches!(event.kind, EventKind::State | EventKind::Epoch);
         let state = matches!(event.state, State::Leader | State::Peon);
-        kind && state && event.epoch == lead.epoch && event.mon.is_some_and(|mon| lead.members.contains(&mon))
+        kind && state
+            && event.epoch == leadership.epoch
+            && event.mon.is_some_and(|mon| leadership.members.contains(&mon))
     };
-    phase.iter().rfind(adopts).map(|event| event.at.since(from))
+    phase.iter().rfind(joins_quorum).map(|event| event.at.since(from))
 }

@@ -1,8 +1,8 @@
 //! Simulates the faults that were injected into real clusters, and compares the outcomes.
 
 pub mod compare;
-mod deed;
 pub mod expected;
+mod intervention;
 pub mod measure;
 pub mod outcome;
 pub mod play;

@@ -1,43 +1,50 @@
-//! What came of a deed: the same measures of a real run and of a simulated one.
+//! The measurements taken from both real and simulated runs.
 
-/// What came of a deed by the time of the next one.
+/// The measurements of one phase.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// Who led in the end, and its quorum: `0/01234`; `none`.
+    /// The final leader and its quorum, such as `0/01234`, or `none`.
     pub end: String,
-    /// The quorum of the first victory; `-`: there was none.
+    /// The quorum of the first victory, or `-` if there was none.
     pub first_quorum: String,
     /// How many victories were declared.
     pub victories: u32,
-    /// How many times somebody proposed itself.
+    /// How many times a monitor proposed itself.
     pub starts: u32,
-    /// By how much the highest election epoch rose.
-    pub rise: u32,
-    /// Microseconds until somebody called an election.
-    pub notice: Option<u64>,
+    /// The increase of the highest election epoch.
+    pub epoch_increase: u32,
+    /// Microseconds until a monitor called an election.
+    pub first_call_us: Option<u64>,
     /// Microseconds until the first victory.
-    pub victory: Option<u64>,
-    /// Microseconds until the last of the final quorum was in it, if it came together in this phase.
-    pub settle: Option<u64>,
+    pub first_victory_us: Option<u64>,
+    /// Microseconds until the last member joined the final quorum, if that happened in this phase.
+    pub settle_us: Option<u64>,
 }
 
-/// A measure that is a name.
-pub const NAMED: [&str; 2] = ["end", "first quorum"];
+/// The headings of [`Outcome::text_columns`].
+pub const TEXT_COLUMNS: [&str; 2] = ["end", "first quorum"];
 
-/// A measure that is a number.
+/// The headings of [`Outcome::numeric_columns`].
 pub const COUNTED: [&str; 6] = ["elections", "starts", "epoch +", "notice", "victory", "settle"];
 
 /// How many of [`COUNTED`] are counts; the rest are times.
 pub const COUNTS: usize = 3;
 
 impl Outcome {
-    pub fn named(&self) -> [&str; 2] {
+    pub fn text_columns(&self) -> [&str; 2] {
         [&self.end, &self.first_quorum]
     }
 
-    /// The numbers, times in microseconds; `None`: it did not happen.
-    pub fn counted(&self) -> [Option<u64>; 6] {
+    /// Times are in microseconds, or `None` if the event did not occur.
+    pub fn numeric_columns(&self) -> [Option<u64>; 6] {
         let count = |n: u32| Some(u64::from(n));
-        [count(self.victories), count(self.starts), count(self.rise), self.notice, self.victory, self.settle]
+        [
+            count(self.victories),
+            count(self.starts),
+            count(self.epoch_increase),
+            self.first_call_us,
+            self.first_victory_us,
+            self.settle_us,
+        ]
     }
 }

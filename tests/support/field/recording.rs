@@ -1,7 +1,7 @@
 //! Recorded runs of real clusters: what was done to them, and what was measured.
 //!
-//! A run is one JSON object: a timeline without its events and messages, for those need megabytes and every measure
-//! is taken already. `runs.jsonl.gz` holds one object a line; a folder holds one a file.
+//! A run is one JSON object, called a timeline. `runs.jsonl.gz` has one per line, without the events and messages,
+//! which take megabytes and are already summarized. A folder has one per file.
 
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Read};
@@ -13,11 +13,11 @@ use monscope_core::mon::{MonId, Options, Span, Time};
 use monscope_core::scenario::Strategy;
 use serde_json::Value;
 
-use super::deed::{self, Deed};
+use super::intervention::{self, Intervention};
 use super::outcome::Outcome;
 
-/// What may lie between a run and the one that follows it, for their lengths are rounded.
-const PAUSE: Span = Span::from_secs(1);
+/// The gap allowed between consecutive runs, because their durations are rounded.
+const MAX_GAP: Span = Span::from_secs(1);
 
 /// A recorded run.
 #[derive(Clone, Debug)]
@@ -34,141 +34,136 @@ pub struct Run {
     pub began: Time,
     pub strategy: Strategy,
     pub options: Options,
-    /// How many seats the map had.
-    pub seats: usize,
-    /// Had what was done before come to rest?
+    pub monmap_size: usize,
+    /// Whether the cluster was stable when the run began.
     pub settled: bool,
-    /// Had nothing been done to the cluster before?
+    /// Whether the cluster had seen no earlier intervention.
     pub fresh: bool,
     pub duration: Span,
-    /// Every monitor as it was at the beginning.
-    pub initial: Vec<Initial>,
-    /// What was done, in order.
-    pub deeds: Vec<Deed>,
-    /// What was measured after each group of deeds.
+    pub initial: Vec<InitialState>,
+    /// In chronological order.
+    pub interventions: Vec<Intervention>,
+    /// The measurements after each group of interventions.
     pub phases: Vec<Phase>,
 }
 
 /// A monitor at the beginning of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Initial {
+pub struct InitialState {
     pub up: bool,
     /// Its election epoch, or the one on its disk; `None`: its disk is empty.
     pub epoch: Option<u64>,
-    pub leads: bool,
-    /// Was it electing?
-    pub elects: bool,
+    pub is_leader: bool,
+    pub is_electing: bool,
     /// The quorum it was in, as digits.
     pub quorum: String,
 }
 
-/// The time from a deed (or from several that belong together) to the next one.
+/// The period from one intervention, or group of related interventions, to the next.
 #[derive(Clone, Debug)]
 pub struct Phase {
     /// What was done: `kill mon.0`.
     pub title: String,
-    /// When, counted from the beginning of the run.
+    /// Relative to the start of the run.
     pub at: Span,
     pub length: Span,
-    /// What came of it.
+    /// The outcome in the real cluster.
     pub real: Outcome,
 }
 
 impl Run {
-    /// Did this run follow that one in the same cluster, without a pause?
+    /// Whether this run directly followed `before` in the same cluster.
     pub fn follows(&self, before: &Self) -> bool {
         let end = before.began + before.duration;
-        self.chain == before.chain && self.began > before.began && self.began < end + PAUSE
+        self.chain == before.chain && self.began > before.began && self.began < end + MAX_GAP
     }
 
-    /// Did the cluster not exist yet?
-    pub fn begins_anew(&self) -> bool {
+    pub fn is_new_cluster(&self) -> bool {
         self.initial.iter().all(|mon| !mon.up && mon.epoch.is_none())
     }
 
-    /// Who led at the beginning.
-    pub fn first_leader(&self) -> Option<MonId> {
-        let place = self.initial.iter().position(|mon| mon.leads)?;
-        Some(MonId(place as u8))
+    pub fn initial_leader(&self) -> Option<MonId> {
+        let index = self.initial.iter().position(|mon| mon.is_leader)?;
+        Some(MonId(index as u8))
     }
 }
 
-/// The runs of a folder of timelines (`*.json`), or of a file with one run a line (`*.jsonl.gz`); and what is wrong
-/// with those that lack something: the file and the field.
+/// Reads a folder of timelines (`*.json`), or a file with one run per line (`*.jsonl.gz`). Returns the valid runs, and
+/// an error message for each invalid one.
 ///
 /// # Errors
-/// When nothing can be read.
-pub fn read(place: &Path) -> Result<(Vec<Run>, Vec<String>), String> {
-    let (mut runs, mut complaints) = (Vec::new(), Vec::new());
-    for (name, value) in values(place)? {
-        match run(&value) {
+/// The input is unreadable, or has no valid run.
+pub fn read(source: &Path) -> Result<(Vec<Run>, Vec<String>), String> {
+    let (mut runs, mut errors) = (Vec::new(), Vec::new());
+    for (name, value) in values(source)? {
+        match parse_run(&value) {
             Ok(run) => runs.push(run),
-            Err(why) => complaints.push(format!("{name}: {why}")),
+            Err(error) => errors.push(format!("{name}: {error}")),
         }
     }
     runs.sort_by(|a, b| {
-        (order_of(&a.scenario), &a.variant, &a.name).cmp(&(order_of(&b.scenario), &b.variant, &b.name))
+        (sort_key(&a.scenario), &a.variant, &a.name).cmp(&(sort_key(&b.scenario), &b.variant, &b.name))
     });
     if runs.is_empty() {
-        complaints.push(format!("{}: there is no timeline here", place.display()));
-        return Err(complaints.join("\n"));
+        errors.push(format!("{}: there is no timeline here", source.display()));
+        return Err(errors.join("\n"));
     }
-    Ok((runs, complaints))
+    Ok((runs, errors))
 }
 
-/// Every timeline of a folder or line of a file, and what to call it in a message.
+/// The JSON of each run, with its location for error messages.
 ///
 /// # Errors
-/// When something can't be read, or isn't JSON.
-pub fn values(place: &Path) -> Result<Vec<(String, Value)>, String> {
-    let said = |path: &Path, error: &dyn std::fmt::Display| format!("{}: {error}", path.display());
-    let parse = |path: &Path, text: &str| serde_json::from_str::<Value>(text).map_err(|error| said(path, &error));
+/// A file is unreadable, or is not JSON.
+pub fn values(source: &Path) -> Result<Vec<(String, Value)>, String> {
+    let with_path = |path: &Path, error: &dyn std::fmt::Display| format!("{}: {error}", path.display());
+    let parse = |path: &Path, text: &str| serde_json::from_str::<Value>(text).map_err(|error| with_path(path, &error));
     let mut found = Vec::new();
-    if place.is_dir() {
-        // Somebody may name the folder above.
-        let below = place.join("timelines");
-        let folder = if below.is_dir() { below } else { place.to_owned() };
-        let entries = fs::read_dir(&folder).map_err(|error| said(&folder, &error))?;
+    if source.is_dir() {
+        // Also accept the parent of the `timelines` folder.
+        let subfolder = source.join("timelines");
+        let folder = if subfolder.is_dir() { subfolder } else { source.to_owned() };
+        let entries = fs::read_dir(&folder).map_err(|error| with_path(&folder, &error))?;
         let mut files: Vec<_> = entries.filter_map(|entry| entry.ok().map(|entry| entry.path())).collect();
         files.retain(|file| file.extension().is_some_and(|extension| extension == "json"));
         files.sort();
         for file in files {
-            let text = fs::read_to_string(&file).map_err(|error| said(&file, &error))?;
+            let text = fs::read_to_string(&file).map_err(|error| with_path(&file, &error))?;
             let value = parse(&file, &text)?;
-            // A list is the summary of all.
+            // Skips the summary file, which is an array.
             if value.is_object() {
                 found.push((file.display().to_string(), value));
             }
         }
         return Ok(found);
     }
-    let file = File::open(place).map_err(|error| said(place, &error))?;
-    let packed = place.extension().is_some_and(|extension| extension == "gz");
-    let reader: Box<dyn Read> = if packed { Box::new(GzDecoder::new(file)) } else { Box::new(file) };
+    let file = File::open(source).map_err(|error| with_path(source, &error))?;
+    let is_compressed = source.extension().is_some_and(|extension| extension == "gz");
+    let reader: Box<dyn Read> = if is_compressed { Box::new(GzDecoder::new(file)) } else { Box::new(file) };
     for (number, line) in BufReader::new(reader).lines().enumerate() {
-        let line = line.map_err(|error| said(place, &error))?;
-        found.push((format!("{} line {}", place.display(), number + 1), parse(place, &line)?));
+        let line = line.map_err(|error| with_path(source, &error))?;
+        found.push((format!("{} line {}", source.display(), number + 1), parse(source, &line)?));
     }
     Ok(found)
 }
 
-fn run(value: &Value) -> Result<Run, String> {
-    let seats = number(value, "n")? as usize;
+fn parse_run(value: &Value) -> Result<Run, String> {
+    let monmap_size = number(value, "n")? as usize;
     let initial = value.get("initial").and_then(Value::as_object).ok_or("`initial` is missing")?;
     let mut monitors = Vec::new();
     for mon in 0..initial.len() {
         let mon = initial.get(&mon.to_string()).ok_or("`initial` has a gap")?;
-        monitors.push(initial_of(mon)?);
+        monitors.push(parse_initial_state(mon)?);
     }
-    let mut deeds = Vec::new();
+    let mut interventions = Vec::new();
     for entry in list(value, "interventions")? {
-        deeds.extend(deed::read(entry)?);
+        interventions.extend(intervention::read(entry)?);
     }
     let mut phases: Vec<Phase> = Vec::new();
     for entry in list(value, "summary")? {
-        let next = phase(entry)?;
+        let next = parse_phase(entry)?;
         if let Some(last) = phases.last_mut() {
-            // Lengths are rounded, and what comes next must not fall into this.
+            // Recorded lengths are rounded, and could otherwise overlap the next phase.
             last.length = Span(next.at.0.saturating_sub(last.at.0));
         }
         phases.push(next);
@@ -178,31 +173,31 @@ fn run(value: &Value) -> Result<Run, String> {
         scenario: text(value, "scenario")?,
         variant: text(value, "variant")?,
         chain: text(value, "chain")?,
-        began: instant(&text(value, "t0_wall")?)?,
+        began: parse_timestamp(&text(value, "t0_wall")?)?,
         strategy: strategy(&text(value, "strategy")?)?,
-        options: options(value)?,
-        seats,
+        options: parse_options(value)?,
+        monmap_size,
         settled: value.get("initial_settled").and_then(Value::as_bool).unwrap_or(true),
         fresh: text(value, "precondition").is_ok_and(|before| before == "fresh"),
         duration: span(value, "duration_s")?,
         initial: monitors,
-        deeds,
+        interventions,
         phases,
     })
 }
 
-fn initial_of(value: &Value) -> Result<Initial, String> {
+fn parse_initial_state(value: &Value) -> Result<InitialState, String> {
     let state = text(value, "state")?;
-    Ok(Initial {
+    Ok(InitialState {
         up: state != "down",
         epoch: value.get("epoch").and_then(Value::as_u64),
-        leads: state == "leader",
-        elects: state == "electing",
+        is_leader: state == "leader",
+        is_electing: state == "electing",
         quorum: digits(value.get("quorum")),
     })
 }
 
-fn phase(value: &Value) -> Result<Phase, String> {
+fn parse_phase(value: &Value) -> Result<Phase, String> {
     let optional = |field: &str| value.get(field).and_then(Value::as_f64).map(micros);
     let count = |field: &str| number(value, field).map(|number| number as u32);
     let leader = value.get("final_leader").and_then(Value::as_u64);
@@ -217,16 +212,16 @@ fn phase(value: &Value) -> Result<Phase, String> {
             first_quorum: first.map_or_else(|| "-".to_owned(), |quorum| digits(Some(quorum))),
             victories: count("victories")?,
             starts: count("starts")?,
-            rise: count("epoch_inc")?,
-            notice: optional("first_call"),
-            victory: optional("first_victory"),
-            settle: optional("stable"),
+            epoch_increase: count("epoch_inc")?,
+            first_call_us: optional("first_call"),
+            first_victory_us: optional("first_victory"),
+            settle_us: optional("stable"),
         },
     })
 }
 
-/// Ceph's options that were not the defaults: seconds, factors and counts by their own names.
-fn options(value: &Value) -> Result<Options, String> {
+/// Parses the run's non-default Ceph options.
+fn parse_options(value: &Value) -> Result<Options, String> {
     let mut options = Options::default();
     let Some(given) = value.get("options").and_then(Value::as_object) else {
         return Ok(options);
@@ -260,23 +255,23 @@ pub fn strategy(name: &str) -> Result<Strategy, String> {
     }
 }
 
-/// `2026-11-23T03:34:12.320Z`, in whole milliseconds.
-fn instant(text: &str) -> Result<Time, String> {
-    let wrong = || format!("`t0_wall`: what is `{text}`?");
+/// Parses a timestamp such as `2026-11-23T03:34:12.320Z`.
+fn parse_timestamp(text: &str) -> Result<Time, String> {
+    let invalid = || format!("`t0_wall`: what is `{text}`?");
     let numbers = text.split(|c: char| !c.is_ascii_digit()).filter(|part| !part.is_empty());
     let numbers: Option<Vec<u64>> = numbers.map(|part| part.parse().ok()).collect();
     let Some([year, month, day, hour, minute, second, ms]) = numbers.as_deref() else {
-        return Err(wrong());
+        return Err(invalid());
     };
-    // Days since the first of March of the year 0, as years begin in March: leap days come last.
+    // Years are counted from March, so that the leap day comes last.
     let (year, month) = if *month > 2 { (*year, month - 3) } else { (year.saturating_sub(1), month + 9) };
     let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day;
     let seconds = ((days * 24 + hour) * 60 + minute) * 60 + second;
     Ok(Time::from_ms(seconds * 1_000 + ms))
 }
 
-/// Where a scenario stands in the table: `S1`, `S1b`, `S2`, … `S10`.
-fn order_of(scenario: &str) -> (u32, String) {
+/// Sorts scenarios numerically: `S1`, `S1b`, `S2`, … `S10`.
+fn sort_key(scenario: &str) -> (u32, String) {
     let number: String = scenario.chars().filter(char::is_ascii_digit).collect();
     let rest = scenario.trim_start_matches('S').trim_start_matches(|c: char| c.is_ascii_digit());
     (number.parse().unwrap_or(u32::MAX), rest.to_owned())

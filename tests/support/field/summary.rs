@@ -1,20 +1,19 @@
-//! Many outcomes in short: which names occur, and between which bounds the numbers lie.
+//! Aggregates outcomes into frequencies for text columns and ranges for numeric columns.
 
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::outcome::{COUNTED, NAMED, Outcome};
+use super::outcome::{COUNTED, Outcome, TEXT_COLUMNS};
 
-/// Many outcomes of the same deed.
+/// The aggregated outcomes of one table row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Summary {
-    /// How many they are.
+    /// The number of outcomes.
     pub of: usize,
-    /// For each column of names: every name, and how often it occurs.
-    named: [BTreeMap<String, usize>; NAMED.len()],
-    /// For each column of numbers.
-    counted: [Range; COUNTED.len()],
+    /// The frequency of each value, per column.
+    text_columns: [BTreeMap<String, usize>; TEXT_COLUMNS.len()],
+    numeric_columns: [Range; COUNTED.len()],
 }
 
 /// The bounds of a number, and whether it was sometimes missing.
@@ -30,15 +29,15 @@ impl Range {
             self.sometimes_none = true;
             return;
         };
-        let (least, most) = self.span.unwrap_or((value, value));
-        self.span = Some((least.min(value), most.max(value)));
+        let (min, max) = self.span.unwrap_or((value, value));
+        self.span = Some((min.min(value), max.max(value)));
     }
 
-    /// Does this number, or its lack, occur between these bounds, or so near to them?
-    pub fn holds(&self, value: Option<u64>, near: u64) -> bool {
+    /// Whether `value` is within `tolerance` of the bounds. `None` matches if the number was sometimes missing.
+    pub fn contains(&self, value: Option<u64>, tolerance: u64) -> bool {
         match (value, self.span) {
             (None, _) => self.sometimes_none,
-            (Some(value), Some((least, most))) => value + near >= least && value <= most + near,
+            (Some(value), Some((min, max))) => value + tolerance >= min && value <= max + tolerance,
             (Some(_), None) => false,
         }
     }
@@ -53,47 +52,47 @@ impl Summary {
 
     pub fn add(&mut self, outcome: &Outcome) {
         self.of += 1;
-        for (names, name) in self.named.iter_mut().zip(outcome.named()) {
+        for (names, name) in self.text_columns.iter_mut().zip(outcome.text_columns()) {
             *names.entry(name.to_owned()).or_insert(0) += 1;
         }
-        for (range, value) in self.counted.iter_mut().zip(outcome.counted()) {
+        for (range, value) in self.numeric_columns.iter_mut().zip(outcome.numeric_columns()) {
             range.add(value);
         }
     }
 
-    /// Every name of a column and how often it occurs, the commonest first.
+    /// The values of a text column with their frequencies, most frequent first.
     pub fn names(&self, column: usize) -> Vec<(&str, usize)> {
-        let names = self.named[column].iter();
+        let names = self.text_columns[column].iter();
         let mut all: Vec<(&str, usize)> = names.map(|(name, count)| (name.as_str(), *count)).collect();
         all.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
         all
     }
 
     pub const fn range(&self, column: usize) -> Range {
-        self.counted[column]
+        self.numeric_columns[column]
     }
 
-    // -- as data
+    // -- serialization
 
     pub fn to_json(&self) -> Value {
-        let ranges = self.counted.iter().map(|range| {
-            let (least, most) = range.span.unzip();
-            json!([least, most, range.sometimes_none])
+        let ranges = self.numeric_columns.iter().map(|range| {
+            let (min, max) = range.span.unzip();
+            json!([min, max, range.sometimes_none])
         });
-        json!({ "of": self.of, "named": self.named, "counted": ranges.collect::<Vec<_>>() })
+        json!({ "of": self.of, "named": self.text_columns, "counted": ranges.collect::<Vec<_>>() })
     }
 
-    /// `None`: that was written by something else.
+    /// Returns `None` if the value is malformed.
     pub fn from_json(value: &Value) -> Option<Self> {
         let mut all = Self { of: usize::try_from(value.get("of")?.as_u64()?).ok()?, ..Self::default() };
-        let (named, counted) = (value.get("named")?, value.get("counted")?);
-        for (column, names) in all.named.iter_mut().enumerate() {
-            for (name, count) in named.get(column)?.as_object()? {
+        let (text_columns, numeric_columns) = (value.get("named")?, value.get("counted")?);
+        for (column, names) in all.text_columns.iter_mut().enumerate() {
+            for (name, count) in text_columns.get(column)?.as_object()? {
                 names.insert(name.clone(), usize::try_from(count.as_u64()?).ok()?);
             }
         }
-        for (column, range) in all.counted.iter_mut().enumerate() {
-            let written = counted.get(column)?;
+        for (column, range) in all.numeric_columns.iter_mut().enumerate() {
+            let written = numeric_columns.get(column)?;
             let bound = |i: usize| written.get(i).and_then(Value::as_u64);
             range.span = bound(0).zip(bound(1));
             range.sometimes_none = written.get(2)?.as_bool()?;

@@ -1,17 +1,17 @@
-//! Real and simulated outcomes side by side, and whether they tell the same story.
+//! The table that compares real and simulated outcomes.
 
 use std::fmt::Write as _;
 
-use super::outcome::{COUNTED, COUNTS, NAMED, Outcome};
+use super::outcome::{COUNTED, COUNTS, Outcome, TEXT_COLUMNS};
 use super::reasons;
 use super::summary::{Range, Summary};
 
-/// One deed of one scenario: every real run of it, and every simulated one.
+/// One phase of one scenario, with all of its real and simulated outcomes.
 #[derive(Clone, Debug)]
 pub struct Row {
     pub scenario: String,
     pub variant: String,
-    /// What was done.
+    /// The title of the phase.
     pub title: String,
     pub real: Vec<Outcome>,
     pub simulated: Summary,
@@ -21,71 +21,73 @@ pub struct Row {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     pub column: &'static str,
-    pub what: String,
-    /// Why, as far as it is known.
+    pub description: String,
+    /// The known explanation, if any.
     pub reason: Option<&'static str>,
 }
 
 impl Row {
-    /// What the row is about: `S2 kill leader 0 / kill mon.0`.
+    /// For example, `S2 kill leader 0 / kill mon.0`.
     pub fn name(&self) -> String {
         format!("{} {} / {}", self.scenario, self.variant, self.title)
     }
 
-    /// Where real and simulated differ: a real run outside the simulator's range, a real outcome that never occurs, or
-    /// another one that is commonest where all real runs agree.
+    /// A column differs if a real number is outside the simulated range, a real value never occurs in simulation, or
+    /// several real runs all agree on a value that is not the most frequent simulated one.
     pub fn differences(&self) -> Vec<Difference> {
-        let named = (0..NAMED.len()).filter_map(|i| Some((NAMED[i], self.named_difference(i)?)));
-        let counted = (0..COUNTED.len()).filter_map(|i| Some((COUNTED[i], self.counted_difference(i)?)));
-        let reason = |column| reasons::why(&self.scenario, &self.variant, &self.title, column);
-        named.chain(counted).map(|(column, what)| Difference { column, what, reason: reason(column) }).collect()
+        let text_columns = (0..TEXT_COLUMNS.len()).filter_map(|i| Some((TEXT_COLUMNS[i], self.text_difference(i)?)));
+        let numeric_columns = (0..COUNTED.len()).filter_map(|i| Some((COUNTED[i], self.numeric_difference(i)?)));
+        let reason = |column| reasons::find(&self.scenario, &self.variant, &self.title, column);
+        text_columns
+            .chain(numeric_columns)
+            .map(|(column, description)| Difference { column, description, reason: reason(column) })
+            .collect()
     }
 
-    fn named_difference(&self, column: usize) -> Option<String> {
+    fn text_difference(&self, column: usize) -> Option<String> {
         let real = Summary::of(&self.real);
         let (real, simulated) = (real.names(column), self.simulated.names(column));
         let occurs = |name: &str| simulated.iter().any(|(other, _)| *other == name);
         let names = real.iter().map(|(name, _)| *name);
-        let never: Vec<&str> = names.filter(|name| !occurs(name)).collect();
-        if !never.is_empty() {
-            return Some(format!("{} never occurs", never.join(", ")));
+        let missing: Vec<&str> = names.filter(|name| !occurs(name)).collect();
+        if !missing.is_empty() {
+            return Some(format!("{} never occurs", missing.join(", ")));
         }
         let agree = real.len() == 1 && self.real.len() > 1;
-        let (commonest, wanted) = (simulated.first()?.0, real.first()?.0);
-        (agree && commonest != wanted).then(|| format!("{commonest} is commonest, not {wanted}"))
+        let (most_frequent, expected) = (simulated.first()?.0, real.first()?.0);
+        (agree && most_frequent != expected).then(|| format!("{most_frequent} is commonest, not {expected}"))
     }
 
-    fn counted_difference(&self, column: usize) -> Option<String> {
+    fn numeric_difference(&self, column: usize) -> Option<String> {
         let range = self.simulated.range(column);
-        let values = self.real.iter().map(|outcome| outcome.counted()[column]);
-        let near = if column < COUNTS { 0 } else { NEAR };
-        let outside = values.filter(|value| !range.holds(*value, near));
+        let values = self.real.iter().map(|outcome| outcome.numeric_columns()[column]);
+        let tolerance = if column < COUNTS { 0 } else { TIME_TOLERANCE_US };
+        let outside = values.filter(|value| !range.contains(*value, tolerance));
         let mut outside: Vec<Option<u64>> = outside.collect();
         outside.sort_unstable();
         outside.dedup();
-        let all: Vec<String> = outside.iter().map(|value| shown(*value, column)).collect();
+        let all: Vec<String> = outside.iter().map(|value| format_value(*value, column)).collect();
         (!all.is_empty()).then(|| format!("{} is outside", all.join(", ")))
     }
 
-    /// The row, as lines of text.
     pub fn to_text(&self) -> String {
         let real = Summary::of(&self.real);
         let mut text = self.name();
         let _ = writeln!(text, "  ({} real, {} simulated)", real.of, self.simulated.of);
-        for (who, summary, share) in [("real", &real, false), ("sim", &self.simulated, true)] {
-            let mut line = format!("  {who:<5}");
-            for (column, width) in NAME_WIDTHS.iter().enumerate() {
-                let _ = write!(line, "{:<width$} ", names(summary, column, share));
+        for (label, summary, as_percent) in [("real", &real, false), ("sim", &self.simulated, true)] {
+            let mut line = format!("  {label:<5}");
+            for (column, width) in TEXT_COLUMN_WIDTHS.iter().enumerate() {
+                let _ = write!(line, "{:<width$} ", format_frequencies(summary, column, as_percent));
             }
             for column in 0..COUNTED.len() {
-                let (cell, width) = (numbers(summary.range(column), column), width(column));
+                let (cell, width) = (format_range(summary.range(column), column), width(column));
                 let _ = write!(line, "{cell:<width$} ");
             }
             let _ = writeln!(text, "{}", line.trim_end());
         }
         for difference in self.differences() {
-            let why = difference.reason.unwrap_or("UNEXPLAINED");
-            let _ = writeln!(text, "    {}: {}: {why}", difference.column, difference.what);
+            let explanation = difference.reason.unwrap_or("UNEXPLAINED");
+            let _ = writeln!(text, "    {}: {}: {explanation}", difference.column, difference.description);
         }
         text
     }
@@ -95,22 +97,21 @@ impl Row {
 pub fn idle_reasons(rows: &[Row]) -> Vec<&'static str> {
     let differences = rows.iter().flat_map(Row::differences);
     let needed: Vec<&str> = differences.filter_map(|difference| difference.reason).collect();
-    reasons::all().map(|(_, _, why)| why).filter(|why| !needed.contains(why)).collect()
+    reasons::all().map(|(_, _, explanation)| explanation).filter(|explanation| !needed.contains(explanation)).collect()
 }
 
-/// A time is inside a range within so many microseconds of it: by so much real events were late on their busy host.
-const NEAR: u64 = 10_000;
+/// Real events were up to this late on their busy host.
+const TIME_TOLERANCE_US: u64 = 10_000;
 
-const NAME_WIDTHS: [usize; NAMED.len()] = [26, 34];
+const TEXT_COLUMN_WIDTHS: [usize; TEXT_COLUMNS.len()] = [26, 34];
 
 const fn width(column: usize) -> usize {
     if column < COUNTS { 9 } else { 16 }
 }
 
-/// What the columns are, above the table.
 pub fn heading() -> String {
     let mut line = " ".repeat(7);
-    for (name, width) in NAMED.iter().zip(NAME_WIDTHS) {
+    for (name, width) in TEXT_COLUMNS.iter().zip(TEXT_COLUMN_WIDTHS) {
         let _ = write!(line, "{name:<width$} ");
     }
     for (column, name) in COUNTED.iter().enumerate() {
@@ -121,12 +122,12 @@ pub fn heading() -> String {
     line.trim_end().to_owned()
 }
 
-fn names(summary: &Summary, column: usize, share: bool) -> String {
-    const SHOWN: usize = 3;
+fn format_frequencies(summary: &Summary, column: usize, as_percent: bool) -> String {
+    const MAX_VALUES: usize = 3;
     let all = summary.names(column);
-    let more = all.len().saturating_sub(SHOWN);
+    let more = all.len().saturating_sub(MAX_VALUES);
     let percent = |count: usize| (count * 100 + summary.of / 2) / summary.of.max(1);
-    let cells = all.iter().take(SHOWN).map(|(name, count)| match share {
+    let cells = all.iter().take(MAX_VALUES).map(|(name, count)| match as_percent {
         true => format!("{name} {}%", percent(*count)),
         false if *count > 1 => format!("{name}×{count}"),
         false => (*name).to_owned(),
@@ -138,16 +139,16 @@ fn names(summary: &Summary, column: usize, share: bool) -> String {
     text
 }
 
-fn numbers(range: Range, column: usize) -> String {
-    let Some((least, most)) = range.span else {
+fn format_range(range: Range, column: usize) -> String {
+    let Some((min, max)) = range.span else {
         return "-".to_owned();
     };
-    let (least, most) = (shown(Some(least), column), shown(Some(most), column));
+    let (min, max) = (format_value(Some(min), column), format_value(Some(max), column));
     let none = if range.sometimes_none { "|-" } else { "" };
-    if least == most { format!("{least}{none}") } else { format!("{least}..{most}{none}") }
+    if min == max { format!("{min}{none}") } else { format!("{min}..{max}{none}") }
 }
 
-fn shown(value: Option<u64>, column: usize) -> String {
+fn format_value(value: Option<u64>, column: usize) -> String {
     match value {
         None => "-".to_owned(),
         Some(count) if column < COUNTS => count.to_string(),

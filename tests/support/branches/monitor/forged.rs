@@ -1,21 +1,21 @@
-//! Single steps by messages that no monitor sends.
+//! Single-step tests with messages that a correct monitor never sends.
 
 use std::sync::Arc;
 
-use super::bench::*;
+use super::harness::*;
 use super::taken::tests;
 use monscope_core::mon::message::{Body, Election, ElectionOp, Features, Message, PaxosOp};
 use monscope_core::mon::monmap::Addr;
 use monscope_core::mon::paxos::Share;
 use monscope_core::mon::{Branch, Input, MonId, Rank};
 
-fn a_client_has_no_part_in_elections() {
-    let mut bench = leading();
+fn election_messages_from_clients_are_ignored() {
+    let mut harness = active_leader();
     let election = Election {
         op: ElectionOp::Propose,
         epoch: 9,
         mon_features: Features::ALL.mon,
-        monmap: Arc::clone(&bench.mon.monmap),
+        monmap: Arc::clone(&harness.mon.monmap),
         scoring: None,
     };
     let message = Message {
@@ -27,22 +27,22 @@ fn a_client_has_no_part_in_elections() {
         capable: true,
         body: Body::Election(election),
     };
-    let done = bench.step(Input::Message(&message));
-    assert!(done.took(Branch::Gate1) && done.effects.is_empty());
+    let result = harness.step(Input::Message(&message));
+    assert!(result.took(Branch::Gate1) && result.effects.is_empty());
 }
 
-fn a_peon_has_collected_nothing() {
-    let mut peon = following(joined(3, 1));
-    let done = peon.says(0, LAST, 1, 100);
-    assert!(done.took(Branch::HandleLast1) && done.effects.is_empty());
+fn a_peon_ignores_collect_replies() {
+    let mut peon = new_peon(joined_store(3, 1));
+    let result = peon.receive_paxos(0, LAST, 1, 100);
+    assert!(result.took(Branch::HandleLast1) && result.effects.is_empty());
 }
 
 fn versions_after_a_gap_are_not_stored() {
-    let mut peon = following(joined(3, 1));
+    let mut peon = new_peon(joined_store(3, 1));
     let share = Share { from: 4, to: 6, maps: Vec::new(), first_committed: 1 };
-    let done = peon.says_all(0, PaxosOp::Commit, (1, 6), 100, Some(share));
-    assert!(done.took(Branch::StoreGap) && done.effects.is_empty());
+    let result = peon.receive_paxos_with(0, PaxosOp::Commit, (1, 6), 100, Some(share));
+    assert!(result.took(Branch::StoreGap) && result.effects.is_empty());
     assert_eq!(peon.mon.store.paxos.last_committed, 1);
 }
 
-tests![a_client_has_no_part_in_elections, a_peon_has_collected_nothing, versions_after_a_gap_are_not_stored,];
+tests![election_messages_from_clients_are_ignored, a_peon_ignores_collect_replies, versions_after_a_gap_are_not_stored];

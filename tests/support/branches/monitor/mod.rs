@@ -1,10 +1,10 @@
-//! A monitor's single steps, with the exact effects they have: the corners that no story comes to, or not often.
+//! Single-step tests of one monitor, for edge cases that cluster runs rarely or never reach.
 
 use super::taken;
 
-mod bench;
 pub(super) mod editions;
 pub(super) mod forged;
+mod harness;
 pub(super) mod learning;
 pub(super) mod steps;
 pub(super) mod values;

@@ -1,7 +1,6 @@
-//! Whole stories of what changes a cluster: it is founded, monitors join and leave, values are committed, and who was
-//! away catches up.
+//! Cluster tests of initial formation, commits, and catching up after an outage.
 
-use super::taken::{note_run, tests};
+use super::taken::{record_run, tests};
 use monscope_core::mon::{Branch, Kind, MonId, State, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario;
@@ -11,7 +10,7 @@ const A: MonId = MonId(0);
 const B: MonId = MonId(1);
 const C: MonId = MonId(2);
 
-/// Plays a document up to `seconds`: no property is broken, nobody aborts, and what it expects by then is met.
+/// Runs a scenario for `seconds`. Panics on a property violation, an abort or an unmet expectation.
 fn play(document: &str, seconds: u64) -> Player {
     let scenario = match scenario::read(document) {
         Ok(scenario) => scenario,
@@ -24,7 +23,7 @@ fn play(document: &str, seconds: u64) -> Player {
 
 fn advance(player: &mut Player, seconds: u64) {
     player.advance_to(Time::from_ms(seconds * 1_000));
-    note_run(player);
+    record_run(player);
     for (expect, met) in player.score().rows() {
         let line = player.scenario().expect_line(expect);
         let due = expect.when.time() < player.now();
@@ -35,7 +34,7 @@ fn advance(player: &mut Player, seconds: u64) {
     assert_eq!(aborted, None);
 }
 
-/// Does something now, in the words of a document of five monitors.
+/// Applies an action now. `text` is parsed as part of a scenario with five monitors.
 fn act(player: &mut Player, text: &str) {
     let document = format!("monitors 5\nat 0s {text}\n");
     let action = scenario::read(&document).expect("an action").script[0].action.clone();
@@ -50,18 +49,18 @@ fn version(player: &Player, mon: MonId) -> u64 {
     player.world().monitor(mon).store.paxos.last_committed
 }
 
-fn events<'a>(player: &'a Player, wanted: impl Fn(&Event) -> bool + 'a) -> impl Iterator<Item = &'a Event> {
-    player.events().iter().filter(move |event| wanted(event))
+fn events<'a>(player: &'a Player, predicate: impl Fn(&Event) -> bool + 'a) -> impl Iterator<Item = &'a Event> {
+    player.events().iter().filter(move |event| predicate(event))
 }
 
 fn took(player: &Player, mon: MonId, branch: Branch) -> bool {
-    note_run(player);
+    record_run(player);
     player.world().has_taken(branch, Some(mon))
 }
 
-// -- founding
+// -- forming a new cluster
 
-fn nobody_has_joined_before_the_second_election() {
+fn no_monitor_has_joined_before_the_second_election() {
     let mut player = play("monitors 3\ncluster new\nlatency 20ms..60ms\n", 0);
     while player.world().victories() < 2 {
         player.step().expect("an election goes on by itself");
@@ -72,7 +71,7 @@ fn nobody_has_joined_before_the_second_election() {
 
 // -- committing
 
-fn a_commit_is_asked_of_anybody() {
+fn both_the_leader_and_a_peon_accept_commit_requests() {
     let document = "monitors 3\nlatency 20ms..60ms\nat 10s commit 3\nat 12s commit 2 mon 1\n\
                     expect by 14s last_committed 0 >= 6 last_committed 1 >= 6 last_committed 2 >= 6\n";
     let player = play(document, 20);
@@ -88,27 +87,27 @@ fn a_commit_is_asked_of_anybody() {
     assert_eq!(write.branch(), Some(Branch::CommitFinish1));
 }
 
-fn a_peon_that_dies_during_a_write_is_noticed_by_the_accept_timer() {
-    // With the usual 10 s a peon would give up first: a write stops the leases, and the last one is older.
+fn the_accept_timeout_detects_a_peon_that_dies_during_a_write() {
+    // With the default 10 s, a peon's lease timeout would fire first, because a write suspends lease renewal.
     let document = "monitors 3\nlatency 20ms..60ms\noption mon_accept_timeout_factor 1\nat 0s boot\n\
                     at 30.1s commit 1\nat 30.11s kill 2\n\
                     expect at 40s never last_committed 0 >= 2\n\
                     expect by 60s leader 0 quorum 0 1 last_committed 0 >= 2 last_committed 1 >= 2\n";
     let player = play(document, 60);
-    let noticed = events(&player, |event| event.branch() == Some(Branch::AcceptTimeout))
+    let timeout = events(&player, |event| event.branch() == Some(Branch::AcceptTimeout))
         .next()
         .expect("the leader waits for all accepts");
-    let missing = noticed.missing.and_then(|id| player.event(id));
+    let missing = timeout.missing.and_then(|id| player.event(id));
     assert!(missing.is_some_and(|event| matches!(event.kind, EventKind::Drop | EventKind::User)), "{missing:?}");
     assert!(took(&player, A, Branch::Collect3), "its own value comes first");
 }
 
 // -- catching up
 
-const AWAY: &str = "monitors 3\nat 0s boot\nat 10s kill 2\nat 40s commit 1000\nat 100s restart 2\n";
+const LONG_OUTAGE: &str = "monitors 3\nat 0s boot\nat 10s kill 2\nat 40s commit 1000\nat 100s restart 2\n";
 
-/// Goes on until this monitor synchronizes and has its first chunk.
-fn until_in_the_middle(player: &mut Player, mon: MonId) {
+/// Steps until the monitor has received its first sync chunk.
+fn run_until_mid_sync(player: &mut Player, mon: MonId) {
     while !took(player, mon, Branch::Chunk3) {
         player.step().expect("the story goes on");
         assert!(player.now() < Time::from_ms(130_000));
@@ -116,9 +115,9 @@ fn until_in_the_middle(player: &mut Player, mon: MonId) {
     assert_eq!(state(player, mon), State::Synchronizing);
 }
 
-fn a_crash_in_the_middle_of_a_full_copy_begins_anew() {
-    let mut player = play(AWAY, 99);
-    until_in_the_middle(&mut player, C);
+fn a_full_sync_restarts_after_a_crash() {
+    let mut player = play(LONG_OUTAGE, 99);
+    run_until_mid_sync(&mut player, C);
     assert_eq!(version(&player, C), 0, "what was there is wiped");
     let floor = player.world().monitor(C).store.sync.last_committed_floor;
     assert!(floor >= 1 && player.world().monitor(C).store.sync.in_sync);
@@ -132,7 +131,7 @@ fn a_crash_in_the_middle_of_a_full_copy_begins_anew() {
     assert!(player.world().monitor(C).store.joined, "that is kept beside Paxos");
 }
 
-fn a_new_cluster_founds_itself_with_two_elections() {
+fn a_new_cluster_forms_after_two_elections() {
     let mut player = play("monitors 3\ncluster new\nseed 4\nlatency 20ms..60ms\n", 0);
     assert_eq!(player.world().monitor(A).monmap.epoch, 0);
     advance(&mut player, 20);
@@ -151,8 +150,8 @@ fn a_new_cluster_founds_itself_with_two_elections() {
     assert_eq!(victories, [2, 4]);
 }
 
-fn who_was_away_for_a_thousand_commits_copies_everything() {
-    let player = play(&format!("{AWAY}expect by 130s leader 0 quorum 0 1 2 last_committed 2 >= 1000\n"), 130);
+fn a_monitor_that_missed_a_thousand_commits_does_a_full_sync() {
+    let player = play(&format!("{LONG_OUTAGE}expect by 130s leader 0 quorum 0 1 2 last_committed 2 >= 1000\n"), 130);
     assert!(took(&player, C, Branch::Reply7));
     assert!(took(&player, C, Branch::SyncStartFull) && took(&player, C, Branch::Chunk4));
     assert!(took(&player, A, Branch::FinishRoundTrim));
@@ -163,10 +162,10 @@ fn who_was_away_for_a_thousand_commits_copies_everything() {
 }
 
 tests![
-    who_was_away_for_a_thousand_commits_copies_everything,
-    a_new_cluster_founds_itself_with_two_elections,
-    nobody_has_joined_before_the_second_election,
-    a_commit_is_asked_of_anybody,
-    a_peon_that_dies_during_a_write_is_noticed_by_the_accept_timer,
-    a_crash_in_the_middle_of_a_full_copy_begins_anew,
+    a_monitor_that_missed_a_thousand_commits_does_a_full_sync,
+    a_new_cluster_forms_after_two_elections,
+    no_monitor_has_joined_before_the_second_election,
+    both_the_leader_and_a_peon_accept_commit_requests,
+    the_accept_timeout_detects_a_peon_that_dies_during_a_write,
+    a_full_sync_restarts_after_a_crash,
 ];

@@ -1,6 +1,6 @@
-//! The modern edition: stories of whole clusters, strategy by strategy.
+//! Cluster tests of the modern edition: election strategies, releases and stretch mode.
 
-use super::taken::{note_run, tests};
+use super::taken::{record_run, tests};
 use monscope_core::mon::monmap::NameSet;
 use monscope_core::mon::release::feature::Release;
 use monscope_core::mon::{Branch, Kind, MonId, Rank, State, Time};
@@ -8,7 +8,7 @@ use monscope_core::player::{Met, Player};
 use monscope_core::scenario;
 use monscope_core::sim::EventKind;
 
-/// Plays a document up to `seconds`: no property is broken, nobody aborts, and what it expects by then is met.
+/// Runs a scenario for `seconds`. Panics on a property violation, an abort or an unmet expectation.
 fn play(document: &str, seconds: u64) -> Player {
     let document = format!("edition modern\nlatency 20ms..60ms\n{document}");
     let scenario = match scenario::read(&document) {
@@ -17,7 +17,7 @@ fn play(document: &str, seconds: u64) -> Player {
     };
     let mut player = Player::new(scenario);
     player.advance_to(Time::from_ms(seconds * 1_000));
-    note_run(&player);
+    record_run(&player);
     for (expect, met) in player.score().rows() {
         let line = player.scenario().expect_line(expect);
         assert_eq!(*met, Met::Yes, "{line}\n{document}");
@@ -32,7 +32,7 @@ fn leader(player: &Player) -> Option<MonId> {
     player.world().leader()
 }
 
-fn connectivity_goes_round_a_broken_link() {
+fn connectivity_keeps_a_full_quorum_despite_a_broken_link() {
     for seed in 0..10 {
         let cut = format!(
             "monitors 5\nseed {seed}\nstrategy connectivity\nat 30s cut 0 - 1\n\
@@ -49,16 +49,16 @@ fn connectivity_goes_round_a_broken_link() {
                 total.map_or(0, |(_, live)| live)
             })
         };
-        // Everybody agrees who is reached by how many.
+        // All monitors agree on each rank's number of live connections.
         for mon in 0..5 {
             assert_eq!(scores(mon).collect::<Vec<_>>(), [3, 3, 4, 4, 4], "{mon}");
         }
     }
 }
 
-/// Where nobody knew of the cut when the election began, who is behind it may stay outside: its peers compare scores
-/// of that time, by which nobody leads better. All the same the cluster is at rest.
-fn connectivity_is_at_rest_whoever_is_left_out() {
+/// If the election starts before the cut is detected, mon.b may stay out of quorum: its peers compare the scores from
+/// that time, which show no better leader.
+fn connectivity_is_stable_even_with_a_monitor_out_of_quorum() {
     let mut left_out = 0;
     for seed in 0..10 {
         let cut = format!("monitors 5\nseed {seed}\nstrategy connectivity\nat 0s cut 0 - 1\n");
@@ -78,13 +78,13 @@ fn connectivity_is_at_rest_whoever_is_left_out() {
     assert!(left_out > 0 && left_out < 10);
 }
 
-fn classic_does_not() {
+fn classic_elects_repeatedly_with_a_broken_link() {
     let player = play("monitors 5\nat 0s cut 0 - 1\n", 120);
     assert!(player.world().victories() > 4, "it never comes to rest");
 }
 
-/// The elector itself starts when a commit changes who may lead, before the monitor goes back to probing. (C4)
-fn a_commit_that_changes_who_may_lead_elects_before_it_probes() {
+/// The elector starts this election itself. (C4)
+fn disallowing_a_leader_starts_an_election_before_probing() {
     let player = play("monitors 3\nstrategy disallow\nat 10s disallow 0\nexpect by 30s leader 1 quorum 0 1 2\n", 31);
     for mon in [0, 1, 2] {
         let committed = |event: &&monscope_core::sim::Event| {
@@ -99,13 +99,13 @@ fn a_commit_that_changes_who_may_lead_elects_before_it_probes() {
             player.events().iter().any(|sent| sent.cause == Some(event.id) && sent.message == Some(Kind::Propose));
         assert!(proposed, "mon {mon}");
     }
-    // A strategy alone changes nobody's right to lead.
+    // Changing only the strategy does not change the disallowed leaders.
     let player = play("monitors 3\nat 10s set_strategy connectivity\n", 30);
     assert!(!player.world().has_taken(Branch::C4Start, None));
 }
 
-/// (Unless a ping was on its way, which brings a score of the old numbering back.)
-fn who_is_removed_leaves_no_score_behind() {
+/// Depends on the seed: a ping in flight can bring back a score that uses the old ranks.
+fn removing_a_monitor_removes_its_scores() {
     let player = play(
         "monitors 4\nstrategy connectivity\nseed 1\nat 20s remove 1\n\
          expect by 60s leader 0 quorum 0 2 3\n",
@@ -119,10 +119,10 @@ fn who_is_removed_leaves_no_score_behind() {
     assert!(clean);
 }
 
-/// A map says who left with its last change alone. One that was cut off while two left, and hears of the second one's
-/// map in the middle of an election, counts itself a rank too high: as in Ceph, its assertion fails. (C3) One that
-/// probes forgets its scores instead. (REPLY-2)
-fn who_missed_a_removal_may_abort() {
+/// A monmap lists only the ranks that its last change removed. A monitor that misses two removals and receives the
+/// second monmap during an election computes a rank that is one too high, and fails an assertion, as in Ceph. (C3) A
+/// probing monitor resets its scores instead. (REPLY-2)
+fn a_monitor_that_missed_a_removal_may_abort() {
     let mut aborted = 0;
     for seed in 0..40 {
         let document = format!(
@@ -133,7 +133,7 @@ fn who_missed_a_removal_may_abort() {
         let scenario = scenario::read(&document).expect("a good document");
         let mut player = Player::new(scenario);
         player.advance_to(Time::from_ms(171_000));
-        note_run(&player);
+        record_run(&player);
         assert!(player.score().rows().iter().all(|(_, met)| *met == Met::Yes), "{seed}");
         assert_eq!(player.world().violations(), []);
         let events = player.events().iter();
@@ -151,8 +151,8 @@ fn a_silent_peer_is_dead_after_two_seconds_and_gets_no_more_pings() {
     let pings = |from: u64, to: u64| {
         let sent = player.events().iter().filter(|event| {
             let at = event.at >= Time::from_ms(from) && event.at < Time::from_ms(to);
-            let to_it = event.mon == Some(MonId(0)) && event.peer == Some(MonId(2));
-            at && to_it && event.kind == EventKind::Send && event.message == Some(Kind::Ping)
+            let to_paused_peer = event.mon == Some(MonId(0)) && event.peer == Some(MonId(2));
+            at && to_paused_peer && event.kind == EventKind::Send && event.message == Some(Kind::Ping)
         });
         sent.count()
     };
@@ -161,7 +161,7 @@ fn a_silent_peer_is_dead_after_two_seconds_and_gets_no_more_pings() {
     assert!(pings(70_000, 75_000) >= 5);
 }
 
-fn scores_outlive_the_process_and_a_wipe_forgets_them() {
+fn scores_survive_a_crash_but_not_a_wipe() {
     let player = play("monitors 3\nstrategy connectivity\nat 20s kill 2\n", 21);
     let stored = player.world().monitor(MonId(2)).store.scores.clone();
     assert!(stored.is_some_and(|scores| scores.version > 0 || scores.epoch > 0));
@@ -191,9 +191,8 @@ fn marked_down(player: &Player, mon: u8) -> u64 {
     names
 }
 
-/// Two sites and a tiebreaker, as in FAIL-11: the site that is cut off keeps proposing, and the tiebreaker no longer
-/// listens. When both are back, nobody stays marked down.
-fn a_site_is_lost_and_comes_back() {
+/// Two sites and a tiebreaker, as in FAIL-11: the losing site keeps proposing, and the tiebreaker ignores it.
+fn a_partitioned_site_is_marked_down_until_it_reconnects() {
     for seed in 0..6 {
         let document = format!(
             "{SITES}seed {seed}\nat 20s partition 0 1 | 2 3\nat 120s heal\n\
@@ -209,21 +208,21 @@ fn a_site_is_lost_and_comes_back() {
         };
         assert!(leader(&player).is_some_and(|mon| won.contains(&mon.0)), "{seed}");
         assert!(world.has_taken(Branch::AConn1, Some(MonId(4))), "{seed}");
-        // It stands: after the map is in force, nothing disturbs the quorum.
+        // The quorum is stable once the new monmap is committed.
         let late =
             player.events().iter().filter(|event| event.kind == EventKind::Victory && event.at > Time::from_ms(80_000));
         assert_eq!(late.count(), 0, "{seed}");
         assert!(!lost.contains(&won[0]));
         player.advance_to(Time::from_ms(200_000));
-        note_run(&player);
+        record_run(&player);
         assert_eq!(marked_down(&player, 4), 0, "{seed}");
         assert!(player.world().has_taken(Branch::C5Recover, None), "{seed}");
         assert_eq!(player.world().violations(), []);
     }
 }
 
-/// As Ceph refuses it: a tiebreaker stands at a site of its own.
-fn a_tiebreaker_is_replaced_from_its_own_site() {
+/// Like Ceph, the leader also refuses a tiebreaker that has no location.
+fn a_new_tiebreaker_must_be_outside_the_data_sites() {
     let document = format!(
         "{SITES}mon f location dc3\nat 20s boot f\nat 40s set_new_tiebreaker 3\nat 50s set_new_tiebreaker f\n\
          at 70s disable_stretch_mode\nat 90s disable_stretch_mode\nat 91s set_new_tiebreaker 3\n\
@@ -236,7 +235,7 @@ fn a_tiebreaker_is_replaced_from_its_own_site() {
     assert_eq!(rules(&player).tiebreaker.map(|name| name.0), Some(5));
     assert_eq!(rules(&player).disallowed, NameSet(bits(&[4])));
     player.advance_to(Time::from_ms(120_000));
-    note_run(&player);
+    record_run(&player);
     let world = player.world();
     assert_eq!(rules(&player).barred(), NameSet::EMPTY);
     for refusal in [Branch::RequestDataSite, Branch::RequestNoStretch, Branch::RequestUnknown] {
@@ -254,8 +253,8 @@ fn a_tiebreaker_is_replaced_from_its_own_site() {
     assert!(player.world().has_taken(Branch::RequestNowhere, None));
 }
 
-/// A site that is marked down votes and follows, but doesn't lead, by whatever name it was marked.
-fn who_is_marked_down_does_not_lead() {
+/// They still vote and join the quorum, whether they were marked by site, rank or name.
+fn monitors_that_are_marked_down_do_not_lead() {
     for marked in ["dc1", "0 1", "b a", "mon.a mon.b", "dc1 1"] {
         let document =
             format!("{SITES}marked_down {marked}\nat 0s boot 0 1 2 4\nexpect by 20s leader 2 quorum 0 1 2 4\n");
@@ -265,9 +264,9 @@ fn who_is_marked_down_does_not_lead() {
     }
 }
 
-// -- netsplits, a matter of health
+// -- netsplit health warnings
 
-fn a_leader_reports_who_does_not_reach_whom_after_a_while() {
+fn the_leader_reports_a_netsplit_after_the_grace_period() {
     let document = "monitors 5\nstrategy connectivity\nat 20s cut 0 - 1\nat 90s heal\n";
     let reported = |player: &Player| {
         let leader = leader(player).expect("a leader");
@@ -280,11 +279,11 @@ fn a_leader_reports_who_does_not_reach_whom_after_a_while() {
         player.advance_to(Time::from_ms(seconds * 1_000));
         assert_eq!(reported(&player), splits, "{seconds}");
     }
-    // Below the grace nothing is said.
+    // No report within the grace period.
     let mut player = play(&format!("option mon_netsplit_grace_period 60s\n{document}"), 19);
     player.advance_to(Time::from_ms(70_000));
     assert_eq!(reported(&player), []);
-    // Nor is it where nobody elects by scores.
+    // No report without the connectivity strategy.
     let mut player = play(&document.replace("connectivity", "disallow"), 19);
     for seconds in (20..90).step_by(5) {
         player.advance_to(Time::from_ms(seconds * 1_000));
@@ -293,8 +292,7 @@ fn a_leader_reports_who_does_not_reach_whom_after_a_while() {
     }
 }
 
-/// Who joins a stretch cluster says where it stands.
-fn a_newcomer_to_two_sites_needs_a_location() {
+fn joining_a_stretch_cluster_requires_a_location() {
     let player = play(&format!("{SITES}at 20s boot f\nmon f location dc2\nexpect by 60s quorum 0 1 2 3 4 f\n"), 61);
     let map = &player.world().monitor(MonId(0)).monmap;
     assert_eq!(map.members[5].site, map.members[2].site);
@@ -303,18 +301,18 @@ fn a_newcomer_to_two_sites_needs_a_location() {
 }
 
 tests![
-    a_newcomer_to_two_sites_needs_a_location,
-    connectivity_goes_round_a_broken_link,
-    connectivity_is_at_rest_whoever_is_left_out,
-    classic_does_not,
-    a_commit_that_changes_who_may_lead_elects_before_it_probes,
-    who_is_removed_leaves_no_score_behind,
-    who_missed_a_removal_may_abort,
+    joining_a_stretch_cluster_requires_a_location,
+    connectivity_keeps_a_full_quorum_despite_a_broken_link,
+    connectivity_is_stable_even_with_a_monitor_out_of_quorum,
+    classic_elects_repeatedly_with_a_broken_link,
+    disallowing_a_leader_starts_an_election_before_probing,
+    removing_a_monitor_removes_its_scores,
+    a_monitor_that_missed_a_removal_may_abort,
     a_silent_peer_is_dead_after_two_seconds_and_gets_no_more_pings,
-    scores_outlive_the_process_and_a_wipe_forgets_them,
+    scores_survive_a_crash_but_not_a_wipe,
     a_victory_names_the_lowest_release_in_its_quorum,
-    a_site_is_lost_and_comes_back,
-    a_tiebreaker_is_replaced_from_its_own_site,
-    who_is_marked_down_does_not_lead,
-    a_leader_reports_who_does_not_reach_whom_after_a_while,
+    a_partitioned_site_is_marked_down_until_it_reconnects,
+    a_new_tiebreaker_must_be_outside_the_data_sites,
+    monitors_that_are_marked_down_do_not_lead,
+    the_leader_reports_a_netsplit_after_the_grace_period,
 ];

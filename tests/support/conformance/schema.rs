@@ -1,4 +1,4 @@
-//! What a recording must look like, so that nothing malformed passes for something that agrees.
+//! Validates the structure of recordings, so that malformed input cannot pass as a match.
 
 use serde_json::Value;
 
@@ -11,7 +11,7 @@ pub enum Kind {
     Modern,
     /// Calls on connection trackers.
     Tracker,
-    /// Worlds of Ceph's own unit test.
+    /// Runs of Ceph's election unit tests.
     Rounds,
 }
 
@@ -58,7 +58,7 @@ const TRACKER_CALLS: &[&str] = &[
     "encode_decode",
 ];
 
-/// The operations of the rounds, with how many arguments they have.
+/// The operations of a rounds recording, with their argument counts.
 const OPS: &[(&str, usize)] = &[
     ("new", 0),
     ("start", 1),
@@ -74,28 +74,28 @@ const OPS: &[(&str, usize)] = &[
     ("check", 0),
 ];
 
-/// Where a table's index may stand, beside the state's.
-const INDICES: &[&str] =
+/// JSON pointers to the fields of a call that index the tracker table.
+const TRACKER_INDEX_POINTERS: &[&str] =
     &["/args/tracker", "/args/persisted_tracker", "/state/tracker", "/state/stable", "/state/leader_tracker"];
 
-type Checked = Result<(), String>;
+type CheckResult = Result<(), String>;
 
-fn must(holds: bool, told: impl FnOnce() -> String) -> Checked {
-    if holds { Ok(()) } else { Err(told()) }
+fn ensure(condition: bool, message: impl FnOnce() -> String) -> CheckResult {
+    if condition { Ok(()) } else { Err(message()) }
 }
 
-fn list<'a>(of: &'a Value, key: &str) -> Result<&'a Vec<Value>, String> {
-    of[key].as_array().ok_or_else(|| format!("`{key}` is not a list"))
+fn list<'a>(object: &'a Value, key: &str) -> Result<&'a Vec<Value>, String> {
+    object[key].as_array().ok_or_else(|| format!("`{key}` is not a list"))
 }
 
 impl Kind {
-    /// The kind that a file's first line tells.
+    /// Reads the kind from a file's first line.
     ///
     /// # Errors
-    /// No known one.
-    pub fn of(head: &Value) -> Result<Self, String> {
-        let word = |key: &str| head[key].as_str().unwrap_or("-");
-        let (format, edition, kind) = (word("format"), word("edition"), word("kind"));
+    /// The kind is unknown.
+    pub fn of(header: &Value) -> Result<Self, String> {
+        let field = |key: &str| header[key].as_str().unwrap_or("-");
+        let (format, edition, kind) = (field("format"), field("edition"), field("kind"));
         Ok(match (format, edition, kind) {
             ("monelect-transcript/1", "luminous", "-") => Self::Luminous,
             ("monelect-transcript/1", "modern", "tracker") => Self::Tracker,
@@ -109,12 +109,12 @@ impl Kind {
         })
     }
 
-    /// Is it the shape of a scenario of this kind?
+    /// Validates a scenario of this kind.
     ///
     /// # Errors
-    /// Where it is not.
-    pub fn check(self, scenario: &Value) -> Checked {
-        must(scenario.is_object(), || "no scenario".to_owned())?;
+    /// Describes the first malformed field.
+    pub fn check(self, scenario: &Value) -> CheckResult {
+        ensure(scenario.is_object(), || "no scenario".to_owned())?;
         let trackers = match scenario.get("trackers") {
             Some(_) => check_tables(scenario)?,
             None => 0,
@@ -132,35 +132,35 @@ impl Kind {
         }
         for (index, call) in list(scenario, "calls")?.iter().enumerate() {
             check_call(call, nodes, known, trackers)
-                .map_err(|told| format!("scenario {} call {index}: {told}", scenario["scenario"]))?;
+                .map_err(|message| format!("scenario {} call {index}: {message}", scenario["scenario"]))?;
         }
         Ok(())
     }
 }
 
-fn check_strategy(name: &Value) -> Checked {
+fn check_strategy(name: &Value) -> CheckResult {
     let known = ["classic", "disallow", "connectivity"];
-    must(name.as_str().is_some_and(|name| known.contains(&name)), || format!("unknown strategy {name}"))
+    ensure(name.as_str().is_some_and(|name| known.contains(&name)), || format!("unknown strategy {name}"))
 }
 
-fn check_call(call: &Value, nodes: usize, known: &[&str], trackers: usize) -> Checked {
+fn check_call(call: &Value, nodes: usize, known: &[&str], trackers: usize) -> CheckResult {
     let name = call["call"].as_str().unwrap_or("");
-    must(known.contains(&name), || format!("unknown call {}", call["call"]))?;
+    ensure(known.contains(&name), || format!("unknown call {}", call["call"]))?;
     let node = call["node"].as_u64();
-    must(node.is_some_and(|node| node < nodes as u64), || format!("`node` is {}, of {nodes}", call["node"]))?;
-    must(call["args"].is_object(), || "no `args`".to_owned())?;
+    ensure(node.is_some_and(|node| node < nodes as u64), || format!("`node` is {}, of {nodes}", call["node"]))?;
+    ensure(call["args"].is_object(), || "no `args`".to_owned())?;
     for effect in list(call, "effects")? {
         let keys = effect.as_object().map_or(0, |effect| effect.len());
-        must(keys == 1, || format!("{effect} is no effect"))?;
+        ensure(keys == 1, || format!("{effect} is no effect"))?;
         check_index(&effect["propose_to_peers"]["tracker"], trackers)?;
     }
     let asserts = call["assert"] == Value::Bool(true);
-    must(asserts || call["state"].is_object(), || "neither `state` nor `assert`".to_owned())?;
-    for place in INDICES {
-        check_index(call.pointer(place).unwrap_or(&Value::Null), trackers)?;
+    ensure(asserts || call["state"].is_object(), || "neither `state` nor `assert`".to_owned())?;
+    for pointer in TRACKER_INDEX_POINTERS {
+        check_index(call.pointer(pointer).unwrap_or(&Value::Null), trackers)?;
     }
     let number = |key: &str| call["args"][key].is_number();
-    let needs: &[&str] = match name {
+    let required: &[&str] = match name {
         "dispatch" | "receive_propose" | "receive_ack" | "receive_victory_claim" => &["from", "epoch"],
         "restart" => &["persisted_epoch"],
         "report_live_connection" | "report_dead_connection" => &["peer", "units"],
@@ -172,59 +172,59 @@ fn check_call(call: &Value, nodes: usize, known: &[&str], trackers: usize) -> Ch
         "is_clean" => &["rank", "monmap_size"],
         _ => &[],
     };
-    for key in needs {
-        must(number(key), || format!("`{key}` of `{name}` is no number"))?;
+    for key in required {
+        ensure(number(key), || format!("`{key}` of `{name}` is no number"))?;
     }
     let op = &call["args"]["op"];
     let ops = ["propose", "ack", "victory", "nak"];
     let is_known = op.as_str().is_some_and(|op| ops.contains(&op));
-    must(name != "dispatch" || is_known, || format!("unknown op {op}"))
+    ensure(name != "dispatch" || is_known, || format!("unknown op {op}"))
 }
 
-fn check_index(index: &Value, of: usize) -> Checked {
-    let inside = index.as_u64().is_none_or(|index| index < of as u64);
-    must(inside, || format!("there is no tracker {index}"))
+fn check_index(index: &Value, len: usize) -> CheckResult {
+    let in_range = index.as_u64().is_none_or(|index| index < len as u64);
+    ensure(in_range, || format!("there is no tracker {index}"))
 }
 
-/// The tables of a scenario; gives how many trackers there are.
+/// Validates a scenario's tables, and returns the number of trackers.
 fn check_tables(scenario: &Value) -> Result<usize, String> {
     let (reports, trackers) = (list(scenario, "reports")?, list(scenario, "trackers")?);
     for tracker in trackers {
         let peers = tracker["peers"].as_object();
         let peers = peers.ok_or_else(|| format!("{tracker} has no `peers`"))?;
         for report in peers.values().chain([&tracker["my"]]) {
-            let inside = report.as_u64().is_some_and(|i| i < reports.len() as u64);
-            must(inside, || format!("there is no report {report}"))?;
+            let in_range = report.as_u64().is_some_and(|i| i < reports.len() as u64);
+            ensure(in_range, || format!("there is no report {report}"))?;
         }
     }
     Ok(trackers.len())
 }
 
-fn check_rounds(test: &Value) -> Checked {
+fn check_rounds(test: &Value) -> CheckResult {
     let mut monitors = None;
     for (index, op) in list(test, "ops")?.iter().enumerate() {
-        check_op(op, &mut monitors).map_err(|told| format!("test {} op {index}: {told}", test["test"]))?;
+        check_op(op, &mut monitors).map_err(|message| format!("test {} op {index}: {message}", test["test"]))?;
     }
     Ok(())
 }
 
-fn check_op(op: &Value, monitors: &mut Option<u64>) -> Checked {
+fn check_op(op: &Value, monitors: &mut Option<u64>) -> CheckResult {
     let name = op["op"].as_str().unwrap_or("");
     let Some((_, args)) = OPS.iter().find(|(known, _)| *known == name) else {
         return Err(format!("unknown op {}", op["op"]));
     };
     if name == "new" {
         *monitors = op["n"].as_u64();
-        must(monitors.is_some(), || "`n` is no number".to_owned())?;
+        ensure(monitors.is_some(), || "`n` is no number".to_owned())?;
         return check_strategy(&op["strategy"]);
     }
     let n = monitors.ok_or("no world before it")?;
     if *args > 0 {
         let given = list(op, "args")?;
-        must(given.len() == *args, || format!("`args` are not {args}"))?;
+        ensure(given.len() == *args, || format!("`args` are not {args}"))?;
         let ranks = &given[..if name == "edit_scores" { 1 } else { *args }];
         for rank in ranks.iter().filter(|_| name != "ping_interval") {
-            must(rank.as_u64().is_some_and(|rank| rank < n), || format!("there is no rank {rank}"))?;
+            ensure(rank.as_u64().is_some_and(|rank| rank < n), || format!("there is no rank {rank}"))?;
         }
     }
     if name == "remove" {
@@ -233,5 +233,5 @@ fn check_op(op: &Value, monitors: &mut Option<u64>) -> Checked {
     if name == "run" {
         list(op, "steps")?;
     }
-    must(name != "check" || op["what"].is_string(), || "nothing to check".to_owned())
+    ensure(name != "check" || op["what"].is_string(), || "nothing to check".to_owned())
 }

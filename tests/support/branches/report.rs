@@ -1,4 +1,4 @@
-//! The list of branches: what each is, which tests take it, and what is wrong with the list.
+//! The branch coverage report and its consistency checks.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,7 +6,7 @@ use monscope_core::mon::Branch;
 use monscope_core::mon::branches::BRANCHES;
 use monscope_core::view::wording::{Lang, english_catalogs};
 
-use super::sources::{Source, Way};
+use super::sources::{Source, SourceKind};
 
 const SPEC_IDS: &str = include_str!("spec-ids.txt");
 const NOT_IDS: &str = include_str!("not-ids.txt");
@@ -15,83 +15,83 @@ const CRAFTED: &str = include_str!("crafted.txt");
 pub struct Row<'a> {
     pub branch: Branch,
     pub sentence: &'static str,
-    /// Why no run comes there; `None`: some do.
+    /// The reason, if only crafted input can reach the branch.
     pub crafted: Option<&'static str>,
     /// The names of the tests that take it, by their kind.
-    pub taken_by: BTreeMap<Way, Vec<&'a str>>,
+    pub taken_by: BTreeMap<SourceKind, Vec<&'a str>>,
 }
 
-/// The lines of a list of ours, without remarks and headings.
+/// Skips blank lines, comments and headings.
 fn lines(list: &str) -> impl Iterator<Item = &str> {
     list.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with(['#', '=']))
 }
 
-fn reasons(list: &'static str) -> BTreeMap<&'static str, &'static str> {
+fn parse_reasons(list: &'static str) -> BTreeMap<&'static str, &'static str> {
     lines(list).map(|line| line.split_once(' ').unwrap_or((line, ""))).collect()
 }
 
 pub fn rows(sources: &[Source]) -> Vec<Row<'_>> {
-    let crafted = reasons(CRAFTED);
+    let crafted = parse_reasons(CRAFTED);
     let mut branches = BRANCHES.to_vec();
-    let place = |branch: Branch| BRANCHES.iter().position(|other| *other == branch);
-    branches.sort_by_key(|branch| (branch.procedure(), place(*branch)));
+    let position = |branch: Branch| BRANCHES.iter().position(|other| *other == branch);
+    branches.sort_by_key(|branch| (branch.procedure(), position(*branch)));
     let row = |branch: Branch| {
-        let mut taken_by: BTreeMap<Way, Vec<&str>> = BTreeMap::new();
+        let mut taken_by: BTreeMap<SourceKind, Vec<&str>> = BTreeMap::new();
         for source in sources.iter().filter(|s| s.taken.contains(&branch)) {
-            taken_by.entry(source.way).or_default().push(&source.name);
+            taken_by.entry(source.kind).or_default().push(&source.name);
         }
         Row { branch, sentence: Lang::En.branch(branch).sentence, crafted: crafted.get(branch.id()).copied(), taken_by }
     };
     branches.into_iter().map(row).collect()
 }
 
-/// What is wrong, in sentences; nothing: the list is complete.
-pub fn complaints(rows: &[Row<'_>]) -> Vec<String> {
-    let mut wrong = Vec::new();
-    let mut complain = |id: &str, what: &str| wrong.push(format!("{id} {what}"));
+/// Returns one message per coverage gap or inconsistency between the lists.
+pub fn find_problems(rows: &[Row<'_>]) -> Vec<String> {
+    let mut problems = Vec::new();
+    let mut report = |id: &str, message: &str| problems.push(format!("{id} {message}"));
     let spec: BTreeSet<&str> = lines(SPEC_IDS).flat_map(str::split_whitespace).collect();
-    let (not_ids, crafted) = (reasons(NOT_IDS), reasons(CRAFTED));
+    let (not_ids, crafted) = (parse_reasons(NOT_IDS), parse_reasons(CRAFTED));
     let is_branch = |id: &str| Branch::from_id(id).is_some();
 
     for id in &spec {
         if !is_branch(id) && !not_ids.contains_key(id) {
-            complain(id, "is in the specification, but neither a branch nor in not-ids.txt");
+            report(id, "is in the specification, but neither a branch nor in not-ids.txt");
         }
     }
     for (id, reason) in &not_ids {
         if is_branch(id) {
-            complain(id, "is a branch after all: its line in not-ids.txt has to go");
+            report(id, "is a branch after all: its line in not-ids.txt has to go");
         }
         if !spec.contains(id) || reason.is_empty() {
-            complain(id, "in not-ids.txt is no id of spec-ids.txt, or has no reason");
+            report(id, "in not-ids.txt is no id of spec-ids.txt, or has no reason");
         }
     }
     for (key, _) in english_catalogs().iter().filter(|(name, _)| *name == "branches").flat_map(|(_, entries)| entries) {
         let id = key.split('.').next().unwrap_or_default();
         if !is_branch(id) && !spec.contains(id) {
-            complain(id, "has a sentence, but is no id");
+            report(id, "has a sentence, but is no id");
         }
     }
     for (id, reason) in &crafted {
         if !is_branch(id) || reason.is_empty() {
-            complain(id, "in crafted.txt is no branch, or has no reason");
+            report(id, "in crafted.txt is no branch, or has no reason");
         }
     }
     for row in rows {
         let id = row.branch.id();
         if !spec.contains(id) {
-            complain(id, "is a branch, but not in spec-ids.txt");
+            report(id, "is a branch, but not in spec-ids.txt");
         }
         if row.sentence.is_empty() {
-            complain(id, "has no sentence in en/branches.txt");
+            report(id, "has no sentence in en/branches.txt");
         }
-        let runs = row.taken_by.keys().any(|way| *way != Way::Step);
-        match (row.taken_by.is_empty(), runs, row.crafted) {
-            (true, ..) => complain(id, "is taken by no test"),
-            (_, false, None) => complain(id, "is taken by single steps only: crafted.txt must say why no run does"),
-            (_, true, Some(_)) => complain(id, "is taken by a run: its line in crafted.txt has to go"),
+        let taken_by_run = row.taken_by.keys().any(|kind| *kind != SourceKind::Step);
+        match (row.taken_by.is_empty(), taken_by_run, row.crafted) {
+            (true, ..) => report(id, "is taken by no test"),
+            (_, false, None) => report(id, "is taken by single steps only: crafted.txt must say why no run does"),
+            (_, true, Some(_)) => report(id, "is taken by a run: its line in crafted.txt has to go"),
             _ => {}
         }
     }
-    wrong
+    problems
 }

@@ -1,4 +1,4 @@
-//! What was done to a real cluster, in the simulator's own actions.
+//! Translates the interventions on a real cluster into simulator actions.
 
 use monscope_core::mon::{MonId, Span};
 use monscope_core::scenario::{Action, How, Share};
@@ -6,49 +6,47 @@ use serde_json::Value;
 
 use super::recording::{list, number, span, strategy, text};
 
-/// Something that was done.
 #[derive(Clone, Debug)]
-pub struct Deed {
-    /// When it was done by hand, counted from the beginning of the run.
+pub struct Intervention {
+    /// When it was issued, relative to the start of the run.
     pub at: Span,
-    /// How long it takes until the monitor knows.
     pub delay: Delay,
-    pub what: Action,
+    pub action: Action,
 }
 
-/// How long something takes from the hand to the monitor.
+/// The delay between issuing an intervention and its effect on the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Delay {
-    /// Nothing worth a word.
+    /// Negligible.
     None,
-    /// A process that runs has to hear it.
-    Word,
+    /// A running process has to receive a signal or an admin command.
+    Signal,
     /// A process has to start.
     Boot,
-    /// A client has to start, find the monitors and speak.
+    /// A client has to start, find the monitors and send its command.
     Client,
 }
 
-/// One intervention; some are several actions, some are none.
+/// Parses one recorded intervention, which may produce any number of actions.
 ///
 /// # Errors
-/// When it isn't known, or lacks something.
-pub fn read(value: &Value) -> Result<Vec<Deed>, String> {
+/// The intervention is unknown, or a field is missing.
+pub fn read(value: &Value) -> Result<Vec<Intervention>, String> {
     let at = span(value, "t")?;
     let kind = text(value, "do")?;
     let mon = || number(value, "mon").map(|mon| MonId(mon as u8));
-    let one = || mon().map(|mon| vec![mon]);
-    let said = text(value, "action")?;
+    let mon_list = || mon().map(|mon| vec![mon]);
+    let description = text(value, "action")?;
     let (delay, actions) = match kind.as_str() {
         "note" => return Ok(Vec::new()),
-        "start" => (Delay::Boot, vec![Action::Boot(one()?)]),
-        "kill" if said.contains("SIGTERM") => (Delay::None, vec![Action::Terminate(one()?)]),
-        "kill" if said.contains("host") => (Delay::None, vec![Action::KillHost(one()?)]),
-        "kill" => (Delay::None, vec![Action::Kill(one()?)]),
-        "pause" => (Delay::None, vec![Action::Pause(one()?)]),
-        "resume" => (Delay::Word, vec![Action::Resume(one()?)]),
-        "quorum_exit" => (Delay::Word, vec![Action::QuorumExit(mon()?)]),
-        "quorum_enter" => (Delay::Word, vec![Action::QuorumEnter(mon()?)]),
+        "start" => (Delay::Boot, vec![Action::Boot(mon_list()?)]),
+        "kill" if description.contains("SIGTERM") => (Delay::None, vec![Action::Terminate(mon_list()?)]),
+        "kill" if description.contains("host") => (Delay::None, vec![Action::KillHost(mon_list()?)]),
+        "kill" => (Delay::None, vec![Action::Kill(mon_list()?)]),
+        "pause" => (Delay::None, vec![Action::Pause(mon_list()?)]),
+        "resume" => (Delay::Signal, vec![Action::Resume(mon_list()?)]),
+        "quorum_exit" => (Delay::Signal, vec![Action::QuorumExit(mon()?)]),
+        "quorum_enter" => (Delay::Signal, vec![Action::QuorumEnter(mon()?)]),
         "heal" => (Delay::None, vec![Action::Heal(None)]),
         "partition" => (Delay::None, vec![Action::Partition { groups: groups(value)?, how: How::Drop }]),
         "cut" => {
@@ -70,17 +68,16 @@ pub fn read(value: &Value) -> Result<Vec<Deed>, String> {
         "command" => (Delay::Client, vec![command(&text(value, "cmd")?)?]),
         _ => return Err(format!("`interventions`: what is `{kind}`?")),
     };
-    Ok(actions.into_iter().map(|what| Deed { at, delay, what }).collect())
+    Ok(actions.into_iter().map(|action| Intervention { at, delay, action }).collect())
 }
 
-/// The network delays every message by so much: what it takes besides is the scenario's.
+/// The injected delay only. The base latency is added when the action is scheduled.
 fn latency(ms: u64) -> Action {
     Action::Latency { link: None, range: (Span::from_ms(ms), Span::from_ms(ms)) }
 }
 
-/// This part of all packets is lost.
-pub fn loss(part: f64) -> Share {
-    Share((part.clamp(0.0, 1.0) * 1e6).round() as u32)
+pub fn loss(fraction: f64) -> Share {
+    Share((fraction.clamp(0.0, 1.0) * 1e6).round() as u32)
 }
 
 fn groups(value: &Value) -> Result<Vec<Vec<MonId>>, String> {
@@ -101,14 +98,14 @@ fn pairs(value: &Value) -> Result<Vec<Action>, String> {
     Ok(cuts)
 }
 
-fn command(words: &str) -> Result<Action, String> {
-    let unknown = || format!("`cmd`: what is `{words}`?");
+fn command(line: &str) -> Result<Action, String> {
+    let unknown = || format!("`cmd`: what is `{line}`?");
     let mon = |name: &str| {
-        let place = name.bytes().next().filter(u8::is_ascii_lowercase);
-        place.map(|letter| MonId(letter - b'a')).ok_or_else(unknown)
+        let initial = name.bytes().next().filter(u8::is_ascii_lowercase);
+        initial.map(|letter| MonId(letter - b'a')).ok_or_else(unknown)
     };
-    let all: Vec<&str> = words.split_whitespace().collect();
-    match all.as_slice() {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    match words.as_slice() {
         ["ceph", "mon", "set", "election_strategy", name] => strategy(name).map(Action::SetStrategy),
         ["ceph", "mon", "add", "disallowed_leader", name] => mon(name).map(Action::Disallow),
         ["ceph", "mon", "rm", "disallowed_leader", name] => mon(name).map(Action::Allow),
