@@ -12,18 +12,18 @@ fn scenario(slug: &str) -> Scenario {
     find(slug).expect("a scenario of the gallery").scenario()
 }
 
-fn at(slug: &str, ms: u64) -> Player {
+fn player_at(slug: &str, ms: u64) -> Player {
     let mut player = Player::new(scenario(slug));
     player.advance_to(Time::from_ms(ms));
     player
 }
 
-fn name(player: &Player, mon: MonId) -> String {
+fn monitor_name(player: &Player, mon: MonId) -> String {
     format!("mon.{}", player.scenario().monitors[mon.index()].name)
 }
 
-/// The lengths in a text, in seconds: `7.3 s until …, 5 s of …`.
-fn lengths(text: &str) -> Vec<f64> {
+/// Extracts the numbers of seconds from a text such as `7.3 s until …, 5 s of …`.
+fn parse_seconds(text: &str) -> Vec<f64> {
     let words: Vec<&str> = text.split(' ').collect();
     let pairs = words.iter().zip(words.iter().skip(1));
     let seconds = pairs.filter(|(_, unit)| unit.trim_end_matches(['.', ',', ':']) == "s");
@@ -33,7 +33,7 @@ fn lengths(text: &str) -> Vec<f64> {
 #[test]
 fn the_summary_is_the_latest_step_or_the_conclusion() {
     let summary = |slug, ms| {
-        let short = answer(&at(slug, ms), Lang::En);
+        let short = answer(&player_at(slug, ms), Lang::En);
         [short.sentence, short.more]
     };
     assert_eq!(summary("leader-dies", 11_000)[0], "mon.a leads, because it has the lowest rank.");
@@ -58,16 +58,16 @@ fn a_forecast_of_a_leader_comes_true() {
     for entry in GALLERY {
         for mon in (0..entry.scenario().monitors.len().min(3) as u8).map(MonId) {
             for action in [Action::Kill(vec![mon]), Action::QuorumExit(mon), Action::Restart(vec![mon])] {
-                let mut player = at(entry.slug, 8_000);
+                let mut player = player_at(entry.slug, 8_000);
                 player.apply(action).expect("a valid action");
                 let forecast = Ahead::of(&player, Lang::En).expect("a recent action");
                 let text = forecast.say(player.now(), Lang::En).unwrap_or_default();
-                let Some(&seconds) = lengths(&text).last() else { continue };
+                let Some(&seconds) = parse_seconds(&text).last() else { continue };
                 while forecast.say(player.now(), Lang::En).is_some() {
                     player.advance_to(player.next_at().expect("the run continues"));
                 }
                 let leader = player.world().serving().expect("a leader");
-                assert!(text.starts_with(&name(&player, leader)), "{}: {text}", entry.slug);
+                assert!(text.starts_with(&monitor_name(&player, leader)), "{}: {text}", entry.slug);
                 assert!((player.now().0 as f64 / 1e6 - seconds).abs() < 0.06, "{}: {text}", entry.slug);
                 checked_count += 1;
             }
@@ -77,13 +77,13 @@ fn a_forecast_of_a_leader_comes_true() {
 }
 
 #[test]
-fn what_came_of_an_event_leads_on_to_who_won() {
-    let player = at("leader-dies", 30_000);
+fn the_effects_of_killing_the_leader_end_with_a_victory() {
+    let player = player_at("leader-dies", 30_000);
     let mut events = player.known().iter().rev();
     let killed = events.find(|event| event.kind == EventKind::User).expect("mon.a was killed");
-    let told = effects(&player, killed.id, Lang::En);
-    let words: Vec<&str> = told.iter().map(|effect| effect.words.as_str()).collect();
+    let kill_effects = effects(&player, killed.id, Lang::En);
+    let words: Vec<&str> = kill_effects.iter().map(|effect| effect.words.as_str()).collect();
     assert!(words.iter().any(|words| words.contains("no lease for 10 s")), "{words:?}");
     assert!(words.last().is_some_and(|last| last.starts_with("mon.b: victory 6")), "{words:?}");
-    assert!(told.iter().all(|effect| effect.event > killed.id));
+    assert!(kill_effects.iter().all(|effect| effect.event > killed.id));
 }

@@ -1,4 +1,4 @@
-//! Pictures that move by themselves.
+//! Animated SVGs and slides.
 
 use std::io::Write;
 use std::path::Path;
@@ -31,13 +31,13 @@ fn shot(scenario: &Scenario) -> Shot {
     }
 }
 
-fn drawn(film: &Film) -> String {
+fn render_svg(film: &Film) -> String {
     let (light, dark) = (theme::palette(false), theme::palette(true));
     svg(film, Colours::Own(&light, Some(&dark)))
 }
 
-/// Whether an element that begins ends, in the right order.
-fn is_nested(svg: &str) -> bool {
+/// Whether every element is closed, in the right order.
+fn has_balanced_tags(svg: &str) -> bool {
     let mut open = Vec::new();
     for tag in svg.split('<').skip(1).filter_map(|rest| rest.split_once('>')).map(|(tag, _)| tag) {
         let name = tag.split([' ', '/']).find(|word| !word.is_empty()).unwrap_or_default();
@@ -62,101 +62,105 @@ fn every_story_plays_from_its_first_note_to_its_end() {
         let film = film(&scenario, &shot);
         let Track(clock) = &film.clock;
         assert_eq!(clock[0], (0, [shot.from.0 as f32 / 1_000.0, 0.0]), "{}", entry.slug);
-        assert!(clock.is_sorted_by(|one, next| one.0 <= next.0 && one.1[0] <= next.1[0]), "{}", entry.slug);
-        let text = drawn(&film);
-        assert!(is_nested(&text) && !text.contains("<script"), "{}", entry.slug);
-        let last = &scenario.notes.last().expect("a story has notes").text;
-        let begin: String = last.chars().take_while(|letter| !"`'".contains(*letter)).take(20).collect();
-        assert!(text.contains(&begin), "{}: {last}", entry.slug);
-        assert!(packed(&text) < LARGEST, "{}: {} bytes", entry.slug, packed(&text));
+        assert!(
+            clock.is_sorted_by(|previous, next| previous.0 <= next.0 && previous.1[0] <= next.1[0]),
+            "{}",
+            entry.slug
+        );
+        let text = render_svg(&film);
+        assert!(has_balanced_tags(&text) && !text.contains("<script"), "{}", entry.slug);
+        let last_note = &scenario.notes.last().expect("a story has notes").text;
+        let prefix: String = last_note.chars().take_while(|letter| !"`'".contains(*letter)).take(20).collect();
+        assert!(text.contains(&prefix), "{}: {last_note}", entry.slug);
+        assert!(gzip_size(&text) < MAX_GZIP_BYTES, "{}: {} bytes", entry.slug, gzip_size(&text));
     }
 }
 
-/// What a server sends of a film at most: the whole story of any built-in scenario.
-const LARGEST: usize = 12_000;
+/// The size limit for the full animation of any built-in scenario.
+const MAX_GZIP_BYTES: usize = 12_000;
 
-fn packed(text: &str) -> usize {
-    let mut packer = GzEncoder::new(Vec::new(), Compression::best());
-    packer.write_all(text.as_bytes()).and_then(|()| packer.finish()).expect("memory is enough").len()
+fn gzip_size(text: &str) -> usize {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
+    encoder.write_all(text.as_bytes()).and_then(|()| encoder.finish()).expect("memory is enough").len()
 }
 
 #[test]
-fn a_run_without_notes_has_a_slide_for_each_deed_and_each_leader() {
+fn a_run_without_notes_has_a_slide_for_each_action_and_each_leader() {
     let scenario = read("monitors 5\nat 12s kill 0\n").expect("a good scenario");
     let shot = shot(&scenario);
     assert_eq!(shot.from, Time::from_ms(11_000));
-    let said: Vec<_> = slides(&scenario, &shot).iter().map(|slide| format!("{:?}", slide.shapes)).collect();
-    assert_eq!(said.len(), 2);
+    let contents: Vec<_> = slides(&scenario, &shot).iter().map(|slide| format!("{:?}", slide.shapes)).collect();
+    assert_eq!(contents.len(), 2);
     let leader = r#"text: "leader""#;
-    assert!(said[0].contains("killed at") && !said[0].contains(leader), "{}", said[0]);
-    assert!(said[1].contains(leader), "{}", said[1]);
+    assert!(contents[0].contains("killed at") && !contents[0].contains(leader), "{}", contents[0]);
+    assert!(contents[1].contains(leader), "{}", contents[1]);
 
     let story = gallery::first();
     assert_eq!(slides(&story, &self::shot(&story)).len(), story.notes.len());
 }
 
 #[test]
-fn who_leads_and_what_flies_is_seen_when_it_is_so() {
+fn leaders_and_messages_appear_at_the_right_times() {
     let scenario = gallery::first();
     let film = film(&scenario, &shot(&scenario));
     let Track(clock) = &film.clock;
-    // When the film shows an instant of the run.
-    let shown = |ms: f32| {
+    // Converts simulated time to animation time.
+    let animation_time = |ms: f32| {
         let after = clock.iter().position(|(_, at)| at[0] > ms).expect("within the run");
         let ((t0, [a0, _]), (t1, [a1, _])) = (clock[after - 1], clock[after]);
         t0 + ((t1 - t0) as f32 * (ms - a0) / (a1 - a0)) as u32
     };
-    let says = |words: &str, at: u32| {
+    let shows_text = |text: &str, at: u32| {
         film.acts.iter().any(|act| match act {
-            Act::Rests(shape, seen) => {
-                format!("{shape:?}").contains(words) && seen.iter().any(|span| span.contains(&at))
+            Act::Rests(shape, visible_spans) => {
+                format!("{shape:?}").contains(text) && visible_spans.iter().any(|span| span.contains(&at))
             }
             _ => false,
         })
     };
-    assert!(says("mon.a leads in epoch 4", shown(5_000.0)));
-    assert!(!says("mon.a leads in epoch 4", shown(15_000.0)));
-    assert!(says("mon.b leads in epoch 6", shown(30_000.0)));
-    let flies = |at: u32| {
+    assert!(shows_text("mon.a leads in epoch 4", animation_time(5_000.0)));
+    assert!(!shows_text("mon.a leads in epoch 4", animation_time(15_000.0)));
+    assert!(shows_text("mon.b leads in epoch 6", animation_time(30_000.0)));
+    let count_moving = |at: u32| {
         let spans = film.acts.iter().filter_map(|act| match act {
-            Act::Moves(_, Track(way)) => Some(way[0].0..way[way.len() - 1].0),
+            Act::Moves(_, Track(keyframes)) => Some(keyframes[0].0..keyframes[keyframes.len() - 1].0),
             _ => None,
         });
         spans.filter(|span| span.contains(&at)).count()
     };
-    // One of them is the line that tells how far the film is.
-    assert!(flies(shown(19_400.0)) > 10 && flies(shown(15_000.0)) == 1);
+    // The progress bar is always moving.
+    assert!(count_moving(animation_time(19_400.0)) > 10 && count_moving(animation_time(15_000.0)) == 1);
 }
 
 #[test]
-fn on_the_page_it_keeps_the_time_of_the_page() {
+fn an_animation_with_page_timing_matches_the_page_clock() {
     const FRAME_MS: u32 = 16;
     let scenario = gallery::first();
     let film = film(&scenario, &Shot { as_on_page: true, notes: false, ..shot(&scenario) });
     let mut player = Player::new(scenario);
     let (mut phases, mut clock, mut frames) = (Phases::new(&player), PhaseClock::default(), vec![0.0]);
-    for (shown, [at, _]) in film.clock.0 {
-        let frame = (shown / FRAME_MS) as usize;
+    for (elapsed_ms, [at, _]) in film.clock.0 {
+        let frame = (elapsed_ms / FRAME_MS) as usize;
         while frames.len() < frame + 2 {
             clock.play(u64::from(FRAME_MS) * 1_000, 1_000, (&mut player, &mut phases), None);
             frames.push(player.now().0 as f32 / 1_000.0);
         }
         let page = frames[frame] - 20.0..=frames[frame + 1] + 20.0;
-        assert!(page.contains(&at), "after {shown} ms: {at} ms, but the page is in {page:?}");
+        assert!(page.contains(&at), "after {elapsed_ms} ms: {at} ms, but the page is in {page:?}");
     }
 }
 
 #[test]
-fn text_of_a_scenario_stays_text() {
+fn markup_in_a_scenario_is_escaped() {
     let text =
         "title <script>alert(1)</script>\nmonitors 3\nat 0s boot\nnote 0s \"<img src=x onerror=alert(1)> & ]]>\"";
     let scenario = read(text).expect("a scenario");
-    let text = drawn(&film(&scenario, &shot(&scenario)));
+    let text = render_svg(&film(&scenario, &shot(&scenario)));
     assert!(!text.contains("<script") && !text.contains("<img") && text.contains("&lt;img"));
 }
 
 #[test]
-fn the_picture_of_the_readme_is_what_the_command_draws() {
+fn the_committed_leader_dies_animation_is_up_to_date() {
     let scenario = gallery::first();
     let shot = Shot {
         from: Time::from_ms(11_500),
@@ -164,13 +168,13 @@ fn the_picture_of_the_readme_is_what_the_command_draws() {
         still: Time::from_ms(19_400),
         ..shot(&scenario)
     };
-    let drawn = drawn(&film(&scenario, &shot)) + "\n";
+    let rendered = render_svg(&film(&scenario, &shot)) + "\n";
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/leader-dies.svg");
     if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(&path, &drawn).expect("the folder is there");
+        std::fs::write(&path, &rendered).expect("the folder is there");
     }
-    let kept = std::fs::read_to_string(path).unwrap_or_default();
-    assert!(kept == drawn, "`UPDATE=1 cargo test --test view film` writes docs/leader-dies.svg");
+    let committed = std::fs::read_to_string(path).unwrap_or_default();
+    assert!(committed == rendered, "`UPDATE=1 cargo test --test view film` writes docs/leader-dies.svg");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Inspect: what a monitor knows beside the truth, and what Ceph would print of it.
+//! The Inspect view: a monitor's beliefs compared with the actual state, and its simulated Ceph output.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,7 +11,7 @@ use monscope_core::view::inspect::{Before, Inspect, Known, inspect, latest};
 use monscope_core::view::wording::Lang;
 use serde_json::Value;
 
-fn playing(slug: &str, until_ms: u64) -> Player {
+fn player_at(slug: &str, until_ms: u64) -> Player {
     let entry = gallery::find(slug).expect("a scenario of the gallery");
     let mut scenario = scenario::read(entry.text).expect("it can be read");
     if slug == "leader-dies" {
@@ -22,7 +22,7 @@ fn playing(slug: &str, until_ms: u64) -> Player {
     player
 }
 
-fn of(player: &Player, mon: u8) -> Inspect {
+fn inspect_monitor(player: &Player, mon: u8) -> Inspect {
     let latest = latest(player, MonId(mon));
     let before = latest.and_then(|latest| Before::of(player, latest, Lang::En));
     inspect(player, MonId(mon), before.as_ref(), Lang::En)
@@ -40,9 +40,9 @@ fn belief<'i>(view: &'i Inspect, what: &str) -> (&'i str, String) {
 }
 
 #[test]
-fn a_peon_still_believes_in_a_leader_that_is_gone() {
-    let player = playing("leader-dies", 15_000);
-    let view = of(&player, 3);
+fn a_peon_still_reports_a_dead_leader_before_its_lease_timeout() {
+    let player = player_at("leader-dies", 15_000);
+    let view = inspect_monitor(&player, 3);
     assert_eq!(view.about.text(), "rank 3 · 10.0.0.4:6789 · peon");
     assert_eq!(belief(&view, "leader"), ("mon.a", "none".into()));
     assert_eq!(belief(&view, "quorum"), ("a b c d e", "none".into()));
@@ -53,10 +53,10 @@ fn a_peon_still_believes_in_a_leader_that_is_gone() {
 }
 
 #[test]
-fn a_candidate_learns_late_that_its_votes_moved_on() {
-    let player = playing("leader-dies", 19_500);
-    // mon.c got no vote; mon.b has two of others.
-    let view = of(&player, 1);
+fn a_candidate_shows_its_received_and_incoming_votes() {
+    let player = player_at("leader-dies", 19_500);
+    // mon.b has its own vote and those of mon.c and mon.e. The ack from mon.d is still in flight.
+    let view = inspect_monitor(&player, 1);
     assert_eq!(belief(&view, "votes held").0, "3 received, 3 needed");
     assert_eq!(field(&view.memory, "acked_me").value, "{1 2 4}");
     assert_eq!(view.memory.iter().filter(|known| known.changed).count(), 1);
@@ -66,16 +66,16 @@ fn a_candidate_learns_late_that_its_votes_moved_on() {
         "{}",
         acked.note
     );
-    let coming = &view.wire[0];
-    assert_eq!(coming.words, "ack 5 from mon.d");
-    assert_eq!(coming.branch, Some(Branch::Hack6));
+    let incoming = &view.wire[0];
+    assert_eq!(incoming.words, "ack 5 from mon.d");
+    assert_eq!(incoming.branch, Some(Branch::Hack6));
     assert_eq!(view.wire_count, "mon.b: 1 incoming, 0 outgoing");
 }
 
 #[test]
-fn disk_outlives_the_process() {
-    let player = playing("leader-dies", 15_000);
-    let view = of(&player, 0);
+fn a_killed_monitor_still_shows_its_state_on_disk() {
+    let player = player_at("leader-dies", 15_000);
+    let view = inspect_monitor(&player, 0);
     assert!(view.beliefs.is_empty());
     assert_eq!(field(&view.disk, "election_epoch").value, "4");
     assert_eq!(view.rank, "0");
@@ -83,56 +83,56 @@ fn disk_outlives_the_process() {
 }
 
 #[test]
-fn a_link_that_is_cut_shows_in_the_scores() {
-    let player = playing("broken-link-connectivity", 60_000);
-    let scores = of(&player, 0).scores.expect("the modern edition keeps scores");
+fn the_scores_show_a_cut_link() {
+    let player = player_at("broken-link-connectivity", 60_000);
+    let scores = inspect_monitor(&player, 0).scores.expect("the modern edition keeps scores");
     let alive = |from: usize, to: usize| scores.cells[from][to].map(|cell| cell.alive);
     assert_eq!(alive(0, 1), Some(false));
     assert_eq!(alive(1, 0), Some(false));
     assert_eq!(alive(2, 0), Some(true));
     assert_eq!(alive(0, 0), None);
     assert!(scores.live[0] < scores.live[2], "{:?}", scores.live);
-    assert!(of(&playing("leader-dies", 1_000), 0).scores.is_none());
+    assert!(inspect_monitor(&player_at("leader-dies", 1_000), 0).scores.is_none());
 }
 
-fn printed(player: &Player, mon: u8, command: Command) -> Value {
+fn json_output(player: &Player, mon: u8, command: Command) -> Value {
     let lines = print(player, MonId(mon), command).expect("it runs");
     let text: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
     serde_json::from_str(&text.join("\n")).unwrap_or_else(|e| panic!("{e}\n{}", text.join("\n")))
 }
 
-/// The paths of all keys: `monmap.mons.rank`.
-fn keys(value: &Value, at: &str, found: &mut BTreeSet<String>) {
+/// Collects the path of every key, such as `.monmap.mons.rank`.
+fn collect_keys(value: &Value, prefix: &str, paths: &mut BTreeSet<String>) {
     match value {
         Value::Object(members) => {
             for (key, value) in members {
-                let path = format!("{at}.{key}");
-                keys(value, &path, found);
-                found.insert(path);
+                let path = format!("{prefix}.{key}");
+                collect_keys(value, &path, paths);
+                paths.insert(path);
             }
         }
-        Value::Array(items) => items.iter().for_each(|item| keys(item, at, found)),
+        Value::Array(items) => items.iter().for_each(|item| collect_keys(item, prefix, paths)),
         _ => {}
     }
 }
 
-/// Every key is one of Ceph's, and all of Ceph's are there but those of what is not modelled.
-fn assert_form(ours: &Value, file: &str, left_out: &[&str]) {
+/// Asserts that `simulated` has the same keys as Ceph's output in `file`. Keys that match `omitted` may be missing.
+fn assert_same_keys(simulated: &Value, file: &str, omitted: &[&str]) {
     let text = fs::read_to_string(format!("{}/tests/pasted/{file}", env!("CARGO_MANIFEST_DIR")));
     let text = text.expect("a recording");
     let json = &text[text.find('{').expect("JSON")..=text.rfind('}').expect("JSON")];
     let ceph: Value = serde_json::from_str(json).expect("JSON");
-    let (mut ours_keys, mut cephs) = (BTreeSet::new(), BTreeSet::new());
-    keys(ours, "", &mut ours_keys);
-    keys(&ceph, "", &mut cephs);
-    let unknown: Vec<_> = ours_keys.difference(&cephs).collect();
+    let (mut simulated_keys, mut ceph_keys) = (BTreeSet::new(), BTreeSet::new());
+    collect_keys(simulated, "", &mut simulated_keys);
+    collect_keys(&ceph, "", &mut ceph_keys);
+    let unknown: Vec<_> = simulated_keys.difference(&ceph_keys).collect();
     assert!(unknown.is_empty(), "{file} has no {unknown:?}");
-    let missing = cephs.difference(&ours_keys);
-    let missing: Vec<_> = missing.filter(|key| !left_out.iter().any(|part| key.contains(part))).collect();
+    let missing = ceph_keys.difference(&simulated_keys);
+    let missing: Vec<_> = missing.filter(|key| !omitted.iter().any(|part| key.contains(part))).collect();
     assert!(missing.is_empty(), "{missing:?} of {file} is missing");
 }
 
-const NOT_MODELLED: [&str; 9] = [
+const UNMODELED_KEYS: [&str; 9] = [
     "modified",
     "created",
     "feature_map",
@@ -145,46 +145,46 @@ const NOT_MODELLED: [&str; 9] = [
 ];
 
 #[test]
-fn ceph_would_print_it_in_that_form() {
-    let player = playing("leader-dies", 10_000);
-    let status = printed(&player, 3, Command::MonStatus);
-    assert_form(&status, "luminous.mon_status.json", &NOT_MODELLED);
+fn status_output_matches_the_format_of_ceph() {
+    let player = player_at("leader-dies", 10_000);
+    let status = json_output(&player, 3, Command::MonStatus);
+    assert_same_keys(&status, "luminous.mon_status.json", &UNMODELED_KEYS);
     assert_eq!(status["name"], "d");
     assert_eq!(status["state"], "peon");
     assert_eq!(status["election_epoch"], 4);
     assert_eq!(status["quorum"], serde_json::json!([0, 1, 2, 3, 4]));
     assert_eq!(status["monmap"]["mons"][4]["addr"], "10.0.0.5:6789/0");
 
-    let modern = playing("broken-link-connectivity", 10_000);
-    let status = printed(&modern, 0, Command::MonStatus);
-    assert_form(&status, "mon_status.a.json", &NOT_MODELLED);
-    let quorum = printed(&modern, 2, Command::QuorumStatus);
-    assert_form(&quorum, "quorum_status.peon_down.json", &NOT_MODELLED);
+    let modern = player_at("broken-link-connectivity", 10_000);
+    let status = json_output(&modern, 0, Command::MonStatus);
+    assert_same_keys(&status, "mon_status.a.json", &UNMODELED_KEYS);
+    let quorum = json_output(&modern, 2, Command::QuorumStatus);
+    assert_same_keys(&quorum, "quorum_status.peon_down.json", &UNMODELED_KEYS);
     assert_eq!(quorum["quorum_leader_name"], "a");
 }
 
 #[test]
-fn what_is_printed_can_be_pasted_again() {
-    let player = playing("leader-dies", 40_000);
+fn simulated_quorum_status_can_be_imported() {
+    let player = player_at("leader-dies", 40_000);
     let lines = print(&player, MonId(1), Command::QuorumStatus).expect("it runs");
     let text: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
-    let again = scenario::read(&text.join("\n")).expect("it is what Ceph prints");
-    assert_eq!(again.monitors.len(), 5);
-    assert_eq!(again.monitors[0].name, "a");
+    let imported = scenario::read(&text.join("\n")).expect("it is what Ceph prints");
+    assert_eq!(imported.monitors.len(), 5);
+    assert_eq!(imported.monitors[0].name, "a");
 }
 
 #[test]
 fn every_monitor_of_the_gallery_can_be_inspected() {
     for entry in gallery::GALLERY {
         for until_ms in [0, 50, 3_000, 20_000, 45_000] {
-            let player = playing(entry.slug, until_ms);
+            let player = player_at(entry.slug, until_ms);
             for mon in 0..player.world().monitors().len() as u8 {
-                let view = of(&player, mon);
+                let view = inspect_monitor(&player, mon);
                 assert!(!view.disk.is_empty());
                 if print(&player, MonId(mon), Command::MonStatus).is_some() {
-                    printed(&player, mon, Command::MonStatus);
+                    json_output(&player, mon, Command::MonStatus);
                     if player.world().monitor(MonId(mon)).state.in_quorum() {
-                        printed(&player, mon, Command::QuorumStatus);
+                        json_output(&player, mon, Command::QuorumStatus);
                     } else {
                         let output = print(&player, MonId(mon), Command::QuorumStatus).expect("it is running");
                         assert!(output[0].text.contains("timed out"));

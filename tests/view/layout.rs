@@ -1,4 +1,4 @@
-//! The ring at every size: nothing is cut off, no words meet, no link crosses a word.
+//! The cluster view's layout: at every size, nothing is clipped and nothing overlaps a label.
 
 pub use monscope_cli::scenes;
 use monscope_core::view::draw::Anchor;
@@ -6,17 +6,17 @@ use monscope_core::view::stage::label::Detail;
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{Disc, Layout, Rect, Room, Scene, StagePicture};
 
-const ROOMS: [(f32, f32); 6] =
+const SIZES: [(f32, f32); 6] =
     [(864.0, 620.0), (1056.0, 860.0), (504.0, 384.0), (360.0, 300.0), (416.0, 196.0), (320.0, 280.0)];
 const SCENES: [&str; 6] = ["settled", "election", "partition", "cut", "states", "unknown"];
 
-fn laid_out(scene: &Scene, (width, height): (f32, f32)) -> Layout {
+fn lay_out(scene: &Scene, (width, height): (f32, f32)) -> Layout {
     let room = Room { width, height, text: 0.9, clear: Vec::new() };
     Layout::new(&room, scene, Lang::En)
 }
 
-/// The box of the words beside a disc, as they are printed.
-fn words(disc: &Disc, detail: Detail) -> Option<Rect> {
+/// The bounding box of a monitor's label, or `None` if the label is empty or rotated.
+fn label_bounds(disc: &Disc, detail: Detail) -> Option<Rect> {
     let place = disc.place;
     if disc.label.lines.is_empty() || place.turn != 0.0 {
         return None;
@@ -30,61 +30,61 @@ fn words(disc: &Disc, detail: Detail) -> Option<Rect> {
     Some(Rect { left, right: left + width, top: place.y + 2.0, bottom: place.y + f32::from(disc.label.height) })
 }
 
-fn check(kind: &str, n: u8, room: (f32, f32)) {
+fn check_layout(kind: &str, n: u8, size: (f32, f32)) {
     let scene = scenes::scene(kind, n);
-    let layout = laid_out(&scene, room);
-    let frame = StagePicture::new(&scene, &layout, Lang::En);
-    let case = format!("{kind} of {n} in {room:?}, {:?}", layout.detail);
-    let boxes: Vec<_> = frame.discs.iter().map(|d| (d, words(d, layout.detail))).collect();
-    for (i, (disc, words)) in boxes.iter().enumerate() {
+    let layout = lay_out(&scene, size);
+    let picture = StagePicture::new(&scene, &layout, Lang::En);
+    let case = format!("{kind} of {n} in {size:?}, {:?}", layout.detail);
+    let boxes: Vec<_> = picture.discs.iter().map(|d| (d, label_bounds(d, layout.detail))).collect();
+    for (i, (disc, bounds)) in boxes.iter().enumerate() {
         let ((x, y), r) = (disc.at, layout.arc());
-        assert!(x >= r && y >= r && x + r <= room.0 && y + r <= room.1, "{case}: {} is cut off", disc.name);
-        let Some(words) = words else { continue };
+        assert!(x >= r && y >= r && x + r <= size.0 && y + r <= size.1, "{case}: {} is cut off", disc.name);
+        let Some(bounds) = bounds else { continue };
         assert!(
-            words.left >= 0.0 && words.right <= room.0 && words.top >= 0.0 && words.bottom <= room.1,
-            "{case}: the words of {} are cut off: {words:?}",
+            bounds.left >= 0.0 && bounds.right <= size.0 && bounds.top >= 0.0 && bounds.bottom <= size.1,
+            "{case}: the words of {} are cut off: {bounds:?}",
             disc.name
         );
-        for (other, theirs) in &boxes[..i] {
-            let meet = theirs.is_some_and(|theirs| theirs.meets(*words));
-            assert!(!meet, "{case}: the words of {} and {} meet", disc.name, other.name);
+        for (other, other_bounds) in &boxes[..i] {
+            let overlaps = other_bounds.is_some_and(|other_bounds| other_bounds.meets(*bounds));
+            assert!(!overlaps, "{case}: the words of {} and {} meet", disc.name, other.name);
         }
-        for other in &frame.discs {
-            assert!(!words.meets_disc(other.at, r), "{case}: the words of {} meet {}", disc.name, other.name);
+        for other in &picture.discs {
+            assert!(!bounds.meets_disc(other.at, r), "{case}: the words of {} meet {}", disc.name, other.name);
         }
-        for link in &frame.links {
-            let crosses = words.meets_line(link.from, link.to);
+        for link in &picture.links {
+            let crosses = bounds.meets_line(link.from, link.to);
             assert!(!crosses, "{case}: {} crosses the words of {}", link.name, disc.name);
         }
     }
 }
 
 #[test]
-fn nothing_is_cut_off_and_no_words_meet() {
-    for room in ROOMS {
+fn nothing_is_clipped_and_nothing_overlaps_a_label() {
+    for size in SIZES {
         for n in (1..=11).chain([15, 16, 31]) {
             for kind in SCENES {
                 if n >= 3 || kind == "settled" {
-                    check(kind, n, room);
+                    check_layout(kind, n, size);
                 }
             }
         }
     }
 }
 
-/// Whoever themes the page finds the colour of each state in its disc.
+/// Custom themes rely on these token names.
 #[test]
-fn every_state_has_colours_of_its_own() {
+fn a_monitor_is_filled_with_the_color_of_its_state() {
     let scene = scenes::scene("states", 7);
-    let picture = StagePicture::new(&scene, &laid_out(&scene, ROOMS[0]), Lang::En);
+    let picture = StagePicture::new(&scene, &lay_out(&scene, SIZES[0]), Lang::En);
     let fills: Vec<_> = picture.discs.iter().map(|disc| disc.shapes[0].pen.fill).collect();
-    let of = ["leader", "peon", "electing", "electing", "probing", "sync", "down"];
-    assert_eq!(fills, of.map(|state| [state, "-soft"].concat()));
+    let states = ["leader", "peon", "electing", "electing", "probing", "sync", "down"];
+    assert_eq!(fills, states.map(|state| [state, "-soft"].concat()));
 }
 
 #[test]
-fn as_much_is_said_as_there_is_room_for() {
-    let detail = |n, room| laid_out(&scenes::scene("settled", n), room).detail;
+fn label_detail_depends_on_the_available_space() {
+    let detail = |n, size| lay_out(&scenes::scene("settled", n), size).detail;
     assert_eq!(detail(5, (864.0, 564.0)), Detail::Full);
     assert_eq!(detail(5, (480.0, 384.0)), Detail::Short);
     assert_eq!(detail(5, (360.0, 268.0)), Detail::Tiny);
@@ -95,8 +95,8 @@ fn as_much_is_said_as_there_is_room_for() {
 }
 
 #[test]
-fn rank_0_stands_on_top_and_ranks_go_clockwise() {
-    let layout = laid_out(&scenes::scene("settled", 5), ROOMS[0]);
+fn ranks_go_clockwise_from_the_top() {
+    let layout = lay_out(&scenes::scene("settled", 5), SIZES[0]);
     let [a, b, c, d, e] = layout.spots[..] else {
         panic!("five monitors have five spots");
     };
@@ -105,22 +105,22 @@ fn rank_0_stands_on_top_and_ranks_go_clockwise() {
 }
 
 #[test]
-fn nothing_is_written_where_something_else_is_written() {
+fn labels_avoid_reserved_areas() {
     let verdict = Rect { left: 0.0, top: 0.0, right: 390.0, bottom: 100.0 };
     let scene = scenes::scene("election", 5);
     let room = Room { width: 864.0, height: 564.0, text: 0.9, clear: vec![verdict] };
     let layout = Layout::new(&room, &scene, Lang::En);
     for disc in StagePicture::new(&scene, &layout, Lang::En).discs {
-        assert!(!words(&disc, layout.detail).is_some_and(|w| w.meets(verdict)), "{}", disc.name);
+        assert!(!label_bounds(&disc, layout.detail).is_some_and(|bounds| bounds.meets(verdict)), "{}", disc.name);
     }
 }
 
 #[test]
-fn a_room_too_small_for_anything_still_has_a_picture() {
-    for room in [(0.0, 0.0), (40.0, 10.0), (5.0, 900.0)] {
+fn every_monitor_is_drawn_even_in_a_tiny_area() {
+    for size in [(0.0, 0.0), (40.0, 10.0), (5.0, 900.0)] {
         let scene = scenes::scene("election", 31);
-        let frame = StagePicture::new(&scene, &laid_out(&scene, room), Lang::En);
-        assert_eq!(frame.discs.len(), 31);
+        let picture = StagePicture::new(&scene, &lay_out(&scene, size), Lang::En);
+        assert_eq!(picture.discs.len(), 31);
     }
 }
 
@@ -136,7 +136,7 @@ fn held_messages_are_drawn_as_one_count_for_each_link() {
     let held: Vec<u32> = scene.flights.iter().filter(|flight| flight.due.is_none()).map(|flight| flight.id).collect();
     assert!(held.len() > 1);
     let mut moving = Moving::default();
-    moving.update(&scene, &laid_out(&scene, (864.0, 564.0)), scene.now, false);
+    moving.update(&scene, &lay_out(&scene, (864.0, 564.0)), scene.now, false);
     assert_eq!(moving.marks.iter().filter(|mark| held.contains(&mark.id)).count(), 1);
     let drawn: String = moving.shapes().iter().map(svg::element).collect();
     assert!(drawn.contains(&format!(">×{}<", held.len())), "{drawn}");
@@ -151,7 +151,7 @@ fn a_phone_shows_each_state_and_epoch() {
     let mut player = monscope_core::Player::new(monscope_core::scenario::gallery::first());
     player.advance_to(monscope_core::Time::from_ms(26_000));
     let scene = monscope_core::view::gather(&player);
-    let picture = StagePicture::new(&scene, &laid_out(&scene, (360.0, 250.0)), Lang::En);
+    let picture = StagePicture::new(&scene, &lay_out(&scene, (360.0, 250.0)), Lang::En);
     let label = |id: usize| picture.discs[id].label.lines.iter().map(|line| line.line.text()).collect::<Vec<_>>();
     assert_eq!([label(1), label(2)], [["mon.b", "leader", "epoch 6"], ["mon.c", "peon", "epoch 6"]]);
 }

@@ -1,4 +1,4 @@
-//! The log and the verdict of a whole run, in words.
+//! The text of the event log and of the verdict (the headline and its details).
 
 use monscope_test_support::cluster;
 
@@ -10,16 +10,15 @@ use monscope_core::scenario::{Action, Edition, Scenario, Strategy};
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{gather, log, verdict};
 
-/// Five monitors on a slow network; the leader dies at 12 s.
-fn leader_dies() -> Scenario {
+fn five_monitors() -> Scenario {
     scenario(5, 21)
 }
 
-fn lines(player: &Player, essential: bool) -> Vec<String> {
+fn log_lines(player: &Player, essential: bool) -> Vec<String> {
     let kinds = if essential { log::Kinds::Essential } else { log::Kinds::All };
     let mut log = log::Log::new(log::Filter { kinds, ..log::Filter::default() });
     log.read(player.events(), &[]);
-    let told = |row: &log::LogRow| match row {
+    let format_row = |row: &log::LogRow| match row {
         log::LogRow::Quiet(span) => format!("({})", Lang::En.span_left(*span)),
         log::LogRow::Earlier(_) => "earlier".to_owned(),
         log::LogRow::Event(i) => {
@@ -28,10 +27,10 @@ fn lines(player: &Player, essential: bool) -> Vec<String> {
             format!("{} {mon} {} {}", line.at, line.words.text(), line.branches)
         }
     };
-    log.rows().iter().map(told).collect()
+    log.rows().iter().map(format_row).collect()
 }
 
-fn played(scenario: Scenario) -> Player {
+fn play_failover(scenario: Scenario) -> Player {
     let mut player = Player::new(scenario);
     player.advance_to(Time::from_ms(12_000));
     player.apply(Action::Kill(vec![MonId(0)])).expect("mon.a is there");
@@ -40,40 +39,40 @@ fn played(scenario: Scenario) -> Player {
 }
 
 #[test]
-fn modern_runs_have_outcomes_too() {
+fn the_log_shows_outcomes_under_every_modern_strategy() {
     for strategy in Strategy::ALL {
-        let mut scenario = leader_dies();
+        let mut scenario = five_monitors();
         (scenario.edition, scenario.strategy) = (Edition::Modern, strategy);
         scenario.rank_order = scenario.usual_rank_order();
-        let told = lines(&played(scenario), true);
+        let lines = log_lines(&play_failover(scenario), true);
         for outcome in [" acked ", " 2 of 3 votes ", " now a peon "] {
-            let says = |line: &String| line.contains(outcome);
-            assert!(told.iter().any(says), "{strategy:?},{outcome}: {told:#?}");
+            let has_outcome = |line: &String| line.contains(outcome);
+            assert!(lines.iter().any(has_outcome), "{strategy:?},{outcome}: {lines:#?}");
         }
     }
 }
 
 #[test]
-fn a_death_is_told_line_by_line() {
-    let player = played(leader_dies());
-    let told = lines(&player, true);
-    println!("{}", told.join("\n"));
-    let has = |text: &str| assert!(told.iter().any(|line| line.contains(text)), "no line says: {text}");
-    has("0.000  script: start");
-    has("victory 4: quorum a b c d e");
-    has("12.000 a you: kill mon.a");
-    has("no lease for 10 s");
-    has("acked");
-    has("2 of 3 votes");
-    has("now a peon");
-    assert!(!told.iter().any(|line| line.contains("lease ack from")));
-    assert!(lines(&player, false).len() > told.len());
+fn the_essential_log_lists_a_failover_without_lease_acks() {
+    let player = play_failover(five_monitors());
+    let lines = log_lines(&player, true);
+    println!("{}", lines.join("\n"));
+    let assert_logged = |text: &str| assert!(lines.iter().any(|line| line.contains(text)), "no line says: {text}");
+    assert_logged("0.000  script: start");
+    assert_logged("victory 4: quorum a b c d e");
+    assert_logged("12.000 a you: kill mon.a");
+    assert_logged("no lease for 10 s");
+    assert_logged("acked");
+    assert_logged("2 of 3 votes");
+    assert_logged("now a peon");
+    assert!(!lines.iter().any(|line| line.contains("lease ack from")));
+    assert!(log_lines(&player, false).len() > lines.len());
 }
 
 #[test]
-fn the_verdict_says_who_leads_or_why_nobody_does() {
-    let mut player = Player::new(leader_dies());
-    let mut say = |at_ms: u64, kill: bool| {
+fn the_verdict_names_the_leader_or_the_cause_of_the_outage() {
+    let mut player = Player::new(five_monitors());
+    let mut verdict_at = |at_ms: u64, kill: bool| {
         player.advance_to(Time::from_ms(at_ms));
         if kill {
             player.apply(Action::Kill(vec![MonId(0)])).expect("mon.a is there");
@@ -83,21 +82,21 @@ fn the_verdict_says_who_leads_or_why_nobody_does() {
         println!("{text:?}");
         text
     };
-    assert_eq!(say(0, false)[0], "Starting up: electing a leader");
-    assert_eq!(say(10_000, false)[..3], ["mon.a leads in epoch 4", "", "Quorum a b c d e"]);
-    let dead = say(12_000, true);
-    assert_eq!(dead[0], "Map updates blocked ");
-    assert_eq!(dead[2], "Monitors running: 4 of 5. A quorum needs 3.");
-    let later = say(15_000, false);
+    assert_eq!(verdict_at(0, false)[0], "Starting up: electing a leader");
+    assert_eq!(verdict_at(10_000, false)[..3], ["mon.a leads in epoch 4", "", "Quorum a b c d e"]);
+    let after_kill = verdict_at(12_000, true);
+    assert_eq!(after_kill[0], "Map updates blocked ");
+    assert_eq!(after_kill[2], "Monitors running: 4 of 5. A quorum needs 3.");
+    let later = verdict_at(15_000, false);
     assert_eq!(later[1], "for 3.0 s");
     assert_eq!(later[3], "Cause: you killed mon.a.");
-    let end = say(40_000, false);
+    let end = verdict_at(40_000, false);
     assert!(end[0].starts_with("mon.b leads in epoch "));
     assert_eq!(end[2], "Quorum b c d e. mon.a is out of quorum.");
 }
 
 #[test]
-fn a_start_is_calm_until_something_goes_wrong() {
+fn the_headline_distinguishes_a_normal_startup_from_a_faulty_one() {
     let headline = |document: &str, ms| {
         let mut player = Player::new(monscope_core::parse_scenario(document).expect("a scenario"));
         if ms > 0 {

@@ -1,4 +1,4 @@
-//! Notes, questions, the headline and Why are true of the picture beside them.
+//! Notes, questions, the headline and the Why view agree with the scene that they describe.
 
 use std::fs;
 use std::path::Path;
@@ -77,10 +77,10 @@ fn the_headline_names_both_winners_of_an_epoch() {
     while winners(&player) < 2 && player.now() < Time::from_ms(20_000) {
         player.step().expect("the run continues");
     }
-    let said = |lang| verdict(&gather(&player), player.now(), lang);
-    assert_eq!(said(Lang::En).headline.text(), "mon.a and mon.b both won epoch 4");
-    assert_eq!(said(Lang::En).line.text(), "Only mon.b has its whole quorum: b c.");
-    assert_eq!(said(Lang::Zh).line.text(), "只有 mon.b 的 quorum 是完整的：b c。");
+    let verdict_in = |lang| verdict(&gather(&player), player.now(), lang);
+    assert_eq!(verdict_in(Lang::En).headline.text(), "mon.a and mon.b both won epoch 4");
+    assert_eq!(verdict_in(Lang::En).line.text(), "Only mon.b has its whole quorum: b c.");
+    assert_eq!(verdict_in(Lang::Zh).line.text(), "只有 mon.b 的 quorum 是完整的：b c。");
 }
 
 const TWO_WINNERS: &str = "monitors 3\nlatency 40ms\nat 0s cut 0 - 1\nat 1s boot 1 2\nat 2s boot 0";

@@ -1,4 +1,4 @@
-//! For how long no map can be updated: one rule for a death, a cut and a pause, which scenarios can expect.
+//! Outages, during which map updates are blocked: how they are measured, and their use in expectations and stops.
 
 use monscope_test_support::cluster;
 
@@ -12,7 +12,7 @@ const A: MonId = MonId(0);
 const B: MonId = MonId(1);
 const C: MonId = MonId(2);
 
-/// A player of a cluster of `n` that has come to `ms`.
+/// Plays a cluster of `n` monitors until `ms`.
 fn player_at(n: usize, seed: u64, ms: u64) -> Player {
     let mut player = Player::new(scenario(n, seed));
     player.advance_to(Time::from_ms(ms));
@@ -23,19 +23,17 @@ fn act(player: &mut Player, action: Action) {
     player.apply(action).expect("the action names monitors of the cluster");
 }
 
-/// A player of a document.
-fn play(document: &str) -> Player {
+fn new_player(document: &str) -> Player {
     Player::new(read(document).expect("a document without mistakes"))
 }
 
-/// Goes on for this long.
-fn wait(player: &mut Player, ms: u64) {
+fn advance_by(player: &mut Player, ms: u64) {
     player.advance_to(player.now() + Span::from_ms(ms));
 }
 
-/// No map can be updated from the very instant at which a quorum is not whole any more, whoever has noticed.
+/// Map updates are blocked as soon as the quorum is broken, even before a monitor detects the fault.
 #[test]
-fn a_death_a_cut_and_a_pause_are_counted_by_one_rule() {
+fn a_kill_a_cut_or_a_pause_starts_an_outage_immediately() {
     let at = Time::from_ms(12_000);
     let cut = |from, to, both| Action::Cut { from, to, both, how: How::default() };
     for action in [
@@ -53,26 +51,26 @@ fn a_death_a_cut_and_a_pause_are_counted_by_one_rule() {
         let before = player.world().unwritable();
         act(&mut player, action.clone());
         assert_eq!(player.world().unwritable_since(), Some(at), "{action:?}");
-        wait(&mut player, 1_000);
+        advance_by(&mut player, 1_000);
         assert_eq!(player.world().unwritable() - before, Span::from_secs(1), "{action:?}");
-        // The old measure goes by what the monitors know, and by who is dead.
-        let noticed = matches!(action, Action::Kill(_) | Action::KillHost(_));
-        assert_eq!(player.world().leaderless_since(), noticed.then_some(at), "{action:?}");
+        // `leaderless_since` depends only on the monitors' states, so only a kill affects it immediately.
+        let is_kill = matches!(action, Action::Kill(_) | Action::KillHost(_));
+        assert_eq!(player.world().leaderless_since(), is_kill.then_some(at), "{action:?}");
     }
-    // Two peons that don't hear each other do no harm; what is over ends at once.
+    // A cut between peons causes no outage. Healing a cut to the leader ends its outage immediately.
     let mut player = player_at(3, 1, 12_000);
     act(&mut player, cut(B, C, true));
     assert_eq!(player.world().unwritable_since(), None);
     act(&mut player, cut(A, C, false));
-    wait(&mut player, 1_000);
+    advance_by(&mut player, 1_000);
     act(&mut player, Action::Heal(None));
     assert_eq!(player.world().serving(), Some(A));
     assert_eq!(player.world().longest_unwritable_by(player.now()), Span::from_secs(1));
 }
 
 #[test]
-fn whether_something_can_be_written_can_be_expected() {
-    let mut player = play(
+fn serving_and_unwritable_expectations_are_evaluated() {
+    let mut player = new_player(
         "monitors 3\nseed 1\nat 0s boot\nat 10s pause 0\nat 13s resume 0\n\
          expect at 9s serving\nexpect at 10s never serving\nexpect at 12s never serving\n\
          expect by 14s serving unwritable <= 3s\nexpect at 14s unwritable <= 3s\n\
@@ -80,56 +78,55 @@ fn whether_something_can_be_written_can_be_expected() {
     );
     player.advance_to(Time::from_ms(15_000));
     let met: Vec<Met> = player.score().rows().iter().map(|(_, met)| *met).collect();
-    // In the order of time; something was expected at 12 s that is not so.
-    let wanted = |place| if place == 3 { Met::No } else { Met::Yes };
-    assert_eq!(met, (0..8).map(wanted).collect::<Vec<_>>());
+    // Rows are sorted by time. Only `expect at 12s serving` fails.
+    let expected = |index| if index == 3 { Met::No } else { Met::Yes };
+    assert_eq!(met, (0..8).map(expected).collect::<Vec<_>>());
 }
 
-/// Whoever goes through time is told the same as somebody who plays.
 #[test]
-fn an_outage_is_the_same_from_whichever_side_one_comes() {
+fn seeking_back_reports_the_same_outages_as_playing() {
     for entry in GALLERY {
         let scenario = read(entry.text).expect("it is built in");
-        let look = |player: &Player| {
+        let outage_state = |player: &Player| {
             let world = player.world();
-            let because = player.unwritable_because();
-            let because = because.map(|(deed, span)| (deed.clone(), span));
+            let cause = player.unwritable_because();
+            let cause = cause.map(|(action, span)| (action.clone(), span));
             let longest = world.longest_unwritable_by(world.now());
-            (world.unwritable_since(), world.unwritable(), longest, because)
+            (world.unwritable_since(), world.unwritable(), longest, cause)
         };
         let mut player = Player::new(scenario);
         let seconds = || (0..100_u32).map(|s| Time::from_ms(u64::from(s) * 1_000));
         let played: Vec<_> = seconds()
             .map(|at| {
                 player.advance_to(at);
-                look(&player)
+                outage_state(&player)
             })
             .collect();
         for (at, played) in seconds().zip(played).rev() {
             player.seek(at);
-            assert_eq!(look(&player), played, "{} at {at}", entry.slug);
+            assert_eq!(outage_state(&player), played, "{} at {at}", entry.slug);
         }
     }
 }
 
 #[test]
-fn what_cannot_be_expected_of_an_outage_is_explained() {
-    let refused = |document: &str| match read(document) {
+fn an_invalid_outage_condition_suggests_a_correction() {
+    let parse_error = |document: &str| match read(document) {
         Ok(_) => panic!("{document} was taken"),
         Err(error) => error.to_string(),
     };
-    assert!(refused("monitors 3\nexpect at 5s unwriteable <= 3s").contains("`unwritable`"));
-    assert!(refused("monitors 3\nexpect at 5s servin").contains("`serving`"));
+    assert!(parse_error("monitors 3\nexpect at 5s unwriteable <= 3s").contains("`unwritable`"));
+    assert!(parse_error("monitors 3\nexpect at 5s servin").contains("`serving`"));
     let json = r#"{"monscope": 1, "monitors": 3, "expect": [{"at_ms": 5, "serving": false}]}"#;
-    assert!(refused(json).contains("use `never` instead of `false`"), "{}", refused(json));
+    assert!(parse_error(json).contains("use `never` instead of `false`"), "{}", parse_error(json));
     let mut player = player_at(3, 1, 0);
-    let wrong = player.stop_when("unwritable <= 3s").map_err(|error| error.to_string());
-    assert_eq!(wrong.map_err(|said| said.contains("`unwritable >= 10s`")), Err(true));
+    let result = player.stop_when("unwritable <= 3s").map_err(|error| error.to_string());
+    assert_eq!(result.map_err(|message| message.contains("`unwritable >= 10s`")), Err(true));
 }
 
 #[test]
-fn an_unwritable_cluster_stops_the_run_to_the_microsecond() {
-    let mut player = play("monitors 3\nseed 1\nat 0s boot\nat 12s pause 2");
+fn outage_conditions_stop_the_run_as_soon_as_they_hold() {
+    let mut player = new_player("monitors 3\nseed 1\nat 0s boot\nat 12s pause 2");
     player.advance_to(Time::from_ms(11_000));
     for stop in ["never serving", "unwritable >= 2.5s"] {
         assert!(player.stop_when(stop).is_ok(), "{stop}");
@@ -143,6 +140,6 @@ fn an_unwritable_cluster_stops_the_run_to_the_microsecond() {
         let hit = hit.map(|stop| (stop.words.clone(), player.now().0 / 1_000));
         stopped.extend(hit.filter(|hit| stopped.last().is_none_or(|last: &(String, u64)| last.0 != hit.0)));
     }
-    let wanted = [("never serving", 12_000), ("unwritable >= 2.5s", 14_500)];
-    assert_eq!(stopped, wanted.map(|(stop, ms)| (stop.to_owned(), ms)));
+    let expected = [("never serving", 12_000), ("unwritable >= 2.5s", 14_500)];
+    assert_eq!(stopped, expected.map(|(stop, ms)| (stop.to_owned(), ms)));
 }

@@ -1,4 +1,4 @@
-//! The stage's overlays: what they say at each moment, and that they fit.
+//! The cluster view's overlays: their content over time, and their visibility on small screens.
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -28,7 +28,7 @@ fn texts(player: &Player, size: (f32, f32)) -> Vec<String> {
     shapes.filter_map(|shape| if let Form::Text(line, ..) = shape.form { Some(line.text()) } else { None }).collect()
 }
 
-fn has(player: &Player, text: &str) -> bool {
+fn shows(player: &Player, text: &str) -> bool {
     texts(player, LAPTOP).iter().any(|shown| shown == text)
 }
 
@@ -51,7 +51,7 @@ fn a_lease_is_valid_for_five_seconds_and_times_out_after_ten() {
     while player.world().leader().is_some() {
         player.step();
     }
-    assert!(!has(&player, "lease timed out"), "an old timeout does not explain a later election");
+    assert!(!shows(&player, "lease timed out"), "an old timeout does not explain a later election");
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_monitor_is_drawn_only_once_it_is_in_the_monmap_or_has_run() {
     ] {
         let player = player(text, at_ms);
         assert_eq!(picture(&player, LAPTOP).discs.len(), drawn);
-        assert!(has(&player, monmap), "{:?}", texts(&player, LAPTOP));
+        assert!(shows(&player, monmap), "{:?}", texts(&player, LAPTOP));
     }
 }
 
@@ -89,7 +89,7 @@ fn a_dead_link_scores_zero_and_lowers_the_totals_of_its_ends() {
 fn a_skewed_clock_and_its_warning_need_no_overlay() {
     let player = player("monitors 3\nat 0s clock 2 +8s\nat 0s clock 1 -20ms", 10_000);
     for text in ["clock +8 s", "clock −20 ms", "MON_CLOCK_SKEW: clock skew detected on mon.c"] {
-        assert!(has(&player, text), "{text}: {:?}", texts(&player, LAPTOP));
+        assert!(shows(&player, text), "{text}: {:?}", texts(&player, LAPTOP));
     }
 }
 

@@ -32,21 +32,21 @@ fn load(path: &str) -> Vec<u8> {
     fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn of_logs(input: Input) -> Recording {
+fn recording_from_logs(input: Input) -> Recording {
     Recording::of_logs(&Recorded::new(input.run), Lang::En)
 }
 
 /// The logs of all five monitors in a recorded experiment.
-fn field(case: &str) -> Recording {
+fn field_recording(case: &str) -> Recording {
     let names = ["a", "b", "c", "d", "e"].map(|mon| format!("mon.{mon}.log.gz"));
-    of_logs(read(names.iter().map(|name| (name.as_str(), load(&format!("logs/field/{case}/{name}"))))))
+    recording_from_logs(read(names.iter().map(|name| (name.as_str(), load(&format!("logs/field/{case}/{name}"))))))
 }
 
-fn status(file: &str) -> Replay {
-    pasted(load(&format!("pasted/{file}")))
+fn replay_status_file(file: &str) -> Replay {
+    replay_output(load(&format!("pasted/{file}")))
 }
 
-fn pasted(output: Vec<u8>) -> Replay {
+fn replay_output(output: Vec<u8>) -> Replay {
     let evidence = read([("paste", output)]).evidence;
     let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
     Replay::new(Rc::new(Recording::of_report(&report, &evidence).expect("it names monitors")))
@@ -55,7 +55,7 @@ fn pasted(output: Vec<u8>) -> Replay {
 fn sources() -> [Box<dyn Source>; 2] {
     let mut player = Player::new(gallery::first());
     player.advance_to(Time::from_ms(40_000));
-    [Box::new(player), Box::new(Replay::new(Rc::new(field("S9"))))]
+    [Box::new(player), Box::new(Replay::new(Rc::new(field_recording("S9"))))]
 }
 
 fn image(source: &dyn Source) -> String {
@@ -125,7 +125,7 @@ fn both_sources_fill_a_timeline_a_log_and_an_image() {
 
 #[test]
 fn a_recording_survives_serialization() {
-    for recording in [field("S8"), (**status("mon_status.no_quorum.json").recording()).clone()] {
+    for recording in [field_recording("S8"), (**replay_status_file("mon_status.no_quorum.json").recording()).clone()] {
         let json = serde_json::to_string(&recording).expect("it is plain data");
         assert_eq!(serde_json::from_str::<Recording>(&json).expect("it parses"), recording);
     }
@@ -134,20 +134,21 @@ fn a_recording_survives_serialization() {
 #[test]
 fn a_rank_is_drawn_only_if_the_output_gives_it() {
     let has_numeral = |source: &Replay| image(source).contains(">1<");
-    assert!(has_numeral(&status("quorum_status.leader_down.json")));
-    let unranked = pasted(load("diagnosis/faults/wrong-key/ceph-s.txt.gz"));
+    assert!(has_numeral(&replay_status_file("quorum_status.leader_down.json")));
+    let unranked = replay_output(load("diagnosis/faults/wrong-key/ceph-s.txt.gz"));
     assert!(unranked.scene().leader.is_some() && !has_numeral(&unranked));
 }
 
 #[test]
 fn status_output_shows_only_what_it_proves() {
-    let dump =
-        pasted(b"epoch 1\n0: 10.0.0.1:6789/0 mon.a\n1: 10.0.0.2:6789/0 mon.b\n2: 10.0.0.3:6789/0 mon.c\n".into());
+    let dump = replay_output(
+        b"epoch 1\n0: 10.0.0.1:6789/0 mon.a\n1: 10.0.0.2:6789/0 mon.b\n2: 10.0.0.3:6789/0 mon.c\n".into(),
+    );
     assert!(!dump.recording().has_duration());
     assert!(dump.scene().monitors.iter().all(|mon| mon.state.is_none() && mon.epoch.is_none()));
     assert!(["leads", "is the leader"].iter().all(|claim| !headline(&dump).contains(claim)));
 
-    let quorum = status("quorum_status.leader_down.json");
+    let quorum = replay_status_file("quorum_status.leader_down.json");
     let (scene, provenance) = (quorum.scene(), quorum.provenance());
     assert_eq!(scene.monitors[0].state, None, "out of quorum does not mean down");
     assert!(provenance[0].is_only_out && provenance[0].known == Known::Unknown);
@@ -158,7 +159,7 @@ fn status_output_shows_only_what_it_proves() {
     let mut answer: serde_json::Value =
         serde_json::from_slice(&load("pasted/mon_status.no_quorum.json")).expect("JSON");
     (answer["state"], answer["outside_quorum"]) = ("probing".into(), ["d", "e"].into());
-    let probing = pasted(answer.to_string().into_bytes());
+    let probing = replay_output(answer.to_string().into_bytes());
     let scene = probing.scene();
     let known: Vec<Known> = probing.provenance().iter().map(|it| it.known).collect();
     assert_eq!(known[..3], [Known::Unknown; 3]);
@@ -169,9 +170,9 @@ fn status_output_shows_only_what_it_proves() {
 }
 
 #[test]
-fn headlines_of_logs_have_no_gaps() {
+fn headlines_of_logs_have_no_missing_values() {
     for case in ["S6", "S8", "S9", "S11"] {
-        at_each_change(field(case), |replay| {
+        at_each_change(field_recording(case), |replay| {
             let verdict = replay.verdict(&replay.scene(), Lang::En);
             let text = verdict.headline.text() + &verdict.line.text();
             assert!(["?", "  ", "without", "is missing"].iter().all(|gap| !text.contains(gap)), "{case}: {text}");
@@ -180,9 +181,9 @@ fn headlines_of_logs_have_no_gaps() {
 }
 
 #[test]
-fn a_monitor_that_has_exited_is_no_candidate() {
+fn a_monitor_that_has_exited_is_not_a_candidate() {
     let mut exits = 0;
-    at_each_change(field("S8"), |replay| {
+    at_each_change(field_recording("S8"), |replay| {
         for mon in replay.scene().monitors.iter().filter(|mon| !mon.participating) {
             assert!(!mon.electing_me && mon.acked_me.is_empty());
             exits += 1;
@@ -193,15 +194,15 @@ fn a_monitor_that_has_exited_is_no_candidate() {
 
 #[test]
 fn a_partition_in_the_logs_cuts_links_until_it_heals() {
-    let (recording, mut most) = (field("S9"), 0);
+    let (recording, mut max_cuts) = (field_recording("S9"), 0);
     assert!(recording.scene(recording.end()).cuts.is_empty());
-    at_each_change(recording, |replay| most = most.max(replay.scene().cuts.len()));
-    assert_eq!(most, 2 * 2 * 3, "both directions between two monitors and three");
+    at_each_change(recording, |replay| max_cuts = max_cuts.max(replay.scene().cuts.len()));
+    assert_eq!(max_cuts, 2 * 2 * 3, "both directions between two monitors and three");
 }
 
 #[test]
 fn anonymizing_removes_names_and_quoted_text() {
-    let mut recording = field("S8");
+    let mut recording = field_recording("S8");
     recording.anonymize(|name| format!("x{}", name.as_bytes()[0] - b'a'));
     assert_eq!(recording.names(), ["x0", "x1", "x2", "x3", "x4"]);
     let json = serde_json::to_string(&recording).expect("it is plain data");
@@ -221,7 +222,7 @@ fn elections(count: u64, gap_seconds: u64) -> Recording {
         line(100_000, "mon.a calling monitor election")
             + &line(400_000, "mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)")
     };
-    of_logs(read([("ceph.log", (0..count).map(election).collect::<String>().into_bytes())]))
+    recording_from_logs(read([("ceph.log", (0..count).map(election).collect::<String>().into_bytes())]))
 }
 
 #[test]
@@ -258,7 +259,7 @@ fn ten_thousand_elections_make_a_small_image() {
 #[test]
 fn the_leader_before_the_first_election_is_inferred() {
     for case in ["S9", "S11"] {
-        let recording = field(case);
+        let recording = field_recording(case);
         assert_eq!(recording.scene(Time::ZERO).leader, Some(MonId(0)), "{case}");
         assert_eq!(recording.verdict(&recording.scene(Time::ZERO), Lang::En).headline.text(), "mon.a leads (inferred)");
     }
@@ -269,7 +270,7 @@ fn nothing_is_known_before_a_first_election_without_a_cause() {
     let log = "2026-03-01T00:00:00.000000+0000 mon.a (mon.0) 1 : cluster [INF] overall HEALTH_OK\n\
         2026-03-01T00:10:00.000000+0000 mon.a (mon.0) 2 : cluster [INF] mon.a calling monitor election\n\
         2026-03-01T00:10:01.000000+0000 mon.a (mon.0) 3 : cluster [INF] mon.a is new leader, mons a,b in quorum\n";
-    let mut replay = Replay::new(Rc::new(of_logs(read([("ceph.log", log.into())]))));
+    let mut replay = Replay::new(Rc::new(recording_from_logs(read([("ceph.log", log.into())]))));
     replay.seek(Time::ZERO);
     assert_eq!(headline(&replay), "Leader unknown at this time");
     assert!(replay.provenance().iter().all(|it| it.known == Known::Unknown));

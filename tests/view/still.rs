@@ -1,4 +1,4 @@
-//! Still pictures, as books and readers without scripts get them.
+//! Static SVG images, for print and for browsers without JavaScript.
 
 pub use monscope_cli::theme;
 use monscope_core::mon::Time;
@@ -10,7 +10,7 @@ use monscope_core::view::gather;
 use monscope_core::view::still::{Still, Window, ring};
 use monscope_core::view::wording::Lang;
 
-fn picture(text: &str, dark: bool) -> String {
+fn render_svg(text: &str, dark: bool) -> String {
     let scenario = scenario::read(text).expect("a good scenario");
     let at = busiest(&scenario);
     let mut player = Player::new(scenario);
@@ -22,22 +22,22 @@ fn picture(text: &str, dark: bool) -> String {
 }
 
 #[test]
-fn every_picture_says_its_colours_in_words_that_old_programs_know() {
+fn images_use_literal_colors_instead_of_css() {
     for entry in gallery::GALLERY {
-        let light = picture(entry.text, false);
-        for word in ["var(", "light-dark", "class=", "<style", "\"\""] {
-            assert!(!light.contains(word), "{}: {word}", entry.slug);
+        let light = render_svg(entry.text, false);
+        for forbidden in ["var(", "light-dark", "class=", "<style", "\"\""] {
+            assert!(!light.contains(forbidden), "{}: {forbidden}", entry.slug);
         }
         assert!(light.contains("#fbfaf7"), "{}: its paper", entry.slug);
-        assert_ne!(light, picture(entry.text, true), "{}", entry.slug);
+        assert_ne!(light, render_svg(entry.text, true), "{}", entry.slug);
     }
 }
 
 #[test]
-fn the_instant_without_a_wish_is_in_the_first_election_after_something_was_done() {
+fn the_default_image_shows_the_outage_after_the_first_fault() {
     let entry = gallery::find("leader-dies").expect("it is built in");
     let scenario = scenario::read(entry.text).expect("a good scenario");
     let at = busiest(&scenario);
     assert!(Time::from_ms(12_000) < at && at < Time::from_ms(40_000));
-    assert!(picture(entry.text, false).contains("Map updates blocked"));
+    assert!(render_svg(entry.text, false).contains("Map updates blocked"));
 }

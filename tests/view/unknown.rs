@@ -1,4 +1,4 @@
-//! What a recorded log tells is shown by the same code, with whatever nobody knows: models made by hand, no player.
+//! Views of incomplete data, as in a recorded log. The tests build the view models directly, without a player.
 
 use std::num::NonZeroU32;
 
@@ -24,7 +24,7 @@ const STILL: Still = Still {
 };
 
 #[test]
-fn a_monitor_of_which_nothing_is_known_is_dotted_and_asks() {
+fn a_monitor_in_an_unknown_state_shows_a_question_mark() {
     let ring = ring(&scenes::scene("unknown", 5), &STILL);
     let svg: String = ring.shapes.iter().map(svg::element).collect();
     assert_eq!(svg.matches(">?</text>").count(), 2, "{svg}");
@@ -43,35 +43,35 @@ fn an_unknown_epoch_is_not_announced_as_zero() {
 }
 
 #[test]
-fn a_link_that_loses_kinds_of_messages_says_so() {
+fn a_filtered_link_names_the_messages_that_it_drops() {
     let scene = scenes::scene("unknown", 5);
     let room = monscope_core::view::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };
     let picture = StagePicture::new(&scene, &Layout::new(&room, &scene, Lang::En), Lang::En);
-    let names = |a: u8, b: u8| {
+    let name_and_shape_count = |a: u8, b: u8| {
         let link = picture.links.iter().find(|link| (link.a.0, link.b.0) == (a, b));
         link.map(|link| (link.name.as_str(), link.shapes.len()))
     };
-    assert_eq!(names(0, 2), Some(("Link a – c: dropping begin and sync", 3)));
-    assert_eq!(names(0, 4), Some(("Link a – e", 1)));
+    assert_eq!(name_and_shape_count(0, 2), Some(("Link a – c: dropping begin and sync", 3)));
+    assert_eq!(name_and_shape_count(0, 4), Some(("Link a – e", 1)));
 }
 
-/// A log in which every mark reads the same.
+/// Gives every mark the same note.
 #[derive(Debug)]
-struct Log;
+struct FixedNotes;
 
-impl Notes for Log {
+impl Notes for FixedNotes {
     fn note(&self, _: &Landmark, _: Lang) -> String {
         String::from("mon.a wins")
     }
 }
 
 #[test]
-fn a_timeline_shows_what_is_known_of_a_log() {
+fn a_timeline_shows_known_and_unknown_states() {
     let line = |n| EventId(NonZeroU32::new(n).expect("lines are counted from 1"));
     let second = |s: u64| Time(s * 1_000_000);
     let names = vec![String::from("a"), String::from("b")];
-    let usual = Span::from_ms(1);
-    let mut facts = Facts::new(names, Folding::new(usual, usual));
+    let latency = Span::from_ms(1);
+    let mut facts = Facts::new(names, Folding::new(latency, latency));
     (facts.now, facts.until) = (second(20), second(30));
     facts.set_writable(vec![(Time::ZERO, false), (second(5), true)]);
     for (mon, at, state, epoch) in [
@@ -97,10 +97,10 @@ fn a_timeline_shows_what_is_known_of_a_log() {
     facts.mark(Landmark { at: second(5), event: line(3), kind: MarkKind::Victory, mon: Some(MonId(0)) });
     let room = Room { width: 1_180.0, height: 192.0, text: 0.9, bare: false };
     let scale = Scale::new(facts.folding(), false, ZOOM_ONE, facts.until);
-    let strip = Strip::new(&Log, &facts, scale, 0, room, Lang::En);
+    let strip = Strip::new(&FixedNotes, &facts, scale, 0, room, Lang::En);
     let svg: String = strip.shapes("bg").iter().map(svg::element).collect();
-    for said in [">?</text>", ">4</text>", "mon.a wins", "mon.b", "var(--outage)"] {
-        assert!(svg.contains(said), "{said}: {svg}");
+    for expected in [">?</text>", ">4</text>", "mon.a wins", "mon.b", "var(--outage)"] {
+        assert!(svg.contains(expected), "{expected}: {svg}");
     }
     let found = strip.hit(strip.x(second(7)), strip.heights().lane(MonId(1)));
     assert_eq!(found.map(|found| found.event), Some(line(1)));

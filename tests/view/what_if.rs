@@ -1,4 +1,4 @@
-//! What if a monitor is lost: the answers are runs of the very cluster, and each can be run again.
+//! What-if analysis of monitor loss. Each answer comes from simulations of the given cluster, which can be replayed.
 
 use std::fs;
 
@@ -7,13 +7,13 @@ use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, Led, Origin, Scenario};
 
-fn pasted(file: &str) -> Scenario {
+fn import(file: &str) -> Scenario {
     let path = format!("{}/tests/pasted/{file}", env!("CARGO_MANIFEST_DIR"));
     let text = fs::read_to_string(path).expect("a recording");
     scenario::read(&text).expect("it is what Ceph prints")
 }
 
-fn answered(scenario: &Scenario) -> WhatIf {
+fn analyze(scenario: &Scenario) -> WhatIf {
     let mut whatif = WhatIf::new(scenario);
     while whatif.work(1_000) {}
     whatif
@@ -25,12 +25,12 @@ fn case<'w>(whatif: &'w WhatIf, lost: &[u8]) -> &'w Case {
 }
 
 #[test]
-fn of_five_with_one_down_one_more_can_be_lost() {
-    let scenario = pasted("quorum_status.peon_down.json");
-    let whatif = answered(&scenario);
+fn five_monitors_with_one_down_tolerate_one_more_loss() {
+    let scenario = import("quorum_status.peon_down.json");
+    let whatif = analyze(&scenario);
     assert_eq!((whatif.alive(), whatif.needed()), (4, 3));
     assert_eq!(whatif.cases().len(), 4 + 6);
-    // The leader: rank 1 takes over; it costs the lease, probing and a candidate's 5 s.
+    // Losing the leader: rank 1 takes over after the lease timeout, probing and the 5 s election timeout.
     let leader = case(&whatif, &[0]);
     assert_eq!(leader.survives(), Some(true));
     let answer = leader.answer().expect("it has runs");
@@ -38,18 +38,18 @@ fn of_five_with_one_down_one_more_can_be_lost() {
     assert_eq!((next, quorum.to_string().as_str()), (MonId(1), "1 2 3"));
     assert!(answer.least <= answer.run.outage && answer.run.outage <= answer.most);
     assert!(answer.least > Span::from_secs(10) && answer.most < Span::from_secs(20), "{answer:?}");
-    // A peon: the leader stays, and has to notice.
+    // Losing a peon does not change the leader.
     let peon = case(&whatif, &[2]).answer().expect("it has runs");
     assert_eq!(peon.run.leads.expect("somebody leads").0, MonId(0));
-    // Two: too few are left, and no run is needed to know it.
+    // Losing two monitors leaves no majority, so no simulation is needed.
     let pair = case(&whatif, &[1, 3]);
     assert_eq!((pair.left, pair.survives(), pair.runs.len()), (2, Some(false), 0));
 }
 
 #[test]
-fn an_answer_is_a_run_that_can_be_opened() {
-    let scenario = pasted("mon_dump.connectivity.json");
-    let whatif = answered(&scenario);
+fn replaying_an_answer_reproduces_its_outage_and_leader() {
+    let scenario = import("mon_dump.connectivity.json");
+    let whatif = analyze(&scenario);
     assert!(whatif.cases().iter().all(|case| case.done));
     for case in whatif.cases().iter().filter(|case| case.lost.contains(&MonId(0))) {
         assert_eq!(case.runs.len(), RUNS);
@@ -58,26 +58,25 @@ fn an_answer_is_a_run_that_can_be_opened() {
         assert!(whatif.is_about(&document));
         let mut player = Player::new(document);
         player.advance_to(answer.run.at + Span::from_secs(40));
-        let (deed, leaderless) = player.last_deed().expect("they were killed");
-        assert_eq!(deed.at, answer.run.at);
-        assert_eq!(leaderless, answer.run.outage, "{case:?}");
+        let (action, outage) = player.last_deed().expect("they were killed");
+        assert_eq!(action.at, answer.run.at);
+        assert_eq!(outage, answer.run.outage, "{case:?}");
         assert_eq!(player.world().leader(), answer.run.leads.map(|(leader, _)| leader));
     }
 }
 
-/// It opens as it is now: the leader, the quorum and the epoch that were printed.
 #[test]
-fn a_printed_cluster_opens_as_it_was() {
-    for (file, epoch, leads, quorum) in [
+fn an_imported_cluster_has_the_reported_leader_quorum_and_epoch() {
+    for (file, epoch, expected_leader, quorum) in [
         ("quorum_status.peon_down.json", 10, 0, "0 1 2 3"),
         ("quorum_status.disallow.json", 48, 1, "0 1 3 4"),
         ("mon_status.a.json", 4, 0, "0 1 2 3 4"),
         ("mon_stat.leader_down.txt", 18, 1, "1 2 3 4"),
         ("luminous.mon_status.json", 14, 0, "0 1 2"),
     ] {
-        let mut scenario = pasted(file);
+        let mut scenario = import(file);
         let (at, leader) = as_printed(&mut scenario).expect("it had a quorum");
-        assert_eq!(leader, MonId(leads), "{file}");
+        assert_eq!(leader, MonId(expected_leader), "{file}");
         let mut player = Player::new(scenario);
         player.advance_to(at);
         let world = player.world();
@@ -86,28 +85,28 @@ fn a_printed_cluster_opens_as_it_was() {
         assert_eq!((leader.elector.epoch(), leader.quorum.to_string().as_str()), (epoch, quorum), "{file}");
     }
     for file in ["mon_status.no_quorum.json", "mon_status.probing.json", "mon_status.new_cluster.json"] {
-        assert_eq!(as_printed(&mut pasted(file)), None, "{file}");
+        assert_eq!(as_printed(&mut import(file)), None, "{file}");
     }
-    // Scores are not printed: what can't be taken over is known, and the page says so.
-    let scenario = pasted("quorum_status.stretch_dc1_down.json");
+    // Status output has no scores, so the simulation may elect another leader. The origin keeps the reported one.
+    let scenario = import("quorum_status.stretch_dc1_down.json");
     let Origin::Ceph { led, .. } = scenario.origin else { panic!("Ceph printed it") };
     assert_eq!(led, Led::Mon(MonId(3)));
 }
 
 #[test]
-fn without_a_quorum_there_is_nothing_to_lose() {
-    let mut scenario = pasted("quorum_status.peon_down.json");
+fn a_cluster_without_a_quorum_has_no_cases() {
+    let mut scenario = import("quorum_status.peon_down.json");
     for spec in &mut scenario.monitors[1..] {
         spec.starts = scenario::Starts::Down;
     }
-    let whatif = answered(&scenario);
+    let whatif = analyze(&scenario);
     assert!(whatif.is_hopeless());
     assert!(whatif.cases().is_empty());
 }
 
 #[test]
 fn work_is_done_in_slices() {
-    let mut whatif = WhatIf::new(&pasted("quorum_status.peon_down.json"));
+    let mut whatif = WhatIf::new(&import("quorum_status.peon_down.json"));
     let mut slices = 0;
     while whatif.work(100) {
         slices += 1;
@@ -117,7 +116,7 @@ fn work_is_done_in_slices() {
     assert!(!whatif.work(100));
 }
 
-fn answered_at(document: &str, seconds: u64) -> WhatIf {
+fn analyze_at(document: &str, seconds: u64) -> WhatIf {
     let mut player = Player::new(scenario::read(document).expect("a scenario"));
     if seconds > 0 {
         player.advance_to(Time::from_ms(seconds * 1_000));
@@ -145,17 +144,17 @@ fn answers_are_about_the_current_moment() {
         ("monitors 3\nat 12s cut 1 - 2", 13, 0, 0),
         ("monitors 1", 30, 0, 0),
     ] {
-        let whatif = answered_at(document, seconds);
+        let whatif = analyze_at(document, seconds);
         assert_eq!((whatif.leader(), whatif.spare()), (Some(MonId(leader)), spare), "{document} at {seconds} s");
     }
     for document in ["monitors 3\nat 12s kill 0 1", "monitors 5\nat 12s cut 0 - 1"] {
-        assert!(answered_at(document, 13).is_hopeless(), "{document}");
+        assert!(analyze_at(document, 13).is_hopeless(), "{document}");
     }
 }
 
 #[test]
 fn an_opened_answer_replays_past_actions_only() {
-    let whatif = answered_at("monitors 5\nlatency 20ms..60ms\nat 12s kill 0\nat 40s restart 0", 15);
+    let whatif = analyze_at("monitors 5\nlatency 20ms..60ms\nat 12s kill 0\nat 40s restart 0", 15);
     let case = case(&whatif, &[1]);
     assert_eq!(case.runs.len(), RUNS);
     for run in &case.runs {

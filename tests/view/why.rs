@@ -1,4 +1,4 @@
-//! Why: an event as the decision list of its handler, what it changed, and what led to it.
+//! The Why view: the decision list of an event's handler, the state that it changed, and its causes.
 
 use monscope_core::mon::branches::{BRANCHES, Level};
 use monscope_core::mon::{Branch, Kind, MonId, Time};
@@ -9,18 +9,18 @@ use monscope_core::sim::{Event, EventKind};
 use monscope_core::view::why::{self, Answer, Reached, Row, Why};
 use monscope_core::view::wording::{Lang, Phrase};
 
-fn playing(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
-    let mut scenario = written(name);
+fn play_built_in(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
+    let mut scenario = read_built_in(name);
     scenario.seed = seed.unwrap_or(scenario.seed);
     play(scenario, until_ms)
 }
 
-fn written(name: &str) -> Scenario {
+fn read_built_in(name: &str) -> Scenario {
     let entry = gallery::find(name).expect("a scenario of the gallery");
     scenario::read(entry.text).expect("it can be read")
 }
 
-/// The same scenario by the rules of another edition, as far as it knows them.
+/// Converts a scenario to another edition, dropping whatever that edition does not support.
 fn in_edition(scenario: &Scenario, edition: Edition) -> Scenario {
     let mut settings = Settings::of(scenario);
     settings.set(Setting::Edition, edition.name());
@@ -33,35 +33,35 @@ fn play(scenario: Scenario, until_ms: u64) -> Player {
     player
 }
 
-fn find(player: &Player, is_it: impl Fn(&&Event) -> bool) -> Event {
-    *player.events().iter().rev().find(is_it).expect("there is such an event")
+fn last_event(player: &Player, predicate: impl Fn(&&Event) -> bool) -> Event {
+    *player.events().iter().rev().find(predicate).expect("there is such an event")
 }
 
-/// Ceph's function; empty when no monitor handled anything.
-fn function(why: &Why) -> &str {
+/// The name of the Ceph function that handled the event, or "" if no monitor handled it.
+fn ceph_function(why: &Why) -> &str {
     let last = why.lists.last();
     last.map_or("", |list| list.procedure.ceph_function())
 }
 
-fn print(why: &Why) -> String {
+fn to_text(why: &Why) -> String {
     let mut out = String::new();
-    let mut say = |line: String| {
+    let mut push_line = |line: String| {
         out.push_str(&line);
         out.push('\n');
     };
     let message = why.head.message.as_ref().map_or("", |(_, words)| words);
-    say(format!("{}{message}{}", why.head.before, why.head.after));
-    say(format!("{}  {}", why.when, function(why)));
-    say(why.story.text());
+    push_line(format!("{}{message}{}", why.head.before, why.head.after));
+    push_line(format!("{}  {}", why.when, ceph_function(why)));
+    push_line(why.story.text());
     for list in &why.lists {
-        say(format!("-- {}", list.procedure.name()));
+        push_line(format!("-- {}", list.procedure.name()));
         for row in &list.rows {
             let mark = match row.mark {
                 Reached::Taken => '*',
                 Reached::Tested => 'o',
                 Reached::Never => ' ',
             };
-            say(format!(
+            push_line(format!(
                 "{mark} {:4}{}{} ... {:?}{}",
                 row.label,
                 if row.inner { "  " } else { "" },
@@ -70,31 +70,30 @@ fn print(why: &Why) -> String {
                 if row.end { " END" } else { "" }
             ));
             if !row.effect.is_empty() {
-                say(format!("        → {}", row.effect.text()));
+                push_line(format!("        → {}", row.effect.text()));
             }
         }
     }
-    let (who, changes) = why.changes.clone().unwrap_or_default();
-    say(format!("-- changed in {who}"));
+    let (monitor, changes) = why.changes.clone().unwrap_or_default();
+    push_line(format!("-- changed in {monitor}"));
     for change in &changes {
-        say(format!("{}: {}", change.name, change.words.text()));
+        push_line(format!("{}: {}", change.name, change.words.text()));
     }
-    say(String::from("-- because"));
+    push_line(String::from("-- because"));
     for cause in &why.causes {
         let branch = cause.branch.map_or("", Branch::id);
         let missing = if cause.missing { "(missing) " } else { "" };
-        say(format!("{} {missing}{} x{} {branch}", cause.at, cause.words, cause.times));
+        push_line(format!("{} {missing}{} x{} {branch}", cause.at, cause.words, cause.times));
     }
     for step in &why.steps {
-        say(format!("   {} {} {}", step.branch.id(), step.sentence, step.values));
+        push_line(format!("   {} {} {}", step.branch.id(), step.sentence, step.values));
     }
     out
 }
 
-/// The row with this label.
 fn row<'w>(why: &'w Why, label: &str) -> &'w Row {
     let mut rows = why.lists.iter().flat_map(|list| &list.rows);
-    rows.find(|row| row.label == label).unwrap_or_else(|| panic!("no row {label} in\n{}", print(why)))
+    rows.find(|row| row.label == label).unwrap_or_else(|| panic!("no row {label} in\n{}", to_text(why)))
 }
 
 fn explain(player: &Player, event: &Event) -> Why {
@@ -102,50 +101,50 @@ fn explain(player: &Player, event: &Event) -> Why {
 }
 
 #[test]
-fn a_vote_that_moves_is_told_with_its_values() {
-    let player = playing("leader-dies", Some(21), 24_000);
-    let moves = find(&player, |event| {
+fn a_changed_vote_is_explained_with_its_values() {
+    let player = play_built_in("leader-dies", Some(21), 24_000);
+    let proposal = last_event(&player, |event| {
         event.mon == Some(MonId(4)) && event.message == Some(Kind::Propose) && event.peer == Some(MonId(1))
     });
-    let why = explain(&player, &moves);
+    let why = explain(&player, &proposal);
     let (_, message) = why.head.message.clone().expect("it is about a message");
     assert_eq!([&*why.head.before, &message, &why.head.after].concat(), "mon.e received propose 5 from mon.b");
-    assert_eq!(function(&why), "Elector::handle_propose");
+    assert_eq!(ceph_function(&why), "Elector::handle_propose");
     assert_eq!(
         why.story.text(),
         "mon.e had deferred to mon.c (rank 2). mon.b has rank 1, and the lowest rank wins, so mon.e sends mon.b an ack."
     );
-    let said = |label: &str| {
+    let row_summary = |label: &str| {
         let row = row(&why, label);
         (row.text.text(), row.mark, row.answer)
     };
     let (yes, no) = (Answer::Yes, Answer::No);
-    assert_eq!(said("1"), ("message epoch 5 is odd".into(), Reached::Tested, yes));
-    assert_eq!(said("2"), ("mon.b lacks a required connection feature".into(), Reached::Tested, no));
-    assert_eq!(said("4"), ("message epoch 5 > my epoch 5".into(), Reached::Tested, no));
-    assert_eq!(said("5"), ("message epoch 5 < my epoch 5".into(), Reached::Tested, no));
-    assert_eq!(said("6"), ("my rank 4 < sender's rank 1, so I would win".into(), Reached::Tested, no));
-    assert_eq!(said("7"), ("the sender has the lower rank".into(), Reached::Tested, yes));
+    assert_eq!(row_summary("1"), ("message epoch 5 is odd".into(), Reached::Tested, yes));
+    assert_eq!(row_summary("2"), ("mon.b lacks a required connection feature".into(), Reached::Tested, no));
+    assert_eq!(row_summary("4"), ("message epoch 5 > my epoch 5".into(), Reached::Tested, no));
+    assert_eq!(row_summary("5"), ("message epoch 5 < my epoch 5".into(), Reached::Tested, no));
+    assert_eq!(row_summary("6"), ("my rank 4 < sender's rank 1, so I would win".into(), Reached::Tested, no));
+    assert_eq!(row_summary("7"), ("the sender has the lower rank".into(), Reached::Tested, yes));
     assert_eq!(
-        said("7a"),
+        row_summary("7a"),
         ("I have not deferred to a candidate with a lower rank than the sender: 2 ≥ 1".into(), Reached::Taken, yes)
     );
     assert_eq!(
-        said("7b"),
+        row_summary("7b"),
         ("I have deferred to a candidate with a lower rank than the sender".into(), Reached::Never, Answer::None)
     );
     assert_eq!(row(&why, "7a").effect.text(), "send an ack to mon.b in epoch 5; restart the election timer");
     assert!(row(&why, "7a").end);
-    let (who, changes) = why.changes.clone().expect("a monitor handled it");
+    let (monitor, changes) = why.changes.clone().expect("a monitor handled it");
     let changes: Vec<_> = changes.iter().map(|c| format!("{} {}", c.name, c.words.text())).collect();
-    assert_eq!(who, "mon.e");
+    assert_eq!(monitor, "mon.e");
     assert_eq!(changes, ["leader_acked 2 (mon.c) → 1 (mon.b)", "election timer 5.99 s left → 6.00 s"]);
 }
 
 #[test]
 fn a_newer_epoch_skips_the_test_for_an_older_one() {
-    let player = playing("leader-dies", Some(21), 60_000);
-    let newer = find(&player, |event| event.branches().any(|taken| taken == Branch::Propose4));
+    let player = play_built_in("leader-dies", Some(21), 60_000);
+    let newer = last_event(&player, |event| event.branches().any(|taken| taken == Branch::Propose4));
     let why = explain(&player, &newer);
     assert_eq!(row(&why, "4").mark, Reached::Taken);
     assert!(!row(&why, "4").effect.is_empty());
@@ -157,45 +156,45 @@ fn a_newer_epoch_skips_the_test_for_an_older_one() {
 }
 
 #[test]
-fn a_rank_of_nobody_is_told_as_such() {
-    let player = playing("leader-dies", Some(21), 5_000);
-    let victory = find(&player, |event| event.message == Some(Kind::Victory) && event.kind == EventKind::Deliver);
+fn an_unset_rank_is_shown_as_none() {
+    let player = play_built_in("leader-dies", Some(21), 5_000);
+    let victory = last_event(&player, |event| event.message == Some(Kind::Victory) && event.kind == EventKind::Deliver);
     let (_, changes) = explain(&player, &victory).changes.expect("it was handled");
     let leader = changes.iter().find(|change| change.name == "leader");
-    let told = leader.map(|change| change.words.text());
-    assert_eq!(told.as_deref(), Some("none → 0 (mon.a)"));
+    let text = leader.map(|change| change.words.text());
+    assert_eq!(text.as_deref(), Some("none → 0 (mon.a)"));
 }
 
 #[test]
-fn causes_go_back_to_what_was_done() {
-    let player = playing("leader-dies", Some(21), 24_000);
-    let vote = find(&player, |event| event.message == Some(Kind::Ack) && event.kind == EventKind::Deliver);
+fn causes_lead_back_to_the_action_and_collapse_repeats() {
+    let player = play_built_in("leader-dies", Some(21), 24_000);
+    let vote = last_event(&player, |event| event.message == Some(Kind::Ack) && event.kind == EventKind::Deliver);
     let why = explain(&player, &vote);
     let last = why.causes.last().expect("it has causes");
     assert!(last.by_hand);
     assert_eq!(last.words, "the scenario killed mon.a");
     assert!(last.missing, "nobody heard of it: what was missing is the leader's lease");
     assert!(why.causes.iter().any(|cause| cause.branch == Some(Branch::LeaseTimeout)));
-    // A lease is told by how often it was renewed, not line by line.
-    let lease = find(&player, |event| event.message == Some(Kind::Lease) && event.at < Time::from_ms(12_000));
+    // Lease renewals are collapsed into one cause with a count.
+    let lease = last_event(&player, |event| event.message == Some(Kind::Lease) && event.at < Time::from_ms(12_000));
     let causes = explain(&player, &lease).causes;
     assert!(causes.iter().any(|cause| cause.times > 1));
     assert!(causes.len() < 20);
 }
 
 #[test]
-fn what_is_no_ones_handling_is_told_too() {
-    let player = playing("leader-dies", Some(21), 30_000);
-    let killed = find(&player, |event| event.kind == EventKind::User);
+fn actions_lost_messages_and_victories_are_explained() {
+    let player = play_built_in("leader-dies", Some(21), 30_000);
+    let killed = last_event(&player, |event| event.kind == EventKind::User);
     assert_eq!(explain(&player, &killed).head.before, "the scenario killed mon.a");
-    let lost = find(&player, |event| event.kind == EventKind::Drop);
+    let lost = last_event(&player, |event| event.kind == EventKind::Drop);
     let why = explain(&player, &lost);
     assert!(why.head.after.ends_with("was lost"));
     assert!(!why.story.is_empty());
-    // A victory is told with the timer or the vote that brought it.
-    let won = find(&player, |event| event.kind == EventKind::Victory);
-    let why = explain(&player, &won);
-    assert!(why.event < won.id);
+    // A victory is explained by the timer or vote that triggered it.
+    let victory = last_event(&player, |event| event.kind == EventKind::Victory);
+    let why = explain(&player, &victory);
+    assert!(why.event < victory.id);
     assert_eq!(row(&why, "1").mark, Reached::Taken);
 }
 
@@ -203,80 +202,81 @@ fn what_is_no_ones_handling_is_told_too() {
 fn every_event_of_the_gallery_can_be_explained() {
     for entry in gallery::GALLERY {
         for edition in [Edition::Luminous, Edition::Modern] {
-            let player = play(in_edition(&written(entry.slug), edition), 70_000);
-            let mut told = [0_u8; BRANCHES.len()];
+            let player = play(in_edition(&read_built_in(entry.slug), edition), 70_000);
+            let mut branch_counts = [0_u8; BRANCHES.len()];
             for event in player.events().iter().filter(|event| event.kind.is_handled()) {
-                // Each path a few times: there are a hundred thousand leases.
-                let last = event.branch().map_or(0, |branch| branch as usize);
-                told[last] += u8::from(told[last] < 6);
-                if told[last] > 5 {
+                // Check each branch at most five times, because routine events such as leases are very frequent.
+                let index = event.branch().map_or(0, |branch| branch as usize);
+                branch_counts[index] += u8::from(branch_counts[index] < 6);
+                if branch_counts[index] > 5 {
                     continue;
                 }
                 let why = why::explain(&player, event.id, Lang::En).expect("it has happened");
-                check(&why, event, entry.slug);
+                check_structure(&why, event, entry.slug);
                 check_values(&why, event, entry.slug);
             }
         }
     }
 }
 
-/// Whatever was tested or done is told with all its values; what was not has no holes where they would stand.
+/// Checks that reached rows and the story have all their values, and that omitted values leave no gaps in other rows.
 fn check_values(why: &Why, event: &Event, name: &str) {
-    let holds = |template: &str, text: &str| {
-        let said = print(why);
-        assert!(fits(template, text), "{name}: {template:?} became {text:?} in\n{said}");
+    let assert_matches = |template: &str, text: &str| {
+        let explanation = to_text(why);
+        assert!(matches_template(template, text), "{name}: {template:?} became {text:?} in\n{explanation}");
     };
     for row in why.lists.iter().flat_map(|list| &list.rows) {
         let text = row.text.text();
-        let ends = text.ends_with(|c: char| c.is_alphanumeric() || matches!(c, ')' | '?'));
-        let holes = [" ,", " :", ", :", ":,", ",,", "  "];
-        let whole = ends && !holes.iter().any(|hole| text.contains(hole));
-        assert!(whole, "{name}: {text:?} in\n{}", print(why));
+        let ends_cleanly = text.ends_with(|c: char| c.is_alphanumeric() || matches!(c, ')' | '?'));
+        let gaps = [" ,", " :", ", :", ":,", ",,", "  "];
+        let is_complete = ends_cleanly && !gaps.iter().any(|gap| text.contains(gap));
+        assert!(is_complete, "{name}: {text:?} in\n{}", to_text(why));
         let Some(branch) = row.branch.filter(|_| row.mark != Reached::Never) else {
             continue;
         };
         let entry = Lang::En.branch(branch);
         match (entry.test, entry.effect) {
             ("", "") => {}
-            ("", effect) => holds(effect, &text),
-            (test, _) => holds(test, &text),
+            ("", effect) => assert_matches(effect, &text),
+            (test, _) => assert_matches(test, &text),
         }
         if !row.effect.is_empty() {
-            holds(entry.effect, &row.effect.text());
+            assert_matches(entry.effect, &row.effect.text());
         }
     }
-    let mut told: Vec<Branch> = Vec::new();
+    let mut choices: Vec<Branch> = Vec::new();
     for step in &why.steps {
-        if step.branch.level() == Level::Choice && !told.contains(&step.branch) {
-            told.push(step.branch);
+        if step.branch.level() == Level::Choice && !choices.contains(&step.branch) {
+            choices.push(step.branch);
         }
     }
     let stories: Vec<&str> = if why.steps.iter().any(|step| matches!(step.branch, Branch::Start1 | Branch::AStart1)) {
         vec![Lang::En.template(Phrase::CodeNotParticipating)]
-    } else if event.kind == EventKind::Boot && told.is_empty() {
+    } else if event.kind == EventKind::Boot && choices.is_empty() {
         vec![Lang::En.template(Phrase::CodeStarted)]
     } else {
-        told.iter().map(|it| Lang::En.branch(*it).story).collect()
+        choices.iter().map(|it| Lang::En.branch(*it).story).collect()
     };
     // A sentence about clocks may follow those of the branches.
     let (template, story) = (stories.join(" "), why.story.text());
-    let has_clock_sentence = story.contains("clock") && fits(format!("{template} {{clocks}}").trim_start(), &story);
+    let has_clock_sentence =
+        story.contains("clock") && matches_template(format!("{template} {{clocks}}").trim_start(), &story);
     if !has_clock_sentence {
-        holds(&template, &story);
+        assert_matches(&template, &story);
     }
 }
 
-/// Is that this template with all its values? What stands in brackets may be missing as a whole.
-fn fits(template: &str, text: &str) -> bool {
+/// Whether `text` is `template` with every placeholder filled in. Parts in square brackets are optional.
+fn matches_template(template: &str, text: &str) -> bool {
     if let Some(rest) = template.strip_prefix('[') {
         let (inner, after) = rest.split_once(']').expect("a bracket is closed");
-        return fits(after, text) || fits(&[inner, after].concat(), text);
+        return matches_template(after, text) || matches_template(&[inner, after].concat(), text);
     }
     if let Some(rest) = template.strip_prefix("{?") {
         let (choice, after) = rest.split_once("{.}").expect("a choice ends");
         let (_, choice) = choice.split_once('}').expect("a brace is closed");
         let (one, other) = choice.split_once("{:}").expect("there are two ways");
-        return fits(&[one, after].concat(), text) || fits(&[other, after].concat(), text);
+        return matches_template(&[one, after].concat(), text) || matches_template(&[other, after].concat(), text);
     }
     if let Some(rest) = template.strip_prefix('{') {
         let (_, after) = rest.split_once('}').expect("a brace is closed");
@@ -284,42 +284,42 @@ fn fits(template: &str, text: &str) -> bool {
         return ends.any(|end| {
             let value = &text[..end];
             let is_value = value.trim() == value && !["none", "nobody"].contains(&value);
-            is_value && fits(after, &text[end..])
+            is_value && matches_template(after, &text[end..])
         });
     }
     let mut rest = template.chars();
     match rest.next() {
         None => text.is_empty(),
-        Some(c) => text.strip_prefix(c).is_some_and(|text| fits(rest.as_str(), text)),
+        Some(c) => text.strip_prefix(c).is_some_and(|text| matches_template(rest.as_str(), text)),
     }
 }
 
-fn check(why: &Why, event: &Event, name: &str) {
+fn check_structure(why: &Why, event: &Event, name: &str) {
     let rows: Vec<&Row> = why.lists.iter().flat_map(|list| &list.rows).collect();
     for branch in event.branches() {
         let row = rows.iter().find(|row| row.branch == Some(branch) && row.mark == Reached::Taken);
-        assert!(row.is_some(), "{name}: {} is not lit in\n{}", branch.id(), print(why));
+        assert!(row.is_some(), "{name}: {} is not lit in\n{}", branch.id(), to_text(why));
     }
     for list in &why.lists {
-        let ends = list.rows.iter().filter(|row| row.end).count();
-        assert_eq!(ends, 1, "{name}: {}", print(why));
+        let end_count = list.rows.iter().filter(|row| row.end).count();
+        assert_eq!(end_count, 1, "{name}: {}", to_text(why));
         let end = list.rows.iter().position(|row| row.end).expect("one ends");
         let after = &list.rows[end + 1..];
-        assert!(after.iter().all(|row| row.mark == Reached::Never), "{}", print(why));
+        assert!(after.iter().all(|row| row.mark == Reached::Never), "{}", to_text(why));
     }
-    let mut before = event.id;
+    let mut previous = event.id;
     for cause in &why.causes {
-        assert!(cause.event < before || cause.times > 1, "{name}: {}", print(why));
-        before = cause.event;
+        assert!(cause.event < previous || cause.times > 1, "{name}: {}", to_text(why));
+        previous = cause.event;
     }
-    let printed = print(why);
-    for slip in ["{?", "{:", "[", "]", "  ..", " ,", " :", "??"] {
-        assert!(!printed.contains(slip), "{name}: {slip:?} in\n{printed}");
+    let printed = to_text(why);
+    for artifact in ["{?", "{:", "[", "]", "  ..", " ,", " :", "??"] {
+        assert!(!printed.contains(artifact), "{name}: {artifact:?} in\n{printed}");
     }
 }
 
-/// What monitor and message always have.
-const KNOWN: [&str; 21] = [
+/// The placeholders that every branch can use, because their values come from the monitor or the message.
+const COMMON_PLACEHOLDERS: [&str; 21] = [
     "me",
     "peer",
     "state",
@@ -343,8 +343,7 @@ const KNOWN: [&str; 21] = [
     "disallowed",
 ];
 
-/// The names between the braces of a template.
-fn names(template: &str) -> impl Iterator<Item = &str> {
+fn placeholder_names(template: &str) -> impl Iterator<Item = &str> {
     let inner = template.split('{').skip(1).filter_map(|rest| rest.split('}').next());
     inner
         .map(|name| name.trim_start_matches(['@', '#', '?']).trim_end_matches('?'))
@@ -352,7 +351,7 @@ fn names(template: &str) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn every_choice_has_a_row_and_a_story_with_values_it_has() {
+fn every_choice_has_its_texts_and_uses_only_available_placeholders() {
     for branch in BRANCHES.iter().filter(|branch| branch.level() == Level::Choice) {
         let entry = Lang::En.branch(*branch);
         let id = branch.id();
@@ -360,9 +359,9 @@ fn every_choice_has_a_row_and_a_story_with_values_it_has() {
         assert!(!(entry.test.is_empty() && entry.effect.is_empty()), "{id} needs a test or an effect");
         assert!(!entry.story.is_empty(), "{id} needs a story");
         for template in [entry.effect, entry.story] {
-            for name in names(template) {
-                let own = branch.values().iter().any(|value| value.name == name);
-                assert!(own || KNOWN.contains(&name), "{id} has no {name}");
+            for name in placeholder_names(template) {
+                let is_branch_value = branch.values().iter().any(|value| value.name == name);
+                assert!(is_branch_value || COMMON_PLACEHOLDERS.contains(&name), "{id} has no {name}");
             }
         }
     }

@@ -1,4 +1,5 @@
-//! The page in a headless browser: it mounts into a shadow root, leaves it clean, and two of them don't meddle.
+//! Tests in a headless browser: wasm gives the same results as native code, the page mounts and unmounts cleanly in a
+//! shadow root, and two instances are independent.
 #![cfg(target_arch = "wasm32")]
 
 use js_sys::Promise;
@@ -12,13 +13,13 @@ use web_sys::{HtmlElement, ShadowRoot, ShadowRootInit, ShadowRootMode, window};
 wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
-fn an_eventful_run_is_the_same_to_the_bit_here_as_natively() {
+fn golden_runs_have_the_same_hashes_in_wasm_as_natively() {
     assert_eq!(golden::run().world().hash(), golden::HASH);
     assert_eq!(golden::run_modern().world().hash(), golden::HASH_MODERN);
 }
 
 #[wasm_bindgen_test]
-fn experiments_give_the_same_results_here_as_natively() {
+fn experiments_give_the_same_results_in_wasm_as_natively() {
     assert_eq!(golden::experiments(), golden::EXPERIMENTS);
 }
 
@@ -27,10 +28,9 @@ extern "C" {
     fn kit() -> Kit;
 }
 
-/// What a monitor on the stage is found by.
-const MONITORS: &str = "[role='button'][aria-label^='mon.']";
+const MONITOR_SELECTOR: &str = "[role='button'][aria-label^='mon.']";
 
-/// An element on the page with a shadow root, as `<mon-scope>` has; gone at the end of its test.
+/// An element with a shadow root, like `<mon-scope>`. Dropping it removes it from the document.
 struct Host {
     element: HtmlElement,
     shadow: ShadowRoot,
@@ -42,7 +42,7 @@ impl Host {
         let element: HtmlElement = document.create_element("div")?.unchecked_into();
         document.body().ok_or("no body")?.append_child(&element)?;
         let shadow = element.attach_shadow(&ShadowRootInit::new(ShadowRootMode::Open))?;
-        // Without its style sheet the stage would grow with what it shows.
+        // Without the style sheet, the stage would grow with its content.
         let style = document.create_element("style")?;
         style.set_text_content(Some(include_str!("../../www/styles/monscope.css")));
         shadow.append_child(&style)?;
@@ -54,9 +54,8 @@ impl Host {
         mount(self.element.clone(), &self.shadow, "", kit(), None)
     }
 
-    /// How many monitors can be clicked in the shadow root.
-    fn monitors(&self) -> Result<u32, JsValue> {
-        Ok(self.shadow.query_selector_all(MONITORS)?.length())
+    fn monitor_count(&self) -> Result<u32, JsValue> {
+        Ok(self.shadow.query_selector_all(MONITOR_SELECTOR)?.length())
     }
 
     fn find(&self, selector: &str) -> Result<HtmlElement, JsValue> {
@@ -70,14 +69,14 @@ impl Host {
     }
 
     /// Presses Next election step until time has passed. The first step starts at 0 s.
-    async fn go_on(&self) -> Result<(), JsValue> {
+    async fn step_forward(&self) -> Result<(), JsValue> {
         let before = self.clock()?;
         for _ in 0..20 {
             self.find("[aria-keyshortcuts='N']")?.click();
-            settled().await?;
+            wait_for_render().await?;
             // Next plays to the step, and then pauses.
             while self.find("[aria-label='Pause the run']").is_ok() {
-                settled().await?;
+                wait_for_render().await?;
             }
             if self.clock()? != before {
                 break;
@@ -93,54 +92,54 @@ impl Drop for Host {
     }
 }
 
-/// Waits until the browser has painted: by then yew has rendered what it had to.
-async fn settled() -> Result<(), JsValue> {
-    let frame = |resolve: js_sys::Function| {
+/// Waits for two animation frames, by which time Yew has rendered all pending updates.
+async fn wait_for_render() -> Result<(), JsValue> {
+    let request_frame = |resolve: js_sys::Function| {
         window().map(|window| window.request_animation_frame(&resolve));
     };
     for _ in 0..2 {
-        JsFuture::from(Promise::new(&mut |resolve, _| frame(resolve))).await?;
+        JsFuture::from(Promise::new(&mut |resolve, _| request_frame(resolve))).await?;
     }
     Ok(())
 }
 
 #[wasm_bindgen_test]
-async fn it_mounts_and_unmounts() -> Result<(), JsValue> {
+async fn the_page_unmounts_cleanly_and_can_be_mounted_again() -> Result<(), JsValue> {
     let host = Host::new()?;
     let mounted = host.mount()?;
-    settled().await?;
-    assert_eq!(host.monitors()?, 5);
+    wait_for_render().await?;
+    assert_eq!(host.monitor_count()?, 5);
     assert_eq!(host.clock()?, "0.000 s");
-    host.go_on().await?;
+    host.step_forward().await?;
     assert_ne!(host.clock()?, "0.000 s", "what is pressed is done");
 
     mounted.unmount();
-    settled().await?;
+    wait_for_render().await?;
     assert_eq!(host.shadow.child_element_count(), 1, "only its style sheet is left in the shadow root");
 
-    let again = host.mount()?;
-    settled().await?;
-    assert_eq!(host.monitors()?, 5, "a second time in the same element");
+    let remounted = host.mount()?;
+    wait_for_render().await?;
+    assert_eq!(host.monitor_count()?, 5, "a second time in the same element");
     assert_eq!(host.clock()?, "0.000 s", "from the beginning");
-    again.unmount();
+    remounted.unmount();
     Ok(())
 }
 
 #[wasm_bindgen_test]
-async fn two_stand_side_by_side_and_do_not_meddle() -> Result<(), JsValue> {
+async fn two_instances_are_independent() -> Result<(), JsValue> {
     let (left, right) = (Host::new()?, Host::new()?);
-    let (one, other) = (left.mount()?, right.mount()?);
-    settled().await?;
-    assert_eq!((left.monitors()?, right.monitors()?), (5, 5));
-    left.go_on().await?;
+    let (left_page, right_page) = (left.mount()?, right.mount()?);
+    wait_for_render().await?;
+    assert_eq!((left.monitor_count()?, right.monitor_count()?), (5, 5));
+    left.step_forward().await?;
     assert_ne!(left.clock()?, "0.000 s", "time goes on in one");
     assert_eq!(right.clock()?, "0.000 s", "and stands still in the other");
 
-    one.unmount();
-    settled().await?;
-    assert_eq!((left.monitors()?, right.monitors()?), (0, 5), "one goes, the other stays");
-    right.go_on().await?;
+    left_page.unmount();
+    wait_for_render().await?;
+    assert_eq!((left.monitor_count()?, right.monitor_count()?), (0, 5), "one goes, the other stays");
+    right.step_forward().await?;
     assert_ne!(right.clock()?, "0.000 s", "and works");
-    other.unmount();
+    right_page.unmount();
     Ok(())
 }
