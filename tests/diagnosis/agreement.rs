@@ -6,11 +6,11 @@ use monscope_core::internal::{Reading, ReportLine, full_reports};
 use monscope_core::text::Lang;
 use serde_json::Value;
 
-use super::page::case;
-use super::{File, load, path, reader};
+use super::page::build_case;
+use super::{File, feed_reader, fixture_path, load};
 
 fn read(files: &[File]) -> Reading {
-    reader(files, Window::default()).into_reading()
+    feed_reader(files, Window::default()).into_reading()
 }
 
 fn full_report(input: &Reading) -> Report {
@@ -18,14 +18,14 @@ fn full_report(input: &Reading) -> Report {
     report
 }
 
-fn lines(report: &Report) -> Vec<String> {
+fn render_lines(report: &Report) -> Vec<String> {
     let plain = |ReportLine { label, margin, text, .. }| format!("{label:margin$}{text}");
     report.text_lines(Lang::En).into_iter().map(plain).collect()
 }
 
 /// The lines that `monscope why` prints into a pipe.
 pub fn text_report(files: &[File]) -> Vec<String> {
-    lines(&full_report(&read(files)))
+    render_lines(&full_report(&read(files)))
 }
 
 /// The `finding` lines of `run --log`.
@@ -44,8 +44,8 @@ fn assert_agreement(files: &[File], name: &str) {
     if input.evidence.is_empty() {
         return;
     }
-    let (report, case, json) = (full_report(&input), case(files), json_findings(&input));
-    let (verdict, text, page) = (&report.quorum.text, lines(&report), case.named.report(case.method));
+    let (report, case, json) = (full_report(&input), build_case(files), json_findings(&input));
+    let (verdict, text, page) = (&report.quorum.text, render_lines(&report), case.named.report(case.method));
     assert_eq!(page.markdown, report.to_markdown(Lang::En), "{name}");
     let markdown = page.markdown.replace('\\', "");
     assert!(format!("{} {}", page.verdict, page.detail.clone().unwrap_or_default()).starts_with(verdict), "{name}");
@@ -68,7 +68,7 @@ fn assert_agreement(files: &[File], name: &str) {
 #[test]
 fn all_formats_agree_on_every_fixture() {
     for folder in ["faults", "faults-20.2.4", "cases", "cases-2", "../logs/fragments", "../logs/field"] {
-        for entry in path(folder).read_dir().expect("a folder").flatten() {
+        for entry in fixture_path(folder).read_dir().expect("a folder").flatten() {
             let name = format!("{folder}/{}", entry.file_name().to_string_lossy());
             let files = load(&name);
             let mut inputs = vec![only_logs(&files), files];
@@ -105,7 +105,7 @@ fn json_lines_keep_their_released_kinds() {
 }
 
 #[test]
-fn rewritten_steps_equal_those_of_a_new_diagnosis() {
+fn reports_for_all_install_methods_match_separate_diagnoses() {
     for name in ["faults/healthy", "faults/wrong-key", "faults/healthy/ceph.log.gz"] {
         let input = read(&load(name));
         let mut options = Options::new(&input.evidence, Lang::En);
@@ -123,13 +123,13 @@ fn only_a_restart_plan_shows_guesses_and_simulated_times() {
     for (name, guess) in [("majority-killed", "In the simulation"), ("wrong-key/ceph-s.txt.gz", "leader would be")] {
         let report = full_report(&read(&load(&format!("faults/{name}"))));
         assert!(serde_json::to_string(&report).expect("JSON").contains(guess), "{name}");
-        let text = lines(&report).concat() + &report.to_markdown(Lang::En);
+        let text = render_lines(&report).concat() + &report.to_markdown(Lang::En);
         assert!(!text.contains(guess) && !text.contains("30 s"), "{text}");
     }
 }
 
 #[test]
-fn a_report_on_trouble_outside_the_monitors_stops_there() {
+fn a_report_on_an_osd_problem_omits_monitor_advice() {
     for (name, start) in [("06-control-osd-slow", "note: "), ("10-control-no-osds", "Quorum: 3 of 3")] {
         let text = text_report(&load(&format!("cases-2/{name}.txt"))).join("\n");
         let unwanted = ["Checked", "Restart plan", "mon_status", "simulation", "leader would be"];
@@ -138,7 +138,7 @@ fn a_report_on_trouble_outside_the_monitors_stops_there() {
 }
 
 #[test]
-fn the_first_line_of_an_excerpt_is_not_the_start_of_a_state() {
+fn a_state_at_the_start_of_an_excerpt_is_reported_as_since_at_least() {
     let text = text_report(&load("cases-2/08-two-running-monitors-probe.txt")).join("\n");
     assert!(text.contains("probing since at least 2025"), "{text}");
 }

@@ -1,11 +1,11 @@
-//! Reports as people post them, with invented names, addresses and dates.
+//! Tests with problem reports as users post them. Names, addresses and dates are invented.
 
 use monscope_core::diagnosis::{Method, QuorumState, Report};
 use monscope_core::input::{Instant, Window};
 
-use super::{commands, faults_in, load, pasted, read_in, report};
+use super::{commands, diagnose_files, faults_in, load, pasted, read_in_window};
 
-fn text(report: &Report) -> String {
+fn to_json(report: &Report) -> String {
     serde_json::to_string(report).expect("JSON")
 }
 
@@ -38,8 +38,8 @@ fn each_case_gets_its_cause_and_next_step() {
     let files = load("cases");
     assert_eq!(files.len(), cases.len());
     for (file, (finding, present, absent)) in files.into_iter().zip(cases) {
-        let report = report(std::slice::from_ref(&file));
-        let (name, text) = (file.0, text(&report));
+        let report = diagnose_files(std::slice::from_ref(&file));
+        let (name, text) = (file.0, to_json(&report));
         assert_eq!(faults_in(&report), [finding], "{name}");
         assert!(report.restart_plan.is_none() && !commands(&report).is_empty(), "{name}");
         present.iter().for_each(|words| assert!(text.contains(words), "{name} lacks {words}: {text}"));
@@ -48,30 +48,30 @@ fn each_case_gets_its_cause_and_next_step() {
 }
 
 #[test]
-fn a_printed_leader_wins_and_an_assumed_one_is_called_assumed() {
-    assert_eq!(report(&load("inputs/status-leader-b.txt")).quorum.leader.as_deref(), Some("b"));
-    let unnamed = report(&pasted("    mon: 3 daemons, quorum a,b,c (age 5m)"));
+fn the_leader_comes_from_the_output_or_is_noted_as_an_assumption() {
+    assert_eq!(diagnose_files(&load("inputs/status-leader-b.txt")).quorum.leader.as_deref(), Some("b"));
+    let unnamed = diagnose_files(&pasted("    mon: 3 daemons, quorum a,b,c (age 5m)"));
     assert!(unnamed.quorum.leader.is_none() && unnamed.notes[0].contains("`classic`"), "{unnamed:?}");
 }
 
 #[test]
-fn the_later_of_two_outputs_counts() {
-    let (good, timeout) = ("$ ceph -s\n    mon: 3 daemons, quorum a,b,c (age 5m)\n", "$ ceph -s\ntimed out\n");
-    assert_eq!(report(&pasted(&[good, timeout].concat())).quorum.state, QuorumState::Unknown);
-    let recovered = report(&pasted(&[timeout, good].concat()));
+fn the_later_of_two_outputs_takes_precedence() {
+    let (healthy, timeout) = ("$ ceph -s\n    mon: 3 daemons, quorum a,b,c (age 5m)\n", "$ ceph -s\ntimed out\n");
+    assert_eq!(diagnose_files(&pasted(&[healthy, timeout].concat())).quorum.state, QuorumState::Unknown);
+    let recovered = diagnose_files(&pasted(&[timeout, healthy].concat()));
     assert_eq!((recovered.quorum.state, recovered.findings.len()), (QuorumState::Shown, 0));
 }
 
 #[test]
 fn a_truncated_list_is_not_a_smaller_quorum() {
     for text in ["HEALTH_WARN 1/5 mons down, quorum a,b", "HEALTH_WARN 1 mons down, quorum 0,1,2,3 a,b"] {
-        assert_eq!(report(&pasted(text)).quorum.members, [""; 0], "{text}");
+        assert_eq!(diagnose_files(&pasted(text)).quorum.members, [""; 0], "{text}");
     }
 }
 
 #[test]
 fn a_journal_without_elections_asks_for_the_log_file() {
-    let report = report(&load("inputs/journal-of-packages.log"));
+    let report = diagnose_files(&load("inputs/journal-of-packages.log"));
     assert_eq!(report.quorum.state, QuorumState::Unknown);
     assert!(report.notes.iter().any(|note| note.contains("/var/log/ceph/ceph-mon.NAME.log")), "{report:?}");
 }
@@ -81,14 +81,14 @@ fn logs_that_name_a_fault_get_a_finding() {
     for (file, finding) in
         [("mon-down.log", "absent c"), ("netsplit.log", "netsplit a,b"), ("too-old.log", "too_old c")]
     {
-        assert_eq!(faults_in(&report(&load(&format!("inputs/{file}")))), [finding]);
+        assert_eq!(faults_in(&diagnose_files(&load(&format!("inputs/{file}")))), [finding]);
     }
 }
 
 #[test]
 fn daily_stops_are_one_finding_with_count_period_and_dates() {
     let files = load("../logs/inputs/stops-every-day");
-    let report = report(&files);
+    let report = diagnose_files(&files);
     assert_eq!(faults_in(&report), ["flapping e"]);
     let when = report.findings[0].when.as_ref().expect("dates");
     assert_eq!((when.count, when.period_ms), (30, Some(86_400_000)));
@@ -99,7 +99,7 @@ fn daily_stops_are_one_finding_with_count_period_and_dates() {
 
     let mut window = Window::default();
     window.since = Instant::parse(&when.last[..10], 0);
-    let evidence = read_in(&files, window).evidence;
+    let evidence = read_in_window(&files, window).evidence;
     let last_day = monscope_core::diagnosis::diagnose(&evidence, &Default::default());
     assert_eq!(faults_in(&last_day), ["interruption e"]);
 }
@@ -115,7 +115,7 @@ fn the_installation_is_detected() {
         ("$ sudo microceph.ceph -s", Method::MicroCeph, "snap services microceph.mon"),
         ("root@pve1:~# pveceph status", Method::Proxmox, "systemctl status ceph-mon@c"),
     ] {
-        let report = report(&pasted(&[prompt, status].concat()));
+        let report = diagnose_files(&pasted(&[prompt, status].concat()));
         assert!(report.install == method && commands(&report).contains(&command), "{prompt}: {:?}", commands(&report));
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use monscope_core::diagnosis::{self, Finding, Options, Severity};
 use monscope_core::text::Lang;
 
-use super::{File, load, read, report};
+use super::{File, diagnose_files, load, read};
 
 const FIXTURES: &str = include_str!("causes.txt");
 const ABBREVIATIONS: [(&str, &str); 4] = [
@@ -50,7 +50,7 @@ pub(super) fn fixtures() -> impl Iterator<Item = (Vec<&'static str>, Vec<File>)>
 fn each_fixture_gives_exactly_its_findings() {
     let mut failures = Vec::new();
     for (expected, files) in fixtures() {
-        let report = report(&files);
+        let report = diagnose_files(&files);
         let describe = |it: &Finding| format!("{} {}", it.cause, it.monitors.join(",")).trim().to_owned();
         let found: Vec<String> = report.findings.iter().map(describe).collect();
         if found != expected {

@@ -1,30 +1,30 @@
-//! A report neither reassures nor accuses without evidence.
+//! Tests that a report claims neither health nor a specific fault without evidence.
 
 use monscope_core::diagnosis::{Method, Options, QuorumState, Report, diagnose};
 use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 
-use super::page::{case, outcome};
-use super::{File, commands, faults_in, load, pasted, read, report};
+use super::page::{build_case, run_session};
+use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
 
-const LOG: &str = "2024-03-06T11:42:10.104+0000 7f3b52a1c640";
-const CLUSTER_LOG: &str = "2024-03-06T11:42:10.104123+0000 mon.dock1 (mon.0) 12 : cluster";
+const LOG_PREFIX: &str = "2024-03-06T11:42:10.104+0000 7f3b52a1c640";
+const CLUSTER_LOG_PREFIX: &str = "2024-03-06T11:42:10.104123+0000 mon.dock1 (mon.0) 12 : cluster";
 
-fn example(number: usize) -> String {
+fn load_example(number: usize) -> String {
     String::from_utf8(load("cases-3").remove(number - 1).1).expect("UTF-8")
 }
 
 /// The `quorum_status` of three healthy monitors.
-fn healthy(epoch: u64) -> String {
-    example(1).lines().last().expect("a line").replace("40230", &epoch.to_string()) + "\n"
+fn healthy_status(epoch: u64) -> String {
+    load_example(1).lines().last().expect("a line").replace("40230", &epoch.to_string()) + "\n"
 }
 
-fn markdown(files: &[File]) -> String {
-    case(files).named.report(Method::Packages).markdown.clone()
+fn render_markdown(files: &[File]) -> String {
+    build_case(files).named.report(Method::Packages).markdown.clone()
 }
 
 /// Whether the report has a restart plan, which anonymizing must not change.
-fn has_plan(text: &str) -> bool {
+fn has_restart_plan(text: &str) -> bool {
     let mut evidence = read(&pasted(text)).evidence;
     let named = diagnose(&evidence, &Options::default()).restart_plan.is_some();
     evidence.anonymize();
@@ -37,71 +37,80 @@ fn is_read_only(report: &Report) -> bool {
 }
 
 #[test]
-fn a_rising_epoch_gets_no_all_clear() {
-    let storm = report(&pasted(&example(1)));
+fn a_rapidly_rising_epoch_is_reported_as_repeated_elections() {
+    let storm = diagnose_files(&pasted(&load_example(1)));
     assert_eq!(faults_in(&storm), ["repeated_elections", "client_timeout"]);
     assert!(storm.findings[0].title.contains("rose from 40217 to 40230"));
     assert!(storm.quorum.state == QuorumState::Unstable && storm.restart_plan.is_none() && is_read_only(&storm));
 
-    let rise = report(&pasted(&(healthy(10) + &healthy(16))));
+    let rise = diagnose_files(&pasted(&(healthy_status(10) + &healthy_status(16))));
     assert_eq!((rise.quorum.state, faults_in(&rise)), (QuorumState::Shown, vec!["repeated_elections".to_owned()]));
     assert!(!rise.quorum.text.contains("tolerate"));
-    assert!(has_plan(&(healthy(10) + &healthy(14))));
-    let electing = example(1).lines().nth(3).expect("mon_status").to_owned();
+    assert!(has_restart_plan(&(healthy_status(10) + &healthy_status(14))));
+    let electing = load_example(1).lines().nth(3).expect("mon_status").to_owned();
     let rising = [electing.clone(), electing.replace("40217", "40231")].join("\n");
-    let ends_with = |age| has_plan(&format!("{rising}\nmon: 3 daemons, quorum dock1,dock2,dock3 (age {age})"));
-    assert!(!ends_with("1s") && ends_with("2h"));
-    assert!(has_plan(&(healthy(10) + &healthy(90).replacen('{', r#"{"quorum_age": 9000, "#, 1))));
+    let has_plan_at_age =
+        |age| has_restart_plan(&format!("{rising}\nmon: 3 daemons, quorum dock1,dock2,dock3 (age {age})"));
+    assert!(!has_plan_at_age("1s") && has_plan_at_age("2h"));
+    assert!(has_restart_plan(&(healthy_status(10) + &healthy_status(90).replacen('{', r#"{"quorum_age": 9000, "#, 1))));
 }
 
 #[test]
-fn only_a_client_resolves_a_client_timeout() {
-    let after = |command: &str| has_plan(&format!("# ceph -s\ntimed out\n# {command}\n{}", healthy(10)));
-    assert!(after("ceph quorum_status"));
-    assert!(!after("ceph daemon mon.dock3 quorum_status"));
-    assert!(!after("ceph --admin-daemon /run/ceph/ceph-mon.dock3.asok quorum_status"));
+fn only_a_successful_client_command_clears_a_client_timeout() {
+    let has_plan_after =
+        |command: &str| has_restart_plan(&format!("# ceph -s\ntimed out\n# {command}\n{}", healthy_status(10)));
+    assert!(has_plan_after("ceph quorum_status"));
+    assert!(!has_plan_after("ceph daemon mon.dock3 quorum_status"));
+    assert!(!has_plan_after("ceph --admin-daemon /run/ceph/ceph-mon.dock3.asok quorum_status"));
 }
 
 #[test]
-fn unexplained_trouble_gets_no_all_clear() {
+fn an_unrecognized_problem_prevents_a_healthy_verdict() {
     let victory = "[INF] mon.dock1 is new leader, mons dock1,dock2,dock3 in quorum (ranks 0,1,2)";
-    let election = |minute| format!("{} {victory}\n", CLUSTER_LOG.replace(":42:", &format!(":{minute}:")));
+    let election = |minute| format!("{} {victory}\n", CLUSTER_LOG_PREFIX.replace(":42:", &format!(":{minute}:")));
     for trouble in [
         "HEALTH_WARN",
         "HEALTH_WARN mon dock2 has a new problem",
         "  health: HEALTH_WARN\n          mon dock2 is low\non available space",
         "  health: HEALTH_OK\n          (muted: MON_DISK_LOW)",
         "[WRN] CEPHADM_FAILED_DAEMON: 1 failed cephadm daemon(s)\n    daemon mon.dock2 on dock2 is in unknown state",
-        &format!("{CLUSTER_LOG} [WRN] mon.dock2 has a new problem"),
-        &format!("{CLUSTER_LOG} [WRN] Health check failed: mon dock2 has a new problem (NEW_CHECK)"),
-        &format!("{LOG}  1 mon.dock2@1(peon).paxos(paxos active c 1..3) lease_timeout -- calling new election"),
+        &format!("{CLUSTER_LOG_PREFIX} [WRN] mon.dock2 has a new problem"),
+        &format!("{CLUSTER_LOG_PREFIX} [WRN] Health check failed: mon dock2 has a new problem (NEW_CHECK)"),
+        &format!("{LOG_PREFIX}  1 mon.dock2@1(peon).paxos(paxos active c 1..3) lease_timeout -- calling new election"),
         "Mar 06 11:42:10 dock2 systemd[1]: ceph-mon@dock2.service: Failed with result 'exit-code'.",
-        &example(5),
+        &load_example(5),
         &(10..14).map(election).collect::<String>(),
         &[4, 2, 1].map(|age| format!("mon: 3 daemons, quorum dock1,dock2,dock3 (age {age}s)\n")).concat(),
     ] {
-        let text = format!("{}\n{trouble}\n", healthy(10));
-        let report = report(&pasted(&text));
+        let text = format!("{}\n{trouble}\n", healthy_status(10));
+        let report = diagnose_files(&pasted(&text));
         assert_eq!(faults_in(&report), ["unrecognized"], "{trouble}");
         assert!(!report.quorum.text.contains("can tolerate"), "{trouble}");
-        assert!(report.quorum.state == QuorumState::Shown && !report.has_no_fault() && !has_plan(&text), "{trouble}");
+        assert!(
+            report.quorum.state == QuorumState::Shown && !report.has_no_fault() && !has_restart_plan(&text),
+            "{trouble}"
+        );
     }
-    for check in ["HEALTH_ERR 1 full osd(s)", "HEALTH_WARN 1 daemons have recently crashed", &healthy(12)[..200]] {
-        assert!(!has_plan(&(healthy(10) + check)), "{check}");
+    for check in ["HEALTH_ERR 1 full osd(s)", "HEALTH_WARN 1 daemons have recently crashed", &healthy_status(12)[..200]]
+    {
+        assert!(!has_restart_plan(&(healthy_status(10) + check)), "{check}");
     }
 }
 
 #[test]
 fn monitors_are_not_called_healthy_if_evidence_is_unreadable() {
-    let complete = format!("HEALTH_WARN 1 osds down\n{}", healthy(10));
-    assert!(markdown(&pasted(&complete)).contains("monitors are healthy"));
-    let truncated = complete + &healthy(12)[..200];
-    let text = markdown(&pasted(&truncated));
-    assert!(!has_plan(&truncated) && !text.contains("healthy") && text.contains("health checks about"), "{text}");
+    let complete = format!("HEALTH_WARN 1 osds down\n{}", healthy_status(10));
+    assert!(render_markdown(&pasted(&complete)).contains("monitors are healthy"));
+    let truncated = complete + &healthy_status(12)[..200];
+    let text = render_markdown(&pasted(&truncated));
+    assert!(
+        !has_restart_plan(&truncated) && !text.contains("healthy") && text.contains("health checks about"),
+        "{text}"
+    );
 }
 
 #[test]
-fn other_warnings_raise_no_alarm() {
+fn unrelated_warnings_do_not_prevent_a_restart_plan() {
     for warning in [
         "health: HEALTH_OK services: mon: 3 daemons, quorum dock1,dock2,dock3 (age 3h)",
         "`HEALTH_WARN too many PGs per OSD (816 > max 300)`",
@@ -109,16 +118,16 @@ fn other_warnings_raise_no_alarm() {
         "Warning The kernel is still using the old partition table.",
         "HEALTH_WARN mons are allowing insecure global_id reclaim",
         "[WRN] TOO_MANY_PGS: too many PGs per OSD\n    300 exceeds mon_max_pg_per_osd",
-        &format!("{CLUSTER_LOG} [WRN] Monitor daemon marked osd.3 down, but it is still running"),
-        &format!("{CLUSTER_LOG} [WRN] evicting unresponsive client"),
+        &format!("{CLUSTER_LOG_PREFIX} [WRN] Monitor daemon marked osd.3 down, but it is still running"),
+        &format!("{CLUSTER_LOG_PREFIX} [WRN] evicting unresponsive client"),
     ] {
-        assert!(has_plan(&(healthy(10) + warning)), "{warning}");
+        assert!(has_restart_plan(&(healthy_status(10) + warning)), "{warning}");
     }
 }
 
 #[test]
 fn disallowed_leaders_are_not_a_network_fault() {
-    let report = report(&pasted(&example(2)));
+    let report = diagnose_files(&pasted(&load_example(2)));
     assert_eq!(faults_in(&report), ["no_eligible_leader mill3,mill4,mill5"]);
     assert!(report.findings[0].sentences(Lang::En).contains("mon.mill1 or mon.mill2"));
     assert!(commands(&report).iter().any(|command| command.ends_with("start ceph-mon@mill1")));
@@ -126,37 +135,37 @@ fn disallowed_leaders_are_not_a_network_fault() {
 
 #[test]
 fn a_fallback_does_not_guess_the_state_of_the_peers() {
-    let unanswered: String = example(3).split_inclusive('\n').step_by(2).collect();
+    let unanswered: String = load_example(3).split_inclusive('\n').step_by(2).collect();
     for (text, title) in [
-        (example(3), "mon.k reaches a quorum, but is not in the monmap and has not joined"),
-        (example(3).replace("@-1", "@3"), "mon.k reaches a quorum, but has not joined it"),
+        (load_example(3), "mon.k reaches a quorum, but is not in the monmap and has not joined"),
+        (load_example(3).replace("@-1", "@3"), "mon.k reaches a quorum, but has not joined it"),
         (unanswered, "mon.k is probing, and has not formed a quorum with the other monitors"),
     ] {
-        let report = report(&pasted(&text));
+        let report = diagnose_files(&pasted(&text));
         assert_eq!(report.findings.iter().map(|finding| &finding.title).collect::<Vec<_>>(), [title]);
         assert!(is_read_only(&report));
     }
-    assert!(is_read_only(&report(&pasted("mon: 3 daemons, quorum a,b (age 5m), out of quorum: c"))));
+    assert!(is_read_only(&diagnose_files(&pasted("mon: 3 daemons, quorum a,b (age 5m), out of quorum: c"))));
 }
 
 #[test]
-fn a_rank_is_not_another_monitor() {
-    let unnamed: String = example(4).split_inclusive('\n').take(4).collect();
-    for text in [example(4), unnamed + "mon: 3 daemons, quorum kiln1,kiln2,kiln3 (age 5m)"] {
-        let report = markdown(&pasted(&text));
+fn a_rank_is_not_reported_as_a_separate_monitor() {
+    let unnamed: String = load_example(4).split_inclusive('\n').take(4).collect();
+    for text in [load_example(4), unnamed + "mon: 3 daemons, quorum kiln1,kiln2,kiln3 (age 5m)"] {
+        let report = render_markdown(&pasted(&text));
         assert!(report.contains("mon.kiln1") && !report.contains("mon.0") && !report.contains("rank 0"), "{report}");
     }
 }
 
 #[test]
-fn a_rank_beside_status_output_is_not_listed() {
+fn a_logged_rank_does_not_add_a_monitor_to_status_output() {
     let skew = "2017-03-28 13:19:13.920884 mon.0 [WRN] mon.1 10.0.0.2:6789/0 clock skew 0.06s > max 0.05s";
     let monmap = "monmap e2: 3 mons at {a=10.0.0.1:6789/0,b=10.0.0.2:6789/0,c=10.0.0.3:6789/0}";
     for (status, faults) in [
         (&*format!("{monmap}\nelection epoch 32, quorum 0,1,2 a,b,c"), &["clock_skew b"][..]),
         ("mon: 3 daemons, quorum a,b (age 5m), out of quorum: c", &["absent c", "clock_skew rank 1"]),
     ] {
-        let report = report(&pasted(&format!("{status}\n{skew}")));
+        let report = diagnose_files(&pasted(&format!("{status}\n{skew}")));
         assert_eq!(faults_in(&report), faults);
         assert_eq!(report.monitors.len(), 3);
     }
@@ -164,18 +173,20 @@ fn a_rank_beside_status_output_is_not_listed() {
 
 #[test]
 fn a_refusal_says_only_that_the_lines_were_not_recognized() {
-    for text in
-        [example(5), example(5).replace("running", "in mon_host"), format!("{LOG}  0 a new message\n").repeat(4)]
-    {
-        let Outcome::Refused(reasons) = outcome(&[], &pasted(&text)) else { panic!("{text}") };
+    for text in [
+        load_example(5),
+        load_example(5).replace("running", "in mon_host"),
+        format!("{LOG_PREFIX}  0 a new message\n").repeat(4),
+    ] {
+        let Outcome::Refused(reasons) = run_session(&[], &pasted(&text)) else { panic!("{text}") };
         assert!(reasons[0].starts_with("monscope did not recognize any of these 4 lines; run "), "{reasons:?}");
     }
 }
 
 #[test]
-fn a_shared_scenario_gets_no_plan() {
+fn a_shared_scenario_gets_no_restart_plan() {
     for folder in ["faults/healthy", "faults/disk-critical", "faults-20.2.4/connectivity-cut"] {
-        let shared = case(&pasted(&case(&load(folder)).named.scenario.expect("a scenario"))).named;
+        let shared = build_case(&pasted(&build_case(&load(folder)).named.scenario.expect("a scenario"))).named;
         let report = shared.report(Method::Packages);
         assert!(report.restart_plan.is_none() && !report.has_no_fault && !report.next.is_empty(), "{folder}");
         assert!(report.markdown.contains("shared scenario") && !report.markdown.contains("can tolerate"), "{folder}");
@@ -195,11 +206,14 @@ fn every_exit_starts_the_outage_and_is_replayed() {
     ] {
         let exit = ("ceph-mon.c.log".to_owned(), format!("2026-12-25T00:33:01.392+0000 {line}\n").into());
         let files = [&logs[..], &[exit]].concat();
-        assert!(markdown(&files).contains("blocked for 16 s"), "{}", markdown(&files));
-        let scenario = case(&files).named.scenario.expect("a replay");
+        assert!(render_markdown(&files).contains("blocked for 16 s"), "{}", render_markdown(&files));
+        let scenario = build_case(&files).named.scenario.expect("a replay");
         assert!(scenario.contains(action), "{scenario}");
     }
-    assert_eq!(case(&pasted(&format!("{LOG}  0 mon.a@0(leader) e1 a routine message"))).named.simulations, []);
+    assert_eq!(
+        build_case(&pasted(&format!("{LOG_PREFIX}  0 mon.a@0(leader) e1 a routine message"))).named.simulations,
+        []
+    );
 }
 
 #[test]
@@ -211,7 +225,7 @@ fn placement_groups_are_clean_only_if_all_are_listed() {
         ("512 pgs: 512 active+clean; 1 GiB data", true),
         ("512 pgs: 400 active+clean", false),
     ] {
-        let report = markdown(&[load("cases-2/09-five-large-stores.txt"), pasted(output)].concat());
+        let report = render_markdown(&[load("cases-2/09-five-large-stores.txt"), pasted(output)].concat());
         assert_eq!(report.contains("All placement groups are clean"), is_clean, "{output}");
     }
 }

@@ -14,7 +14,7 @@ use std::{env, fs};
 use flate2::write::GzEncoder;
 use monscope_core::diagnosis::{Install, Method};
 
-use super::{File, faults_in, load, pasted, path, read, report};
+use super::{File, diagnose_files, faults_in, fixture_path, load, pasted, read};
 
 const TOOLS: [&str; 9] =
     ["ceph", "microceph.ceph", "cephadm", "kubectl", "systemctl", "journalctl", "df", "ls", "tail"];
@@ -26,13 +26,13 @@ const RECORDINGS: [(&str, &str, &[&str]); 4] = [
     ("no-quorum", "", &["hung c", "stopped b"]),
 ];
 
-fn install(method: Method) -> Install {
+fn new_install(method: Method) -> Install {
     let mut install = Install::default();
     install.method = method;
     install
 }
 
-fn empty_folder(name: &str) -> PathBuf {
+fn create_empty_folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("collect").join(name);
     _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).expect("a temporary folder");
@@ -42,9 +42,9 @@ fn empty_folder(name: &str) -> PathBuf {
 /// Sets up the mock host of `monitor`, and returns its home folder.
 fn create_host(method: Method, recording: &Path, monitor: &str) -> PathBuf {
     let host = format!("{method:?}-{}-{monitor}", recording.file_name().expect("a name").to_string_lossy());
-    let (bin, home) = (empty_folder(&format!("{host}/bin")), empty_folder(&format!("{host}/home")));
+    let (bin, home) = (create_empty_folder(&format!("{host}/bin")), create_empty_folder(&format!("{host}/home")));
     for tool in TOOLS {
-        symlink(path("collected/mock"), bin.join(tool)).expect("a link");
+        symlink(fixture_path("collected/mock"), bin.join(tool)).expect("a link");
     }
     home
 }
@@ -57,7 +57,7 @@ fn collect(method: Method, recording: &Path, monitor: &str) -> (Output, Vec<File
 fn run_script(method: Method, recording: &Path, monitor: &str, home: &Path) -> (Output, Vec<File>) {
     let bin = home.with_file_name("bin");
     let output = Command::new("sh")
-        .args(["-c", &install(method).collection_script()])
+        .args(["-c", &new_install(method).collection_script()])
         .current_dir(home)
         .env("PATH", format!("{}:{}", bin.display(), env::var("PATH").expect("PATH is set")))
         .env("RECORDING", recording)
@@ -83,7 +83,7 @@ fn collect_text(method: Method, recording: &Path, monitor: &str) -> String {
 fn assert_diagnoses(method: Method, files_of: impl Fn(&str) -> Vec<File>) {
     for (recording, quorum, expected) in RECORDINGS {
         let files = files_of(&format!("collected/{recording}"));
-        let (input, report) = (read(&files), report(&files));
+        let (input, report) = (read(&files), diagnose_files(&files));
         assert!(input.problems.is_empty(), "{recording}: {:?}", input.problems);
         assert_eq!(input.evidence.install.method, method, "{recording}");
         let state = serde_json::to_value(report.quorum.state).expect("JSON");
@@ -97,7 +97,7 @@ fn assert_diagnoses(method: Method, files_of: impl Fn(&str) -> Vec<File>) {
 
 fn assert_script_works(method: Method, hosts: &[&str]) {
     assert_diagnoses(method, |recording| {
-        let text = |monitor| collect_text(method, &path(recording), monitor);
+        let text = |monitor| collect_text(method, &fixture_path(recording), monitor);
         hosts.iter().zip(1..).map(|(monitor, n)| (format!("monscope-host{n}.txt"), text(monitor).into())).collect()
     });
 }
@@ -115,34 +115,34 @@ fn real_files_are_diagnosed_as_one_paste() {
 }
 
 #[test]
-fn packages() {
+fn the_script_collects_enough_evidence_with_packages() {
     assert_script_works(Method::Packages, &["a", "b", "c"]);
 }
 
 #[test]
-fn cephadm() {
+fn the_script_collects_enough_evidence_with_cephadm() {
     assert_script_works(Method::Cephadm, &["a", "b", "c"]);
 }
 
 #[test]
-fn rook() {
+fn the_script_collects_enough_evidence_with_rook() {
     assert_script_works(Method::Rook, &["a"]);
 }
 
 #[test]
-fn microceph() {
+fn the_script_collects_enough_evidence_with_microceph() {
     assert_script_works(Method::MicroCeph, &["a", "b", "c"]);
 }
 
 #[test]
-fn proxmox() {
+fn the_script_collects_enough_evidence_with_proxmox() {
     assert_script_works(Method::Proxmox, &["a", "b", "c"]);
 }
 
 #[test]
 fn a_host_without_monitors_gets_an_error_and_no_file() {
     for method in Method::ALL {
-        let (output, files) = collect(method, &path("collected/healthy"), "");
+        let (output, files) = collect(method, &fixture_path("collected/healthy"), "");
         assert_eq!(String::from_utf8_lossy(&output.stderr), "No monitors were found.\n", "{method:?}");
         assert!(!output.status.success() && files.is_empty(), "{method:?}");
     }
@@ -177,7 +177,7 @@ handle_command mon_command([{prefix=config-key set, key=field/0}] v 0) v1
 cephx: verify_authorizer could not get service secret for service mon secret_id=2
 mon.AQCEPHMON001@0(leader) e3 --keyring /etc/ceph/keyring
 "#;
-    let recording = empty_folder("secrets");
+    let recording = create_empty_folder("secrets");
     fs::write(recording.join("monscope-a.txt"), format!("$ tail\n{SECRETS}{EVIDENCE}")).expect("a file");
     let text = collect_text(Method::Packages, &recording, "a");
     assert!(!text.contains("SECRET") && text.contains(EVIDENCE), "{text}");
@@ -186,7 +186,7 @@ mon.AQCEPHMON001@0(leader) e3 --keyring /etc/ceph/keyring
 #[test]
 fn only_a_valid_namespace_enters_the_script() {
     for (namespace, expected) in [("openshift-storage", "openshift-storage"), ("x; echo", "NAMESPACE")] {
-        let mut install = install(Method::Rook);
+        let mut install = new_install(Method::Rook);
         install.namespace = Some(namespace.into());
         let script = install.collection_script();
         assert_eq!(script.matches(&format!("kubectl -n {expected} ")).count(), script.matches("kubectl").count());
@@ -197,47 +197,48 @@ fn only_a_valid_namespace_enters_the_script() {
 fn earlier_files_are_kept_under_names_that_the_documented_pattern_excludes() {
     let home = create_host(Method::Packages, Path::new("repeated"), "c");
     let [first, second, third] = ["stopped", "hung", "healthy"]
-        .map(|recording| run_script(Method::Packages, &path(&format!("collected/{recording}")), "c", &home).1);
+        .map(|recording| run_script(Method::Packages, &fixture_path(&format!("collected/{recording}")), "c", &home).1);
     let name = &first[0].0;
     assert_eq!(third[1..], [(format!("{name}.1"), first[0].1.clone()), (format!("{name}.2"), second[0].1.clone())]);
     assert!(third[0].0 == *name && third[0].1 != second[0].1);
 }
 
 /// A log level and a message.
-type Entry = (i8, &'static str);
+type LogEntry = (i8, &'static str);
 
 const TIME: &str = "2036-03-01T10:00:00.000000+0000";
-const ELECTION: Entry = (0, "log_channel(cluster) log [INF] : mon.c calling monitor election");
-const VOTE: Entry = (5, "paxos.2).electionLogic(7) defer to 0");
-const VALUE: Entry = (-1, "set_mon_vals failed to set name = SECRET \"\nSECRET\n\n$ SECRET\n SECRET: not at runtime");
+const ELECTION: LogEntry = (0, "log_channel(cluster) log [INF] : mon.c calling monitor election");
+const VOTE: LogEntry = (5, "paxos.2).electionLogic(7) defer to 0");
+const SECRET_SETTING: LogEntry =
+    (-1, "set_mon_vals failed to set name = SECRET \"\nSECRET\n\n$ SECRET\n SECRET: not at runtime");
 /// No pattern can recognize this secret.
-const DEBUG: Entry = (5, "module SECRET\nSECRET");
-const CRASH: Entry = (
+const SECRET_DEBUG_MESSAGE: LogEntry = (5, "module SECRET\nSECRET");
+const CRASH: LogEntry = (
     -1,
     "*** Caught signal (Aborted) **\n in thread 7f90bbb64cc0 thread_name:ceph-mon\n\n \
      1: (Paxos::commit_finish()+0x67) [0x7f90bb51c487]",
 );
 
-fn format_entries(prefix: &str, entries: &[Entry]) -> String {
+fn format_entries(prefix: &str, entries: &[LogEntry]) -> String {
     entries.iter().map(|(level, message)| format!("{prefix}{TIME} 7f90bbb64cc0 {level:2} {message}\n")).collect()
 }
 
-fn dump(debug_entries: usize) -> Vec<Entry> {
-    [vec![DEBUG; debug_entries], vec![VALUE, CRASH]].concat()
+fn crash_dump_entries(debug_entries: usize) -> Vec<LogEntry> {
+    [vec![SECRET_DEBUG_MESSAGE; debug_entries], vec![SECRET_SETTING, CRASH]].concat()
 }
 
 /// The log of a monitor that crashed at a raised debug level.
 fn crash_log(prefix: &str, debug_entries: usize) -> String {
     format!(
         "{}--- begin dump of recent events ---\n{}--- end dump of recent events ---\n",
-        format_entries(prefix, &[VALUE, ELECTION, DEBUG, VOTE, CRASH]),
-        format_entries(&format!("{prefix}    -1> "), &dump(debug_entries))
+        format_entries(prefix, &[SECRET_SETTING, ELECTION, SECRET_DEBUG_MESSAGE, VOTE, CRASH]),
+        format_entries(&format!("{prefix}    -1> "), &crash_dump_entries(debug_entries))
     )
 }
 
 /// Creates a recording in which mon.c is stopped and has only these logs, given from oldest to newest.
-fn stopped_with(name: &str, logs: &[(&str, &[u8])]) -> PathBuf {
-    let folder = empty_folder(name);
+fn create_stopped_recording(name: &str, logs: &[(&str, &[u8])]) -> PathBuf {
+    let folder = create_empty_folder(name);
     for (file, bytes) in load("collected/stopped") {
         let text = String::from_utf8_lossy(&bytes).replace("$ tail", "$ unused");
         fs::write(folder.join(file), text).expect("a file");
@@ -254,7 +255,7 @@ fn stopped_with(name: &str, logs: &[(&str, &[u8])]) -> PathBuf {
 fn collect_crash(method: Method, recording: &Path) -> String {
     let text = collect_text(method, recording, "c");
     assert!(!text.contains("SECRET") && text.contains("\n# Omitted "), "{text}");
-    let findings = report(&pasted(&text)).findings;
+    let findings = diagnose_files(&pasted(&text)).findings;
     let title = "mon.c crashed: signal SIGABRT in `Paxos::commit_finish`";
     assert!(findings.iter().any(|finding| finding.title.starts_with(title)), "{recording:?}: {findings:?}");
     text
@@ -262,32 +263,37 @@ fn collect_crash(method: Method, recording: &Path) -> String {
 
 #[test]
 fn a_crash_and_its_history_are_kept_without_the_dump() {
-    let relay = |line| format!("{TIME} host conmon[5]: {line}\n");
+    let format_relayed = |line| format!("{TIME} host conmon[5]: {line}\n");
     // Ceph's own journal entries have no header, and journalctl indents their continuation lines.
-    let send = |(_, message): &Entry| format!("{TIME} host ceph-mon[7]: {}\n", message.replace('\n', "\n      "));
+    let format_direct =
+        |(_, message): &LogEntry| format!("{TIME} host ceph-mon[7]: {}\n", message.replace('\n', "\n      "));
     for (name, method, file, log) in [
         ("file", Method::Packages, "ceph-mon.c.log", crash_log("", 10_000)),
         ("pod", Method::Rook, "journal", crash_log("debug ", 10_000)),
-        ("relayed", Method::Cephadm, "journal", crash_log("debug ", 10_000).lines().map(relay).collect()),
+        ("relayed", Method::Cephadm, "journal", crash_log("debug ", 10_000).lines().map(format_relayed).collect()),
         (
             "direct",
             Method::Cephadm,
             "journal",
-            [VALUE, ELECTION, VOTE, CRASH].iter().chain(&dump(10_000)).map(send).collect(),
+            [SECRET_SETTING, ELECTION, VOTE, CRASH]
+                .iter()
+                .chain(&crash_dump_entries(10_000))
+                .map(format_direct)
+                .collect(),
         ),
     ] {
-        let text = collect_crash(method, &stopped_with(name, &[(file, log.as_bytes())]));
+        let text = collect_crash(method, &create_stopped_recording(name, &[(file, log.as_bytes())]));
         assert!(text.contains(ELECTION.1) && text.contains(VOTE.1), "{text}");
     }
 }
 
 #[test]
 fn a_log_can_begin_anywhere_in_a_dump() {
-    let log = format_entries("    -1> ", &dump(2));
+    let log = format_entries("    -1> ", &crash_dump_entries(2));
     let lines: Vec<_> = log.split_inclusive('\n').collect();
     for start in 0..lines.len() - CRASH.1.lines().count() {
         let tail = lines[start..].concat();
-        collect_crash(Method::Packages, &stopped_with("cut", &[("ceph-mon.c.log", tail.as_bytes())]));
+        collect_crash(Method::Packages, &create_stopped_recording("cut", &[("ceph-mon.c.log", tail.as_bytes())]));
     }
 }
 
@@ -300,7 +306,7 @@ fn rotated_logs_are_read_until_there_are_enough_lines() {
         for rotated in [("ceph-mon.c.log.2.gz", &compressed[..]), ("ceph-mon.c.log-20360302", log.as_bytes())] {
             let logs =
                 [("ceph-mon.c.log.3", &b"ancient"[..]), rotated, ("ceph-mon.c.log.1", b""), ("ceph-mon.c.log", b"")];
-            assert!(!collect_crash(method, &stopped_with("rotated", &logs)).contains("ancient"));
+            assert!(!collect_crash(method, &create_stopped_recording("rotated", &logs)).contains("ancient"));
         }
     }
 }

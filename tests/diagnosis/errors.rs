@@ -1,14 +1,14 @@
-//! Findings state the values in Ceph's general error forms, and choose their steps from them.
+//! Tests that findings quote the details of Ceph's errors, such as the errno or signal, and suggest matching steps.
 
 use monscope_core::diagnosis::{Options, diagnose};
 
 use super::agreement::text_report;
-use super::{File, commands, faults_in, load, pasted, read, report};
+use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
 
-const TIME: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
-const WITHOUT_C: &str = "mon: 3 daemons, quorum a,b (age 4h), out of quorum: c";
+const PREFIX: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
+const C_IS_OUT: &str = "mon: 3 daemons, quorum a,b (age 4h), out of quorum: c";
 
-/// The text report has the `present` phrases in this order, and none of the `absent` ones.
+/// Asserts that the text report has the `present` phrases in this order, and none of the `absent` ones.
 fn assert_report(files: &[File], present: &[&str], absent: &[&str]) {
     let text = text_report(files).join("\n");
     present
@@ -18,7 +18,7 @@ fn assert_report(files: &[File], present: &[&str], absent: &[&str]) {
 }
 
 #[test]
-fn the_second_round_of_cases_gets_its_answers() {
+fn each_case_gets_its_expected_faults_and_advice() {
     let cases: [(&str, &[&str], &[&str]); 10] = [
         ("stopped", &["exited with an error", "snap logs"], &["systemctl", "each monitor"]),
         ("store_permissions loft", &["cannot set permissions", "store.db", "owns", "file system"], &["monmaptool"]),
@@ -34,7 +34,7 @@ fn the_second_round_of_cases_gets_its_answers() {
     let files = load("cases-2");
     assert_eq!(files.len(), cases.len());
     for (file, (faults, present, absent)) in files.chunks(1).zip(cases) {
-        assert_eq!(faults_in(&report(file)).join("; "), faults);
+        assert_eq!(faults_in(&diagnose_files(file)).join("; "), faults);
         assert_report(file, present, absent);
     }
 }
@@ -56,23 +56,26 @@ fn a_crash_is_described_by_its_reason_and_first_meaningful_frame() {
 fn two_crashes_are_not_merged() {
     let text = "x.cc: 7: FAILED ceph_assert(a)\n 1: (Paxos::begin()+0x1) [0x1]\n\
         *** Caught signal (Segmentation fault) **\n 2: (Elector::tick()+0x1) [0x1]\n";
-    assert_eq!(report(&pasted(text)).findings[0].title, "the monitor crashed: signal SIGSEGV in `Elector::tick`");
+    assert_eq!(
+        diagnose_files(&pasted(text)).findings[0].title,
+        "the monitor crashed: signal SIGSEGV in `Elector::tick`"
+    );
 }
 
 #[test]
 fn the_errno_decides_whether_a_store_is_rebuilt() {
     for (errno, step) in [("Too many open files", "LimitNOFILE"), ("Read-only file system", "journalctl -k")] {
         let text = format!(
-            "{WITHOUT_C}\n{TIME} -1 rocksdb: IO error: While open a file: /var/lib/ceph/mon/ceph-c/store.db/1.sst: \
-             {errno}\n{TIME} -1 error opening mon data directory at '/var/lib/ceph/mon/ceph-c': (22) Invalid argument"
+            "{C_IS_OUT}\n{PREFIX} -1 rocksdb: IO error: While open a file: /var/lib/ceph/mon/ceph-c/store.db/1.sst: \
+             {errno}\n{PREFIX} -1 error opening mon data directory at '/var/lib/ceph/mon/ceph-c': (22) Invalid argument"
         );
         assert_report(&pasted(&text), &[&format!("mon.c cannot use its store: {errno}"), step], &["--mkfs"]);
     }
 }
 
 #[test]
-fn a_stuck_operation_does_not_restart_a_monitor_that_the_quorum_needs() {
-    let text = format!("HEALTH_WARN 2 slow ops, oldest one blocked for 90000 sec, mon.a has slow ops\n{WITHOUT_C}");
+fn stuck_operation_advice_does_not_restart_a_monitor_that_the_quorum_needs() {
+    let text = format!("HEALTH_WARN 2 slow ops, oldest one blocked for 90000 sec, mon.a has slow ops\n{C_IS_OUT}");
     assert_report(&pasted(&text), &["2 slow operations", "25 h", "mon.a ops"], &["stop ceph-mon@a"]);
 }
 
@@ -88,7 +91,7 @@ fn monitors_are_not_called_healthy_if_a_check_may_concern_them() {
 fn a_step_is_omitted_if_its_result_is_in_the_input() {
     let mut files = load("faults/leader-killed");
     files.retain(|(name, _)| !name.contains(".log"));
-    assert!(commands(&report(&files)).concat().contains("tail "));
+    assert!(commands(&diagnose_files(&files)).concat().contains("tail "));
     let log =
         ["00", "05"].map(|second| format!("2026-03-01T10:00:{second}.000+0000 7f1c2a7fc640 1 mon.a@0(leader) e1 x\n"));
     files.push(("ceph-mon.a.log".to_owned(), log.concat().into()));
@@ -140,7 +143,7 @@ fn a_pasted_result_is_not_requested_again() {
         (format!("$ journalctl -u ceph-mon@a | grep Start\n{failed}"), "journalctl -u", true),
         (format!("{failed}$ journalctl -u ceph-mon@a"), "journalctl -u", true),
     ] {
-        let report = report(&pasted(&text));
+        let report = diagnose_files(&pasted(&text));
         assert!(!report.findings[0].next.is_empty(), "{text}");
         assert_eq!(commands(&report).concat().contains(command), is_requested, "{text}");
     }
@@ -148,7 +151,7 @@ fn a_pasted_result_is_not_requested_again() {
 }
 
 #[test]
-fn an_unknown_health_check_is_quoted_and_prevents_an_all_clear() {
+fn an_unknown_health_check_is_quoted_and_prevents_a_healthy_verdict() {
     for check in ["2 monitors (a,b) share the same ip", "Dashboard debug mode is enabled"] {
         let checks = format!("    health: HEALTH_WARN\n            1 osds down\n            {check}");
         let status = format!("{checks}\n\n  services:\n    mon: 3 daemons, quorum a,b,c (age 4h)");
@@ -157,13 +160,13 @@ fn an_unknown_health_check_is_quoted_and_prevents_an_all_clear() {
 }
 
 #[test]
-fn an_old_log_does_not_describe_the_present() {
+fn an_old_log_is_not_reported_as_the_current_state() {
     let logs = String::from_utf8_lossy(&load("cases-2/08-two-running-monitors-probe.txt")[0].1).into_owned();
     let healthy = format!("{logs}$ ceph -s\n    health: HEALTH_OK\n\n  services:\n    mon: 3 daemons, quorum a,b,c");
     assert_report(&pasted(&healthy), &["Quorum: 3 of 3"], &["has 11040 slow"]);
-    let apart = logs.replacen("debug 2025-09-03", "debug 2025-07-03", 3);
+    let months_apart = logs.replacen("debug 2025-09-03", "debug 2025-07-03", 3);
     assert_report(
-        &pasted(&apart),
+        &pasted(&months_apart),
         &["error: mon.b is probing, and has not formed a quorum with mon.a", "was probing"],
         &["mon.b are running"],
     );
@@ -173,7 +176,7 @@ fn an_old_log_does_not_describe_the_present() {
 fn monitors_that_left_before_an_outage_have_a_finding() {
     let mut logs = load("faults-20.2.4/two-killed-and-cut");
     logs.retain(|(name, _)| name.starts_with("ceph-mon"));
-    assert_eq!(faults_in(&report(&logs)), ["no_leader a,b,c", "absent d,e"]);
+    assert_eq!(faults_in(&diagnose_files(&logs)), ["no_leader a,b,c", "absent d,e"]);
 }
 
 #[test]
@@ -181,7 +184,7 @@ fn a_crash_in_shared_code_belongs_to_the_program_that_it_names() {
     let crash = String::from_utf8_lossy(&load("cases-2/03-assertion-duplicate-address.txt")[0].1).into_owned();
     for (program, faults) in [("ceph-mon", "crashed"), ("rbd", "client_error"), ("ceph-osd", "")] {
         let files = pasted(&crash.replace("thread_name:ceph-mon", &format!("thread_name:{program}")));
-        assert_eq!(faults_in(&report(&files)).concat(), faults);
+        assert_eq!(faults_in(&diagnose_files(&files)).concat(), faults);
     }
 }
 
@@ -194,7 +197,7 @@ fn failures_outside_the_log_are_read() {
         ("ceph-mon: error parsing the seed: end of buffer", "unrecognized"),
         ("{\n\"assert_msg\": \"a.cc: 1: FAILED ceph_assert(ok)\",\n\"entity_name\": \"mon.b\",\n}", "crashed b"),
     ] {
-        assert_eq!(faults_in(&report(&pasted(text))).concat(), faults, "{text}");
+        assert_eq!(faults_in(&diagnose_files(&pasted(text))).concat(), faults, "{text}");
     }
     let denied = read(&pasted("admin_socket: exception getting command descriptions: [Errno 13] Permission denied"));
     assert!(denied.problems[0].1.to_string().contains("sudo"), "{:?}", denied.problems);

@@ -4,10 +4,10 @@ use monscope_core::diagnosis::{Confidence, QuorumState, Report, Severity};
 use serde_json::Value;
 
 use super::agreement::text_report;
-use super::{File, commands, faults_in, load, path, report};
+use super::{File, commands, diagnose_files, faults_in, fixture_path, load};
 
-/// Each folder, its finding with all the evidence, and the other causes that are true of it.
-const FAULTS: [(&str, &str, &[&str]); 21] = [
+/// Each recording of Ceph 16.2.15, its finding given all files, and other causes that are acceptable given a subset.
+const PACIFIC_FAULTS: [(&str, &str, &[&str]); 21] = [
     ("healthy", "", &[]),
     ("changed-address", "address_missing c", &["stopped"]),
     ("clock-leader-behind", "leader_clock_skew a", &[]),
@@ -32,7 +32,7 @@ const FAULTS: [(&str, &str, &[&str]); 21] = [
 ];
 
 /// Each recording of Ceph 20.2.4, and all its faults.
-const NEWER_FAULTS: [(&str, &[&str]); 14] = [
+const TENTACLE_FAULTS: [(&str, &[&str]); 14] = [
     ("connectivity-cut", &["netsplit a,b"]),
     ("connectivity-isolated", &["unreachable a"]),
     ("fourth-added", &[]),
@@ -49,7 +49,7 @@ const NEWER_FAULTS: [(&str, &[&str]); 14] = [
     ("wrong-key", &["wrong_key b"]),
 ];
 
-fn recording(name: &str) -> (Vec<File>, Value) {
+fn load_recording(name: &str) -> (Vec<File>, Value) {
     let (truth, files): (Vec<File>, Vec<File>) =
         load(&format!("faults/{name}")).into_iter().partition(|it| it.0 == "truth.json");
     (files, serde_json::from_slice(&truth[0].1).expect("JSON"))
@@ -60,10 +60,10 @@ fn contains(list: &Value, name: &str) -> bool {
 }
 
 #[test]
-fn every_fault_is_named_first_and_alone() {
-    for (name, expected, _) in FAULTS {
-        let (files, truth) = recording(name);
-        let report = report(&files);
+fn each_recording_gives_only_its_injected_fault_and_the_correct_verdict() {
+    for (name, expected, _) in PACIFIC_FAULTS {
+        let (files, truth) = load_recording(name);
+        let report = diagnose_files(&files);
         assert_eq!(faults_in(&report).join("; "), expected, "{name}");
         assert_eq!(report.restart_plan.is_some(), name == "healthy", "{name}");
         let states = truth["states_after_collection"].as_object().expect("states");
@@ -82,31 +82,35 @@ fn every_fault_is_named_first_and_alone() {
 
 #[test]
 fn the_first_eight_lines_name_every_affected_monitor_and_cause() {
-    let older = FAULTS.map(|(name, fault, _)| (name.to_owned(), fault.to_owned()));
-    let newer = NEWER_FAULTS.map(|(name, faults)| (format!("../faults-20.2.4/{name}"), faults.join("; ")));
-    let count = |folder| path(folder).read_dir().expect("a folder").flatten().filter(|it| it.path().is_dir()).count();
+    let older = PACIFIC_FAULTS.map(|(name, fault, _)| (name.to_owned(), fault.to_owned()));
+    let newer = TENTACLE_FAULTS.map(|(name, faults)| (format!("../faults-20.2.4/{name}"), faults.join("; ")));
+    let count =
+        |folder| fixture_path(folder).read_dir().expect("a folder").flatten().filter(|it| it.path().is_dir()).count();
     assert_eq!(["faults", "faults-20.2.4"].map(count), [older.len(), newer.len()]);
     for (name, expected) in older.into_iter().chain(newer) {
-        let (files, truth) = recording(&name);
-        let (report, top) = (report(&files), text_report(&files)[..8].join("\n"));
+        let (files, truth) = load_recording(&name);
+        let (report, first_lines) = (diagnose_files(&files), text_report(&files)[..8].join("\n"));
         assert_eq!(faults_in(&report).join("; "), expected, "{name}");
-        assert!(report.findings.iter().all(|finding| top.contains(&finding.title)), "{name}: {top}");
+        assert!(report.findings.iter().all(|finding| first_lines.contains(&finding.title)), "{name}: {first_lines}");
         for victim in truth["victims"].as_array().expect("a list").iter().filter_map(Value::as_str) {
-            assert!(report.findings.iter().any(|it| it.title.contains(&format!("mon.{victim}"))), "{name}: {top}");
+            assert!(
+                report.findings.iter().any(|it| it.title.contains(&format!("mon.{victim}"))),
+                "{name}: {first_lines}"
+            );
         }
     }
 }
 
 #[test]
 fn the_order_of_the_files_does_not_matter() {
-    for (name, expected, _) in FAULTS {
-        let mut files = recording(name).0;
+    for (name, expected, _) in PACIFIC_FAULTS {
+        let mut files = load_recording(name).0;
         files.reverse();
-        assert_eq!(faults_in(&report(&files)).join("; "), expected, "{name}");
+        assert_eq!(faults_in(&diagnose_files(&files)).join("; "), expected, "{name}");
     }
 }
 
-fn assert_true(report: &Report, truth: &Value, causes: &[&str], context: &str) {
+fn assert_matches_truth(report: &Report, truth: &Value, causes: &[&str], context: &str) {
     for finding in report.findings.iter().filter(|it| it.severity != Severity::Note) {
         let blames_victims = finding.monitors.iter().all(|name| contains(&truth["victims"], name));
         if finding.confidence != Confidence::Possible {
@@ -130,14 +134,14 @@ fn assert_true(report: &Report, truth: &Value, causes: &[&str], context: &str) {
 
 #[test]
 fn no_file_or_pair_of_files_gives_a_false_statement() {
-    for (name, expected, others) in FAULTS {
-        let (files, truth) = recording(name);
-        let causes = [&[expected.split(' ').next().unwrap_or_default()], others].concat();
+    for (name, expected, other_causes) in PACIFIC_FAULTS {
+        let (files, truth) = load_recording(name);
+        let causes = [&[expected.split(' ').next().unwrap_or_default()], other_causes].concat();
         for (index, file) in files.iter().enumerate() {
             for other in &files[index..] {
                 let context = format!("{name}: {} and {}", file.0, other.0);
                 let subset = if file == other { vec![file.clone()] } else { vec![file.clone(), other.clone()] };
-                assert_true(&report(&subset), &truth, &causes, &context);
+                assert_matches_truth(&diagnose_files(&subset), &truth, &causes, &context);
             }
         }
     }

@@ -1,4 +1,4 @@
-//! A report from a link shows only what Ceph printed, although the link holds a scenario that was made for simulation.
+//! Tests that a report opened from a shared link states only what Ceph printed, and no values added for the simulation.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ const STATUS: &str = r#"{"election_epoch":14,"quorum":[0,1],"quorum_names":["a",
     {"rank":1,"name":"b","addr":"10.1.0.2:6789/0"},{"rank":2,"name":"c","addr":"10.1.0.3:6789/0"}]}}"#;
 
 /// Everything that the report and its drawing present as a fact.
-fn facts(evidence: &Evidence) -> Vec<String> {
+fn collect_facts(evidence: &Evidence) -> Vec<String> {
     let report = diagnose(evidence, &Options::new(evidence, Lang::En));
     let mut facts: Vec<String> = report.quorum.members.iter().map(|name| format!("{name} in quorum")).collect();
     facts.extend(report.quorum.leader.as_ref().map(|name| format!("{name} leads")));
@@ -35,28 +35,28 @@ fn facts(evidence: &Evidence) -> Vec<String> {
 }
 
 fn facts_of_link(text: &str) -> Vec<String> {
-    facts(&read(&pasted(text)).evidence)
+    collect_facts(&read(&pasted(text)).evidence)
 }
 
 /// The text that Share puts into a link.
-fn shared(mut scenario: Scenario) -> String {
+fn to_shared_text(mut scenario: Scenario) -> String {
     as_printed(&mut scenario);
     Player::new(scenario).document().to_text()
 }
 
 #[test]
-fn an_epoch_is_the_printed_one_or_is_not_shown() {
+fn an_epoch_is_shown_only_if_ceph_printed_it() {
     let imported = scenario::read(STATUS).expect("a cluster");
     let epochs = |text: &str| facts_of_link(text).into_iter().filter(|it| it.contains("epoch")).collect::<Vec<_>>();
     assert_eq!(epochs(STATUS), ["a epoch 14", "b epoch 14"]);
     assert_eq!(epochs(&imported.to_text()), epochs(STATUS));
-    assert_eq!(epochs(&shared(imported)), [""; 0]);
+    assert_eq!(epochs(&to_shared_text(imported)), [""; 0]);
 }
 
 #[test]
 fn a_link_adds_nothing_to_the_output_that_it_was_made_from() {
     let list = |folder: &str| {
-        let entries = std::fs::read_dir(super::path(folder)).expect("a folder").map(|it| it.expect("an entry"));
+        let entries = std::fs::read_dir(super::fixture_path(folder)).expect("a folder").map(|it| it.expect("an entry"));
         entries.map(|it| (format!("{folder}/{}", it.file_name().to_string_lossy()), it.path().is_dir())).collect()
     };
     let [samples, around, faults]: [Vec<_>; 3] = ["../pasted", "../pasted/around", "faults"].map(list);
@@ -69,12 +69,12 @@ fn a_link_adds_nothing_to_the_output_that_it_was_made_from() {
         let input = read(&files);
         let Some(opened) = input.status() else { continue };
         // The page derives no scenario from conflicting files, so it offers no link.
-        if super::report(&files).quorum.text.contains("the files conflict") {
-            assert_eq!(super::page::case(&files).named.scenario, None);
+        if super::diagnose_files(&files).quorum.text.contains("the files conflict") {
+            assert_eq!(super::page::build_case(&files).named.scenario, None);
             continue;
         }
-        let printed = facts(&input.evidence);
-        for link in [opened.scenario.to_text(), shared(opened.scenario.clone())] {
+        let printed = collect_facts(&input.evidence);
+        for link in [opened.scenario.to_text(), to_shared_text(opened.scenario.clone())] {
             let new: Vec<String> = facts_of_link(&link).into_iter().filter(|fact| !printed.contains(fact)).collect();
             added.extend((!new.is_empty()).then(|| format!("{} {:?}: {new:?}\n{link}", files[0].0, opened.found)));
         }
@@ -90,7 +90,7 @@ fn monitors_that_only_the_simulation_starts_are_not_in_the_observed_quorum() {
     let mut settings = Settings::of(&imported);
     settings.set(Setting::Monitors, "5");
     let (larger, _) = settings.apply(&imported).expect("valid settings");
-    for link in [format!("{}as_now false", imported.to_text()), shared(all_up), shared(larger)] {
+    for link in [format!("{}as_now false", imported.to_text()), to_shared_text(all_up), to_shared_text(larger)] {
         assert!(!facts_of_link(&link).iter().any(|fact| fact.contains("in quorum")), "{link}");
     }
 }

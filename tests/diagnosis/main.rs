@@ -30,15 +30,16 @@ use monscope_core::diagnosis::{Options, Report, Severity, diagnose};
 use monscope_core::input::{Assumed, Input, Reader, Window};
 use monscope_core::text::Lang;
 
+/// A file's name and contents.
 type File = (String, Vec<u8>);
 
-fn path(relative: &str) -> PathBuf {
+fn fixture_path(relative: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/diagnosis").join(relative)
 }
 
-/// A file, or the files in a folder, named without their folder.
+/// Loads a file, or every file in a folder. The returned names do not include the folder.
 fn load(relative: &str) -> Vec<File> {
-    let path = path(relative);
+    let path = fixture_path(relative);
     let mut paths: Vec<PathBuf> = match fs::read_dir(&path) {
         Ok(entries) => entries.map(|entry| entry.expect("a directory entry").path()).collect(),
         Err(_) => vec![path],
@@ -51,7 +52,7 @@ fn load(relative: &str) -> Vec<File> {
     paths.iter().map(read).collect()
 }
 
-fn reader(files: &[File], window: Window) -> Reader {
+fn feed_reader(files: &[File], window: Window) -> Reader {
     let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, window);
     for (name, bytes) in files {
         reader.begin(name);
@@ -60,15 +61,15 @@ fn reader(files: &[File], window: Window) -> Reader {
     reader
 }
 
-fn read_in(files: &[File], window: Window) -> Input {
-    reader(files, window).finish()
+fn read_in_window(files: &[File], window: Window) -> Input {
+    feed_reader(files, window).finish()
 }
 
 fn read(files: &[File]) -> Input {
-    read_in(files, Window::default())
+    read_in_window(files, Window::default())
 }
 
-fn report(files: &[File]) -> Report {
+fn diagnose_files(files: &[File]) -> Report {
     let evidence = read(files).evidence;
     diagnose(&evidence, &Options::new(&evidence, Lang::En))
 }
@@ -77,12 +78,13 @@ fn pasted(text: &str) -> Vec<File> {
     vec![("paste".to_owned(), text.into())]
 }
 
-/// `wrong_key c`, for each finding that is a fault.
+/// Formats each finding that is not a note as `CAUSE MONITORS`, such as `wrong_key c`.
 fn faults_in(report: &Report) -> Vec<String> {
     let faults = report.findings.iter().filter(|finding| finding.severity != Severity::Note);
     faults.map(|finding| format!("{} {}", finding.cause, finding.monitors.join(",")).trim().to_owned()).collect()
 }
 
+/// Returns every command that the report suggests.
 fn commands(report: &Report) -> Vec<&str> {
     let plan = report.restart_plan.iter().flat_map(|plan| &plan.steps);
     let steps = report.findings.iter().flat_map(|finding| &finding.next).chain(&report.next).chain(plan);

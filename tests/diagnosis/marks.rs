@@ -1,4 +1,4 @@
-//! The picture of a case: it shows the findings, and agrees with the text.
+//! Tests that the diagram of a case marks the findings and agrees with the report's text.
 
 use std::fs;
 
@@ -8,36 +8,36 @@ use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 use monscope_core::view::{Known, Layout, Recording, Room, StagePicture};
 
-use super::page::{case, outcome};
-use super::{File, load, path, report};
+use super::page::{build_case, run_session};
+use super::{File, diagnose_files, fixture_path, load};
 
-/// The files of a fixture whose names contain `part`.
-fn files(fixture: &str, part: &str) -> Vec<File> {
+/// Loads the files of a fixture whose names contain `part`.
+fn load_matching(fixture: &str, part: &str) -> Vec<File> {
     load(fixture).into_iter().filter(|(name, _)| name.contains(part) && name != "truth.json").collect()
 }
 
-fn recording(fixture: &str, part: &str) -> Recording {
-    case(&files(fixture, part)).named.recording.expect("a recording")
+fn load_recording(fixture: &str, part: &str) -> Recording {
+    build_case(&load_matching(fixture, part)).named.recording.expect("a recording")
 }
 
-fn picture(recording: &Recording, at: Time) -> StagePicture {
+fn draw(recording: &Recording, at: Time) -> StagePicture {
     let scene = recording.scene(at);
     let layout = Layout::new(&Room { width: 760.0, height: 560.0, text: 0.9, clear: Vec::new() }, &scene, Lang::En);
     StagePicture::with_provenance(&scene, &recording.provenance(at), &layout, Lang::En)
 }
 
 /// The accessible names of all monitors and links.
-fn names(recording: &Recording, at: Time) -> String {
-    let StagePicture { discs, links, .. } = picture(recording, at);
+fn accessible_names(recording: &Recording, at: Time) -> String {
+    let StagePicture { discs, links, .. } = draw(recording, at);
     discs.into_iter().map(|it| it.name).chain(links.into_iter().map(|it| it.name)).collect::<Vec<_>>().join("\n")
 }
 
-fn disagreements(files: &[File]) -> Vec<String> {
-    let Outcome::Case(case) = outcome(&[], files) else { return Vec::new() };
+fn find_disagreements(files: &[File]) -> Vec<String> {
+    let Outcome::Case(case) = run_session(&[], files) else { return Vec::new() };
     let Some(recording) = &case.named.recording else { return Vec::new() };
     let (report, scene, picture) =
-        (report(files), recording.scene(recording.end()), picture(recording, recording.end()));
-    let mut found = Vec::new();
+        (diagnose_files(files), recording.scene(recording.end()), draw(recording, recording.end()));
+    let mut disagreements = Vec::new();
     for row in &case.named.report(Method::Packages).monitors {
         let mon =
             scene.monitors.iter().find(|it| it.name == row.name.trim_start_matches("rank ")).expect("it is drawn");
@@ -52,66 +52,70 @@ fn disagreements(files: &[File]) -> Vec<String> {
             Some(state) => &[state.name()],
         };
         if !allowed.iter().any(|start| row.text.starts_with(start)) {
-            found.push(format!("{drawn} / {}", row.text));
+            disagreements.push(format!("{drawn} / {}", row.text));
         }
         for finding in report.findings.iter().filter(|it| it.monitors.contains(&row.name)) {
-            let says =
+            let title_says =
                 |state: &str| ["is", "are"].iter().any(|verb| finding.title.contains(&format!("{verb} {state}")));
             let mut marks = scene.focus.findings.iter().filter(|it| it.is_active && it.monitor == mon.id.0);
             let is_marked = marks.any(|it| it.is_possible == (finding.confidence == Confidence::Possible));
             let is_down = mon.state == Some(State::Down);
-            if says("running") && (is_down || drawn.contains(", unknown"))
-                || says("not running") && !is_down
+            if title_says("running") && (is_down || drawn.contains(", unknown"))
+                || title_says("not running") && !is_down
                 || finding.severity == Severity::Error && !is_marked
             {
-                found.push(format!("{drawn} / {}", finding.title));
+                disagreements.push(format!("{drawn} / {}", finding.title));
             }
         }
     }
     let leader = scene.leader.and_then(|id| scene.mon(id)).map(|mon| mon.name.as_str());
     let reported = report.quorum.leader.as_deref().map(|name| name.trim_start_matches("rank "));
     if (reported.is_some() || report.quorum.state != QuorumState::Shown) && leader != reported {
-        found.push(format!("{leader:?} leads / {}", report.quorum.text));
+        disagreements.push(format!("{leader:?} leads / {}", report.quorum.text));
     }
-    found
+    disagreements
 }
 
 #[test]
 fn the_last_picture_agrees_with_the_text() {
-    let mut found = Vec::new();
+    let mut disagreements = Vec::new();
     for folder in ["faults", "faults-20.2.4", "cases", "cases-2"] {
         let parts: &[&str] = if folder.starts_with("faults") { &["", ".log"] } else { &[""] };
-        for entry in fs::read_dir(path(folder)).expect("a folder").flatten() {
+        for entry in fs::read_dir(fixture_path(folder)).expect("a folder").flatten() {
             let fixture = format!("{folder}/{}", entry.file_name().display());
             for part in parts {
-                found.extend(disagreements(&files(&fixture, part)).iter().map(|it| format!("{fixture} {part}: {it}")));
+                disagreements.extend(
+                    find_disagreements(&load_matching(&fixture, part))
+                        .iter()
+                        .map(|it| format!("{fixture} {part}: {it}")),
+                );
             }
         }
     }
-    assert!(found.is_empty(), "{found:#?}");
+    assert!(disagreements.is_empty(), "{disagreements:#?}");
 }
 
 #[test]
 fn a_fault_is_drawn_on_its_monitor_once_it_has_begun() {
     for (fixture, label) in [("faults/clock-peon-ahead", "clock skew"), ("faults/disk-full", "disk full")] {
-        let case = case(&files(fixture, ""));
+        let case = build_case(&load_matching(fixture, ""));
         for recording in [case.named, case.anonymous].map(|variant| variant.recording.expect("a recording")) {
-            let discs = picture(&recording, recording.end()).discs;
+            let discs = draw(&recording, recording.end()).discs;
             let has_label = discs.iter().map(|disc| disc.label.lines.iter().any(|it| it.line.text() == label));
             assert_eq!(has_label.collect::<Vec<_>>(), [false, false, true], "{fixture}");
             assert!(discs[2].name.ends_with(label), "{}", discs[2].name);
-            assert!(!names(&recording, Time::ZERO).contains(label), "{fixture}");
+            assert!(!accessible_names(&recording, Time::ZERO).contains(label), "{fixture}");
         }
     }
 }
 
 #[test]
 fn a_mark_ends_when_the_monitor_rejoins() {
-    let case = case(&files("faults/clock-peon-ahead", ""));
+    let case = build_case(&load_matching("faults/clock-peon-ahead", ""));
     let stop = case.named.report(Method::Packages).findings.iter().find(|it| it.severity == Some(Severity::Note));
     let recording = case.named.recording.as_ref().expect("a recording");
-    assert!(names(recording, stop.and_then(|it| it.at()).expect("a time")).contains("maintenance"));
-    assert!(!names(recording, recording.end()).contains("maintenance"));
+    assert!(accessible_names(recording, stop.and_then(|it| it.at()).expect("a time")).contains("maintenance"));
+    assert!(!accessible_names(recording, recording.end()).contains("maintenance"));
 }
 
 #[test]
@@ -121,15 +125,15 @@ fn only_a_certain_finding_is_drawn_as_a_fact() {
         ("faults/link-cut", "status", "Link a – b, possibly broken"),
         ("faults/partition", "status", "cut off (possible)"),
     ] {
-        let recording = recording(fixture, part);
-        let names = names(&recording, recording.end());
+        let recording = load_recording(fixture, part);
+        let names = accessible_names(&recording, recording.end());
         assert!(names.contains(expected), "{fixture} {part}: {names}");
     }
 }
 
 #[test]
-fn the_ends_of_a_broken_link_are_never_drawn_as_unknown() {
-    let recording = recording("faults/link-cut", ".log");
+fn the_endpoints_of_a_broken_link_are_never_drawn_as_unknown() {
+    let recording = load_recording("faults/link-cut", ".log");
     for at in (0..recording.end().0).step_by(2_000_000).map(Time) {
         assert!(recording.provenance(at)[..2].iter().all(|it| it.known != Known::Unknown), "{at:?}");
     }
@@ -137,15 +141,15 @@ fn the_ends_of_a_broken_link_are_never_drawn_as_unknown() {
 
 #[test]
 fn no_monitor_is_drawn_in_quorum_during_a_past_outage() {
-    let recording = recording("faults-20.2.4/past-outage", ".log");
+    let recording = load_recording("faults-20.2.4/past-outage", ".log");
     // The logs end about four minutes after the outage began.
-    let names = names(&recording, Time(recording.end().0 - 230_000_000));
+    let names = accessible_names(&recording, Time(recording.end().0 - 230_000_000));
     assert!(names.contains("out of quorum") && !names.contains("peon") && !names.contains("leader"), "{names}");
 }
 
 #[test]
-fn a_monitor_whose_log_only_ends_is_not_drawn_as_down() {
-    let recording = recording("../logs/field/S14", ".log");
-    let names = names(&recording, Time(recording.end().0 - 15_000_000));
+fn a_monitor_is_not_drawn_as_down_just_because_its_log_ends() {
+    let recording = load_recording("../logs/field/S14", ".log");
+    let names = accessible_names(&recording, Time(recording.end().0 - 15_000_000));
     assert!(names.lines().any(|it| it.starts_with("mon.b") && it.contains("unknown")), "{names}");
 }

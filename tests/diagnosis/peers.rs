@@ -2,16 +2,16 @@
 
 use monscope_core::diagnosis::{Finding, Report};
 
-use super::{commands, faults_in, load, pasted, report};
+use super::{commands, diagnose_files, faults_in, load, pasted};
 
 /// The report for the files whose names contain any of `parts`.
-fn subset(recording: &str, parts: &[&str]) -> Report {
+fn diagnose_subset(recording: &str, parts: &[&str]) -> Report {
     let mut files = load(&format!("faults-20.2.4/{recording}"));
     files.retain(|(name, _)| parts.iter().any(|part| name.contains(part)));
-    report(&files)
+    diagnose_files(&files)
 }
 
-fn only<'a>(report: &'a Report, cause: &str) -> &'a Finding {
+fn single_finding<'a>(report: &'a Report, cause: &str) -> &'a Finding {
     let found: Vec<&Finding> = report.findings.iter().filter(|it| it.cause == cause).collect();
     assert_eq!(found.len(), 1, "{cause}: {:?}", faults_in(report));
     found[0]
@@ -19,21 +19,21 @@ fn only<'a>(report: &'a Report, cause: &str) -> &'a Finding {
 
 #[test]
 fn the_key_that_a_quorum_rejected_is_blamed() {
-    assert_eq!(faults_in(&subset("key-and-killed", &[".gz"])), ["stopped a", "wrong_key c"]);
-    assert_eq!(only(&subset("key-and-killed", &[".log"]), "wrong_key").monitors, ["c"]);
+    assert_eq!(faults_in(&diagnose_subset("key-and-killed", &[".gz"])), ["stopped a", "wrong_key c"]);
+    assert_eq!(single_finding(&diagnose_subset("key-and-killed", &[".log"]), "wrong_key").monitors, ["c"]);
 }
 
 #[test]
 fn without_a_quorum_neither_key_is_blamed() {
-    let both = subset("key-and-killed", &["mon.b.log", "mon.c.log", "mon_status"]);
-    assert_eq!(only(&both, "wrong_key").title, "the `mon.` keys of mon.b and mon.c differ");
-    for report in [both, subset("key-and-killed", &["mon.b.log"])] {
-        let likely = only(&report, "wrong_key").likely.as_deref().unwrap_or_default();
+    let both = diagnose_subset("key-and-killed", &["mon.b.log", "mon.c.log", "mon_status"]);
+    assert_eq!(single_finding(&both, "wrong_key").title, "the `mon.` keys of mon.b and mon.c differ");
+    for report in [both, diagnose_subset("key-and-killed", &["mon.b.log"])] {
+        let likely = single_finding(&report, "wrong_key").likely.as_deref().unwrap_or_default();
         assert!(likely.contains("does not show which key is correct"), "{likely}");
     }
 }
 
-fn probing(name: &str, fsid: u8, epoch: u8) -> String {
+fn probing_status(name: &str, fsid: u8, epoch: u8) -> String {
     let mons = r#"[{"name": "a", "addr": "10.1.0.1:6789/0"}, {"name": "b", "addr": "10.1.0.2:6789/0"},
         {"name": "c", "addr": "10.1.0.3:6789/0"}]"#;
     let rank = "abc".find(name).expect("a member");
@@ -43,29 +43,33 @@ fn probing(name: &str, fsid: u8, epoch: u8) -> String {
 
 #[test]
 fn an_fsid_is_blamed_only_if_the_input_singles_it_out() {
-    let tie = report(&pasted(&(probing("b", 1, 3) + &probing("c", 2, 3))));
-    assert_eq!(only(&tie, "wrong_fsid").title, "the fsids of mon.b and mon.c differ");
+    let tie = diagnose_files(&pasted(&(probing_status("b", 1, 3) + &probing_status("c", 2, 3))));
+    assert_eq!(single_finding(&tie, "wrong_fsid").title, "the fsids of mon.b and mon.c differ");
     assert!(!commands(&tie).iter().any(|command| command.contains("--mkfs")));
-    let new_store = report(&pasted(&(probing("b", 1, 0) + &probing("c", 2, 3))));
-    assert_eq!(only(&new_store, "wrong_fsid").monitors, ["b"]);
+    let new_store = diagnose_files(&pasted(&(probing_status("b", 1, 0) + &probing_status("c", 2, 3))));
+    assert_eq!(single_finding(&new_store, "wrong_fsid").monitors, ["b"]);
 }
 
 #[test]
 fn a_broken_link_is_named_without_connection_scores() {
     for parts in [&["mon_status"][..], &["status", ".log"], &[".gz"]] {
-        assert_eq!(faults_in(&subset("two-killed-and-cut", parts)), ["stopped d,e", "broken_link a,b"], "{parts:?}");
+        assert_eq!(
+            faults_in(&diagnose_subset("two-killed-and-cut", parts)),
+            ["stopped d,e", "broken_link a,b"],
+            "{parts:?}"
+        );
     }
-    assert_eq!(faults_in(&subset("one-way-storm", &["status"])), ["broken_link a,c"]);
+    assert_eq!(faults_in(&diagnose_subset("one-way-storm", &["status"])), ["broken_link a,c"]);
 }
 
 #[test]
-fn a_link_is_not_repaired_while_ceph_reports_a_netsplit() {
-    let report = subset("connectivity-cut", &[".log"]);
+fn a_link_is_not_reported_as_repaired_during_a_netsplit() {
+    let report = diagnose_subset("connectivity-cut", &[".log"]);
     assert!(report.findings.iter().all(|it| it.cause != "earlier_broken_link"));
-    assert_eq!(only(&report, "broken_link").monitors, ["a", "b"]);
+    assert_eq!(single_finding(&report, "broken_link").monitors, ["a", "b"]);
 }
 
 #[test]
 fn a_log_that_ends_after_startup_does_not_rule_out_synchronization() {
-    assert!(only(&subset("syncing", &[".log"]), "unreachable").title.contains("or synchronizing"));
+    assert!(single_finding(&diagnose_subset("syncing", &[".log"]), "unreachable").title.contains("or synchronizing"));
 }

@@ -4,7 +4,7 @@ use monscope_core::diagnosis::{Method, Options, diagnose};
 use monscope_core::text::Lang;
 use monscope_test_support::dice::Dice;
 
-use super::{File, commands, faults_in, load, pasted, read, report};
+use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
 
 const METHODS: [Method; 5] = [Method::Packages, Method::Cephadm, Method::Rook, Method::MicroCeph, Method::Proxmox];
 
@@ -45,14 +45,14 @@ fn a_crafted_file_name_or_namespace_does_not_reach_a_command() {
             b"$ kubectl -n x;HELLO exec tools\nmon: 2 daemons, quorum a (age 1m), out of quorum: b".to_vec(),
         ),
     ];
-    let report = report(&files);
+    let report = diagnose_files(&files);
     assert!(commands(&report).contains(&"kubectl -n NAMESPACE get pods -l mon=b"), "{report:#?}");
     assert!(!commands(&report).concat().contains("HELLO"));
 }
 
 #[test]
 fn an_anonymized_report_has_the_same_causes_and_no_names() {
-    const PRIVATE: [&str; 20] = [
+    const PRIVATE_STRINGS: [&str; 20] = [
         "dock",
         "elm",
         "fig",
@@ -87,31 +87,34 @@ fn an_anonymized_report_has_the_same_causes_and_no_names() {
         let (after, text) = causes(&evidence);
         assert_eq!(after, before, "{}", file.0);
         let text = text.replace("cephadm", "").replace("configuration", "");
-        PRIVATE.iter().for_each(|word| assert!(!text.contains(word), "{}: {word} in {text}", file.0));
+        PRIVATE_STRINGS.iter().for_each(|word| assert!(!text.contains(word), "{}: {word} in {text}", file.0));
     }
 }
 
 #[test]
 fn monitors_of_an_unrelated_cluster_are_left_out_rather_than_recreated() {
     let files = ["02-mail-quoted-and-wrapped", "28-two-monitors-two-answers"];
-    let mixed = report(&files.map(|name| load(&format!("../pasted/around/{name}.txt"))).concat());
+    let mixed = diagnose_files(&files.map(|name| load(&format!("../pasted/around/{name}.txt"))).concat());
     assert_eq!((faults_in(&mixed), mixed.monitors.len()), (Vec::new(), 3));
     assert!(mixed.notes.iter().any(|note| note.starts_with("The output from mon.h and mon.k was ignored")));
 }
 
 #[test]
-fn no_command_of_an_anonymized_report_fits_a_real_monitor() {
+fn anonymized_names_never_collide_with_real_names() {
     let status = "mon: 3 daemons, quorum MON_2,MON_3 (age 5m), out of quorum: MON_1";
     for files in [load("inputs/rook"), pasted(status)] {
         let mut evidence = read(&files).evidence;
-        let real = evidence.anonymize();
+        let real_names = evidence.anonymize();
         let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
-        assert!(report.monitors.len() == 3 && report.monitors.iter().all(|it| !real.contains(&it.name)), "{report:#?}");
+        assert!(
+            report.monitors.len() == 3 && report.monitors.iter().all(|it| !real_names.contains(&it.name)),
+            "{report:#?}"
+        );
         assert!(report.notes[0].contains("anonymized"));
 
-        let case = super::page::case(&files);
+        let case = super::page::build_case(&files);
         let shown = case.anonymous.report(case.method);
-        let mapping = format!("{} = {}", report.monitors[0].name, real[0]);
+        let mapping = format!("{} = {}", report.monitors[0].name, real_names[0]);
         assert_eq!(shown.monitors, report.monitors);
         assert!(case.real_names().starts_with(&mapping) && !format!("{:?}", case.anonymous).contains(&mapping));
     }
@@ -120,6 +123,6 @@ fn no_command_of_an_anonymized_report_fits_a_real_monitor() {
 #[test]
 fn a_link_without_names_opens_an_anonymized_report() {
     let scenario = read(&load("inputs/rook")).cluster.expect("a cluster").scenario.without_names();
-    let report = report(&pasted(&scenario.to_text()));
+    let report = diagnose_files(&pasted(&scenario.to_text()));
     assert!(report.monitors.iter().all(|it| it.name.starts_with("MON_")) && report.notes[0].contains("anonymized"));
 }

@@ -8,11 +8,12 @@ use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
 use proptest::prelude::*;
 
-use super::page::{case, outcome};
-use super::{File, load, read, report};
+use super::page::{build_case, run_session};
+use super::{File, diagnose_files, load, read};
 
-const STAMP: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
-const LINES: [&str; 8] = [
+const LOG_PREFIX: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
+/// Log lines in which `#` is replaced by a key.
+const LINE_TEMPLATES: [&str; 8] = [
     "-1 auth: error parsing file /etc/ceph/keyring: error setting modifier for [mon.] type=key val=#: Malformed input",
     "-1 auth: failed to decode key '#'",
     "-1 mon.b@1(probing) e3 unexpected #",
@@ -24,7 +25,7 @@ const LINES: [&str; 8] = [
      towards the limit: #",
 ];
 
-fn base64(bytes: &[u8]) -> String {
+fn encode_base64(bytes: &[u8]) -> String {
     const DIGITS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     let group = |chunk: &[u8]| {
         let bits = chunk.iter().chain(&[0, 0]).take(3).fold(0, |bits, byte| bits << 8 | usize::from(*byte));
@@ -35,16 +36,16 @@ fn base64(bytes: &[u8]) -> String {
 }
 
 /// A key of type 1 (AES) or 2 (AES-256), as Ceph encodes it.
-fn key() -> impl Strategy<Value = String> {
+fn arbitrary_key() -> impl Strategy<Value = String> {
     (1..=2_u8, any::<[u8; 8]>(), any::<[u8; 32]>()).prop_map(|(kind, created, secret)| {
-        base64(&[&[kind, 0][..], &created, &[16 * kind, 0], &secret[..16 * usize::from(kind)]].concat())
+        encode_base64(&[&[kind, 0][..], &created, &[16 * kind, 0], &secret[..16 * usize::from(kind)]].concat())
     })
 }
 
-/// Ways in which a log reaches monscope. `at` is the position of the key in `line`.
-fn saved(form: u8, line: &str, at: usize) -> Vec<u8> {
-    let text = format!("{STAMP}  1 mon.b@1(probing) e3 handle_auth_request failed\n{line}\n");
-    match form {
+/// Encodes a log in one of six formats that monscope reads. `at` is the position of the key in `line`.
+fn encode_log(encoding: u8, line: &str, at: usize) -> Vec<u8> {
+    let text = format!("{LOG_PREFIX}  1 mon.b@1(probing) e3 handle_auth_request failed\n{line}\n");
+    match encoding {
         0 => text.into(),
         1 => text.trim_end().replace('\n', "\r\n").into(),
         2 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
@@ -63,11 +64,11 @@ fn saved(form: u8, line: &str, at: usize) -> Vec<u8> {
 }
 
 /// Everything that the CLI can print and that the page can show or store.
-fn outputs(files: &[File]) -> String {
+fn collect_outputs(files: &[File]) -> String {
     let input = read(files);
     let options = Options::new(&input.evidence, Lang::En);
     let report = diagnose(&input.evidence, &options);
-    let outcome = outcome(&[], files);
+    let outcome = run_session(&[], files);
     let stored = match &outcome {
         Outcome::Case(case) => case.masked_files().expect("the original files must not be stored"),
         _ => &[],
@@ -81,7 +82,7 @@ fn outputs(files: &[File]) -> String {
     )
 }
 
-fn assert_hidden(key: &str, output: &str) {
+fn assert_masked(key: &str, output: &str) {
     // The secret follows a header of 16 characters.
     for part in key.trim_end_matches('=').as_bytes()[16..].windows(6) {
         let part = str::from_utf8(part).expect("ASCII");
@@ -93,28 +94,39 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(45), ..Default::default() })]
 
     #[test]
-    fn a_whole_or_cut_key_is_masked(key in key(), line in 0..LINES.len(), form in 0..6_u8, length in 22..80_usize) {
+    fn a_complete_or_truncated_key_is_masked(
+        key in arbitrary_key(),
+        line in 0..LINE_TEMPLATES.len(),
+        encoding in 0..6_u8,
+        length in 22..80_usize,
+    ) {
         let key = &key[..length.min(key.len())];
-        let template = format!("{STAMP} {}", LINES[line]);
+        let template = format!("{LOG_PREFIX} {}", LINE_TEMPLATES[line]);
         let at = template.find('#').expect("a place for the key");
-        assert_hidden(key, &outputs(&[("ceph-mon.b.log".into(), saved(form, &template.replace('#', key), at))]));
+        assert_masked(
+            key,
+            &collect_outputs(&[("ceph-mon.b.log".into(), encode_log(encoding, &template.replace('#', key), at))]),
+        );
     }
 
     #[test]
-    fn a_wrapped_key_is_masked(key in key(), line in 0..LINES.len() - 1, at in 1..38_usize) {
-        let text = format!("{STAMP} {}\n", LINES[line].replace('#', &format!("{}\n{}", &key[..at], &key[at..])));
-        assert_hidden(&key, &outputs(&[("ceph-mon.b.log".into(), text.into())]));
+    fn a_wrapped_key_is_masked(key in arbitrary_key(), line in 0..LINE_TEMPLATES.len() - 1, at in 1..38_usize) {
+        let text = format!(
+            "{LOG_PREFIX} {}\n",
+            LINE_TEMPLATES[line].replace('#', &format!("{}\n{}", &key[..at], &key[at..])),
+        );
+        assert_masked(&key, &collect_outputs(&[("ceph-mon.b.log".into(), text.into())]));
     }
 }
 
 #[test]
 fn the_stored_copy_gives_the_same_report() {
     let mut files = load("faults/wrong-key");
-    assert!(case(&files).masked_files().is_none());
+    assert!(build_case(&files).masked_files().is_none());
     files.push(("keyring".into(), b"[mon.]\n\tkey = AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==\n".into()));
     files.push(("mon_status.a.png".into(), b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".into()));
-    let case = case(&files);
-    assert_eq!(report(case.masked_files().expect("a masked copy")), report(&files));
+    let case = build_case(&files);
+    assert_eq!(diagnose_files(case.masked_files().expect("a masked copy")), diagnose_files(&files));
 }
 
 #[test]

@@ -2,22 +2,22 @@
 
 use monscope_core::diagnosis::Report;
 
-use super::{faults_in, load, pasted, read, report};
+use super::{diagnose_files, faults_in, load, pasted, read};
 
-const STAMP: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640 ";
+const LOG_PREFIX: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640 ";
 const FSID: &str = "11111111-2222-3333-4444-555555555555";
 
-fn expand(text: &str) -> String {
-    text.replace("AT ", STAMP).replace("FSID", FSID)
+fn expand_placeholders(text: &str) -> String {
+    text.replace("AT ", LOG_PREFIX).replace("FSID", FSID)
 }
 
-fn diagnose(text: &str) -> Report {
-    report(&pasted(&expand(text)))
+fn diagnose_paste(text: &str) -> Report {
+    diagnose_files(&pasted(&expand_placeholders(text)))
 }
 
 fn assert_faults(cases: &[(&str, &str)]) {
     let failures = cases.iter().filter_map(|(expected, text)| {
-        let found = faults_in(&diagnose(text)).join("; ");
+        let found = faults_in(&diagnose_paste(text)).join("; ");
         (found != *expected).then(|| format!("expected `{expected}`, found `{found}` in:\n{text}\n"))
     });
     let failures: String = failures.collect();
@@ -25,7 +25,7 @@ fn assert_faults(cases: &[(&str, &str)]) {
 }
 
 #[test]
-fn a_monitor_needs_no_name() {
+fn faults_are_detected_without_a_monitor_name() {
     assert_faults(&[
         ("stopped", "microceph.mon  enabled  inactive  -\nmicroceph.osd  enabled  active  -"),
         ("", "microceph.mon  disabled  inactive  -"),
@@ -38,7 +38,7 @@ fn a_monitor_needs_no_name() {
 }
 
 #[test]
-fn containers_are_kept_apart() {
+fn messages_are_attributed_to_their_own_container() {
     assert_faults(&[
         (
             "crashed b",
@@ -55,7 +55,7 @@ fn containers_are_kept_apart() {
 }
 
 #[test]
-fn other_sources_say_nothing_about_a_monitor() {
+fn errors_from_other_programs_are_not_attributed_to_a_monitor() {
     let monitor = "AT 1 mon.a@0(leader).osd e1 _set_new_cache_sizes\n";
     for other in [
         "● chrony.service - NTP\n   Active: failed (Result: exit-code)",
@@ -81,11 +81,11 @@ fn client_errors_name_no_monitor() {
         "$ ceph -s\nserver name not found: mons (Name or service not known)\nunable to parse addrs in 'mons'",
         "Error initializing cluster client: ObjectNotFound('RADOS object not found (error calling conf_read_file)')",
     ] {
-        let faults = faults_in(&diagnose(&["AT 1 mon.a@0(peon).osd e1 _set_new_cache_sizes\n", client].concat()));
-        let is_clients = |fault: &String| fault.starts_with("client_") && !fault.contains(' ');
-        assert!(!faults.is_empty() && faults.iter().all(is_clients), "{client}: {faults:?}");
+        let faults = faults_in(&diagnose_paste(&["AT 1 mon.a@0(peon).osd e1 _set_new_cache_sizes\n", client].concat()));
+        let is_client_fault = |fault: &String| fault.starts_with("client_") && !fault.contains(' ');
+        assert!(!faults.is_empty() && faults.iter().all(is_client_fault), "{client}: {faults:?}");
     }
-    let report = report(&load("cases-2/07-client-errors-beside-a-failed-unit.txt"));
+    let report = diagnose_files(&load("cases-2/07-client-errors-beside-a-failed-unit.txt"));
     assert_eq!(report.monitors.iter().map(|it| it.name.as_str()).collect::<Vec<_>>(), ["barn2"]);
     assert!(!format!("{:?}", report.findings[0].evidence).contains("keyring"));
 }
@@ -98,7 +98,7 @@ fn an_empty_output_of_a_cluster_command_is_evidence() {
 
 #[test]
 fn an_excerpt_starts_with_a_whole_word() {
-    let report = diagnose(&format!("{}/src/mon/Paxos.cc: 9: FAILED ceph_assert(x)", "/workspace".repeat(20)));
+    let report = diagnose_paste(&format!("{}/src/mon/Paxos.cc: 9: FAILED ceph_assert(x)", "/workspace".repeat(20)));
     assert!(report.findings[0].evidence[0].text.starts_with("... workspace/"), "{report:?}");
 }
 
@@ -106,12 +106,12 @@ fn an_excerpt_starts_with_a_whole_word() {
 fn a_monmap_on_several_lines_counts_only_if_it_is_complete() {
     let lines = ["monmap epoch 2", "0: v2:10.0.0.1:3300/0 mon.a", "1: v2:10.0.0.2:3300/0 mon.b", "fsmap"]
         .map(|line| format!("AT 0 log_channel(cluster) log [DBG] : {line}\n"));
-    assert_eq!(diagnose(&lines.concat()).monitors.len(), 2);
-    assert_eq!(diagnose(&lines[..2].concat()).monitors.len(), 0);
+    assert_eq!(diagnose_paste(&lines.concat()).monitors.len(), 2);
+    assert_eq!(diagnose_paste(&lines[..2].concat()).monitors.len(), 0);
 }
 
 #[test]
-fn rooks_operator_is_read_with_and_without_a_namespace() {
+fn rook_operator_logs_are_parsed_with_and_without_a_namespace() {
     for prefix in ["op-mon:", "op-mon: [rook-ceph]"] {
         let line = |text| format!("2026-03-01 10:00:05.104311 I | {prefix} {text}");
         assert_faults(&[
@@ -125,7 +125,7 @@ fn rooks_operator_is_read_with_and_without_a_namespace() {
 fn rare_messages_are_recognized() {
     for message in include_str!("inputs/rare-messages.txt").lines() {
         let has_message = read(&[("ceph-mon.a.log".to_owned(), message.into())]).evidence.has_log_messages();
-        let faults = faults_in(&diagnose(&format!("AT -1 mon.a@0(probing) e3 {message}")));
+        let faults = faults_in(&diagnose_paste(&format!("AT -1 mon.a@0(probing) e3 {message}")));
         assert!(has_message && !faults.concat().contains("unrecognized"), "{message}: {faults:?}");
     }
 }

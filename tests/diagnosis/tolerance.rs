@@ -1,12 +1,12 @@
-//! What the report says about losing a monitor, against real monitors (Ceph 20.2.4). `oracle` uses the simulator.
+//! Checks claims of fault tolerance against recordings of Ceph 20.2.4. `oracle` checks them against the simulator.
 
 use monscope_core::diagnosis::{Method, Options, diagnose};
 use monscope_core::text::Lang;
 
-use super::page::case;
-use super::{File, commands, load, pasted, read, report};
+use super::page::build_case;
+use super::{File, commands, diagnose_files, load, pasted, read};
 
-fn recording(name: &str) -> Vec<File> {
+fn load_recording(name: &str) -> Vec<File> {
     load(&format!("faults-20.2.4/{name}")).into_iter().filter(|(name, _)| name != "truth.json").collect()
 }
 
@@ -15,10 +15,10 @@ fn the_monitor_that_the_quorum_depends_on_is_named() {
     for (name, reason) in
         [("one-allowed-leader", "is allowed to lead"), ("connectivity-cut", "mon.a and mon.b cannot reach each other")]
     {
-        let files = recording(name);
-        let text = report(&files).quorum.text;
+        let files = load_recording(name);
+        let text = diagnose_files(&files).quorum.text;
         assert!(text.contains("cannot tolerate the loss of mon.c") && text.contains(reason), "{text}");
-        let case = case(&files);
+        let case = build_case(&files);
         let stops_c = case.named.simulations.iter().filter(|it| it.label == "Stop mon.c");
         assert!(stops_c.flat_map(|it| &it.result).all(|result| result.contains("no quorum")), "{name}");
         let anonymous = &case.anonymous.report(Method::Packages).markdown;
@@ -27,38 +27,39 @@ fn the_monitor_that_the_quorum_depends_on_is_named() {
 }
 
 #[test]
-fn no_single_file_promises_more_than_it_shows() {
-    let of_cut = recording("connectivity-cut").into_iter().filter(|(name, _)| !name.contains("status"));
-    for file in recording("one-allowed-leader").into_iter().chain(of_cut) {
-        let report = report(std::slice::from_ref(&file));
+fn no_single_file_gives_a_false_claim_of_fault_tolerance() {
+    let link_cut_files = load_recording("connectivity-cut").into_iter().filter(|(name, _)| !name.contains("status"));
+    for file in load_recording("one-allowed-leader").into_iter().chain(link_cut_files) {
+        let report = diagnose_files(std::slice::from_ref(&file));
         assert!(!report.quorum.text.contains("can tolerate") && report.restart_plan.is_none(), "{}", file.0);
     }
 }
 
 #[test]
-fn a_muted_netsplit_still_counts() {
-    let report = report(&pasted("health: HEALTH_OK\n  (muted: MON_NETSPLIT)\nmon: 3 daemons, quorum a,b,c (age 5m)"));
+fn a_muted_netsplit_still_limits_fault_tolerance() {
+    let report =
+        diagnose_files(&pasted("health: HEALTH_OK\n  (muted: MON_NETSPLIT)\nmon: 3 daemons, quorum a,b,c (age 5m)"));
     assert!(report.quorum.text.contains("may not tolerate") && report.restart_plan.is_none(), "{report:#?}");
 }
 
 #[test]
 fn the_restart_plan_does_not_rely_on_ok_to_stop() {
-    let report = report(&load("faults/healthy/ceph-s.txt.gz"));
+    let report = diagnose_files(&load("faults/healthy/ceph-s.txt.gz"));
     assert!(commands(&report).contains(&"timeout 20 ceph mon dump"));
     assert!(report.restart_plan.expect("a plan").steps[0].text.contains("`ok-to-stop` only counts monitors"));
 }
 
 #[test]
 fn a_report_without_faults_says_what_was_checked() {
-    let markdown = report(&recording("fourth-added")).to_markdown(Lang::En);
+    let markdown = diagnose_files(&load_recording("fourth-added")).to_markdown(Lang::En);
     assert!(markdown.contains("log messages, earlier outages. Not checked: the contents"), "{markdown}");
-    let markdown = report(&load("faults/healthy/quorum_status.txt.gz")).to_markdown(Lang::En);
+    let markdown = diagnose_files(&load("faults/healthy/quorum_status.txt.gz")).to_markdown(Lang::En);
     assert!(markdown.contains("Not checked: monitor health checks, log messages"), "{markdown}");
 }
 
 #[test]
 fn an_earlier_outage_is_not_called_normal() {
-    let input = read(&recording("past-outage"));
+    let input = read(&load_recording("past-outage"));
     let options = Options::new(&input.evidence, Lang::En);
     let report = diagnose(&input.evidence, &options);
     let summary = &report.log_findings(&input.run, &options)[0].text;

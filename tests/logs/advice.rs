@@ -9,9 +9,9 @@ use monscope_core::text::Lang;
 use super::{load, read};
 
 #[test]
-fn only_a_valid_address_reaches_the_port_test() {
-    let unpack = |name| read_to_string(GzDecoder::new(&load(&format!("field/S11/mon.{name}.log.gz"))[..]));
-    let logs = ["a", "b", "c", "d", "e"].map(|name| unpack(name).expect("a recording"));
+fn the_suggested_port_check_includes_only_a_valid_address() {
+    let decompress = |name| read_to_string(GzDecoder::new(&load(&format!("field/S11/mon.{name}.log.gz"))[..]));
+    let logs = ["a", "b", "c", "d", "e"].map(|name| decompress(name).expect("a recording"));
     for (network, host) in [("192.0.2.", "192.0.2.2"), ("$(echo HELLO)", "ADDRESS"), ("`id`;", "ADDRESS")] {
         let logs = logs.each_ref().map(|log| log.replace("10.77.0.", network));
         let run = read(logs.iter().map(|log| ("", log.as_bytes())));

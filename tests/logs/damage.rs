@@ -1,4 +1,4 @@
-//! Damaged logs: what can be had of them is told, and nothing breaks.
+//! Tests that the reader recovers what it can from corrupt logs, and never panics.
 
 use std::io::{Read, Write};
 
@@ -8,15 +8,15 @@ use flate2::write::GzEncoder;
 use monscope_core::logs::{Reader, Trouble, is_log, json_lines, like_this};
 use monscope_core::text::Lang;
 
-use super::{all, load, read};
+use super::{election_summaries, load, read};
 use monscope_test_support::dice::Dice;
 
-const ROUNDS: u64 = 3_000;
+const FUZZ_ITERATIONS: u64 = 3_000;
 
-/// Lines of every form that there is.
-fn lines() -> Vec<Vec<u8>> {
+/// Returns log lines in many formats, sorted so that the fuzz test does not depend on directory order.
+fn sample_lines() -> Vec<Vec<u8>> {
     let mut lines: Vec<Vec<u8>> = Vec::new();
-    for file in std::fs::read_dir(super::folder().join("fragments")).expect("fragments") {
+    for file in std::fs::read_dir(super::fixtures_dir().join("fragments")).expect("fragments") {
         let bytes = std::fs::read(file.expect("a file").path()).expect("it can be read");
         lines.extend(bytes.split(|byte| *byte == b'\n').map(<[u8]>::to_vec));
     }
@@ -32,10 +32,10 @@ fn lines() -> Vec<Vec<u8>> {
 }
 
 #[test]
-fn no_damage_breaks_the_reader() {
-    const SIGNS: &[u8] = b"\0\n {}[](),:=-.@>0123456789+TZabem\xff\xe2\x1f\x8b";
-    let (lines, mut dice) = (lines(), Dice::new(24));
-    for _ in 0..ROUNDS {
+fn randomly_corrupted_logs_give_well_formed_results() {
+    const MUTATION_BYTES: &[u8] = b"\0\n {}[](),:=-.@>0123456789+TZabem\xff\xe2\x1f\x8b";
+    let (lines, mut dice) = (sample_lines(), Dice::new(24));
+    for _ in 0..FUZZ_ITERATIONS {
         let mut log: Vec<u8> = Vec::new();
         for _ in 0..dice.below(30) {
             let mut line = lines[dice.below(lines.len() as u64) as usize].clone();
@@ -43,8 +43,8 @@ fn no_damage_breaks_the_reader() {
                 let at = dice.below(line.len() as u64 + 1) as usize;
                 match dice.below(4) {
                     0 => line.truncate(at),
-                    1 => line.insert(at, dice.one(SIGNS)),
-                    2 if at < line.len() => line[at] = dice.one(SIGNS),
+                    1 => line.insert(at, dice.one(MUTATION_BYTES)),
+                    2 if at < line.len() => line[at] = dice.one(MUTATION_BYTES),
                     _ => line.extend_from_within(at..),
                 }
             }
@@ -53,7 +53,7 @@ fn no_damage_breaks_the_reader() {
         }
         let mut reader = Reader::default();
         reader.begin(if dice.once_in(2) { "ceph-mon.a.log" } else { "" });
-        log.chunks(dice.below(500) as usize + 1).for_each(|piece| reader.feed(piece));
+        log.chunks(dice.below(500) as usize + 1).for_each(|chunk| reader.feed(chunk));
         let run = reader.finish();
         let printed: String = json_lines::lines(&run, Lang::En).collect();
         assert!(printed.ends_with("}}\n"));
@@ -62,40 +62,40 @@ fn no_damage_breaks_the_reader() {
         }
         is_log(&log);
         if let Some(scenario) = like_this(&run) {
-            let again = monscope_core::scenario::read(&scenario.to_text());
-            assert!(again.is_ok(), "{}\n{again:?}", scenario.to_text());
+            let reparsed = monscope_core::scenario::read(&scenario.to_text());
+            assert!(reparsed.is_ok(), "{}\n{reparsed:?}", scenario.to_text());
         }
     }
 }
 
-fn packed(text: &[u8]) -> Vec<u8> {
-    let mut packer = GzEncoder::new(Vec::new(), Compression::default());
-    packer.write_all(text).expect("memory takes all");
-    packer.finish().expect("gzip")
+fn compress(text: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(text).expect("memory takes all");
+    encoder.finish().expect("gzip")
 }
 
 #[test]
-fn what_is_whole_of_a_packed_log_is_read() {
+fn concatenated_gzip_is_read_and_truncation_or_corruption_is_reported() {
     let log = load("fragments/08-octopus-ceph.log-third-comes-and-goes.log");
-    let whole = all(&read([("log", &log[..])]));
-    let (one, other) = log.split_at(1_000);
-    let joined = [packed(one), packed(other)].concat();
-    assert_eq!(all(&read([("log", &joined[..])])), whole, "gzip files can be joined");
+    let expected = election_summaries(&read([("log", &log[..])]));
+    let (head, tail) = log.split_at(1_000);
+    let joined = [compress(head), compress(tail)].concat();
+    assert_eq!(election_summaries(&read([("log", &joined[..])])), expected, "gzip files can be joined");
 
-    let packed = packed(&log);
-    let run = read([("log", &packed[..packed.len() / 2])]);
+    let compressed = compress(&log);
+    let run = read([("log", &compressed[..compressed.len() / 2])]);
     assert_eq!(run.files[0].trouble, Some(Trouble::Cut));
-    assert!(run.elections.len() < whole.len() && !run.elections.is_empty(), "{:?}", all(&run));
+    assert!(run.elections.len() < expected.len() && !run.elections.is_empty(), "{:?}", election_summaries(&run));
 
-    // No block begins with seven.
-    let damaged = [&packed[..], b"\x1f\x8b\x08\0\0\0\0\0\0\xff", &[7; 100]].concat();
+    // A gzip header followed by a deflate block of the reserved type.
+    let damaged = [&compressed[..], b"\x1f\x8b\x08\0\0\0\0\0\0\xff", &[7; 100]].concat();
     let run = read([("log", &damaged[..])]);
     assert_eq!(run.files[0].trouble, Some(Trouble::Damaged));
     assert!(run.remarks[0].text(Lang::En).contains("is corrupt"));
 }
 
 #[test]
-fn no_damage_to_an_archive_breaks_the_reader() {
+fn randomly_corrupted_archives_do_not_cause_a_panic() {
     let compressed = load("inputs/rotated.tar.gz");
     let mut archive = Vec::new();
     GzDecoder::new(&compressed[..]).read_to_end(&mut archive).expect("gzip");
@@ -113,14 +113,14 @@ fn no_damage_to_an_archive_breaks_the_reader() {
 
 #[test]
 fn a_wrong_checksum_is_reported() {
-    let mut bytes = packed(&load("inputs/orderly-stop.log"));
-    let checksum = bytes.len() - 8;
-    bytes[checksum] ^= 1;
+    let mut bytes = compress(&load("inputs/orderly-stop.log"));
+    let checksum_offset = bytes.len() - 8;
+    bytes[checksum_offset] ^= 1;
     assert!(super::remarks(&read([("log.gz", &bytes[..])])).contains("the content may be wrong"));
 }
 
 #[test]
-fn what_is_no_log_is_said() {
+fn a_file_that_is_not_a_log_gives_an_empty_run_and_one_remark() {
     for bytes in [&b""[..], b"hello\nthere", &[0, 159, 146, 150, 10, 0, 1], b"\x1f"] {
         let run = read([("some.log", bytes)]);
         assert!(run.is_empty() && run.elections.is_empty(), "{bytes:?}");
@@ -128,9 +128,8 @@ fn what_is_no_log_is_said() {
     }
 }
 
-/// Text of a log stays text: it may look like anything.
 #[test]
-fn nothing_of_a_log_becomes_a_name_by_its_looks() {
+fn markup_is_not_accepted_as_a_monitor_name() {
     let log = "2025-05-30T10:00:00.000123+0000 mon.a (mon.0) 1 : cluster [INF] mon.<b>x</b> calling monitor election";
     let run = read([("log", log.as_bytes())]);
     assert!(run.elections.is_empty() && run.monitors.iter().all(|mon| mon.name == "a"), "{:?}", run.monitors);

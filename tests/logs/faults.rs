@@ -1,4 +1,4 @@
-//! Faults injected into real monitors: nothing that is found may contradict `truth.json`.
+//! Tests with logs of faults injected into real monitors. No finding may contradict a recording's `truth.json`.
 
 use std::fs;
 use std::path::PathBuf;
@@ -6,22 +6,22 @@ use std::path::PathBuf;
 use monscope_core::logs::{Instant, Kind, Run, State};
 use serde_json::Value;
 
-use super::{findings, folder, read_paths, sentences};
+use super::{finding_summaries, findings_text, fixtures_dir, read_paths};
 
-fn logs_of(fault: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder().join("../diagnosis/faults").join(fault)).expect("a recording");
+fn log_paths(fault: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(fixtures_dir().join("../diagnosis/faults").join(fault)).expect("a recording");
     let paths = entries.map(|entry| entry.expect("an entry").path());
     let mut logs: Vec<PathBuf> = paths.filter(|path| path.to_string_lossy().ends_with(".log.gz")).collect();
     logs.sort();
     logs
 }
 
-fn run_of(fault: &str) -> Run {
-    read_paths(&logs_of(fault))
+fn read_fault(fault: &str) -> Run {
+    read_paths(&log_paths(fault))
 }
 
-/// What is true of the victims of a fault, and what is true of any monitor.
-fn true_kinds(fault: &str) -> (&'static [Kind], &'static [Kind]) {
+/// Returns the finding kinds that are correct only for the fault's victims, and those that are correct for any monitor.
+fn allowed_kinds(fault: &str) -> (&'static [Kind], &'static [Kind]) {
     use Kind::*;
     match fault {
         "healthy" => (&[], &[]),
@@ -46,69 +46,72 @@ fn true_kinds(fault: &str) -> (&'static [Kind], &'static [Kind]) {
 }
 
 #[test]
-fn no_log_contradicts_the_truth() {
-    let folders = fs::read_dir(folder().join("../diagnosis/faults")).expect("the recordings");
+fn no_finding_contradicts_the_injected_fault() {
+    let folders = fs::read_dir(fixtures_dir().join("../diagnosis/faults")).expect("the recordings");
     for path in folders.map(|entry| entry.expect("an entry").path()).filter(|path| path.is_dir()) {
         let fault = path.file_name().expect("a name").to_string_lossy();
         let truth: Value = serde_json::from_slice(&fs::read(path.join("truth.json")).expect("a file")).expect("JSON");
         let victims = truth["victims"].as_array().expect("a list");
-        let began = Instant::parse(truth["at"].as_str().expect("a time"), 0).expect("a time");
-        let (of_victims, of_any) = true_kinds(&fault);
-        let logs = logs_of(&fault);
+        let injected_at = Instant::parse(truth["at"].as_str().expect("a time"), 0).expect("a time");
+        let (victim_kinds, general_kinds) = allowed_kinds(&fault);
+        let logs = log_paths(&fault);
         for files in logs.chunks(1).chain([&logs[..]]) {
             let run = read_paths(files);
-            // A monitor whose name is not in the log is called by its rank.
+            // A monitor whose name is not in the log is identified by its rank.
             let name = |mon: &usize| match run.name(*mon).parse::<usize>() {
                 Ok(rank) => truth["monitors"][rank].clone(),
                 Err(_) => run.name(*mon).into(),
             };
-            let summed_up = run.findings[1..].iter().map(|it| (it.kind, &it.monitors[..], it.when));
-            for (kind, monitors, when) in run.incidents().chain(summed_up) {
-                let is_of_victims = monitors.iter().all(|mon| victims.contains(&name(mon)));
-                let context = format!("{kind:?} in {files:?}\n{}", sentences(&run));
-                assert!(of_any.contains(&kind) || of_victims.contains(&kind) && is_of_victims, "{context}");
+            let findings = run.findings[1..].iter().map(|it| (it.kind, &it.monitors[..], it.when));
+            for (kind, monitors, when) in run.incidents().chain(findings) {
+                let names_only_victims = monitors.iter().all(|mon| victims.contains(&name(mon)));
+                let context = format!("{kind:?} in {files:?}\n{}", findings_text(&run));
+                assert!(
+                    general_kinds.contains(&kind) || victim_kinds.contains(&kind) && names_only_victims,
+                    "{context}"
+                );
                 // `at` was noted up to a second after the fault was injected.
-                assert!(began.since(when.to) < 1_000_000, "ends before the fault: {context}");
+                assert!(injected_at.since(when.to) < 1_000_000, "ends before the fault: {context}");
             }
         }
     }
 }
 
 #[test]
-fn a_broken_link_names_its_ends() {
-    assert_eq!(findings(&run_of("link-cut")), ["broken_link a,b"]);
-    assert_eq!(findings(&run_of("link-cut-of-five")), ["broken_link a,e"]);
-    let logs = logs_of("link-cut-of-five");
-    assert_eq!(findings(&read_paths(&[logs[0].clone(), logs[4].clone()])), ["broken_link a,e"]);
+fn a_broken_link_finding_names_both_endpoints() {
+    assert_eq!(finding_summaries(&read_fault("link-cut")), ["broken_link a,b"]);
+    assert_eq!(finding_summaries(&read_fault("link-cut-of-five")), ["broken_link a,e"]);
+    let logs = log_paths("link-cut-of-five");
+    assert_eq!(finding_summaries(&read_paths(&[logs[0].clone(), logs[4].clone()])), ["broken_link a,e"]);
 }
 
 #[test]
-fn an_outage_is_no_longer_than_the_period_beside_it() {
-    let summary = sentences(&run_of("link-cut"));
+fn outage_time_before_the_first_election_is_reported_separately() {
+    let summary = findings_text(&read_fault("link-cut"));
     let expected = "13 elections in 84 s. Map updates were blocked for 83 s during this period, and had already \
         been blocked for about 6.3 s when it began.";
     assert!(summary.starts_with(expected), "{summary}");
 }
 
 #[test]
-fn a_lone_survivor_has_no_quorum_from_its_timeout_on() {
-    let run = run_of("majority-killed");
+fn a_lone_survivor_has_no_quorum_after_its_timeout() {
+    let run = read_fault("majority-killed");
     let outages: Vec<_> = run.outages.iter().map(|outage| (outage.from.time_of_day(), outage.to)).collect();
     assert_eq!(outages, [("00:27:46".to_owned(), None)]);
-    assert!(sentences(&run).contains("record no quorum after 2026-12-25 00:27:46 UTC"), "{}", sentences(&run));
+    assert!(findings_text(&run).contains("record no quorum after 2026-12-25 00:27:46 UTC"), "{}", findings_text(&run));
     assert_eq!(run.last_quorum(), None);
     assert_eq!(run.states[0].last().map(|stretch| stretch.state), Some(State::Outside));
 }
 
 #[test]
-fn measured_skew_names_the_clock_and_orders_events() {
+fn measured_skew_identifies_the_monitor_and_corrects_the_event_order() {
     for (fault, sentence) in [
         ("clock-leader-behind", "The clock on mon.a is 60 s behind the time on the other monitors."),
         ("clock-peon-ahead", "The clock on mon.c is 8.0 s ahead of the time on mon.a."),
         ("clock-slight", "The clock on mon.c is 0.2 s ahead of the time on mon.a."),
     ] {
-        let run = run_of(fault);
-        assert!(sentences(&run).contains(sentence), "{}", sentences(&run));
+        let run = read_fault(fault);
+        assert!(findings_text(&run).contains(sentence), "{}", findings_text(&run));
         assert_eq!((run.elections.len(), run.last_quorum().map(|(_, quorum)| quorum.len())), (1, Some(3)), "{fault}");
         let kinds: Vec<Kind> = run.incidents().map(|(kind, ..)| kind).collect();
         assert_eq!(kinds, [Kind::Shutdown, Kind::Restart, Kind::ClockSkew], "{fault}");
@@ -116,8 +119,8 @@ fn measured_skew_names_the_clock_and_orders_events() {
 }
 
 #[test]
-fn a_monitor_that_stays_out_is_not_normal() {
+fn a_monitor_missing_from_the_last_quorum_is_reported() {
     for fault in ["changed-address", "wrong-key", "wrong-mtu", "quorum-exit"] {
-        assert!(sentences(&run_of(fault)).contains("the last quorum does not include mon.c"), "{fault}");
+        assert!(findings_text(&read_fault(fault)).contains("the last quorum does not include mon.c"), "{fault}");
     }
 }

@@ -1,4 +1,4 @@
-//! The simulated run that is offered beside a recorded one has its rhythm.
+//! Tests that the scenario that `like_this` derives from logs reproduces their pattern of elections.
 
 use monscope_core::logs::like_this;
 use monscope_core::mon::Time;
@@ -7,8 +7,8 @@ use monscope_core::scenario::read as read_scenario;
 
 use super::{load, read};
 
-/// Who won one after the other, in a run of this cluster and in the simulated one.
-fn winners(cluster: &str) -> (Vec<String>, Vec<String>, String) {
+/// Returns the election winners in the recording, the winners in its simulation, and the scenario's text.
+fn recorded_and_simulated_winners(cluster: &str) -> (Vec<String>, Vec<String>, String) {
     let files = ["a", "b", "c", "d", "e"].map(|mon| format!("mon.{mon}.log.gz"));
     let logs = files.clone().map(|file| load(&format!("field/{cluster}/{file}")));
     let run = read(files.iter().map(String::as_str).zip(logs.iter().map(|log| &log[..])));
@@ -17,20 +17,20 @@ fn winners(cluster: &str) -> (Vec<String>, Vec<String>, String) {
     let scenario = like_this(&run).expect("something was done");
     let text = scenario.to_text();
     assert_eq!(read_scenario(&text).expect("it can be read").to_text(), text);
-    let last = scenario.timeline().last().map_or(Time::ZERO, |scripted| scripted.at);
+    let last_action_at = scenario.timeline().last().map_or(Time::ZERO, |scripted| scripted.at);
     let names: Vec<String> = scenario.monitors.iter().map(|mon| mon.name.clone()).collect();
     let mut player = Player::new(scenario);
-    player.advance_to(Time(last.0 + 30_000_000));
+    player.advance_to(Time(last_action_at.0 + 30_000_000));
     let victories = player.events().iter().map(|event| player.event_view(event)).filter(|view| view.kind == "victory");
-    // The first one is that of the start.
+    // Skip the simulation's startup election.
     let simulated = victories.skip(1).filter_map(|view| names.get(usize::from(view.mon?)).cloned()).collect();
     (recorded, simulated, text)
 }
 
 #[test]
-fn who_leads_is_the_same() {
+fn the_simulation_has_the_recorded_sequence_of_leaders() {
     for cluster in ["S2-S3", "S4-S5", "S8"] {
-        let (mut recorded, mut simulated, text) = winners(cluster);
+        let (mut recorded, mut simulated, text) = recorded_and_simulated_winners(cluster);
         recorded.dedup();
         simulated.dedup();
         assert_eq!(recorded, simulated, "{cluster}\n{text}");
@@ -38,7 +38,7 @@ fn who_leads_is_the_same() {
 }
 
 #[test]
-fn a_broken_link_never_comes_to_rest() {
-    let (recorded, simulated, text) = winners("S11");
+fn the_simulation_reproduces_the_election_storm_of_a_broken_link() {
+    let (recorded, simulated, text) = recorded_and_simulated_winners("S11");
     assert!(recorded.len() > 10 && simulated.len() > 10, "{simulated:?}\n{text}");
 }

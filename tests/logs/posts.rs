@@ -1,24 +1,24 @@
-//! Short logs as people post them, each with a trap.
+//! Tests with short logs in the style of forum posts, each of which is easy to misinterpret.
 
 use monscope_core::logs::is_log;
 
-use super::{all, findings, read};
+use super::{election_summaries, finding_summaries, read};
 
-/// What is told of a post: its elections, and its findings.
-fn told(post: &str) -> (Vec<String>, Vec<String>) {
+/// Returns the summaries of a post's elections and findings.
+fn analyze_post(post: &str) -> (Vec<String>, Vec<String>) {
     assert!(is_log(post.as_bytes()), "{post}");
     let run = read([("-", post.as_bytes())]);
-    (all(&run), findings(&run))
+    (election_summaries(&run), finding_summaries(&run))
 }
 
-/// `LOG` stands for thread, level, and the channel of the cluster's log.
-fn written(post: &str) -> String {
+/// Expands `LOG` to the thread, level and channel that precede a cluster log message in a monitor's own log.
+fn expand_log_prefix(post: &str) -> String {
     post.replace(" LOG ", " 7f5994c52700  0 log_channel(cluster) log [INF] : ")
 }
 
 #[test]
-fn reef_has_numbers_for_levels() {
-    let (elections, findings) = told(
+fn numeric_cluster_log_levels_of_reef_are_parsed() {
+    let (elections, findings) = analyze_post(
         "\
 2023-11-21T15:06:33.711920+0000 mon.b (mon.1) 80112 : cluster 1 mon.b calling monitor election
 2023-11-21T15:06:38.731177+0000 mon.b (mon.1) 80113 : cluster 1 mon.b is new leader, mons b,c in quorum (ranks 1,2)
@@ -33,8 +33,8 @@ fn reef_has_numbers_for_levels() {
 }
 
 #[test]
-fn health_counts_monitors_that_no_line_names() {
-    let (elections, findings) = told(
+fn a_health_check_reveals_an_unnamed_missing_monitor() {
+    let (elections, findings) = analyze_post(
         "\
 2018-11-20 07:30:02.114038 mon.a mon.0 10.10.10.1:6789/0 5501 : cluster [INF] mon.a calling monitor election
 2018-11-20 07:30:07.140028 mon.a mon.0 10.10.10.1:6789/0 5502 : cluster [INF] mon.a is new leader, mons a,b,c,d in \
@@ -48,13 +48,13 @@ quorum a,b,c,d (MON_DOWN)
 }
 
 #[test]
-fn a_map_names_those_that_are_missing() {
+fn the_monmap_supplies_the_names_of_missing_monitors() {
     for (a, b) in [
         ("10.1.0.1:6789/0", "10.1.0.2:6789/0"),
         ("[2001:db8::1]:6789/0", "[2001:db8::2]:6789/0"),
         ("[v2:[2001:db8::1]:3300/0,v1:[2001:db8::1]:6789/0]", "[v2:[2001:db8::2]:3300/0,v1:[2001:db8::2]:6789/0]"),
     ] {
-        let (_, findings) = told(&written(&format!(
+        let (_, findings) = analyze_post(&expand_log_prefix(&format!(
             "\
 2024-05-07T21:14:02.012+0000 LOG mon.c calling monitor election
 2024-05-07T21:14:07.031+0000 LOG mon.c is new leader, mons c,d,e in quorum (ranks 2,3,4)
@@ -66,10 +66,10 @@ e=10.3.0.9:6789/0}} removed_ranks: {{}}
     }
 }
 
-/// At debug 10 the others' answers tell who is who, and who was in the quorum.
+/// At debug level 10, a probe reply gives the sender's name and rank, and the previous quorum.
 #[test]
-fn answers_name_who_answers() {
-    let (elections, findings) = told(&written(
+fn probe_replies_supply_monitor_names() {
+    let (elections, findings) = analyze_post(&expand_log_prefix(
         "\
 2025-04-04T10:10:04.377+0200 7f5994c52700  1 mon.k1@0(leader).paxos(paxos active c 1..9) lease_ack_timeout -- calling \
 new election
@@ -83,25 +83,25 @@ mon_probe(reply 3c0fbb18 name k2 quorum 0,1,2 leader 0 paxos( fc 9 lc 9 ) mon_re
     assert_eq!(findings, ["lost 2"]);
 }
 
-/// Terminals colour what `grep` found, and cut lines at the left.
+/// Text copied from a terminal can contain `grep`'s color codes, or lack the start of its first line.
 #[test]
-fn a_round_without_its_call_is_nobodys_fault() {
-    let coloured = written(
+fn color_codes_or_a_truncated_call_do_not_change_the_election() {
+    let colored = expand_log_prefix(
         "\
 \x1b[0;1;39m2022-03-30T12:00:10.441+0000 LOG mon.b \x1b[01;31m\x1b[Kcalling monitor election\x1b[m\x1b[K
 2022-03-30T12:00:10.441+0000 7f8c8d5f9700  1 paxos.1).electionLogic(8) init, last seen epoch 8
 2022-03-30T12:00:15.460+0000 LOG mon.b \x1b[01;31m\x1b[Kis new leader\x1b[m\x1b[K, mons b,c in quorum (ranks 1,2)
 ",
     );
-    let cut = coloured.replace("\x1b[0;1;39m2022-03", "");
-    for post in [coloured, cut] {
-        assert_eq!(told(&post).0, ["b: unknown; b wins [10] with b,c in 5019 ms"], "{post}");
+    let truncated = colored.replace("\x1b[0;1;39m2022-03", "");
+    for post in [colored, truncated] {
+        assert_eq!(analyze_post(&post).0, ["b: unknown; b wins [10] with b,c in 5019 ms"], "{post}");
     }
 }
 
 #[test]
-fn a_full_disk_is_no_order_to_stop() {
-    let (_, findings) = told(
+fn an_exit_on_a_full_disk_is_not_reported_as_a_requested_shutdown() {
+    let (_, findings) = analyze_post(
         "\
 2017-01-29 02:12:44.521733 7f93a1c2d700 -1 mon.b@1(peon).data_health(58) reached critical levels of available space \
 on local monitor storage -- shutdown!
@@ -111,10 +111,10 @@ on local monitor storage -- shutdown!
     assert_eq!(findings, ["disk_full b"]);
 }
 
-/// With the usual strategy the lowest rank leads: mon.0 was gone before.
+/// Under the classic strategy the lowest rank leads, so rank 0 was already out of quorum before this timeout.
 #[test]
-fn who_leads_misses_nobody_of_a_lower_rank() {
-    let (elections, findings) = told(
+fn a_leaders_timeout_is_not_attributed_to_a_lower_rank() {
+    let (elections, findings) = analyze_post(
         "\
 Jul 21 11:48:30.220114 st2 ceph-mon[991]: mon.b@1(leader).paxos(paxos active c 1..9) lease_ack_timeout -- calling new \
 election
@@ -128,7 +128,7 @@ Jul 21 11:48:35.240771 st2 ceph-mon[991]: log_channel(cluster) log [INF] : mon.b
 }
 
 #[test]
-fn the_head_of_a_journal_is_no_entry() {
+fn a_journal_header_supplies_the_year_but_not_the_start_time() {
     let run = read([(
         "-",
         &b"\
@@ -141,7 +141,7 @@ Dec 08 10:29:44 st3 ceph-mon[1880]: mon.a is new leader, mons a,b,c in quorum (r
 }
 
 #[test]
-fn who_was_removed_was_removed_before() {
+fn a_removal_detected_at_startup_is_reported_as_an_earlier_event() {
     let run = read([(
         "-",
         &b"\
@@ -150,15 +150,15 @@ fn who_was_removed_was_removed_before() {
 have been removed
 "[..],
     )]);
-    assert_eq!(findings(&run), ["restart d", "monmap d"]);
+    assert_eq!(finding_summaries(&run), ["restart d", "monmap d"]);
     let last = run.findings.last().expect("a finding").text.text(monscope_core::text::Lang::En);
     assert!(last.contains("had already been removed"), "{last}");
 }
 
-/// Its own log at default levels never names who won.
+/// At default debug levels, a peon's log does not name the winner.
 #[test]
-fn a_peon_that_writes_on_has_a_leader() {
-    let (elections, findings) = told(&written(
+fn an_election_without_a_logged_winner_is_not_a_fault_if_the_monitor_becomes_a_peon() {
+    let (elections, findings) = analyze_post(&expand_log_prefix(
         "\
 2020-11-02 04:17:09.214 7f2d4b7f1700  1 mon.c@2(peon).paxos(paxos active c 5..9) lease_timeout -- calling new election
 2020-11-02 04:17:09.222 LOG mon.c calling monitor election
@@ -173,7 +173,7 @@ fn a_peon_that_writes_on_has_a_leader() {
 }
 
 #[test]
-fn a_quiet_log_is_a_monitors_all_the_same() {
+fn a_log_without_elections_is_recognized_as_a_monitor_log() {
     for line in [
         "2022-08-01T10:00:00.000171+0000 mon.a (mon.0) 71120 : cluster [INF] overall HEALTH_OK",
         "2013-08-01 10:00:00.000171 mon.0 10.0.0.1:6789/0 71120 : [INF] pgmap v4410221: 2048 pgs: 2048 active+clean",
@@ -184,7 +184,7 @@ fn a_quiet_log_is_a_monitors_all_the_same() {
 }
 
 #[test]
-fn the_journal_says_why_a_process_ended() {
+fn an_out_of_memory_kill_is_detected_from_the_kernel_message() {
     let post = "\
 Jan 18 03:40:07 hv4 bash[2210]: debug 2022-01-18T02:40:07.551+0000 7f9d1a5bf700  0 mon.d@3(peon) e3 handle_command
 Jan 18 03:41:55 hv4 kernel: Out of memory: Killed process 2342 (ceph-mon) total-vm:11820400kB, anon-rss:9911204kB
@@ -194,16 +194,16 @@ Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09.020+0000 7fa3c0be2880
 pacific (stable), process ceph-mon, pid 7
 ";
     let run = read([("-", post.as_bytes())]);
-    assert_eq!(findings(&run), ["out_of_memory d", "restart d"]);
-    let killed = run.findings[1].when.from.to_string();
-    assert_eq!(killed, "2022-01-18T02:41:55.000000Z", "the zone follows from the lines with two times");
+    assert_eq!(finding_summaries(&run), ["out_of_memory d", "restart d"]);
+    let killed_at = run.findings[1].when.from.to_string();
+    assert_eq!(killed_at, "2022-01-18T02:41:55.000000Z", "the zone follows from the lines with two times");
     let post: String =
         post.lines().filter(|line| !line.contains(" kernel: ")).map(|line| format!("{line}\n")).collect();
-    assert_eq!(told(&post).1, ["stop d", "restart d"]);
+    assert_eq!(analyze_post(&post).1, ["stop d", "restart d"]);
 }
 
 #[test]
-fn a_full_store_ends_a_process_and_its_next_start() {
+fn a_crash_and_a_failed_start_on_a_full_disk_are_one_finding() {
     let post = "\
 2022-12-24T06:30:02.771+0000 7f3311bfd700 -1 rocksdb: submit_common error: IO error: No space left on device: While \
 appending to file: /var/lib/ceph/mon/ceph-h7/store.db/281044.log: No space left on device code = 5 Rocksdb transaction:
@@ -212,13 +212,13 @@ appending to file: /var/lib/ceph/mon/ceph-h7/store.db/281044.log: No space left 
 2022-12-24T06:30:13.104+0000 7f0c99fd8540 -1 error: monitor data filesystem reached concerning levels of available \
 storage space (available: 0% 0 B)
 ";
-    let (_, findings) = told(post);
+    let (_, findings) = analyze_post(post);
     assert_eq!(findings, ["disk_full h7", "restart h7"]);
     assert_eq!(read([("-", post.as_bytes())]).findings[1].count, 2);
 }
 
 #[test]
-fn what_keeps_a_monitor_outside_is_told() {
+fn faults_are_reported_in_a_log_without_elections() {
     for (text, finding) in [
         ("0 mon.e@4(probing) e0 handle_probe ignoring fsid 5b1c7c02 != 9c6f0f86", "other_cluster e"),
         ("1 mon.e@4(probing) e8 handle_auth_request failed to assign global_id", "outside e"),
@@ -236,13 +236,13 @@ fn what_keeps_a_monitor_outside_is_told() {
         let line = |second: u32| format!("2021-09-30T09:11:{second}.610+0000 7fb0f1c12700 {text}\n");
         let post: String = [10, 25, 40].map(line).concat();
         let run = read([("-", post.as_bytes())]);
-        assert_eq!(findings(&run), [finding]);
+        assert_eq!(finding_summaries(&run), [finding]);
         let first = run.findings[0].text.text(monscope_core::text::Lang::En);
         assert!(first.starts_with("No elections in these logs.") && !first.contains("normal"), "{first}");
     }
 }
 
-/// The first lines have neither year nor zone: those with two times tell.
+/// The systemd lines have no year or time zone. Both are inferred from lines that also have Ceph's timestamp.
 #[test]
 fn a_journal_shows_a_crash_loop_without_any_election() {
     let start = |minute: u32| {
@@ -256,15 +256,15 @@ Sep 02 07:{minute}:04 pve3 systemd[1]: ceph-mon@c.service: Main process exited, 
         )
     };
     let run = read([("-", (10..14).map(start).collect::<String>().as_bytes())]);
-    assert_eq!(findings(&run)[0], "crash_loop c");
+    assert_eq!(finding_summaries(&run)[0], "crash_loop c");
     assert_eq!(run.findings[1].when.from.to_string(), "2024-09-02T05:10:01.000000Z");
     assert!(run.remarks.is_empty(), "{:?}", run.remarks);
 }
 
-/// Leader and peon miss each other for a moment, and the peon finds nobody else.
+/// The leader and mon.c both time out, and mon.c calls no election until it can reach the others again.
 #[test]
-fn a_short_cut_shows_on_both_sides() {
-    let (elections, findings) = told(&written(
+fn timeouts_on_both_sides_are_reported_as_a_network_fault() {
+    let (elections, findings) = analyze_post(&expand_log_prefix(
         "\
 2024-11-11T10:00:10.001+0000 7f1c9affd6c0  1 mon.a@0(leader).paxos(paxos active c 1..9) lease_ack_timeout -- \
 calling new election
@@ -284,19 +284,19 @@ calling new election
 }
 
 #[test]
-fn health_names_wrong_clocks() {
+fn clock_skew_health_checks_identify_the_monitors() {
     for line in [
         "Health detail: HEALTH_WARN clock skew detected on mon.b, mon.c",
         "[WRN] MON_CLOCK_SKEW: clock skew detected on mon.b, mon.c",
         "Health check failed: clock skew detected on mon.b, mon.c (MON_CLOCK_SKEW)",
     ] {
         let post = format!("2022-02-20T01:00:00.000110+0000 mon.a (mon.0) 55010 : cluster [WRN] {line}");
-        assert_eq!(told(&post).1, ["clock_skew b,c"], "{line}");
+        assert_eq!(analyze_post(&post).1, ["clock_skew b,c"], "{line}");
     }
 }
 
 #[test]
-fn calls_alone_are_no_outage_of_half_an_hour() {
+fn election_calls_alone_do_not_imply_an_outage() {
     let run = read([(
         "-",
         &b"\
@@ -305,14 +305,14 @@ fn calls_alone_are_no_outage_of_half_an_hour() {
 2023-06-10T01:30:40.551201+0000 mon.b (mon.1) 12 : cluster [INF] mon.b calling monitor election
 "[..],
     )]);
-    assert_eq!(all(&run), ["a: unknown; nobody wins with ?", "b: unknown; nobody wins with ?"]);
+    assert_eq!(election_summaries(&run), ["a: unknown; nobody wins with ?", "b: unknown; nobody wins with ?"]);
     assert!(run.outages.is_empty(), "{:?}", run.outages);
 }
 
-/// A map that is written later has monitors that weren't there yet.
+/// The later monmap includes mon.d, which was not a member during the first election.
 #[test]
-fn nobody_is_missed_before_it_joins() {
-    let (_, findings) = told(
+fn a_monitor_is_not_reported_lost_before_it_is_added() {
+    let (_, findings) = analyze_post(
         "\
 2023-01-11T03:00:10.000110+0000 mon.a (mon.0) 4001 : cluster [INF] mon.a calling monitor election
 2023-01-11T03:00:15.020110+0000 mon.a (mon.0) 4002 : cluster [INF] mon.a is new leader, mons a,c in quorum (ranks 0,2)
@@ -329,10 +329,10 @@ b=10.1.1.2:6789/0,c=10.1.1.3:6789/0,d=10.1.1.4:6789/0}
 }
 
 #[test]
-fn a_leader_that_starts_anew_was_missed_meanwhile() {
+fn the_downtime_of_a_sole_monitor_counts_as_an_outage() {
     let run = read([(
         "-",
-        written(
+        expand_log_prefix(
             "\
 2023-12-24T18:00:00.100+0000 7f10caffd700 -1 mon.a@0(leader) e1 *** Got Signal Terminated ***
 2023-12-24T18:05:01.100+0000 7f9a11d4f8c0  0 ceph version 18.2.1 (7fe9) reef (stable), process ceph-mon, pid 1
@@ -345,10 +345,10 @@ fn a_leader_that_starts_anew_was_missed_meanwhile() {
     assert_eq!(run.outage_ms(), 301_920);
 }
 
-/// Its calls arrive in the cluster's log once it is back.
+/// An isolated monitor's election calls reach the cluster log only after it rejoins.
 #[test]
-fn who_calls_for_nothing_holds_no_election() {
-    let (elections, _) = told(
+fn an_isolated_monitors_call_does_not_count_as_an_election() {
+    let (elections, _) = analyze_post(
         "\
 2023-01-11T03:00:10.000110+0000 mon.a (mon.0) 401 : cluster [INF] mon.a calling monitor election
 2023-01-11T03:00:15.020110+0000 mon.a (mon.0) 402 : cluster [INF] mon.a is new leader, mons a,b in quorum (ranks 0,1)

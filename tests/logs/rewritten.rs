@@ -1,16 +1,16 @@
-//! Recordings rewritten into the forms in which people have their logs: the story must stay the same.
+//! Tests that converting recorded logs to other formats does not change the elections or findings.
 
 use std::io::read_to_string;
 
 use flate2::read::GzDecoder;
 use monscope_core::logs::{Instant, Run};
 
-use super::{findings, load, names, read, remarks};
+use super::{finding_summaries, join_names, load, read, remarks};
 
 const RECORDINGS: [&str; 9] = ["S1", "S2-S3", "S4-S5", "S6", "S8", "S9", "S11", "S14", "S19"];
-const HOUR: i64 = 3_600_000_000;
+const MICROS_PER_HOUR: i64 = 3_600_000_000;
 
-/// A line at default levels.
+/// A line that Ceph logs at default debug levels.
 pub(crate) struct Record {
     pub at: Instant,
     /// Thread, level and message.
@@ -18,7 +18,7 @@ pub(crate) struct Record {
 }
 
 /// The log of each monitor, with its file name.
-pub(crate) fn recording(name: &str) -> [(String, Vec<Record>); 5] {
+pub(crate) fn load_recording(name: &str) -> [(String, Vec<Record>); 5] {
     ["a", "b", "c", "d", "e"].map(|monitor| {
         let text = read_to_string(GzDecoder::new(&load(&format!("field/{name}/mon.{monitor}.log.gz"))[..]));
         let record = |line: &str| {
@@ -31,140 +31,151 @@ pub(crate) fn recording(name: &str) -> [(String, Vec<Record>); 5] {
     })
 }
 
-fn native(record: &Record) -> String {
+fn format_native(record: &Record) -> String {
     format!("{} {}\n", record.at, record.rest)
 }
 
-/// As cephadm's journal has it, without Ceph's own timestamp.
-fn journal(time: &str, record: &Record) -> String {
+/// Formats a record as in cephadm's journal, without Ceph's own timestamp.
+fn format_journal(time: &str, record: &Record) -> String {
     format!("{time} host ceph-mon[7]: {}\n", &record.rest[16..])
 }
 
-fn rewritten(name: &str, rewrite: impl Fn(&str, &[Record]) -> Vec<String>) -> Run {
-    let logs = recording(name);
+fn read_rewritten(name: &str, rewrite: impl Fn(&str, &[Record]) -> Vec<String>) -> Run {
+    let logs = load_recording(name);
     let files = logs.iter().flat_map(|(name, log)| rewrite(name, log).into_iter().map(move |text| (name, text)));
     let files: Vec<(&String, String)> = files.collect();
     read(files.iter().map(|(name, text)| (name.as_str(), text.as_bytes())))
 }
 
 /// Winners, quorums and findings, sorted: whole seconds do not show the order of events in different files.
-fn story(run: &Run) -> Vec<String> {
+fn summarize(run: &Run) -> Vec<String> {
     let winners = run.elections.iter().map(|election| {
         let quorum = election.quorum.as_deref().unwrap_or_default();
-        format!("{} with {}", names(run, election.won_by.as_slice()), names(run, quorum))
+        format!("{} with {}", join_names(run, election.won_by.as_slice()), join_names(run, quorum))
     });
-    let mut story: Vec<String> = winners.chain(findings(run)).collect();
-    story.sort();
-    story
+    let mut summary: Vec<String> = winners.chain(finding_summaries(run)).collect();
+    summary.sort();
+    summary
 }
 
-fn assert_same_story(rewrite: impl Fn(&str, &[Record]) -> Vec<String>) {
+fn assert_same_results(rewrite: impl Fn(&str, &[Record]) -> Vec<String>) {
     let differences = RECORDINGS.iter().filter_map(|name| {
-        let expected = story(&rewritten(name, |_, log| vec![log.iter().map(native).collect()]));
-        let found = story(&rewritten(name, &rewrite));
+        let expected = summarize(&read_rewritten(name, |_, log| vec![log.iter().map(format_native).collect()]));
+        let found = summarize(&read_rewritten(name, &rewrite));
         (found != expected).then(|| format!("{name}: {found:?}\ninstead of {expected:?}\n"))
     });
     let differences: String = differences.collect();
     assert!(differences.is_empty(), "{differences}");
 }
 
-fn syslog(month: &str, record: &Record, zone_hours: i64) -> String {
-    journal(&format!("{month} 23 {}", record.at.plus(zone_hours * HOUR).time_of_day()), record)
+fn format_syslog(month: &str, record: &Record, zone_hours: i64) -> String {
+    format_journal(&format!("{month} 23 {}", record.at.plus(zone_hours * MICROS_PER_HOUR).time_of_day()), record)
 }
 
 #[test]
-fn journals_with_whole_seconds() {
-    assert_same_story(|_, log| vec![log.iter().map(|record| syslog("Nov", record, 0)).collect()]);
+fn whole_second_timestamps_give_the_same_results() {
+    assert_same_results(|_, log| vec![log.iter().map(|record| format_syslog("Nov", record, 0)).collect()]);
 }
 
 /// Recorded with `monscope lab` on 16.2.15. The leader is paused three times, and last resumes 0.6 s after mon.b wins.
 #[test]
-fn a_hang_is_found_wherever_the_seconds_begin() {
+fn a_hang_is_detected_wherever_the_second_boundaries_fall() {
     let name = "../inputs/hung-leader";
-    let exact = rewritten(name, |_, log| vec![log.iter().map(native).collect()]);
-    assert!(findings(&exact).contains(&"freeze a".to_owned()));
-    for boundary in recording(name).iter().flat_map(|(_, log)| log) {
+    let exact = read_rewritten(name, |_, log| vec![log.iter().map(format_native).collect()]);
+    assert!(finding_summaries(&exact).contains(&"freeze a".to_owned()));
+    for boundary in load_recording(name).iter().flat_map(|(_, log)| log) {
         let time = |record: &Record| record.at.plus(-boundary.at.0 % 1_000_000).time_of_day();
-        let line = |record: &Record| journal(&format!("Dec 29 {}", time(record)), record);
-        let coarse = rewritten(name, |_, log| vec![log.iter().map(line).collect()]);
-        assert_eq!(story(&coarse), story(&exact), "{}", boundary.at);
+        let line = |record: &Record| format_journal(&format!("Dec 29 {}", time(record)), record);
+        let coarse = read_rewritten(name, |_, log| vec![log.iter().map(line).collect()]);
+        assert_eq!(summarize(&coarse), summarize(&exact), "{}", boundary.at);
         assert!(coarse.outage_ms().abs_diff(exact.outage_ms()) <= 3_000, "{}", boundary.at);
     }
 }
 
 #[test]
-fn journals_in_other_languages() {
+fn localized_month_names_give_the_same_results() {
     for month in ["Dez", "déc.", "dic", "12月"] {
-        assert_same_story(|_, log| vec![log.iter().map(|record| syslog(month, record, 0)).collect()]);
+        assert_same_results(|_, log| vec![log.iter().map(|record| format_syslog(month, record, 0)).collect()]);
     }
 }
 
 #[test]
-fn journals_with_unix_times() {
-    let line = |it: &Record| journal(&format!("{}.{:06}", it.at.0 / 1_000_000, it.at.0 % 1_000_000), it);
-    assert_same_story(|_, log| vec![log.iter().map(line).collect()]);
+fn unix_timestamps_give_the_same_results() {
+    let line = |it: &Record| format_journal(&format!("{}.{:06}", it.at.0 / 1_000_000, it.at.0 % 1_000_000), it);
+    assert_same_results(|_, log| vec![log.iter().map(line).collect()]);
 }
 
 #[test]
-fn a_journal_beside_the_log_file() {
-    let precise = |record: &Record| journal(&record.at.plus(300).to_string(), record);
-    assert_same_story(|_, log| vec![log.iter().map(native).collect(), log.iter().map(precise).collect()]);
-    assert_same_story(|_, log| {
-        vec![log.iter().map(|record| syslog("Nov", record, 0)).collect(), log.iter().map(native).collect()]
+fn events_in_both_a_journal_and_a_log_file_count_once() {
+    let precise = |record: &Record| format_journal(&record.at.plus(300).to_string(), record);
+    assert_same_results(|_, log| vec![log.iter().map(format_native).collect(), log.iter().map(precise).collect()]);
+    assert_same_results(|_, log| {
+        vec![
+            log.iter().map(|record| format_syslog("Nov", record, 0)).collect(),
+            log.iter().map(format_native).collect(),
+        ]
     });
 }
 
 #[test]
-fn a_journal_in_local_time_beside_the_log_file() {
-    assert_same_story(|_, log| {
-        vec![log.iter().map(|record| syslog("Nov", record, 2)).collect(), log.iter().map(native).collect()]
+fn a_journal_in_local_time_is_aligned_with_the_log_file() {
+    assert_same_results(|_, log| {
+        vec![
+            log.iter().map(|record| format_syslog("Nov", record, 2)).collect(),
+            log.iter().map(format_native).collect(),
+        ]
     });
 }
 
 #[test]
-fn newest_line_first() {
-    assert_same_story(|_, log| vec![log.iter().rev().map(native).collect()]);
+fn reversed_line_order_gives_the_same_results() {
+    assert_same_results(|_, log| vec![log.iter().rev().map(format_native).collect()]);
 }
 
 #[test]
-fn other_line_breaks_and_spaces() {
-    assert_same_story(|_, log| vec![log.iter().map(native).collect::<String>().replace('\n', "\r")]);
-    assert_same_story(|_, log| vec![log.iter().map(native).collect::<String>().replace(' ', "\u{a0}")]);
+fn carriage_returns_and_non_breaking_spaces_give_the_same_results() {
+    assert_same_results(|_, log| vec![log.iter().map(format_native).collect::<String>().replace('\n', "\r")]);
+    assert_same_results(|_, log| vec![log.iter().map(format_native).collect::<String>().replace(' ', "\u{a0}")]);
 }
 
 #[test]
-fn lines_that_ran_together() {
+fn missing_line_breaks_give_the_same_results() {
     for separator in ["", " "] {
-        assert_same_story(|_, log| vec![log.iter().map(native).collect::<String>().replace('\n', separator)]);
+        assert_same_results(|_, log| vec![log.iter().map(format_native).collect::<String>().replace('\n', separator)]);
     }
-    assert_same_story(|_, log| vec![log.iter().map(|it| syslog("Nov", it, 0).replace('\n', " ")).collect()]);
+    assert_same_results(|_, log| vec![log.iter().map(|it| format_syslog("Nov", it, 0).replace('\n', " ")).collect()]);
 }
 
 #[test]
-fn one_host_in_another_zone() {
+fn a_host_in_another_time_zone_is_aligned_and_reported() {
     for host in ["mon.a", "mon.c"] {
         let rewrite = |name: &str, log: &[Record]| {
-            let offset = if name.contains(host) { 8 * HOUR } else { 0 };
+            let offset = if name.contains(host) { 8 * MICROS_PER_HOUR } else { 0 };
             let line = |it: &Record| format!("{} {}\n", it.at.plus(offset).to_string().replace('Z', ""), it.rest);
             vec![log.iter().map(line).collect()]
         };
-        assert_same_story(rewrite);
-        let remarks = remarks(&rewritten("S11", rewrite));
+        assert_same_results(rewrite);
+        let remarks = remarks(&read_rewritten("S11", rewrite));
         assert!(remarks.contains(&format!("{host} are 8 h ahead")) && !remarks.contains("behind"), "{remarks}");
     }
 }
 
-/// Lines without a name cannot be attributed, so less is found, but nothing that did not happen.
+/// Lines that name no monitor cannot be attributed, so findings may be less specific, but must not be false.
 #[test]
-fn logs_merged_by_sort() {
+fn logs_merged_by_sort_give_the_same_elections_and_no_false_causes() {
     for name in RECORDINGS {
-        let mut lines: Vec<String> = recording(name).iter().flat_map(|(_, log)| log.iter().map(native)).collect();
+        let mut lines: Vec<String> =
+            load_recording(name).iter().flat_map(|(_, log)| log.iter().map(format_native)).collect();
         lines.sort();
         let merged = read([("all.log", lines.concat().as_bytes())]);
-        let separate = rewritten(name, |_, log| vec![log.iter().map(native).collect()]);
+        let separate = read_rewritten(name, |_, log| vec![log.iter().map(format_native).collect()]);
         let (expected, is_vague) =
-            (story(&separate), |it: &str| ["lost", "back", "comes"].iter().any(|k| it.starts_with(k)));
+            (summarize(&separate), |it: &str| ["lost", "back", "comes"].iter().any(|k| it.starts_with(k)));
         assert_eq!(merged.elections.len(), separate.elections.len(), "{name}");
-        assert!(story(&merged).iter().all(|it| expected.contains(it) || is_vague(it)), "{name}: {:?}", story(&merged));
+        assert!(
+            summarize(&merged).iter().all(|it| expected.contains(it) || is_vague(it)),
+            "{name}: {:?}",
+            summarize(&merged)
+        );
     }
 }

@@ -1,86 +1,88 @@
-//! Compares what was found with what was done.
+//! Compares the results of log analysis with a recording's known victories and interventions. Times are in
+//! microseconds.
 
 use monscope_core::logs::{Finding, Kind, Run};
 use serde_json::Value;
 
-/// Lines about a victory follow it that soon, in microseconds.
-const SAME: i64 = 50_000;
-/// A process writes its first line that long after its start, on a busy host.
-const STARTING: i64 = 600_000;
+/// The maximum difference between two timestamps of the same event.
+const TOLERANCE_MICROS: i64 = 50_000;
+/// The maximum delay between the start of a process and its first log line, on a busy host.
+const MAX_STARTUP_MICROS: i64 = 600_000;
 
 /// A victory, as the winner logged it.
 #[derive(Clone, Debug)]
-pub(crate) struct Win {
+pub(crate) struct Victory {
     pub(crate) at: i64,
     pub(crate) winner: String,
     pub(crate) quorum: String,
     pub(crate) epoch: u64,
 }
 
-/// What somebody did to the cluster.
+/// A fault, repair or command that was applied to the cluster.
 #[derive(Clone, Debug)]
-pub(crate) struct Deed {
+pub(crate) struct Intervention {
     pub(crate) at: i64,
-    pub(crate) what: String,
+    pub(crate) kind: String,
     pub(crate) monitors: Vec<String>,
-    pub(crate) text: String,
+    pub(crate) description: String,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Rates {
-    pub(crate) wins: usize,
-    pub(crate) wins_found: usize,
-    pub(crate) wins_false: usize,
-    pub(crate) deeds: usize,
-    pub(crate) deeds_found: usize,
-    pub(crate) findings_false: usize,
+pub(crate) struct DetectionCounts {
+    pub(crate) victories: usize,
+    pub(crate) victories_found: usize,
+    pub(crate) false_victories: usize,
+    pub(crate) interventions: usize,
+    pub(crate) interventions_found: usize,
+    pub(crate) false_findings: usize,
 }
 
-impl Rates {
+impl DetectionCounts {
     pub(crate) fn add(&mut self, other: Self) {
-        self.wins += other.wins;
-        self.wins_found += other.wins_found;
-        self.wins_false += other.wins_false;
-        self.deeds += other.deeds;
-        self.deeds_found += other.deeds_found;
-        self.findings_false += other.findings_false;
+        self.victories += other.victories;
+        self.victories_found += other.victories_found;
+        self.false_victories += other.false_victories;
+        self.interventions += other.interventions;
+        self.interventions_found += other.interventions_found;
+        self.false_findings += other.false_findings;
     }
 
-    pub(crate) fn print(&self, of: &str) {
-        let Self { wins, wins_found, wins_false, deeds, deeds_found, findings_false } = self;
+    pub(crate) fn print(&self, label: &str) {
+        let Self { victories, victories_found, false_victories, interventions, interventions_found, false_findings } =
+            self;
         println!(
-            "{of}: {wins_found} of {wins} elections found, {wins_false} false; \
-             {deeds_found} of {deeds} deeds found, {findings_false} false"
+            "{label}: {victories_found} of {victories} elections found, {false_victories} false; \
+             {interventions_found} of {interventions} deeds found, {false_findings} false"
         );
     }
 }
 
-pub(crate) fn micros(seconds: f64) -> i64 {
+pub(crate) fn seconds_to_micros(seconds: f64) -> i64 {
     (seconds * 1e6).round() as i64
 }
 
-/// The name of the monitor with this number: a is 0.
-pub(crate) fn name(number: &Value) -> String {
-    let number = number.as_u64().expect("a number of a monitor");
-    char::from(b'a' + number as u8).to_string()
+/// Converts a monitor's index to its name: 0 is `a`.
+pub(crate) fn monitor_name(index: &Value) -> String {
+    let index = index.as_u64().expect("a number of a monitor");
+    char::from(b'a' + index as u8).to_string()
 }
 
-impl Deed {
-    /// `None`: it changes the network a little, or nothing.
-    pub(crate) fn read(deed: &Value, began: f64) -> Option<Self> {
-        let what = deed["do"].as_str().expect("what was done").to_owned();
-        if matches!(what.as_str(), "note" | "latency" | "loss") {
+impl Intervention {
+    /// Returns `None` for notes, latency and packet loss, which are not expected to produce a finding.
+    pub(crate) fn parse(intervention: &Value, start_seconds: f64) -> Option<Self> {
+        let kind = intervention["do"].as_str().expect("what was done").to_owned();
+        if matches!(kind.as_str(), "note" | "latency" | "loss") {
             return None;
         }
-        let ends = ["mon", "from", "to"].iter().filter_map(|end| deed.get(end)).map(name);
-        let text = deed["action"].as_str().expect("in words").to_owned();
-        let at = micros(began + deed["t"].as_f64().expect("a time"));
-        Some(Self { at, monitors: ends.collect(), what, text })
+        let targets = ["mon", "from", "to"].iter().filter_map(|key| intervention.get(key)).map(monitor_name);
+        let description = intervention["action"].as_str().expect("in words").to_owned();
+        let at = seconds_to_micros(start_seconds + intervention["t"].as_f64().expect("a time"));
+        Some(Self { at, monitors: targets.collect(), kind, description })
     }
 
-    fn fits(&self, run: &Run, finding: &Finding) -> bool {
-        let kinds: &[Kind] = match self.what.as_str() {
-            // One that is new joins the map.
+    fn explains(&self, run: &Run, finding: &Finding) -> bool {
+        let kinds: &[Kind] = match self.kind.as_str() {
+            // Starting a new monitor also changes the monmap.
             "start" => &[Kind::Restart, Kind::Back, Kind::CrashLoop, Kind::ComesAndGoes, Kind::Monmap],
             "kill" => &[Kind::Stop, Kind::Shutdown, Kind::Lost, Kind::CrashLoop, Kind::ComesAndGoes],
             "pause" => &[Kind::Freeze],
@@ -94,53 +96,67 @@ impl Deed {
             "commit" => &[Kind::Writes],
             other => panic!("{other}: who knows how that shows?"),
         };
-        let about: Vec<&str> = finding.monitors.iter().map(|monitor| run.name(*monitor)).collect();
-        let is_then = finding.when.from.0 - STARTING <= self.at && self.at <= finding.when.to.0 + SAME;
-        kinds.contains(&finding.kind) && is_then && self.monitors.iter().all(|name| about.contains(&name.as_str()))
+        let named_monitors: Vec<&str> = finding.monitors.iter().map(|monitor| run.name(*monitor)).collect();
+        let is_in_period =
+            finding.when.from.0 - MAX_STARTUP_MICROS <= self.at && self.at <= finding.when.to.0 + TOLERANCE_MICROS;
+        kinds.contains(&finding.kind)
+            && is_in_period
+            && self.monitors.iter().all(|name| named_monitors.contains(&name.as_str()))
     }
 }
 
-/// What was found, and by `complain` what wasn't, or wasn't there.
-pub(crate) fn compare(run: &Run, wins: &[Win], deeds: &[Deed], complain: &mut dyn FnMut(String)) -> Rates {
-    let mut rates = Rates { wins: wins.len(), deeds: deeds.len(), ..Rates::default() };
-    let mut left: Vec<_> = run.elections.iter().filter(|election| election.won_by.is_some()).collect();
-    for win in wins {
-        let is_it = |election: &&monscope_core::logs::Election| {
+/// Counts the detected victories and interventions, and calls `report_mismatch` for each miss or false positive.
+pub(crate) fn compare(
+    run: &Run,
+    victories: &[Victory],
+    interventions: &[Intervention],
+    report_mismatch: &mut dyn FnMut(String),
+) -> DetectionCounts {
+    let mut counts = DetectionCounts {
+        victories: victories.len(),
+        interventions: interventions.len(),
+        ..DetectionCounts::default()
+    };
+    let mut unmatched: Vec<_> = run.elections.iter().filter(|election| election.won_by.is_some()).collect();
+    for victory in victories {
+        let is_match = |election: &&monscope_core::logs::Election| {
             let at = election.won_at.map_or(i64::MIN, |at| at.0);
-            election.won_by.is_some_and(|winner| run.name(winner) == win.winner)
-                && election.quorum.as_ref().is_some_and(|quorum| super::names(run, quorum) == win.quorum)
-                && election.epoch.is_none_or(|epoch| u64::from(epoch) == win.epoch)
-                && (at - win.at).abs() <= SAME
+            election.won_by.is_some_and(|winner| run.name(winner) == victory.winner)
+                && election.quorum.as_ref().is_some_and(|quorum| super::join_names(run, quorum) == victory.quorum)
+                && election.epoch.is_none_or(|epoch| u64::from(epoch) == victory.epoch)
+                && (at - victory.at).abs() <= TOLERANCE_MICROS
         };
-        match left.iter().position(is_it) {
+        match unmatched.iter().position(is_match) {
             Some(found) => {
-                left.remove(found);
-                rates.wins_found += 1;
+                unmatched.remove(found);
+                counts.victories_found += 1;
             }
-            None => complain(format!("not found: {win:?}")),
+            None => report_mismatch(format!("not found: {victory:?}")),
         }
     }
-    rates.wins_false = left.len();
-    left.iter().for_each(|election| complain(format!("no such election: {}", super::told(run, election))));
+    counts.false_victories = unmatched.len();
+    unmatched.iter().for_each(|election| {
+        report_mismatch(format!("no such election: {}", super::summarize_election(run, election)));
+    });
 
     // A finding for repeated incidents covers the time between them, so the incidents are compared in its place.
     let is_summary = |finding: &&Finding| matches!(finding.kind, Kind::CrashLoop | Kind::ComesAndGoes);
     let summaries = run.findings.iter().filter(is_summary).cloned();
     let findings: Vec<Finding> = (0..).map_while(|index| run.incident(index)).chain(summaries).collect();
-    for deed in deeds {
-        let is_found = findings.iter().any(|finding| deed.fits(run, finding));
-        rates.deeds_found += usize::from(is_found);
+    for intervention in interventions {
+        let is_found = findings.iter().any(|finding| intervention.explains(run, finding));
+        counts.interventions_found += usize::from(is_found);
         if !is_found {
-            complain(format!("not found: {}", deed.text));
+            report_mismatch(format!("not found: {}", intervention.description));
         }
     }
     for finding in findings.iter().chain(&run.findings).filter(|finding| finding.kind != Kind::Elections) {
         assert!(!finding.lines.is_empty(), "{finding:?} has no proof");
-        if !deeds.iter().any(|deed| deed.fits(run, finding)) {
-            rates.findings_false += 1;
-            let about = super::names(run, &finding.monitors);
-            complain(format!("nobody did that: {} {about} {:?}", finding.kind.name(), finding.when));
+        if !interventions.iter().any(|intervention| intervention.explains(run, finding)) {
+            counts.false_findings += 1;
+            let named_monitors = super::join_names(run, &finding.monitors);
+            report_mismatch(format!("nobody did that: {} {named_monitors} {:?}", finding.kind.name(), finding.when));
         }
     }
-    rates
+    counts
 }

@@ -5,7 +5,7 @@ use monscope_core::{Action, How, MonId, Player, Span, parse_scenario};
 use monscope_test_support::dice::Dice;
 
 /// A fault is expected to show in status output after this long.
-const SETTLED_MS: u64 = 30_000;
+const SETTLING_TIME_MS: u64 = 30_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
@@ -23,7 +23,7 @@ impl Fault {
         [Self::Kill, Self::Terminate, Self::Pause, Self::QuorumExit, Self::Partition, Self::CutLink, Self::Mtu];
 
     /// The findings whose title or likely cause names this fault. "Down, hung or unreachable" does not count.
-    pub fn named_by(self) -> &'static [&'static str] {
+    pub fn expected_causes(self) -> &'static [&'static str] {
         match self {
             Self::Kill | Self::Terminate => &["stopped"],
             Self::Pause => &["hung"],
@@ -74,7 +74,7 @@ pub struct Case {
 impl Case {
     pub fn generate(seed: u64, dice: &mut Dice) -> Self {
         let is_basic = dice.once_in(2);
-        let (scenario, features) = cluster(is_basic, dice);
+        let (scenario, features) = generate_cluster(is_basic, dice);
         let mut player = Player::new(parse_scenario(&format!("{scenario}seed {seed}")).expect("a scenario"));
         advance(&mut player, 6_000);
         let count = if is_basic { u8::from(!dice.once_in(8)) } else { dice.one(&[0, 1, 1, 2, 2, 2]) };
@@ -86,14 +86,15 @@ impl Case {
             faults.push((fault, fault.inject(&mut player, dice)));
         }
         // Simulated time is most of a case's cost, so long waits are less frequent.
-        let (min_ms, range_ms) = dice.one(&[(0, SETTLED_MS), (SETTLED_MS, 10_000), (SETTLED_MS, 10_000), (0, 90_000)]);
+        let (min_ms, range_ms) =
+            dice.one(&[(0, SETTLING_TIME_MS), (SETTLING_TIME_MS, 10_000), (SETTLING_TIME_MS, 10_000), (0, 90_000)]);
         let wait_ms = min_ms + dice.below(range_ms);
         advance(&mut player, wait_ms);
-        Self { player, faults, features, is_settled: wait_ms >= SETTLED_MS }
+        Self { player, faults, features, is_settled: wait_ms >= SETTLING_TIME_MS }
     }
 }
 
-fn cluster(is_basic: bool, dice: &mut Dice) -> (String, Vec<&'static str>) {
+fn generate_cluster(is_basic: bool, dice: &mut Dice) -> (String, Vec<&'static str>) {
     let size = dice.one(&[3, 3, 3, 4, 5, 5, 7]);
     let mut text = format!("monitors {size}\nat 0s boot\n");
     let mut features = Vec::new();
@@ -106,7 +107,7 @@ fn cluster(is_basic: bool, dice: &mut Dice) -> (String, Vec<&'static str>) {
         let allowed = dice.below(u64::from(size - u8::from(is_stretched))) as u8;
         let odds = dice.one(&[1, 2, 2]);
         let disallowed: Vec<_> =
-            (0..size).filter(|it| *it != allowed && dice.once_in(odds)).map(MonId).map(name).collect();
+            (0..size).filter(|it| *it != allowed && dice.once_in(odds)).map(MonId).map(monitor_name).collect();
         if !disallowed.is_empty() {
             text += &format!("disallowed {}\n", disallowed.join(" "));
             features.push("disallowed leaders");
@@ -121,13 +122,13 @@ fn cluster(is_basic: bool, dice: &mut Dice) -> (String, Vec<&'static str>) {
         // The monitor is added before, between or after the faults, or while the output is being collected.
         let latest_ms = dice.one(&[5_000, 60_000]);
         let verb = dice.one(&["boot", "boot", "add"]);
-        text += &format!("at {}ms {verb} {}\n", 1_000 + dice.below(latest_ms), name(MonId(size)));
+        text += &format!("at {}ms {verb} {}\n", 1_000 + dice.below(latest_ms), monitor_name(MonId(size)));
         features.push("an added monitor");
     }
     (text, features)
 }
 
-pub fn name(monitor: MonId) -> &'static str {
+pub fn monitor_name(monitor: MonId) -> &'static str {
     &"abcdefgh"[monitor.index()..=monitor.index()]
 }
 

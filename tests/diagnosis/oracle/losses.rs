@@ -7,21 +7,21 @@ use monscope_core::sim::{Trace, World};
 use monscope_core::{Action, MonId, Span, Time};
 use monscope_test_support::dice::Dice;
 
-use super::faults::name;
-use super::truth::{Truth, is_faulty, is_running, may_lead, members_of, quorum_of};
+use super::faults::monitor_name;
+use super::truth::{Truth, is_eligible_leader, is_faulty, is_running, members_of, quorum_of};
 
 /// Several times as long as a failover takes.
-const MAX_RECOVERY: Span = Span::from_secs(60);
+const MAX_RECOVERY_TIME: Span = Span::from_secs(60);
 
-/// The results for one case, by time and killed monitors. Its reports often make the same claim.
+/// Caches whether the quorum recovers, by time and killed monitors, because a case's reports often make the same claim.
 #[derive(Default)]
-pub struct Losses(BTreeMap<(Time, Vec<MonId>), bool>);
+pub struct SurvivalCache(BTreeMap<(Time, Vec<MonId>), bool>);
 
-impl Losses {
+impl SurvivalCache {
     fn survives(&mut self, world: &World, lost: &[MonId]) -> bool {
         *self.0.entry((world.now(), lost.to_vec())).or_insert_with(|| {
             let (mut world, mut trace) = (world.clone(), Trace::off());
-            let end = world.now() + MAX_RECOVERY;
+            let end = world.now() + MAX_RECOVERY_TIME;
             world.set_checked(false);
             world.act(&Action::Kill(lost.to_vec()), 0, &mut trace).expect("a valid action");
             while world.serving().is_none() && world.next_at().is_some_and(|at| at <= end) {
@@ -31,12 +31,12 @@ impl Losses {
         })
     }
 
-    /// Returns the kind of the report's claim, and whether it held. `shown` are the broken links in the input.
-    pub fn check(
+    /// Returns the kind of the report's claim, and whether it held. `reported_links` are the broken links in the input.
+    pub fn check_claim(
         &mut self,
         report: &Report,
         truth: &Truth,
-        shown: &[[MonId; 2]],
+        reported_links: &[[MonId; 2]],
         dice: &mut Dice,
     ) -> Option<(&'static str, bool)> {
         let text = &report.quorum.text;
@@ -45,23 +45,24 @@ impl Losses {
         if let Some((_, claim)) = text.split_once("can tolerate the loss of ") {
             let count = if claim.starts_with("one") { 1 } else { claim[..1].parse().expect("a number") };
             let meets_conditions = |lost: &Vec<MonId>| {
-                let rest = || quorum.iter().copied().filter(|it| !lost.contains(it));
+                let survivors = || quorum.iter().copied().filter(|it| !lost.contains(it));
                 let peers = || members_of(server).into_iter().filter(|it| !lost.contains(it));
-                let takes_part = |it| is_running(world, it) && world.monitor(it).elector.participating();
+                let is_participating = |it| is_running(world, it) && world.monitor(it).elector.participating();
                 // The condition does not excuse a link that the report should have taken into account.
                 let is_hidden = |one: MonId, other: MonId| {
-                    is_faulty(world, one, other) && !shown.contains(&[one.min(other), one.max(other)])
+                    is_faulty(world, one, other) && !reported_links.contains(&[one.min(other), one.max(other)])
                 };
                 // A monitor that is cut off from all survivors cannot disturb their election.
-                let is_involved = |it: &MonId| takes_part(*it) && rest().any(|peer| !is_faulty(world, *it, peer));
-                let is_connected =
-                    rest().all(|it| takes_part(it) && !peers().filter(is_involved).any(|peer| is_hidden(it, peer)));
+                let is_involved =
+                    |it: &MonId| is_participating(*it) && survivors().any(|peer| !is_faulty(world, *it, peer));
+                let is_connected = survivors()
+                    .all(|it| is_participating(it) && !peers().filter(is_involved).any(|peer| is_hidden(it, peer)));
                 (is_connected || !claim.contains("can reach each other"))
-                    && (rest().any(|it| may_lead(server, it)) || !claim.contains("is allowed to lead"))
+                    && (survivors().any(|it| is_eligible_leader(server, it)) || !claim.contains("is allowed to lead"))
             };
             let mut sets: Vec<Vec<MonId>> = subsets(&quorum, count).filter(meets_conditions).collect();
             // Trying every set takes too long. Try the one with the most possible leaders, and a random one.
-            sets.sort_by_key(|lost| lost.iter().filter(|it| !may_lead(server, **it)).count());
+            sets.sort_by_key(|lost| lost.iter().filter(|it| !is_eligible_leader(server, **it)).count());
             let Some(worst) = sets.first() else {
                 return Some(("can tolerate, under a condition that is not met", true));
             };
@@ -71,7 +72,7 @@ impl Losses {
         let (kind, fatal) = match text.split_once("cannot tolerate the loss of ") {
             Some((_, claim)) => {
                 let named = claim.split(':').next()?;
-                let is_named = |it: &MonId| named.contains(&format!("mon.{}", name(*it)));
+                let is_named = |it: &MonId| named.contains(&format!("mon.{}", monitor_name(*it)));
                 ("cannot tolerate", quorum.iter().copied().filter(is_named).collect())
             }
             None if text.contains("will lose quorum") => {

@@ -15,14 +15,14 @@ use monscope_core::diagnosis::Report;
 use monscope_core::text::Lang;
 use monscope_test_support::dice::Dice;
 
-use super::{File, report};
-use faults::{Case, Fault, name};
-use losses::Losses;
+use super::{File, diagnose_files};
+use faults::{Case, Fault, monitor_name};
+use losses::SurvivalCache;
 use truth::{Truth, is_running};
 
 const DEFAULT_CASES: u64 = 800;
 const MAX_LISTED_SEEDS: usize = 8;
-const INPUTS: [&str; 2] = ["all output", "damaged output"];
+const INPUT_LABELS: [&str; 2] = ["all output", "damaged output"];
 
 /// For each kind of check, how often it was made, and the seeds for which it failed.
 #[derive(Default)]
@@ -59,7 +59,7 @@ struct Results {
     cases: Tally,
     statements: Tally,
     suspicions: Tally,
-    named: Tally,
+    detections: Tally,
 }
 
 impl Results {
@@ -70,18 +70,18 @@ impl Results {
             self.cases.add(*kind, seed, true);
         }
         let (outputs, truth) = output::collect(&mut case, &mut dice);
-        let whole: Vec<File> = outputs.iter().map(|[name, _, text]| (name.clone(), text.clone().into())).collect();
-        let inputs = [(whole, &truth.netsplits[..]), (output::damage(outputs, &mut dice), &[])];
-        let mut losses = Losses::default();
-        for (input, (files, shown_links)) in INPUTS.into_iter().zip(inputs) {
-            let report = report(&files);
+        let intact: Vec<File> = outputs.iter().map(|[name, _, text]| (name.clone(), text.clone().into())).collect();
+        let inputs = [(intact, &truth.netsplits[..]), (output::damage(outputs, &mut dice), &[])];
+        let mut survival_cache = SurvivalCache::default();
+        for (input, (files, reported_links)) in INPUT_LABELS.into_iter().zip(inputs) {
+            let report = diagnose_files(&files);
             if is_verbose {
                 println!("=== {input}, collected until {:?}\n{}", case.player.now(), case.player.document().to_text());
                 files.iter().for_each(|(name, text)| println!("--- {name}\n{}", String::from_utf8_lossy(text)));
                 println!("--- report\n{}", report.to_markdown(Lang::En));
             }
             self.statements.add(format!("verdict: {:?}", report.quorum.state), seed, truth.confirms_verdict(&report));
-            if let Some((kind, is_true)) = losses.check(&report, &truth, shown_links, &mut dice) {
+            if let Some((kind, is_true)) = survival_cache.check_claim(&report, &truth, reported_links, &mut dice) {
                 self.statements.add(format!("claim: {kind}"), seed, is_true);
             }
             for finding in &report.findings {
@@ -91,32 +91,33 @@ impl Results {
                 }
             }
             if case.is_settled && case.features.is_empty() {
-                self.count_named(&case, &truth, &report, input, seed);
+                self.record_detection(&case, &truth, &report, input, seed);
             }
         }
     }
 
-    fn count_named(&mut self, case: &Case, truth: &Truth, report: &Report, input: &str, seed: u64) {
+    fn record_detection(&mut self, case: &Case, truth: &Truth, report: &Report, input: &str, seed: u64) {
         // A link that the quorum does not use can be cut without any effect.
         let has_effect = truth.states().any(|(world, it)| !it.state.in_quorum() || !is_running(world, it.id));
         match &case.faults[..] {
             [] => self.statements.add("no finding in a healthy cluster", seed, report.findings.is_empty()),
             [(fault, victims)] if has_effect => {
-                let findings = report.findings.iter().filter(|it| fault.named_by().contains(&it.cause));
-                let is_named = findings.flat_map(|it| &it.monitors).any(|it| victims.iter().any(|id| name(*id) == it));
-                self.named.add(format!("{fault:?}, {input}"), seed, is_named);
+                let findings = report.findings.iter().filter(|it| fault.expected_causes().contains(&it.cause));
+                let is_named =
+                    findings.flat_map(|it| &it.monitors).any(|it| victims.iter().any(|id| monitor_name(*id) == it));
+                self.detections.add(format!("{fault:?}, {input}"), seed, is_named);
             }
             _ => {}
         }
     }
 
-    /// A diagnosis that says nothing would also say nothing false.
+    /// Requires minimum detection rates, because an empty report would pass the check for false statements.
     fn assert_coverage(&self) {
         for fault in Fault::ALL {
             // A cut link shows only in an election that happens to be under way.
             let percents = if fault == Fault::CutLink { [50, 15] } else { [90, 30] };
-            for (input, percent) in INPUTS.into_iter().zip(percents) {
-                self.named.assert_at_least(&format!("{fault:?}, {input}"), 16, percent);
+            for (input, percent) in INPUT_LABELS.into_iter().zip(percents) {
+                self.detections.assert_at_least(&format!("{fault:?}, {input}"), 16, percent);
             }
         }
         for (kind, count) in [("can tolerate", 100), ("cannot tolerate", 10), ("will lose quorum", 100)] {
@@ -134,7 +135,7 @@ fn seeds() -> Range<u64> {
 }
 
 #[test]
-fn nothing_false_is_stated_and_causes_are_named() {
+fn random_faults_are_identified_without_false_statements() {
     let seeds = seeds();
     let count = seeds.end - seeds.start;
     let mut results = Results::default();
@@ -142,7 +143,7 @@ fn nothing_false_is_stated_and_causes_are_named() {
     results.cases.print(&format!("{count} cases, each with two reports"), "");
     results.statements.print("Statements", "FALSE");
     results.suspicions.print("Causes that a finding calls possible or probable", "absent");
-    results.named.print("Single faults that have settled", "not named");
+    results.detections.print("Single faults that have settled", "not named");
     let failures: usize = results.statements.0.values().map(|(_, seeds)| seeds.len()).sum();
     assert!(failures == 0, "{failures} false statements; print a case with ORACLE=1,SEED");
     if count >= DEFAULT_CASES {
@@ -151,7 +152,7 @@ fn nothing_false_is_stated_and_causes_are_named() {
 }
 
 #[test]
-fn an_older_monmap_says_nothing_about_an_added_monitor() {
+fn an_older_monmap_causes_no_false_statement_about_an_added_monitor() {
     let mut results = Results::default();
     [53_320, 56_128, 78_237].into_iter().for_each(|seed| results.run(seed, false));
     assert!(results.statements.0.values().all(|(_, failures)| failures.is_empty()));

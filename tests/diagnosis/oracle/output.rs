@@ -6,7 +6,7 @@ use monscope_core::view::inspect::ceph_output::{Command, print};
 use monscope_core::{MonId, Player};
 use monscope_test_support::dice::Dice;
 
-use super::faults::{Case, Fault, advance, name};
+use super::faults::{Case, Fault, advance, monitor_name};
 use super::truth::{Truth, is_cut, is_running, members_of, quorum_of};
 use crate::{File, pasted};
 
@@ -35,22 +35,27 @@ pub fn collect(case: &mut Case, dice: &mut Dice) -> (Vec<[String; 3]>, Truth) {
             ]);
         };
         if let Some(monitor) = world.monitors().get(job) {
-            let (name, text) = (name(monitor.id), mon_status(case, monitor.id));
+            let (name, text) = (monitor_name(monitor.id), mon_status(case, monitor.id));
             add(&format!("mon_status.{name}"), &format!("daemon mon.{name} mon_status"), Some(text));
         } else if job == size {
-            add("quorum_status", "quorum_status", server.map(|it| run(&case.player, it.id, Command::QuorumStatus)));
+            add(
+                "quorum_status",
+                "quorum_status",
+                server.map(|it| run_command(&case.player, it.id, Command::QuorumStatus)),
+            );
         } else {
-            truth.netsplits = server.filter(|_| detects_netsplits).map(|it| netsplits(world, it)).unwrap_or_default();
-            add("ceph-s", "-s", server.map(|it| status(it, &truth.netsplits)));
+            truth.netsplits =
+                server.filter(|_| detects_netsplits).map(|it| find_netsplits(world, it)).unwrap_or_default();
+            add("ceph-s", "-s", server.map(|it| format_status(it, &truth.netsplits)));
             if !truth.netsplits.is_empty() {
-                add("health-detail", "health detail", Some(health_detail(&truth.netsplits)));
+                add("health-detail", "health detail", Some(format_health_detail(&truth.netsplits)));
             }
         }
     }
     (outputs, truth)
 }
 
-fn run(player: &Player, monitor: MonId, command: Command) -> String {
+fn run_command(player: &Player, monitor: MonId, command: Command) -> String {
     print(player, monitor, command).expect("the monitor is running").into_iter().map(|line| line.text + "\n").collect()
 }
 
@@ -58,7 +63,7 @@ fn mon_status(case: &Case, monitor: MonId) -> String {
     let error = |text| format!("admin_socket: exception getting command descriptions: {text}\n");
     let world = case.player.world();
     if is_running(world, monitor) {
-        run(&case.player, monitor, Command::MonStatus)
+        run_command(&case.player, monitor, Command::MonStatus)
     } else if world.process(monitor).up {
         String::new()
     } else if case.faults.iter().any(|(fault, victims)| *fault == Fault::Kill && victims.contains(&monitor)) {
@@ -68,7 +73,7 @@ fn mon_status(case: &Case, monitor: MonId) -> String {
     }
 }
 
-fn netsplits(world: &World, server: &Monitor) -> Vec<[MonId; 2]> {
+fn find_netsplits(world: &World, server: &Monitor) -> Vec<[MonId; 2]> {
     let quorum = if server.monmap.rules.strategy == Strategy::Connectivity { quorum_of(server) } else { Vec::new() };
     let pairs = quorum.iter().flat_map(|one| quorum.iter().map(|other| [*one, *other]));
     pairs.filter(|[one, other]| one.0 < other.0 && is_cut(world, *one, *other)).collect()
@@ -78,22 +83,23 @@ fn netsplit_summary(links: &[[MonId; 2]]) -> String {
     format!("{} network partition{} detected", links.len(), if links.len() > 1 { "s" } else { "" })
 }
 
-fn health_detail(links: &[[MonId; 2]]) -> String {
+fn format_health_detail(links: &[[MonId; 2]]) -> String {
     let mut text = format!("HEALTH_WARN {0}\n[WRN] MON_NETSPLIT: {0}\n", netsplit_summary(links));
-    for [one, other] in links.iter().map(|ends| ends.map(name)) {
+    for [one, other] in links.iter().map(|ends| ends.map(monitor_name)) {
         text += &format!("    Netsplit detected between mon.{one} and mon.{other}\n");
     }
     text
 }
 
-fn status(server: &Monitor, netsplits: &[[MonId; 2]]) -> String {
-    let quorum: Vec<&str> = quorum_of(server).into_iter().map(name).collect();
-    let out: Vec<&str> = members_of(server).into_iter().map(name).filter(|it| !quorum.contains(it)).collect();
+fn format_status(server: &Monitor, netsplits: &[[MonId; 2]]) -> String {
+    let quorum: Vec<&str> = quorum_of(server).into_iter().map(monitor_name).collect();
+    let out_of_quorum: Vec<&str> =
+        members_of(server).into_iter().map(monitor_name).filter(|it| !quorum.contains(it)).collect();
     let (size, quorum) = (server.monmap.len(), quorum.join(","));
     let (mut checks, mut rest) = (String::new(), String::new());
-    if !out.is_empty() {
-        checks = format!("            {}/{size} mons down, quorum {quorum}\n", out.len());
-        rest = format!(", out of quorum: {}", out.join(", "));
+    if !out_of_quorum.is_empty() {
+        checks = format!("            {}/{size} mons down, quorum {quorum}\n", out_of_quorum.len());
+        rest = format!(", out of quorum: {}", out_of_quorum.join(", "));
     }
     if !netsplits.is_empty() {
         checks += &format!("            {}\n", netsplit_summary(netsplits));
@@ -111,13 +117,13 @@ pub fn damage(mut outputs: Vec<[String; 3]>, dice: &mut Dice) -> Vec<File> {
     }
     for [_, _, text] in outputs.iter_mut().filter(|[_, _, text]| !text.is_empty()) {
         let width = 40 + dice.below(40) as usize;
-        let fold = |line: &str| {
+        let wrap = |line: &str| {
             line.as_bytes().chunks(width).map(|part| format!("{}\n", String::from_utf8_lossy(part))).collect::<String>()
         };
         match dice.below(6) {
             0 => text.truncate(1 + dice.below(text.len() as u64) as usize),
-            1 => *text = text.lines().map(fold).collect(),
-            2 => *text = fold(&text.split_whitespace().collect::<Vec<_>>().join(" ")),
+            1 => *text = text.lines().map(wrap).collect(),
+            2 => *text = wrap(&text.split_whitespace().collect::<Vec<_>>().join(" ")),
             3 => *text = text.lines().map(|line| format!("> {line}\n")).collect(),
             _ => {}
         }

@@ -5,7 +5,7 @@ use monscope_core::diagnosis::{Confidence, Finding, QuorumState, Report};
 use monscope_core::mon::{Monitor, Rank, State};
 use monscope_core::sim::World;
 
-use super::faults::name;
+use super::faults::monitor_name;
 
 #[derive(Default)]
 pub struct Truth {
@@ -29,7 +29,7 @@ pub fn is_faulty(world: &World, one: MonId, other: MonId) -> bool {
     is_cut(world, one, other) || one != other && world.wire().link(one, other).filter.is_some()
 }
 
-/// The members of its monmap, by rank.
+/// The members of the monitor's own monmap, in rank order.
 pub fn members_of(monitor: &Monitor) -> Vec<MonId> {
     monitor.monmap.members.iter().map(|member| MonId(member.name.0)).collect()
 }
@@ -42,7 +42,7 @@ pub fn quorum_of(monitor: &Monitor) -> Vec<MonId> {
     monitor.quorum.iter().map(|rank| at_rank(monitor, rank)).collect()
 }
 
-pub fn may_lead(server: &Monitor, monitor: MonId) -> bool {
+pub fn is_eligible_leader(server: &Monitor, monitor: MonId) -> bool {
     !server.monmap.disallowed_leaders().iter().any(|rank| at_rank(server, rank) == monitor)
 }
 
@@ -60,9 +60,9 @@ impl Truth {
     pub fn find_quorum(&self, report: &Report) -> Option<(&World, &Monitor)> {
         let quorum = &report.quorum;
         self.in_quorum().rfind(|(_, it)| {
-            (quorum.members.is_empty() || quorum_of(it).into_iter().map(name).eq(&quorum.members))
+            (quorum.members.is_empty() || quorum_of(it).into_iter().map(monitor_name).eq(&quorum.members))
                 && (quorum.leader.is_none()
-                    || quorum.leader.as_deref() == it.leader.map(|rank| name(at_rank(it, rank))))
+                    || quorum.leader.as_deref() == it.leader.map(|rank| monitor_name(at_rank(it, rank))))
                 && (quorum.members.is_empty() || quorum.monitors.is_none_or(|size| size == it.monmap.len()))
         })
     }
@@ -77,15 +77,15 @@ impl Truth {
     }
 
     /// Whether the condition held for each of the finding's monitors at some instant.
-    fn each(&self, finding: &Finding, holds: impl Fn(&World, &Monitor) -> bool) -> bool {
-        let held = |named: &String| self.states().any(|(world, it)| name(it.id) == named && holds(world, it));
+    fn holds_for_each(&self, finding: &Finding, holds: impl Fn(&World, &Monitor) -> bool) -> bool {
+        let held = |named: &String| self.states().any(|(world, it)| monitor_name(it.id) == named && holds(world, it));
         finding.monitors.iter().all(held)
     }
 
     fn has_faulty_link(&self, finding: &Finding) -> bool {
-        let is_end = |it: &&Monitor| finding.monitors.iter().any(|end| end == name(it.id));
-        self.each(finding, |world, it| {
-            world.monitors().iter().filter(is_end).any(|end| is_faulty(world, it.id, end.id))
+        let is_endpoint = |it: &&Monitor| finding.monitors.iter().any(|end| end == monitor_name(it.id));
+        self.holds_for_each(finding, |world, it| {
+            world.monitors().iter().filter(is_endpoint).any(|end| is_faulty(world, it.id, end.id))
         })
     }
 
@@ -93,29 +93,34 @@ impl Truth {
     /// even if the finding only calls it possible.
     pub fn confirms(&self, finding: &Finding) -> bool {
         let is_possible = finding.confidence == Confidence::Possible;
-        let is_outside = self.each(finding, |world, it| is_running(world, it.id) && !it.state.in_quorum());
-        let is_unlisted = || self.each(finding, |world, it| world.seat_of(it.id).is_none());
+        let is_out_of_quorum =
+            self.holds_for_each(finding, |world, it| is_running(world, it.id) && !it.state.in_quorum());
+        let is_unlisted = || self.holds_for_each(finding, |world, it| world.seat_of(it.id).is_none());
         let servers = || self.in_quorum().map(|(_, server)| server);
         match finding.cause {
             _ if finding.title.contains("not in the monmap") && !is_unlisted() => false,
-            "stopped" | "not_a_member" => self.each(finding, |world, it| !world.process(it.id).up),
-            "hung" => self.each(finding, |world, it| world.process(it.id).paused_by.is_some()),
-            "disagreement" => is_possible && self.each(finding, |world, it| !is_running(world, it.id)),
-            "synchronizing" => self.each(finding, |_, it| it.state == State::Synchronizing),
+            "stopped" | "not_a_member" => self.holds_for_each(finding, |world, it| !world.process(it.id).up),
+            "hung" => self.holds_for_each(finding, |world, it| world.process(it.id).paused_by.is_some()),
+            "disagreement" => is_possible && self.holds_for_each(finding, |world, it| !is_running(world, it.id)),
+            "synchronizing" => self.holds_for_each(finding, |_, it| it.state == State::Synchronizing),
             "not_in_monmap" => {
                 is_possible
-                    && is_outside
-                    && self.each(finding, |_, it| servers().any(|server| !members_of(server).contains(&it.id)))
+                    && is_out_of_quorum
+                    && self
+                        .holds_for_each(finding, |_, it| servers().any(|server| !members_of(server).contains(&it.id)))
             }
             "joining" if finding.title.contains("or has not received") => {
-                is_outside && (is_unlisted() || self.each(finding, |_, it| !members_of(it).contains(&it.id)))
+                is_out_of_quorum
+                    && (is_unlisted() || self.holds_for_each(finding, |_, it| !members_of(it).contains(&it.id)))
             }
-            "joining" => is_outside && is_unlisted(),
+            "joining" => is_out_of_quorum && is_unlisted(),
             "stale_monmap" => {
-                is_outside
-                    && self.each(finding, |_, it| self.states().any(|(_, peer)| peer.monmap.epoch > it.monmap.epoch))
+                is_out_of_quorum
+                    && self.holds_for_each(finding, |_, it| {
+                        self.states().any(|(_, peer)| peer.monmap.epoch > it.monmap.epoch)
+                    })
             }
-            "absent" => self.each(finding, |_, it| {
+            "absent" => self.holds_for_each(finding, |_, it| {
                 servers().any(|server| members_of(server).contains(&it.id) && !quorum_of(server).contains(&it.id))
             }),
             "absent_unnamed" => servers().any(|it| it.quorum.len() < it.monmap.len()),
@@ -124,13 +129,15 @@ impl Truth {
             "netsplit" => !self.netsplits.is_empty() && self.has_faulty_link(finding),
             "broken_link" => is_possible || self.has_faulty_link(finding),
             "left_election" => {
-                let is_behind =
-                    self.each(finding, |_, it| servers().any(|peer| peer.elector.epoch() > it.elector.epoch()));
-                is_possible && is_outside && is_behind
+                let is_behind = self
+                    .holds_for_each(finding, |_, it| servers().any(|peer| peer.elector.epoch() > it.elector.epoch()));
+                is_possible && is_out_of_quorum && is_behind
             }
-            "no_leader" => is_possible && is_outside && self.had_outage,
+            "no_leader" => is_possible && is_out_of_quorum && self.had_outage,
             "no_eligible_leader" => {
-                is_outside && self.had_outage && self.each(finding, |_, mon| !may_lead(mon, mon.id))
+                is_out_of_quorum
+                    && self.had_outage
+                    && self.holds_for_each(finding, |_, mon| !is_eligible_leader(mon, mon.id))
             }
             "repeated_elections" => self.states().any(|(_, old)| {
                 self.states().any(|(_, new)| new.id == old.id && new.elector.epoch() > old.elector.epoch() + 4)
@@ -140,11 +147,15 @@ impl Truth {
                     || servers().any(|server| server.quorum.len() < server.monmap.len())
                     || self.states().any(|(world, mon)| !is_running(world, mon.id) || !mon.state.in_quorum())
             }
-            "partition" | "unreachable" | "isolated" => is_possible && is_outside,
+            "partition" | "unreachable" | "isolated" => is_possible && is_out_of_quorum,
             "one_eligible_leader" => servers().any(|server| {
-                let among =
+                let candidates =
                     if finding.title.contains("in the quorum") { quorum_of(server) } else { members_of(server) };
-                among.into_iter().filter(|it| may_lead(server, *it)).map(name).eq(&finding.monitors)
+                candidates
+                    .into_iter()
+                    .filter(|it| is_eligible_leader(server, *it))
+                    .map(monitor_name)
+                    .eq(&finding.monitors)
             }),
             _ => false,
         }
@@ -156,9 +167,9 @@ impl Truth {
             |world: &World, it: &Monitor| world.monitors().iter().any(|peer| is_faulty(world, it.id, peer.id));
         match finding.cause {
             "broken_link" => Some(self.has_faulty_link(finding)),
-            "partition" | "unreachable" => Some(self.each(finding, is_cut_off)),
+            "partition" | "unreachable" => Some(self.holds_for_each(finding, is_cut_off)),
             "left_election" => {
-                Some(self.each(finding, |world, it| !it.elector.participating() || is_cut_off(world, it)))
+                Some(self.holds_for_each(finding, |world, it| !it.elector.participating() || is_cut_off(world, it)))
             }
             _ => None,
         }

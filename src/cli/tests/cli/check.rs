@@ -8,7 +8,7 @@ use tempfile::TempDir;
 use crate::{Output, capture, monscope};
 
 const FIGURE: &str = "<mon-figure id=f steps><pre>monitors 3</pre></mon-figure>\n";
-const CANONICAL: &str = "<link rel=canonical href=https://example.org/docs/guide/>";
+const CANONICAL_LINK: &str = "<link rel=canonical href=https://example.org/docs/guide/>";
 
 /// A temporary folder with a site in `site/`.
 struct Project(TempDir);
@@ -26,10 +26,11 @@ impl Project {
         self
     }
 
-    fn page(&self, html: impl AsRef<[u8]>) -> &Self {
+    fn write_page(&self, html: impl AsRef<[u8]>) -> &Self {
         self.write("site/guide/index.html", html)
     }
 
+    /// Runs `monscope check`, and asserts its exit status and that its output contains each `expected` text.
     #[track_caller]
     fn check(&self, args: &str, status: i32, expected: &[&str]) -> Output {
         let output = capture(monscope(&format!("check {args}")).current_dir(&self.0));
@@ -40,22 +41,30 @@ impl Project {
     }
 }
 
-fn utf16(text: &str) -> Vec<u8> {
+fn encode_utf16(text: &str) -> Vec<u8> {
     format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 
 #[test]
-fn the_status_distinguishes_false_claims_from_invalid_links() {
+fn the_exit_status_distinguishes_false_claims_from_invalid_links() {
     let page = |attributes| format!("{FIGURE}<a href=#f {attributes}>Kill\n <b>it</b></a>");
-    let (project, place) = (Project::new(), "error: site/guide/index.html:2: figure `f`, link \"Kill it\": ");
-    project.page(page("data-do='kill a' data-expect='leader b'"));
+    let (project, error_prefix) = (Project::new(), "error: site/guide/index.html:2: figure `f`, link \"Kill it\": ");
+    project.write_page(page("data-do='kill a' data-expect='leader b'"));
     assert_eq!(project.check("site", 0, &["  \"Kill it\": ", "mon.b", "1 link in 1 page: no problems"]).stderr, "");
-    project.page(page("data-do='kill a' data-expect='leader c'")).check("site", 1, &[place, "1 false claim"]);
-    project.page(page("data-do='kill a' data-expcet='leader c'")).check("site", 0, &["did you mean `data-expect`?"]);
-    project.page(page("data-do='kill a' expect='leader c'")).check("site", 0, &["did you mean `data-expect`?"]);
-    project.page(page("data-od='kill a'")).check("site", 0, &["did you mean `data-do`?"]);
-    project.page(page("data-do='kill a' data-do='kill b'")).check("site", 0, &["an attribute is repeated"]);
-    project.page(page("data-do='kill z'")).check("site", 2, &[place, "`z` is not a monitor"]);
+    project.write_page(page("data-do='kill a' data-expect='leader c'")).check(
+        "site",
+        1,
+        &[error_prefix, "1 false claim"],
+    );
+    project.write_page(page("data-do='kill a' data-expcet='leader c'")).check(
+        "site",
+        0,
+        &["did you mean `data-expect`?"],
+    );
+    project.write_page(page("data-do='kill a' expect='leader c'")).check("site", 0, &["did you mean `data-expect`?"]);
+    project.write_page(page("data-od='kill a'")).check("site", 0, &["did you mean `data-do`?"]);
+    project.write_page(page("data-do='kill a' data-do='kill b'")).check("site", 0, &["an attribute is repeated"]);
+    project.write_page(page("data-do='kill z'")).check("site", 2, &[error_prefix, "`z` is not a monitor"]);
 
     let page: Value = serde_json::from_str(&project.check("site --format json", 2, &[]).stdout).expect("one line");
     let finding = &page["figures"][0]["findings"][0];
@@ -63,7 +72,7 @@ fn the_status_distinguishes_false_claims_from_invalid_links() {
 }
 
 #[test]
-fn both_elements_are_validated() {
+fn mon_scope_and_mon_figure_elements_are_validated() {
     for (html, status, message) in [
         ("<mon-scope scenario=leader-dise></mon-scope>", 2, "did you mean `leader-dies`?"),
         ("<mon-scope speed=2 seed=7></mon-scope>", 0, "no problems"),
@@ -74,7 +83,7 @@ fn both_elements_are_validated() {
         ("<mon-figure page=mailto:x>monitors 3</mon-figure>", 2, "page: expected an HTTP"),
         ("<p><mon-figure><pre>monitors 3</pre></mon-figure></p>", 2, "wrap the element in a <div>"),
     ] {
-        Project::new().page(html).check("site", status, &[message]);
+        Project::new().write_page(html).check("site", status, &[message]);
     }
 }
 
@@ -92,27 +101,30 @@ fn links_are_resolved_or_reported() {
         ("f", 2, "this is not a figure link"),
         ("gone.html#f", 2, "the site has no page `gone.html`"),
     ] {
-        project.page(format!("{FIGURE}<a href='{href}' data-mon=a>Go</a>")).check("site", status, &[message]);
+        project.write_page(format!("{FIGURE}<a href='{href}' data-mon=a>Go</a>")).check("site", status, &[message]);
     }
-    project.page(format!("{FIGURE}<a href=#f data-expect='leader a'>Go</a>")).check(
+    project.write_page(format!("{FIGURE}<a href=#f data-expect='leader a'>Go</a>")).check(
         "site",
         2,
         &["`data-expect` has no"],
     );
-    project.page(format!("{FIGURE}<button data-reset>Clear</button>")).check("site", 0, &["no problems"]);
+    project.write_page(format!("{FIGURE}<button data-reset>Clear</button>")).check("site", 0, &["no problems"]);
 }
 
 #[test]
 fn src_is_resolved_as_in_a_browser() {
     let project = Project::new();
-    project.write("site/my file.txt", utf16("monitors 3")).write("site/empty.txt", "").write("outside.txt", "invalid");
+    project
+        .write("site/my file.txt", encode_utf16("monitors 3"))
+        .write("site/empty.txt", "")
+        .write("outside.txt", "invalid");
     for (head, src, status, message) in [
         ("", "../my%20file.txt?v=1#top", 0, "no problems"),
         ("", "/my file.txt", 0, "no problems"),
         ("<base href=..>", "my file.txt", 0, "no problems"),
         ("<base href=/docs/>", "my file.txt", 0, "no problems"),
-        (CANONICAL, "/docs/my file.txt", 0, "no problems"),
-        (CANONICAL, "/my file.txt", 0, "does not start with `/docs/`"),
+        (CANONICAL_LINK, "/docs/my file.txt", 0, "no problems"),
+        (CANONICAL_LINK, "/my file.txt", 0, "does not start with `/docs/`"),
         ("", "/wrong/my file.txt", 2, "was not found"),
         ("", "my file.txt", 2, "did you mean `../my file.txt`?"),
         ("", "../empty.txt", 2, "1 error"),
@@ -120,16 +132,22 @@ fn src_is_resolved_as_in_a_browser() {
         ("", "..%2F..%2Foutside.txt", 2, "was not found"),
         ("", "https://user:secret@files.invalid/a.txt?token=secret", 0, "`https://files.invalid/a.txt` is not a file"),
     ] {
-        project.page(format!("{head}<mon-figure src='{src}'></mon-figure>")).check("site", status, &[message]);
+        project.write_page(format!("{head}<mon-figure src='{src}'></mon-figure>")).check("site", status, &[message]);
     }
-    project.page("<mon-figure src=/empty.txt></mon-figure>").check("site/guide/index.html", 0, &["the whole site"]);
+    project.write_page("<mon-figure src=/empty.txt></mon-figure>").check(
+        "site/guide/index.html",
+        0,
+        &["the whole site"],
+    );
 }
 
 #[cfg(unix)]
 #[test]
-fn symbolic_links_do_not_lead_out_of_the_site() -> std::io::Result<()> {
+fn symbolic_links_out_of_the_site_are_not_followed() -> std::io::Result<()> {
     let project = Project::new();
-    project.page("<mon-figure src=../a.txt></mon-figure>").write("other/a.html", "<mon-figure>invalid</mon-figure>");
+    project
+        .write_page("<mon-figure src=../a.txt></mon-figure>")
+        .write("other/a.html", "<mon-figure>invalid</mon-figure>");
     for (name, target) in [("a.txt", "../other/a.html"), ("a.html", "../other/a.html"), ("b", "../other"), ("c", ".")] {
         std::os::unix::fs::symlink(target, project.0.path().join("site").join(name))?;
     }
@@ -138,9 +156,9 @@ fn symbolic_links_do_not_lead_out_of_the_site() -> std::io::Result<()> {
 }
 
 #[test]
-fn inert_markup_and_our_own_manual_are_not_the_figures_of_the_site() {
+fn figures_in_inert_markup_and_in_the_bundled_manual_are_skipped() {
     let project = Project::new();
-    project.page(format!(
+    project.write_page(format!(
         "<template>{FIGURE}</template><noscript>{FIGURE}</noscript><!--{FIGURE}--><code>&lt;mon-figure></code>\
          <iframe src='../m/?scenario=leader-dies'></iframe>"
     ));
@@ -155,10 +173,14 @@ fn inert_markup_and_our_own_manual_are_not_the_figures_of_the_site() {
 #[test]
 fn pages_are_decoded_and_their_text_is_printed_safely() {
     let (project, start) = (Project::new(), format!("{FIGURE}<a href=#f data-mon=a>"));
-    project.page(utf16(&format!("{start}选举"))).check("site", 0, &["\"选举\""]);
-    project.page([b"<meta charset='latin1'>", start.as_bytes(), b"caf\xe9"].concat()).check("site", 0, &["\"café\""]);
+    project.write_page(encode_utf16(&format!("{start}选举"))).check("site", 0, &["\"选举\""]);
+    project.write_page([b"<meta charset='latin1'>", start.as_bytes(), b"caf\xe9"].concat()).check(
+        "site",
+        0,
+        &["\"café\""],
+    );
     let key = "AQAAAAAAAAAAABAAAAAAAAAAAAAAAAAAAAAAAA==";
-    project.page(format!("{FIGURE}<a href=#f data-do='kill {key}'>\u{1b}[2J {key}</a>"));
+    project.write_page(format!("{FIGURE}<a href=#f data-do='kill {key}'>\u{1b}[2J {key}</a>"));
     for args in ["site", "site --format json"] {
         let Output { stdout, stderr, .. } = project.check(args, 2, &[]);
         assert!(

@@ -94,7 +94,7 @@ fn plot_title_is_escaped() -> io::Result<()> {
 }
 
 #[test]
-fn a_failed_sweep_leaves_the_plot_file_alone() -> io::Result<()> {
+fn a_failed_sweep_does_not_create_or_overwrite_the_plot_file() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     let (existing_path, new_path) = (folder.path().join("old.svg"), folder.path().join("new.svg"));
     fs::write(&existing_path, "precious")?;
@@ -233,7 +233,7 @@ mod interruption {
 }
 
 #[test]
-fn times_in_options_have_the_grammar_of_scenarios() {
+fn options_accept_the_same_time_syntax_as_scenarios() {
     let sweep = stdout_of("sweep leader-dies --runs 1 --vary mon_lease=0.1m --format json");
     assert_eq!(sweep.replace("0.1m", "6s"), stdout_of("sweep leader-dies --runs 1 --vary mon_lease=6s --format json"));
     let find = |time| stdout_of(&format!("find leader-dies --violate unwritable<={time}"));
@@ -241,7 +241,7 @@ fn times_in_options_have_the_grammar_of_scenarios() {
 }
 
 #[test]
-fn results_name_the_release_and_qualify_a_clock_jump() {
+fn results_name_the_release_and_add_a_clock_jump_caveat_before_quincy() {
     let releases = [
         ("", "Luminous", true),
         ("edition modern", "Pacific", true),

@@ -1,17 +1,17 @@
-//! One story in the forms of many releases and tools: the same is told of each.
+//! Tests with synthetic logs in the formats of different Ceph releases and tools.
 
 use monscope_core::logs::is_log;
 
-use super::{all, findings, read, remarks};
+use super::{election_summaries, finding_summaries, read, remarks};
 
-const STORY: &str = "a: peon_lost; a wins with a,b in 5000 ms";
+const EXPECTED_ELECTION: &str = "a: peon_lost; a wins with a,b in 5000 ms";
 
-/// `mon.a` misses `mon.c`, and wins without it.
-fn lines(form: impl Fn(&str, &str, &str) -> String, calls: &str, wins: &str) -> String {
+/// Builds a log in which mon.a detects that mon.c is down, and wins an election without it.
+fn build_log(format_line: impl Fn(&str, &str, &str) -> String, call_message: &str, victory_message: &str) -> String {
     let lines = [
         ("10:00:00.000", "1", "mon.a@0(leader).paxos(paxos active c 1..9) lease_ack_timeout -- calling new election"),
-        ("10:00:00.000", "0", calls),
-        ("10:00:05.000", "0", wins),
+        ("10:00:00.000", "0", call_message),
+        ("10:00:05.000", "0", victory_message),
         (
             "10:00:05.000",
             "0",
@@ -20,72 +20,75 @@ fn lines(form: impl Fn(&str, &str, &str) -> String, calls: &str, wins: &str) -> 
         ),
         ("10:01:05.000", "0", "log_channel(cluster) log [INF] : Cluster is now healthy"),
     ];
-    lines.map(|(time, level, text)| form(time, level, text)).join("\n")
+    lines.map(|(time, level, text)| format_line(time, level, text)).join("\n")
 }
 
-const OLD: [&str; 2] =
+const DUMPLING_MESSAGES: [&str; 2] =
     ["log [INF] : mon.a calling new monitor election", "log [INF] : mon.a@0 won leader election with quorum 0,1"];
-const LUMINOUS: [&str; 2] = [
+const LUMINOUS_MESSAGES: [&str; 2] = [
     "log_channel(cluster) log [INF] : mon.a calling new monitor election",
     "log_channel(cluster) log [INF] : mon.a@0 won leader election with quorum 0,1",
 ];
-const TODAY: [&str; 2] = [
+const MODERN_MESSAGES: [&str; 2] = [
     "log_channel(cluster) log [INF] : mon.a calling monitor election",
     "log_channel(cluster) log [INF] : mon.a is new leader, mons a,b in quorum (ranks 0,1)",
 ];
 
-/// `LOG` stands for what is in front of the cluster's lines in a monitor's own log.
-fn written(log: &str) -> String {
+/// Expands `LOG` to the thread, level and channel that precede a cluster log message in a monitor's own log.
+fn expand_log_prefix(log: &str) -> String {
     log.replace(" LOG ", " 7f3ac1cd1700  0 log_channel(cluster) log [INF] : ")
 }
 
 #[test]
-fn every_release_tells_the_same_story() {
-    for (release, front, [calls, wins]) in [
-        ("dumpling", "2013-09-12 {time}000 7f3ac1cd1700 {level:>2} ", OLD),
-        ("jewel", "2017-09-02 {time}000 7f3ac1cd1700 {level:>2} ", LUMINOUS),
-        ("mimic", "2019-03-27 {time} 7f3ac1cd1700 {level:>2} ", TODAY),
-        ("squid", "2025-05-30T{time}+0200 7f3ac1cd1700 {level:>2} ", TODAY),
-        ("in a container", "debug 2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} ", TODAY),
+fn every_log_format_gives_the_same_election_and_finding() {
+    for (release, prefix, [call_message, victory_message]) in [
+        ("dumpling", "2013-09-12 {time}000 7f3ac1cd1700 {level:>2} ", DUMPLING_MESSAGES),
+        ("jewel", "2017-09-02 {time}000 7f3ac1cd1700 {level:>2} ", LUMINOUS_MESSAGES),
+        ("mimic", "2019-03-27 {time} 7f3ac1cd1700 {level:>2} ", MODERN_MESSAGES),
+        ("squid", "2025-05-30T{time}+0200 7f3ac1cd1700 {level:>2} ", MODERN_MESSAGES),
+        ("in a container", "debug 2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} ", MODERN_MESSAGES),
         (
             "kubectl --timestamps",
             "2025-05-30T10:00:09.920138021+08:00 debug 2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} ",
-            TODAY,
+            MODERN_MESSAGES,
         ),
-        ("grep", "/var/log/ceph/ceph-mon.a.log:2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} ", TODAY),
-        ("a mail's reply", "> > 2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} ", TODAY),
+        ("grep", "/var/log/ceph/ceph-mon.a.log:2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} ", MODERN_MESSAGES),
+        ("a mail's reply", "> > 2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} ", MODERN_MESSAGES),
         (
             "a packaged journal",
             "May 30 10:00:09 box7 ceph-mon[815]: 2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} ",
-            TODAY,
+            MODERN_MESSAGES,
         ),
-        ("cephadm's journal", "May 30 {second} box7 ceph-mon[815]: ", TODAY),
+        ("cephadm's journal", "May 30 {second} box7 ceph-mon[815]: ", MODERN_MESSAGES),
     ] {
-        let form = |time: &str, level: &str, text: &str| {
-            let front = front.replace("{time}", time).replace("{second}", &time[..8]);
-            front.replace("{level:>2}", &format!("{level:>2}")) + text
+        let format_line = |time: &str, level: &str, text: &str| {
+            let prefix = prefix.replace("{time}", time).replace("{second}", &time[..8]);
+            prefix.replace("{level:>2}", &format!("{level:>2}")) + text
         };
-        let log = lines(form, calls, wins);
+        let log = build_log(format_line, call_message, victory_message);
         for log in [log.clone(), log.replace('\n', "\r\n")] {
             let run = read([("log", log.as_bytes())]);
-            assert_eq!(all(&run), [STORY], "{release}\n{log}");
-            assert_eq!(findings(&run), ["lost c"], "{release}\n{log}");
+            assert_eq!(election_summaries(&run), [EXPECTED_ELECTION], "{release}\n{log}");
+            assert_eq!(finding_summaries(&run), ["lost c"], "{release}\n{log}");
         }
     }
 }
 
-/// PowerShell writes two bytes for each letter.
+/// Windows PowerShell writes redirected output as UTF-16.
 #[test]
-fn wide_letters_are_read() {
-    let log =
-        lines(|time, level, text| format!("2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} {text}"), TODAY[0], TODAY[1]);
-    let wide: Vec<u8> = [0xff, 0xfe].into_iter().chain(log.bytes().flat_map(|letter| [letter, 0])).collect();
-    assert_eq!(all(&read([("log", &wide[..])])), [STORY]);
+fn utf16_logs_are_decoded() {
+    let log = build_log(
+        |time, level, text| format!("2025-05-30T{time}+0000 7f3ac1cd1700 {level:>2} {text}"),
+        MODERN_MESSAGES[0],
+        MODERN_MESSAGES[1],
+    );
+    let utf16: Vec<u8> = [0xff, 0xfe].into_iter().chain(log.bytes().flat_map(|byte| [byte, 0])).collect();
+    assert_eq!(election_summaries(&read([("log", &utf16[..])])), [EXPECTED_ELECTION]);
 }
 
-/// Times with a zone that are an hour apart prove skew, by the messages. Without a zone, the host is in another one.
+/// With explicit time zones, an offset of one hour is clock skew. Without them, it is a time zone difference.
 #[test]
-fn clocks_are_brought_together() {
+fn logs_are_aligned_despite_clock_skew_or_different_time_zones() {
     let a = "\
 2019-03-27 10:00:00.000 LOG mon.a calling monitor election
 2019-03-27 10:00:00.000 7f3ac1cd  1 mon.a@0(electing).elector(8) init, last seen epoch 8
@@ -99,26 +102,25 @@ fn clocks_are_brought_together() {
 2019-03-27 11:00:00.002 7f3ac1cd  5 mon.b@1(electing).elector(9) defer to 0
 2019-03-27 11:00:00.012 7f3ac1cd 10 mon.b@1(electing) e1 lose_election, epoch 10 leader is mon0 quorum is 0,1 features
 ";
-    let (a, b) = (&written(a), &written(b));
-    let zoned = |log: &str| log.replace(" 7f3a", "+0000 7f3a");
-    let run = read([("ceph-mon.a.log", zoned(a).as_bytes()), ("ceph-mon.b.log", zoned(b).as_bytes())]);
-    assert_eq!(all(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
+    let (a, b) = (&expand_log_prefix(a), &expand_log_prefix(b));
+    let add_zone = |log: &str| log.replace(" 7f3a", "+0000 7f3a");
+    let run = read([("ceph-mon.a.log", add_zone(a).as_bytes()), ("ceph-mon.b.log", add_zone(b).as_bytes())]);
+    assert_eq!(election_summaries(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
     let ahead = run.clocks.last().and_then(|clock| clock.ahead).expect("a known clock");
     assert!((ahead - 3_600_000_000).abs() < 5_000, "{ahead}");
-    assert!(findings(&run).contains(&"clock_skew b".to_owned()), "{:?}", findings(&run));
-    // Without the messages, rounds tell as much of another zone.
-    let plain = |log: &str| {
+    assert!(finding_summaries(&run).contains(&"clock_skew b".to_owned()), "{:?}", finding_summaries(&run));
+    // At default debug levels, the election epochs are enough to detect the time zone difference.
+    let remove_debug_lines = |log: &str| {
         log.lines().filter(|line| !line.contains("cd 10") && !line.contains("cd  5")).collect::<Vec<_>>().join("\n")
     };
-    for (a, b) in [(a.clone(), b.clone()), (plain(a), plain(b))] {
+    for (a, b) in [(a.clone(), b.clone()), (remove_debug_lines(a), remove_debug_lines(b))] {
         let run = read([("ceph-mon.a.log", a.as_bytes()), ("ceph-mon.b.log", b.as_bytes())]);
-        assert_eq!(all(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
-        assert_eq!(findings(&run), [""; 0]);
+        assert_eq!(election_summaries(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
+        assert_eq!(finding_summaries(&run), [""; 0]);
         assert!(remarks(&run).contains("mon.b are 1 h ahead of those in the other logs"), "{}", remarks(&run));
     }
 }
 
-/// A process that is started again and again, as its own log and the others' show it.
 #[test]
 fn a_crash_loop_is_one_finding() {
     let mut log = String::new();
@@ -140,14 +142,18 @@ fn a_crash_loop_is_one_finding() {
         );
     }
     let run = read([("ceph-mon.c.log", log.as_bytes())]);
-    assert_eq!(run.elections.len(), 14, "{:?}", all(&run));
-    assert!(all(&run).iter().all(|told| told.starts_with("c: restart; nobody wins")), "{:?}", all(&run));
-    assert_eq!(findings(&run), ["crash_loop c"]);
+    assert_eq!(run.elections.len(), 14, "{:?}", election_summaries(&run));
+    assert!(
+        election_summaries(&run).iter().all(|summary| summary.starts_with("c: restart; nobody wins")),
+        "{:?}",
+        election_summaries(&run)
+    );
+    assert_eq!(finding_summaries(&run), ["crash_loop c"]);
     assert_eq!(run.release.as_deref(), Some("19.2.1"));
 }
 
 #[test]
-fn what_a_monitor_says_of_its_end_is_told() {
+fn a_logged_shutdown_and_restart_are_reported() {
     let log = "\
 2025-05-30T10:00:00.000+0000 LOG mon.a calling monitor election
 2025-05-30T10:00:00.100+0000 LOG mon.a is new leader, mons a,b in quorum (ranks 0,1)
@@ -157,13 +163,13 @@ fn what_a_monitor_says_of_its_end_is_told() {
 2025-05-30T10:03:31.000+0000 LOG mon.a calling monitor election
 2025-05-30T10:03:31.100+0000 LOG mon.a is new leader, mons a,b in quorum (ranks 0,1)
 ";
-    let run = read([("-", written(log).as_bytes())]);
-    assert_eq!(findings(&run), ["shutdown a", "restart a"]);
-    assert_eq!(all(&run)[1], "a: restart; a wins with a,b in 100 ms");
+    let run = read([("-", expand_log_prefix(log).as_bytes())]);
+    assert_eq!(finding_summaries(&run), ["shutdown a", "restart a"]);
+    assert_eq!(election_summaries(&run)[1], "a: restart; a wins with a,b in 100 ms");
 }
 
 #[test]
-fn one_that_is_alone_needs_no_votes() {
+fn a_standalone_election_is_detected() {
     let log = "\
 2026-11-23T03:24:00.000+0000 7f3ac1cd  0 ceph version 16.2.15 (618f44) pacific (stable), process ceph-mon, pid 7
 2026-11-23T03:24:00.050+0000 7f3ac1cd  1 mon.a@0(probing) e1 win_standalone_election
@@ -172,14 +178,14 @@ fn one_that_is_alone_needs_no_votes() {
 2026-11-23T03:24:00.053+0000 LOG mon.a is new leader, mons a in quorum (ranks 0)
 ";
     for log in [log.to_owned(), log.replace("win_election", "")] {
-        let told = all(&read([("-", written(&log).as_bytes())]));
-        assert!(told.len() == 1 && told[0].starts_with("a: restart; a wins [5] with a in "), "{told:?}");
+        let elections = election_summaries(&read([("-", expand_log_prefix(&log).as_bytes())]));
+        assert!(elections.len() == 1 && elections[0].starts_with("a: restart; a wins [5] with a in "), "{elections:?}");
     }
 }
 
-/// As mails of 2012 have it: only ranks in front, lines broken by the mail program.
+/// Mailing list posts from 2012 identify the sender only by rank, and have quoted-printable line breaks.
 #[test]
-fn mails_encode_the_ends_of_lines() {
+fn quoted_printable_line_breaks_are_joined() {
     let log = "\
 > 2012-06-15 10:56:17.483877 mon.2 [INF] mon.gull =
 calling new monitor election
@@ -190,13 +196,13 @@ quorum 1,2
 ";
     assert!(is_log(log.as_bytes()));
     let run = read([("-", log.as_bytes())]);
-    assert_eq!(all(&run), ["gull: unknown; tern wins with tern,gull in 10851 ms"]);
-    assert_eq!(findings(&run), ["lost 0", "clock_skew gull"]);
+    assert_eq!(election_summaries(&run), ["gull: unknown; tern wins with tern,gull in 10851 ms"]);
+    assert_eq!(finding_summaries(&run), ["lost 0", "clock_skew gull"]);
 }
 
 /// `ceph -w` prints the cluster's status first.
 #[test]
-fn a_status_may_come_before_the_log() {
+fn status_output_followed_by_enough_log_lines_is_a_log() {
     let status = "  cluster:\n    health: HEALTH_OK\n  services:\n    mon: 1 daemons, quorum oak (age 10m)\n\n";
     let line = "2021-01-11T14:49:03.762707+0000 mon.oak [INF] mon.oak calling monitor election\n";
     assert!(is_log([status, &line.repeat(9)].concat().as_bytes()));
