@@ -145,9 +145,9 @@ fn truncated_health_detail_is_not_a_smaller_cluster() {
 
 #[test]
 fn truncated_output_never_shows_a_quorum() {
-    let whole = fixture("advice/firewalled.json");
-    for end in whole.find("\"quorum\"").expect("a quorum field")..whole.trim_end().len() {
-        let (verdict, expected) = match paste::read(&whole[..end]) {
+    let complete = fixture("advice/firewalled.json");
+    for end in complete.find("\"quorum\"").expect("a quorum field")..complete.trim_end().len() {
+        let (verdict, expected) = match paste::read(&complete[..end]) {
             Err(error) => (error.to_string(), INCOMPLETE),
             Ok(scenario) => {
                 let found = diagnose(&scenario, Lang::En).expect("Ceph output");

@@ -1,4 +1,4 @@
-//! The glossary of the manual is that of the page.
+//! Checks that `docs/glossary.md` matches the page's glossary.
 
 use std::fs;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 use monscope_core::scenario::gallery;
 use monscope_core::text::glossary::TERMS;
 
-fn printed() -> String {
+fn render_glossary() -> String {
     let mut page = String::from(
         "# Glossary\n\n\
          These terms describe monitor elections. On the page, select an underlined term to see its definition.\n\n\
@@ -21,15 +21,15 @@ fn printed() -> String {
 }
 
 #[test]
-fn the_manual_explains_each_word_as_the_page_does() {
+fn the_manual_has_the_same_definitions_as_the_page() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/glossary.md");
-    let printed = printed();
+    let expected = render_glossary();
     if std::env::var_os("UPDATE").is_some() {
-        fs::write(&path, &printed).expect("the page can be written");
+        fs::write(&path, &expected).expect("the page can be written");
     }
     assert_eq!(
         fs::read_to_string(&path).unwrap_or_default(),
-        printed,
+        expected,
         "`UPDATE=1 cargo test --test documents glossary` writes docs/glossary.md"
     );
 }

@@ -3,9 +3,9 @@
 use monscope_core::mon::Time;
 use monscope_core::text::Lang;
 
-use super::text::{error, read};
+use super::text::{read, read_error};
 
-/// In the form in which it is printed.
+/// Written in the printer's canonical form, so that it round-trips exactly.
 const LESSON: &str = r#"title Quiz
 in de "Test"
 in zh "测验"
@@ -37,7 +37,7 @@ fn a_lesson_round_trips_as_text_and_json() {
 }
 
 #[test]
-fn a_document_without_the_new_lines_prints_as_before() {
+fn questions_without_ids_kinds_or_translations_print_unchanged() {
     let text = "monitors 3\nask 12s \"Who?\" 0 1* \"no one\"\nbecause 0 \"Down.\"\nask 13s \"Go.\" \"leader 1\"*\n";
     assert_eq!(read(text).to_text(), text);
     assert!(!["\"id\"", "\"kind\"", "_in\""].iter().any(|field| read(text).to_json().contains(field)));
@@ -85,7 +85,7 @@ fn mistakes_have_a_line_and_a_column() {
         (TASK, "on \"leader 1\" at 6s kill 0", 1, "the answer to a task cannot have scripted actions; remove them"),
         ("note 1s \"x\"\nin zh \"甲\"\n", "in zh \"乙\"", 4, "`zh` is specified more than once"),
     ] {
-        let error = error(&format!("monitors 3\n{above}{line}"));
+        let error = read_error(&format!("monitors 3\n{above}{line}"));
         assert!(error.said.text(Lang::En).contains(message), "{line}: {error}");
         assert_eq!((error.line, error.column), (2 + above.lines().count() as u32, column), "{line}: {error}");
     }

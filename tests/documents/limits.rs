@@ -1,5 +1,5 @@
-//! How much a document may ask for: what the manual says is what the reader does, each refusal names its limit, and
-//! what a run is saved as is read again, however close to the limits it was.
+//! Document limits: the manual lists them, each error names its limit, and runs at the limits can be saved and
+//! reopened.
 
 use std::io::Write;
 
@@ -14,38 +14,39 @@ use monscope_core::scenario::links::share_link::read_in_part;
 use monscope_core::scenario::syntax::value::DEPTH_MAX;
 use monscope_core::scenario::{Action, read};
 
-/// A number as people read it: `10,000`.
-fn grouped(n: u64) -> String {
+/// Formats a number with thousands separators: `10,000`.
+fn format_count(n: u64) -> String {
     let digits = n.to_string();
     let parts: Vec<&str> =
         digits.as_bytes().rchunks(3).rev().map(|part| std::str::from_utf8(part).expect("digits")).collect();
     parts.join(",")
 }
 
-/// The table of the manual.
-fn table() -> Vec<(&'static str, String)> {
-    let characters = |n: usize| format!("{} characters", grouped(n as u64));
-    let most = |n: usize| grouped(n as u64);
-    let range = |(from, to): (u64, u64), unit: u64| format!("{} to {}", from as f64 / unit as f64, grouped(to / unit));
+/// The expected rows of the manual's table of limits.
+fn limit_rows() -> Vec<(&'static str, String)> {
+    let characters = |n: usize| format!("{} characters", format_count(n as u64));
+    let count = |n: usize| format_count(n as u64);
+    let range =
+        |(from, to): (u64, u64), unit: u64| format!("{} to {}", from as f64 / unit as f64, format_count(to / unit));
     vec![
-        ("monitors", grouped(MONS_MAX)),
+        ("monitors", format_count(MONS_MAX)),
         ("monitor or site name", characters(NAME_MAX)),
         ("title", characters(TITLE_MAX)),
         ("note, question or answer", characters(NOTE_MAX)),
-        ("notes, expectations, questions and loops", format!("{} of each", most(LINES_MAX))),
-        ("`compare` lines", most(CHANGES_MAX)),
-        ("actions, after expanding `every`", most(SCRIPT_MAX)),
-        ("commits in one action", grouped(COMMITS_MAX)),
+        ("notes, expectations, questions and loops", format!("{} of each", count(LINES_MAX))),
+        ("`compare` lines", count(CHANGES_MAX)),
+        ("actions, after expanding `every`", count(SCRIPT_MAX)),
+        ("commits in one action", format_count(COMMITS_MAX)),
         ("scenario size", format!("{} MB", DOCUMENT_MAX >> 20)),
         ("size of a file of Ceph output", format!("{} MB", FILE_MAX >> 20)),
-        ("JSON nesting depth", most(DEPTH_MAX)),
+        ("JSON nesting depth", count(DEPTH_MAX)),
         ("time in a scenario, or start time of a run", format!("{} days", TIME_MAX / 86_400_000_000)),
         ("interval of `every`", format!("at least {} ms", PERIOD_MIN / 1_000)),
         ("message latency", format!("{} hour", LATENCY_MAX / 3_600_000_000)),
-        ("messages in flight (the run stops at this limit)", most(FLIGHTS_MAX)),
-        ("message number on a link", grouped(ORDINAL_MAX)),
-        ("initial epoch", grouped(EPOCH_MAX)),
-        ("initial Paxos version", grouped(VERSION_MAX)),
+        ("messages in flight (the run stops at this limit)", count(FLIGHTS_MAX)),
+        ("message number on a link", format_count(ORDINAL_MAX)),
+        ("initial epoch", format_count(EPOCH_MAX)),
+        ("initial Paxos version", format_count(VERSION_MAX)),
         ("time option", format!("{} s", range(OPTION_SPAN, 1_000_000))),
         ("factor option", range(OPTION_FACTOR, 1_000)),
         ("integer option", range(OPTION_COUNT, 1)),
@@ -55,22 +56,22 @@ fn table() -> Vec<(&'static str, String)> {
 
 #[test]
 fn the_manual_names_every_limit() {
-    let rows = table();
-    let mut wanted = String::from("| item | limit |\n|---|---|\n");
-    for (what, most) in &rows {
-        wanted.extend(["| ", what, " | ", most, " |\n"]);
+    let rows = limit_rows();
+    let mut expected = String::from("| item | limit |\n|---|---|\n");
+    for (item, limit) in &rows {
+        expected.extend(["| ", item, " | ", limit, " |\n"]);
     }
     let manual = include_str!("../../docs/scenarios.md");
-    assert!(manual.contains(&wanted), "docs/scenarios.md needs\n{wanted}");
-    // One that is added has to be told there, too.
+    assert!(manual.contains(&expected), "docs/scenarios.md needs\n{expected}");
+    // Catches a new limit that is missing from the table.
     let source = include_str!("../../src/core/scenario/limits.rs");
     let limits = source.matches("\npub const ").count();
-    // Those of messages, depth and files stand where they are needed.
+    // `FLIGHTS_MAX`, `DEPTH_MAX` and `FILE_MAX` are defined in other modules.
     assert_eq!(limits + 3, rows.len(), "a row for each limit");
 }
 
 #[test]
-fn each_refusal_names_its_limit() {
+fn each_error_names_the_exceeded_limit() {
     let long = |n: usize| "x".repeat(n);
     let lines = |n: usize, line: &str| format!("monitors 3\n{}", format!("{line}\n").repeat(n));
     for (document, limit) in [
@@ -108,19 +109,19 @@ fn each_refusal_names_its_limit() {
     }
 }
 
-/// As a browser packs it.
-fn pack(text: &str) -> Vec<u8> {
+/// Uses the same format as the browser: zlib.
+fn compress(text: &str) -> Vec<u8> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::fast());
     encoder.write_all(text.as_bytes()).expect("into memory");
     encoder.finish().expect("into memory")
 }
 
 #[test]
-fn what_a_run_is_saved_as_is_read_again() {
+fn a_saved_run_at_the_limits_round_trips() {
     let names: Vec<String> = (0..31).map(|i| format!("{:x<64}", format!("m{i}"))).collect();
     let latencies: String = (1..=10_000).map(|s| format!("at {s}s latency 2ms\n")).collect();
     let notes = format!("note 1s \"{}\"\n", "一".repeat(2_000)).repeat(170);
-    for (what, document) in [
+    for (label, document) in [
         ("every action that there may be", format!("monitors 5\n{latencies}")),
         (
             "long names, written out again and again",
@@ -137,40 +138,40 @@ fn what_a_run_is_saved_as_is_read_again() {
             "monitors 1\nevery 1s from 864000s to 864000s kill 0 then restart 0 after 864000s".to_owned(),
         ),
     ] {
-        let mut player = Player::new(read(&document).expect(what));
+        let mut player = Player::new(read(&document).expect(label));
         player.advance_to(Time::from_ms(500));
         for mon in [0, 0] {
-            let done = player.apply(Action::Restart(vec![MonId(mon)]));
-            done.expect("a deed by hand");
+            let result = player.apply(Action::Restart(vec![MonId(mon)]));
+            result.expect("a deed by hand");
         }
-        again(what, &player);
+        assert_round_trips(label, &player);
     }
 }
 
 #[test]
-fn a_run_may_go_on_for_longer_than_a_scenario() {
+fn a_run_past_the_scenario_time_limit_round_trips() {
     let quiet = read("monitors 1\nat 0s boot\nat 1s kill 0").expect("a scenario");
     let mut player = Player::new(quiet);
     player.advance_to(Time(TIME_MAX + 5));
-    let done = player.apply(Action::Restart(vec![MonId(0)]));
-    done.expect("a deed by hand");
-    again("a deed after ten days", &player);
+    let result = player.apply(Action::Restart(vec![MonId(0)]));
+    result.expect("a deed by hand");
+    assert_round_trips("a deed after ten days", &player);
 }
 
-/// The document of a run and the link to it are read as they were written.
-fn again(what: &str, player: &Player) {
+/// Checks that the saved run round-trips as text, as JSON and as a share link.
+fn assert_round_trips(label: &str, player: &Player) {
     let document = player.document();
     let text = document.to_text();
-    for written in [&text, &document.to_json()] {
-        let read = read(written).unwrap_or_else(|error| panic!("{what}: {error}"));
-        assert!(read == document, "{what}");
+    for saved in [&text, &document.to_json()] {
+        let read = read(saved).unwrap_or_else(|error| panic!("{label}: {error}"));
+        assert!(read == document, "{label}");
     }
-    let packed = pack(&text);
+    let compressed = compress(&text);
     let options = PageOptions { text: Some(text), at: Some(player.now()), ..PageOptions::default() };
-    let (opened, problems) = read_url("", &options.to_fragment(Some(&packed)));
-    assert_eq!(problems, [], "{what}");
-    assert_eq!(opened.at, options.at, "{what}");
+    let (opened, problems) = read_url("", &options.to_fragment(Some(&compressed)));
+    assert_eq!(problems, [], "{label}");
+    assert_eq!(opened.at, options.at, "{label}");
     let (scenario, problems) = read_in_part(opened.text.as_deref().unwrap_or_default());
-    assert_eq!(problems, [], "{what}");
-    assert!(scenario == Some(document), "{what}");
+    assert_eq!(problems, [], "{label}");
+    assert!(scenario == Some(document), "{label}");
 }

@@ -1,4 +1,4 @@
-//! Links that hold a whole run: whoever opens one sees the same picture; a damaged one shows what is left of it.
+//! Share links: opening one restores the run, and a corrupt one loads as much as possible.
 
 use std::io::Write;
 
@@ -11,24 +11,24 @@ use monscope_core::scenario::links::page_options::{Named, PageOptions, Panel, Th
 use monscope_core::scenario::links::share_link::read_in_part;
 use monscope_core::scenario::{Action, ENGINE, gallery, read};
 
-/// As a browser packs it.
-fn pack(text: &str) -> Vec<u8> {
+/// Uses the same format as the browser: zlib.
+fn compress(text: &str) -> Vec<u8> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::default());
     encoder.write_all(text.as_bytes()).expect("into memory");
     encoder.finish().expect("into memory")
 }
 
-/// The link to this moment.
-pub(super) fn link(player: &Player) -> String {
+/// Returns the URL fragment for the player's current position.
+pub(super) fn share_link(player: &Player) -> String {
     let (at, events) = player.moment();
     let text = player.document().to_text();
-    let packed = pack(&text);
+    let compressed = compress(&text);
     let options = PageOptions { text: Some(text), at: Some(at), events, ..PageOptions::default() };
-    options.to_fragment(Some(&packed))
+    options.to_fragment(Some(&compressed))
 }
 
-/// What the page shows of a link, and what it complains about.
-pub(super) fn open(link: &str) -> (Player, Vec<String>) {
+/// Opens a link as the page does. Returns the player and any warnings.
+pub(super) fn open_link(link: &str) -> (Player, Vec<String>) {
     let (query, fragment) = link.split_once('#').unwrap_or((link, ""));
     let (options, mut problems) = read_url(query, fragment);
     let mut scenario = options.text.as_deref().map_or_else(
@@ -37,8 +37,8 @@ pub(super) fn open(link: &str) -> (Player, Vec<String>) {
             entry.and_then(|entry| read(entry.text).ok())
         },
         |text| {
-            let (scenario, more) = read_in_part(text);
-            problems.extend(more);
+            let (scenario, parse_problems) = read_in_part(text);
+            problems.extend(parse_problems);
             scenario
         },
     );
@@ -52,38 +52,38 @@ pub(super) fn open(link: &str) -> (Player, Vec<String>) {
     (player, problems.iter().map(ToString::to_string).collect())
 }
 
-/// A run in which somebody killed a monitor, after its leader had died.
-fn run() -> Player {
+/// A run in which the user kills a monitor after the leader has died.
+fn sample_run() -> Player {
     let mut player = Player::new(gallery::first());
     player.advance_to(Time::from_ms(19_470));
-    let _there = player.apply(Action::Kill(vec![MonId(3)]));
+    let _result = player.apply(Action::Kill(vec![MonId(3)]));
     player.advance_to(Time::from_ms(25_482));
     player
 }
 
 #[test]
-fn a_link_shows_the_same_picture() {
+fn a_link_restores_the_same_state() {
     for entry in gallery::GALLERY {
         let mut player = Player::new(read(entry.text).expect("a test reads them all"));
         player.advance_to(Time::from_ms(21_000));
-        let _there = player.apply(Action::Kill(vec![MonId(1)]));
+        let _result = player.apply(Action::Kill(vec![MonId(1)]));
         for _ in 0..8 {
-            let (same, problems) = open(&["#", &link(&player)].concat());
+            let (reopened, problems) = open_link(&["#", &share_link(&player)].concat());
             assert_eq!(problems, [""; 0], "{}", entry.slug);
-            assert_eq!(line(&same.snapshot()), line(&player.snapshot()), "{}", entry.slug);
-            assert_eq!(same.world().hash(), player.world().hash(), "{}", entry.slug);
+            assert_eq!(line(&reopened.snapshot()), line(&player.snapshot()), "{}", entry.slug);
+            assert_eq!(reopened.world().hash(), player.world().hash(), "{}", entry.slug);
             player.next_of(Target::Election);
         }
     }
 }
 
 #[test]
-fn a_moment_may_be_between_two_events_of_the_same_instant() {
+fn a_link_can_point_between_two_simultaneous_events() {
     let mut player = Player::new(gallery::first());
     let mut between = 0;
     for _ in 0..40 {
-        let (same, _) = open(&["#", &link(&player)].concat());
-        assert_eq!(line(&same.snapshot()), line(&player.snapshot()));
+        let (reopened, _) = open_link(&["#", &share_link(&player)].concat());
+        assert_eq!(line(&reopened.snapshot()), line(&player.snapshot()));
         between += u32::from(player.moment().1.is_some());
         player.step();
     }
@@ -91,7 +91,7 @@ fn a_moment_may_be_between_two_events_of_the_same_instant() {
 }
 
 #[test]
-fn what_is_told_of_the_options_is_understood() {
+fn page_options_round_trip_through_the_url() {
     let options = PageOptions {
         scenario: Some("leader-dies"),
         text: None,
@@ -111,79 +111,79 @@ fn what_is_told_of_the_options_is_understood() {
     };
     let fragment = options.to_fragment(None);
     assert_eq!(read_url("", &fragment), (options, vec![]), "{fragment}");
-    let written =
+    let with_text =
         PageOptions { text: Some("title 100 % & more + 一#\nmonitors 3".to_owned()), ..PageOptions::default() };
-    for packed in [None, Some(pack(written.text.as_deref().unwrap_or_default()))] {
-        let fragment = written.to_fragment(packed.as_deref());
-        let plain = |b: u8| b.is_ascii_alphanumeric() || b"-_=%&".contains(&b);
-        assert!(fragment.bytes().all(plain), "{fragment}");
-        assert_eq!(read_url("", &fragment), (written.clone(), vec![]));
+    for compressed in [None, Some(compress(with_text.text.as_deref().unwrap_or_default()))] {
+        let fragment = with_text.to_fragment(compressed.as_deref());
+        let is_url_safe = |b: u8| b.is_ascii_alphanumeric() || b"-_=%&".contains(&b);
+        assert!(fragment.bytes().all(is_url_safe), "{fragment}");
+        assert_eq!(read_url("", &fragment), (with_text.clone(), vec![]));
     }
 }
 
 #[test]
-fn a_link_that_was_cut_off_shows_what_is_left() {
-    let whole = link(&run());
-    let (player, _) = open(&["#", &whole].concat());
-    let (mut opened, mut nothing) = (0, 0);
-    for end in whole.find("s=").map_or(0, |at| at + 3)..whole.len() {
-        let (part, problems) = open(&["#", &whole[..end]].concat());
+fn a_truncated_link_loads_partially_with_a_warning() {
+    let full_link = share_link(&sample_run());
+    let (player, _) = open_link(&["#", &full_link].concat());
+    let (mut opened, mut failed) = (0, 0);
+    for end in full_link.find("s=").map_or(0, |at| at + 3)..full_link.len() {
+        let (partial, problems) = open_link(&["#", &full_link[..end]].concat());
         assert!(problems[0].contains("corrupt or incomplete"), "{end}: {problems:?}");
-        if part.scenario().monitors.len() == 5 && problems[0].contains("only part of") {
+        if partial.scenario().monitors.len() == 5 && problems[0].contains("only part of") {
             opened += 1;
-            assert_eq!(part.now(), player.now());
+            assert_eq!(partial.now(), player.now());
         } else {
-            nothing += 1;
+            failed += 1;
         }
     }
-    assert!(opened > nothing, "{opened} of them show something, {nothing} nothing");
+    assert!(opened > failed, "{opened} of them show something, {failed} nothing");
 }
 
 #[test]
-fn damage_is_noticed() {
-    let whole = link(&run());
-    let begin = whole.find("s=").map_or(0, |at| at + 2);
-    for place in (begin..whole.len() - 1).step_by(7) {
-        let mut letters = whole.clone().into_bytes();
-        letters[place] = if letters[place] == b'A' { b'B' } else { b'A' };
-        let damaged = String::from_utf8(letters).expect("letters");
-        let (_, problems) = open(&["#", &damaged].concat());
-        assert!(!problems.is_empty(), "{place}: {damaged}");
+fn a_corrupted_link_is_reported() {
+    let full_link = share_link(&sample_run());
+    let start = full_link.find("s=").map_or(0, |at| at + 2);
+    for index in (start..full_link.len() - 1).step_by(7) {
+        let mut bytes = full_link.clone().into_bytes();
+        bytes[index] = if bytes[index] == b'A' { b'B' } else { b'A' };
+        let damaged = String::from_utf8(bytes).expect("letters");
+        let (_, problems) = open_link(&["#", &damaged].concat());
+        assert!(!problems.is_empty(), "{index}: {damaged}");
     }
-    let (_, problems) = open("#s=title%20Three%0Amonitors%203%0Aat%205s%20kil%2");
+    let (_, problems) = open_link("#s=title%20Three%0Amonitors%203%0Aat%205s%20kil%2");
     assert!(problems[0].contains("only part of its scenario was loaded"), "{problems:?}");
 }
 
 #[test]
-fn a_link_from_a_newer_version_shows_what_this_one_knows() {
+fn a_link_from_a_newer_version_loads_the_supported_lines() {
     let text = "title Later\nmonscope 2\nmonitors 3\nweather rain\nat 5s kill 2\nat 9s teleport 1\n";
     let (scenario, problems) = read_in_part(text);
     let scenario = scenario.expect("the rest of it");
     assert_eq!((scenario.monitors.len(), scenario.script.len()), (3, 1));
-    let said: Vec<String> = problems.iter().map(ToString::to_string).collect();
-    assert_eq!(said.len(), 4, "{said:?}");
-    assert!(said[0].contains("version 1") && said[1].contains("`weather`"), "{said:?}");
-    assert!(said[3].contains("newer version"), "{said:?}");
+    let messages: Vec<String> = problems.iter().map(ToString::to_string).collect();
+    assert_eq!(messages.len(), 4, "{messages:?}");
+    assert!(messages[0].contains("version 1") && messages[1].contains("`weather`"), "{messages:?}");
+    assert!(messages[3].contains("newer version"), "{messages:?}");
     assert_eq!(read_in_part("gibberish\nand more").0, None);
 }
 
-/// Links of every version, as people have them in their mails and pages. Nothing is ever taken out of these files.
+/// Links from every release are still in use, so never remove an entry from `tests/links`.
 #[test]
 fn old_links_keep_opening() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/links");
-    let (mut links, mut wrong) = (0, String::new());
+    let (mut links, mut mismatches) = (0, String::new());
     for file in std::fs::read_dir(folder).expect("the folder is there") {
         let path = file.expect("and can be read").path();
         let text = std::fs::read_to_string(&path).expect("so can its files");
         let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with("# "));
         let lines: Vec<&str> = lines.collect();
         for pair in lines.chunks(2) {
-            let (player, problems) = open(pair[0]);
+            let (player, problems) = open_link(pair[0]);
             assert_eq!(problems, [""; 0], "{}", pair[0]);
             let snapshot = player.snapshot();
             let engine = player.scenario().engine.unwrap_or(ENGINE);
             let scenario = player.scenario();
-            let told = format!(
+            let summary = format!(
                 "=> {}, {} monitors, {} by hand, at {} us, engine {engine}: leader {:?} in epoch {}",
                 scenario.title,
                 scenario.monitors.len(),
@@ -193,20 +193,20 @@ fn old_links_keep_opening() {
                 snapshot.epoch,
             );
             // Another engine may elect another leader.
-            let pinned = if engine == ENGINE { told.len() } else { told.rfind(':').unwrap_or(0) };
-            if !pair[1].starts_with(&told[..pinned]) {
-                wrong.extend([pair[0], "\n", &told, "\n"]);
+            let compared_len = if engine == ENGINE { summary.len() } else { summary.rfind(':').unwrap_or(0) };
+            if !pair[1].starts_with(&summary[..compared_len]) {
+                mismatches.extend([pair[0], "\n", &summary, "\n"]);
             }
             links += 1;
         }
     }
-    assert!(links > 4 && wrong.is_empty(), "{links} links; others show:\n{wrong}");
+    assert!(links > 4 && mismatches.is_empty(), "{links} links; others show:\n{mismatches}");
 }
 
 #[test]
 #[ignore = "prints links for tests/links, when a version is released"]
 fn print_links() {
-    println!("#{}", link(&run()));
+    println!("#{}", share_link(&sample_run()));
 }
 
 #[test]

@@ -1,7 +1,4 @@
-//! Loosely typed scenarios, and what release `18415e13` made of them.
-//!
-//! In `loose.jsonl`, `released` is the scenario that the release read, or null if it refused the text. `now` is present
-//! where the result has changed on purpose; those entries are model-labelled.
+//! Scenarios with informal syntax, and how release `18415e13` parsed them.
 
 use monscope_core::internal::{Document, source_errors};
 use monscope_core::scenario::links::page_options::PageOptions;

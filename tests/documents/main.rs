@@ -1,9 +1,11 @@
-//! What people write, paste and share: scenarios, output of Ceph, links, and the manual's own examples.
+//! Tests of input documents: scenarios, Ceph output, share links and the manual's examples.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod advice;
+mod anonymize;
+mod ceph_output;
 mod claims;
-mod damaged;
+mod corrupted;
 mod glossary;
 mod lessons;
 mod limits;
@@ -11,9 +13,7 @@ mod links;
 mod loose;
 mod manual;
 mod mistakes;
-mod neutral;
 mod pasted;
-mod printed;
 mod prose;
 mod remarks;
 mod sections;

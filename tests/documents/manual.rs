@@ -1,5 +1,5 @@
-//! Every block of code in the manual does what stands there. Blocks are found by themselves, and one of a kind that
-//! nobody tries is a mistake.
+//! Checks the manual's code blocks, inline code and links. Blocks are discovered automatically, and a kind of block
+//! that has no test is an error.
 
 use std::fs;
 use std::path::Path;
@@ -11,11 +11,10 @@ use monscope_core::scenario::links::page_options::read_url;
 use monscope_core::scenario::{gallery, read, read_conditions};
 use monscope_core::text::{Lang, parse_catalog};
 
-/// The page of the manual with the whole grammar of scenarios.
-const GRAMMAR: &str = "docs/scenarios.md";
+const GRAMMAR_PATH: &str = "docs/scenarios.md";
 
 /// The kinds of block that need a browser, Sphinx or rustdoc, and the files that test them.
-const ELSEWHERE: &[(&str, &str)] = &[
+const TESTED_ELSEWHERE: &[(&str, &str)] = &[
     ("html", "tests/e2e/manual.test.mjs"),
     ("js", "tests/e2e/manual.test.mjs"),
     ("json", "tests/e2e/manual.test.mjs"),
@@ -25,45 +24,45 @@ const ELSEWHERE: &[(&str, &str)] = &[
     ("python", "tests/sphinx/test_extension.py"),
 ];
 
-/// A text of the manual.
+/// A source file of the manual.
 struct Page {
     path: String,
     text: String,
 }
 
-/// A piece of it, and where it begins.
+/// A code block or directive.
 struct Block {
-    place: String,
+    location: String,
     kind: String,
     text: String,
 }
 
-fn source(path: &str) -> String {
+fn read_file(path: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn is_there(path: &str) -> bool {
+fn exists(path: &str) -> bool {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path).exists()
 }
 
 fn pages() -> Vec<Page> {
     let readmes = ["README.md", "README.zh.md", "www/README.md", "www/sphinx/README.md"];
     let mut paths: Vec<String> = readmes.map(str::to_owned).into();
-    below("docs", &mut paths);
-    below("examples/embed", &mut paths);
-    let page = |path: String| Page { text: source(&path), path };
+    collect_pages("docs", &mut paths);
+    collect_pages("examples/embed", &mut paths);
+    let page = |path: String| Page { text: read_file(&path), path };
     paths.into_iter().map(page).collect()
 }
 
-fn below(folder: &str, paths: &mut Vec<String>) {
+fn collect_pages(folder: &str, paths: &mut Vec<String>) {
     let entries = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder));
     for entry in entries.expect("a folder of the repository") {
         let name = entry.expect("its entries").file_name();
         let path = format!("{folder}/{}", name.to_string_lossy());
         if Path::new(env!("CARGO_MANIFEST_DIR")).join(&path).is_dir() {
             if name != "node_modules" {
-                below(&path, paths);
+                collect_pages(&path, paths);
             }
         } else if path.ends_with(".md") || path.ends_with(".rst") {
             paths.push(path);
@@ -81,7 +80,7 @@ fn blocks(page: &Page) -> Vec<Block> {
     for (index, line) in page.text.lines().enumerate() {
         match (line.strip_prefix("```"), is_inside) {
             (Some(kind), false) => blocks.push(Block {
-                place: format!("{}:{}", page.path, index + 1),
+                location: format!("{}:{}", page.path, index + 1),
                 kind: kind.to_owned(),
                 text: String::new(),
             }),
@@ -94,203 +93,213 @@ fn blocks(page: &Page) -> Vec<Block> {
     blocks
 }
 
-/// The directives in a text: of each its scenario, or the name of one.
-fn directives(place: &str, text: &str) -> Vec<Block> {
+/// Returns the scenario, or the name of the built-in scenario, of each figure directive.
+fn directives(location: &str, text: &str) -> Vec<Block> {
     let mut found = Vec::new();
     let lines: Vec<&str> = text.lines().collect();
-    let depth = |line: &str| line.len() - line.trim_start().len();
+    let indent = |line: &str| line.len() - line.trim_start().len();
     for (index, line) in lines.iter().enumerate() {
         let argument = |directive| line.trim_start().strip_prefix(directive);
         let Some(name) = argument(".. monscope::").or_else(|| argument(".. mon-figure::")) else {
             continue;
         };
-        let inside = lines[index + 1..].iter().take_while(|inside| inside.is_empty() || depth(inside) > depth(line));
-        let body = inside.skip_while(|inside| inside.trim_start().starts_with(':'));
-        let body: Vec<&str> = body.map(|inside| inside.trim_start()).collect();
+        let nested = lines[index + 1..].iter().take_while(|nested| nested.is_empty() || indent(nested) > indent(line));
+        let body = nested.skip_while(|nested| nested.trim_start().starts_with(':'));
+        let body: Vec<&str> = body.map(|nested| nested.trim_start()).collect();
         let (kind, text) = match name.trim() {
             "" => ("monscope", body.join("\n")),
             name => ("built-in", name.to_owned()),
         };
-        found.push(Block { place: format!("{place}, directive in line {}", index + 1), kind: kind.to_owned(), text });
+        found.push(Block {
+            location: format!("{location}, directive in line {}", index + 1),
+            kind: kind.to_owned(),
+            text,
+        });
     }
     found
 }
 
-fn try_out(block: &Block) {
-    let Block { place, kind, text } = block;
+fn check_block(block: &Block) {
+    let Block { location, kind, text } = block;
     let kind = kind.split(',').next().unwrap_or_default();
     match kind {
-        "text" if text.starts_with("src/") => folders(place, text),
-        "text" | "monscope" => plays(place, text),
+        "text" if text.starts_with("src/") => check_directory_listing(location, text),
+        "text" | "monscope" => check_scenario(location, text),
         "mon-figure" => {
-            plays(place, &text.split_inclusive('\n').skip_while(|line| line.starts_with(':')).collect::<String>());
+            check_scenario(
+                location,
+                &text.split_inclusive('\n').skip_while(|line| line.starts_with(':')).collect::<String>(),
+            );
         }
-        "ini" => assert!(parse_catalog(text).all(|entry| entry.is_ok()), "{place}: not a catalog"),
-        "built-in" => assert!(gallery::find(text).is_some(), "{place}: {text}"),
+        "ini" => assert!(parse_catalog(text).all(|entry| entry.is_ok()), "{location}: not a catalog"),
+        "built-in" => assert!(gallery::find(text).is_some(), "{location}: {text}"),
         "rst" => {
-            let inside = directives(place, text);
-            assert!(!inside.is_empty(), "{place}: no directive");
-            inside.iter().for_each(try_out);
+            let inside = directives(location, text);
+            assert!(!inside.is_empty(), "{location}: no directive");
+            inside.iter().for_each(check_block);
         }
-        "sh" => text.lines().for_each(|line| command(place, line)),
+        "sh" => text.lines().for_each(|line| check_command(location, line)),
         _ => {
-            let other = ELSEWHERE.iter().find(|(other, _)| *other == kind);
-            let (_, test) = other.unwrap_or_else(|| panic!("{place}: nobody tries `{kind}`"));
-            assert!(is_there(test), "{place}: {test} is gone");
+            let other = TESTED_ELSEWHERE.iter().find(|(other, _)| *other == kind);
+            let (_, test) = other.unwrap_or_else(|| panic!("{location}: nobody tries `{kind}`"));
+            assert!(exists(test), "{location}: {test} is gone");
         }
     }
 }
 
-/// A scenario runs as it is meant: all that it expects is so.
-fn plays(place: &str, text: &str) {
-    let scenario = read(text).unwrap_or_else(|error| panic!("{place}: {error}"));
+/// Checks that the scenario has no warnings and meets its expectations.
+fn check_scenario(location: &str, text: &str) {
+    let scenario = read(text).unwrap_or_else(|error| panic!("{location}: {error}"));
     let remarks = scenario.remarks();
-    let remarks: Vec<String> = remarks.iter().map(|said| said.text(Lang::En)).collect();
-    assert_eq!(remarks, [""; 0], "{place}");
-    let deeds = scenario.timeline().into_iter().map(|deed| deed.at);
-    let expects = scenario.expects.iter().map(|expect| expect.when.time());
-    let last = deeds.chain(expects).max().unwrap_or(Time::ZERO);
+    let remarks: Vec<String> = remarks.iter().map(|remark| remark.text(Lang::En)).collect();
+    assert_eq!(remarks, [""; 0], "{location}");
+    let action_times = scenario.timeline().into_iter().map(|entry| entry.at);
+    let expect_times = scenario.expects.iter().map(|expect| expect.when.time());
+    let last = action_times.chain(expect_times).max().unwrap_or(Time::ZERO);
     let mut player = Player::new(scenario);
     player.advance_to(last + Span::from_secs(30));
     for (expect, met) in player.score().rows() {
         let line = player.scenario().expect_line(expect);
-        assert_eq!(*met, Met::Yes, "{place}: {line}");
+        assert_eq!(*met, Met::Yes, "{location}: {line}");
     }
 }
 
-/// A map of the source: what begins a line is there, below the folder above it.
-fn folders(place: &str, text: &str) {
-    let mut above = String::new();
+/// Checks that each path in a directory listing exists. Indented entries are relative to the last unindented one.
+fn check_directory_listing(location: &str, text: &str) {
+    let mut parent = String::new();
     for line in text.lines() {
         let name = line.split_whitespace().next().unwrap_or_default();
         let path = if line.starts_with(' ') {
-            format!("{above}{name}")
+            format!("{parent}{name}")
         } else {
-            name.clone_into(&mut above);
+            name.clone_into(&mut parent);
             name.to_owned()
         };
-        assert!(is_there(&path), "{place}: {path}");
+        assert!(exists(&path), "{location}: {path}");
     }
 }
 
-/// The names and flags of a command exist.
-fn command(place: &str, line: &str) {
+/// Checks that the targets and flags of a shell command exist, without running it.
+fn check_command(location: &str, line: &str) {
     let line = line.split(" #").next().unwrap_or_default();
     let line = line.split(" > ").next().unwrap_or_default().trim();
-    if let Some((one, next)) = line.split_once(" | ") {
-        command(place, one);
-        return command(place, next);
+    if let Some((first, next)) = line.split_once(" | ") {
+        check_command(location, first);
+        return check_command(location, next);
     }
     let words: Vec<&str> = line.split_whitespace().collect();
     match words[..] {
         [] => {}
         ["make", target] => {
             let rule = format!("\n{target}:");
-            assert!(source("Makefile").contains(&rule), "{place}: {line}");
+            assert!(read_file("Makefile").contains(&rule), "{location}: {line}");
         }
-        ["cargo", "build" | "run" | "test" | "bench", ..] => cargo(place, &words),
+        ["cargo", "build" | "run" | "test" | "bench", ..] => check_cargo_command(location, &words),
         ["cargo", "doc" | "install"] => {}
         ["cargo", "add", package, ..] | ["cargo", "doc", "--package", package, ..] => {
-            assert!(source("src/core/Cargo.toml").contains(&format!("name = \"{package}\"")), "{place}: {line}");
+            assert!(read_file("src/core/Cargo.toml").contains(&format!("name = \"{package}\"")), "{location}: {line}");
         }
-        ["npm", "install", folder] => assert_eq!(folder, concat!("./monscope-", env!("CARGO_PKG_VERSION")), "{place}"),
+        ["npm", "install", folder] => {
+            assert_eq!(folder, concat!("./monscope-", env!("CARGO_PKG_VERSION")), "{location}")
+        }
         ["cargo", "install", "--locked", "trunk"] | ["trunk", "serve"] | ["trunk", "serve", "--open"] => {
-            assert!(is_there("Trunk.toml"), "{place}");
+            assert!(exists("Trunk.toml"), "{location}");
         }
-        ["rustup", "target", "add", target] => assert!(source("Makefile").contains(target), "{place}: {line}"),
+        ["rustup", "target", "add", target] => assert!(read_file("Makefile").contains(target), "{location}: {line}"),
         ["cargo", "install", .., package] => {
-            let manifest = source("src/app/Cargo.toml");
-            assert!(manifest.contains(&format!("name = \"{package}\"")), "{place}: {line}");
+            let manifest = read_file("src/app/Cargo.toml");
+            assert!(manifest.contains(&format!("name = \"{package}\"")), "{location}: {line}");
         }
-        ["python3", script, ..] => assert!(is_there(script), "{place}: {line}"),
-        ["monscope", ref own @ ..] => program(place, own),
-        ["timeout", seconds, ref rest @ ..] if seconds.parse::<u32>().is_ok() => command(place, &rest.join(" ")),
+        ["python3", script, ..] => assert!(exists(script), "{location}: {line}"),
+        ["monscope", ref args @ ..] => check_cli_args(location, args),
+        ["timeout", seconds, ref rest @ ..] if seconds.parse::<u32>().is_ok() => {
+            check_command(location, &rest.join(" "))
+        }
         ["ceph", ..] => {
             // `ceph daemon` and `ceph tell` print the same output.
             let known = line.split(" -f ").next().unwrap_or_default().replace("ceph daemon", "ceph tell");
             let imported = format!("monitors 1\nimported \"{known}\"");
-            assert!(read(&imported).is_ok(), "{place}: {line}");
+            assert!(read(&imported).is_ok(), "{location}: {line}");
         }
-        _ => panic!("{place}: nobody knows what `{line}` does"),
+        _ => panic!("{location}: nobody knows what `{line}` does"),
     }
 }
 
-/// The CLI's own parser accepts the arguments.
-fn program(place: &str, words: &[&str]) {
+/// Checks the arguments with the CLI's own parser.
+fn check_cli_args(location: &str, words: &[&str]) {
     let matches = monscope_cli::command().no_binary_name(true).try_get_matches_from(words);
-    let matches = matches.unwrap_or_else(|error| panic!("{place}: {error}"));
+    let matches = matches.unwrap_or_else(|error| panic!("{location}: {error}"));
     // A misspelled command would parse as an input.
     for input in matches.get_raw("inputs").into_iter().flatten().map(|input| input.to_string_lossy()) {
         let is_built_in = gallery::find(&input).is_some();
         let is_path = input == "-" || input.contains(['.', '/']);
-        assert!(is_built_in || is_path, "{place}: monscope has no command {input}");
+        assert!(is_built_in || is_path, "{location}: monscope has no command {input}");
     }
 }
 
-/// The example or test that cargo is told to run, and the flags that the example is given.
-fn cargo(place: &str, words: &[&str]) {
-    let named = |what: &str| {
-        let at = words.iter().position(|word| *word == what)?;
+/// Checks that the named example, test or benchmark exists, and that an example's source mentions its flags.
+fn check_cargo_command(location: &str, words: &[&str]) {
+    let value_of = |option: &str| {
+        let at = words.iter().position(|word| *word == option)?;
         words.get(at + 1).copied()
     };
-    for (what, folder) in [("--example", "examples"), ("--test", "tests"), ("--bench", "benches")] {
-        let Some(name) = named(what) else { continue };
+    for (option, folder) in [("--example", "examples"), ("--test", "tests"), ("--bench", "benches")] {
+        let Some(name) = value_of(option) else { continue };
         let file = format!("{folder}/{name}.rs");
         let main = format!("{folder}/{name}/main.rs");
-        let file = if is_there(&file) { file } else { main };
-        let text = source(&file);
-        let own = words.iter().skip_while(|word| **word != "--").skip(1);
-        for flag in own.filter(|word| word.starts_with("--") && what == "--example") {
-            assert!(text.contains(&format!("\"{flag}\"")), "{place}: {file} has no {flag}");
+        let file = if exists(&file) { file } else { main };
+        let text = read_file(&file);
+        let example_args = words.iter().skip_while(|word| **word != "--").skip(1);
+        for flag in example_args.filter(|word| word.starts_with("--") && option == "--example") {
+            assert!(text.contains(&format!("\"{flag}\"")), "{location}: {file} has no {flag}");
         }
     }
 }
 
 #[test]
-fn every_block_of_code_does_what_it_says() {
+fn every_code_block_is_valid() {
     let mut kinds = Vec::new();
     for page in pages() {
         for block in blocks(&page) {
-            try_out(&block);
+            check_block(&block);
             kinds.push(block.kind);
         }
     }
     for kind in ["text", "sh", "html", "js", "python", "rst", "built-in"] {
-        assert!(kinds.iter().any(|one| one == kind), "no block of {kind}");
+        assert!(kinds.iter().any(|found| found == kind), "no block of {kind}");
     }
 }
 
-/// What stands between backticks in a line, with its place. Fences are none of these.
-fn spans(page: &Page) -> Vec<(String, String)> {
+/// Returns the location and text of each inline code span.
+fn code_spans(page: &Page) -> Vec<(String, String)> {
     let lines = page.text.lines().enumerate();
     let lines = lines.filter(|(_, line)| !line.contains("```"));
     lines
         .flat_map(|(index, line)| {
-            let place = format!("{}:{}", page.path, index + 1);
+            let location = format!("{}:{}", page.path, index + 1);
             let inside = line.split('`').skip(1).step_by(2);
-            inside.map(move |span| (place.clone(), span.replace("\\|", "|")))
+            inside.map(move |span| (location.clone(), span.replace("\\|", "|")))
         })
         .collect()
 }
 
 #[test]
-fn every_command_in_a_sentence_exists() {
-    let mut tried = 0;
+fn every_inline_cargo_or_make_command_exists() {
+    let mut checked = 0;
     for page in pages() {
-        for (place, span) in spans(&page) {
+        for (location, span) in code_spans(&page) {
             if span.starts_with("cargo ") || span.starts_with("make ") {
-                command(&place, &span);
-                tried += 1;
+                check_command(&location, &span);
+                checked += 1;
             }
         }
     }
-    assert!(tried > 10, "{tried}");
+    assert!(checked > 10, "{checked}");
 }
 
-/// Lines, actions and conditions that sentences and comments name.
 #[test]
-fn every_line_of_a_scenario_in_a_sentence_is_one() {
-    const BEGINNINGS: &[&str] = &[
+fn every_inline_scenario_snippet_parses() {
+    const KEYWORDS: &[&str] = &[
         "at",
         "title",
         "monitors",
@@ -320,13 +329,13 @@ fn every_line_of_a_scenario_in_a_sentence_is_one() {
     ];
     let base = "edition modern\nsession lossy\n";
     let scenario = read(&format!("monitors 5\n{base}")).expect("a scenario");
-    let mut tried = 0;
+    let mut checked = 0;
     for page in pages() {
-        for (place, span) in spans(&page) {
+        for (location, span) in code_spans(&page) {
             let mut words = span.split(' ');
-            let is_meant = words.next().is_some_and(|word| BEGINNINGS.contains(&word));
-            // The name of a command, not a use of it.
-            if !is_meant || words.next().is_none() || ["quorum exit", "quorum enter"].contains(&span.as_str()) {
+            let has_keyword = words.next().is_some_and(|word| KEYWORDS.contains(&word));
+            // Skip keywords that are mentioned without arguments.
+            if !has_keyword || words.next().is_none() || ["quorum exit", "quorum enter"].contains(&span.as_str()) {
                 continue;
             }
             let lines = [
@@ -336,19 +345,19 @@ fn every_line_of_a_scenario_in_a_sentence_is_one() {
             ];
             let is_line = lines.iter().any(|line| read(line).is_ok());
             let is_condition = read_conditions(&span, &scenario).is_ok();
-            let is_stop = Breakpoint::read(&span, &scenario).is_ok();
-            assert!(is_line || is_condition || is_stop, "{place}: {span}");
-            tried += 1;
+            let is_breakpoint = Breakpoint::read(&span, &scenario).is_ok();
+            assert!(is_line || is_condition || is_breakpoint, "{location}: {span}");
+            checked += 1;
         }
     }
-    assert!(tried > 20, "{tried}");
+    assert!(checked > 20, "{checked}");
 }
 
-/// The first two cells of each row below this head, without their backticks.
-fn rows(head: &str) -> Vec<[String; 2]> {
-    let text = source(GRAMMAR);
+/// The first two cells of each row, without backticks, of the grammar tables that have this header.
+fn table_rows(header: &str) -> Vec<[String; 2]> {
+    let text = read_file(GRAMMAR_PATH);
     let mut rows = Vec::new();
-    for table in text.split(head).skip(1) {
+    for table in text.split(header).skip(1) {
         let lines = table.lines().skip(2);
         for line in lines.take_while(|line| line.starts_with('|')) {
             let line = line.replace("\\|", "\u{0}");
@@ -359,25 +368,24 @@ fn rows(head: &str) -> Vec<[String; 2]> {
             rows.push([(); 2].map(|()| cells.next().expect("two cells")));
         }
     }
-    assert!(!rows.is_empty(), "{GRAMMAR}: {head}");
+    assert!(!rows.is_empty(), "{GRAMMAR_PATH}: {header}");
     rows
 }
 
-/// Each row of the grammar says the same in both forms.
 #[test]
-fn text_and_json_of_a_row_say_the_same() {
-    for (head, line, list) in [
+fn the_text_and_json_of_each_grammar_row_are_equivalent() {
+    for (header, line, list) in [
         ("| text | JSON | meaning |", "", ""),
         ("| text | JSON | effect |", "at 1s ", "script"),
         ("| text | JSON | holds when |", "expect at 1s ", "expect"),
     ] {
-        for [text, json] in rows(head) {
+        for [text, json] in table_rows(header) {
             let mut lines = format!("{line}{text}");
             let mut fields = match list {
                 "" => json.clone(),
                 _ => format!("\"{list}\": [{{ \"at_ms\": 1000, {json} }}]"),
             };
-            // Only such sessions lose or double anything.
+            // The default session neither loses nor duplicates messages.
             if text.starts_with("loss") || text.starts_with("duplicate") {
                 lines.push_str("\nsession lossy");
                 let network = "\"network\": { \"session\": \"lossy\"";
@@ -395,18 +403,18 @@ fn text_and_json_of_a_row_say_the_same() {
             }
             let [lines, fields] = [lines, format!("{{ {fields} }}")]
                 .map(|document| read(&document).unwrap_or_else(|e| panic!("{document}\n{e}")));
-            assert!(lines == fields, "{GRAMMAR}: `{text}` is not `{json}`");
+            assert!(lines == fields, "{GRAMMAR_PATH}: `{text}` is not `{json}`");
         }
     }
 }
 
 #[test]
-fn every_option_stands_there_with_its_default() {
-    let rows = rows("| option | default | effect |");
-    let usual = Options::default();
-    let mut wanted = Vec::new();
+fn every_option_is_documented_with_its_default() {
+    let rows = table_rows("| option | default | effect |");
+    let defaults = Options::default();
+    let mut expected = Vec::new();
     for option in OPTIONS {
-        let stored = option.get(&usual) as f64;
+        let stored = option.get(&defaults) as f64;
         let default = match option.unit {
             Unit::Seconds => format!("{} s", stored / 1e6),
             Unit::Factor => (stored / 1e3).to_string(),
@@ -415,30 +423,30 @@ fn every_option_stands_there_with_its_default() {
             Unit::Flag => (stored > 0.0).to_string(),
             Unit::Names => "none".to_owned(),
         };
-        wanted.push([option.name.to_owned(), default]);
+        expected.push([option.name.to_owned(), default]);
     }
-    assert_eq!(rows, wanted);
+    assert_eq!(rows, expected);
 }
 
 #[test]
-fn every_address_in_a_sentence_is_understood() {
-    let mut tried = 0;
+fn every_inline_url_option_parses() {
+    let mut checked = 0;
     for page in pages() {
-        for (place, span) in spans(&page) {
+        for (location, span) in code_spans(&page) {
             let (query, fragment) = match span.chars().next() {
                 Some('?') => (span.as_str(), ""),
                 Some('#') if span.contains('=') => ("", span.as_str()),
                 _ => continue,
             };
             let (_, problems) = read_url(query, fragment);
-            assert!(problems.is_empty(), "{place}: {span}: {problems:?}");
-            tried += 1;
+            assert!(problems.is_empty(), "{location}: {span}: {problems:?}");
+            checked += 1;
         }
     }
-    assert!(tried > 10, "{tried}");
+    assert!(checked > 10, "{checked}");
 }
 
-/// A heading as links name it.
+/// Converts a heading to its URL fragment.
 fn anchor(heading: &str) -> String {
     let letters = heading.trim_start_matches('#').trim().to_lowercase();
     let letters = letters.replace(' ', "-");
@@ -446,7 +454,7 @@ fn anchor(heading: &str) -> String {
 }
 
 #[test]
-fn every_link_leads_somewhere() {
+fn every_relative_link_resolves() {
     for page in pages().iter().filter(|page| page.path.ends_with(".md")) {
         for link in page.text.split("](").skip(1) {
             let link = link.split(')').next().unwrap_or_default();
@@ -459,9 +467,9 @@ fn every_link_leads_somewhere() {
                 "" => page.path.clone(),
                 path => folder.join(path).to_string_lossy().into_owned(),
             };
-            assert!(is_there(&path), "{}: {link}", page.path);
+            assert!(exists(&path), "{}: {link}", page.path);
             if !heading.is_empty() {
-                let text = source(&path);
+                let text = read_file(&path);
                 let mut headings = text.lines().filter(|line| line.starts_with('#'));
                 let is_found = headings.any(|line| anchor(line) == heading);
                 assert!(is_found, "{}: {link}", page.path);
@@ -470,16 +478,15 @@ fn every_link_leads_somewhere() {
     }
 }
 
-/// Headline figures are those of the pages that have them in full.
 #[test]
-fn the_figures_of_the_readme_stand_in_the_manual() {
-    let readme = source("README.md");
+fn the_figures_in_the_readme_also_appear_in_the_manual() {
+    let readme = read_file("README.md");
     let (_, chapter) = readme.split_once("## Accuracy, performance and limits").expect("the chapter");
     let chapter = chapter.split("\n## ").next().unwrap_or_default();
     let manual: String =
-        ["accuracy", "performance", "scenarios"].map(|page| source(&format!("docs/{page}.md"))).concat();
-    let is_part = |c: char| c.is_ascii_digit() || matches!(c, ' ' | '.' | ',');
-    let figures = chapter.split(|c| !is_part(c));
+        ["accuracy", "performance", "scenarios"].map(|page| read_file(&format!("docs/{page}.md"))).concat();
+    let is_number_char = |c: char| c.is_ascii_digit() || matches!(c, ' ' | '.' | ',');
+    let figures = chapter.split(|c| !is_number_char(c));
     let figures = figures.map(|figure| figure.trim_matches([' ', '.', ',']));
     let figures: Vec<&str> = figures.filter(|figure| !figure.is_empty()).collect();
     assert!(figures.len() > 4, "{figures:?}");

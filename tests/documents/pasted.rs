@@ -1,4 +1,4 @@
-//! What Ceph printed, pasted.
+//! Importing pasted Ceph output and scenarios.
 
 use monscope_core::mon::MonId;
 use monscope_core::paste::{self, Installed};
@@ -6,10 +6,10 @@ use monscope_core::scenario::{Edition, Led, MonSpec, Origin, RankOrder, Scenario
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::diagnosis::diagnose;
 
-use super::text::{check, error, load, read};
+use super::text::{check_cases, load, read, read_error};
 
-/// What a pasted document became, in a line: monitors in order of rank, who starts down, stored epoch.
-fn pasted(file: &str) -> String {
+/// Summarizes an imported file in one line: the monitors in rank order, those that start down, and the stored epoch.
+fn summarize_file(file: &str) -> String {
     let s = match paste::read(&load(&format!("pasted/{file}"))) {
         Ok(s) => Scenario { import_remarks: Vec::new(), ..s },
         Err(error) => return error.to_string(),
@@ -19,42 +19,42 @@ fn pasted(file: &str) -> String {
     let Origin::Ceph { command, down, .. } = &s.origin else {
         panic!("{file}: not from Ceph");
     };
-    let in_order: Vec<MonId> = (0..s.monitors.len()).map(|place| MonId(place as u8)).collect();
+    let in_order: Vec<MonId> = (0..s.monitors.len()).map(|index| MonId(index as u8)).collect();
     assert_eq!(s.by_rank(), in_order, "{file}: listed in order of rank");
     let starts_down = |id: &MonId| s.monitors[id.index()].starts == Starts::Down;
     assert!(in_order.iter().all(|id| starts_down(id) == down.contains(id)), "{file}");
-    let seated = s.monitors.iter().filter(|mon| mon.seat);
-    let mons: Vec<String> = seated.map(|mon| format!("{}={}", mon.name, mon.addr)).collect();
+    let members = s.monitors.iter().filter(|mon| mon.seat);
+    let mons: Vec<String> = members.map(|mon| format!("{}={}", mon.name, mon.addr)).collect();
     let listed = if s.rank_order == s.usual_rank_order() { "" } else { " as listed" };
-    let mut elects = match s.edition {
+    let mut election_rules = match s.edition {
         Edition::Luminous => String::new(),
         Edition::Modern => format!(" modern {}", s.strategy.name()),
     };
-    for (what, mons) in [
+    for (label, mons) in [
         ("disallowed", s.disallowed.as_slice()),
         ("tiebreaker", s.tiebreaker.as_slice()),
         ("marked_down", s.marked_down.as_slice()),
     ] {
         for id in mons {
-            elects += &format!(" {what} {}", s.monitors[id.index()].name);
+            election_rules += &format!(" {label} {}", s.monitors[id.index()].name);
         }
     }
     let sites: Vec<&str> = s.monitors.iter().filter_map(|mon| mon.location.as_deref()).collect();
     if !sites.is_empty() {
-        elects += &format!(" at {}", sites.join(" "));
+        election_rules += &format!(" at {}", sites.join(" "));
     }
     if let Some(release) = s.min_release {
-        elects += &format!(" from {release}");
+        election_rules += &format!(" from {release}");
     }
     let down: Vec<&str> = down.iter().map(|id| s.monitors[id.index()].name.as_str()).collect();
     let epoch = s.monitors[0].epoch.map_or("-".to_owned(), |epoch| epoch.to_string());
     let (map, mons, down) = (s.monmap_epoch, mons.join(" "), down.join(" "));
-    format!("{command}{elects} e{map}: {mons}{listed}, down [{down}], epoch {epoch}")
+    format!("{command}{election_rules} e{map}: {mons}{listed}, down [{down}], epoch {epoch}")
 }
 
 #[test]
-fn what_ceph_prints_becomes_the_cluster_or_is_explained() {
-    check("pasted/expected.txt", pasted);
+fn ceph_output_gives_the_expected_cluster_or_error() {
+    check_cases("pasted/expected.txt", summarize_file);
 }
 
 #[test]
@@ -72,8 +72,8 @@ fn every_entry_point_reads_the_same_cluster() {
     }
 }
 
-/// The map that a monitor starts with, if not everybody's: `{e3 at 10.0.0.9:6789 a c}`
-fn own_map(s: &Scenario, mon: &MonSpec) -> String {
+/// Formats a monitor's initial monmap, if it has its own: `{e3 at 10.0.0.9:6789 a c}`.
+fn format_own_map(s: &Scenario, mon: &MonSpec) -> String {
     let Some(epoch) = mon.monmap_epoch else { return String::new() };
     let member = |id: &MonId| format!(" {}", s.monitors[id.index()].name);
     let addr = mon.public_addr.as_ref().map_or_else(String::new, |addr| format!(" at {addr}"));
@@ -81,17 +81,17 @@ fn own_map(s: &Scenario, mon: &MonSpec) -> String {
     format!("{{e{epoch}{fsid}{addr}{}}}", mon.own_map.iter().map(member).collect::<String>())
 }
 
-/// What was found, in short.
-fn opened(sample: &str) -> String {
+/// Summarizes the imported cluster, or the error, in one line.
+fn summarize_sample(sample: &str) -> String {
     let opened = match paste::open(sample.as_bytes()) {
         Ok(opened) => opened,
         Err(error) => {
-            let said = error.said.text(Lang::En);
+            let message = error.said.text(Lang::En);
             assert!(
-                said.contains("`ceph quorum_status") || said.contains("`ceph daemon"),
-                "it names no command: {said}"
+                message.contains("`ceph quorum_status") || message.contains("`ceph daemon"),
+                "it names no command: {message}"
             );
-            return format!("refused: {}", said.split(['(', ';', ':']).next().unwrap_or_default().trim());
+            return format!("refused: {}", message.split(['(', ';', ':']).next().unwrap_or_default().trim());
         }
     };
     let s = &opened.scenario;
@@ -99,47 +99,46 @@ fn opened(sample: &str) -> String {
     let mon = |id: &MonId| {
         let mon = &s.monitors[id.index()];
         let release = mon.release.map_or_else(String::new, |release| format!("/{release}"));
-        let sign = if !mon.seat {
+        let marker = if !mon.seat {
             "+"
         } else if mon.starts == Starts::Down {
             "-"
         } else {
             ""
         };
-        format!("{sign}{}={}{release}{}", mon.name, mon.addr, own_map(s, mon))
+        format!("{marker}{}={}{release}{}", mon.name, mon.addr, format_own_map(s, mon))
     };
     let mons: Vec<String> = s.by_rank().iter().map(mon).collect();
-    let mut said = format!("{} | e{} {}", opened.found.join(", "), s.monmap_epoch, mons.join(" "));
+    let mut summary = format!("{} | e{} {}", opened.found.join(", "), s.monmap_epoch, mons.join(" "));
     match s.origin {
-        Origin::Ceph { led: Led::Mon(id), .. } => said += &format!(", {} leads", s.monitors[id.index()].name),
-        Origin::Ceph { led: Led::Nobody, .. } => said += ", nobody leads",
+        Origin::Ceph { led: Led::Mon(id), .. } => summary += &format!(", {} leads", s.monitors[id.index()].name),
+        Origin::Ceph { led: Led::Nobody, .. } => summary += ", nobody leads",
         _ => {}
     }
     if let Some(epoch) = s.monitors[0].epoch {
-        said += &format!(", epoch {epoch}");
+        summary += &format!(", epoch {epoch}");
     }
-    let told =
+    let format_view =
         |view: &paste::View| format!("{} {}{}", view.mon, view.state, view.release.as_deref().unwrap_or_default());
-    let views: Vec<String> = opened.views.iter().map(told).collect();
+    let views: Vec<String> = opened.views.iter().map(format_view).collect();
     if views.is_empty() {
-        return said;
+        return summary;
     }
-    // Of several answers, why some are outside; where there is only one, it is as with any other command.
+    // Include the reasons for being out of quorum only if several monitors responded.
     let several = opened.views.len() > 1 && opened.views.iter().any(|view| !view.state.is_empty());
     let found = diagnose(s, Lang::En).filter(|_| several).unwrap_or_default();
     let reasons = found.outside.iter().map(|outside| format!("; {} {:?}", outside.mon, outside.reason));
-    format!("{said} | {}{}", views.join(", "), reasons.collect::<String>())
+    format!("{summary} | {}{}", views.join(", "), reasons.collect::<String>())
 }
 
 #[test]
 fn every_command_of_every_release_is_read() {
-    check("pasted/variants.txt", opened);
+    check_cases("pasted/variants.txt", summarize_sample);
 }
 
-/// Whole sentences, for whoever opens it.
 #[test]
-fn what_is_guessed_or_left_out_is_said() {
-    let answer = |name: &str, epoch: u64, fsid: &str| {
+fn guessed_or_ignored_input_is_reported() {
+    let mon_status = |name: &str, epoch: u64, fsid: &str| {
         let mons = r#"{"name":"a","addr":"10.1.0.1:6789/0"},{"name":"b","addr":"10.1.0.2:6789/0"}"#;
         format!(
             r#"{{"name":"{name}","rank":0,"state":"probing","quorum":[],"outside_quorum":["{name}"],
@@ -147,7 +146,7 @@ fn what_is_guessed_or_left_out_is_said() {
         )
     };
     let status = "mon: 2 daemons, quorum a (age 5m), out of quorum: b";
-    let (a, b) = (answer("a", 3, "f"), answer("b", 2, "f"));
+    let (a, b) = (mon_status("a", 3, "f"), mon_status("b", 2, "f"));
     for (text, remarks) in [
         (
             status.to_owned(),
@@ -179,7 +178,7 @@ fn what_is_guessed_or_left_out_is_said() {
             ],
         ),
         (
-            [a.as_str(), &answer("b", 3, "g")].join("\n"),
+            [a.as_str(), &mon_status("b", 3, "g")].join("\n"),
             vec![
                 "2 monitors responded: mon.a probing, mon.b probing.",
                 "mon.b has a different fsid, so it belongs to another cluster.",
@@ -191,30 +190,30 @@ fn what_is_guessed_or_left_out_is_said() {
         ),
     ] {
         let opened = paste::open(text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
-        let said: Vec<String> = opened.scenario.import_remarks.iter().map(|said| said.text(Lang::En)).collect();
-        assert_eq!(said, remarks, "{text}");
+        let actual: Vec<String> = opened.scenario.import_remarks.iter().map(|remark| remark.text(Lang::En)).collect();
+        assert_eq!(actual, remarks, "{text}");
     }
 }
 
 #[test]
-fn how_ceph_is_installed_can_be_seen() {
+fn the_deployment_type_is_detected_from_the_prompt() {
     let status = "mon: 2 daemons, quorum a,b (age 5m)";
-    for (before, installed) in [
+    for (prefix, installed) in [
         ("# ceph -s\n", Installed::Packages),
         ("[ceph: root@a /]# ceph -s\n", Installed::Cephadm),
         ("$ kubectl exec deploy/rook-ceph-tools -- ceph -s\n", Installed::Rook),
     ] {
-        let found = paste::open([before, status].concat().as_bytes()).map(|opened| opened.installed);
-        assert_eq!(found, Ok(installed), "{before}");
+        let found = paste::open([prefix, status].concat().as_bytes()).map(|opened| opened.installed);
+        assert_eq!(found, Ok(installed), "{prefix}");
     }
 }
 
 #[test]
-fn a_scenario_as_people_save_it_is_the_clean_one() {
+fn formatting_variants_parse_to_the_same_scenario() {
     const CLEAN: &str = "title The leader dies\nmonitors 5\nseed 42\nlatency 20ms..60ms\nat 12s kill 0\n\
         note 12s \"It's gone.\"\nexpect by 35s leader 1 quorum 1 2 3 4\nat 40s restart 0\n";
     let clean = read(CLEAN);
-    let each_line = |before: &str| CLEAN.lines().map(|line| [before, line, "\n"].concat()).collect::<String>();
+    let prefix_lines = |prefix: &str| CLEAN.lines().map(|line| [prefix, line, "\n"].concat()).collect::<String>();
     let mut number = 0;
     let numbered: String = CLEAN.lines().map(|line| (number += 1, format!("{number:3}  {line}\n")).1).collect();
     for saved in [
@@ -239,8 +238,8 @@ fn a_scenario_as_people_save_it_is_the_clean_one() {
         ["```text\n", CLEAN, "```\n"].concat(),
         ["Try this one:\n\n```\n", CLEAN, "```\nWhat do you think?\n"].concat(),
         ["This is what I ran yesterday.\n", CLEAN].concat(),
-        each_line("> "),
-        each_line("- "),
+        prefix_lines("> "),
+        prefix_lines("- "),
         numbered,
     ] {
         match paste::read(&saved) {
@@ -252,7 +251,7 @@ fn a_scenario_as_people_save_it_is_the_clean_one() {
             Err(error) => panic!("{error}\n{saved}"),
         }
     }
-    for (unclear, says) in [
+    for (invalid, expected) in [
         (
             "at 12s",
             "at 00:12",
@@ -265,25 +264,25 @@ fn a_scenario_as_people_save_it_is_the_clean_one() {
         ),
         ("seed", "sede", "line 3, column 1: `sede` is not a keyword; did you mean `seed`?"),
     ]
-    .map(|(from, to, says)| (CLEAN.replace(from, to), says))
+    .map(|(from, to, expected)| (CLEAN.replace(from, to), expected))
     {
-        assert_eq!(paste::read(&unclear).map_err(|error| error.to_string()), Err(says.to_owned()), "{unclear}");
+        assert_eq!(paste::read(&invalid).map_err(|error| error.to_string()), Err(expected.to_owned()), "{invalid}");
     }
 }
 
-/// Each line changes one thing of a good map.
+/// Each case makes one change to a valid monmap.
 #[test]
-fn a_damaged_map_is_explained() {
-    const MAP: &str = r#"{"epoch":3,"mons":[{"rank":0,"name":"c","addr":"10.0.0.9:6789/0"},
+fn an_invalid_monmap_gets_a_specific_error() {
+    const MONMAP: &str = r#"{"epoch":3,"mons":[{"rank":0,"name":"c","addr":"10.0.0.9:6789/0"},
         {"rank":1,"name":"a","addr":"10.0.0.1:6789/0"}],"quorum":[0]}"#;
-    let s = read(MAP);
+    let s = read(MONMAP);
     assert_eq!((s.rank_order, s.monitors[1].starts), (RankOrder::AsListed, Starts::Down));
-    let not_now = read(&MAP.replacen('{', r#"{"as_now":false,"#, 1));
+    let not_now = read(&MONMAP.replacen('{', r#"{"as_now":false,"#, 1));
     assert_eq!(not_now.monitors[1].starts, Starts::Up);
-    let swapped = read(&MAP.replace("k\":0", "k\":2").replace("k\":1", "k\":0").replace("k\":2", "k\":1"));
+    let swapped = read(&MONMAP.replace("k\":0", "k\":2").replace("k\":1", "k\":0").replace("k\":2", "k\":1"));
     assert_eq!((swapped.monitors[0].name.as_str(), swapped.rank_order), ("a", RankOrder::ByAddress));
-    let instead = Lang::En.say(Phrase::GivenInstead);
-    for (from, to, says) in [
+    let advice = Lang::En.say(Phrase::GivenInstead);
+    for (from, to, expected) in [
         ("\"c\"", "\"a\"", "line 1, column 1: two monitors are named `a`"),
         ("\"rank\":1", "\"rank\":0", "mons[1] (line 2, column 9): two monitors have rank 0"),
         ("[0]", "[9]", "quorum[0] (line 2, column 67): expected a rank (a whole number from 0 to 1), found `9`"),
@@ -295,23 +294,23 @@ fn a_damaged_map_is_explained() {
              true, false, null)",
         ),
     ] {
-        assert_eq!(error(&MAP.replace(from, to)).to_string(), format!("{says}; {instead}"), "{to}");
+        assert_eq!(read_error(&MONMAP.replace(from, to)).to_string(), format!("{expected}; {advice}"), "{to}");
     }
     // A gap in the ranks means that a member was cut out.
-    let gap = error(&MAP.replace("\"rank\":1", "\"rank\":2")).to_string();
+    let gap = read_error(&MONMAP.replace("\"rank\":1", "\"rank\":2")).to_string();
     assert_eq!(gap, format!("mons (line 1, column 19): {}", Lang::En.say(Phrase::PrintedCutOff)));
     // Redacted addresses are replaced.
     for (from, to) in [("10.0.0.9", "10.0.0.1"), ("10.0.0.9:6789/0", "-")] {
-        assert_eq!(read(&MAP.replace(from, to)).import_remarks, [Phrase::GivenHidden.into()], "{to}");
+        assert_eq!(read(&MONMAP.replace(from, to)).import_remarks, [Phrase::GivenHidden.into()], "{to}");
     }
-    let none = error(r#"{"mons":[]}"#).to_string();
+    let none = read_error(r#"{"mons":[]}"#).to_string();
     assert_eq!(
         none,
-        format!("line 1, column 1: this monmap has 0 monitors, but the simulator supports 1 to 31; {instead}")
+        format!("line 1, column 1: this monmap has 0 monitors, but the simulator supports 1 to 31; {advice}")
     );
-    // Who is alive is all that a monitor without a quorum can say about now.
+    // Without a quorum, a status shows only which monitors are reachable.
     let alone = r#"{"as_now":true,"name":"c","rank":0,"state":"probing","quorum":[],
         "outside_quorum":["c"],"monmap":MAP}"#;
-    let s = read(&alone.replace("MAP", MAP));
+    let s = read(&alone.replace("MAP", MONMAP));
     assert_eq!((s.monitors[0].starts, s.monitors[1].starts), (Starts::Up, Starts::Down));
 }

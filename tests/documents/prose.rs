@@ -239,7 +239,7 @@ fn the_text_around_json_is_checked_too() {
     }
 }
 
-/// Each line is tried as the last one, where no later statement can vouch for it.
+/// Each line gets its own code block, so that it is recognized without the help of a later statement.
 #[test]
 fn no_line_of_a_built_in_scenario_or_lesson_is_taken_for_prose() {
     let course = concat!(env!("CARGO_MANIFEST_DIR"), "/www/course");

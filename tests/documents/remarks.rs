@@ -1,4 +1,4 @@
-//! What is said of a document that runs, yet perhaps not as its author means.
+//! Warnings about scenarios that are valid, but may not do what the author intends.
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -6,36 +6,36 @@ use monscope_core::scenario::{StateName, gallery};
 use monscope_core::text::Lang;
 
 fn remarks(document: &str) -> Vec<String> {
-    let said = super::text::read(document).remarks();
-    said.iter().map(|said| said.text(Lang::En)).collect()
+    let warnings = super::text::read(document).remarks();
+    warnings.iter().map(|warning| warning.text(Lang::En)).collect()
 }
 
 #[test]
-fn who_is_never_started_is_named_and_stays_down() {
-    let lone = "monitors 5\nat 30s boot 4";
+fn monitors_that_are_never_started_get_a_warning_and_stay_down() {
+    let single_boot = "monitors 5\nat 30s boot 4";
     assert_eq!(
-        remarks(lone),
+        remarks(single_boot),
         ["The script never starts mon.a, mon.b, mon.c, mon.d. If a script boots any monitor by name, only the \
              named monitors are started. To start all monitors, use `at 0s boot`."]
     );
-    let mut player = Player::new(super::text::read(lone));
+    let mut player = Player::new(super::text::read(single_boot));
     player.advance_to(Time::from_ms(100_000));
-    let up: Vec<bool> = (0..5).map(|place| player.world().monitors()[place].state != StateName::Down).collect();
+    let up: Vec<bool> = (0..5).map(|index| player.world().monitors()[index].state != StateName::Down).collect();
     assert_eq!(up, [false, false, false, false, true]);
-    // Others start later, or are meant to stay down.
-    for sound in [
+    // No warning if the other monitors also start, or are explicitly down.
+    for document in [
         "monitors 5\nat 0s boot\nat 30s boot 4",
         "monitors 3\nat 0s boot 0 1\nat 9s restart 2",
         "monitors 3\nmon 2 starts down\nat 0s boot 0 1",
         "monitors 3\nat 30s boot f",
     ] {
-        assert_eq!(remarks(sound), <[&str; 0]>::default(), "{sound}");
+        assert_eq!(remarks(document), <[&str; 0]>::default(), "{document}");
     }
 }
 
 #[test]
-fn what_changes_nothing_is_named() {
-    for (line, said) in [
+fn lines_without_effect_get_a_warning() {
+    for (line, expected) in [
         ("option paxos_min_wait 2s", "paxos_min_wait has no effect on the simulation."),
         (
             "option mon_elector_ping_timeout 3s",
@@ -59,14 +59,14 @@ fn what_changes_nothing_is_named() {
         ),
         ("note 1.5s \"One\"\nnote 1500ms \"Two\"", "There are several notes at 1.500 s; only the last one is shown."),
     ] {
-        assert_eq!(remarks(&format!("monitors 3\n{line}")), [said], "{line}");
+        assert_eq!(remarks(&format!("monitors 3\n{line}")), [expected], "{line}");
     }
 }
 
 #[test]
-fn the_gallery_means_what_it_says() {
+fn built_in_scenarios_have_no_warnings() {
     for entry in gallery::GALLERY {
-        let said = super::text::read(entry.text).remarks();
-        assert_eq!(said, [], "{}", entry.slug);
+        let warnings = super::text::read(entry.text).remarks();
+        assert_eq!(warnings, [], "{}", entry.slug);
     }
 }

@@ -8,14 +8,14 @@ use monscope_core::view::case::{Block, GUIDE_TITLES};
 use monscope_core::view::manual::{Section, Topic};
 use monscope_site::convert_sections;
 
-fn converted(lang: Lang) -> String {
+fn convert_manual(lang: Lang) -> String {
     convert_sections(&Path::new(env!("CARGO_MANIFEST_DIR")).join("docs"), lang.tag()).expect("readable chapters")
 }
 
 #[test]
 fn every_topic_has_text_and_a_scenario() {
     for &lang in Lang::ALL {
-        let sections = Section::parse_chapter(&converted(lang), "election").expect("the chapter");
+        let sections = Section::parse_chapter(&convert_manual(lang), "election").expect("the chapter");
         assert_eq!(sections.len(), Topic::Strategies as usize + 1);
         for Section { title, blocks, scenario } in sections {
             assert!(!blocks.is_empty() && parse(&scenario).is_ok_and(|it| it.notes.len() == 1), "{title}");
@@ -26,7 +26,7 @@ fn every_topic_has_text_and_a_scenario() {
 #[test]
 fn every_guide_has_its_title_and_steps() {
     for &lang in Lang::ALL {
-        let guides = Section::parse_chapter(&converted(lang), "troubleshooting").expect("the chapter");
+        let guides = Section::parse_chapter(&convert_manual(lang), "troubleshooting").expect("the chapter");
         assert_eq!(Vec::from_iter(guides.iter().map(|it| it.title.as_str())), GUIDE_TITLES.map(|it| lang.say(it)));
         for Section { title, blocks, .. } in guides {
             assert!(blocks.iter().any(|it| matches!(it, Block::List { items, .. } if items.len() > 1)), "{title}");
@@ -36,7 +36,7 @@ fn every_guide_has_its_title_and_steps() {
 
 #[test]
 fn other_formats_are_rejected_but_crlf_is_accepted() {
-    let (text, read) = (converted(Lang::En), |text: &str| Section::parse_chapter(text, "election"));
+    let (text, read) = (convert_manual(Lang::En), |text: &str| Section::parse_chapter(text, "election"));
     assert_eq!(read(&text.replace('\n', "\r\n")), read(&text));
     for text in ["", "<!doctype html>", &text.replacen('1', "2", 1), &text.replacen("\np ", "\nli ", 1)] {
         assert_eq!(read(text), None);

@@ -1,4 +1,4 @@
-//! Documents as people write and paste them: what they become, and what is said about their mistakes.
+//! Parsing scenarios in text and JSON form, and the errors for invalid ones.
 
 use monscope_core::mon::message::Features;
 use monscope_core::mon::release::options::{OPTIONS, Unit};
@@ -16,15 +16,15 @@ pub(super) fn read(document: &str) -> Scenario {
     }
 }
 
-pub(super) fn error(document: &str) -> DocError {
+pub(super) fn read_error(document: &str) -> DocError {
     match scenario::read(document) {
         Ok(scenario) => panic!("no mistake found, but read:\n{}", scenario.to_text()),
         Err(error) => error,
     }
 }
 
-/// Every line of the text form that this version has.
-const WHOLE: &str = r#"title The leader dies                 # comments explain why
+/// A scenario with many kinds of statement. The latency range at 97 s is deliberately reversed.
+const FULL_SCENARIO: &str = r#"title The leader dies                 # comments explain why
 monitors 5                            # or names
 edition luminous
 strategy classic
@@ -60,9 +60,12 @@ loop 12s..30s
 "#;
 
 #[test]
-fn every_line_of_the_text_form_is_understood() {
-    assert_eq!(error(WHOLE).to_string(), "line 26, column 24: the minimum latency is greater than the maximum");
-    let s = read(&WHOLE.replace("1.5ms..40us", "40us..1.5ms"));
+fn text_statements_are_parsed() {
+    assert_eq!(
+        read_error(FULL_SCENARIO).to_string(),
+        "line 26, column 24: the minimum latency is greater than the maximum"
+    );
+    let s = read(&FULL_SCENARIO.replace("1.5ms..40us", "40us..1.5ms"));
     assert_eq!((s.title.as_str(), s.seed, s.monitors.len()), ("The leader dies", 42, 5));
     assert_eq!(s.network.latency, (Span::from_ms(20), Span::from_ms(60)));
     assert_eq!(s.options.mon_lease, Span::from_secs(4));
@@ -96,8 +99,8 @@ fn every_line_of_the_text_form_is_understood() {
 }
 
 #[test]
-fn expectations_are_understood() {
-    let s = read(&WHOLE.replace("1.5ms..40us", "40us..1.5ms"));
+fn expectations_are_parsed() {
+    let s = read(&FULL_SCENARIO.replace("1.5ms..40us", "40us..1.5ms"));
     let quorum: RankSet = RankSet(0b11110);
     let first = Expect {
         when: When::By(Time::from_ms(35_000)),
@@ -126,7 +129,7 @@ fn expectations_are_understood() {
 }
 
 #[test]
-fn what_changes_a_cluster_is_understood() {
+fn membership_and_store_changes_are_parsed() {
     let s = read(
         "monitors 3\ncluster new\nmon 0 seed_map a 1 f joined false\nmon 2 joined true last_committed 90\n\
          mon f addr 10.0.0.9:6789 features kraken luminous epoch 4\nmon b required_features none\n\
@@ -138,8 +141,8 @@ fn what_changes_a_cluster_is_understood() {
     assert!(s.is_new());
     let names: Vec<&str> = s.monitors.iter().map(|mon| mon.name.as_str()).collect();
     assert_eq!(names, ["a", "b", "c", "f", "g", "h"]);
-    let seats: Vec<bool> = s.monitors.iter().map(|mon| mon.seat).collect();
-    assert_eq!(seats, [true, true, true, false, false, false]);
+    let in_monmap: Vec<bool> = s.monitors.iter().map(|mon| mon.seat).collect();
+    assert_eq!(in_monmap, [true, true, true, false, false, false]);
     let (a, b, c, f, g) = (MonId(0), MonId(1), MonId(2), MonId(3), MonId(4));
     assert_eq!(s.monitors[0].own_map, [a, b, f]);
     assert_eq!(s.monitors[0].joined, Some(false));
@@ -149,7 +152,7 @@ fn what_changes_a_cluster_is_understood() {
     assert_eq!(s.by_rank(), [a, b, c, g, MonId(5), f], "who has no seat is numbered on");
     assert_eq!((s.rank_of(c), s.rank_of(f)), (Some(Rank(2)), None));
     let actions: Vec<Action> = s.script.iter().map(|line| line.action.clone()).collect();
-    let wanted = [
+    let expected_actions = [
         Action::Commit { count: 5, mon: None },
         Action::Commit { count: 7, mon: Some(b) },
         Action::Add(f),
@@ -158,12 +161,12 @@ fn what_changes_a_cluster_is_understood() {
         Action::Terminate(vec![a, f]),
         Action::KillHost(vec![a, g]),
     ];
-    assert_eq!(actions, wanted);
+    assert_eq!(actions, expected_actions);
     let expected = [Condition::MonmapEpoch(a, 2), Condition::MonmapEpoch(f, 0), Condition::LastCommitted(f, 90)];
     assert_eq!(s.expects[0].what, expected);
     assert_eq!(read(&s.to_text()), s);
     assert_eq!(read(&s.to_json()), s);
-    // Booting somebody without a seat is no reason not to boot the others.
+    // Booting a monitor outside the monmap does not suppress the implicit boot of the members.
     assert_eq!(s.timeline()[0].action, Action::Boot(vec![]));
     let json = read(
         r#"{ "monscope": 1, "monitors": [{ "name": "a", "features": ["none"] }, { "name": "b" }], "cluster": "new",
@@ -181,25 +184,25 @@ fn what_changes_a_cluster_is_understood() {
 }
 
 #[test]
-fn networks_and_deeds_on_messages_are_understood() {
+fn network_settings_and_message_actions_are_parsed() {
     let text = "monitors a b c\nlatency 5ms\nsession lossy\nloss 0.2\nduplicate 0.000001\n\
                 at 1s loss 0 # everywhere\nat 2s loss a - b 1\nat 3s cut a -> c how reset\n\
                 at 4s partition a | b c how reset\nat 5s drop propose c -> b #3 # a comment\n\
                 at 6s delay lease_ack c -> a #1 500ms by user\n\
                 every 1s from 7s to 8s duplicate ack 2 -> 1 #7 then deliver probe 0 -> 1 #2 after 1ms\n";
     let s = read(text);
-    let wanted = Network {
+    let expected = Network {
         latency: (Span::from_ms(5), Span::from_ms(5)),
         loss: Share(200_000),
         duplicate: Share(1),
         session: Session::Lossy,
     };
-    assert_eq!(s.network, wanted);
+    assert_eq!(s.network, expected);
     let (a, b, c, how) = (MonId(0), MonId(1), MonId(2), How::Reset);
     let message =
         |kind, from, to, ordinal, deed| Action::Message { message: Address { kind, from, to, ordinal }, deed };
     let actions: Vec<Action> = s.script.iter().map(|line| line.action.clone()).collect();
-    let wanted = [
+    let expected = [
         Action::Loss { link: None, share: Share::NONE },
         Action::Loss { link: Some((a, b)), share: Share::ALL },
         Action::Cut { from: a, to: c, both: false, how },
@@ -207,7 +210,7 @@ fn networks_and_deeds_on_messages_are_understood() {
         message(Kind::Propose, c, b, 3, Deed::Drop),
         message(Kind::LeaseAck, c, a, 1, Deed::Delay(Span::from_ms(500))),
     ];
-    assert_eq!(actions, wanted);
+    assert_eq!(actions, expected);
     assert_eq!(s.script[5].by, By::User);
     let every = &s.every[0];
     assert_eq!(every.action, message(Kind::Ack, c, b, 7, Deed::Duplicate));
@@ -233,16 +236,15 @@ fn networks_and_deeds_on_messages_are_understood() {
     assert_eq!(read(&s.to_json()), s);
 }
 
-/// What a real cluster said of itself runs on a network as real ones have it; everything else on the ideal one.
 #[test]
-fn only_what_ceph_printed_has_real_sessions() {
+fn imported_clusters_default_to_messenger_sessions_and_others_to_lossless() {
     let dump = "epoch 1\nfsid f\n0: 10.0.0.1:6789/0 mon.a\n1: 10.0.0.2:6789/0 mon.b\n";
     assert_eq!(read(dump).network.session, Session::Messenger);
     assert_eq!(read("monitors 3").network.session, Session::Lossless);
 }
 
 #[test]
-fn what_is_done_again_and_again_is_kept_and_written_out() {
+fn repeated_actions_are_stored_once_and_expanded_in_the_timeline() {
     let s = read("monitors 3\nat 25s heal\nevery 20s from 20s to 60s kill 2 then restart 2 after 5s\n");
     assert_eq!(s.script.len(), 1);
     assert_eq!(s.every[0].count(), 6);
@@ -251,7 +253,7 @@ fn what_is_done_again_and_again_is_kept_and_written_out() {
     assert_eq!(
         steps,
         [
-            // Nobody is booted by the script: everybody boots at 0 s.
+            // The script has no `boot`, so all monitors boot at 0 s.
             "0 Boot([])".to_owned(),
             format!("20 {kill}"),
             "25 Heal(None)".to_owned(),
@@ -265,7 +267,7 @@ fn what_is_done_again_and_again_is_kept_and_written_out() {
 }
 
 #[test]
-fn json_says_the_same_as_text() {
+fn json_and_text_parse_to_the_same_scenario() {
     let text = read(
         "title The leader dies\nmonitors 5\nseed 42\nlatency 20ms..60ms\noption mon_lease 4s\n\
          at 0s boot\nat 12.0005s kill 0\nat 45s partition 0 1 | 2 3 4\nat 70s cut 0 -> 1\n\
@@ -292,7 +294,7 @@ fn json_says_the_same_as_text() {
         { "name": "2" } ],
         "script": [{ "at_ms": 1, "do": "kill", "mon": "2" }, { "at_ms": 2, "do": "kill", "mon": 0 }] }"#;
     let named = read(named);
-    // 10.0.0.2 is before 10.0.0.9: the second of the list has rank 0.
+    // 10.0.0.2 sorts before 10.0.0.9, so the second monitor has rank 0.
     assert_eq!(named.by_rank(), [MonId(1), MonId(0)]);
     assert_eq!(named.script[0].action, Action::Kill(vec![MonId(1)]));
     assert_eq!(named.script[1].action, Action::Kill(vec![MonId(1)]));
@@ -310,28 +312,28 @@ fn a_number_is_the_starting_rank_and_a_name_may_look_like_one() {
 }
 
 #[test]
-fn blanks_line_ends_and_comments_are_free() {
+fn whitespace_line_endings_and_comments_are_ignored() {
     let plain = read("monitors 3\ntitle a \"b\" c\nat 12s cut 0 -> 1\nnote 1s \"a # b\"\n");
-    let wild = "\u{feff}# first\r\n\r\n\tmonitors\t3   \r\ntitle   a \"b\" c \t# no\r\n  at 12s cut 0->1# yes\r\n\
+    let messy = "\u{feff}# first\r\n\r\n\tmonitors\t3   \r\ntitle   a \"b\" c \t# no\r\n  at 12s cut 0->1# yes\r\n\
                 note 1s \"a # b\"#\r\n";
-    assert_eq!(read(wild), plain);
+    assert_eq!(read(messy), plain);
     assert_eq!(read("monitors 1\ntitle \"a # \\\"b\\\"\\n\"").title, "a # \"b\"\n");
 }
 
-/// The blocks of a file of expectations: some lines, and after `=>` what is to come of them.
-fn blocks(file: &str) -> Vec<(String, String)> {
-    let mut blocks = Vec::new();
+/// Loads a file of test cases. Each has input lines, followed by `=>` and the expected result.
+fn load_cases(file: &str) -> Vec<(String, String)> {
+    let mut cases = Vec::new();
     let mut lines = Vec::new();
     for line in load(file).lines() {
-        if let Some(says) = line.strip_prefix("=> ") {
-            blocks.push((lines.join("\n"), says.to_owned()));
+        if let Some(expected) = line.strip_prefix("=> ") {
+            cases.push((lines.join("\n"), expected.to_owned()));
             lines.clear();
         } else if !line.is_empty() && !line.starts_with('#') {
             lines.push(line.to_owned());
         }
     }
-    assert!(lines.is_empty() && !blocks.is_empty(), "{file}");
-    blocks
+    assert!(lines.is_empty() && !cases.is_empty(), "{file}");
+    cases
 }
 
 pub(super) fn load(file: &str) -> String {
@@ -339,26 +341,26 @@ pub(super) fn load(file: &str) -> String {
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// All differences at once, so that one run shows what a change of words did.
-pub(super) fn check(file: &str, becomes: impl Fn(&str) -> String) {
+/// Reports all mismatches together, so that one run shows the full effect of a wording change.
+pub(super) fn check_cases(file: &str, evaluate: impl Fn(&str) -> String) {
     let mut differences = String::new();
-    for (block, expected) in blocks(file) {
-        let found = becomes(&block);
+    for (input, expected) in load_cases(file) {
+        let found = evaluate(&input);
         if found != expected {
-            differences += &format!("{block}\n   expected {expected}\n   found    {found}\n");
+            differences += &format!("{input}\n   expected {expected}\n   found    {found}\n");
         }
     }
     assert!(differences.is_empty(), "{file}\n{differences}");
 }
 
 #[test]
-fn mistakes_in_text_are_named_with_line_and_column() {
-    check("documents/mistakes.txt", |lines| {
-        let error = error(&format!("title t\nmonitors 3\n{lines}\n"));
+fn text_errors_have_a_line_and_a_column() {
+    check_cases("documents/mistakes.txt", |lines| {
+        let error = read_error(&format!("title t\nmonitors 3\n{lines}\n"));
         assert_eq!(error.path, "", "{lines}");
         error.to_string()
     });
-    for (document, says) in [
+    for (document, expected) in [
         ("", "the document is empty"),
         ("# nothing\n", "the document is empty"),
         ("title t\n", "line 1, column 1: `monitors` is missing"),
@@ -368,30 +370,30 @@ fn mistakes_in_text_are_named_with_line_and_column() {
             "line 1, column 9: expected a monitor count or a list of monitor names, found the end of the line",
         ),
     ] {
-        assert_eq!(error(document).to_string(), says, "{document}");
+        assert_eq!(read_error(document).to_string(), expected, "{document}");
     }
-    let number = "must be written with the prefix `mon.`";
-    for (monitors, says) in [
+    let needs_prefix = "must be written with the prefix `mon.`";
+    for (monitors, expected) in [
         ("0", "from 1 to 31), found `0`"),
         ("32", "from 1 to 31), found `32`"),
         ("1.5", "from 1 to 31), found `1.5`"),
-        ("a 1", number),
+        ("a 1", needs_prefix),
         ("a <b>", "`<b>` is not valid as a monitor name"),
         ("-", "or a list of monitor names, found `-`"),
     ] {
-        let error = error(&format!("monitors {monitors}\n"));
+        let error = read_error(&format!("monitors {monitors}\n"));
         let text = error.text(Lang::En);
-        assert!(error.line == 1 && text.contains(says), "{text}");
+        assert!(error.line == 1 && text.contains(expected), "{text}");
     }
 }
 
 #[test]
-fn mistakes_in_json_are_named_with_their_path() {
-    check("documents/mistakes.json.txt", |fields| {
-        error(&format!("{{ \"monscope\": 1, \"monitors\": 3,\n{fields}\n}}")).to_string()
+fn json_errors_have_a_path() {
+    check_cases("documents/mistakes.json.txt", |fields| {
+        read_error(&format!("{{ \"monscope\": 1, \"monitors\": 3,\n{fields}\n}}")).to_string()
     });
     let deep = format!("{{\"monscope\": {}1{}}}", "[".repeat(70), "]".repeat(70));
-    for (document, says) in [
+    for (document, expected) in [
         ("{ \"monscope\": 2 }", "monscope (line 1, column 15): expected format version 1, found `2`"),
         (
             "{ \"monitors\": 3 }",
@@ -401,17 +403,16 @@ fn mistakes_in_json_are_named_with_their_path() {
         ("{ \"monscope\": 1, ", "line 1, column 18: expected a field name in quotes, found the end of the document"),
         (&deep, "line 1, column 77: values are nested more than 64 levels deep"),
     ] {
-        assert_eq!(error(document).to_string(), says, "{document}");
+        assert_eq!(read_error(document).to_string(), expected, "{document}");
     }
     let long = format!("title {}", "x".repeat(2 << 20));
-    assert_eq!(error(&long).to_string(), "the document exceeds the size limit of 1 MB");
+    assert_eq!(read_error(&long).to_string(), "the document exceeds the size limit of 1 MB");
 }
 
-/// What the format has and this version doesn't do is refused by name; its defaults are accepted.
 #[test]
-fn what_comes_later_is_refused_by_name() {
-    check("documents/later.txt", |line| {
-        let error = error(&format!("monitors 3\n{line}\n"));
+fn unsupported_features_are_rejected_and_explicit_defaults_accepted() {
+    check_cases("documents/later.txt", |line| {
+        let error = read_error(&format!("monitors 3\n{line}\n"));
         assert_eq!(error.line, 2, "{line}");
         error.said.text(Lang::En)
     });
@@ -433,7 +434,7 @@ fn what_comes_later_is_refused_by_name() {
 }
 
 #[test]
-fn every_option_of_this_version_is_read() {
+fn every_option_is_parsed_and_printed() {
     for option in OPTIONS {
         let (written, stored) = match option.unit {
             Unit::Seconds => ("2.5", 2_500_000),

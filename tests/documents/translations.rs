@@ -24,7 +24,7 @@ fn placeholders(template: &str) -> BTreeSet<&str> {
     template.split('{').skip(1).filter_map(|rest| rest.split_inclusive('}').next()).collect()
 }
 
-fn check(source: &str, english: &[(String, &str)]) -> Vec<String> {
+fn catalog_errors(source: &str, english: &[(String, &str)]) -> Vec<String> {
     let (mut errors, mut entries) = (Vec::new(), BTreeMap::new());
     for entry in parse_catalog(source) {
         match entry {
@@ -68,7 +68,7 @@ fn every_catalog_matches_the_english_texts() {
         for (name, english) in english_catalogs() {
             let path = folder.path().join(name).with_extension("txt");
             let source = if path.exists() { fs::read_to_string(&path).expect("UTF-8") } else { String::new() };
-            errors.extend(check(&source, &english).iter().map(|error| format!("{tag}/{name}.txt: {error}")));
+            errors.extend(catalog_errors(&source, &english).iter().map(|error| format!("{tag}/{name}.txt: {error}")));
             if std::env::var_os("UPDATE").is_some() {
                 fs::write(path, source.clone() + &missing_entries(&source, &english)).expect("a writable catalog");
             }
@@ -104,7 +104,7 @@ fn the_catalogs_of_the_scripts_match_their_english_texts() {
             [(format!("www/languages/{tag}/page.txt"), &texts), (format!("www/languages/{tag}/failure.txt"), &failure)]
         {
             let source = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&path)).unwrap_or_default();
-            assert_eq!(check(&source, english), [""; 0], "{path}");
+            assert_eq!(catalog_errors(&source, english), [""; 0], "{path}");
         }
     }
     let tags: Vec<_> = Lang::ALL.iter().map(|lang| lang.tag()).collect();
@@ -121,7 +121,7 @@ fn mistakes_in_a_catalog_are_reported() {
         "missing `B`: two",
         "unknown id `D`",
     ];
-    assert_eq!(check("A = eins {n\nB =\nC = drei\nC = drei\nD = vier\nstray text", &english), expected);
+    assert_eq!(catalog_errors("A = eins {n\nB =\nC = drei\nC = drei\nD = vier\nstray text", &english), expected);
     assert_eq!(missing_entries("A = eins {n}\nB =\n", &english), "\n# \"three\"\nC =\n");
 }
 

@@ -39,7 +39,7 @@ fn events(player: &Player, kind: EventKind) -> impl Iterator<Item = &Event> {
     player.events().iter().filter(move |event| event.kind == kind)
 }
 
-fn warned(player: &Player) -> Vec<u8> {
+fn warned_monitors(player: &Player) -> Vec<u8> {
     player.world().clock_warning().iter().map(|skew| skew.mon.0).collect()
 }
 
@@ -48,7 +48,7 @@ fn peons_with_skew(mon: u8) -> Vec<u8> {
     if mon == LEADER { vec![1, 2] } else { vec![mon] }
 }
 
-fn story(player: &Player, event: &Event) -> String {
+fn explanation(player: &Player, event: &Event) -> String {
     why::explain(player, event.id, Lang::En).expect("a known event").story.text()
 }
 
@@ -61,7 +61,7 @@ fn steady_skew_causes_no_election() {
                  expect at 100s leader 0 quorum 0 1 2 elections == 0 from 30s to 100s"
             );
             let player = play(&lines, 101);
-            assert_eq!(warned(&player), peons_with_skew(mon), "{lines}");
+            assert_eq!(warned_monitors(&player), peons_with_skew(mon), "{lines}");
             let amount = Span::from_ms(ms.unsigned_abs().into());
             assert!(player.world().clock_warning().iter().all(|skew| skew.amount == amount), "{lines}");
         }
@@ -108,7 +108,11 @@ fn a_jump_causes_an_election_in_four_cases_and_only_up_to_pacific() {
                 let player = play(&lines, 97);
                 assert_eq!(player.world().victories(), 1 + u32::from(has_election), "{lines}");
                 // Only an election brings the next time check forward.
-                assert_eq!(warned(&player), if has_election { peons_with_skew(mon) } else { vec![] }, "{lines}");
+                assert_eq!(
+                    warned_monitors(&player),
+                    if has_election { peons_with_skew(mon) } else { vec![] },
+                    "{lines}"
+                );
                 let timeout = events(&player, EventKind::Timer).find(|it| it.timer == Some(Timer::LeaseTimeout));
                 assert_eq!(timeout.is_some(), has_election, "{lines}");
                 if let Some(timeout) = timeout {
@@ -116,7 +120,7 @@ fn a_jump_causes_an_election_in_four_cases_and_only_up_to_pacific() {
                     assert_eq!(cause.kind, EventKind::User, "{lines}");
                     assert!(mon == LEADER || timeout.at.since(cause.at) <= Span::from_secs(3), "{lines}");
                     let direction = if mon == LEADER { "mon.a jumped back" } else { "mon.c jumped forward" };
-                    assert!(story(&player, timeout).contains(direction), "{lines}");
+                    assert!(explanation(&player, timeout).contains(direction), "{lines}");
                 }
             }
         }
@@ -124,13 +128,13 @@ fn a_jump_causes_an_election_in_four_cases_and_only_up_to_pacific() {
 }
 
 #[test]
-fn the_release_of_the_jumping_monitor_decides() {
+fn the_effect_of_a_jump_depends_on_that_monitors_release() {
     play("edition modern\nmon c release quincy\nat 20s clock 2 +8s\nexpect at 60s elections == 0 from 10s to 60s", 61);
     play("edition modern\nmon b release quincy\nat 20s clock 2 +8s\nexpect at 60s elections == 1 from 10s to 60s", 61);
 }
 
 /// The whole seconds from the first victory to each time check, and whether the check found skew.
-fn checks(lines: &str, seconds: u64) -> Vec<(u64, bool)> {
+fn time_checks(lines: &str, seconds: u64) -> Vec<(u64, bool)> {
     let player = play(&format!("{MONOTONIC_TIMERS}\n{lines}"), seconds);
     let victory = events(&player, EventKind::Victory).next().expect("a victory").at;
     let check = |event: &Event| (event.at.since(victory).0 / 1_000_000, event.skewed().next().is_some());
@@ -139,14 +143,14 @@ fn checks(lines: &str, seconds: u64) -> Vec<(u64, bool)> {
 
 #[test]
 fn time_checks_follow_cephs_intervals() {
-    assert_eq!(checks("", 700), []);
-    assert_eq!(checks("at 320s clock 2 +200ms", 700), [(600, true), (630, true), (690, true)]);
+    assert_eq!(time_checks("", 700), []);
+    assert_eq!(time_checks("at 320s clock 2 +200ms", 700), [(600, true), (630, true), (690, true)]);
     assert_eq!(
-        checks("at 0s clock 2 -200ms\nat 100s clock 2 0s", 600),
+        time_checks("at 0s clock 2 -200ms\nat 100s clock 2 0s", 600),
         [(0, true), (30, true), (90, true), (180, false), (210, false), (510, false)]
     );
     assert_eq!(
-        checks("option mon_timecheck_interval 25\noption mon_timecheck_skew_interval 10\nat 5s clock 1 +1s", 110),
+        time_checks("option mon_timecheck_interval 25\noption mon_timecheck_skew_interval 10\nat 5s clock 1 +1s", 110),
         [(25, true), (35, true), (55, true), (80, true), (105, true)]
     );
 }
@@ -172,7 +176,7 @@ fn clocks_that_are_equally_wrong_do_no_harm() {
 }
 
 #[test]
-fn the_offset_belongs_to_the_host() {
+fn the_offset_survives_restart_wipe_and_host_failure() {
     let player = play("at 5s clock 2 -8s\nat 10s restart 2\nat 20s wipe 2\nat 30s kill 2 how host", 31);
     assert_eq!(player.world().clock_offset(MonId(2)), ClockOffset::from_ms(-8_000));
     assert_eq!(player.world().lease_state(MonId(2)), None);
@@ -191,7 +195,9 @@ fn a_command_waits_at_a_peon_without_a_valid_lease() {
         expect at 19s never last_committed 0 >= 2\nexpect at 29s last_committed 2 >= 2\n\
         expect at 29s never last_committed 0 >= 3\nexpect by 34s last_committed 0 >= 3";
     let player = play(lines, 35);
-    assert!(story(&player, events(&player, EventKind::Command).next().expect("a command")).contains("command waits"));
+    assert!(
+        explanation(&player, events(&player, EventKind::Command).next().expect("a command")).contains("command waits")
+    );
 }
 
 #[test]
@@ -199,10 +205,10 @@ fn the_log_and_why_explain_the_skew() {
     let player = play("at 0s clock 2 +8s", 10);
     let check = events(&player, EventKind::Timecheck).next().expect("a check");
     assert_eq!(log::line(&player, check, Lang::En).words.text(), "MON_CLOCK_SKEW: clock skew detected on mon.c");
-    assert!(story(&player, check).contains("skew on mon.c exceeds 50 ms"));
+    assert!(explanation(&player, check).contains("skew on mon.c exceeds 50 ms"));
     let is_lease = |event: &&Event| event.mon == Some(MonId(2)) && event.active;
     let lease = events(&player, EventKind::Deliver).find(is_lease).expect("a lease");
-    assert!(story(&player, lease).contains("had already expired"), "{}", story(&player, lease));
+    assert!(explanation(&player, lease).contains("had already expired"), "{}", explanation(&player, lease));
 }
 
 #[test]
@@ -225,7 +231,8 @@ fn the_menu_sets_a_clock_and_undo_restores_it() {
 #[test]
 fn seeking_restores_clocks_and_the_warning() {
     let mut player = play("edition modern\nat 20s clock 2 +8s\nat 200s clock 2 0s\nat 500s clock 0 -60s", 100);
-    let state = |player: &Player| (player.world().hash(), warned(player), player.world().clock_offset(MonId(2)));
+    let state =
+        |player: &Player| (player.world().hash(), warned_monitors(player), player.world().clock_offset(MonId(2)));
     let early = state(&player);
     player.advance_to(at(900));
     let late = state(&player);
@@ -237,7 +244,7 @@ fn seeking_restores_clocks_and_the_warning() {
 
 #[test]
 fn invalid_offsets_are_explained() {
-    for (line, said) in [
+    for (line, expected) in [
         ("at 1s clock 2", "a clock offset such as `+8s`"),
         ("at 1s clock 2 8", "a clock offset such as `+8s`"),
         ("at 1s clock 2 +-8s", "a clock offset such as `+8s`"),
@@ -247,7 +254,7 @@ fn invalid_offsets_are_explained() {
         ("expect at 1s lease 2 expird", "did you mean `expired`?"),
     ] {
         let error = scenario::read(&format!("monitors 3\n{line}")).expect_err(line).to_string();
-        assert!(error.contains(said), "{line}: {error}");
+        assert!(error.contains(expected), "{line}: {error}");
     }
 }
 

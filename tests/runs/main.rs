@@ -1,14 +1,14 @@
-//! Runs of the simulated cluster: what they keep, how they travel in time, and what programs do to them.
+//! Tests of whole simulation runs: elections, the network, seeking, experiments and the player's API.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod api_calls;
 mod clock_skew;
 mod experiments;
 mod long;
-mod program;
+mod network;
+mod playback;
 mod properties;
 mod releases;
 mod settings;
 mod simulator;
 mod sites;
-mod travel;
-mod wire;

@@ -26,7 +26,7 @@ fn min_mon_release_defaults_to_the_oldest_release_if_all_are_named() {
 fn a_monitor_that_is_too_new_for_the_default_gets_a_warning() {
     let player = play("monitors 3\nmon a release squid", 10);
     assert_eq!(player.world().monitor(MonId(0)).state, State::Down);
-    let remarks: Vec<String> = player.scenario().remarks().iter().map(|said| said.text(Lang::En)).collect();
+    let remarks: Vec<String> = player.scenario().remarks().iter().map(|remark| remark.text(Lang::En)).collect();
     assert!(matches!(&remarks[..], [only] if only.starts_with("mon.a will exit at startup")), "{remarks:?}");
     assert!(play("monitors 3\nmon a release reef", 0).scenario().remarks().is_empty());
 }

@@ -11,20 +11,20 @@ use super::{meets_expectations, replay, scenario, seconds};
 const CRASH: &str = "monitors 5\nat 20s kill 0\n";
 const NEW_CLUSTER: &str = "monitors 3\nedition modern\ncluster new\n";
 
-struct Swept {
+struct SweepResult {
     sweep: Sweep,
     tallies: Vec<Tally>,
 }
 
-fn sweep(text: &str, vary: &[&str], runs: u32, until_seconds: Option<u64>) -> Swept {
+fn sweep(text: &str, vary: &[&str], runs: u32, until_seconds: Option<u64>) -> SweepResult {
     let vary = vary.iter().map(ToString::to_string).collect();
     let spec = SweepSpec { vary, runs, until: until_seconds.map(seconds) };
     let sweep = Sweep::new(&scenario(text), &spec).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
     let measure = |variant| sweep.measure(variant, 0..runs).expect("small runs");
-    Swept { tallies: (0..sweep.variants().len()).map(measure).collect(), sweep }
+    SweepResult { tallies: (0..sweep.variants().len()).map(measure).collect(), sweep }
 }
 
-impl Swept {
+impl SweepResult {
     fn outage(&self, variant: usize) -> Quantiles {
         self.tallies[variant].unwritable_ms.quantiles().expect("there are runs")
     }
@@ -48,10 +48,10 @@ fn the_default_end_allows_for_the_slowest_variant() {
         "mon_election_timeout=5s,40s",
         "latency=1ms,900ms",
     ] {
-        let swept = sweep("monitors 5\nat 100s kill 0", &[vary], 30, None);
-        assert_eq!(swept.warnings(), [""; 0], "{vary}");
-        assert!(swept.tallies.iter().all(|tally| tally.leaders().eq([(MonId(1), 30)])), "{vary}");
-        assert!((1..swept.tallies.len()).all(|index| swept.outage(index - 1).median < swept.outage(index).median));
+        let result = sweep("monitors 5\nat 100s kill 0", &[vary], 30, None);
+        assert_eq!(result.warnings(), [""; 0], "{vary}");
+        assert!(result.tallies.iter().all(|tally| tally.leaders().eq([(MonId(1), 30)])), "{vary}");
+        assert!((1..result.tallies.len()).all(|index| result.outage(index - 1).median < result.outage(index).median));
     }
     assert_eq!(sweep(&format!("{CRASH}option mon_lease 60s"), &[], 10, None).tallies[0].unrecovered(), 0);
     assert_eq!(sweep(CRASH, &["mon_lease=2s,5s"], 1, None).sweep.until(), scenario(CRASH).default_end());
@@ -63,15 +63,15 @@ fn a_statistic_is_marked_unless_a_later_end_cannot_change_it() {
     let complete = sweep(CRASH, &[], 40, Some(60)).outage(0);
     let mut seen = Vec::new();
     for until in [21, 30, 35, 36, 37, 38, 40, 60] {
-        let swept = sweep(CRASH, &[], 40, Some(until));
-        let (cut, bounds) = (swept.outage(0), swept.tallies[0].unwritable_ms.lower_bound_flags());
+        let result = sweep(CRASH, &[], 40, Some(until));
+        let (cut, bounds) = (result.outage(0), result.tallies[0].unwritable_ms.lower_bound_flags());
         let values = |it: Quantiles| [it.min, it.median, it.p95, it.max];
         for ((cut, complete), is_bound) in values(cut).into_iter().zip(values(complete)).zip(bounds) {
             assert!(if is_bound { cut <= complete } else { cut == complete }, "{until} s: {cut} and {complete}");
         }
-        let marked = swept.tallies[0].unwritable_ms.format_quantiles(|ms| ms.to_string()).expect("there are runs");
+        let marked = result.tallies[0].unwritable_ms.format_quantiles(|ms| ms.to_string()).expect("there are runs");
         assert_eq!(marked.map(|text| text.starts_with('≥')), bounds);
-        assert_eq!(swept.warnings().concat().contains("lower bounds"), bounds.contains(&true));
+        assert_eq!(result.warnings().concat().contains("lower bounds"), bounds.contains(&true));
         seen.push(bounds);
     }
     assert!([[true; 4], [false, false, true, true], [false; 4]].iter().all(|it| seen.contains(it)), "{seen:?}");
@@ -91,8 +91,8 @@ fn added_monitors_start_even_if_the_script_boots_by_name() {
         ["at 0s boot 0 1 2", "at 0s boot 2 1\nat 2s boot 0", "at 0s boot 0 1\nat 9s boot", "at 1s boot a b c x"]
     {
         let text = format!("monitors 3\n{script}\n");
-        let swept = sweep(&text, &["monitors=7"], 2, None);
-        assert_eq!((swept.tallies[0].unrecovered(), swept.warnings()), (0, Vec::new()), "{script}");
+        let result = sweep(&text, &["monitors=7"], 2, None);
+        assert_eq!((result.tallies[0].unrecovered(), result.warnings()), (0, Vec::new()), "{script}");
         let second = scenario(&format!("{text}compare monitors 7")).second_run().expect("a comparison");
         let monitors = replay(&second, seconds(1)).snapshot().monitors;
         assert!(monitors[3..7].iter().all(|mon| mon.state != "down"), "{script}");
@@ -155,7 +155,7 @@ fn the_built_in_comparisons_have_no_warnings() {
 }
 
 #[test]
-fn a_sweep_says_when_it_leaves_out_the_second_run() {
+fn a_sweep_reports_when_it_omits_the_compared_changes() {
     let text = format!("{CRASH}compare option mon_lease 2s");
     let omits = |text, vary| sweep(text, &[vary], 1, None).sweep.omits_compared_changes();
     assert!(omits(&text, "monitors=5") && omits(&text, "mon_lease=5s,9s"));
@@ -171,24 +171,24 @@ fn races_at_startup_are_not_outages() {
         "monitors 7\nlatency 1ms..1s",
         NEW_CLUSTER,
     ] {
-        let swept = sweep(text, &[], 200, Some(20));
-        let elections = swept.tallies[0].elections.quantiles().expect("there are runs");
-        assert_eq!((swept.outage(0).max, elections.max), (0, 0), "{text}");
+        let result = sweep(text, &[], 200, Some(20));
+        let elections = result.tallies[0].elections.quantiles().expect("there are runs");
+        assert_eq!((result.outage(0).max, elections.max), (0, 0), "{text}");
     }
 }
 
 #[test]
 fn storms_and_late_arrivals_are_not_startup() {
     for (text, elections) in [("monitors 5\nat 0s cut 0 - 1", 5), ("monitors 3\nat 0s boot 0 1\nat 9s boot 2", 1)] {
-        let swept = sweep(text, &[], 20, Some(60));
-        assert!(swept.tallies[0].elections.quantiles().is_some_and(|it| it.median >= elections), "{text}");
+        let result = sweep(text, &[], 20, Some(60));
+        assert!(result.tallies[0].elections.quantiles().is_some_and(|it| it.median >= elections), "{text}");
     }
 }
 
 #[test]
 fn a_fault_during_startup_is_reported() {
-    let swept = sweep("monitors 5\nmon 4 starts down\nat 20s kill 0", &["mon_election_timeout=5s,30s"], 5, None);
-    assert_only_warning(&swept.warnings(), "In 5 of 10 runs, the first fault occurs during startup");
+    let result = sweep("monitors 5\nmon 4 starts down\nat 20s kill 0", &["mon_election_timeout=5s,30s"], 5, None);
+    assert_only_warning(&result.warnings(), "In 5 of 10 runs, the first fault occurs during startup");
 }
 
 #[test]

@@ -107,7 +107,7 @@ fn a_partition_divides_the_monitors_of_both_runs() {
 }
 
 #[test]
-fn the_first_difference_ignores_latency_and_is_where_the_outcomes_part() {
+fn the_first_difference_ignores_latency_and_is_where_the_outcomes_diverge() {
     let difference = |text: &str| comparison(&Player::new(scenario(text))).first_difference();
     assert_eq!(difference("monitors 3\nat 10s restart 2\ncompare monitors 4"), None);
     assert_eq!(difference("monitors 3\ncompare at 20s kill 0"), Some(seconds(20)));

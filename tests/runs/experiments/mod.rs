@@ -17,7 +17,7 @@ fn seconds(seconds: u64) -> Time {
     Time::from_ms(seconds * 1_000)
 }
 
-/// Plays the scenario's text, as a user would who saved it.
+/// Replays the scenario from its printed text, as if a user had saved and reopened it.
 fn replay(saved: &Scenario, until: Time) -> Player {
     let mut player = Player::new(scenario(&saved.to_text()));
     player.advance_to(until);

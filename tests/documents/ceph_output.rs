@@ -1,7 +1,7 @@
-//! What Ceph printed, and what is made of it: whom it loses, what is remarked, and that a run prints the same again.
+//! Ceph's status output across releases: importing it, and printing the same output from the simulation.
 //!
-//! The files were printed by `ceph-mon` 16.2.15, but for those whose names begin with a release: these have the form of
-//! that release (19.2.3, 20.2.4) with invented names.
+//! The fixtures are from `ceph-mon` 16.2.15, except those named after a release: these use that release's format
+//! (19.2.3, 20.2.4) with invented names.
 
 use std::fs;
 
@@ -15,7 +15,7 @@ use monscope_core::scenario::syntax::json;
 use monscope_core::scenario::syntax::value::{Data, Value};
 use monscope_core::scenario::{Edition, Scenario, Starts};
 use monscope_core::text::Lang;
-use monscope_core::view::inspect::ceph_output::{Command, print as as_ceph};
+use monscope_core::view::inspect::ceph_output::{Command, print as print_ceph_output};
 
 fn load(file: &str) -> String {
     let path = [env!("CARGO_MANIFEST_DIR"), "/tests/pasted/", file].concat();
@@ -27,15 +27,15 @@ fn read(document: &str) -> Scenario {
 }
 
 fn remarks(document: &str) -> Vec<String> {
-    let said = read(document).import_remarks;
-    said.iter().map(|said| said.text(Lang::En)).collect()
+    let warnings = read(document).import_remarks;
+    warnings.iter().map(|warning| warning.text(Lang::En)).collect()
 }
 
-// -- sites
+// Stretch clusters
 
-/// Since 19.2.4 and 20.2.3 JSON has a list where there was a text.
+/// Since 19.2.4 and 20.2.3, `crush_location` is a JSON list instead of a string.
 #[test]
-fn a_stretch_cluster_of_any_release_loses_a_site() {
+fn an_imported_stretch_cluster_degrades_when_it_loses_a_site() {
     let list = load("tentacle.stretch.mon_dump.json");
     let text = load("mon_dump.stretch.json");
     for document in [list, text] {
@@ -48,8 +48,8 @@ fn a_stretch_cluster_of_any_release_loses_a_site() {
         let mut player = Player::new(scenario);
         player.advance_to(at);
         let epoch = player.world().monitor(MonId(0)).monmap.epoch;
-        let both = scenario::Action::Kill(vec![MonId(2), MonId(3)]);
-        player.apply(both).expect("they run");
+        let kill_site = scenario::Action::Kill(vec![MonId(2), MonId(3)]);
+        player.apply(kill_site).expect("they run");
         player.advance_to(at + Span::from_secs(60));
         let map = &player.world().monitor(MonId(0)).monmap;
         assert_eq!(map.epoch, epoch + 1, "degraded stretch mode is a new map");
@@ -57,21 +57,21 @@ fn a_stretch_cluster_of_any_release_loses_a_site() {
     }
 }
 
-// -- what isn't understood
+// Unknown formats and releases
 
-const MAP: &str = r#"{"epoch": 3, "min_mon_release": 18, "election_strategy": 1, "disallowed_leaders": "",
+const MONMAP: &str = r#"{"epoch": 3, "min_mon_release": 18, "election_strategy": 1, "disallowed_leaders": "",
     "stretch_mode": false, "tiebreaker_mon": "", "mons": [
     {"name": "a", "addr": "10.0.0.1:6789/0", "priority": 0, "crush_location": "{}"},
     {"name": "b", "addr": "10.0.0.2:6789/0"}], "quorum": [0, 1]}"#;
 
 #[test]
-fn an_unknown_form_of_a_known_field_says_so() {
-    assert_eq!(remarks(MAP), [""; 0]);
-    let form = |name: &str| format!("`{name}` has an unknown format and was ignored.");
-    let site = "The `crush_location` of mon.a has an unknown format and was ignored.";
-    for (from, to, says) in [
-        (r#""epoch": 3"#, r#""epoch": "3""#, form("epoch")),
-        ("18", r#""reef""#, form("min_mon_release")),
+fn an_unsupported_field_value_gets_a_warning() {
+    assert_eq!(remarks(MONMAP), [""; 0]);
+    let format_warning = |name: &str| format!("`{name}` has an unknown format and was ignored.");
+    let site_warning = "The `crush_location` of mon.a has an unknown format and was ignored.";
+    for (from, to, expected) in [
+        (r#""epoch": 3"#, r#""epoch": "3""#, format_warning("epoch")),
+        ("18", r#""reef""#, format_warning("min_mon_release")),
         ("18", "11", "`min_mon_release` was ignored, because 11 is not a known release number.".into()),
         (
             "18",
@@ -80,68 +80,68 @@ fn an_unknown_form_of_a_known_field_says_so() {
              running umbrella."
                 .into(),
         ),
-        (r#"leaders": """#, r#"leaders": {"a": 1}"#, form("disallowed_leaders")),
+        (r#"leaders": """#, r#"leaders": {"a": 1}"#, format_warning("disallowed_leaders")),
         (
             r#"leaders": """#,
             r#"leaders": "x""#,
             "`x` is not in the monmap, so all references to it were ignored.".into(),
         ),
-        (r#"tiebreaker_mon": """#, r#"tiebreaker_mon": 1"#, form("tiebreaker_mon")),
-        ("false", "1", form("stretch_mode")),
+        (r#"tiebreaker_mon": """#, r#"tiebreaker_mon": 1"#, format_warning("tiebreaker_mon")),
+        ("false", "1", format_warning("stretch_mode")),
         (
             "false",
             "true",
             "Stretch mode cannot be simulated without a tiebreaker, so it is turned off in the simulation.".into(),
         ),
-        (r#""priority": 0"#, r#""priority": []"#, form("priority")),
-        (r#""{}""#, r#"{"datacenter": "dc1"}"#, site.into()),
-        (r#""{}""#, r#""dc1""#, site.into()),
+        (r#""priority": 0"#, r#""priority": []"#, format_warning("priority")),
+        (r#""{}""#, r#"{"datacenter": "dc1"}"#, site_warning.into()),
+        (r#""{}""#, r#""dc1""#, site_warning.into()),
     ] {
-        assert!(MAP.contains(from), "{from}");
-        assert_eq!(remarks(&MAP.replacen(from, to, 1)), [says], "{to}");
+        assert!(MONMAP.contains(from), "{from}");
+        assert_eq!(remarks(&MONMAP.replacen(from, to, 1)), [expected], "{to}");
     }
 }
 
 #[test]
-fn every_release_elects_as_it_does() {
-    let mon = |addr: &str| format!("e1: 1 mons at {{a={addr}}}, election epoch 3, leader 0 a, quorum 0 a");
-    for (document, edition, remarked) in [
+fn the_edition_is_inferred_from_the_output() {
+    let mon_stat = |addr: &str| format!("e1: 1 mons at {{a={addr}}}, election epoch 3, leader 0 a, quorum 0 a");
+    for (document, edition, remark_count) in [
         (load("luminous.mon_dump.json"), Edition::Luminous, 0),
         (load("luminous.mon_stat.txt"), Edition::Luminous, 0),
         // Nautilus and Octopus have no choice of strategies yet.
-        (MAP.replace(r#""election_strategy": 1,"#, "").replace("18", "14"), Edition::Modern, 0),
-        (MAP.replace(r#""election_strategy": 1,"#, "").replace("18", "15"), Edition::Modern, 0),
+        (MONMAP.replace(r#""election_strategy": 1,"#, "").replace("18", "14"), Edition::Modern, 0),
+        (MONMAP.replace(r#""election_strategy": 1,"#, "").replace("18", "15"), Edition::Modern, 0),
         (
             String::from("epoch 1\nmin_mon_release 15 (octopus)\n0: [v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0] mon.a"),
             Edition::Modern,
-            // In text, it doesn't say who is in the quorum.
+            // The plain-text form does not list the quorum.
             1,
         ),
-        // This form doesn't say how a cluster elects.
-        (mon("10.0.0.1:6789/0"), Edition::Luminous, 0),
-        (mon("[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]"), Edition::Modern, 1),
+        // `ceph mon stat` does not show the election strategy.
+        (mon_stat("10.0.0.1:6789/0"), Edition::Luminous, 0),
+        (mon_stat("[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]"), Edition::Modern, 1),
     ] {
         let scenario = read(&document);
         assert_eq!(scenario.edition, edition, "{document}");
-        assert_eq!(scenario.import_remarks.len(), remarked, "{document}");
+        assert_eq!(scenario.import_remarks.len(), remark_count, "{document}");
     }
-    let umbrella = read(&MAP.replace("18", "21")).min_release.expect("it is said");
+    let umbrella = read(&MONMAP.replace("18", "21")).min_release.expect("it is said");
     assert_eq!(umbrella.name(), "umbrella");
 }
 
-// -- what is damaged
+// Malformed output
 
-/// Mon.a is dead in it. Whatever is damaged before the map, the map alone must not pass for the whole: it says nothing
-/// of that.
+/// The status shows that mon.a is down, but its monmap does not. The parser must therefore not fall back to the monmap
+/// when the text before it is malformed.
 #[test]
-fn a_damaged_status_is_refused_where_the_damage_is() {
-    let sound = load("quorum_status.leader_down.json");
-    let sound = json::parse(&sound).expect("it is JSON");
-    let sound = json::print(&sound).replace(", \"", ",\n\"");
+fn a_malformed_status_is_rejected_with_the_error_position() {
+    let valid = load("quorum_status.leader_down.json");
+    let valid = json::parse(&valid).expect("it is JSON");
+    let valid = json::print(&valid).replace(", \"", ",\n\"");
     let prompt = "[root@mon1 ~]# ceph quorum_status -f json-pretty\n";
     let starts = |document: &str| read(document).monitors[0].starts;
-    assert_eq!(starts(&[prompt, &sound].concat()), Starts::Down);
-    for (from, to, says) in [
+    assert_eq!(starts(&[prompt, &valid].concat()), Starts::Down);
+    for (from, to, expected) in [
         (
             "[1, 2, 3, 4]",
             "[1, 2, 3, 4,]",
@@ -164,66 +164,67 @@ fn a_damaged_status_is_refused_where_the_damage_is() {
             "line 19, column 1: the output is malformed at this position (expected a field name in quotes, found `m`)",
         ),
     ] {
-        assert!(sound.contains(from), "{from}\n{sound}");
-        let damaged = [prompt, &sound.replacen(from, to, 1)].concat();
+        assert!(valid.contains(from), "{from}\n{valid}");
+        let damaged = [prompt, &valid.replacen(from, to, 1)].concat();
         let found = paste::read(&damaged).map(|scenario| scenario.to_text());
         let error = found.expect_err(to);
-        let (why, what_to_run) = error.to_string().split_once("; run `ceph daemon mon.X mon_status`").map_or_else(
+        let (reason, has_advice) = error.to_string().split_once("; run `ceph daemon mon.X mon_status`").map_or_else(
             || (error.to_string(), true),
-            |(why, or)| (why.to_owned(), or.contains("`ceph quorum_status`")),
+            |(reason, rest)| (reason.to_owned(), rest.contains("`ceph quorum_status`")),
         );
-        assert!(why == says && what_to_run, "{to}\n{error}\n{damaged}");
+        assert!(reason == expected && has_advice, "{to}\n{error}\n{damaged}");
     }
-    // What people, mails and word processors do to it is undone.
-    assert_eq!(starts(&sound.replace("\"quorum_names\"", "// who\n\"quorum_names\"")), Starts::Down);
-    assert_eq!(starts(&sound.replace("\"quorum_age\"", "“quorum_age”")), Starts::Down);
-    let quoted = sound.replace("{ ", "{\n").replace('\n', "\n> ");
+    // Comments, typographic quotes and email quoting are tolerated.
+    assert_eq!(starts(&valid.replace("\"quorum_names\"", "// who\n\"quorum_names\"")), Starts::Down);
+    assert_eq!(starts(&valid.replace("\"quorum_age\"", "“quorum_age”")), Starts::Down);
+    let quoted = valid.replace("{ ", "{\n").replace('\n', "\n> ");
     assert_eq!(starts(&["> ", &quoted].concat()), Starts::Down);
-    // Something else that is damaged does no harm.
-    let noisy = ["audit {\"prefix\": \"quorum_st…\n", &sound].concat();
+    // Unrelated malformed JSON is ignored.
+    let noisy = ["audit {\"prefix\": \"quorum_st…\n", &valid].concat();
     assert_eq!(starts(&noisy), Starts::Down);
 }
 
-// -- as Ceph prints it
+// Printing in Ceph's format
 
-/// Dates, what nothing here has, and what depends on the instant of asking.
-const NOT_MODELLED: [&str; 6] = ["modified", "created", "time_added", "feature_map", "quorum_age", "uptime"];
+/// Fields that are not simulated, or that depend on the time of the query.
+const IGNORED_FIELDS: [&str; 6] = ["modified", "created", "time_added", "feature_map", "quorum_age", "uptime"];
 
-/// JSON with its fields in their order, without what is not modelled. Who leads by scores depends on the past of a
-/// cluster, which its map doesn't tell.
-fn plain(text: &str) -> Vec<String> {
-    fn prune(value: &mut Value, by_scores: bool) {
-        let is_left_out =
-            |name: &str| NOT_MODELLED.contains(&name) || by_scores && matches!(name, "state" | "quorum_leader_name");
+/// Splits JSON into its fields, in order, without `IGNORED_FIELDS`. With the connectivity strategy, the leader is also
+/// omitted: it depends on past scores, which the output does not include.
+fn comparable_fields(text: &str) -> Vec<String> {
+    fn prune(value: &mut Value, is_connectivity: bool) {
+        let is_ignored = |name: &str| {
+            IGNORED_FIELDS.contains(&name) || is_connectivity && matches!(name, "state" | "quorum_leader_name")
+        };
         match &mut value.data {
             Data::Object(fields) => {
-                fields.retain(|field| !is_left_out(&field.name));
+                fields.retain(|field| !is_ignored(&field.name));
                 let values = fields.iter_mut().map(|field| &mut field.value);
-                values.for_each(|value| prune(value, by_scores));
+                values.for_each(|value| prune(value, is_connectivity));
             }
-            Data::List(items) => items.iter_mut().for_each(|item| prune(item, by_scores)),
+            Data::List(items) => items.iter_mut().for_each(|item| prune(item, is_connectivity)),
             _ => {}
         }
     }
     let json = &text[text.find('{').expect("JSON")..=text.rfind('}').expect("JSON")];
     let mut value = json::parse(json).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let by_scores = json::print(&value).contains("\"election_strategy\": 3");
-    prune(&mut value, by_scores);
+    let is_connectivity = json::print(&value).contains("\"election_strategy\": 3");
+    prune(&mut value, is_connectivity);
     let text = json::print(&value);
     text.split(", \"").map(str::to_owned).collect()
 }
 
-fn printed(player: &Player, mon: &str, command: Command) -> String {
+fn print_status(player: &Player, mon: &str, command: Command) -> String {
     let names = &player.scenario().monitors;
-    let place = names.iter().position(|known| known.name == mon);
-    let mon = MonId(place.expect("it is there") as u8);
-    let lines = as_ceph(player, mon, command).expect("it runs");
+    let index = names.iter().position(|known| known.name == mon);
+    let mon = MonId(index.expect("it is there") as u8);
+    let lines = print_ceph_output(player, mon, command).expect("it runs");
     let lines: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
     lines.join("\n")
 }
 
-/// The cluster of a recording, as it was when it was asked.
-fn playing(document: &str) -> Player {
+/// Imports Ceph output, and runs the cluster until it reaches the reported state.
+fn import_and_settle(document: &str) -> Player {
     let mut scenario = read(document);
     let settled = as_printed(&mut scenario).map(|(at, _)| at);
     let mut player = Player::new(scenario);
@@ -232,8 +233,8 @@ fn playing(document: &str) -> Player {
 }
 
 #[test]
-fn a_run_prints_what_ceph_printed() {
-    let mut wrong = Vec::new();
+fn simulated_status_matches_the_recorded_output() {
+    let mut mismatches = Vec::new();
     for (file, mon, command) in [
         ("mon_status.a.json", "a", Command::MonStatus),
         ("mon_status.leader_down.json", "c", Command::MonStatus),
@@ -248,34 +249,34 @@ fn a_run_prints_what_ceph_printed() {
         ("luminous.mon_status.json", "node10", Command::MonStatus),
     ] {
         let recorded = load(file);
-        let ours = plain(&printed(&playing(&recorded), mon, command));
-        let mut cephs = plain(&recorded);
+        let simulated = comparable_fields(&print_status(&import_and_settle(&recorded), mon, command));
+        let mut real = comparable_fields(&recorded);
         if file.contains("dc1_down") {
-            // Ceph prints no marks: the leader finds out anew that a site is gone, and commits one map more.
-            let epoch = cephs.iter_mut().find(|field| field.ends_with("\"epoch\": 12"));
+            // The output omits which monitors are marked down, so the simulated leader detects the lost site again and
+            // commits one more monmap.
+            let epoch = real.iter_mut().find(|field| field.ends_with("\"epoch\": 12"));
             *epoch.expect("its map") = String::from("monmap\": { \"epoch\": 13");
         }
-        let differ = ours.iter().zip(&cephs).find(|(ours, cephs)| ours != cephs);
-        wrong.extend(differ.map(|differ| (file, differ.0.clone(), differ.1.clone())));
-        assert_eq!(ours.len(), cephs.len(), "{file}: {differ:?}");
+        let difference = simulated.iter().zip(&real).find(|(simulated, real)| simulated != real);
+        mismatches.extend(difference.map(|difference| (file, difference.0.clone(), difference.1.clone())));
+        assert_eq!(simulated.len(), real.len(), "{file}: {difference:?}");
     }
-    assert_eq!(wrong, []);
+    assert_eq!(mismatches, []);
 }
 
-/// The map of a release that prints it in another form than pacific.
 #[test]
-fn later_releases_print_their_own_keys() {
+fn releases_after_pacific_print_their_own_fields() {
     for (file, mon) in [("squid.mon_status.json", "h"), ("tentacle.stretch.mon_dump.json", "a")] {
         let recorded = load(file);
-        let ours = printed(&playing(&recorded), mon, Command::MonStatus);
+        let simulated = print_status(&import_and_settle(&recorded), mon, Command::MonStatus);
         let keys = |text: &str| {
-            let text = plain(text).join("\n");
+            let text = comparable_fields(text).join("\n");
             let map = text.split_once("min_mon_release\": ").expect("a map").1;
             let map = map.split_once("tiebreaker").expect("its rules").0;
             map.to_owned()
         };
-        assert_eq!(keys(&ours), keys(&recorded), "{file}");
-        let status = json::parse(&ours).expect("it is JSON");
+        assert_eq!(keys(&simulated), keys(&recorded), "{file}");
+        let status = json::parse(&simulated).expect("it is JSON");
         let Data::Object(fields) = &status.data else { panic!("no object") };
         assert!(fields.iter().any(|field| field.name == "uptime"));
     }

@@ -1,4 +1,4 @@
-//! Real pastes, damaged by chance that is the same in every run: nothing panics, and each refusal says what to run.
+//! Fuzzes recorded Ceph output with a fixed seed: the parser never panics, and every error has a message.
 
 use std::fs;
 
@@ -9,8 +9,8 @@ use monscope_test_support::dice::Dice;
 
 const ROUNDS: usize = 4_000;
 
-/// What ends, begins or continues something in one of the forms.
-const PIECES: &[&str] = &[
+/// Tokens that are significant in at least one input format.
+const SYNTAX_TOKENS: &[&str] = &[
     "{",
     "}",
     "[",
@@ -42,7 +42,7 @@ const PIECES: &[&str] = &[
     "<monmap>",
 ];
 
-fn samples() -> Vec<Vec<u8>> {
+fn load_samples() -> Vec<Vec<u8>> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/pasted");
     let files = [folder, &[folder, "/around"].concat()].map(|folder| fs::read_dir(folder).expect("a folder of pastes"));
     let mut paths: Vec<_> = files.into_iter().flatten().map(|entry| entry.expect("a file").path()).collect();
@@ -51,35 +51,35 @@ fn samples() -> Vec<Vec<u8>> {
     paths.iter().map(|path| fs::read(path).expect("a paste")).collect()
 }
 
-fn damage(bytes: &mut Vec<u8>, samples: &[Vec<u8>], dice: &mut Dice) {
-    let place = |dice: &mut Dice, length: usize| dice.below(length as u64 + 1) as usize;
-    let from = place(dice, bytes.len());
-    let to = (from + place(dice, 40)).min(bytes.len());
+fn corrupt(bytes: &mut Vec<u8>, samples: &[Vec<u8>], dice: &mut Dice) {
+    let random_up_to = |dice: &mut Dice, length: usize| dice.below(length as u64 + 1) as usize;
+    let from = random_up_to(dice, bytes.len());
+    let to = (from + random_up_to(dice, 40)).min(bytes.len());
     match dice.below(6) {
         0 => drop(bytes.drain(from..to)),
         1 => bytes.truncate(from),
         2 => drop(bytes.drain(..from)),
-        3 => drop(bytes.splice(from..to, dice.one(PIECES).bytes())),
+        3 => drop(bytes.splice(from..to, dice.one(SYNTAX_TOKENS).bytes())),
         4 => {
-            let again = bytes[from..].to_vec();
-            bytes.extend(again);
+            let tail = bytes[from..].to_vec();
+            bytes.extend(tail);
         }
         _ => {
-            let other = &samples[place(dice, samples.len() - 1)];
-            let start = place(dice, other.len());
+            let other = &samples[random_up_to(dice, samples.len() - 1)];
+            let start = random_up_to(dice, other.len());
             bytes.splice(from..from, other[start..].iter().copied());
         }
     }
 }
 
 #[test]
-fn whatever_is_damaged_is_read_or_explained() {
-    let samples = samples();
+fn corrupted_input_is_parsed_or_rejected_with_a_message() {
+    let samples = load_samples();
     let mut dice = Dice::new(22);
     for _ in 0..ROUNDS {
         let mut bytes = samples[dice.below(samples.len() as u64) as usize].clone();
         for _ in 0..=dice.below(4) {
-            damage(&mut bytes, &samples, &mut dice);
+            corrupt(&mut bytes, &samples, &mut dice);
         }
         match paste::open(&bytes) {
             Ok(opened) => assert!(!opened.scenario.monitors.is_empty()),

@@ -1,4 +1,4 @@
-//! What is shared without names.
+//! Anonymizing a scenario before it is shared.
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -7,25 +7,25 @@ use proptest::prelude::*;
 use proptest::sample::subsequence;
 use proptest::test_runner::RngSeed;
 
-use super::links::{link, open};
+use super::links::{open_link, share_link};
 
-const OWN: &str = "title What store-b did at 10.1.7.4\nmonitors store-c store-b x\n\
+const NAMED_SCENARIO: &str = "title What store-b did at 10.1.7.4\nmonitors store-c store-b x\n\
     mon store-c addr 10.1.9.2:6789 location berlin\nmon store-b addr 10.1.7.4:3300 location bonn\n\
     mon x addr 10.1.7.4:6790 location berlin\nfsid 5d0c1111-2222-4333-8444-555566667777\n\
     mon x public_addr 10.1.8.8:6790\nmon store-b fsid 77dd1111-2222\n\
     note 1s \"x marks mon.x, and store-b10 is nobody.\"\nat 20s kill store-b\n";
 
 #[test]
-fn nothing_of_the_own_names_is_left_and_the_run_is_the_same() {
-    let own = read(OWN).expect("a scenario");
-    let neutral = own.without_names();
-    let text = neutral.to_text();
-    for gone in ["store-c", "store-b", "10.1.", "berlin", "bonn", "5d0c", "77dd"] {
-        assert!(!text.contains(gone), "{gone}\n{text}");
+fn anonymizing_removes_names_and_preserves_the_run() {
+    let original = read(NAMED_SCENARIO).expect("a scenario");
+    let anonymized = original.without_names();
+    let text = anonymized.to_text();
+    for private in ["store-c", "store-b", "10.1.", "berlin", "bonn", "5d0c", "77dd"] {
+        assert!(!text.contains(private), "{private}\n{text}");
     }
-    assert!(neutral.title.is_empty() && neutral.notes.is_empty());
-    assert_eq!(read(&text).as_ref(), Ok(&neutral));
-    let [before, after] = [own, neutral].map(|scenario| {
+    assert!(anonymized.title.is_empty() && anonymized.notes.is_empty());
+    assert_eq!(read(&text).as_ref(), Ok(&anonymized));
+    let [before, after] = [original, anonymized].map(|scenario| {
         let mut player = Player::new(scenario);
         player.advance_to(Time::from_ms(60_000));
         (player.world().leader(), player.world().last_event())
@@ -71,7 +71,7 @@ proptest! {
         player.advance_to(Time::from_ms(25_000));
         // The page anonymizes the saved run.
         for anonymized in [original.without_names(), player.document().without_names()] {
-            let (mut opened, problems) = open(&format!("#{}", link(&Player::new(anonymized.clone()))));
+            let (mut opened, problems) = open_link(&format!("#{}", share_link(&Player::new(anonymized.clone()))));
             prop_assert!(problems.is_empty(), "{problems:?}\n{}", anonymized.to_text());
             let outputs = [anonymized.to_text(), anonymized.to_json(), format!("{:?}", opened.scenario())];
             prop_assert!(!outputs.concat().to_lowercase().contains("acme"), "{outputs:?}");

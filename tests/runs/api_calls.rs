@@ -1,5 +1,5 @@
-//! What programs may do to a run, in any order and with any argument: nothing of it breaks it, what is refused changes
-//! nothing, and the document replays all of it.
+//! Player API calls in any order and with any arguments: none panics, a rejected call changes nothing, and the saved
+//! scenario replays the run.
 
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Call, read_object};
@@ -12,7 +12,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
-/// Numbers as programs have them, wrong ones included.
+/// JSON values for a numeric argument, including invalid ones.
 fn number() -> impl Strategy<Value = String> {
     prop_oneof![
         (0..6_u32).prop_map(|mon| mon.to_string()),
@@ -57,52 +57,52 @@ fn call() -> impl Strategy<Value = (&'static str, String)> {
     })
 }
 
-fn seen(player: &mut Player) -> (u64, Result<String, String>, Result<String, String>) {
+fn capture_state(player: &mut Player) -> (u64, Result<String, String>, Result<String, String>) {
     let hash = player.world().hash();
-    let mut ask = |call| {
+    let mut query = |call| {
         let answer = player.answer(call);
         answer.map(|answer| line(&answer)).map_err(|error| error.to_string())
     };
-    (hash, ask(Call::Snapshot), ask(Call::Scenario))
+    (hash, query(Call::Snapshot), query(Call::Scenario))
 }
 
 #[test]
-fn whoever_leads_is_named_as_expectations_name_it() {
+fn a_snapshot_identifies_the_leader_by_both_rank_and_id() {
     let scenario = "monitors 5\nat 20s remove 0\nexpect at 60s leader 1 quorum 1 2 3 4";
     let mut player = Player::new(read(scenario).expect("a scenario"));
     player.advance_to(Time::from_ms(60_000));
     assert_eq!(player.score().rows()[0].1, Met::Yes);
-    let now = player.snapshot();
-    // By the map, which has one less.
-    assert_eq!((now.leader, now.quorum), (Some(0), vec![0, 1, 2, 3]));
-    assert_eq!((now.leader_mon, now.quorum_mons), (Some(1), vec![1, 2, 3, 4]));
-    let mon = now.monitors.iter().find(|mon| mon.rank == now.leader);
-    assert_eq!(mon.map(|mon| mon.mon), now.leader_mon);
+    let snapshot = player.snapshot();
+    // Ranks shift after the removal, but monitor ids do not.
+    assert_eq!((snapshot.leader, snapshot.quorum), (Some(0), vec![0, 1, 2, 3]));
+    assert_eq!((snapshot.leader_mon, snapshot.quorum_mons), (Some(1), vec![1, 2, 3, 4]));
+    let mon = snapshot.monitors.iter().find(|mon| mon.rank == snapshot.leader);
+    assert_eq!(mon.map(|mon| mon.mon), snapshot.leader_mon);
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn no_call_breaks_a_run(calls in vec(call(), 1..25)) {
+    fn rejected_calls_change_nothing_and_accepted_calls_replay(calls in vec(call(), 1..25)) {
         let scenario = read("monitors 5\nseed 3\nlatency 20ms..60ms\nat 12s kill 0\nat 40s restart 0");
         let mut player = Player::new(scenario.expect("a scenario"));
         for (name, argument) in calls {
-            let before = seen(&mut player);
-            let plain = parse(&argument).expect("JSON");
-            let read = Call::read(name, &plain, player.scenario());
+            let before = capture_state(&mut player);
+            let value = parse(&argument).expect("JSON");
+            let read = Call::read(name, &value, player.scenario());
             if read.and_then(|call| player.answer(call)).is_err() {
-                prop_assert_eq!(seen(&mut player), before, "{} {}", name, argument);
+                prop_assert_eq!(capture_state(&mut player), before, "{} {}", name, argument);
             }
         }
         let now = player.now();
         player.seek(now);
-        let (hash, snapshot, document) = seen(&mut player);
+        let (hash, snapshot, document) = capture_state(&mut player);
         let document = parse(&document.expect("it can be printed")).expect("as JSON");
         let document = read_object(&document).expect("and read");
-        let mut again = Player::new(document);
-        again.advance_to(now);
-        prop_assert_eq!(seen(&mut again).0, hash);
-        prop_assert_eq!(seen(&mut again).1, snapshot);
+        let mut replayed = Player::new(document);
+        replayed.advance_to(now);
+        prop_assert_eq!(capture_state(&mut replayed).0, hash);
+        prop_assert_eq!(capture_state(&mut replayed).1, snapshot);
     }
 }
