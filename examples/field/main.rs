@@ -86,7 +86,7 @@ fn run() -> Result<usize, String> {
         {
             println!("tests/core/field/expected.jsonl says something else: write it by --expect");
         }
-        for reason in table::idle_reasons(&compared.rows) {
+        for reason in table::unused_reasons(&compared.rows) {
             println!("no row needs this reason any more: {reason}");
         }
     }
@@ -99,11 +99,11 @@ fn data(name: &str) -> PathBuf {
     root.join("tests/core/field").join(name)
 }
 
-fn written(compared: &compare::Compared) -> impl Iterator<Item = (String, &summary::Summary)> {
+fn written(compared: &compare::Comparison) -> impl Iterator<Item = (String, &summary::Summary)> {
     compared.rows.iter().map(|row| (row.name(), &row.simulated))
 }
 
-fn report(compared: &compare::Compared, quiet: bool) -> usize {
+fn report(compared: &compare::Comparison, quiet: bool) -> usize {
     println!("{}", table::heading());
     let (mut with_reason, mut unexplained) = (0, 0);
     for row in &compared.rows {

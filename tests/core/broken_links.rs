@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::tracker::Real;
 use monscope_core::mon::{Rank, RankSet};
-use monscope_test_support::conformance::world::{Plan, World};
+use monscope_test_support::conformance::world::{World, WorldConfig};
 use monscope_test_support::dice::Dice;
 
 const RUNS: u64 = 3_000;
@@ -49,7 +49,7 @@ impl LeadersByEpoch {
 
 fn random_cluster(strategy: Strategy, dice: &mut Dice, direction: CutDirection) -> World {
     let n = 3 + dice.below(3) as usize;
-    let mut world = World::new(Plan { monitors: n, strategy, ping_interval: 1, half_life: Real::of(5.0) });
+    let mut world = World::new(WorldConfig { monitors: n, strategy, ping_interval: 1, half_life: Real::of(5.0) });
     if strategy != Strategy::Classic && dice.once_in(2) {
         world.disallowed = RankSet::one(Rank(dice.below(n as u64) as u8));
     }

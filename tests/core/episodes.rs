@@ -175,7 +175,7 @@ fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
     for seed in 0..30 {
         let mut dice = Dice::new(seed);
         let mut player = play_until(
-            dice.one(&[
+            dice.pick(&[
                 "monitors 5; at 40s restart a",
                 "monitors 5; every 9s from 9s to 900s restart e",
                 "monitors 5; session lossy; loss 0.08",
@@ -192,7 +192,7 @@ fn seeking_undoing_and_acting_give_the_same_episodes_as_a_fresh_run() {
                 3 => _ = player.undo(),
                 4 => _ = player.back_to_left(),
                 5 => player.seek(Time(dice.below(player.now().0))),
-                _ => player.advance_to(player.now() + Span(dice.one(&[1_000_000, 8_000_000, 90_000_000]))),
+                _ => player.advance_to(player.now() + Span(dice.pick(&[1_000_000, 8_000_000, 90_000_000]))),
             }
             let fresh = transcript(&player, &mut Episodes::default(), Lang::En);
             assert_eq!(transcript(&player, &mut episodes, Lang::En), fresh, "seed {seed}");

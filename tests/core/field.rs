@@ -8,8 +8,8 @@ use std::path::PathBuf;
 
 use monscope_core::player::Player;
 use monscope_core::scenario::read;
-use monscope_test_support::field::compare::{Compared, compare};
-use monscope_test_support::field::outcome::{COUNTED, COUNTS};
+use monscope_test_support::field::compare::{Comparison, compare};
+use monscope_test_support::field::outcome::{COUNT_COLUMNS, NUMERIC_COLUMNS};
 use monscope_test_support::field::recording::Run;
 use monscope_test_support::field::summary::Summary;
 use monscope_test_support::field::table::{Row, heading};
@@ -89,14 +89,14 @@ fn every_documented_reason_matches_a_row() {
         assert!(rows.iter().any(fits), "{scenario} {part}: {reason}");
     }
     // An unused reason is not an error: other seeds may need it.
-    for unused in table::idle_reasons(&rows) {
+    for unused in table::unused_reasons(&rows) {
         println!("no row needs this reason at present: {unused}");
     }
 }
 
 #[test]
 fn a_few_seeds_agree_with_the_stored_results() {
-    let quick: Compared = compare(&runs(), |_| true, SEEDS);
+    let quick: Comparison = compare(&runs(), |_| true, SEEDS);
     assert_eq!(quick.runs, 198);
     assert_eq!(quick.violations, 0, "every property holds in all of them");
     let mut errors = Vec::new();
@@ -112,16 +112,16 @@ fn deviations(row: &Row, stored: &Summary) -> Vec<String> {
     let mut errors = Vec::new();
     let actual = row.simulated.names(0);
     for (end, count) in stored.names(0) {
-        let expected_count = count * row.simulated.of / stored.of.max(1);
+        let expected_count = count * row.simulated.total / stored.total.max(1);
         let occurs = actual.iter().any(|(other, _)| *other == end);
         if expected_count >= 8 && !occurs {
             errors.push(format!("{}: {end} does not occur any more", row.name()));
         }
     }
-    for (column, name) in COUNTED.iter().enumerate() {
+    for (column, name) in NUMERIC_COLUMNS.iter().enumerate() {
         let (range, stored) = (row.simulated.range(column), stored.range(column));
         let slack = |bound: u64| {
-            if column < COUNTS { 2 + bound / 4 } else { 1_000_000 + bound / 10 }
+            if column < COUNT_COLUMNS { 2 + bound / 4 } else { 1_000_000 + bound / 10 }
         };
         let fits = match (range.span, stored.span) {
             (Some((min, max)), Some((lower, upper))) => min + slack(lower) >= lower && max <= upper + slack(upper),

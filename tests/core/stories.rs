@@ -9,7 +9,7 @@ fn every_script_reproduces_its_transcript() {
     let mut failures = Vec::new();
     for file in transcript::files() {
         let stories = transcript::read(&file);
-        let actual = stories.iter().map(transcript::Story::told);
+        let actual = stories.iter().map(transcript::Story::render);
         let actual = actual.collect::<Vec<_>>().join("\n");
         if std::env::var_os("UPDATE").is_some() {
             fs::write(&file, &actual).expect("the file can be written");

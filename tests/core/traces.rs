@@ -7,10 +7,10 @@
 use monscope_core::mon::Rank;
 use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::tracker::Real;
-use monscope_test_support::conformance::world::{Plan, World};
+use monscope_test_support::conformance::world::{World, WorldConfig};
 
 fn world(monitors: usize, strategy: Strategy) -> World {
-    World::new(Plan { monitors, strategy, ping_interval: 1, half_life: Real::of(5.0) })
+    World::new(WorldConfig { monitors, strategy, ping_interval: 1, half_life: Real::of(5.0) })
 }
 
 fn set_blocked(world: &mut World, one: u8, other: u8, blocked: bool) {

@@ -219,7 +219,7 @@ fn status_output_is_found_anywhere_in_a_long_text() {
 fn many_unrelated_files_get_few_warnings() {
     let mut dice = Dice::new(1);
     let texts = ["hello", "\u{1}\u{2}\u{3}", "", "monitors many"];
-    let files: Vec<File> = (0..300).map(|n| file(&format!("{n}.dat"), &format!("{}{n}", dice.one(&texts)))).collect();
+    let files: Vec<File> = (0..300).map(|n| file(&format!("{n}.dat"), &format!("{}{n}", dice.pick(&texts)))).collect();
     let warnings = file_warnings(&read(&files).problems, Lang::En);
     assert!(warnings.len() <= 11 && warnings.concat().contains("more files"), "{warnings:#?}");
 }

@@ -23,11 +23,11 @@ fn damaged_input_never_panics_or_adds_shell_syntax() {
             let at = (0..=dice.below(text.len() as u64 + 1) as usize)
                 .rfind(|at| text.is_char_boundary(*at))
                 .unwrap_or_default();
-            if dice.once_in(8) { text.truncate(at) } else { text.insert_str(at, dice.one(&PAYLOADS)) }
+            if dice.once_in(8) { text.truncate(at) } else { text.insert_str(at, dice.pick(&PAYLOADS)) }
         }
         let evidence = read(&pasted(&text)).evidence;
         let mut options = Options::new(&evidence, Lang::En);
-        options.install.method = dice.one(&METHODS);
+        options.install.method = dice.pick(&METHODS);
         let report = diagnose(&evidence, &options);
         assert!(
             commands(&report).iter().all(|command| !command.contains("HELLO") && command.is_ascii()),

@@ -59,7 +59,7 @@ fn corrupt(bytes: &mut Vec<u8>, samples: &[Vec<u8>], dice: &mut Dice) {
         0 => drop(bytes.drain(from..to)),
         1 => bytes.truncate(from),
         2 => drop(bytes.drain(..from)),
-        3 => drop(bytes.splice(from..to, dice.one(SYNTAX_TOKENS).bytes())),
+        3 => drop(bytes.splice(from..to, dice.pick(SYNTAX_TOKENS).bytes())),
         4 => {
             let tail = bytes[from..].to_vec();
             bytes.extend(tail);

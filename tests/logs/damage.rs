@@ -43,8 +43,8 @@ fn randomly_corrupted_logs_give_well_formed_results() {
                 let at = dice.below(line.len() as u64 + 1) as usize;
                 match dice.below(4) {
                     0 => line.truncate(at),
-                    1 => line.insert(at, dice.one(MUTATION_BYTES)),
-                    2 if at < line.len() => line[at] = dice.one(MUTATION_BYTES),
+                    1 => line.insert(at, dice.pick(MUTATION_BYTES)),
+                    2 if at < line.len() => line[at] = dice.pick(MUTATION_BYTES),
                     _ => line.extend_from_within(at..),
                 }
             }

@@ -52,7 +52,7 @@ impl DetectionCounts {
             self;
         println!(
             "{label}: {victories_found} of {victories} elections found, {false_victories} false; \
-             {interventions_found} of {interventions} deeds found, {false_findings} false"
+             {interventions_found} of {interventions} interventions found, {false_findings} false"
         );
     }
 }

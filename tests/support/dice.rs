@@ -23,7 +23,7 @@ impl Dice {
     }
 
     /// Picks a random item.
-    pub fn one<T: Copy>(&mut self, items: &[T]) -> T {
+    pub fn pick<T: Copy>(&mut self, items: &[T]) -> T {
         items[self.below(items.len() as u64) as usize]
     }
 

@@ -148,7 +148,7 @@ impl Story {
     }
 
     /// Runs the story, and returns its script followed by the new transcript.
-    pub fn told(&self) -> String {
+    pub fn render(&self) -> String {
         let mut watches = self.watches();
         let mut lines = Vec::new();
         let mut wins = 0;

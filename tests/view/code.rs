@@ -115,7 +115,7 @@ fn check_run(player: &Player) -> Vec<Branch> {
 pub fn random_scenario(seed: u64) -> String {
     let mut dice = Dice::new(seed);
     let count = 3 + dice.below(4);
-    let mut text = format!("monitors {count}\nseed {seed}\nlatency 5ms..{}ms\n", dice.one(&[20, 300, 3000]));
+    let mut text = format!("monitors {count}\nseed {seed}\nlatency 5ms..{}ms\n", dice.pick(&[20, 300, 3000]));
     text += [
         "",
         "edition modern\n",
@@ -123,10 +123,10 @@ pub fn random_scenario(seed: u64) -> String {
         "edition modern\nstrategy connectivity\n",
         "edition modern\nstrategy connectivity\ndisallowed 1\n",
     ][seed as usize % 5];
-    text += dice.one(&["", "session messenger\n", "session lossy\nloss 0.1\nduplicate 0.1\n"]);
+    text += dice.pick(&["", "session messenger\n", "session lossy\nloss 0.1\nduplicate 0.1\n"]);
     for step in 1..10 {
         let (mon, offset) = (dice.below(count), 1 + dice.below(count - 1));
-        let action = dice.one(&[
+        let action = dice.pick(&[
             "kill X",
             "restart X",
             "restart X",

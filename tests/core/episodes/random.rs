@@ -14,7 +14,7 @@ pub(super) const STRETCH: &str = "monitors 5\n\
 
 pub(super) fn scenario_text(seed: u64) -> String {
     let mut dice = Dice::new(seed);
-    let (kind, size) = (dice.below(8), dice.one(&[2, 3, 3, 4, 5, 5, 5, 7]));
+    let (kind, size) = (dice.below(8), dice.pick(&[2, 3, 3, 4, 5, 5, 5, 7]));
     let (size, mut text) = match kind {
         0..=2 => (size, format!("monitors {size}")),
         3 => (size, format!("monitors {size}\nedition modern")),
@@ -22,7 +22,7 @@ pub(super) fn scenario_text(seed: u64) -> String {
         5 | 6 => (size, format!("monitors {size}\nedition modern\nstrategy connectivity")),
         _ => (5, STRETCH.to_owned()),
     };
-    let setting = dice.one(&[
+    let setting = dice.pick(&[
         "",
         "",
         "",
@@ -36,7 +36,7 @@ pub(super) fn scenario_text(seed: u64) -> String {
     text += &format!("\nseed {seed}\n{setting}");
     let mut at_ms = 10_000;
     for _ in 0..=dice.below(4) {
-        let longest_gap_ms = dice.one(&[1, 3_000, 20_000, 60_000]);
+        let longest_gap_ms = dice.pick(&[1, 3_000, 20_000, 60_000]);
         at_ms += dice.below(longest_gap_ms);
         text += &format!("\nat {at_ms}ms {}", action(size, kind >= 4, &mut dice));
     }
@@ -57,10 +57,10 @@ fn action(size: u64, has_rules: bool, dice: &mut Dice) -> String {
             let join = |mons: Vec<u64>| mons.iter().map(u64::to_string).collect::<Vec<_>>().join(" ");
             format!("partition {} | {}", join(left), join(right))
         }
-        16 => format!("filter {a} - {b} {}", dice.one(&["lease", "ack", "victory", "begin", "propose"])),
-        17 => format!("clock {a} {}", dice.one(&["+8s", "-8s", "+1s"])),
-        18 => dice.one(&["heal", "commit 1", "commit 30", "latency 3s"]).to_owned(),
+        16 => format!("filter {a} - {b} {}", dice.pick(&["lease", "ack", "victory", "begin", "propose"])),
+        17 => format!("clock {a} {}", dice.pick(&["+8s", "-8s", "+1s"])),
+        18 => dice.pick(&["heal", "commit 1", "commit 30", "latency 3s"]).to_owned(),
         19 if has_rules => format!("disallow {a}"),
-        _ => format!("{} {a}", dice.one(&["restart", "wipe", "resume", "quorum enter", "remove", "restart"])),
+        _ => format!("{} {a}", dice.pick(&["restart", "wipe", "resume", "quorum enter", "remove", "restart"])),
     }
 }

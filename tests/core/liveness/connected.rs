@@ -4,7 +4,7 @@ use monscope_core::mon::Rank;
 use monscope_core::mon::tracker::Real;
 
 use super::*;
-use monscope_test_support::conformance::world::{Plan, World};
+use monscope_test_support::conformance::world::{World, WorldConfig};
 
 fn apply_random_action(player: &mut Player, n: usize, dice: &mut Dice) {
     let mon = MonId(dice.below(n as u64) as u8);
@@ -136,7 +136,7 @@ fn live_1_one_round_is_enough() {
 }
 
 fn assert_one_round_suffices(strategy: Strategy, n: usize, disallowed_case: usize) {
-    let mut world = World::new(Plan { monitors: n, strategy, ping_interval: 1, half_life: Real::of(5.0) });
+    let mut world = World::new(WorldConfig { monitors: n, strategy, ping_interval: 1, half_life: Real::of(5.0) });
     // Case 0 disallows no monitor, and the classic strategy ignores the setting.
     if strategy != Strategy::Classic && disallowed_case > 0 {
         world.disallowed = RankSet::one(Rank(disallowed_case as u8 - 1));
@@ -170,7 +170,7 @@ fn live_4_a_returning_monitor_joins_the_quorum_with_any_stored_epoch() {
             for mon in &mut scenario.monitors {
                 mon.epoch = Some(8);
             }
-            scenario.monitors[late].epoch = Some(dice.one(&[0, 2, 7, 8, 9, 10, 11, 20, 21]));
+            scenario.monitors[late].epoch = Some(dice.pick(&[0, 2, 7, 8, 9, 10, 11, 20, 21]));
             scenario.monitors[late].starts = monscope_core::scenario::Starts::Down;
             let mut player = Player::new(scenario);
             wait(&mut player, Span::from_secs(20) + Span::from_ms(dice.below(3_000)));

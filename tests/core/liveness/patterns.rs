@@ -4,7 +4,7 @@ use monscope_core::mon::Rank;
 use monscope_core::mon::tracker::Real;
 
 use super::*;
-use monscope_test_support::conformance::world::{Plan, World};
+use monscope_test_support::conformance::world::{World, WorldConfig};
 
 const CONNECTIVITY: Variant = (Edition::Modern, Strategy::Connectivity);
 
@@ -25,8 +25,12 @@ fn cut_patterns(n: usize) -> impl Iterator<Item = (Vec<(u8, u8)>, Vec<usize>)> {
 
 /// Returns whether the electors alone form a quorum that is stable for 40 steps.
 fn settles(n: usize, cut: &[(u8, u8)]) -> bool {
-    let mut world =
-        World::new(Plan { monitors: n, strategy: Strategy::Connectivity, ping_interval: 1, half_life: Real::of(5.0) });
+    let mut world = World::new(WorldConfig {
+        monitors: n,
+        strategy: Strategy::Connectivity,
+        ping_interval: 1,
+        half_life: Real::of(5.0),
+    });
     for (a, b) in cut {
         world.block(Rank(*a), Rank(*b), true);
         world.block(Rank(*b), Rank(*a), true);

@@ -45,7 +45,7 @@ const SPARE_MONITORS: usize = 2;
 
 pub(crate) fn scenario(flavour: Flavour, seed: u64) -> Scenario {
     let mut dice = Dice::new(seed);
-    let monmap_size = dice.one(&[2, 3, 3, 4, 5, 5, 6, 7]);
+    let monmap_size = dice.pick(&[2, 3, 3, 4, 5, 5, 6, 7]);
     let mut scenario = cluster::scenario(monmap_size, seed);
     scenario.edition = flavour.edition;
     scenario.strategy = flavour.strategy;
@@ -97,10 +97,10 @@ fn randomize_network(scenario: &mut Scenario, dice: &mut Dice) -> bool {
         _ => Session::Lossy,
     };
     if network.session.may_lose() {
-        network.loss = Share(dice.one(&[0, 0, 5_000, 50_000, 200_000]));
+        network.loss = Share(dice.pick(&[0, 0, 5_000, 50_000, 200_000]));
     }
     if network.session == Session::Lossy {
-        network.duplicate = Share(dice.one(&[0, 5_000, 100_000]));
+        network.duplicate = Share(dice.pick(&[0, 5_000, 100_000]));
     }
     network.session.may_lose() || dice.once_in(5)
 }
@@ -110,7 +110,7 @@ fn random_message_fault(monitor_count: usize, session: Session, dice: &mut Dice)
     if session.may_lose() && dice.once_in(3) {
         return Action::Loss {
             link: dice.once_in(2).then(|| random_pair(monitor_count, dice)),
-            share: Share(dice.one(&[0, 20_000, 500_000, 1_000_000])),
+            share: Share(dice.pick(&[0, 20_000, 500_000, 1_000_000])),
         };
     }
     let (from, to) = random_pair(monitor_count, dice);
@@ -121,7 +121,7 @@ fn random_message_fault(monitor_count: usize, session: Session, dice: &mut Dice)
         _ => Deed::Deliver,
     };
     let message = Address {
-        kind: dice.one(&[
+        kind: dice.pick(&[
             Kind::Propose,
             Kind::Ack,
             Kind::Victory,
@@ -169,7 +169,7 @@ fn randomize_cluster(scenario: &mut Scenario, monmap_size: usize, dice: &mut Dic
             let all = Features::ALL;
             let (reduced_con, reduced_mon) = (all.con >> 1, all.mon >> 1);
             let reduced = [(reduced_con, all.mon), (all.con, reduced_mon)];
-            let (con, bits) = dice.one(&reduced);
+            let (con, bits) = dice.pick(&reduced);
             mon.features = Some(Features { con, mon: bits });
         }
         if dice.once_in(8) {
@@ -188,7 +188,7 @@ fn randomize_modern_settings(scenario: &mut Scenario, monmap_size: usize, dice: 
     }
     for mon in &mut scenario.monitors {
         if dice.once_in(16) {
-            mon.release = Release::find(dice.one(&["octopus", "quincy"]));
+            mon.release = Release::find(dice.pick(&["octopus", "quincy"]));
         }
     }
     if scenario.strategy == Strategy::Connectivity && dice.once_in(2) {
@@ -229,7 +229,7 @@ fn random_fault(monitor_count: usize, dice: &mut Dice) -> Action {
         13..=14 => Action::QuorumEnter(target),
         15..=17 => {
             let ((from, to), both) = (random_pair(monitor_count, dice), dice.once_in(2));
-            let how = dice.one(&[How::Drop, How::Reset]);
+            let how = dice.pick(&[How::Drop, How::Reset]);
             Action::Cut { from, to, both, how }
         }
         18..=19 => {
@@ -243,7 +243,7 @@ fn random_fault(monitor_count: usize, dice: &mut Dice) -> Action {
                 let ids = (0..monitor_count as u8).filter(move |id| sides >> id & 1 == wanted);
                 ids.map(MonId).collect()
             };
-            Action::Partition { groups: vec![side(0), side(1)], how: dice.one(&[How::Drop, How::Reset]) }
+            Action::Partition { groups: vec![side(0), side(1)], how: dice.pick(&[How::Drop, How::Reset]) }
         }
         23 => Action::Terminate(vec![target]),
         24 => Action::KillHost(vec![target]),
@@ -270,8 +270,8 @@ fn random_cluster_change(monitor_count: usize, flavour: Flavour, dice: &mut Dice
         11 if flavour.edition == Edition::Modern => Action::Allow(target),
         12 if flavour.edition == Edition::Modern => {
             // Usually restore the initial strategy.
-            let other = dice.one(&Strategy::ALL);
-            Action::SetStrategy(dice.one(&[other, flavour.strategy, flavour.strategy]))
+            let other = dice.pick(&Strategy::ALL);
+            Action::SetStrategy(dice.pick(&[other, flavour.strategy, flavour.strategy]))
         }
         _ => Action::Restart(vec![target]),
     }

@@ -45,7 +45,7 @@ impl Fault {
             _ => 1 + dice.below(size - 1),
         };
         let victims: Vec<MonId> = (0..count).map(|_| others.remove(dice.below(others.len() as u64) as usize)).collect();
-        let (from, how) = (victims[0], dice.one(&[How::Drop, How::Drop, How::Reset]));
+        let (from, how) = (victims[0], dice.pick(&[How::Drop, How::Drop, How::Reset]));
         let drop_large =
             |to| Action::Filter { from, to, both: true, kinds: vec![Kind::Propose, Kind::Ack, Kind::Victory] };
         let actions = match self {
@@ -77,17 +77,17 @@ impl Case {
         let (scenario, features) = generate_cluster(is_basic, dice);
         let mut player = Player::new(parse_scenario(&format!("{scenario}seed {seed}")).expect("a scenario"));
         advance(&mut player, 6_000);
-        let count = if is_basic { u8::from(!dice.once_in(8)) } else { dice.one(&[0, 1, 1, 2, 2, 2]) };
+        let count = if is_basic { u8::from(!dice.once_in(8)) } else { dice.pick(&[0, 1, 1, 2, 2, 2]) };
         let mut faults = Vec::new();
         for index in 0..count {
             advance(&mut player, dice.below(if index == 0 { 6_000 } else { 20_000 }));
             // A cut link often has no effect on the quorum, but it affects what the cluster can tolerate.
-            let fault = if dice.once_in(6) { Fault::CutLink } else { dice.one(&Fault::ALL) };
+            let fault = if dice.once_in(6) { Fault::CutLink } else { dice.pick(&Fault::ALL) };
             faults.push((fault, fault.inject(&mut player, dice)));
         }
         // Simulated time is most of a case's cost, so long waits are less frequent.
         let (min_ms, range_ms) =
-            dice.one(&[(0, SETTLING_TIME_MS), (SETTLING_TIME_MS, 10_000), (SETTLING_TIME_MS, 10_000), (0, 90_000)]);
+            dice.pick(&[(0, SETTLING_TIME_MS), (SETTLING_TIME_MS, 10_000), (SETTLING_TIME_MS, 10_000), (0, 90_000)]);
         let wait_ms = min_ms + dice.below(range_ms);
         advance(&mut player, wait_ms);
         Self { player, faults, features, is_settled: wait_ms >= SETTLING_TIME_MS }
@@ -95,17 +95,17 @@ impl Case {
 }
 
 fn generate_cluster(is_basic: bool, dice: &mut Dice) -> (String, Vec<&'static str>) {
-    let size = dice.one(&[3, 3, 3, 4, 5, 5, 7]);
+    let size = dice.pick(&[3, 3, 3, 4, 5, 5, 7]);
     let mut text = format!("monitors {size}\nat 0s boot\n");
     let mut features = Vec::new();
     if is_basic || dice.once_in(2) {
-        text += dice.one(&["", "edition modern\n", "edition modern\n", "edition modern\nstrategy connectivity\n"]);
+        text += dice.pick(&["", "edition modern\n", "edition modern\n", "edition modern\nstrategy connectivity\n"]);
     } else {
         let is_stretched = size == 5 && dice.once_in(2);
         let strategy = if is_stretched || dice.once_in(2) { "connectivity" } else { "disallow" };
         text += &format!("edition modern\nstrategy {strategy}\n");
         let allowed = dice.below(u64::from(size - u8::from(is_stretched))) as u8;
-        let odds = dice.one(&[1, 2, 2]);
+        let odds = dice.pick(&[1, 2, 2]);
         let disallowed: Vec<_> =
             (0..size).filter(|it| *it != allowed && dice.once_in(odds)).map(MonId).map(monitor_name).collect();
         if !disallowed.is_empty() {
@@ -120,8 +120,8 @@ fn generate_cluster(is_basic: bool, dice: &mut Dice) -> (String, Vec<&'static st
     }
     if !is_basic && dice.once_in(3) {
         // The monitor is added before, between or after the faults, or while the output is being collected.
-        let latest_ms = dice.one(&[5_000, 60_000]);
-        let verb = dice.one(&["boot", "boot", "add"]);
+        let latest_ms = dice.pick(&[5_000, 60_000]);
+        let verb = dice.pick(&["boot", "boot", "add"]);
         text += &format!("at {}ms {verb} {}\n", 1_000 + dice.below(latest_ms), monitor_name(MonId(size)));
         features.push("an added monitor");
     }

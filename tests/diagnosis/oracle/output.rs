@@ -26,7 +26,7 @@ pub fn collect(case: &mut Case, dice: &mut Dice) -> (Vec<[String; 3]>, Truth) {
         truth.worlds.push(world.clone());
         let servers = world.monitors().iter().filter(|it| is_running(world, it.id) && it.state.in_quorum());
         let servers: Vec<&Monitor> = servers.collect();
-        let server = (!servers.is_empty()).then(|| dice.one(&servers));
+        let server = (!servers.is_empty()).then(|| dice.pick(&servers));
         let mut add = |file: &str, command: &str, text: Option<String>| {
             outputs.push([
                 format!("{file}.txt"),

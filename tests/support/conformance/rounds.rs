@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::modern::strategy;
 use super::read::{Tables, by_rank, rank, real, uint};
 use super::tally::{Location, Tally};
-use super::world::{Body, Message, Owner, Plan, World};
+use super::world::{Body, Message, Owner, World, WorldConfig};
 
 struct Replay<'a> {
     file: &'a str,
@@ -26,7 +26,7 @@ pub fn replay(file: &str, test: &Value, tally: &mut Tally) {
     for (op, recorded) in test["ops"].as_array().into_iter().flatten().enumerate() {
         tally.calls += 1;
         if recorded["op"] == "new" {
-            let config = Plan {
+            let config = WorldConfig {
                 monitors: uint(&recorded["n"]) as usize,
                 strategy: strategy(&recorded["strategy"]),
                 ping_interval: uint(&recorded["ping_interval"]),

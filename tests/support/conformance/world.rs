@@ -13,7 +13,7 @@ use monscope_core::mon::{Rank, RankSet};
 const TIMER_STEPS: i64 = 3;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Plan {
+pub struct WorldConfig {
     pub monitors: usize,
     pub strategy: Strategy,
     /// Steps between pings; 0: none.
@@ -114,7 +114,7 @@ fn describe_effects(effects: &[LogicEffect]) -> String {
 }
 
 impl World {
-    pub fn new(config: Plan) -> Self {
+    pub fn new(config: WorldConfig) -> Self {
         let owner = |id: usize| {
             let rank = Rank(id as u8);
             let margin = Real::parts(5, 10_000);

@@ -15,7 +15,7 @@ use super::table::Row;
 const MAX_ATTEMPTS_PER_SEED: u64 = 4;
 
 #[derive(Clone, Debug, Default)]
-pub struct Compared {
+pub struct Comparison {
     pub rows: Vec<Row>,
     pub runs: usize,
     /// Simulated runs.
@@ -35,7 +35,7 @@ struct ChainResults {
 }
 
 /// Simulates each selected run with `seeds` seeds.
-pub fn compare(all: &[Run], is_selected: impl Fn(&Run) -> bool, seeds: u64) -> Compared {
+pub fn compare(all: &[Run], is_selected: impl Fn(&Run) -> bool, seeds: u64) -> Comparison {
     let chains: Vec<Vec<&Run>> = chains(all)
         .into_iter()
         .filter_map(|mut chain| {
@@ -62,7 +62,7 @@ pub fn compare(all: &[Run], is_selected: impl Fn(&Run) -> bool, seeds: u64) -> C
             scope.spawn(work);
         }
     });
-    let mut comparison = Compared::default();
+    let mut comparison = Comparison::default();
     let mut found: Vec<(&Run, Vec<Vec<Outcome>>)> = Vec::new();
     for (chain, result) in chains.iter().zip(results) {
         let result = result.into_inner().unwrap_or_else(PoisonError::into_inner);

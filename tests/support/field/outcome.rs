@@ -25,10 +25,10 @@ pub struct Outcome {
 pub const TEXT_COLUMNS: [&str; 2] = ["end", "first quorum"];
 
 /// The headings of [`Outcome::numeric_columns`].
-pub const COUNTED: [&str; 6] = ["elections", "starts", "epoch +", "notice", "victory", "settle"];
+pub const NUMERIC_COLUMNS: [&str; 6] = ["elections", "starts", "epoch +", "notice", "victory", "settle"];
 
-/// How many of [`COUNTED`] are counts; the rest are times.
-pub const COUNTS: usize = 3;
+/// How many of [`NUMERIC_COLUMNS`] are counts; the rest are times.
+pub const COUNT_COLUMNS: usize = 3;
 
 impl Outcome {
     pub fn text_columns(&self) -> [&str; 2] {

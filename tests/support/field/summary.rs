@@ -4,16 +4,16 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::outcome::{COUNTED, Outcome, TEXT_COLUMNS};
+use super::outcome::{NUMERIC_COLUMNS, Outcome, TEXT_COLUMNS};
 
 /// The aggregated outcomes of one table row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Summary {
     /// The number of outcomes.
-    pub of: usize,
+    pub total: usize,
     /// The frequency of each value, per column.
     text_columns: [BTreeMap<String, usize>; TEXT_COLUMNS.len()],
-    numeric_columns: [Range; COUNTED.len()],
+    numeric_columns: [Range; NUMERIC_COLUMNS.len()],
 }
 
 /// The bounds of a number, and whether it was sometimes missing.
@@ -51,7 +51,7 @@ impl Summary {
     }
 
     pub fn add(&mut self, outcome: &Outcome) {
-        self.of += 1;
+        self.total += 1;
         for (names, name) in self.text_columns.iter_mut().zip(outcome.text_columns()) {
             *names.entry(name.to_owned()).or_insert(0) += 1;
         }
@@ -79,12 +79,12 @@ impl Summary {
             let (min, max) = range.span.unzip();
             json!([min, max, range.sometimes_none])
         });
-        json!({ "of": self.of, "named": self.text_columns, "counted": ranges.collect::<Vec<_>>() })
+        json!({ "of": self.total, "named": self.text_columns, "counted": ranges.collect::<Vec<_>>() })
     }
 
     /// Returns `None` if the value is malformed.
     pub fn from_json(value: &Value) -> Option<Self> {
-        let mut all = Self { of: usize::try_from(value.get("of")?.as_u64()?).ok()?, ..Self::default() };
+        let mut all = Self { total: usize::try_from(value.get("of")?.as_u64()?).ok()?, ..Self::default() };
         let (text_columns, numeric_columns) = (value.get("named")?, value.get("counted")?);
         for (column, names) in all.text_columns.iter_mut().enumerate() {
             for (name, count) in text_columns.get(column)?.as_object()? {

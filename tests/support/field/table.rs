@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use super::outcome::{COUNTED, COUNTS, Outcome, TEXT_COLUMNS};
+use super::outcome::{COUNT_COLUMNS, NUMERIC_COLUMNS, Outcome, TEXT_COLUMNS};
 use super::reasons;
 use super::summary::{Range, Summary};
 
@@ -36,7 +36,8 @@ impl Row {
     /// several real runs all agree on a value that is not the most frequent simulated one.
     pub fn differences(&self) -> Vec<Difference> {
         let text_columns = (0..TEXT_COLUMNS.len()).filter_map(|i| Some((TEXT_COLUMNS[i], self.text_difference(i)?)));
-        let numeric_columns = (0..COUNTED.len()).filter_map(|i| Some((COUNTED[i], self.numeric_difference(i)?)));
+        let numeric_columns =
+            (0..NUMERIC_COLUMNS.len()).filter_map(|i| Some((NUMERIC_COLUMNS[i], self.numeric_difference(i)?)));
         let reason = |column| reasons::find(&self.scenario, &self.variant, &self.title, column);
         text_columns
             .chain(numeric_columns)
@@ -61,7 +62,7 @@ impl Row {
     fn numeric_difference(&self, column: usize) -> Option<String> {
         let range = self.simulated.range(column);
         let values = self.real.iter().map(|outcome| outcome.numeric_columns()[column]);
-        let tolerance = if column < COUNTS { 0 } else { TIME_TOLERANCE_US };
+        let tolerance = if column < COUNT_COLUMNS { 0 } else { TIME_TOLERANCE_US };
         let outside = values.filter(|value| !range.contains(*value, tolerance));
         let mut outside: Vec<Option<u64>> = outside.collect();
         outside.sort_unstable();
@@ -73,13 +74,13 @@ impl Row {
     pub fn to_text(&self) -> String {
         let real = Summary::of(&self.real);
         let mut text = self.name();
-        let _ = writeln!(text, "  ({} real, {} simulated)", real.of, self.simulated.of);
+        let _ = writeln!(text, "  ({} real, {} simulated)", real.total, self.simulated.total);
         for (label, summary, as_percent) in [("real", &real, false), ("sim", &self.simulated, true)] {
             let mut line = format!("  {label:<5}");
             for (column, width) in TEXT_COLUMN_WIDTHS.iter().enumerate() {
                 let _ = write!(line, "{:<width$} ", format_frequencies(summary, column, as_percent));
             }
-            for column in 0..COUNTED.len() {
+            for column in 0..NUMERIC_COLUMNS.len() {
                 let (cell, width) = (format_range(summary.range(column), column), width(column));
                 let _ = write!(line, "{cell:<width$} ");
             }
@@ -94,7 +95,7 @@ impl Row {
 }
 
 /// The reasons that no row needs.
-pub fn idle_reasons(rows: &[Row]) -> Vec<&'static str> {
+pub fn unused_reasons(rows: &[Row]) -> Vec<&'static str> {
     let differences = rows.iter().flat_map(Row::differences);
     let needed: Vec<&str> = differences.filter_map(|difference| difference.reason).collect();
     reasons::all().map(|(_, _, explanation)| explanation).filter(|explanation| !needed.contains(explanation)).collect()
@@ -106,7 +107,7 @@ const TIME_TOLERANCE_US: u64 = 10_000;
 const TEXT_COLUMN_WIDTHS: [usize; TEXT_COLUMNS.len()] = [26, 34];
 
 const fn width(column: usize) -> usize {
-    if column < COUNTS { 9 } else { 16 }
+    if column < COUNT_COLUMNS { 9 } else { 16 }
 }
 
 pub fn heading() -> String {
@@ -114,8 +115,8 @@ pub fn heading() -> String {
     for (name, width) in TEXT_COLUMNS.iter().zip(TEXT_COLUMN_WIDTHS) {
         let _ = write!(line, "{name:<width$} ");
     }
-    for (column, name) in COUNTED.iter().enumerate() {
-        let unit = if column < COUNTS { "" } else { " s" };
+    for (column, name) in NUMERIC_COLUMNS.iter().enumerate() {
+        let unit = if column < COUNT_COLUMNS { "" } else { " s" };
         let (name, width) = (format!("{name}{unit}"), width(column));
         let _ = write!(line, "{name:<width$} ");
     }
@@ -126,7 +127,7 @@ fn format_frequencies(summary: &Summary, column: usize, as_percent: bool) -> Str
     const MAX_VALUES: usize = 3;
     let all = summary.names(column);
     let more = all.len().saturating_sub(MAX_VALUES);
-    let percent = |count: usize| (count * 100 + summary.of / 2) / summary.of.max(1);
+    let percent = |count: usize| (count * 100 + summary.total / 2) / summary.total.max(1);
     let cells = all.iter().take(MAX_VALUES).map(|(name, count)| match as_percent {
         true => format!("{name} {}%", percent(*count)),
         false if *count > 1 => format!("{name}×{count}"),
@@ -151,7 +152,7 @@ fn format_range(range: Range, column: usize) -> String {
 fn format_value(value: Option<u64>, column: usize) -> String {
     match value {
         None => "-".to_owned(),
-        Some(count) if column < COUNTS => count.to_string(),
+        Some(count) if column < COUNT_COLUMNS => count.to_string(),
         Some(micros) => format!("{}.{:03}", micros / 1_000_000, micros % 1_000_000 / 1_000),
     }
 }
