@@ -80,7 +80,7 @@ fn collect_files(folder: &Path, prefix: &str, found: &mut Vec<File>) {
     const SKIPPED: &[&str] = &[".git", "target", "dist", "node_modules", "data", "LICENSE-APACHE", "LICENSE-MIT"];
     const LOCK_FILES: &[&str] = &["Cargo.lock", "package-lock.json"];
     const TEXT_EXTENSIONS: &[&str] =
-        &["css", "hbs", "html", "js", "json", "md", "mjs", "py", "rs", "rst", "sh", "svg", "toml", "ts"];
+        &["css", "hbs", "html", "js", "json", "md", "mjs", "py", "rs", "rst", "sh", "svg", "toml", "ts", "yml"];
     let entries = fs::read_dir(folder).expect("a folder of the repository can be read");
     for entry in entries.map(|entry| entry.expect("so can its entries")) {
         let name = entry.file_name().to_string_lossy().into_owned();
