@@ -62,7 +62,7 @@ ensure_tools() {
   esbuild_ready ||
     npm_tool esbuild "$ESBUILD_VERSION" "minifies scripts and style sheets"
   mdbook_ready || conda_tool mdbook "$MDBOOK_VERSION" ||
-    cargo_tool mdbook "$MDBOOK_VERSION" "builds the manual" mdbook --no-default-features
+    cargo_tool mdbook "$MDBOOK_VERSION" "builds the manual" mdbook --no-default-features --features search
   sphinx_ready || sphinx
   cargo_about_ready ||
     cargo_tool cargo-about "$CARGO_ABOUT_VERSION" "collects the licenses of dependencies" cargo-about --features cli
