@@ -23,6 +23,10 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
+      - uses: actions/cache@v5
+        with:
+          path: ~/.cache/monscope/tools
+          key: pages-tools-${{ hashFiles('.ci/versions') }}
       - run: make build
       - uses: actions/upload-pages-artifact@v4
         with:
