@@ -15,7 +15,7 @@ use monscope_test_support::field::summary::Summary;
 use monscope_test_support::field::table::{Row, heading};
 use monscope_test_support::field::{expected, measure, play, reasons, recording, script, table};
 
-/// Seeds for each run; most rows have three or four runs.
+/// The number of simulations per recorded run. Most comparisons combine three or four recorded runs.
 const SEEDS: u64 = 12;
 
 fn data_path(name: &str) -> PathBuf {

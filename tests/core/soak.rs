@@ -89,7 +89,7 @@ fn modern_connectivity_is_safe_under_random_faults() {
 /// `BRANCH=GET-CHUNK-2 cargo test --profile test-fast --test core find_a_branch -- --ignored --nocapture`
 /// prints a short scenario that takes this branch.
 #[test]
-#[ignore = "prints a scenario for the branch that somebody asks for, and tests nothing"]
+#[ignore = "a tool, not a test: prints a scenario that takes a given branch"]
 fn find_a_branch() {
     let id = std::env::var("BRANCH").unwrap_or_default();
     let branch = Branch::from_id(&id).unwrap_or_else(|| panic!("BRANCH={id} is no id"));

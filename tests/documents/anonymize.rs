@@ -69,7 +69,7 @@ proptest! {
         let original = read(&document.replace("TEXT", &text).replace("NAME", &name)).expect("a scenario");
         let mut player = Player::new(original.clone());
         player.advance_to(Time::from_ms(25_000));
-        // The page anonymizes the saved run.
+        // Also check the player's document, which is what the page shares.
         for anonymized in [original.without_names(), player.document().without_names()] {
             let (mut opened, problems) = open_link(&format!("#{}", share_link(&Player::new(anonymized.clone()))));
             prop_assert!(problems.is_empty(), "{problems:?}\n{}", anonymized.to_text());

@@ -149,7 +149,7 @@ fn prose_is_skipped_with_its_line_number() {
     }
 }
 
-/// Among statements alone, the same line is a valid title.
+/// Without the surrounding prose, "Title says it all." would be a valid `title` statement.
 #[test]
 fn a_sentence_about_the_title_of_a_message_is_prose() {
     let found = open(&format!("Hi,\nTitle says it all.\n{BODY}"));

@@ -29,7 +29,7 @@ fn guides(lang: Lang) -> &'static str {
     }
 }
 
-/// The page shows each guide on its own, without the introduction.
+/// Returns one guide without the introduction, as the page shows it.
 fn guide(lang: Lang, title: Phrase) -> &'static str {
     guides(lang).split("\n## ").find(|section| section.starts_with(lang.say(title))).expect("a guide")
 }

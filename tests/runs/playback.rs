@@ -23,9 +23,9 @@ fn capture_state(player: &Player) -> (Time, u64, usize, String) {
 }
 
 fn end_time(scenario: &Scenario) -> Time {
-    let script = scenario.timeline().into_iter().map(|entry| entry.at);
-    let expects = scenario.expects.iter().map(|expect| expect.when.time());
-    let last = script.chain(expects).max().unwrap_or_default();
+    let action_times = scenario.timeline().into_iter().map(|entry| entry.at);
+    let expectation_times = scenario.expects.iter().map(|expect| expect.when.time());
+    let last = action_times.chain(expectation_times).max().unwrap_or_default();
     last.max(secs(100)) + Span::from_secs(5)
 }
 

@@ -40,7 +40,7 @@ impl Message {
 /// An entry point of the elector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Call {
-    /// The monitor's START-ELECTION.
+    /// The monitor calls an election.
     Start,
     /// The election timer fires.
     Timer,

@@ -69,9 +69,9 @@ fn live_2_a_majority_soon_has_a_leader() {
                 delay + LATENCY_ALLOWANCE >= shortest && delay <= longest + LATENCY_ALLOWANCE,
                 "noticed after {delay} s: {context}"
             );
-            let offset = if lost_leader { 0 } else { 2 };
-            delay_bounds[offset] = delay_bounds[offset].min(delay);
-            delay_bounds[offset + 1] = delay_bounds[offset + 1].max(delay);
+            let min_index = if lost_leader { 0 } else { 2 };
+            delay_bounds[min_index] = delay_bounds[min_index].min(delay);
+            delay_bounds[min_index + 1] = delay_bounds[min_index + 1].max(delay);
             let victory = events_since(&player, detection.at)
                 .filter(is_on_survivor)
                 .find(|event| event.kind == EventKind::Victory);

@@ -86,8 +86,8 @@ fn recorded_outcome(call: &Value) -> Value {
 
 /// The stored epoch that a restart loads. `None` for other calls, and for a wiped store.
 fn restart_epoch(call: &Value) -> Option<u32> {
-    let restarts = call["call"] == "restart";
-    Some(uint(&call["args"]["persisted_epoch"])).filter(|epoch| restarts && *epoch != 0)
+    let is_restart = call["call"] == "restart";
+    Some(uint(&call["args"]["persisted_epoch"])).filter(|epoch| is_restart && *epoch != 0)
 }
 
 fn monmap(n: usize, epoch: u32, fsid: u32) -> Arc<MonMap> {

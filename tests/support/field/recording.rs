@@ -286,7 +286,7 @@ fn micros(seconds: f64) -> u64 {
     (seconds * 1e6).round().max(0.0) as u64
 }
 
-/// A number of seconds.
+/// Parses a JSON field that holds a duration in seconds.
 pub fn span(value: &Value, field: &str) -> Result<Span, String> {
     let seconds = value.get(field).and_then(Value::as_f64);
     seconds.map(|s| Span(micros(s))).ok_or_else(|| format!("`{field}`: seconds are expected"))

@@ -148,8 +148,8 @@ pub fn timed_actions(run: &Run, origin: Time, jitter: &mut Jitter) -> Vec<TimedA
         }
         let at = origin + intervention.at;
         let same_time = |other: &&Intervention| {
-            let apart = other.at.0.abs_diff(intervention.at.0);
-            other.delay == Delay::Boot && apart < CONCURRENT_BOOT_WINDOW.0
+            let gap = other.at.0.abs_diff(intervention.at.0);
+            other.delay == Delay::Boot && gap < CONCURRENT_BOOT_WINDOW.0
         };
         let is_concurrent = intervention.delay == Delay::Boot && run.interventions.iter().filter(same_time).count() > 2;
         let at = if is_concurrent {
