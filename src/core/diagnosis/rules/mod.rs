@@ -1,6 +1,6 @@
 //! The table of rules. Each rule recognizes one cause, and says what to do about it.
 //!
-//! `docs/architecture.md` describes how to add a cause.
+//! `CONTRIBUTING.md` describes how to add a cause.
 
 mod clients;
 mod clocks;
