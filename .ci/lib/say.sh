@@ -39,7 +39,7 @@ long() {
 }
 
 last_line() {
-  tail -c 2000 "$1" | tr '\r' '\n' | grep -v '^[[:space:]]*$' | tail -n 1 | sed 's/^ *//' | cut -c 1-90
+  tail -c 2000 "$1" | tr '\r' '\n' | grep -av '^[[:space:]]*$' | tail -n 1 | sed 's/^ *//' | cut -c 1-90
 }
 
 # Somebody who stops set-up stops what it started, too.
