@@ -62,9 +62,16 @@ declare global {
   interface HTMLElementTagNameMap {
     "mon-figure": MonFigureElement;
   }
-  namespace React.JSX {
-    interface IntrinsicElements {
-      "mon-figure": ReactProps<IntrinsicElements> & ReactFigureProps;
-    }
+}
+
+// A project can override the tag with its own declaration, because the tag is inherited and its type accepts any props.
+// Unlike `any`, the union still gives inline callbacks their parameter types.
+interface FigureTags<Elements> {
+  "mon-figure": (ReactProps<Elements> & ReactFigureProps) | Record<string, any>;
+}
+
+declare module "react" {
+  namespace JSX {
+    interface IntrinsicElements extends FigureTags<IntrinsicElements> {}
   }
 }
