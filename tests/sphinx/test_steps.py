@@ -54,6 +54,19 @@ class Steps(FigureDocumentation):
         self.build("text", *(f"index.rst:{line}: WARNING" for line in (1, 3, 5, 12)), "other.rst:7: WARNING")
         self.assertRegex(self.complaints.getvalue(), r'index.rst:1: .*mon\.b.*\(link "Kill it"\)')
 
+    def test_a_link_that_follows_a_button_does_not_warn(self) -> None:
+        self.write("index", """
+            Press Kill, and then :mon-play:`replay the votes <vote>`.
+
+            .. mon-figure::
+               :from: 10s
+               :actions: kill a
+
+               monitors 3
+        """)
+        self.assertIn('data-play="vote"', self.html())
+        self.assertEqual(self.complaints.getvalue(), "")
+
     def test_lines_count_the_blank_lines_at_the_start_of_a_file(self) -> None:
         (self.root / "own.txt").write_text("\n\nmonitors 3\nat 1s kill y\n")
         self.write("index", ".. mon-figure:: own.txt\n")

@@ -68,10 +68,15 @@ pub fn check_figure(
     (report.findings, report.start) = (check_scenario(text, &spec.scenario), spec.from);
     let mut player = spec.new_player();
     report.findings.extend(check_code(&spec, get_attribute, &player));
+    // Without `steps`, a link plays the reader's run, in which a button may have caused the phase.
+    let follows_buttons = !spec.has_steps && !spec.actions.is_empty();
     for index in 0..links.len() {
         let mut add_finding = |kind, error| report.findings.push(Finding { link: Some(index), kind, error });
         match check_link(&spec, &links[index], &links[..index], &mut player, lang, &mut add_finding) {
             Ok(caption) => report.captions[index] = caption,
+            Err(error) if follows_buttons && error.said.contains(Phrase::FigureNoPhase) => {
+                add_finding(FindingKind::ProbableMistake, error);
+            }
             Err(error) => add_finding(FindingKind::Invalid, error),
         }
     }

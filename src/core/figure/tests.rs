@@ -265,6 +265,20 @@ fn the_checker_says_what_happened_instead() {
 }
 
 #[test]
+fn a_missing_phase_is_only_a_probable_mistake_if_a_button_can_precede_the_link() {
+    use FindingKind::{Invalid, ProbableMistake};
+    let kinds = |attributes: Attributes<'_>, target| {
+        let findings = check("monitors 3", attributes, &[&[("data-play", target)]]).findings;
+        findings.iter().map(|finding| finding.kind).collect::<Vec<_>>()
+    };
+    let (from, button) = (("from", "10s"), ("actions", "kill a"));
+    assert_eq!(kinds(&[from, button], "vote"), [ProbableMistake]);
+    assert_eq!(kinds(&[from, button], "ballot"), [Invalid]);
+    assert_eq!(kinds(&[from, button, ("steps", "")], "vote"), [Invalid]);
+    assert_eq!(kinds(&[from], "vote"), [Invalid]);
+}
+
+#[test]
 fn a_step_that_cannot_play_does_not_affect_the_others() {
     let links: [Attributes<'_>; 5] = [
         &[("data-reset", ""), ("data-expect", "leader a")],
