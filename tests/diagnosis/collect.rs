@@ -2,7 +2,8 @@
 //!
 //! `collected/` has the files that `tests/ceph/test_collection.py` collected from Ceph 16.2.15, with shortened logs.
 //! `collected/mock` replays them through each installation method's tools.
-#![cfg(unix)]
+// The scripts for monitor hosts need `timeout`.
+#![cfg(target_os = "linux")]
 
 use std::io::Write;
 use std::os::unix::fs::symlink;
@@ -56,11 +57,15 @@ fn collect(method: Method, recording: &Path, monitor: &str) -> (Output, Vec<File
 
 fn run_script(method: Method, recording: &Path, monitor: &str, home: &Path) -> (Output, Vec<File>) {
     let bin = home.with_file_name("bin");
+    // The script expects Ceph's log paths, which have no spaces. The path of the checkout may have some.
+    let link = home.with_file_name("recording");
+    _ = fs::remove_file(&link);
+    symlink(recording, link).expect("a link");
     let output = Command::new("sh")
         .args(["-c", &new_install(method).collection_script()])
         .current_dir(home)
         .env("PATH", format!("{}:{}", bin.display(), env::var("PATH").expect("PATH is set")))
-        .env("RECORDING", recording)
+        .env("RECORDING", "../recording")
         .env("MONITOR", monitor)
         .output()
         .expect("a shell");

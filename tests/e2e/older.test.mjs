@@ -1,6 +1,7 @@
 // Browsers of early 2023 show the page as those of today do; older ones say what is needed, and show the scenario.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
 import { stableImage } from "./wait.mjs";
@@ -8,7 +9,8 @@ import { stableImage } from "./wait.mjs";
 const withPage = harness();
 
 /** Takes away what style sheets can say since then. */
-const forget = (page) => page.page.addInitScript({ path: new URL("fixtures/forget.js", import.meta.url).pathname });
+const forget = (page) =>
+  page.page.addInitScript({ path: fileURLToPath(new URL("fixtures/forget.js", import.meta.url)) });
 
 /** What the page looks like once nothing changes any more. */
 const picture = ({ page }) => stableImage(page, async () => (await page.screenshot()).toString("base64"));

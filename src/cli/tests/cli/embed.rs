@@ -1,6 +1,7 @@
 //! Tests of `monscope embed`.
 
 use std::fs;
+use std::path::MAIN_SEPARATOR;
 
 use crate::{capture, monscope};
 
@@ -11,7 +12,8 @@ fn sphinx_writes_the_extension_and_prints_conf_py_setup() {
     fs::write(project.path().join("docs/conf.py"), "").expect("a writable folder");
 
     let output = capture(monscope("embed --sphinx docs/_ext").current_dir(&project));
-    assert_eq!((output.status, output.stdout.as_str()), (0, "docs/_ext/sphinx_monscope\n"), "{}", output.stderr);
+    let expected = format!("docs/_ext{MAIN_SEPARATOR}sphinx_monscope\n");
+    assert_eq!((output.status, output.stdout), (0, expected), "{}", output.stderr);
     assert!(output.stderr.contains("\nsys.path.insert(0, os.path.abspath(\"_ext\"))\n"), "{}", output.stderr);
     assert!(output.stderr.contains("need a web server"), "{}", output.stderr);
     for name in ["__init__.py", ".gitignore", "dist/index.html", "dist/stills/leader-dies.svg"] {

@@ -1,5 +1,6 @@
 //! Replays the `$ monscope` lines of each transcript in `tests/snapshots`. `SNAPSHOTS=overwrite` updates the output.
 
+use std::io;
 use std::path::Path;
 
 use snapbox::{Data, assert_data_eq};
@@ -14,7 +15,10 @@ fn check_transcript(name: &str) {
     };
     let actual: Vec<_> =
         expected.lines().filter_map(|line| line.strip_prefix("$ monscope ")).map(run_and_format).collect();
-    assert_data_eq!(actual.join("\n"), Data::read_from(&path, None).raw());
+    // Windows words this error differently.
+    let not_found = io::Error::from_raw_os_error(2).to_string();
+    let actual = actual.join("\n").replace(&not_found, "No such file or directory (os error 2)");
+    assert_data_eq!(actual, Data::read_from(&path, None).raw());
 }
 
 #[test]
