@@ -1,9 +1,11 @@
 # The functions of the collection script. `collect.rs` removes the comments and blank lines, and sets `$limit`.
 # Use only POSIX sed and awk, without `{n}` in awk: the script also runs with mawk, and on macOS.
+# shellcheck shell=sh
 
 # The number of lines to read from a log. One crash can write several dumps of 10000 entries each.
 depth=50000
 
+# shellcheck disable=SC2154 # `collect.rs` sets `$limit`.
 run() {
   echo "\$ $*"
   $limit "$@" </dev/null 2>&1 || { echo "[exit status $?]"; false; }
@@ -11,6 +13,7 @@ run() {
 
 # Masks cephx keys, configuration values, logged commands with their replies, and hex dumps. A value can contain any
 # delimiter, so the rest of its line is masked too.
+# shellcheck disable=SC2016 # The backticks are in a comment.
 mask() {
   sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0-9+/\\=]*,KEY_REDACTED,g
     s/(type=key val=|decode key |--key[= ]).*/\1KEY_REDACTED/
@@ -83,13 +86,13 @@ unpacker() {
 
 # Prints a log file. If it is short, the rotated files precede it: a stopped monitor's last lines are in one of those.
 log_file() {
-  rotated= count=$($limit tail -n 1000 "$1" 2>/dev/null | wc -l)
+  rotated='' count=$($limit tail -n 1000 "$1" 2>/dev/null | wc -l)
   for path in $($limit ls -t "$1"[.-][0-9]* 2>/dev/null); do
-    [ $count -lt 1000 ] || break
+    [ "$count" -lt 1000 ] || break
     rotated="$path $rotated"
-    count=$((count + $($limit $(unpacker "$path") -dcf "$path" </dev/null 2>/dev/null | head -n 1000 | wc -l)))
+    count=$((count + $($limit "$(unpacker "$path")" -dcf "$path" </dev/null 2>/dev/null | head -n 1000 | wc -l)))
   done
-  for path in $rotated; do log $(unpacker "$path") -dcf "$path"; done
+  for path in $rotated; do log "$(unpacker "$path")" -dcf "$path"; done
   log tail -n $depth "$1"
 }
 
