@@ -1,13 +1,13 @@
-# `make run`, `make serve` and `make test` install what is missing first.
+# `make run`, `make serve`, `make test` and `make test-all` install what is missing first.
 .DEFAULT_GOAL := help
 # Most targets rely on the order of their prerequisites. A caller whose goals are independent sets PARALLEL.
 ifndef PARALLEL
 .NOTPARALLEL:
 endif
-.PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-core \
+.PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-all \
 	test-long test-wasm test-api test-sphinx test-released test-page test-page-long test-optimized test-browsers \
 	test-ceph examples-all branches bench test-released-rust test-released-sets test-exhaustive bench-page \
-	bench-smoke lint-native lint-web shots book figures links clean check notices
+	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices
 
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 # Cargo would try to join the job server of a parallel make, which is closed to it.
@@ -41,9 +41,16 @@ serve: setup-serve ## install missing tools, then serve the page with live reloa
 	@echo 'The page will be at http://127.0.0.1:8080/ once it is built. Press Ctrl-C to stop the server.'
 	@$(env) trunk serve
 
+test: setup-test ## run the native Rust tests; needs only Rust
+	$(env) $(cargo_test) --quiet
+	@echo 'All native Rust tests passed.'
+	@echo '`make test-all` runs the seeded tests with all their cases, and adds the linters, the documentation checks,'
+	@echo 'and the wasm and browser tests. It needs Node.js, Python and Chromium.'
+
 # The compiler often uses only one core, so native and wasm steps run side by side.
-test: setup-test tests/e2e/node_modules/.complete ## install missing tools, run linters and fast tests
-	@$(MAKE) --no-print-directory PARALLEL=1 -j2 lint test-core links doc test-api build-quick
+test-all: setup-test-all tests/e2e/node_modules/.complete ## also run the linters, and the wasm and main browser tests
+	@MONSCOPE_TEST_PERCENT=100 $(MAKE) --no-print-directory PARALLEL=1 -j2 \
+		lint $(if $(SKIP_NATIVE_TESTS),,test) links doc test-api build-quick
 	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
@@ -125,6 +132,9 @@ lint-web: tests/e2e/node_modules/.complete
 		--select E,F,W,I,N,B,C4,PTH,RET,RUF,SIM,UP $(python)
 	$(env) MYPYPATH=www/sphinx "$$SPHINX_PYTHON" -m mypy --strict --no-error-summary --cache-dir target/mypy $(python)
 
+lint-shell: ## run ShellCheck on the shell files and the collection scripts; needs `make setup-ci dist`
+	.ci/lint-shell
+
 lint-installer: ## lint the build script that compiles the page for `cargo install`
 	$(env) cargo clippy --locked --no-deps --package monscope --all-targets -- -D warnings
 
@@ -134,9 +144,6 @@ doc: ## build the Rust API documentation; warnings are errors
 
 test-api: ## check that no released Rust path is gone
 	$(env) node --test --test-reporter=spec tests/released/rust/paths.test.mjs
-
-test-core: ## run the native tests: core, conformance and repository checks
-	$(env) $(cargo_test) --quiet
 
 test-wasm: ## run the wasm tests in headless Chromium
 	$(env) cargo test --locked $(quick_wasm) --test web
@@ -170,7 +177,7 @@ test-ceph: ## test the lab, diagnosis and guides on real monitors (SUITE=forky: 
 branches: ## list each branch id and the tests that cover it
 	$(env) cargo run --locked --quiet --example branches
 
-bench: setup-test ## benchmark the core, natively and in headless Chromium
+bench: setup-test-all ## benchmark the core, natively and in headless Chromium
 	$(env) cargo bench --locked $(native_benches)
 	$(env) WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile wasm-release $(wasm) --bench web
 

@@ -4,17 +4,16 @@
 # The packages whose commands or files are missing, one a line.
 missing_packages() {
   have cc || printf '%s\n' gcc libc6-dev
-  [ -e /etc/ssl/certs/ca-certificates.crt ] || [ ! -e /etc/debian_version ] || echo ca-certificates
   ! needs ceph || missing_ceph_packages
   ! needs node || have node || echo nodejs
   ! needs node || have npm || echo npm
   ! needs python || python3 -c 'import ensurepip, venv' 2>/dev/null || echo python3-venv
+  ! needs shellcheck || have shellcheck || echo shellcheck
   needs chromium || return 0
   [ -n "$CHROMIUM" ] || echo chromium
   ! needs chromedriver || [ -n "$CHROMEDRIVER" ] || echo chromium-driver
-  # Where there is no apt, the tests do without those that are missing.
-  have apt-get || return 0
-  [ -n "$HEADLESS_SHELL" ] || echo chromium-headless-shell
+  # On other systems, the tests skip the browsers that are missing.
+  is_debian || return 0
   needs other-browsers || return 0
   [ -n "$FIREFOX" ] || echo firefox-esr
   { [ -n "$WEBKIT" ] && have WebKitWebDriver; } || echo webkit2gtk-driver
@@ -35,22 +34,19 @@ packages_ready() {
 }
 
 ensure_packages() {
-  local missing
-  mapfile -t missing < <(missing_packages)
+  local missing=() package
+  for package in $(missing_packages); do missing+=("$package"); done
   [ "${#missing[@]}" -eq 0 ] && return
+  have apt-get || die "install these tools, then try again:
+$(for package in "${missing[@]}"; do describe_package "$package"; done | sed 's/^/  - /')"
   apt_install "build and test dependencies" "${missing[@]}"
+  # The headless shell only makes the tests faster, so it is never the reason to run apt.
+  if [[ " ${missing[*]} " == *" chromium "* ]]; then
+    say "installing the optional package chromium-headless-shell"
+    try_apt_install chromium-headless-shell 2>/dev/null || say "it is not available; the tests will use Chromium"
+  fi
   hash -r
   . .ci/env
-}
-
-# An apt that was interrupted leaves packages unpacked but not configured.
-mend_packages() {
-  have dpkg || return 0
-  [ -n "$(dpkg --audit 2>/dev/null)" ] || return 0
-  say "finishing an interrupted installation of Debian packages (dpkg --configure -a)"
-  become_root || die "root privileges are required. Run as root: dpkg --configure -a"
-  long dpkg as_root dpkg --configure -a || true
-  long apt as_root apt-get -y -o DPkg::Lock::Timeout=600 --fix-broken install || true
 }
 
 lists_are_new=
@@ -59,15 +55,20 @@ lists_are_new=
 apt_install() {
   local why=$1
   shift
-  have apt-get || die "missing packages (Debian names): $*. Install them, then try again."
-  become_root || die "missing Debian packages: $*. Run as root: apt-get install $*"
+  # apt would also configure the packages that an interrupted installation left behind.
+  [ -z "$(dpkg --audit 2>/dev/null)" ] ||
+    die "cannot install $why, because 'dpkg --audit' reports problems. Fix them, then run as root: apt-get install $*"
+  become_root || die "cannot install $why without root. Run as root: apt-get install $*"
   say "installing Debian packages ($why): $*"
   if [ -z "$lists_are_new" ]; then
     long apt-update as_root apt-get -o DPkg::Lock::Timeout=600 update || say "using the existing package lists"
     lists_are_new=yes
   fi
-  long apt as_root apt-get -y --no-install-recommends --no-remove -o DPkg::Lock::Timeout=600 install "$@" ||
-    die "apt could not install: $*. Install them manually, then try again."
+  try_apt_install "$@" || die "apt could not install: $*. Install them manually, then try again."
+}
+
+try_apt_install() {
+  long apt as_root apt-get -y --no-install-recommends --no-remove -o DPkg::Lock::Timeout=600 install "$@"
 }
 
 as_root() {

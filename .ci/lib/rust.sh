@@ -1,19 +1,30 @@
-# A Rust that builds for wasm: rustup's where its server answers, else Debian's with a sysroot of its own in the cache.
+# Rust, with its wasm target if needed: from rustup, or on Debian 12 from rustc-web, with a sysroot in the cache.
 # shellcheck shell=bash
+
+debian_prefix=${MONSCOPE_SYSTEM_ROOT:-}/usr
 
 # Is there one already, with all that is needed?
 rust_ready() {
-  on_the_road_asked_for && have cargo && new_enough && wasm_std_on_path && lints_ready
+  { ! uses_debian_rust || wrappers_ready; } && have cargo && has_version rustc "$RUST_OLDEST" && wasm_ready &&
+    lints_ready
 }
 
-on_the_road_asked_for() {
-  [ "${MONSCOPE_ROAD:-}" != debian ] || { debian_sysroot && [ -d "$(debian_sysroot)" ]; } >/dev/null
+uses_debian_rust() {
+  [ "${MONSCOPE_ROAD:-}" = debian ] || [[ $(command -v rustc) == "$MONSCOPE_CACHE"/rust-debian-* ]]
 }
 
-new_enough() {
-  local found
-  found=$(rustc --version 2>/dev/null | cut -d ' ' -f 2)
-  [ -n "$found" ] && [ "$(printf '%s\n' "$RUST_OLDEST" "$found" | sort -V | head -n 1)" = "$RUST_OLDEST" ]
+can_use_debian_rust() {
+  [ "${MONSCOPE_ROAD:-}" != rustup ] && is_debian_12
+}
+
+# Compares the text, so that outdated wrappers in an existing cache are replaced.
+wrappers_ready() {
+  local sysroot
+  sysroot=$(debian_sysroot) && [ "$(cat "$sysroot/bin/rustc" 2>/dev/null)" = "$(print_wrapper rustc "$sysroot")" ]
+}
+
+wasm_ready() {
+  ! needs wasm || wasm_std_on_path
 }
 
 lints_ready() {
@@ -22,62 +33,57 @@ lints_ready() {
 
 ensure_rust() {
   rust_ready && return
-  if [ "${MONSCOPE_ROAD:-}" != debian ] && have rustup && rustup_road; then return; fi
-  if have apt-get; then
-    debian_road
+  if ! uses_debian_rust && have rustup && rustup_road; then
+    rust_ready || die "$(command -v rustc) lacks $(missing_rust_component). Put rustup's Rust first on the PATH."
     return
   fi
-  if have rustup; then
-    die "Rust $RUST_OLDEST or later with the wasm32-unknown-unknown target is required. Run 'rustup update stable'," \
-      "then 'rustup target add wasm32-unknown-unknown'."
+  # .ci/env prefers any other Rust that has the wasm target, so installing Debian's beside it would not help.
+  if uses_debian_rust || { can_use_debian_rust && ! wasm_std_on_path; }; then
+    debian_road
+  elif ! have rustup; then
+    die "this Rust installation lacks $(missing_rust_component)." \
+      "Add it with your package manager, or install Rust from https://rustup.rs."
+  else
+    die "rustup could not add $(missing_rust_component). Fix the error above, then try again.$(debian_hint)"
   fi
-  die "Rust is not installed. Install it from https://rustup.rs, then try again."
 }
 
-# The usual road. It fails softly: an old toolchain or a server out of reach leaves Debian's compiler to be tried.
+missing_rust_component() {
+  if ! have cargo; then
+    echo Cargo
+  elif ! wasm_ready; then
+    echo "the wasm32-unknown-unknown target"
+  else
+    echo "rustfmt or Clippy"
+  fi
+}
+
+# Returns a failure instead of exiting, so that Debian's compiler can be tried next.
 rustup_road() {
-  if ! new_enough; then
-    say "the rustup toolchain is older than Rust $RUST_OLDEST; to update it, run 'rustup update stable'"
-    return 1
-  fi
-  if ! rustup_server_answers; then
-    say "cannot reach rustup's download server"
-    return 1
-  fi
-  if ! wasm_std_on_path; then
-    say "installing the wasm32-unknown-unknown target with rustup"
-    long rustup rustup target add wasm32-unknown-unknown || return 1
-  fi
-  if ! lints_ready; then
-    say "installing rustfmt and Clippy with rustup"
-    long rustup rustup component add rustfmt clippy || return 1
-  fi
-  rust_ready
+  { wasm_ready || run_rustup target add wasm32-unknown-unknown; } &&
+    { lints_ready || run_rustup component add rustfmt clippy; }
 }
 
-# Seconds, not minutes, when it doesn't. Newer versions of rustup tell by 100 that there is something newer.
-rustup_server_answers() {
-  timeout 15 rustup check >/dev/null 2>&1
-  case $? in 0 | 100) true ;; *) false ;; esac
+run_rustup() {
+  say "running 'rustup $*'"
+  long rustup rustup "$@"
 }
 
 debian_road() {
-  local wanted=(rustc-web cargo-web rust-web-src) missing=() package
+  local wanted=(rustc-web cargo-web ca-certificates) missing=() package
+  if needs wasm; then wanted+=(rust-web-src); fi
   if needs linters; then wanted+=(rustfmt-web rust-web-clippy); fi
   for package in "${wanted[@]}"; do
     is_installed "$package" || missing+=("$package")
   done
-  [ -e /etc/ssl/certs/ca-certificates.crt ] || missing+=(ca-certificates)
-  if [ "${#missing[@]}" -gt 0 ]; then apt_install "the Rust toolchain" "${missing[@]}"; fi
+  if [ "${#missing[@]}" -gt 0 ]; then apt_install "Debian's Rust toolchain" "${missing[@]}"; fi
+  require_version Rust "$debian_prefix/bin/rustc" "$RUST_OLDEST" "Run as root: apt-get install rustc-web cargo-web"
 
-  # The linker of the same LLVM as the compiler.
-  local llvm
-  llvm=$(/usr/bin/rustc -vV | sed -n 's/^LLVM version: \([0-9]*\).*/\1/p')
-  is_installed "lld-$llvm" || apt_install "the linker for WebAssembly" "lld-$llvm"
-
-  local sysroot
+  local sysroot host
   sysroot=$(debian_sysroot) || die "rustc-web is not fully installed. Run as root: apt-get install rustc-web"
-  [ -d "$sysroot" ] || make_sysroot "$sysroot" "/usr/lib/llvm-$llvm/bin/lld"
+  host=$("$debian_prefix/bin/rustc" -vV | sed -n 's/^host: //p')
+  wrappers_ready || make_sysroot "$sysroot" "$host"
+  if needs wasm && [ ! -d "$sysroot/lib/rustlib/wasm32-unknown-unknown" ]; then add_wasm_target "$sysroot" "$host"; fi
   export MONSCOPE_ROAD=debian
 }
 
@@ -85,32 +91,45 @@ is_installed() {
   [ "$(dpkg-query -W -f '${db:Status-Abbrev}' "$1" 2>/dev/null)" = "ii " ]
 }
 
-# make_sysroot PLACE LINKER: Debian's compiler as it is, with the standard library for wasm built from Debian's source.
+# make_sysroot PLACE HOST: links Debian's compiler into a folder to which the wasm target can be added.
 # Nothing is written under /usr: the folder's bin/ comes first on the PATH, that is all.
 make_sysroot() {
-  local place=$1 linker=$2 source made libs host command
-  source=$MONSCOPE_CACHE/build/${place##*/}
-  made=$(new_folder sysroot)
-  host=$(/usr/bin/rustc -vV | sed -n 's/^host: //p')
-  say "building the standard library for wasm32-unknown-unknown from source, because Debian does not package it"
-  build_std "$source" || die "cannot build the standard library. See the log above."
-
-  libs=$made/lib/rustlib
-  mkdir -p "$made/bin" "$libs/wasm32-unknown-unknown/lib" "$libs/$host/bin"
-  cp "$source"/target/wasm32-unknown-unknown/release/deps/*.rlib "$libs/wasm32-unknown-unknown/lib/"
-  rm "$libs"/wasm32-unknown-unknown/lib/libempty-*.rlib
-  ln -s "/usr/lib/rustlib/$host/lib" "$libs/$host/lib"
-  ln -s "$linker" "$libs/$host/bin/rust-lld"
-  ln -s /usr/lib/rustlib/src "$libs/src"
+  local place=$1 host=$2 made command
+  mkdir -p "$place/lib/rustlib/$host/bin"
+  ln -sfn "$debian_prefix/lib/rustlib/$host/lib" "$place/lib/rustlib/$host/lib"
+  ln -sfn "$debian_prefix/lib/rustlib/src" "$place/lib/rustlib/src"
+  made=$(new_folder wrappers)
   for command in rustc rustdoc; do
-    # shellcheck disable=SC2016 # "$@" belongs to the script that is written.
-    printf '#!/bin/sh\nexec /usr/bin/%s --sysroot "%s" "$@"\n' "$command" "$place" >"$made/bin/$command"
-    chmod +x "$made/bin/$command"
+    print_wrapper "$command" "$place" >"$made/$command"
+    chmod +x "$made/$command"
   done
   for command in cargo cargo-fmt cargo-clippy clippy-driver rustfmt; do
-    ln -s "/usr/bin/$command" "$made/bin/$command"
+    ln -s "$debian_prefix/bin/$command" "$made/$command"
   done
-  put_in_place "$made" "$place"
+  put_in_place "$made" "$place/bin"
+}
+
+# print_wrapper COMMAND SYSROOT: uses Bash, because dash drops variables such as CARGO_BIN_EXE_monscope-cli-fixture,
+# whose names contain a hyphen.
+print_wrapper() {
+  printf '#!/bin/bash\nexec %q --sysroot %q "$@"\n' "$debian_prefix/bin/$1" "$2"
+}
+
+# add_wasm_target SYSROOT HOST
+add_wasm_target() {
+  local libs=$1/lib/rustlib host=$2 source=$MONSCOPE_CACHE/build/${1##*/} llvm made
+  # The linker of the same LLVM as the compiler.
+  llvm=$("$debian_prefix/bin/rustc" -vV | sed -n 's/^LLVM version: \([0-9]*\).*/\1/p')
+  is_installed "lld-$llvm" || apt_install "the linker for WebAssembly" "lld-$llvm"
+  ln -sfn "$debian_prefix/lib/llvm-$llvm/bin/lld" "$libs/$host/bin/rust-lld"
+
+  say "building the standard library for wasm32-unknown-unknown from source, because Debian does not package it"
+  build_std "$source" || die "cannot build the standard library. See the log above."
+  made=$(new_folder wasm-target)
+  mkdir "$made/lib"
+  cp "$source"/target/wasm32-unknown-unknown/release/deps/*.rlib "$made/lib/"
+  rm "$made"/lib/libempty-*.rlib
+  put_in_place "$made" "$libs/wasm32-unknown-unknown"
   rm -rf "$source"
 }
 
@@ -121,8 +140,8 @@ build_std() {
   mkdir -p "$source/src"
   printf '[package]\nname = "empty"\nversion = "0.0.0"\nedition = "2021"\n[workspace]\n' >"$source/Cargo.toml"
   printf '#![no_std]\n' >"$source/src/lib.rs"
-  long std env -u RUSTUP_TOOLCHAIN RUSTC=/usr/bin/rustc RUSTC_BOOTSTRAP=1 CARGO_TARGET_DIR="$source/target" \
-    RUSTFLAGS="-Cembed-bitcode=yes -Cforce-unwind-tables=no" \
-    /usr/bin/cargo build --release --manifest-path "$source/Cargo.toml" \
+  long std env -u RUSTUP_TOOLCHAIN RUSTC="$debian_prefix/bin/rustc" RUSTC_BOOTSTRAP=1 \
+    CARGO_TARGET_DIR="$source/target" RUSTFLAGS="-Cembed-bitcode=yes -Cforce-unwind-tables=no" \
+    "$debian_prefix/bin/cargo" build --release --manifest-path "$source/Cargo.toml" \
     -Z build-std=std,panic_abort,test --target wasm32-unknown-unknown
 }

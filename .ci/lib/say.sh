@@ -22,7 +22,7 @@ long() {
   "$@" >"$log" 2>&1 </dev/null &
   child=$!
   while kill -0 "$child" 2>/dev/null; do
-    sleep 0.5
+    sleep 0.1
     if ((SECONDS - started >= next)); then
       printf 'setup:   %s, %d s: %s\n' "$name" "$((SECONDS - started))" "$(last_line "$log")"
       ((next += 15))
@@ -39,7 +39,8 @@ long() {
 }
 
 last_line() {
-  tail -c 2000 "$1" | tr '\r' '\n' | grep -av '^[[:space:]]*$' | tail -n 1 | sed 's/^ *//' | cut -c 1-90
+  tail -c 2000 "$1" | LC_ALL=C tr -cd '[:print:]\r\n' | tr '\r' '\n' | grep -av '^[[:space:]]*$' | tail -n 1 |
+    sed 's/^ *//' | cut -c 1-90
 }
 
 # Somebody who stops set-up stops what it started, too.

@@ -1,0 +1,199 @@
+//! Runs the real setup scripts on mock machines. Nothing is downloaded or installed.
+#![cfg(unix)]
+
+mod machine;
+
+use machine::Machine;
+
+/// What `make test-all` needs, apart from Rust and a browser.
+const TEST_TOOLS: &str = "node npm python3 trunk wasm-bindgen wasm-bindgen-test-runner esbuild";
+const DEBIAN_SYSROOT: &str = ".cache/monscope/rust-debian-1.96";
+
+fn debian_12() -> Machine {
+    Machine::linux("debian", "12").with_tools("sudo")
+}
+
+fn ubuntu() -> Machine {
+    Machine::linux("ubuntu", "24.04").with_tools("sudo")
+}
+
+fn other_systems() -> [Machine; 4] {
+    [Machine::macos(), ubuntu(), Machine::linux("fedora", "43"), Machine::linux("debian", "13").with_tools("sudo")]
+}
+
+fn selects_debian_rust(machine: &Machine) -> bool {
+    machine.run(". .ci/env && command -v rustc").contains(DEBIAN_SYSROOT)
+}
+
+/// Returns the packages that the last command asked apt for, and asserts that apt could not remove others.
+fn requested_packages(machine: &Machine) -> String {
+    let calls = machine.calls("apt-get");
+    let installs = calls.iter().filter(|call| !call.ends_with(" update")).map(|call| {
+        assert!(call.contains("--no-remove") && !call.contains("--fix-broken"), "{call}");
+        call.split_once(" install ").expect("an installation").1
+    });
+    installs.collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn with_rustup_the_tests_need_nothing_and_the_page_needs_only_the_wasm_target() {
+    for machine in other_systems().into_iter().chain([debian_12()]).map(Machine::with_rustup) {
+        assert_eq!(machine.run(".ci/setup test"), "");
+        machine.run(".ci/setup run");
+        assert_eq!(machine.calls("rustup"), ["target add wasm32-unknown-unknown"]);
+        machine.assert_system_untouched();
+        assert_eq!(machine.run(".ci/setup run"), "");
+    }
+}
+
+#[test]
+fn other_systems_never_get_debians_rust() {
+    for machine in other_systems() {
+        machine.assert_fails(".ci/setup test", &["found: none", "https://rustup.rs"]);
+        machine.assert_fails("MONSCOPE_ROAD=debian .ci/setup test", &["requires Debian 12"]);
+        let machine = machine.with_rustup().with_env("RUSTUP_ERROR", "the disk is full");
+        machine.assert_fails(".ci/setup run", &["the disk is full", "could not add the wasm32-unknown-unknown target"]);
+        machine.assert_system_untouched();
+    }
+}
+
+#[test]
+fn an_old_toolchain_stops_setup_before_any_installation() {
+    let machine = debian_12().with_rustup().with_env("RUST_VERSION", "1.87.0");
+    for goal in ["test", "run", "test-all"] {
+        machine.assert_fails(
+            &format!(".ci/setup {goal}"),
+            &["found: rustc 1.87.0", "rustup update", "MONSCOPE_ROAD=debian"],
+        );
+        machine.assert_system_untouched();
+    }
+}
+
+#[test]
+fn rust_without_rustup_can_run_the_tests() {
+    let machine = Machine::linux("fedora", "43").with_tools("rustc cargo");
+    assert_eq!(machine.run(".ci/setup test"), "");
+    machine.assert_fails(".ci/setup run", &["lacks the wasm32-unknown-unknown target", "https://rustup.rs"]);
+}
+
+#[test]
+fn another_rust_that_hides_rustups_is_reported() {
+    let machine = debian_12().with_rustup().with_tools("rustc cargo");
+    machine.assert_fails("PATH=$HOME/usr/bin:$PATH .ci/setup run", &["usr/bin/rustc lacks", "first on the PATH"]);
+    machine.assert_system_untouched();
+}
+
+#[test]
+fn a_misspelled_road_is_an_error() {
+    debian_12().assert_fails("MONSCOPE_ROAD=Debian .ci/setup run", &["'rustup' or 'debian'"]);
+}
+
+#[test]
+fn without_apt_all_missing_tools_are_named_before_any_download() {
+    Machine::bare().with_rustup().assert_fails(".ci/setup test", &["a C compiler", "xcode-select --install"]);
+    for machine in [Machine::macos(), Machine::linux("fedora", "43")].map(Machine::with_rustup) {
+        machine.assert_fails(".ci/setup test-all", &["nodejs.org", "Python 3.10", "Google Chrome", "ChromeDriver"]);
+        assert!(machine.calls("rustup").is_empty());
+    }
+}
+
+#[test]
+fn macos_uses_chrome_from_applications_and_needs_a_newer_python() {
+    let chrome = "Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
+    let machine = Machine::macos().with_rustup().with_tools(TEST_TOOLS).with_tools("chromedriver").with_program(chrome);
+    machine.assert_fails("PYTHON_VERSION=3.9.6 .ci/setup test-all", &["Python 3.10 or later", "found: Python 3.9.6"]);
+    machine.run(".ci/setup test-all");
+    assert!(machine.run(". .ci/env && printf %s \"$CHROMIUM\"").ends_with(chrome));
+}
+
+#[test]
+fn an_installed_browser_makes_the_headless_shell_unnecessary() {
+    for machine in [ubuntu(), Machine::linux("debian", "12")] {
+        let machine = machine.with_rustup().with_tools(TEST_TOOLS).with_tools("google-chrome chromedriver");
+        machine.run(".ci/setup test-all");
+        machine.assert_system_untouched();
+    }
+}
+
+#[test]
+fn an_unavailable_headless_shell_is_requested_only_once() {
+    let machine = ubuntu().with_rustup().with_tools(TEST_TOOLS);
+    machine.run("UNAVAILABLE_PACKAGE=chromium-headless-shell .ci/setup test-all");
+    assert_eq!(requested_packages(&machine), "chromium chromium-driver chromium-headless-shell");
+    assert_eq!(machine.run(".ci/setup test-all"), "");
+}
+
+#[test]
+fn without_sudo_setup_prints_the_command_for_root() {
+    Machine::linux("debian", "12").assert_fails(".ci/setup test", &["as root: apt-get install rustc-web cargo-web"]);
+}
+
+#[test]
+fn a_half_configured_package_is_never_repaired() {
+    let machine = debian_12().with_rustup().with_env("DPKG_PROBLEM", "cups is only half configured");
+    machine.run(".ci/setup run");
+    machine.assert_system_untouched();
+    machine.assert_fails(".ci/setup test-all", &["dpkg --audit", "apt-get install nodejs"]);
+    machine.assert_system_untouched();
+}
+
+#[test]
+fn debian_12_without_rust_gets_the_wasm_target_only_for_the_page() {
+    let machine = debian_12();
+    machine.run(".ci/setup test");
+    assert_eq!(requested_packages(&machine), "rustc-web cargo-web ca-certificates");
+    assert!(machine.calls("cargo").is_empty());
+    machine.run(".ci/setup run");
+    assert_eq!(requested_packages(&machine), "rust-web-src lld-22");
+    assert!(selects_debian_rust(&machine));
+    assert_eq!(machine.run(".ci/setup run && .ci/setup test"), "");
+}
+
+#[test]
+fn debian_12_falls_back_to_its_own_rust_if_rustup_fails() {
+    let machine = debian_12().with_rustup().with_env("RUSTUP_ERROR", "connection refused");
+    machine.assert_fails("MONSCOPE_ROAD=rustup .ci/setup run", &["connection refused"]);
+    machine.assert_system_untouched();
+    machine.run(".ci/setup run");
+    assert!(selects_debian_rust(&machine));
+}
+
+#[test]
+fn testing_with_debians_rust_does_not_displace_rustup() {
+    let machine = debian_12().with_rustup();
+    machine.run("MONSCOPE_ROAD=debian .ci/setup test && .ci/setup run");
+    assert!(!selects_debian_rust(&machine));
+    assert!(selects_debian_rust(&machine.with_env("MONSCOPE_ROAD", "debian")));
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn the_compiler_wrappers_pass_on_variables_with_a_hyphen_also_in_an_existing_cache() {
+    let machine = debian_12().with_tools("rustdoc");
+    let assert_variable_is_passed = || {
+        for tool in ["rustc", "rustdoc"] {
+            let output = machine.run(&format!(". .ci/env && env CARGO_BIN_EXE_a-b=path {tool} --print-env"));
+            assert!(selects_debian_rust(&machine) && output.contains("CARGO_BIN_EXE_a-b=path"), "{output}");
+        }
+    };
+    machine.run(".ci/setup run");
+    assert_variable_is_passed();
+
+    // Release 74ba0a94 wrote the wrappers for /bin/sh.
+    machine.run(&format!("sed -i 1s/bash/sh/ \"$HOME\"/{DEBIAN_SYSROOT}/bin/{{rustc,rustdoc}}"));
+    machine.run(".ci/setup test");
+    assert_variable_is_passed();
+    assert_eq!(machine.run(".ci/setup run"), "", "the wasm target is kept");
+}
+
+#[test]
+fn ci_checks_the_node_version_first_and_then_runs_all_cases() {
+    let tools = "make mdbook shellcheck chromium chromedriver";
+    let machine = Machine::macos().with_rustup().with_tools(TEST_TOOLS).with_tools(tools);
+    for version in ["18.20.4", "20.15.1"] {
+        machine.assert_fails(&format!("NODE_VERSION={version} .ci/run"), &["Node.js 20.16 or later", version]);
+        assert_eq!((machine.calls("make").len(), machine.calls("rustup").len()), (1, 0));
+    }
+    let output = machine.run("NODE_VERSION=20.16.0 .ci/run");
+    assert!(output.contains("testing 100 percent") && output.contains("make test-all\n"), "{output}");
+}
