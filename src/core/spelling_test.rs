@@ -126,7 +126,12 @@ fn read_figure(text: &str) -> Result<Scenario, DocError> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Default::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: crate::test_cases::scaled(256),
+        failure_persistence: None,
+        rng_seed: RngSeed::Fixed(1),
+        ..Default::default()
+    })]
 
     #[test]
     fn every_entry_point_reads_the_same_scenario((text, scenario) in with_spelling(scenario())) {

@@ -10,10 +10,11 @@ use std::collections::BTreeMap;
 use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::tracker::Real;
 use monscope_core::mon::{Rank, RankSet};
+use monscope_test_support::cases::scaled;
 use monscope_test_support::conformance::world::{World, WorldConfig};
 use monscope_test_support::dice::Dice;
 
-const RUNS: u64 = 3_000;
+const RUNS: u32 = 3_000;
 const STEPS: u32 = 30;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,7 +114,7 @@ fn count_anomalies(log: &[String], aborted: bool) -> AnomalyCounts {
 
 fn count_over_all_seeds(strategy: Strategy, direction: CutDirection, first_boot: bool) -> AnomalyCounts {
     let mut total = AnomalyCounts::default();
-    for seed in 0..RUNS {
+    for seed in 0..scaled(RUNS).into() {
         let run = play(strategy, seed, direction, first_boot);
         total.two_victories += run.two_victories;
         total.two_quorums += run.two_quorums;
@@ -141,7 +142,10 @@ fn assert_anomaly_counts(victories: &[(Strategy, [u32; 2])], first_boot: bool) {
     for (strategy, counts) in victories {
         for (direction, expected_count) in [CutDirection::BothWays, CutDirection::OneWay].into_iter().zip(counts) {
             let actual = count_over_all_seeds(*strategy, direction, first_boot);
-            let expected = AnomalyCounts { two_victories: *expected_count, ..AnomalyCounts::default() };
+            // The pinned counts are for all seeds, so they are an upper limit for fewer.
+            let two_victories =
+                if scaled(RUNS) == RUNS { *expected_count } else { actual.two_victories.min(*expected_count) };
+            let expected = AnomalyCounts { two_victories, ..AnomalyCounts::default() };
             assert_eq!(actual, expected, "{strategy:?}, {direction:?}");
         }
     }

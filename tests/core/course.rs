@@ -10,6 +10,7 @@ use monscope_core::player::{Breakpoint, Met, Player};
 use monscope_core::scenario::{Ask, Scenario, When, read};
 use monscope_core::text::Lang;
 use monscope_site::localize_lesson;
+use monscope_test_support::cases::scaled;
 
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
@@ -69,13 +70,13 @@ fn the_list_has_every_lesson() {
 }
 
 #[test]
-fn every_claim_holds_for_a_hundred_seeds_and_every_answer() {
+fn every_claim_holds_for_every_seed_and_answer() {
     let mut failures = Vec::new();
     for (name, scenarios) in lessons() {
         let mut scenario = scenarios[0].clone();
         let has_branches = script(&name).contains("\non ");
         let answers = scenario.asks.iter().map(|ask| ask.answers.len()).max().filter(|_| has_branches).unwrap_or(1);
-        for seed in 0..100 {
+        for seed in 0..scaled(100).into() {
             scenario.seed = seed;
             for answer in 0..answers {
                 let unmet = play_and_list_unmet(player_with_answer(&scenario, answer));

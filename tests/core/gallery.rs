@@ -6,6 +6,7 @@ use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
 use monscope_core::scenario::{self, Action, Scenario, When};
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{gather, verdict};
+use monscope_test_support::cases::scaled;
 
 fn read_story(slug: &str) -> Scenario {
     let entry = find(slug).unwrap_or_else(|| panic!("{slug} is not there"));
@@ -40,7 +41,7 @@ fn every_expectation_is_met() {
 fn every_expectation_is_met_with_other_seeds() {
     for entry in GALLERY {
         let mut scenario = read_story(entry.slug);
-        for seed in 100..130 {
+        for seed in 100..100 + u64::from(scaled(30)) {
             scenario.seed = seed;
             assert_eq!(unmet_expectations(&scenario), [""; 0], "{} with seed {seed}", entry.slug);
         }

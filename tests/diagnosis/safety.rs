@@ -2,6 +2,7 @@
 
 use monscope_core::diagnosis::{Method, Options, diagnose};
 use monscope_core::text::Lang;
+use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 
 use super::{File, commands, diagnose_files, faults_in, load, pasted, read};
@@ -16,7 +17,7 @@ fn damaged_input_never_panics_or_adds_shell_syntax() {
     let fixtures = include_str!("causes.txt").replace("AT ", "2026-03-01T10:").replace("; ", ".000+0000 7f1c2a7fc640 ");
     let lines: Vec<&str> = cases.lines().chain(fixtures.lines()).collect();
     let mut dice = Dice::new(30);
-    for _ in 0..3_000 {
+    for _ in 0..scaled(3_000) {
         let start = dice.below(lines.len() as u64) as usize;
         let mut text = lines[start..lines.len().min(start + 1 + dice.below(40) as usize)].join("\n");
         for _ in 0..dice.below(6) {

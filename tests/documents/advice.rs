@@ -3,6 +3,7 @@
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::diagnosis::{Diagnosis, Reason, diagnose};
 use monscope_core::{paste, scenario};
+use monscope_test_support::cases::scaled;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::json;
@@ -189,7 +190,7 @@ fn tampered(valid: &'static str) -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 512, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(512), rng_seed: RngSeed::Fixed(1), ..Default::default() })]
 
     #[test]
     fn input_adds_no_shell_syntax_or_arguments(

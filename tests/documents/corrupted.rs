@@ -4,10 +4,11 @@ use std::fs;
 
 use monscope_core::paste;
 use monscope_core::text::Lang;
+use monscope_test_support::cases::scaled;
 
 use monscope_test_support::dice::Dice;
 
-const ROUNDS: usize = 4_000;
+const ROUNDS: u32 = 4_000;
 
 /// Tokens that are significant in at least one input format.
 const SYNTAX_TOKENS: &[&str] = &[
@@ -76,7 +77,7 @@ fn corrupt(bytes: &mut Vec<u8>, samples: &[Vec<u8>], dice: &mut Dice) {
 fn corrupted_input_is_parsed_or_rejected_with_a_message() {
     let samples = load_samples();
     let mut dice = Dice::new(22);
-    for _ in 0..ROUNDS {
+    for _ in 0..scaled(ROUNDS) {
         let mut bytes = samples[dice.below(samples.len() as u64) as usize].clone();
         for _ in 0..=dice.below(4) {
             corrupt(&mut bytes, &samples, &mut dice);

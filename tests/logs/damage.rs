@@ -7,11 +7,12 @@ use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use monscope_core::logs::{Reader, Trouble, is_log, json_lines, like_this};
 use monscope_core::text::Lang;
+use monscope_test_support::cases::scaled;
 
 use super::{election_summaries, load, read};
 use monscope_test_support::dice::Dice;
 
-const FUZZ_ITERATIONS: u64 = 3_000;
+const FUZZ_ITERATIONS: u32 = 3_000;
 
 /// Returns log lines in many formats, sorted so that the fuzz test does not depend on directory order.
 fn sample_lines() -> Vec<Vec<u8>> {
@@ -35,7 +36,7 @@ fn sample_lines() -> Vec<Vec<u8>> {
 fn randomly_corrupted_logs_give_well_formed_results() {
     const MUTATION_BYTES: &[u8] = b"\0\n {}[](),:=-.@>0123456789+TZabem\xff\xe2\x1f\x8b";
     let (lines, mut dice) = (sample_lines(), Dice::new(24));
-    for _ in 0..FUZZ_ITERATIONS {
+    for _ in 0..scaled(FUZZ_ITERATIONS) {
         let mut log: Vec<u8> = Vec::new();
         for _ in 0..dice.below(30) {
             let mut line = lines[dice.below(lines.len() as u64) as usize].clone();
@@ -100,7 +101,7 @@ fn randomly_corrupted_archives_do_not_cause_a_panic() {
     let mut archive = Vec::new();
     GzDecoder::new(&compressed[..]).read_to_end(&mut archive).expect("gzip");
     let mut dice = Dice::new(25);
-    for round in 0..1_000 {
+    for round in 0..scaled(1_000) {
         let mut bytes = if round % 2 == 0 { compressed.clone() } else { archive.clone() };
         let index = dice.below(bytes.len() as u64) as usize;
         bytes[index] ^= 1 << dice.below(8);

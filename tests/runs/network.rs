@@ -8,6 +8,7 @@ use monscope_core::scenario::{Action, Address, Deed, read};
 use monscope_core::sim::network::LinkState;
 use monscope_core::sim::trace::Loss;
 use monscope_core::sim::{Event, EventKind};
+use monscope_test_support::cases::scaled;
 
 /// Five modern monitors, which ping each other every second, on a fast network.
 const CLUSTER: &str = "monitors 5\nedition modern\nlatency 0.2ms..2ms\nat 0s boot\n";
@@ -93,7 +94,7 @@ fn a_silent_cut_ends_with_the_first_retransmission_after_the_heal() {
 /// With exponential backoff, the delay after the heal is at most about the length of the cut.
 #[test]
 fn a_link_recovers_quickly_from_a_short_cut() {
-    for seed in 0..40 {
+    for seed in 0..scaled(40).into() {
         for seconds in [0.5, 2.0, 5.0] {
             for held in arrivals_after_cut(seed, "0 - 1", seconds) {
                 for at in held {
@@ -106,7 +107,7 @@ fn a_link_recovers_quickly_from_a_short_cut() {
 
 #[test]
 fn a_one_way_cut_also_stalls_the_reverse_direction() {
-    for seed in 0..40 {
+    for seed in 0..scaled(40).into() {
         let player = run("messenger", seed, "at 30s cut 0 -> 1\nat 90s heal", 200.0);
         let forward = arrivals(&player, 0, 1, (30.0, 90.0));
         let reverse = arrivals(&player, 1, 0, (30.0, 90.0));
@@ -129,7 +130,7 @@ fn a_one_way_cut_also_stalls_the_reverse_direction() {
 #[test]
 fn after_a_reset_both_ends_reconnect_without_losing_messages() {
     let mut waits = Vec::new();
-    for seed in 0..40_u32 {
+    for seed in 0..scaled(40) {
         // The backoff doubles, so the delay that remains at the heal depends on the length of the cut.
         for seconds in [10, 31, 52].map(|seconds| f64::from(seconds + seed * 5 % 21)) {
             let held = arrivals_after_cut(seed.into(), "0 - 1 how reset", seconds);

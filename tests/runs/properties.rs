@@ -1,5 +1,6 @@
 //! Property tests of safety and recovery under random faults.
 
+use monscope_test_support::cases::scaled;
 use monscope_test_support::cluster;
 
 use cluster::scenario;
@@ -198,7 +199,7 @@ fn check_settles_on_the_newest_map(player: &mut Player, members: usize) -> Resul
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 2_000,
+        cases: scaled(2_000),
         max_shrink_iters: 4_000,
         failure_persistence: None,
         rng_seed: RngSeed::Fixed(1),
@@ -280,7 +281,7 @@ proptest! {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 300,
+        cases: scaled(300),
         max_shrink_iters: 4_000,
         failure_persistence: None,
         rng_seed: RngSeed::Fixed(1),

@@ -2,6 +2,7 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod branches;
+pub mod cases;
 pub mod cluster;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod conformance;

@@ -10,6 +10,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
+use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 use monscope_test_support::transcript;
 
@@ -199,7 +200,13 @@ fn every_branch_of_a_covered_procedure_has_a_line() {
 
 #[test]
 fn listings_agree_with_random_runs() {
-    let marked: BTreeSet<_> = (0..100).flat_map(|seed| check_run(&play(&random_scenario(seed), 100))).collect();
+    const RUNS: u32 = 100;
+    let seeds = 0..scaled(RUNS).into();
+    let marked: BTreeSet<_> = seeds.flat_map(|seed| check_run(&play(&random_scenario(seed), 100))).collect();
+    // Fewer runs can miss these rare branches.
+    if scaled(RUNS) < RUNS {
+        return;
+    }
     for branch in [Branch::Propose5a, Branch::AClassic2b, Branch::ADisallow3, Branch::AConn2, Branch::AConn7b1] {
         assert!(marked.contains(&branch), "no run took {}", branch.id());
     }

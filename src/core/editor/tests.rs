@@ -289,7 +289,11 @@ fn apply_step(step: EditorStep, draft: &mut Draft, now: &mut Time) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(48), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: crate::test_cases::scaled(256),
+        rng_seed: RngSeed::Fixed(48),
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn the_text_and_the_run_agree_after_any_edits_actions_and_undos(

@@ -7,6 +7,7 @@ use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Scenario, gallery, read};
 use monscope_core::text::Lang;
+use monscope_test_support::cases::scaled;
 
 use super::{oracle, random};
 use crate::soak::faults;
@@ -111,24 +112,26 @@ impl Tally {
     }
 }
 
-fn check_random_runs(seeds: impl Iterator<Item = u64>) {
+fn check_random_runs(seeds: impl Iterator<Item = u64>, min_per_outcome: u32) {
     let mut tally = Tally::default();
     for text in seeds.map(random::scenario_text) {
         tally.check_run(&text.replace('\n', "; "), read(&text).unwrap_or_else(|error| panic!("{text}: {error}")));
     }
-    assert!(["Quorum", "NoQuorum", "RepeatedElections", "repairs"].iter().all(|name| tally.counts[*name] > 5));
+    for name in ["Quorum", "NoQuorum", "RepeatedElections", "repairs"] {
+        assert!(tally.counts[name] >= min_per_outcome as usize, "too few runs with {name}");
+    }
     tally.finish();
 }
 
 #[test]
 fn random_runs_are_explained_truthfully() {
-    check_random_runs((0..120).chain(LATE_RACE_SEEDS));
+    check_random_runs((0..scaled(120).into()).chain(LATE_RACE_SEEDS), scaled(6));
 }
 
 #[test]
 #[ignore = "slow; part of `make test-long`"]
 fn two_thousand_random_runs_are_explained_truthfully() {
-    check_random_runs(0..2_000);
+    check_random_runs(0..2_000, 6);
 }
 
 #[test]
@@ -142,7 +145,7 @@ fn every_story_is_explained_truthfully() {
 fn steps_are_true_among_sixty_overlapping_actions() {
     let mut tally = Tally::default();
     for flavour in faults::flavours() {
-        for seed in 0..3 {
+        for seed in 0..scaled(3).into() {
             let scenario = faults::scenario(flavour, seed);
             let (end, mut player) = (faults::end_time(&scenario), Player::new(scenario));
             let mut phases = Phases::new(&player);

@@ -13,6 +13,7 @@ use std::ops::Range;
 
 use monscope_core::diagnosis::Report;
 use monscope_core::text::Lang;
+use monscope_test_support::cases::scaled;
 use monscope_test_support::dice::Dice;
 
 use super::{File, diagnose_files};
@@ -20,7 +21,7 @@ use faults::{Case, Fault, monitor_name};
 use losses::SurvivalCache;
 use truth::{Truth, is_running};
 
-const DEFAULT_CASES: u64 = 800;
+const DEFAULT_CASES: u32 = 800;
 const MAX_LISTED_SEEDS: usize = 8;
 const INPUT_LABELS: [&str; 2] = ["all output", "damaged output"];
 
@@ -128,7 +129,7 @@ impl Results {
 }
 
 fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("ORACLE") else { return 0..DEFAULT_CASES };
+    let Ok(text) = std::env::var("ORACLE") else { return 0..scaled(DEFAULT_CASES).into() };
     let (count, first) = text.split_once(',').unwrap_or((&text, "0"));
     let [count, first] = [count, first].map(|it| it.parse::<u64>().expect("ORACLE=CASES or ORACLE=CASES,FIRST_SEED"));
     first..first + count
@@ -146,7 +147,7 @@ fn random_faults_are_identified_without_false_statements() {
     results.detections.print("Single faults that have settled", "not named");
     let failures: usize = results.statements.0.values().map(|(_, seeds)| seeds.len()).sum();
     assert!(failures == 0, "{failures} false statements; print a case with ORACLE=1,SEED");
-    if count >= DEFAULT_CASES {
+    if count >= DEFAULT_CASES.into() {
         results.assert_coverage();
     }
 }
