@@ -35,3 +35,45 @@ jobs:
         env:
           # Firefox refuses to run as root in the runner's home folder, which belongs to another user.
           HOME: /root
+
+  # The README's two commands, as a new user runs them.
+  first-run:
+    name: First run on ${{ matrix.container || matrix.os }}
+    runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-latest, serve: make run, test: make test }
+          - { os: macos-latest, serve: make run, test: make test }
+          - { os: windows-latest, serve: trunk serve, test: cargo test }
+          - { os: ubuntu-latest, container: "debian:12", road: debian, serve: make run, test: make test }
+    defaults:
+      run:
+        shell: bash
+    env:
+      MONSCOPE_ROAD: ${{ matrix.road }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - if: matrix.container
+        run: apt-get update && apt-get install -y --no-install-recommends curl make
+      - run: ${{ matrix.test }}
+      - if: ${{ !cancelled() && runner.os == 'Windows' }}
+        run: |
+          . .ci/versions
+          rustup target add wasm32-unknown-unknown
+          cargo install --locked "trunk@$TRUNK_VERSION"
+      - name: Run ${{ matrix.serve }}, and fetch the page's wasm
+        if: ${{ !cancelled() }}
+        timeout-minutes: 30
+        run: |
+          ${{ matrix.serve }} &
+          until curl --fail --silent http://127.0.0.1:8080/monscope-page_bg.wasm >/dev/null; do
+            # Fails the step if the server has exited.
+            kill -0 $!
+            sleep 5
+          done
