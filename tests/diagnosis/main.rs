@@ -15,6 +15,7 @@ mod marks;
 mod mixed;
 mod model;
 mod oracle;
+mod order;
 mod page;
 mod peers;
 mod safety;

@@ -175,6 +175,13 @@ impl<'a> Cluster<'a> {
         })
     }
 
+    /// Whether there is health output that is assumed to be newer than the log line `line`. A line of `ceph -w` gives
+    /// way only to output further down in its file.
+    pub fn has_health_since(&self, line: &Observation) -> bool {
+        let is_watched = self.health_lines().any(|health| line.updates(health));
+        self.health_lines().any(|health| !is_watched || health.is_after(line) && !line.updates(health))
+    }
+
     pub fn has_outdated_log(&self, monitor: &Monitor<'_>) -> bool {
         let is_outdated =
             |log_end| self.monitors.iter().filter_map(Monitor::log_end).any(|end| end.since(log_end) > MAX_LOG_AGE_US);

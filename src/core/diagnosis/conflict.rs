@@ -3,10 +3,10 @@
 //! Status output has no timestamp. Two outputs can be ordered only by their position in one file or by their election
 //! epochs. Otherwise either may be newer, so healthy output beside a failure does not prove that there is a quorum.
 
-use super::monitor::Monitor;
+use super::monitor::{Monitor, is_check_cleared};
 use super::wording::name;
 use crate::input::cluster::QuorumClaim;
-use crate::input::observation::{Answer, Fact, Message, Observation};
+use crate::input::observation::{Answer, Fact, Message, Observation, parse_rank_placeholder};
 use crate::text::{Phrase, Said};
 
 /// Two observations that cannot both be current.
@@ -179,6 +179,30 @@ pub(super) fn find_for_quorum<'a>(
         .chain(timeout_conflict)
         .chain(find_in_logs(quorum, &members, observations))
         .collect()
+}
+
+/// Returns a different quorum that is not known to be older than `quorum`. Either way the cluster has a quorum, but it
+/// may not be healthy.
+pub(super) fn find_rival_quorum<'a>(
+    quorum: &QuorumClaim<'a>,
+    claims: &[QuorumClaim<'a>],
+    observations: &[Observation],
+) -> Option<QuorumClaim<'a>> {
+    let may_agree = |claim: &&QuorumClaim<'_>| {
+        claim.members.len() == quorum.members.len()
+            && claim.members.iter().all(|name| quorum.contains(name) || parse_rank_placeholder(name).is_some())
+    };
+    let (agreeing, differing): (Vec<_>, Vec<_>) =
+        claims.iter().filter(|claim| !claim.members.is_empty()).partition(may_agree);
+    let is_complete = quorum.size.is_none_or(|size| size <= quorum.members.len());
+    let is_rival = |claim: &&QuorumClaim<'_>| {
+        let is_smaller = claim.members.len() < quorum.members.len();
+        let has_recovered =
+            is_smaller && claim.is_from_log() && is_check_cleared(observations, claim.observation, "MON_DOWN");
+        // If a monitor is missing already, only a smaller quorum would make the diagnosis worse.
+        (is_complete || is_smaller) && !has_recovered && !agreeing.iter().any(|other| other.is_newer_than(claim))
+    };
+    differing.into_iter().rfind(is_rival).cloned()
 }
 
 fn is_failed_or_out_of_quorum(reply: &Observation) -> bool {

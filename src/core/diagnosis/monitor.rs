@@ -255,6 +255,8 @@ pub(super) fn latest<'a>(observations: impl Iterator<Item = &'a Observation>) ->
 /// Whether a later log line says that the health check `code` has cleared.
 pub(super) fn is_check_cleared(observations: &[Observation], check: &Observation, code: &str) -> bool {
     observations.iter().any(|line| {
-        line.is_message(Message::Cleared) && line.value().is_none_or(|value| value == code) && line.is_after(check)
+        line.is_message(Message::Cleared)
+            && line.value().is_none_or(|value| value == code)
+            && if check.watch_start.is_some() { line.updates(check) } else { line.is_after(check) }
     })
 }

@@ -48,6 +48,10 @@ pub(super) struct Verdict<'a> {
     pub last_quorum: Option<QuorumClaim<'a>>,
     /// Whether `last_quorum` still describes the current membership.
     pub is_current: bool,
+    /// A different quorum that may be newer than `last_quorum`.
+    pub rival_quorum: Option<QuorumClaim<'a>>,
+    /// Whether the logs show that the quorum in the newest status output has ended.
+    pub is_status_outdated: bool,
     /// The elections of a storm that lasts until the logs end.
     pub storm_elections: Vec<&'a Observation>,
     /// Two status outputs and their epochs, if more than two elections separate them.
@@ -75,16 +79,14 @@ pub(super) struct VerdictInputs<'a, 'b> {
 /// Determines the quorum state. `conflicts` holds the conflicts found so far.
 pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflicts: Vec<Conflict<'a>>) -> Verdict<'a> {
     let logged_claim = inputs.logged_claim();
-    let is_outdated = |status: &QuorumClaim<'_>| {
-        logged_claim.as_ref().is_some_and(|claim| {
-            claim.epoch.zip(status.epoch).is_some_and(|(log_epoch, status_epoch)| log_epoch > status_epoch)
-        })
-    };
-    let status_claim = inputs.status_claims().newest().filter(|status_claim| !is_outdated(status_claim));
+    let newest_status = inputs.status_claims().newest();
+    let status_claim = newest_status.clone().filter(|status| !inputs.is_outdated(status, logged_claim.as_ref()));
+    let is_status_outdated = newest_status.is_some() && status_claim.is_none();
     let mut storm_elections = inputs.find_storm();
-    if let Some(stable_quorum) =
-        status_claim.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_QUORUM_AGE_SECS))
-    {
+    if let Some(stable_quorum) = status_claim.as_ref().filter(|status| {
+        status.age_secs >= Some(MIN_STABLE_QUORUM_AGE_SECS)
+            && !storm_elections.iter().any(|election| election.updates(status.observation))
+    }) {
         // Report a conflict if the status has no epoch, because it may then be older than the election storm.
         let election = storm_elections.last().filter(|_| stable_quorum.epoch.is_none());
         conflicts.extend(election.and_then(|election| Conflict::with_storm(stable_quorum.observation, election)));
@@ -97,7 +99,7 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
     }
     let mut last_quorum = status_claim
         .filter(|status| !status.members.is_empty() || logged_claim.is_none() || !storm_elections.is_empty());
-    let has_valid_status = inputs.status_claims().newest().is_some_and(|status| inputs.is_still_valid(&status));
+    let has_valid_status = newest_status.is_some_and(|status| inputs.is_still_valid(&status));
     last_quorum = last_quorum.or(logged_claim).map(|claim| inputs.status_claims().fill_in_details(claim));
     let monmap_size =
         last_quorum.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
@@ -149,11 +151,18 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
     let (outage_monitors, outage_starts): (Vec<&str>, Vec<Instant>) =
         outages.filter(|(name, _)| lost_monitors.contains(name)).unzip();
     let outage = outage_starts.into_iter().max().map(|since| (outage_monitors, since));
+    let last_quorum = last_quorum.map(|claim| QuorumClaim { size: monmap_size, ..claim });
+    let rival_quorum = last_quorum
+        .as_ref()
+        .filter(|_| state == QuorumState::Shown)
+        .and_then(|quorum| conflict::find_rival_quorum(quorum, &inputs.all_claims(), inputs.observations));
     Verdict {
+        rival_quorum,
+        is_status_outdated,
         outage,
         in_quorum_evidence,
         state,
-        last_quorum: last_quorum.map(|claim| QuorumClaim { size: monmap_size, ..claim }),
+        last_quorum,
         is_current,
         storm_elections,
         epoch_rise,
@@ -208,15 +217,7 @@ impl<'a> VerdictInputs<'a, '_> {
             .filter(|observation| !observation.monitors.is_empty())
             .filter_map(QuorumClaim::from_observation)
             .next_back();
-        let health_check = latest(
-            self.observations
-                .iter()
-                .filter(|observation| observation.period.is_some() && matches!(observation.fact, Fact::Quorum(_))),
-        );
-        let health_check = health_check
-            .filter(|health_check| !is_check_cleared(self.observations, health_check, "MON_DOWN"))
-            .and_then(QuorumClaim::from_observation);
-        match (election, health_check) {
+        match (election, self.logged_health_claim()) {
             (Some(election), Some(health_check)) => {
                 let health_lag_us = health_check.observation.at()?.since(election.observation.at()?);
                 if election.has_same_members(&health_check) {
@@ -227,6 +228,34 @@ impl<'a> VerdictInputs<'a, '_> {
             }
             (election, health_check) => election.or(health_check),
         }
+    }
+
+    /// Returns the quorum in the last logged `MON_DOWN` check, unless that has cleared.
+    fn logged_health_claim(&self) -> Option<QuorumClaim<'a>> {
+        let is_check = |line: &&Observation| line.period.is_some() && matches!(line.fact, Fact::Quorum(_));
+        latest(self.observations.iter().filter(is_check))
+            .filter(|check| !is_check_cleared(self.observations, check, "MON_DOWN"))
+            .and_then(QuorumClaim::from_observation)
+    }
+
+    /// Returns every quorum in status output, and the last one from each kind of log line.
+    fn all_claims(&self) -> Vec<QuorumClaim<'a>> {
+        let undated = latest(self.observations.iter().filter(|line| line.fact == Fact::UndatedVictory));
+        let logged = [undated.map(QuorumClaim::without_details), self.logged_health_claim(), self.logged_claim()];
+        self.status_claims().iter().chain(logged.into_iter().flatten()).collect()
+    }
+
+    /// Whether the logs show a later epoch than `status`, or continue it with a different or undecided election.
+    fn is_outdated(&self, status: &QuorumClaim<'_>, logged_claim: Option<&QuorumClaim<'_>>) -> bool {
+        let is_replaced = logged_claim.is_some_and(|claim| {
+            let has_other_leader = claim.leader.zip(status.leader).is_some_and(|(new, old)| new != old);
+            let has_other_epoch = claim.epoch.zip(status.epoch).is_some_and(|(new, old)| new != old);
+            claim.is_newer_than(status) && (has_other_epoch || has_other_leader || !claim.has_same_members(status))
+        });
+        let open_election = self.elections().next_back().filter(|election| election.monitors.is_empty());
+        // A monitor that is out of quorum can call elections without ending the quorum.
+        let has_outsider = status.size > Some(status.members.len());
+        is_replaced || !has_outsider && open_election.is_some_and(|election| election.updates(status.observation))
     }
 
     /// Whether nothing newer contradicts the claim.

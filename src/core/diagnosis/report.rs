@@ -286,7 +286,13 @@ fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     // A check such as `1 daemons have recently crashed` may be about a monitor.
     let checks = rules::failing_checks(writer.cluster);
     let has_vague_check = checks.iter().any(|(_, check)| check.topic == HealthTopic::Unknown && check.code.is_none());
-    if has_error || has_vague_check || quorum.size != Some(quorum.members.len()) || quorum.members.len() < MIN_MONITORS
+    // The overall health is unknown once a check has failed during `ceph -w`.
+    let has_new_check = checks.iter().any(|(line, _)| line.updates(quorum.observation));
+    if has_error
+        || has_vague_check
+        || has_new_check
+        || quorum.size != Some(quorum.members.len())
+        || quorum.members.len() < MIN_MONITORS
     {
         return None;
     }
@@ -326,9 +332,14 @@ fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bo
     } else if !cluster.unrelated_monitors.is_empty() {
         notes.push(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated_monitors)));
     }
-    let has_status = cluster.observations.iter().any(Observation::is_status);
+    let statuses = || cluster.observations.iter().filter(|observation| observation.is_status());
     if let Some(end) = cluster.logs_end.filter(|_| cluster.verdict.conflicts.is_empty()) {
-        let phrase = if has_status { Phrase::NoteStatusIsNewer } else { Phrase::NoteLogsEnd };
+        let phrase = match statuses().next() {
+            None => Phrase::NoteLogsEnd,
+            Some(_) if statuses().all(|status| status.watch_start.is_some()) => Phrase::NoteWatch,
+            Some(_) if cluster.verdict.is_status_outdated => Phrase::NoteLogsEnd,
+            Some(_) => Phrase::NoteStatusIsNewer,
+        };
         notes.push(phrase.with("time", end.in_zone(options.zone)));
     }
     // In a package installation, monitors send only errors to the journal, so the log files are needed too.

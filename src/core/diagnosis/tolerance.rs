@@ -35,10 +35,10 @@ pub(crate) enum Tolerance {
 }
 
 impl Tolerance {
-    /// Computes a quorum's tolerance. Returns `None` if the monmap's size is unknown, if a member appears to have
-    /// failed already, or if unexplained trouble may lower it.
+    /// Computes a quorum's tolerance. Returns `None` if its members or the monmap's size are in doubt, if a member
+    /// appears to have failed already, or if unexplained trouble may lower it.
     pub(super) fn compute(cluster: &Cluster<'_>, quorum: &QuorumClaim<'_>, matches: &[RuleMatch<'_>]) -> Option<Self> {
-        let size = quorum.size?;
+        let size = quorum.size.filter(|_| cluster.verdict.rival_quorum.is_none())?;
         let is_unexplained =
             matches.iter().any(|(rule, _)| matches!(rule.cause, Cause::Unrecognized | Cause::RepeatedElections));
         let failures = matches.iter().filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung));

@@ -32,6 +32,9 @@ pub struct QuorumSummary {
     pub(crate) tolerance: Option<Tolerance>,
     #[serde(skip)]
     pub(crate) has_conflict: bool,
+    /// Whether the status output may not show the current quorum, so that a simulation of it would mislead.
+    #[serde(skip)]
+    pub(crate) is_status_in_doubt: bool,
 }
 
 pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>) -> QuorumSummary {
@@ -53,6 +56,7 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>
         detail: detail.map(|detail| detail.text(options.lang)),
         tolerance,
         has_conflict: conflict.is_some(),
+        is_status_in_doubt: cluster.verdict.is_status_outdated || cluster.verdict.rival_quorum.is_some(),
     }
 }
 

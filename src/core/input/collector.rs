@@ -16,6 +16,7 @@ use super::reader::{Progress, Reading};
 use super::status::refusal::with_next_step;
 use super::status::{Outputs, scenario_evidence};
 use super::status_text::StatusText;
+use super::watch::Watch;
 use super::{clusters, detail, install, timeline};
 use crate::scenario::{DocError, Place, Scenario};
 use crate::shell::Method;
@@ -54,6 +55,8 @@ pub(super) struct Collector {
     /// Errors by file index, reported only if the file yields no observations and has no other problem.
     deferred_errors: Vec<(usize, DocError)>,
     ceph_log_files: Vec<usize>,
+    /// The `ceph -w` sessions, each with its file index.
+    watches: Vec<(usize, Watch)>,
     has_container_log: bool,
     has_entry_in_window: bool,
     pub masked_copy: Option<MaskedCopy>,
@@ -148,6 +151,7 @@ impl Sink for Collector {
         self.guessed_monitors.extend(parsed_log.guessed_writer.map(|name| (file_index, name)));
         self.ceph_log_files.extend(file.has_ceph_log.then_some(file_index));
         self.rank_by_name.extend(parsed_log.ranks);
+        self.watches.extend(parsed_log.watches.into_iter().map(|watch| (file_index, watch)));
         let mut file_observations = parsed_log.observations;
 
         let mut error = None;
@@ -350,6 +354,9 @@ impl Collector {
         follow_up_observations
             .retain(|observation| !names.is_empty() && observation.monitors.iter().all(|name| names.contains(name)));
         observations.append(&mut follow_up_observations);
+        for (file, watch) in &self.watches {
+            watch.date_status(*file, observations, &log_run);
+        }
 
         let understood = observations.iter().filter(|observation| !observation.is_unknown_warning());
         let mut handled_files: BTreeSet<usize> = understood.map(|observation| observation.source.file).collect();

@@ -30,6 +30,7 @@ pub(crate) mod status;
 mod status_text;
 pub(crate) mod timeline;
 pub(crate) mod warnings;
+mod watch;
 
 pub(crate) use decode::encoding::decode as decode_text;
 pub(crate) use document::{mask_secret_keys, parse_scenario_only};

@@ -53,6 +53,8 @@ pub(crate) struct Observation {
     pub source: Source,
     /// The times of the first and last occurrence. `None` for status output and for log lines without a timestamp.
     pub period: Option<Period>,
+    /// For status output that a cluster log follows, as in `ceph -w`: the time of the log's first entry.
+    pub watch_start: Option<Instant>,
     /// The number of times that the fact occurs.
     pub count: u32,
     pub detail: Option<Box<Detail>>,
@@ -96,6 +98,8 @@ pub(crate) enum Fact {
     Monmap(Monmap),
     /// A quorum exists. The observation's `monitors` lists its members by rank, or is empty if they are unknown.
     Quorum(Quorum),
+    /// The observation's `monitors` formed a quorum, according to a log line without a timestamp.
+    UndatedVictory,
     /// The monitor's own answer to `mon_status`.
     Answer(Answer),
     /// The monitor's state, as a log line shows it.
@@ -289,7 +293,7 @@ pub(crate) enum Message {
 
 impl Observation {
     pub fn new(fact: Fact, monitors: Vec<String>, source: Source) -> Self {
-        Self { fact, monitors, reporter: None, source, period: None, count: 1, detail: None }
+        Self { fact, monitors, reporter: None, source, period: None, watch_start: None, count: 1, detail: None }
     }
 
     /// Returns the time of the last occurrence, if known.
@@ -344,6 +348,11 @@ impl Observation {
             (Some(time), Some(other_time)) if time != other_time => time > other_time,
             _ => self.source.file == other.source.file && self.source.line > other.source.line,
         }
+    }
+
+    /// Whether this log line takes precedence over `status`, because it is no older than the log below that status.
+    pub fn updates(&self, status: &Self) -> bool {
+        status.watch_start.is_some() && self.at() >= status.watch_start
     }
 
     /// Replaces every monitor name, wherever it is stored.

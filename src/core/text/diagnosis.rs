@@ -80,6 +80,8 @@ phrases! {
         leader would be {mon}.",
     NoteLogsEnd = "The findings describe the cluster at the end of the logs ({time}).",
     NoteStatusIsNewer = "The logs end at {time}. The status output has no timestamp, so it is assumed to be current.",
+    NoteWatch = "The logs end at {time}. The cluster log below the status output is assumed to continue it, as in \
+        `ceph -w`. That log cannot show a loss of quorum.",
     NoteJournal = "If Ceph was installed from packages, the systemd journal contains only errors. Elections are logged \
         in /var/log/ceph/ceph-mon.NAME.log.",
     NoteOtherCluster = "The input also shows another quorum ({mons}), which has a different fsid. Diagnose each \

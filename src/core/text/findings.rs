@@ -91,6 +91,7 @@ phrases! {
     HungLikely = "The process is paused or blocked on disk I/O. If the process had exited, the command would have \
         returned an error.",
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
+    RivalQuorum = "the input also shows a different quorum ({members}), which may be the newer one",
     Absent = "{mons} is out of quorum: it may be down, hung or unreachable",
     AbsentPlural = "{mons} are out of quorum: they may be down, hung or unreachable",
     AbsentRunning = "{mons} is running, but is out of quorum",

@@ -17,6 +17,7 @@ phrases! {
     StepTriage = "Run this on {host}. An error means that the monitor is down, and no response means that it is hung. \
         Add the result to the input:",
     StepWhoIsDown = "List the monitors that are out of quorum:",
+    StepCurrentQuorum = "Get the current status, and diagnose it without the older input:",
     StepHung = "On {host}, check the process state (in the output, `T` means paused and `D` means blocked on I/O):",
     StepHealth = "Show the details of the health check:",
     StepDiskSpace = "On {host}, check disk usage, then free up space without deleting any files in `store.db`:",

@@ -60,14 +60,14 @@ pub(super) const RULES: &[Rule] = &[
 /// Whether the health check `code` was still failing when the input ends.
 pub(super) fn is_check_failing(cluster: &Cluster<'_>, check: &Observation, code: &str) -> bool {
     if check.period.is_none() {
-        return !cluster.health_lines().any(|line| line.has_health("HEALTH_OK") && line.is_after(check));
+        let is_cleared = check.watch_start.is_some() && is_check_cleared(cluster.observations, check, code);
+        return !is_cleared && !cluster.health_lines().any(|line| line.has_health("HEALTH_OK") && line.is_after(check));
     }
     // Health output lists every failing check, so ignore a logged check that it omits.
     let mut status_outputs = cluster.observations.iter().filter(|observation| observation.period.is_none());
-    let has_health_output = cluster.health_lines().next().is_some();
     let is_in_status_output = status_outputs
         .any(|output| matches!((&output.fact, &check.fact), (Fact::Message(a, _), Fact::Message(b, _)) if a == b));
-    (is_in_status_output || !has_health_output)
+    (is_in_status_output || !cluster.has_health_since(check))
         && cluster.is_recent(check, MAX_CHECK_AGE_US)
         && !is_check_cleared(cluster.observations, check, code)
 }

@@ -97,7 +97,8 @@ fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[
                 .iter()
                 .any(|departure| matches!(departure.fact, Fact::Incident(_)) && !state_evidence.is_after(departure))
     });
-    monitor.in_quorum == Some(true) && (context.cluster.quorum().is_some() || !is_state_stale)
+    let may_be_absent = context.cluster.verdict.rival_quorum.as_ref().is_some_and(|it| !it.contains(monitor.name));
+    monitor.in_quorum == Some(true) && !may_be_absent && (context.cluster.quorum().is_some() || !is_state_stale)
 }
 
 fn detect_flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

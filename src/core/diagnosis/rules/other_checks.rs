@@ -35,16 +35,20 @@ pub(super) const NON_MONITOR_RULES: &[Rule] =
         .severity(Severity::Note)];
 
 pub(in crate::diagnosis) fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a FailedCheck)> {
-    let has_health_output = cluster.health_lines().next().is_some();
     let mut checks: Vec<(&Observation, &FailedCheck)> = Vec::new();
-    // Skip log lines (which have a `period`) if there is health output, because that already lists every failing check.
-    for line in cluster.observations.iter().filter(|line| line.period.is_none() || !has_health_output) {
+    for line in cluster.observations {
         let Some(Detail::Check(check)) = line.detail.as_deref() else { continue };
+        // Newer health output already lists every failing check.
+        if line.period.is_some() && cluster.has_health_since(line) {
+            continue;
+        }
         let is_duplicate = checks.iter().any(|(known_line, known_check)| {
             known_line.source.text == line.source.text
                 && (known_check.topic, &known_check.host) == (check.topic, &check.host)
         });
-        if !is_duplicate && is_check_failing(cluster, line, check.code.as_deref().unwrap_or_default()) {
+        // `ceph status` prints no codes.
+        let code = check.code.as_deref().or(line.source.text.contains(" mons down").then_some("MON_DOWN"));
+        if !is_duplicate && is_check_failing(cluster, line, code.unwrap_or_default()) {
             checks.push((line, check));
         }
     }

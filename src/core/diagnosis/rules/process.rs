@@ -70,7 +70,19 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
         &[step(Phrase::StepAskAgain, &[ServiceStatus]), QUERY_STATUS],
     )
     .severity(Warning),
+    Rule::warning(
+        Cause::Disagreement,
+        Phrase::RivalQuorum,
+        Detector::Cluster(detect_rival_quorum),
+        &[step(Phrase::StepCurrentQuorum, &[ClusterStatus])],
+    ),
 ];
+
+fn detect_rival_quorum<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let Some(rival) = &context.cluster.verdict.rival_quorum else { return Vec::new() };
+    let detection = Detection::new(Vec::new(), Possible, vec![rival.observation]).with("members", names(rival.members));
+    vec![detection.with_evidence(context.cluster.quorum().map(|quorum| quorum.observation))]
+}
 
 fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let evidence = monitor.stop_evidence();

@@ -38,7 +38,10 @@ pub(super) fn find<'a>(context: &Context<'a, '_>) -> Vec<&'a Observation> {
     let checks = failing_checks(cluster);
     lines.extend(checks.iter().filter(|(_, check)| check.topic == HealthTopic::Monitors).map(|(line, _)| line));
     // The checks may have been cut off.
-    let is_unhealthy = |line: &&Observation| line.has_health("HEALTH_WARN") || line.has_health("HEALTH_ERR");
+    let is_unhealthy = |line: &&Observation| {
+        let is_cleared = line.watch_start.is_some() && !is_check_failing(cluster, line, "");
+        (line.has_health("HEALTH_WARN") || line.has_health("HEALTH_ERR")) && !is_cleared
+    };
     lines.extend(cluster.health_lines().filter(|_| checks.is_empty()).filter(is_unhealthy));
     lines.extend(needless_elections(cluster));
     lines.extend(short_quorums(cluster));

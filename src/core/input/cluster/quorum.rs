@@ -25,12 +25,26 @@ impl<'a> QuorumClaim<'a> {
         Some(Self { observation, members: &observation.monitors, leader: leader.as_deref(), size, epoch, age_secs })
     }
 
+    pub fn without_details(observation: &'a Observation) -> Self {
+        Self { observation, members: &observation.monitors, leader: None, size: None, epoch: None, age_secs: None }
+    }
+
     pub fn contains(&self, name: &str) -> bool {
         self.members.iter().any(|member| member == name)
     }
 
     pub fn has_same_members(&self, other: &Self) -> bool {
         self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
+    }
+
+    /// Whether the input establishes that this claim is more recent than `other`.
+    pub fn is_newer_than(&self, other: &Self) -> bool {
+        match self.epoch.zip(other.epoch) {
+            Some((epoch, other_epoch)) if epoch != other_epoch => epoch > other_epoch,
+            // A log that was merely pasted below a status may be older.
+            _ if self.is_from_log() && !other.is_from_log() => self.observation.updates(other.observation),
+            _ => self.observation.is_after(other.observation),
+        }
     }
 
     /// Whether a member's `mon_status` shows that it has since left this quorum.
@@ -77,10 +91,16 @@ impl<'a> StatusClaims<'a> {
     }
 
     pub fn newest(self) -> Option<QuorumClaim<'a>> {
-        self.iter().max_by_key(|claim| {
+        let best = self.iter().max_by_key(|claim| {
             let source = &claim.observation.source;
             (!claim.members.is_empty(), !claim.is_from_health(), claim.epoch, source.file, source.line)
-        })
+        })?;
+        // Later output in the same file takes precedence, even if it prints no epoch.
+        let later_claims = self.iter().filter(|claim| {
+            !claim.members.is_empty() && !claim.is_from_health() && claim.observation.is_after(best.observation)
+        });
+        let last = later_claims.max_by_key(|claim| claim.observation.source.line);
+        last.filter(|last| last.epoch.is_none() && !last.has_same_members(&best)).or(Some(best))
     }
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.

@@ -124,8 +124,12 @@ fn build_case(
     let has_timeline =
         !log_run.is_empty() && !log_run.members().is_empty() && (!has_status || !log_run.elections.is_empty());
     // Don't offer a simulation if the inputs disagree about the quorum, because it could match only one of them.
-    let imported_scenario =
-        input.cluster.as_ref().ok().map(|document| &document.scenario).filter(|_| !report.quorum.has_conflict);
+    let imported_scenario = input
+        .cluster
+        .as_ref()
+        .ok()
+        .map(|document| &document.scenario)
+        .filter(|_| !report.quorum.has_conflict && !report.quorum.is_status_in_doubt);
     let imported_scenario =
         imported_scenario.filter(|scenario| scenario.origin != Origin::Written && (has_status || log_run.is_empty()));
     let parts = CaseParts {

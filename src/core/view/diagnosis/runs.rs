@@ -80,7 +80,11 @@ impl SuggestedRuns {
         let leader = quorum.leader.as_ref().or(presumed_leader).cloned();
         let out_of_quorum = outside::list_out_of_quorum(report, &simulator, down_mons, lang);
         let fixes = simulate_fixes(&simulator, report, &out_of_quorum, missing_count, lang);
-        let member_losses = simulate_losses(&simulator, report, leader.as_deref(), majority_size, lang);
+        let member_losses = if quorum.is_status_in_doubt {
+            Vec::new()
+        } else {
+            simulate_losses(&simulator, report, leader.as_deref(), majority_size, lang)
+        };
         Some(Self { leader, running_count, majority_size, fixes, out_of_quorum, member_losses })
     }
 }

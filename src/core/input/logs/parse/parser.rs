@@ -23,6 +23,7 @@ use crate::input::file_names;
 use crate::input::logs::model::File;
 use crate::input::logs::reader::{Assumed, LogLine};
 use crate::input::observation::{self, Fact, Message, Observation, Period};
+use crate::input::watch::{Watch, WatchFinder};
 
 /// Maximum length of a record's timestamps and prefixes.
 const MAX_HEADER_BYTES: usize = 1_000;
@@ -75,6 +76,7 @@ pub(in crate::input) struct ParsedFile {
     pub guessed_writer: Option<String>,
     /// Whether the file lists its newest lines first.
     pub is_reversed: bool,
+    pub watches: Vec<Watch>,
 }
 
 pub(in crate::input::logs) struct FileParser {
@@ -86,6 +88,7 @@ pub(in crate::input::logs) struct FileParser {
     recorder: EventRecorder,
     states: StateTracker,
     monmap_dump: MonmapDump,
+    watch_finder: WatchFinder,
     line_count: u64,
     entry_count: u64,
     last_untimed_line_number: u64,
@@ -119,6 +122,7 @@ impl FileParser {
             ),
             states: StateTracker::new(file_index),
             monmap_dump: MonmapDump::default(),
+            watch_finder: WatchFinder::default(),
             line_count: 0,
             entry_count: 0,
             last_untimed_line_number: 0,
@@ -192,6 +196,7 @@ impl FileParser {
         }
         self.flush(store);
         self.switch_container(tag, store);
+        self.watch_finder.add_text(self.line_count, &text, heading.is_some());
         match heading {
             Some(origin) => self.begin_block(origin, store),
             None if wrapping::continues_on_next_line(&text) => self.buffer_line(line, None),
@@ -268,6 +273,9 @@ impl FileParser {
                 header::parse(&line).as_ref().zip(header.map(|(_, time)| time)),
                 store,
             );
+        }
+        if let Some((entry, time)) = header.filter(|_| body.is_some_and(|body| body.provenance == Provenance::Copy)) {
+            self.watch_finder.add_entry(line_number, time.at, entry.message);
         }
         let event = body.and_then(pattern::find_event);
         let record = Record { line_number, line, header, body, event: event.as_ref() };
@@ -540,6 +548,7 @@ impl FileParser {
             host: self.hosts.pop().filter(|_| self.hosts.is_empty()),
             guessed_writer: self.name_from_path.filter(|_| !self.blocks.has_named_writer()),
             is_reversed: self.clock.is_reversed(),
+            watches: self.watch_finder.watches,
         }
     }
 }

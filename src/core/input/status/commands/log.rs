@@ -1,7 +1,9 @@
 //! Parses the cluster log, which names the quorum after each election.
 
+use super::super::facts::new_observation;
 use super::super::summary::{ListedMon, Summary};
 use super::{LineCursor, ParseResult, ParsedOutput};
+use crate::input::observation::Fact;
 use crate::text::Phrase;
 
 /// Parses `mon.a is new leader, mons a,c in quorum (ranks 0,2)`.
@@ -33,7 +35,9 @@ pub(super) fn parse_text(lines: &LineCursor<'_>) -> Option<ParseResult> {
         summary.mons.push(to_mon(earlier_member.unwrap_or(&(rank, &placeholder)), false));
     }
     let mut result = summary.finish()?;
-    if let Ok(ParsedOutput { listing: Some(listing), .. }) = &mut result {
+    if let Ok(ParsedOutput { listing: Some(listing), observations, .. }) = &mut result {
+        let names = members.iter().map(|(_, name)| (*name).to_owned()).collect();
+        observations.push(new_observation(Fact::UndatedVictory, names));
         listing.remarks.push(Phrase::GivenPastQuorum.into());
         listing.remarks.extend(has_unnamed_mon.then(|| Phrase::GivenUnnamed.into()));
     }

@@ -1,0 +1,99 @@
+//! Dates the status in the output of `ceph -w`, which prints the status once and then follows the cluster log.
+//!
+//! The log starts with its latest entries, which can precede the status. No later entry is missing, so the last line on
+//! a subject is still at least as recent as the status.
+
+use std::ops::RangeInclusive;
+
+use super::logs::{Instant, Run};
+use super::observation::{Fact, Monmap, Observation};
+
+/// Limits the memory and time that damaged input can use.
+const MAX_WATCHES: usize = 100;
+
+/// A cluster log that follows possible status output, with no command between them.
+pub(super) struct Watch {
+    /// The lines from the preceding command to the first log entry.
+    status_lines: RangeInclusive<u64>,
+    start: Instant,
+    /// Whether the entry has the format of `ceph.log`, so it may be an older excerpt that was pasted below the status.
+    may_be_excerpt: bool,
+}
+
+/// Finds the watches in one file.
+#[derive(Default)]
+pub(super) struct WatchFinder {
+    pub watches: Vec<Watch>,
+    command_line: u64,
+    follows_status: bool,
+}
+
+impl WatchFinder {
+    pub fn add_text(&mut self, line_number: u64, text: &str, is_command: bool) {
+        if is_command {
+            (self.command_line, self.follows_status) = (line_number, false);
+        } else {
+            self.follows_status = self.follows_status || text.contains("quorum") || text.contains("HEALTH_");
+        }
+    }
+
+    /// Adds an entry of the cluster log. `message` is the text after its timestamp.
+    pub fn add_entry(&mut self, line_number: u64, start: Instant, message: &[u8]) {
+        if std::mem::take(&mut self.follows_status) && self.watches.len() < MAX_WATCHES {
+            // `ceph -w` prints `mon.a [INF]` where the file has `mon.a (mon.0) 41 : cluster [INF]`.
+            let may_be_excerpt = message.iter().take_while(|byte| **byte != b'[').any(|byte| *byte == b':');
+            self.watches.push(Watch { status_lines: self.command_line..=line_number, start, may_be_excerpt });
+        }
+    }
+}
+
+impl Watch {
+    /// Sets `watch_start` on the status and on all earlier output in `file`.
+    pub fn date_status(&self, file: usize, observations: &mut [Observation], log_run: &Run) {
+        let is_earlier_output = |output: &Observation| {
+            output.period.is_none() && output.source.file == file && output.source.line <= *self.status_lines.end()
+        };
+        let mut outputs = observations.iter().filter(|output| is_earlier_output(output));
+        if !outputs.any(|output| output.is_status() && self.status_lines.contains(&output.source.line)) {
+            return;
+        }
+        let start = log_run.corrected_time(file, *self.status_lines.end(), self.start);
+        let (later_lines, others): (Vec<_>, Vec<_>) = observations.iter_mut().partition(|it| it.at() >= Some(start));
+        for output in others.into_iter().filter(|output| is_earlier_output(output)) {
+            let has_changed = |monmap| later_lines.iter().any(|line| implies_other_monmap(line, monmap));
+            let has_old_monmap = output.monmap().is_some_and(has_changed);
+            // A possible excerpt can report a new fault, but cannot clear one or change the monmap.
+            if self.may_be_excerpt && (has_old_monmap || !shows_no_fault(output)) {
+                continue;
+            }
+            output.watch_start.get_or_insert(start);
+            if has_old_monmap {
+                forget_monmap(output);
+            }
+        }
+    }
+}
+
+fn shows_no_fault(output: &Observation) -> bool {
+    matches!(&output.fact, Fact::Quorum(quorum) if quorum.size.is_none_or(|size| size == output.monitors.len()))
+}
+
+fn implies_other_monmap(line: &Observation, monmap: &Monmap) -> bool {
+    let is_new = |name: &String| monmap.member(name).is_none();
+    match &line.fact {
+        Fact::Election(_) => line.monitors.iter().any(is_new),
+        Fact::Quorum(quorum) => quorum.size.is_some_and(|size| size != monmap.members.len()),
+        Fact::Monmap(logged) => {
+            logged.members.len() != monmap.members.len() || logged.members.iter().any(|member| is_new(&member.name))
+        }
+        _ => false,
+    }
+}
+
+fn forget_monmap(output: &mut Observation) {
+    match &mut output.fact {
+        Fact::Quorum(quorum) => (quorum.monmap, quorum.size) = (None, None),
+        Fact::Monmap(_) => output.fact = Fact::Listed,
+        _ => {}
+    }
+}
