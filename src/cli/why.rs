@@ -95,7 +95,10 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     let replaced_names = if args.anonymize { input.evidence.anonymize() } else { Vec::new() };
     let options = apply_args(args, Options::new(&input.evidence, lang), lang)?;
-    let [report] = full_reports(&input, &options, [options.install.method]);
+    let [mut report] = full_reports(&input, &options, [options.install.method]);
+    if args.install.is_none() && args.format == Format::Text {
+        report.note_assumed_install(lang);
+    }
     match args.format {
         Format::Text => report::print(&report, lang)?,
         Format::Markdown => output::print_raw(report.to_markdown(lang).as_bytes())?,

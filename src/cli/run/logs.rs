@@ -30,7 +30,7 @@ pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 }
 
 fn print_report(input: &Reading, options: &Options, format: Format) -> Result<()> {
-    let [report] = full_reports(input, options, [options.install.method]);
+    let [mut report] = full_reports(input, options, [options.install.method]);
     match format {
         Format::Json => {
             let mut out = BufWriter::new(io::stdout().lock());
@@ -38,6 +38,9 @@ fn print_report(input: &Reading, options: &Options, format: Format) -> Result<()
             let write_result = lines.try_for_each(|line| out.write_all(output::escape_lines(&line).as_bytes()));
             output::check_stdout_write(write_result.and_then(|()| out.flush()))
         }
-        Format::Text => report::print(&report, options.lang),
+        Format::Text => {
+            report.note_assumed_install(options.lang);
+            report::print(&report, options.lang)
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! Warns that suggested commands are untested. `tests/ceph` runs only the commands for a package installation.
+//! Caveats about the suggested commands. `tests/ceph` runs only the commands for a package installation.
 
 use super::report::Report;
 use crate::shell::Method;
@@ -7,11 +7,23 @@ use crate::text::{Lang, Phrase};
 impl Report {
     /// Adds a warning if the report suggests commands for an installation method that is not tested.
     pub(super) fn note_untested_commands(&mut self, lang: Lang) {
-        let plan = self.shown_restart_plan().into_iter().flat_map(|plan| &plan.steps);
-        let mut steps = self.findings.iter().flat_map(|finding| &finding.next).chain(&self.next).chain(plan);
-        if steps.any(|step| !step.commands.is_empty()) {
+        if self.shows_commands() {
             self.notes.extend(untested_warning(self.install, lang));
         }
+    }
+
+    /// Adds a note if the commands are those for packages, which is the default when no other method is detected.
+    #[doc(hidden)]
+    pub fn note_assumed_install(&mut self, lang: Lang) {
+        if self.install == Method::Packages && self.shows_commands() {
+            self.notes.push(lang.owned(Phrase::StepsAssumePackages));
+        }
+    }
+
+    fn shows_commands(&self) -> bool {
+        let plan = self.shown_restart_plan().into_iter().flat_map(|plan| &plan.steps);
+        let mut steps = self.findings.iter().flat_map(|finding| &finding.next).chain(&self.next).chain(plan);
+        steps.any(|step| !step.commands.is_empty())
     }
 }
 

@@ -145,5 +145,6 @@ phrases! {
         removed; first see the troubleshooting guide \"Restart, upgrade, add or remove a monitor\".",
     StepsUntested = "The commands for {tool} come from its documentation and source code, and have not been run by \
         monscope's developers. Check them before you run them.",
+    StepsAssumePackages = "The commands assume packages; otherwise use `monscope why --install`.",
     StepFreeSpace = "On {host}, free up space without deleting any files in `store.db`.",
 }

@@ -123,3 +123,12 @@ fn an_anonymized_report_keeps_its_notes_and_redirected_output_has_no_real_names(
     assert!(stdout.contains("is anonymized") && stdout.contains("UTC is assumed"), "{stdout}");
     assert!(!stdout.contains("oak") && !stderr.contains("oak"), "{stdout}{stderr}");
 }
+
+#[test]
+fn the_report_says_when_its_commands_assume_packages() {
+    let has_note =
+        |args| crate::stdout_of(&format!("why ../../../../tests/diagnosis/cases-4/{args}")).contains("assume packages");
+    assert!(has_note("03-cephadm-status-gets-package-commands.txt"));
+    assert!(!has_note("03-cephadm-status-gets-package-commands.txt --install packages"));
+    assert!(!has_note("04-debug-pod-becomes-a-monitor.txt"));
+}
