@@ -229,3 +229,13 @@ fn placement_groups_are_clean_only_if_all_are_listed() {
         assert_eq!(report.contains("All placement groups are clean"), is_clean, "{output}");
     }
 }
+
+#[test]
+fn a_helper_pod_is_not_a_monitor() {
+    let text = String::from_utf8(load("cases-4").remove(3).1).expect("UTF-8");
+    for kind in ["debug", "maintenance", "canary"] {
+        let report = diagnose_files(&pasted(&text.replace("debug", kind)));
+        assert_eq!(report.monitors.iter().map(|monitor| &monitor.name).collect::<Vec<_>>(), ["f", "g", "e"], "{kind}");
+        assert_eq!(faults_in(&report), ["absent e"]);
+    }
+}

@@ -42,11 +42,11 @@ fn parse_row(line: &str) -> Option<ListedMon> {
     Some(ListedMon::new(name, None).with_addr(&format!("{addr}:{port}")))
 }
 
-/// Extracts the monitor name `a` from `a-6f5c7d8b9-x2x4z`. Returns `None` for a canary pod, which Rook uses only to
-/// test scheduling.
+/// Extracts the monitor name `a` from `a-6f5c7d8b9-x2x4z`. Returns `None` for the pods that Rook uses to test
+/// scheduling or to repair a monitor.
 fn mon_name_from_pod(name: &str) -> Option<&str> {
-    let name = name.rsplitn(3, '-').nth(2)?;
-    (!name.ends_with("-canary")).then_some(name)
+    let is_helper = name.split('-').any(|part| ["canary", "debug", "maintenance"].contains(&part));
+    name.rsplitn(3, '-').nth(2).filter(|_| !is_helper)
 }
 
 /// Parses a pod or service, or a list of them, from JSON or YAML.
