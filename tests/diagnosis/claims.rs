@@ -239,3 +239,30 @@ fn a_helper_pod_is_not_a_monitor() {
         assert_eq!(faults_in(&report), ["absent e"]);
     }
 }
+
+#[test]
+fn json_that_is_cut_anywhere_rules_out_an_all_clear() {
+    let status = pasted(&format!("HEALTH_WARN 1 osds down\n{}", healthy_status(10)));
+    for name in ["mon_status.probing.json", "health_detail.json", "connection_scores.json"] {
+        let json = load(&format!("../pasted/{name}")).remove(0).1;
+        let heads = (4..json.trim_ascii_end().len()).step_by(29).map(|length| &json[..length]);
+        for part in heads.chain([&json[20..], br#"mon.c: "rank": 2, "state": "probing","#]) {
+            let report = diagnose_files(&[status[0].clone(), ("output.json".to_owned(), part.to_vec())]);
+            let text = report.to_markdown(Lang::En);
+            assert!(report.restart_plan.is_none() && !text.contains("are healthy"), "{name}, {} bytes", part.len());
+        }
+    }
+}
+
+#[test]
+fn unrelated_json_is_not_a_broken_scenario() {
+    let warnings = |json: &str| {
+        let files = [pasted(&healthy_status(10)).remove(0), ("other.json".to_owned(), json.into())];
+        assert!(diagnose_files(&files).restart_plan.is_some(), "{json}");
+        build_case(&files).named.warnings.concat()
+    };
+    for json in [r#"{"monitors": ["left"]}"#, r#"{"script": "run.sh"}"#, r#"{"dependencies": {"monscope": "0.1"}}"#] {
+        assert!(warnings(json).starts_with("other.json: the input is neither a scenario"), "{}", warnings(json));
+    }
+    assert!(warnings(r#"{"monscope": 1, "monitors": 3, "sede": 1}"#).contains("did you mean `seed`"));
+}

@@ -13,6 +13,7 @@ use super::observation::{Evidence, Fact, Observation, Period, Source, parse_rank
 use super::own_report::ReportFilter;
 use super::prose::is_lone_sentence;
 use super::reader::{Progress, Reading};
+use super::status::import::hint::with_advice;
 use super::status::refusal::with_next_step;
 use super::status::{Outputs, scenario_evidence};
 use super::status_text::StatusText;
@@ -200,7 +201,13 @@ impl Sink for Collector {
                     let phrase =
                         if file.text_line_count == 1 { Phrase::InputUnknownLine } else { Phrase::InputUnknownLines };
                     let refusal = unusable_input_error(phrase.with("count", file.text_line_count));
-                    error = Some(if is_unrecognized { refusal } else { parse_error });
+                    error = Some(if is_unrecognized {
+                        refusal
+                    } else if outputs.is_empty() && document::only_resembles_scenario(&text) {
+                        DocError::new(Place::NOWHERE, with_advice(Phrase::PrintedNeither.into()))
+                    } else {
+                        parse_error
+                    });
                 }
             }
             for (phrase, line) in

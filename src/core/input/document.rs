@@ -80,6 +80,15 @@ fn has_scenario_fields(json: &str) -> bool {
     ["\"monscope\"", "\"monitors\"", "\"script\""].iter().any(|field| json.contains(field))
 }
 
+/// Whether the text is JSON that shares a field name, such as `monitors`, with scenarios, but does not claim to be one.
+pub(super) fn only_resembles_scenario(text: &str) -> bool {
+    let has_version = || match (text.len() <= limits::DOCUMENT_MAX).then(|| json::parse(text)) {
+        Some(Ok(value)) => value.fields().iter().any(|field| field.name == "monscope"),
+        _ => text.contains("\"monscope\""),
+    };
+    text.trim_start().starts_with('{') && has_scenario_fields(text) && !has_version()
+}
+
 /// Reads an already parsed document: a scenario in its JSON form, or Ceph's JSON output.
 pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
     if import::classify(value) == import::JsonKind::Scenario {

@@ -61,6 +61,7 @@ phrases! {
         ({others}). Test the network between the two groups.",
     GivenRanks = "The input does not show ranks, so monscope assigned them in address order.",
     GivenLeftOut = "The output that starts near line {line} is malformed and was ignored.",
+    GivenIncomplete = "The JSON near line {line} is incomplete.",
     GivenAnswers = "{count} monitors responded: {states}.",
     GivenOtherMap = "mon.{name} has a different monmap (epoch {epoch}), and starts with that monmap in the simulation.",
     GivenOtherCluster = "mon.{name} has a different fsid, so it belongs to another cluster.",

@@ -51,7 +51,11 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
                 daemon_entries.push(value);
             }
             Ok(value) => scan_value(&Node::root(&value), depth, outputs),
-            Err(error) if !fragment.text.contains("mons") => drop(error),
+            Err(error) if !fragment.text.contains("mons") => {
+                outputs.incomplete_json_line = outputs
+                    .incomplete_json_line
+                    .or((depth == 0 && has_status_field(fragment.text)).then_some(error.line));
+            }
             Err(error) => {
                 let position = Place { line: error.line, column: error.column };
                 outputs.record_error(DocError::new(position, Phrase::GivenDamaged.with("what", error.said.clone())));
@@ -74,6 +78,9 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
             first_field_position(&non_json_text).unwrap_or_else(|| end_position(&non_json_text)),
             Phrase::PrintedCutOff,
         ));
+    }
+    if depth == 0 {
+        outputs.incomplete_json_line = outputs.incomplete_json_line.or_else(|| find_incomplete_json(&non_json_text));
     }
     for text in unescape_embedded_json(&non_json_text).filter(|_| depth < MAX_QUOTE_DEPTH) {
         scan_quoted_text(&text, 0, depth, outputs);
@@ -185,6 +192,33 @@ fn is_detached_monmap(value: &Value, text: &str, fragment: &Fragment<'_>) -> boo
     let before_colon = text[..fragment.start].trim_end().strip_suffix(':').map(str::trim_end);
     before_colon.is_some_and(|name| name.ends_with('"') || name.ends_with("monmap"))
         || text[fragment.start + fragment.text.len()..].trim_start().starts_with('}')
+}
+
+/// Returns the first line of JSON that lacks its end or its beginning. `text` has had all complete values removed.
+fn find_incomplete_json(text: &str) -> Option<u32> {
+    let mut lines = (1..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty()).peekable();
+    while let Some((line_number, line)) = lines.next() {
+        // Any unclosed object counts, because the fields that would identify it may be the ones that are missing.
+        let is_unclosed = match line.trim_start_matches('[').strip_prefix('{').map(str::trim_start) {
+            Some("") => lines.peek().is_none_or(|(_, next_line)| next_line.starts_with('"')),
+            rest => rest.is_some_and(|rest| rest.starts_with('"')),
+        };
+        if is_unclosed {
+            return Some(line_number);
+        }
+    }
+    let is_unbalanced = text.matches('}').count() != text.matches('{').count();
+    let shows_fault = |line: &str| {
+        line.contains("\"state\":") && ["probing", "electing", "synchronizing"].iter().any(|it| line.contains(it))
+    };
+    let is_remnant = |line| is_unbalanced && has_status_field(line) || shows_fault(line);
+    (1..).zip(text.lines()).find(|(_, line)| is_remnant(line)).map(|(line_number, _)| line_number)
+}
+
+fn has_status_field(text: &str) -> bool {
+    ["quorum", "monmap", "mons", "addrvec", "feature_map", "checks", "mutes", "reports", "peer_scores"]
+        .iter()
+        .any(|name| text.contains(&["\"", name, "\":"].concat()))
 }
 
 /// Returns the position of the first line that begins with a JSON field.

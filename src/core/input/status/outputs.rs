@@ -27,6 +27,8 @@ pub(crate) struct Outputs {
     stretch_check_source: Option<Source>,
     /// The error of the first output that is truncated or malformed.
     parse_error: Option<DocError>,
+    /// The line of the first JSON value that is incomplete, even if too little remains to identify its command.
+    pub(super) incomplete_json_line: Option<u32>,
     /// While nested text is being scanned, the line of the file that contains it. Outputs in the nested text are
     /// reported at this line.
     pub(super) outer_line: Option<u32>,
@@ -145,6 +147,7 @@ impl Outputs {
     /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.
     pub fn ignored_output_warnings(&self) -> impl Iterator<Item = (Phrase, u64)> {
         let parse_error = self.parse_error.as_ref().map(|error| (Phrase::GivenLeftOut, error.line.into()));
+        let parse_error = parse_error.or(self.incomplete_json_line.map(|line| (Phrase::GivenIncomplete, line.into())));
         let output_with_unknown_state = self.parsed_outputs().find(|(_, parsed)| {
             parsed.views.iter().any(|view| !view.state.is_empty())
                 && !parsed.observations.iter().any(|entry| matches!(entry.fact, Fact::Answer(_)))
