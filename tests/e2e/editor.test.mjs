@@ -191,3 +191,13 @@ test("the editor is not in the figure's wasm", async () => {
     assert.deepEqual([marker, page.includes(marker), figure.includes(marker)], [marker, true, false]);
   }
 });
+
+test("the editor warns about an expectation that only the startup satisfies", () =>
+  withPage({}, async (page) => {
+    const box = textBox(await page.open(EDITOR));
+    const warning = page.region.getByRole("listitem").filter({ hasText: "already met before the first fault" });
+    await box.fill("monitors 3\nat 10s kill a\nexpect by 60s leader a");
+    await warning.waitFor();
+    await box.fill("monitors 3\nat 10s kill a\nexpect by 60s leader b");
+    await warning.waitFor({ state: "detached" });
+  }));

@@ -54,6 +54,19 @@ class Steps(FigureDocumentation):
         self.build("text", *(f"index.rst:{line}: WARNING" for line in (1, 3, 5, 12)), "other.rst:7: WARNING")
         self.assertRegex(self.complaints.getvalue(), r'index.rst:1: .*mon\.b.*\(link "Kill it"\)')
 
+    def test_a_new_warning_is_only_information_even_with_steps(self) -> None:
+        self.write("index", """
+            .. mon-figure::
+               :steps:
+
+               monitors 3
+               at 10s kill a
+               expect by 60s leader a
+        """)
+        self.html()
+        self.assertIn("already met before the first fault", self.log.getvalue())
+        self.assertEqual(self.complaints.getvalue(), "")
+
     def test_a_link_that_follows_a_button_does_not_warn(self) -> None:
         self.write("index", """
             Press Kill, and then :mon-play:`replay the votes <vote>`.

@@ -81,6 +81,7 @@ fn to_problem(Finding { link, kind, error }: Finding, lang: Lang) -> Problem {
         FindingKind::Invalid => ProblemKind::Invalid,
         FindingKind::FalseClaim => ProblemKind::FalseClaim,
         FindingKind::ProbableMistake => ProblemKind::ProbableMistake,
+        FindingKind::Warning => ProblemKind::Warning,
     };
     Problem {
         link,

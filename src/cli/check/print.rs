@@ -20,7 +20,7 @@ pub(super) fn print_text(pages: &[PageResult], page_count: usize) -> Result<()> 
         }
     }
     report.print()?;
-    pages.iter().for_each(print_problems);
+    pages.iter().for_each(|page| print_problems(page, |_| true));
     output::print_line(summary(pages, page_count))
 }
 
@@ -29,9 +29,9 @@ fn figure_name(figure: &FigureResult, index: usize) -> String {
     figure.id.as_ref().map_or_else(|| format!("{noun} {}", index + 1), |id| format!("{noun} `{id}`"))
 }
 
-fn print_problems(page: &PageResult) {
+fn print_problems(page: &PageResult, is_shown: fn(&Problem) -> bool) {
     for (index, figure) in page.figures.iter().enumerate() {
-        for problem in &figure.problems {
+        for problem in figure.problems.iter().filter(|problem| is_shown(problem)) {
             let link = problem.link.and_then(|link| figure.links.get(link));
             let line = link.map_or(figure.line, |link| link.line);
             let mut place = format!("{}:{line}: {}", page.file, figure_name(figure, index));
@@ -41,7 +41,7 @@ fn print_problems(page: &PageResult) {
             print_problem(&place, problem);
         }
     }
-    for (line, problem) in &page.problems {
+    for (line, problem) in page.problems.iter().filter(|(_, problem)| is_shown(problem)) {
         print_problem(&line.map_or_else(|| page.file.clone(), |line| format!("{}:{line}", page.file)), problem);
     }
 }
@@ -51,7 +51,7 @@ fn print_problem(place: &str, problem: &Problem) {
     let message = masked(&format!("{place}: {path}{}", problem.message));
     match problem.kind {
         ProblemKind::Invalid | ProblemKind::FalseClaim => output::error(message),
-        ProblemKind::ProbableMistake => output::warn(message),
+        ProblemKind::ProbableMistake | ProblemKind::Warning => output::warn(message),
         ProblemKind::Unchecked => output::warn(format!("not checked: {message}")),
     }
     problem.help.iter().for_each(|advice| output::help(masked(advice)));
@@ -63,6 +63,7 @@ fn summary(pages: &[PageResult], page_count: usize) -> String {
         (ProblemKind::Invalid, "error"),
         (ProblemKind::FalseClaim, "false claim"),
         (ProblemKind::ProbableMistake, "probable mistake"),
+        (ProblemKind::Warning, "warning"),
         (ProblemKind::Unchecked, "unchecked item"),
     ];
     let counts = nouns.into_iter().map(|(kind, noun)| (results::count(pages, kind), noun));
@@ -93,6 +94,7 @@ fn masked(text: &str) -> String {
 
 pub(super) fn print_json(pages: &[PageResult]) -> Result<()> {
     pages.iter().try_for_each(|page| {
+        print_problems(page, |problem| problem.kind == ProblemKind::Warning);
         let figures: Value = page.figures.iter().map(figure_json).collect();
         let findings: Value = page.problems.iter().map(|(line, problem)| problem_json(problem, *line)).collect();
         output::print_line(json!({ "file": page.file, "figures": figures, "findings": findings }).to_string())
@@ -100,14 +102,17 @@ pub(super) fn print_json(pages: &[PageResult]) -> Result<()> {
 }
 
 fn figure_json(figure: &FigureResult) -> Value {
-    let findings = figure.problems.iter().map(|problem| problem_json(problem, problem.scenario_line.map(u64::from)));
+    let to_json = |problem: &Problem| problem_json(problem, problem.scenario_line.map(u64::from));
+    let (warnings, findings): (Vec<_>, Vec<_>) =
+        figure.problems.iter().partition(|problem| problem.kind == ProblemKind::Warning);
     json!({
         "element": figure.tag,
         "id": figure.id.as_deref().map(masked),
         "line": figure.line,
         "start_ms": figure.start.map(|start| start.0 as f64 / 1_000.0),
         "links": figure.links.iter().map(link_json).collect::<Value>(),
-        "findings": findings.collect::<Value>(),
+        "findings": findings.into_iter().map(to_json).collect::<Value>(),
+        "warnings": warnings.into_iter().map(to_json).collect::<Value>(),
     })
 }
 
@@ -120,6 +125,7 @@ fn problem_json(problem: &Problem, line: Option<u64>) -> Value {
         ProblemKind::Invalid => "invalid",
         ProblemKind::FalseClaim => "false_claim",
         ProblemKind::ProbableMistake => "probable_mistake",
+        ProblemKind::Warning => "warning",
         ProblemKind::Unchecked => "unchecked",
     };
     json!({

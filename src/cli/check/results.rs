@@ -37,6 +37,7 @@ pub(super) enum ProblemKind {
     Invalid,
     FalseClaim,
     ProbableMistake,
+    Warning,
     Unchecked,
 }
 

@@ -33,14 +33,18 @@ pub(super) fn write(
     if let Some(comparison) = Comparison::of(player) {
         outcome.warnings.extend(comparison.warnings().iter().map(|warning| warning.text(lang)));
     }
-    for (expect_line, status) in &outcome.expectations {
+    for (index, (expect_line, status)) in outcome.expectations.iter().enumerate() {
         let is_met = match status {
             Status::Met => Some(true),
             Status::Failed => Some(false),
             Status::Void | Status::NotReached => None,
             Status::NotDue => continue,
         };
-        emit(line(&json!({ "expect": expect_line, "met": is_met })))?;
+        let mut result = json!({ "expect": expect_line, "met": is_met });
+        if let Some(warning) = player.expectation_warning(index) {
+            result["warning"] = warning.text(lang).into();
+        }
+        emit(line(&result))?;
     }
     let install_methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
     let [report, reports_by_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), install_methods);

@@ -56,7 +56,8 @@ pub(super) fn play<E>(
     let expectations = results.map(|(expect, status)| {
         (player.scenario().expect_line(expect), expectation_status(player, expect, *status, until))
     });
-    let warnings = limit_warning(player, lang).into_iter().collect();
+    let warnings = (0..expectations.len()).filter_map(|index| Some(player.expectation_warning(index)?.text(lang)));
+    let warnings = warnings.chain(limit_warning(player, lang)).collect();
     Ok(Outcome { expectations: expectations.collect(), end: player.now(), warnings })
 }
 

@@ -6,7 +6,7 @@ use super::problems::{self, EditorProblem};
 use crate::input::mask_secret_keys;
 use crate::mon::Time;
 use crate::player::Player;
-use crate::scenario::mistakes::probable_mistakes;
+use crate::scenario::mistakes::all_warnings;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{Origin, Scenario};
@@ -47,7 +47,7 @@ impl Analysis {
             analysis.expectation_lines =
                 sorted_by_time(timed_lines(&tree, "expect")).into_iter().map(|(_, line_index)| line_index).collect();
             analysis.lines_by_time = collect_lines_by_time(&scenario, &tree);
-            analysis.warnings = [scenario.remarks(), probable_mistakes(&scenario, &tree)].concat();
+            analysis.warnings = [scenario.remarks(), all_warnings(&scenario, &tree)].concat();
             analysis.is_sensitive |= scenario.origin != Origin::Written;
             analysis.scenario = Some(scenario);
         }

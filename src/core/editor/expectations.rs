@@ -3,6 +3,7 @@
 use super::Draft;
 use crate::mon::Time;
 use crate::player::{Met, Player};
+use crate::text::Said;
 
 /// Maximum number of simulation steps before the check gives up.
 const MAX_STEPS: usize = 2_000_000;
@@ -35,7 +36,12 @@ impl ExpectationCheck {
             self.player.go_on();
         }
         self.steps_taken += steps;
-        self.steps_taken >= MAX_STEPS || self.player.score().rows().iter().all(|(_, result)| *result != Met::Open)
+        self.steps_taken >= MAX_STEPS || self.player.score().is_final()
+    }
+
+    /// Returns the warnings about expectations that hold, but probably not as intended.
+    pub fn warnings(&self) -> impl Iterator<Item = Said> {
+        (0..self.player.score().rows().len()).filter_map(|index| self.player.expectation_warning(index))
     }
 
     /// Returns the line index and result of each expectation. `draft` must still describe the scenario that was

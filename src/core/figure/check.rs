@@ -9,7 +9,7 @@ use crate::mon::Time;
 use crate::player::phases::Phases;
 use crate::player::{Met, Player};
 use crate::scenario::format::read::{MonResolver, read_expectation};
-use crate::scenario::mistakes::{has_joined_lines, probable_mistakes};
+use crate::scenario::mistakes::{ambiguous_numbers, has_joined_lines, probable_mistakes};
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{DocError, Expect, Place, Scenario, When};
 use crate::text::{Lang, Phrase, Said};
@@ -24,6 +24,8 @@ pub enum FindingKind {
     Invalid,
     FalseClaim,
     ProbableMistake,
+    /// A probable mistake that a released version accepted silently, so it must not fail a build.
+    Warning,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,7 +37,11 @@ pub struct Finding {
 }
 
 impl Finding {
-    fn warning(place: Place, message: impl Into<Said>) -> Self {
+    fn warning(place: Place, message: Said) -> Self {
+        Self { kind: FindingKind::Warning, ..Self::mistake(place, message) }
+    }
+
+    fn mistake(place: Place, message: impl Into<Said>) -> Self {
         Self { link: None, kind: FindingKind::ProbableMistake, error: DocError::new(place, message) }
     }
 }
@@ -136,16 +142,21 @@ pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
     let tree = syntax_tree(text.as_bytes()).filter(|_| !text.trim().is_empty());
     let mistakes = tree.iter().flat_map(|tree| probable_mistakes(scenario, tree));
     let mut findings = Vec::from_iter(check_line_breaks(text));
-    findings.extend(mistakes.map(|message| Finding::warning(Place::NOWHERE, message)));
+    findings.extend(mistakes.map(|message| Finding::mistake(Place::NOWHERE, message)));
+    findings.extend(tree.iter().flat_map(ambiguous_numbers).map(|(place, message)| Finding::warning(place, message)));
 
     let mut player = Player::new(scenario.clone());
     // An expectation gets its result only after its time has passed.
     player.seek_on(scenario.expects.last().map_or(Time::ZERO, |expect| Time(expect.when.time().0 + 1)), MAX_STEPS);
     let limit_reached_at = player.limit_reached_at();
-    for (index, (expect, status)) in player.score().rows().to_vec().into_iter().enumerate() {
+    // Read all results first, because explaining a failure rewinds the player.
+    let rows = player.score().rows().iter().cloned().enumerate();
+    let rows: Vec<_> = rows.map(|(index, row)| (index, row, player.expectation_warning(index))).collect();
+    for (index, (expect, status), warning) in rows {
         let place = || tree.as_ref().and_then(|tree| locate(&expect, tree, scenario)).unwrap_or(Place::NOWHERE);
+        findings.extend(warning.map(|message| Finding::warning(place(), message)));
         if status == Met::Open || limit_reached_at.is_some_and(|at| at < expect.when.time()) {
-            findings.push(Finding::warning(place(), Phrase::ClaimUnchecked));
+            findings.push(Finding::mistake(place(), Phrase::ClaimUnchecked));
         } else if status == Met::No {
             seek_failure(&mut player, index, &expect);
             let (text, conditions) = (scenario.named_expect_line(&expect), expect.what.clone());
@@ -160,7 +171,7 @@ pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
 }
 
 fn check_line_breaks(text: &str) -> Option<Finding> {
-    has_joined_lines(text).then(|| Finding::warning(Place::NOWHERE, Phrase::FigureJoinedLines))
+    has_joined_lines(text).then(|| Finding::mistake(Place::NOWHERE, Phrase::FigureJoinedLines))
 }
 
 /// Moves to the moment at which the expectation at `index` fails. Only `by … never` fails before its time.

@@ -3,7 +3,7 @@
 use super::decode::{encoding, strip_colors};
 use super::document::{Document, mask_secret_keys};
 use super::prose;
-use crate::scenario::mistakes::probable_mistakes;
+use crate::scenario::mistakes::all_warnings;
 use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::{Value, json};
 use crate::scenario::{self, DocError};
@@ -43,7 +43,7 @@ pub fn source_warnings(bytes: &[u8], document: &Document) -> Vec<Said> {
     if document.scenario.import_remarks.is_empty() && is_extracted() {
         warnings.push(Phrase::MistakeMarkup.into());
     }
-    warnings.extend(syntax_tree(bytes).iter().flat_map(|tree| probable_mistakes(&document.scenario, tree)));
+    warnings.extend(syntax_tree(bytes).iter().flat_map(|tree| all_warnings(&document.scenario, tree)));
     warnings
 }
 

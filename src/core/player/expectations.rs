@@ -1,10 +1,12 @@
 //! Evaluates a scenario's `expect` lines during a run.
 
+use super::Player;
 pub use super::conditions::holds;
 use super::conditions::{all_conditions_hold, needs_full_period};
 use crate::mon::Time;
-use crate::scenario::{Condition, Expect, When};
+use crate::scenario::{Condition, Expect, Scenario, When};
 use crate::sim::{Trace, World};
+use crate::text::{Phrase, Said};
 
 /// The status of an expectation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,6 +24,31 @@ pub enum Met {
 pub struct Score {
     rows: Vec<(Expect, Met)>,
     undecided_count: usize,
+    first_fault_at: Time,
+    /// The rows that were met before the first fault, and must be evaluated again at their later deadlines.
+    rows_to_recheck: Vec<usize>,
+    /// Those of them that were false at their deadlines.
+    misleading_rows: Vec<usize>,
+}
+
+#[doc(hidden)]
+impl Player {
+    /// Returns a warning if the `expect by` line at `index` was met before the first fault, but is false at its
+    /// deadline. Such a line passes, although its author probably meant it to test the recovery.
+    pub fn expectation_warning(&self, index: usize) -> Option<Said> {
+        let score = &self.expectations;
+        let (expect, _) = score.rows.get(index)?;
+        // A run can end exactly at the deadline, before the row is evaluated again.
+        let is_false_now = self.now() == expect.when.time()
+            && self.next_at().is_none_or(|at| at > self.now())
+            && score.rows_to_recheck.contains(&index)
+            && !all_conditions_hold(&expect.what, self.now(), &self.world, &self.trace);
+        (is_false_now || score.misleading_rows.contains(&index)).then(|| {
+            Phrase::MistakeMetBeforeFault
+                .with("expect", self.scenario().named_expect_line(expect))
+                .with("at", expect.when.time().to_string())
+        })
+    }
 }
 
 impl Score {
@@ -29,7 +56,19 @@ impl Score {
         Self {
             rows: expects.iter().map(|expect| (expect.clone(), Met::Open)).collect(),
             undecided_count: expects.len(),
+            ..Self::default()
         }
+    }
+
+    pub(super) fn for_scenario(scenario: &Scenario) -> Self {
+        // An action at 0 s only sets up the cluster.
+        let first_fault = scenario.expects.first().and_then(|_| scenario.faults().find(|fault| fault.at > Time::ZERO));
+        Self { first_fault_at: first_fault.map_or(Time::ZERO, |fault| fault.at), ..Self::new(&scenario.expects) }
+    }
+
+    /// Whether every expectation has its result, and any warning about it.
+    pub(crate) const fn is_final(&self) -> bool {
+        self.undecided_count == 0 && self.rows_to_recheck.is_empty()
     }
 
     pub fn rows(&self) -> &[(Expect, Met)] {
@@ -47,12 +86,19 @@ impl Score {
             }
         }
         self.undecided_count = self.rows.iter().filter(|(_, status)| *status == Met::Open).count();
+        self.rows_to_recheck.clear();
     }
 
     /// Resolves the expectations that are due, using the world's current state.
     pub(super) fn resolve_due(&mut self, is_due: impl Fn(Time) -> bool, world: &World, trace: &Trace) {
-        if self.undecided_count == 0 {
+        if self.is_final() {
             return;
+        }
+        for index in self.rows_to_recheck.extract_if(.., |index| is_due(self.rows[*index].0.when.time())) {
+            let (expect, _) = &self.rows[index];
+            if !all_conditions_hold(&expect.what, expect.when.time(), world, trace) {
+                self.misleading_rows.push(index);
+            }
         }
         for (expect, status) in &mut self.rows {
             if *status == Met::Open && is_due(expect.when.time()) {
@@ -66,35 +112,30 @@ impl Score {
     /// Checks the `expect by … lease` lines just before `next_event_at`. Checking after each step is not enough,
     /// because a lease expires without an event.
     pub(super) fn check_leases_before(&mut self, next_event_at: Time, world: &World, trace: &Trace) {
-        if self.undecided_count == 0 {
-            return;
-        }
         let check_time = Time(next_event_at.0.saturating_sub(1)).max(world.now());
-        for (expect, status) in &mut self.rows {
-            let can_resolve =
-                *status == Met::Open && matches!(expect.when, When::By(deadline) if check_time <= deadline);
-            if can_resolve
-                && expect.what.iter().any(|condition| matches!(condition, Condition::Lease(..)))
-                && !needs_full_period(&expect.what)
-                && all_conditions_hold(&expect.what, check_time, world, trace)
-            {
-                *status = if expect.never { Met::No } else { Met::Yes };
-                self.undecided_count -= 1;
-            }
-        }
+        let has_lease = |expect: &Expect| expect.what.iter().any(|condition| matches!(condition, Condition::Lease(..)));
+        self.resolve_early(has_lease, check_time, world, trace);
     }
 
-    /// Resolves the `expect by` lines whose conditions hold after the latest step.
     pub(super) fn check_after_step(&mut self, world: &World, trace: &Trace) {
+        self.resolve_early(|_| true, world.now(), world, trace);
+    }
+
+    /// Resolves the selected `expect by` lines whose conditions hold at `now`.
+    fn resolve_early(&mut self, is_selected: fn(&Expect) -> bool, now: Time, world: &World, trace: &Trace) {
         if self.undecided_count == 0 {
             return;
         }
-        for (expect, status) in &mut self.rows {
+        for (index, (expect, status)) in self.rows.iter_mut().enumerate() {
             let When::By(deadline) = expect.when else { continue };
-            let can_resolve = *status == Met::Open && world.now() <= deadline && !needs_full_period(&expect.what);
-            if can_resolve && all_conditions_hold(&expect.what, world.now(), world, trace) {
+            let can_resolve =
+                *status == Met::Open && now <= deadline && is_selected(expect) && !needs_full_period(&expect.what);
+            if can_resolve && all_conditions_hold(&expect.what, now, world, trace) {
                 *status = if expect.never { Met::No } else { Met::Yes };
                 self.undecided_count -= 1;
+                if !expect.never && now < self.first_fault_at && self.first_fault_at < deadline {
+                    self.rows_to_recheck.push(index);
+                }
             }
         }
     }
@@ -104,7 +145,6 @@ impl Score {
 mod tests {
     use super::*;
     use crate::mon::Kind;
-    use crate::player::Player;
     use crate::scenario::read;
     use crate::sim::EventKind;
 

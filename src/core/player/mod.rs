@@ -84,7 +84,7 @@ impl Player {
         let conditions = scenario.expects.iter().flat_map(|expect| &expect.what);
         conditions.filter_map(conditions::event_filter).for_each(|filter| world.count(filter));
         let timeline = Timeline::new(&scenario);
-        let expectations = Score::new(&scenario.expects);
+        let expectations = Score::for_scenario(&scenario);
         let history = History::new(&world, &expectations);
         Self { trace: Trace::default(), history, expectations, ..Self::without_history(scenario, world, timeline) }
     }

@@ -385,7 +385,11 @@ impl Scenario {
 
     /// The first action that can disturb the cluster.
     pub fn first_fault(&self) -> Option<Scripted> {
+        self.faults().next()
+    }
+
+    pub(crate) fn faults(&self) -> impl Iterator<Item = Scripted> {
         let is_harmless = |action: &Action| matches!(action, Action::Boot(_) | Action::Commit { .. } | Action::Heal(_));
-        self.timeline().into_iter().find(|entry| !is_harmless(&entry.action))
+        self.timeline().into_iter().filter(move |entry| !is_harmless(&entry.action))
     }
 }

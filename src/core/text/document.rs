@@ -153,12 +153,15 @@ phrases! {
     MistakeName = "The word `{word}` is read as a monitor's name, so the number of monitors is {count}. Write a count \
         (`monitors 5`) or only the names (`monitors a b c`). If it is a name, write `mon.{word}`.",
     MistakePeriod = "The period in `{word}` is read as punctuation, not as part of a monitor's name. Remove it.",
+    MistakeDecimalPoint = "The period in `{word}` is read as a decimal point. If it separates thousands, remove it.",
     MistakeNewName = "The word `{word}` is read as the name of a new monitor. List each monitor by name, or use `boot` \
         alone to start all of them.",
     MistakeSimilarName = "`{word}` is a new monitor, not mon.{name}. Check its spelling and letter case.",
     MistakeRank = "`{number}` is a rank, which means mon.{name}. For the monitor with that name, write \
         `mon.{number}`.",
     MistakeBranch = "Branch `{id}` exists only in `edition {edition}`, so no monitor in this scenario can take it.",
+    MistakeMetBeforeFault = "`{expect}` was already met before the first fault, and is false at {at} s. To test the \
+        state after the fault, use `expect at`.",
     MistakeNoEffect = "The action `{action}` has no effect: {reason}.",
     MistakeDown = "mon.{name} is down at that time; `restart` starts it",
     MistakePaused = "mon.{name} is paused at that time",

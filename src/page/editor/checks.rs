@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use gloo_timers::callback::Timeout;
 use monscope_core::internal::ExpectationCheck;
 use monscope_core::player::Met;
+use monscope_core::text::Said;
 use yew::prelude::*;
 
 use crate::page::browser::now_ms;
@@ -20,6 +21,7 @@ const STEPS_PER_BATCH: usize = 100;
 pub(super) struct CheckResults {
     /// The zero-based line index and the result of each `expect` line.
     pub results: Vec<(usize, Met)>,
+    pub warnings: Vec<Said>,
     pub is_running: bool,
 }
 
@@ -37,6 +39,7 @@ pub(super) fn use_checks(page: &PageHandle) -> CheckResults {
         }
         CheckResults {
             results: page.with_draft(|draft| check.results(draft)).unwrap_or_default(),
+            warnings: check.warnings().collect(),
             is_running: *is_running,
         }
     });

@@ -12,7 +12,7 @@ const EXAMPLES: [(&str, Phrase); 10] = [
     ("at 10s partition a | b c", Phrase::EditorHelpPartition),
     ("at 40s heal", Phrase::EditorHelpAction),
     ("note 10s \"mon.a is cut off.\"", Phrase::EditorHelpNote),
-    ("expect by 30s leader b", Phrase::EditorHelpExpect),
+    ("expect at 30s leader b", Phrase::EditorHelpExpect),
     ("title A partition", Phrase::EditorHelpTitle),
     ("latency 20ms..60ms", Phrase::EditorHelpLatency),
     ("option mon_lease 2s", Phrase::EditorHelpOption),

@@ -31,7 +31,8 @@ pub(super) fn view(
         let unsaved_warning = page.editor.is_unsaved().then(|| Said::from(Phrase::EditorNotSaved));
         let render_warning =
             |message: &Said| html! { <li class="warning"><span>{ with_code(&message.text(lang)) }</span></li> };
-        let warnings = unsaved_warning.iter().chain(&analysis.warnings).take(MAX_MESSAGES).map(render_warning);
+        let warnings = unsaved_warning.iter().chain(&checks.warnings).chain(&analysis.warnings);
+        let warnings = warnings.take(MAX_MESSAGES).map(render_warning);
         let items: Vec<Html> = problems.map(|problem| render_problem(page, field, problem)).chain(warnings).collect();
         html! {
             <>

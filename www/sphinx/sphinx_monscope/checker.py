@@ -60,7 +60,8 @@ def check(env: BuildEnvironment, figures: list[Figure]) -> None:
         figure.is_checked = True
         if figure.has_steps and result["start_ms"] is not None:
             figure.start = f"{result['start_ms']}ms"
-        for finding in result["findings"]:
+        # An older CLI has no warnings.
+        for finding in result["findings"] + result.get("warnings", []):
             report_finding(figure, finding)
 
 
@@ -118,7 +119,7 @@ def report_finding(figure: Figure, finding: dict[str, Any]) -> None:
         kind = "scenario"
         message, location = locate(node, message, line and line + leading_blank_lines(node).count("\n"))
         figure.has_valid_scenario &= not is_invalid
-    if is_invalid or figure.has_steps:
+    if is_invalid or (figure.has_steps and finding["kind"] != "warning"):
         warn(kind, message, location)
     else:
         # The figure runs, and released projects build with -W.

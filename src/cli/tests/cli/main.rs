@@ -15,6 +15,7 @@ mod picture;
 mod primer;
 mod server;
 mod snapshots;
+mod warnings;
 
 use std::process::{self, Command, Stdio};
 

@@ -3,13 +3,22 @@
 mod actions;
 mod joined_lines;
 mod names;
+mod numbers;
 
 use super::syntax::Value;
 use super::{Condition, Origin, Scenario};
 use crate::text::{Phrase, Said};
 pub use joined_lines::has_joined_lines;
+pub(crate) use numbers::ambiguous_numbers;
 
-/// Returns the probable mistakes in `scenario`, which was read from `tree`.
+/// Returns every warning about `scenario`, which was read from `tree`.
+pub(crate) fn all_warnings(scenario: &Scenario, tree: &Value) -> Vec<Said> {
+    let mut warnings = probable_mistakes(scenario, tree);
+    warnings.extend(ambiguous_numbers(tree).into_iter().map(|(_, warning)| warning));
+    warnings
+}
+
+/// Returns the warnings that count as a figure's findings. Add none: they fail Sphinx builds that use `-W`.
 pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<Said> {
     let mut warnings = Vec::new();
     if scenario.origin == Origin::Written {

@@ -1,0 +1,24 @@
+//! Numbers that were probably meant otherwise.
+
+use crate::scenario::syntax::number::has_ambiguous_comma;
+use crate::scenario::syntax::{Data, Place, Value, parse_time};
+use crate::text::{Phrase, Said};
+
+/// Returns a warning for each number in `value` whose period may be a thousands separator.
+pub(crate) fn ambiguous_numbers(value: &Value) -> Vec<(Place, Said)> {
+    if matches!(value.data, Data::Number(_)) && may_separate_thousands(value.source_text()) {
+        return vec![(value.at, Phrase::MistakeDecimalPoint.with("word", value.source_text()))];
+    }
+    value.items().iter().chain(value.fields().iter().map(|field| &field.value)).flat_map(ambiguous_numbers).collect()
+}
+
+fn may_separate_thousands(text: &str) -> bool {
+    let text = text.trim_start_matches(['+', '-']);
+    let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len()));
+    // Three decimal places are usual for seconds, as in `19.378s`, and possible for a factor.
+    let is_unusual = match parse_time(&["1", unit].concat()) {
+        Some(unit_us) => unit_us <= 1_000,
+        None => number.ends_with(".000"),
+    };
+    is_unusual && has_ambiguous_comma(&number.replace('.', ","))
+}
