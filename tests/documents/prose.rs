@@ -49,7 +49,7 @@ fn assert_refused(line: &str, suggestion: &str) {
 #[test]
 fn a_line_that_resembles_a_statement_is_refused_with_a_suggestion() {
     let timed = "12s kill 0|at12s kill 0|12s: kill 0|12 s kill 0|12S KILL 0|AT12S KILL 0|@12s kill 0|t=12s kill 0|\
-        [12s] kill 0|after 12s kill 0|Then at 12s kill 0|kill 0 at 12s|- 12s kill 0|3. 12s kill 0|在 12s kill 0";
+        [12s] kill 0|Then at 12s kill 0|kill 0 at 12s|- 12s kill 0|3. 12s kill 0|在 12s kill 0";
     timed.split('|').for_each(|line| assert_refused(line, "did you mean `at 12s kill 0`?"));
     let untimed = "kill 0|Kill 0.|KILL 0|kil 0|Kll 0|kill0|`kill 0`|1. kill 0|12 kill 0|Step 2: kill 0|kill 0 # why?";
     untimed.split('|').for_each(|line| assert_refused(line, "did you mean `at 10s kill 0`?"));
@@ -75,14 +75,15 @@ fn a_line_that_resembles_a_statement_is_refused_with_a_suggestion() {
         ("note 12s The leader is gone.", "quot"),
         ("note 12s 主节点挂了。", "quot"),
         ("note 12s \"The leader is", "quot"),
-        ("leader 1", "`expect by 30s leader 1`"),
-        ("by 35s leader 1", "`expect by 35s leader 1`"),
+        ("after 12s kill 0", "write an action like"),
+        ("leader 1", "`expect at 30s leader 1`"),
+        ("by 35s leader 1", "`expect at 35s leader 1`"),
         ("mon_lease 2s", "`option mon_lease 2s`"),
         ("at12s", "`at 12s`"),
         ("**kill 0**", "`at 10s kill 0`"),
         ("第12秒 kill 0", "`at 12秒 kill 0`"),
         ("kill(0)", "`at 10s kill"),
-        ("two_leaders", "`expect by 30s two_leaders`"),
+        ("two_leaders", "`expect at 30s two_leaders`"),
         ("stop 0", "`at 10s kill 0`"),
         ("3 4", "is not a keyword"),
     ] {

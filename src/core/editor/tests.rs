@@ -65,7 +65,9 @@ fn a_fix_makes_its_line_valid() {
         ("at 7s uncut a-b", "at 7s heal a-b"),
         ("at 7s reboot a", "at 7s restart a"),
         ("at 7s recover a", "at 7s restart a"),
-        ("kill a after 30s", "at 30s kill a"),
+        ("kill a at 30s", "at 30s kill a"),
+        ("by 60s leader a", "expect at 60s leader a"),
+        ("leader a", "expect at 30s leader a"),
         ("mon lease = 4", "option mon_lease 4"),
         ("at 7s revive a", "at 7s restart a"),
         ("unpause a", "at 10s resume a"),
@@ -95,10 +97,19 @@ fn a_fix_makes_its_line_valid() {
 fn no_fix_reverses_the_intent() {
     let lines = "do not kill a|undo cut a - b|-at 1s kill a|at 1s unwipe a|at 1s enable_stretch_mode|at 1s pause_off a|\
         expect at 1s !serving|expect at 1s no_leader|expect at 1s leaderless|expect at 1s no_two_leaders|\
-        at 1s partition_heal|expect at 1s quorum_loss";
+        at 1s partition_heal|expect at 1s quorum_loss|then restart a after 20s|kill a after 30s|after 20s kill a|\
+        then +20s kill a|20s later kill a";
     for line in lines.split('|') {
         assert_eq!(draft(&format!("monitors 3\n{line}")).analysis.problems[0].fix, None, "{line}");
     }
+}
+
+#[test]
+fn words_after_the_number_of_monitors_are_reported_as_extra() {
+    let message = |text| draft(text).analysis.problems[0].message.text(Lang::En);
+    assert_eq!(message("monitors 3 nodes"), "expected the end of the line, found `nodes`");
+    assert_eq!(message("monitors 3; at 10s kill a"), "expected the end of the line, found `at`");
+    assert!(message("monitors 1 2 3").contains("the prefix `mon.`"));
 }
 
 #[test]

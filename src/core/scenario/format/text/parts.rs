@@ -39,6 +39,11 @@ pub const MONITORS: Form = Form::Fields {
     parse: |line| {
         let mut names = Vec::new();
         while names.is_empty() || !line.at_end() {
+            // A number that is followed by another one may be meant as a name, which gets its own error later.
+            let has_count = matches!(&names[..], [Value { data: Data::Number(_), .. }]);
+            if has_count && line.peek().is_some_and(|token| !token.text.starts_with(char::is_numeric)) {
+                return Err(line.expected_error(Phrase::DocLineEnd));
+            }
             names.push(line.parse_mon_expecting(Phrase::DocMonsOrNames)?);
         }
         let first_value = names[0].clone();

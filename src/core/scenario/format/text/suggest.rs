@@ -104,50 +104,57 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
     let (first_word, line) = (words.first()?.to_ascii_lowercase(), words.join(" "));
     let first_word = first_word.as_str();
     let suggest = |statement: String| Some((Phrase::DocUnknownNear, statement));
-    if let Some(time) = extract_time(first_word) {
+    if let Some(time) = extract_time(first_word).filter(|_| !has_delay(words, 1)) {
         let keyword = if words.get(1).is_some_and(|word| word.starts_with('"')) { "note" } else { "at" };
         return suggest([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
     }
     if starts_with_action_name(words) {
-        return Some((Phrase::DocNeedsTime, format_at_statement(words, 0)));
+        return Some((Phrase::DocNeedsTime, format_at_statement(words, 0)?));
     }
     if CONDITIONS.contains(&first_word) {
-        return Some((Phrase::DocNeedsExpect, format!("expect by 30s {line}")));
+        return Some((Phrase::DocNeedsExpect, format!("expect at 30s {line}")));
     }
     if OPTIONS.iter().any(|option| option.name == first_word) {
         return suggest(format!("option {line}"));
     }
     if has_valid_syntax(&format!("expect {line}")) {
-        return suggest(format!("expect {line}"));
+        // The startup can satisfy `by`, unless it is negated.
+        let deadline = line.strip_prefix("by ").filter(|rest| !rest.contains(" never "));
+        return suggest(deadline.map_or_else(|| format!("expect {line}"), |rest| format!("expect at {rest}")));
     }
     if let Some(keyword) = closest_match(first_word, &statement_keywords()).filter(|_| !is_prose_word(first_word)) {
         return suggest(keyword.to_owned());
     }
     // Drop only words that cannot reverse the action, unlike those in `do not kill a` or `undo cut a - b`.
     let is_lead_in = |word: &&String| {
-        const LEAD_INS: [&str; 12] =
-            ["at", "after", "then", "and", "now", "next", "step", "please", "在", ">", "+", "•"];
+        const LEAD_INS: [&str; 11] = ["at", "then", "and", "now", "next", "step", "please", "在", ">", "+", "•"];
         word.contains(|c: char| c.is_ascii_digit()) || LEAD_INS.contains(&word.to_lowercase().as_str())
     };
     let action_index = words.iter().take_while(is_lead_in).count();
     if starts_with_action_name(&words[action_index..]) {
-        return suggest(format_at_statement(words, action_index));
+        return suggest(format_at_statement(words, action_index)?);
     }
     let action = intended_action_name(first_word)?;
     // Split off a rank that was typed without a space, as in `kill0`.
     let attached_rank = first_word.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
     let words = [action].into_iter().chain(attached_rank).map(str::to_owned).chain(words[1..].iter().cloned());
-    suggest(format_at_statement(&words.collect::<Vec<_>>(), 0))
+    suggest(format_at_statement(&words.collect::<Vec<_>>(), 0)?)
 }
 
 /// Builds an `at` statement for the action that begins at `words[action_index]`. Uses the time in `words` if there is
-/// one, and otherwise `10s`.
-fn format_at_statement(words: &[String], action_index: usize) -> String {
+/// one, and otherwise `10s`. Returns `None` for a delay, because the time that it is measured from is unknown.
+fn format_at_statement(words: &[String], action_index: usize) -> Option<String> {
     let (time, action) = match &words[action_index..] {
-        [action @ .., at, time] if (at == "at" || at == "after") && is_time(time) => (extract_time(time), action),
+        [action @ .., at, time] if at == "at" && is_time(time) => (extract_time(time), action),
         action => (words[..action_index].iter().find_map(|word| extract_time(word)), action),
     };
-    format!("at {} {}", time.unwrap_or("10s"), action.join(" "))
+    (!has_delay(words, action_index)).then(|| format!("at {} {}", time.unwrap_or("10s"), action.join(" ")))
+}
+
+/// Whether the words have a delay, such as `after 20s`, or `+20s` before the action.
+fn has_delay(words: &[String], action_index: usize) -> bool {
+    words.iter().any(|word| word == "after" || word == "later")
+        || words[..action_index].iter().any(|word| is_time(word) && (word.starts_with('+') || word.ends_with('后')))
 }
 
 /// Extracts the time from `12s`, `at12s`, `12s:`, `t=12s`, `@12s` or `[12s]`.
