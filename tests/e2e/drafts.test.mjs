@@ -133,3 +133,18 @@ test("full storage is reported, and deleting a draft makes room", () =>
     await deleteDraft(page, true);
     await expectText(await newTab(page), text);
   }));
+
+test("a draft that will not outlive its tab says so", () =>
+  withPage({}, async (page) => {
+    const box = textBox(await page.open(EDITOR));
+    const notice = page.region.getByRole("listitem").filter({ hasText: "only until you close the tab" });
+    await box.fill('monitors 3\nimported "ceph mon dump"');
+    await notice.waitFor();
+    // The cluster's names and addresses can remain after this line is removed.
+    await box.fill("monitors 4");
+    await page.monitor("d").waitFor();
+    await expectAfterReload(page, "monitors 4");
+    await notice.waitFor();
+    await page.button("New draft").click();
+    await notice.waitFor({ state: "detached" });
+  }));

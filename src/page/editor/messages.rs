@@ -28,10 +28,10 @@ pub(super) fn view(
     let render_messages = |draft: &Draft| {
         let analysis = draft.analysis();
         let problems = analysis.problems.iter().cloned().chain(unmet_expectations(draft, checks));
-        let unsaved_warning = page.editor.is_unsaved().then(|| Said::from(Phrase::EditorNotSaved));
+        let storage_warning = page.editor.storage_warning().map(Said::from);
         let render_warning =
             |message: &Said| html! { <li class="warning"><span>{ with_code(&message.text(lang)) }</span></li> };
-        let warnings = unsaved_warning.iter().chain(&checks.warnings).chain(&analysis.warnings);
+        let warnings = storage_warning.iter().chain(&checks.warnings).chain(&analysis.warnings);
         let warnings = warnings.take(MAX_MESSAGES).map(render_warning);
         let items: Vec<Html> = problems.map(|problem| render_problem(page, field, problem)).chain(warnings).collect();
         html! {

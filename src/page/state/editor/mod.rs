@@ -109,10 +109,14 @@ impl EditorHandle {
         self.0.draft_id.get()
     }
 
-    /// Whether the browser has refused to store the draft.
-    pub fn is_unsaved(&self) -> bool {
-        let store = self.0.drafts.borrow();
-        self.has_draft() && store.storage().is_enabled && store.current().is_some_and(|draft| !draft.is_stored)
+    /// Returns a warning if the open draft will not outlive the tab.
+    pub fn storage_warning(&self) -> Option<Phrase> {
+        let (store, session) = (self.0.drafts.borrow(), self.0.session.borrow());
+        let session = session.as_ref().filter(|_| store.storage().is_enabled)?;
+        if session.is_saved && store.current().is_some_and(|draft| !draft.is_stored) {
+            return Some(Phrase::EditorNotSaved);
+        }
+        (session.is_private || session.draft.analysis().is_sensitive).then_some(Phrase::EditorTabOnly)
     }
 
     /// Whether the open draft contains data from a real cluster, and so may be saved only in session storage.
