@@ -248,7 +248,7 @@ fn deferral_shows_its_path_values_and_variables() {
     let player = play(FAILOVER, 20);
     let decision = explain(&player, last_event(&player, 2, Branch::Propose7a));
     let stack = decision.functions[0].call_stack(None).expect("a deciding line");
-    assert_eq!(stack.iter().map(|it| it.name()).collect::<Vec<_>>(), ["_ms_dispatch", "dispatch", "handle_propose"]);
+    assert_eq!(stack.iter().map(|it| it.name()).collect::<Vec<_>>(), ["dispatch_op", "dispatch", "handle_propose"]);
     let lines = stack[2].lines.iter().filter(|line| line.is_reached && !line.is_routine);
     let print =
         |it: &CodeLine| format!("{}{} [{}{}] {}", it.condition, it.action, it.values, it.result, it.is_deciding);

@@ -28,7 +28,11 @@ impl CodeSpec {
             // The first monitor is usually the one that a scenario or a link kills.
             None => Ok(mons.rfind(|mon| player.world().process(*mon).up).unwrap_or(MonId(0))),
         };
-        let function = get_attribute("function").map(|name| name.trim().to_owned());
+        let function = get_attribute("function").map(|name| match name.trim() {
+            // A released version used this name.
+            "_ms_dispatch" => "dispatch_op".to_owned(),
+            name => name.to_owned(),
+        });
         Ok(Self { mon: mon.map_err(|error| error.with_path("mon".into()))?, function })
     }
 

@@ -390,7 +390,9 @@ fn a_code_figure_follows_the_named_monitor_or_the_last_running_one() -> Result<(
 fn the_checker_reports_wrong_monitors_and_functions() {
     use FindingKind::{Invalid, ProbableMistake};
     let findings = |view, attribute| check("monitors 3", &[("view", view), ("from", "5s"), attribute], &[]).findings;
-    assert_eq!(findings("code", ("function", "defer")), []);
+    for name in ["defer", "dispatch_op", "_ms_dispatch"] {
+        assert_eq!(findings("code", ("function", name)), []);
+    }
     for (view, attribute, kind, expected) in [
         ("code", ("mon", "x"), Invalid, "mon: `x` is not a monitor"),
         ("code", ("mon", ""), Invalid, "mon: "),

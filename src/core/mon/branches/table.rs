@@ -55,7 +55,7 @@ and_modern! { branches {
         Expire2a "EXPIRE-2a" Choice Else (acked_me: Set, needed: Int) => "starts a new round";
         Expire2b "EXPIRE-2b" Choice Else (acked_me: Set, needed: Int) => "probes";
     }
-    Gate "GATE" "Monitor::_ms_dispatch" {
+    Gate "GATE" "Monitor::dispatch_op" {
         Gate2 "GATE-2" Choice () => "dropped, missing capability";
         Gate3 "GATE-3" Choice () => "dropped, {state}";
     }

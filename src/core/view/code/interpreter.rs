@@ -16,7 +16,7 @@ pub(super) fn run(listings: &Listings, variables: Variables<'_>) -> Option<Vec<C
     let pending = steps.iter().map(|step| step.branch).filter(|branch| listings.covers(branch.procedure())).collect();
     let mut interpreter = Interpreter { variables, pending, has_ended: false };
     let mut entry_name = match event.transition.said {
-        Some(Body::Election(_)) => Some("_ms_dispatch"),
+        Some(Body::Election(_)) => Some("dispatch_op"),
         Some(Body::Probe(_)) => Some("handle_probe"),
         _ => None,
     };

@@ -168,8 +168,8 @@ impl<'a> Variables<'a> {
             "monmap.epoch" => Value::Number(self.monmap.epoch.into()),
             "min_mon_release" => Value::Number(self.monmap.rules.min_release.0.into()),
             "version" => Value::Number(monitor.store.paxos.last_committed),
-            "sync_floor" => Value::Number(monitor.sync_floor),
-            "max_join_drift" => Value::Number(options.paxos_max_join_drift),
+            "sync_last_committed_floor" => Value::Number(monitor.sync_floor),
+            "paxos_max_join_drift" => Value::Number(options.paxos_max_join_drift),
             "mon_election_timeout" => Value::Duration(options.mon_election_timeout),
             "mon_probe_timeout" => Value::Duration(options.mon_probe_timeout),
             _ => return self.modern_field(elector.modern()?, name),
@@ -183,7 +183,7 @@ impl<'a> Variables<'a> {
         Some(match name {
             "strategy" => Value::Word(logic.strategy.name()),
             "release" => Value::Number(elector.release.0.into()),
-            "disallowed" => Value::Ranks(elector.disallowed),
+            "disallowed_leaders" => Value::Ranks(elector.disallowed),
             "last_election_winner" => Value::from_rank(logic.last_election_winner),
             "last_voted_for" => Value::from_rank(logic.last_voted_for),
             "peer_tracker" => Value::Tracker(live_tracker),
@@ -213,10 +213,11 @@ impl<'a> Variables<'a> {
                 ("msg.op", ProbeOp::MissingFeatures) => Value::Word("missing_features"),
                 ("msg.quorum", ProbeOp::Reply { quorum, .. }) => Value::Ranks(*quorum),
                 ("msg.monmap.epoch", ProbeOp::Reply { monmap, .. }) => Value::Number(monmap.epoch.into()),
-                ("msg.first_version", ProbeOp::Probe { first_committed } | ProbeOp::Reply { first_committed, .. }) => {
-                    Value::Number(*first_committed)
-                }
-                ("msg.last_version", ProbeOp::Reply { last_committed, .. }) => Value::Number(*last_committed),
+                (
+                    "msg.paxos_first_version",
+                    ProbeOp::Probe { first_committed } | ProbeOp::Reply { first_committed, .. },
+                ) => Value::Number(*first_committed),
+                ("msg.paxos_last_version", ProbeOp::Reply { last_committed, .. }) => Value::Number(*last_committed),
                 _ => return None,
             },
             _ => return None,

@@ -32,7 +32,7 @@ fn is_election_input(event: &Event) -> bool {
 
 fn is_election_branch(branch: &Branch) -> bool {
     let function = branch.procedure().ceph_function();
-    function.starts_with("Elect") && !function.contains("ping") || function.ends_with("_ms_dispatch")
+    function.starts_with("Elect") && !function.contains("ping") || function.ends_with("dispatch_op")
 }
 
 /// Returns the decisions from `start` on, up to a lesson's unanswered question. Moves the player to `start`.
