@@ -253,3 +253,20 @@ fn no_action_follows_the_last_note_and_backticks_enclose_only_commands() {
         }
     }
 }
+
+/// Such a line cannot fail, and authors copy the stories.
+#[test]
+fn no_expectation_about_a_fault_is_met_before_it() {
+    for entry in GALLERY {
+        let scenario = read_story(entry.slug);
+        // A fault at 0 s is part of the startup.
+        let mut actions = scenario.clone();
+        actions.script.retain(|entry| entry.at > Time::ZERO);
+        let Some(fault) = actions.first_fault() else { continue };
+        let mut player = Player::new(scenario.clone());
+        player.advance_to(Time(fault.at.0 - 1));
+        for (expect, met) in player.score().rows().iter().filter(|(expect, _)| expect.when.time() > fault.at) {
+            assert_eq!(*met, Met::Open, "{}: {}", entry.slug, scenario.expect_line(expect));
+        }
+    }
+}
