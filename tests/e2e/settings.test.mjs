@@ -41,7 +41,7 @@ test("seven monitors by connectivity, a longer lease, a slow and lossy network, 
     await field(page, "mon_lease").fill("10");
     await start(page).click();
     // Luminous has no connectivity strategy, so the release changes too.
-    await expectFacts(page, "7 monitors · Pacific · connectivity · seed 7");
+    await expectFacts(page, "7 monitors · Tentacle · connectivity · seed 7");
     await page.hurry();
     await page.expectMonitor("g", "peon");
     assert.equal(await field(page, "mon_lease").inputValue(), "10");
@@ -178,7 +178,11 @@ test("the release follows the strategy and a discard, and survives a reload", ()
     assert.equal(await release(page).inputValue(), "Luminous");
     for (const name of ["Pacific", "Luminous"]) await release(page).selectOption(name);
     await panel(page).getByRole("radio", { name: "connectivity" }).check();
-    assert.equal(await release(page).inputValue(), "Pacific");
+    assert.equal(await release(page).inputValue(), "Tentacle");
+    const caveat = panel(page).getByText("Before Ceph 18.2.8");
+    assert.equal(await caveat.count(), 0);
+    await release(page).selectOption("Pacific");
+    await caveat.waitFor();
     await panel(page).getByRole("button", { name: "Discard changes" }).click();
     assert.equal(await release(page).inputValue(), "Luminous");
     for (let step = 0; step < 5; step++) await release(page).press("ArrowDown");

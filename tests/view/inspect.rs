@@ -155,7 +155,10 @@ fn status_output_matches_the_format_of_ceph() {
     assert_eq!(status["quorum"], serde_json::json!([0, 1, 2, 3, 4]));
     assert_eq!(status["monmap"]["mons"][4]["addr"], "10.0.0.5:6789/0");
 
-    let modern = player_at("broken-link-connectivity", 10_000);
+    // The recordings are from Pacific.
+    let pacific = scenario::read("monitors 5\nedition modern\nstrategy connectivity").expect("a valid scenario");
+    let mut modern = Player::new(pacific);
+    modern.advance_to(Time::from_ms(10_000));
     let status = json_output(&modern, 0, Command::MonStatus);
     assert_same_keys(&status, "mon_status.a.json", &UNMODELED_KEYS);
     let quorum = json_output(&modern, 2, Command::QuorumStatus);

@@ -146,3 +146,32 @@ fn quorum_status_is_a_cluster_command() {
     let output = print(&play("at 10s kill a c", 40), MonId(1), Command::QuorumStatus).expect("mon.b is running");
     assert!(output[0].text.contains("timed out"));
 }
+
+#[test]
+fn choosing_a_strategy_selects_tentacle_unless_the_release_has_strategies() {
+    for (lines, expected) in [("", "Tentacle"), (NAMED_SCENARIOS[3].0, "Tentacle"), ("edition modern", "Pacific")] {
+        let mut settings = Settings::of(&read(lines));
+        settings.set(Setting::Strategy, "connectivity");
+        assert_eq!(settings.release_name(), expected, "{lines}");
+    }
+    for (lines, expected) in [("", "Tentacle"), ("at 9s clock b +9s", "Pacific"), ("edition modern", "Pacific")] {
+        let baseline = read(lines).prepared_for(&[scenario::Change::Strategy(Strategy::Connectivity)]);
+        assert_eq!(baseline.expect("a valid change").release_name(), expected, "{lines}");
+    }
+}
+
+#[test]
+fn stories_with_the_connectivity_strategy_simulate_tentacle() {
+    let stories = gallery::GALLERY.iter().filter(|entry| entry.text.contains("strategy connectivity"));
+    assert_eq!(stories.map(|entry| entry.scenario().release_name()).collect::<Vec<_>>(), ["Tentacle"; 4]);
+}
+
+fn cut_link_in(release: &str) -> String {
+    format!("edition modern\nmin_mon_release {release}\nstrategy connectivity\nat 10s cut a - b")
+}
+
+#[test]
+fn an_election_by_scores_has_a_caveat_in_older_releases() {
+    let has_caveat = |release, seconds| headline_detail(&cut_link_in(release), seconds).contains("Before Ceph 18.2.8");
+    assert!(has_caveat("pacific", 60) && !has_caveat("pacific", 9) && !has_caveat("tentacle", 60));
+}

@@ -2,7 +2,7 @@
 
 use crate::mon::Options;
 use crate::mon::release::options::OPTIONS;
-use crate::scenario::{Action, Change, Scenario};
+use crate::scenario::{Action, Change, Scenario, Strategy, connectivity_caveat};
 use crate::text::{Phrase, Said};
 
 /// Returns warnings about the `variants` produced by applying `changes` to `base`. A warning about one setting names it
@@ -19,8 +19,10 @@ pub(super) fn check_changes(base: &Scenario, changes: &[Change], variants: &[&Sc
     let base_remarks = baseline.remarks();
     let remarks = variants.iter().flat_map(|variant| variant.remarks()).filter(|remark| !base_remarks.contains(remark));
     let overrides = variants.iter().flat_map(|variant| override_warnings(variant, changes));
+    let scored_variants = variants.iter().filter(|variant| variant.strategy == Strategy::Connectivity);
+    let caveats = scored_variants.filter_map(|variant| connectivity_caveat(variant.oldest_release()).map(Said::from));
     let mut warnings = Vec::new();
-    for warning in remarks.chain(overrides) {
+    for warning in remarks.chain(overrides).chain(caveats) {
         if !warnings.contains(&warning) {
             warnings.push(warning);
         }

@@ -32,6 +32,7 @@ pub use format::read::read_action;
 pub use model::*;
 pub use overlays::{Overlay, Overlays};
 pub use rank_order::*;
+pub(crate) use release::connectivity_caveat;
 pub use syntax::error::{DocError, Mistake, Place};
 pub use variant::Change;
 

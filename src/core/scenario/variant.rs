@@ -3,7 +3,7 @@
 use super::settings::{Setting, Settings};
 use super::{Action, By, Edition, Scenario, Scripted, Session, Share, Strategy};
 use crate::mon::release::options::OPTIONS;
-use crate::mon::{MonId, Span, Time};
+use crate::mon::{MonId, Release, Span, Time};
 use crate::text::{Phrase, Said};
 
 /// One difference between a scenario and its variant.
@@ -81,7 +81,10 @@ impl Scenario {
         let mut baseline = self.clone();
         for change in changes {
             match change {
-                Change::Strategy(_) => baseline.apply_change(&Change::Edition(Edition::Modern))?,
+                Change::Strategy(_) if baseline.edition == Edition::Luminous => {
+                    baseline.apply_change(&Change::Edition(Edition::Modern))?;
+                    baseline.min_release = Some(self.release_for_strategies());
+                }
                 Change::Loss(loss_rate) if *loss_rate > Share::NONE && !baseline.network.session.may_lose() => {
                     baseline.network.session = Session::Messenger;
                 }
@@ -89,6 +92,13 @@ impl Scenario {
             }
         }
         Ok(baseline)
+    }
+
+    /// Returns the release in which to compare strategies for a Luminous scenario. That is Tentacle, unless the script
+    /// has an action whose effect changed after Pacific.
+    pub fn release_for_strategies(&self) -> Release {
+        let depends_on_release = |entry: &Scripted| matches!(entry.action, Action::Clock { .. } | Action::Remove(_));
+        if self.timeline().iter().any(depends_on_release) { Release::PACIFIC } else { Release::TENTACLE }
     }
 
     /// Returns the [`plain`](Self::plain) scenario with these changes, applied in order.

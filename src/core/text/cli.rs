@@ -17,7 +17,7 @@ phrases! {
     CliExpectations = "Expectations: {met} met, {failed} failed, {skipped} skipped.",
     CliSweepEndsEarly = "some or all runs end before the scenario's last action, which each run delays by a random \
         offset; use a later `--until`",
-    CliSweepModern = "all variants use `edition modern` (Pacific), because Luminous has only the classic strategy",
+    CliSweepModern = "all variants use `edition modern`, because Luminous has only the classic strategy",
     CliSweepMessenger = "all variants use `session messenger`, because the scenario's sessions cannot lose packets",
     CliSweepInterrupted = "interrupted after {done} of {runs} runs per variant; the results are partial",
     CliSweepRuns = "Runs per variant: {runs}, each {until} s long.",

@@ -40,7 +40,7 @@ phrases! {
     CompareActionTime = "Time",
     CompareActionHint = "Use scenario syntax, such as `kill mon.a` or `cut mon.a - mon.b`. Leave it empty for \
         no action.",
-    CompareUsesModern = "Both runs will simulate Pacific, because Luminous has only the classic strategy.",
+    CompareUsesModern = "Both runs will simulate {release}, because Luminous has only the classic strategy.",
     CompareOtherRelease = "To compare Luminous with another release, first select that release in the settings.",
     CompareNoDifference = "the two runs would be the same; choose another value for the second run",
     CompareError = "Cannot compare: {reason}.",

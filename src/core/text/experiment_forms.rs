@@ -35,7 +35,7 @@ phrases! {
     SweepPresetHint = "A peon stalls for 6 s, and later the leader dies. Compare the failover time with the number of \
         elections: the crash requires one election, and any more are needless.",
     SweepDone = "Sweep finished. Total runs: {total}, each {until} s long.",
-    SweepUsesModern = "All variants use `edition modern` (Pacific), because the strategy is varied.",
+    SweepUsesModern = "All variants use `edition modern`, because the strategy is varied.",
     SweepUsesMessenger = "All variants use messenger sessions, so that packets can be lost.",
     SweepNoFaults = "This scenario injects no faults. To measure a failover, kill the leader and run the sweep \
         again.",

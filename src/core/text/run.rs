@@ -87,6 +87,7 @@ phrases! {
     SimulatedRelease = "Simulated release: {release}.",
     CaveatClockJump = "A clock jump causes an election only in releases before Quincy.",
     CaveatRankByAddress = "Luminous ranks by address; current releases would add {mon} last.",
+    CaveatConnectivity = "Before Ceph 18.2.8 and 19.2.4, real monitors may elect a different leader.",
     VerdictOutsideOne = "{mons} is out of quorum.",
     VerdictOutside = "{mons} are out of quorum.",
     VerdictNothingRuns = "No monitor is running.",

@@ -1,4 +1,4 @@
-//! Points out results that occur only in older Ceph releases.
+//! Points out results that depend on the Ceph release.
 //!
 //! These are not scenario warnings: the scenario is correct, and only its run shows whether the release matters.
 
@@ -6,13 +6,16 @@ use super::inspect::fields::Names;
 use super::inspect::mon_down::time_added;
 use crate::mon::{Edition, MonId, Time};
 use crate::player::Player;
-use crate::scenario::{Action, Scenario};
+use crate::scenario::{Action, Scenario, Strategy, connectivity_caveat};
 use crate::text::{Lang, Phrase};
 
-/// Returns a sentence if the latest election, or its winner, would be different in a current release.
+/// Returns a sentence if the latest election, or its winner, could be different in another version of Ceph.
 pub fn release_caveat(player: &Player, lang: Lang) -> Option<String> {
     if player.outage_causes().next_back().is_some_and(|cause| is_clock_jump(player, cause)) {
         return Some(lang.owned(Phrase::CaveatClockJump));
+    }
+    if is_elected_by_scores(player) {
+        return connectivity_caveat(player.scenario().oldest_release()).map(|caveat| lang.owned(caveat));
     }
     let leader = leader_by_address(player)?;
     Some(Phrase::CaveatRankByAddress.with("mon", Names { player, lang }.mon(leader)).text(lang))
@@ -28,6 +31,13 @@ pub fn clock_jump_caveat(scenario: &Scenario, until: Time) -> Option<Phrase> {
 
 fn is_clock_jump(player: &Player, action: Option<&Action>) -> bool {
     matches!(action, Some(Action::Clock { mon, .. }) if player.world().monitor(*mon).has_wall_clock_timers())
+}
+
+/// Whether the `connectivity` strategy elected the current leader after a link failed.
+fn is_elected_by_scores(player: &Player) -> bool {
+    let (world, cause) = (player.world(), player.outage_causes().next_back().flatten());
+    matches!(cause, Some(Action::Cut { .. } | Action::Partition { .. }))
+        && world.serving().is_some_and(|leader| world.monitor(leader).monmap.rules.strategy == Strategy::Connectivity)
 }
 
 /// Returns the leader if Luminous ranked it ahead of a peon that was added to the monmap earlier.

@@ -103,7 +103,7 @@ fn added_monitors_start_even_if_the_script_boots_by_name() {
 
 #[test]
 fn a_setting_without_effect_is_reported_by_sweeps_and_comparisons() {
-    let modern = "monitors 3\nedition modern\nsession messenger\n";
+    let modern = "monitors 3\nedition modern\nmin_mon_release tentacle\nsession messenger\n";
     for (text, vary, compare, part) in [
         (CRASH.to_owned(), "paxos_propose_interval=1s,5s", "option paxos_propose_interval 5s", "has no effect"),
         (format!("{CRASH}option paxos_min_wait 1s\n"), "paxos_min_wait=1s,2s", "option paxos_min_wait 2s", "no effect"),
@@ -220,4 +220,10 @@ fn a_goal_can_be_a_lower_bound() {
         let error = search(goal, false).expect_err(goal).text(Lang::En);
         assert!(error.contains("cannot be combined"), "{goal}: {error}");
     }
+}
+
+#[test]
+fn a_sweep_of_connectivity_in_an_older_release_has_a_caveat() {
+    let pacific = sweep("monitors 3\nedition modern\nstrategy connectivity", &[], 1, None);
+    assert_only_warning(&pacific.warnings(), "Before Ceph 18.2.8");
 }

@@ -2,7 +2,8 @@
 
 use super::{Setting, Settings};
 use crate::mon::Release;
-use crate::scenario::{Edition, Scenario, Strategy};
+use crate::scenario::{Edition, Scenario, Strategy, connectivity_caveat};
+use crate::text::Phrase;
 
 /// The releases whose election code is modeled. Mimic to Octopus have neither Luminous's elector nor Pacific's pings.
 const MODELED_RELEASES: [Release; 6] =
@@ -14,6 +15,7 @@ pub(super) struct ReleaseChoice {
     /// The release for all monitors, or `None` to keep the scenario's own releases.
     selected: Option<Release>,
     own_name: String,
+    own_oldest: Release,
     /// Whether the scenario's own releases are too old for a change of strategy.
     own_lacks_strategies: bool,
     /// The strategy that selecting an older release has reset. Selecting a newer release restores it.
@@ -25,6 +27,7 @@ impl ReleaseChoice {
         Self {
             selected: None,
             own_name: scenario.release_name_in(Edition::Modern),
+            own_oldest: scenario.oldest_release(),
             own_lacks_strategies: scenario.strategy == Strategy::Classic
                 && scenario.min_release.is_some_and(|release| release < Release::PACIFIC),
             suspended_strategy: None,
@@ -66,9 +69,17 @@ impl Settings {
         }
     }
 
+    /// Returns a caveat if real monitors of the selected release can differ from the simulation.
+    pub fn release_caveat(&self) -> Option<Phrase> {
+        let release = self.new_release().unwrap_or(self.release.own_oldest);
+        connectivity_caveat(release).filter(|_| self.text(Setting::Strategy) == Strategy::Connectivity.name())
+    }
+
     /// Returns the release that replaces the scenario's own releases in the modern edition, if any.
     pub(super) fn new_release(&self) -> Option<Release> {
         let is_classic = self.text(Setting::Strategy) == Strategy::Classic.name();
-        self.release.selected.or((self.release.own_lacks_strategies && !is_classic).then_some(Release::PACIFIC))
+        let is_luminous = self.field_texts[Setting::Edition.place()] == Edition::Luminous.name();
+        let needs_upgrade = !is_classic && (is_luminous || self.release.own_lacks_strategies);
+        self.release.selected.or(needs_upgrade.then_some(Release::TENTACLE))
     }
 }

@@ -45,7 +45,7 @@ fn applies_several_settings_together() {
     );
     assert!(dropped_parts.is_nothing());
     let expected = "monitors 7\nedition modern\nstrategy connectivity\nseed 7\nlatency 20ms..60ms\n\
-        session messenger\nloss 0.02\noption mon_lease 10s\nat 12s kill 0";
+        min_mon_release tentacle\nsession messenger\nloss 0.02\noption mon_lease 10s\nat 12s kill 0";
     assert_eq!(scenario, parse_scenario(expected));
 }
 

@@ -171,7 +171,8 @@ impl Form<'_> {
                 <p>{ Phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
                 <key={draft.kind as u8}>{ second_value_field }</>
                 if draft.kind == ChangeKind::Strategy && self.scenario.edition == Edition::Luminous {
-                    <p>{ lang.say(Phrase::CompareUsesModern) }</p>
+                    <p>{ Phrase::CompareUsesModern.with("release", self.scenario.release_for_strategies().title())
+                        .text(lang) }</p>
                 } else if draft.kind == ChangeKind::Edition {
                     <p>{ lang.say(Phrase::CompareOtherRelease) }</p>
                 }

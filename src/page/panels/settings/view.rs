@@ -174,6 +174,7 @@ impl SettingsForm<'_> {
             <div class="set">
                 <div><span>{ label }</span>{ select("", label, names, selected_index, on_select) }</div>
                 <div><p>{ self.lang.setting_does(Setting::Edition) }</p></div>
+                if let Some(caveat) = settings.release_caveat() { <div><p>{ self.lang.say(caveat) }</p></div> }
             </div>
         }
     }
