@@ -175,3 +175,18 @@ fn an_election_by_scores_has_a_caveat_in_older_releases() {
     let has_caveat = |release, seconds| headline_detail(&cut_link_in(release), seconds).contains("Before Ceph 18.2.8");
     assert!(has_caveat("pacific", 60) && !has_caveat("pacific", 9) && !has_caveat("tentacle", 60));
 }
+
+#[test]
+fn the_verdict_and_health_detail_report_a_netsplit_from_squid_on() {
+    let warning = "HEALTH_WARN 1 network partition detected\n[WRN] MON_NETSPLIT: 1 network partition detected\n    \
+                   Netsplit detected between mon.a and mon.b";
+    for (release, expected) in
+        [("pacific", "HEALTH_OK"), ("reef", "HEALTH_OK"), ("squid", warning), ("tentacle", warning)]
+    {
+        let player = play(&cut_link_in(release), 60);
+        let lines = print(&player, MonId(0), Command::HealthDetail).expect("mon.a is running");
+        assert_eq!(lines.into_iter().map(|line| line.text).collect::<Vec<_>>().join("\n"), expected, "{release}");
+        let sentence = monscope_core::view::verdict(&gather(&player), player.now(), Lang::En).since.text();
+        assert_eq!(sentence.contains("MON_NETSPLIT"), expected == warning, "{release}: {sentence}");
+    }
+}

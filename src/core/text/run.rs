@@ -93,8 +93,8 @@ phrases! {
     VerdictNothingRuns = "No monitor is running.",
     VerdictTooFew = "Monitors running: {up} of {all}. A quorum needs {need}.",
     VerdictLost = "mon.{mon} still thinks it is the leader in epoch {epoch}.",
-    VerdictSplit = "Ceph warns that {mons} can't reach each other.",
-    VerdictSplits = "Ceph warns that {n} pairs of monitors can't reach each other.",
+    VerdictSplit = "Ceph warns that {mons} can't reach each other (MON_NETSPLIT).",
+    VerdictSplits = "Ceph warns that {n} pairs of monitors can't reach each other (MON_NETSPLIT).",
     VerdictBecause = "Cause: {what}.",
     VerdictBecauseAll = "Cause: {what}. Blocked for {span} in total.",
 

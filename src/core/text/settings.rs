@@ -53,7 +53,7 @@ phrases! {
     SetDoesMonConTrackerScoreHalflife = "Half-life of the connection scores.",
     SetDoesMonConTrackerPersistInterval = "Scores are saved after this many score updates.",
     SetDoesMonElectorIgnoreProposeMargin = "Score margin needed to challenge the leader.",
-    SetDoesMonNetsplitGracePeriod = "Delay before Ceph warns of a broken link.",
+    SetDoesMonNetsplitGracePeriod = "Delay before MON_NETSPLIT (Squid and later).",
     SetDoesPaxosMaxJoinDrift = "Maximum lag, in versions, before a sync is needed.",
     SetDoesMonSyncTimeout = "How long a monitor waits for its sync provider.",
     SetDoesMonSyncMaxPayloadSize = "Maximum number of bytes in a sync chunk.",

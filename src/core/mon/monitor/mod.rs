@@ -302,9 +302,10 @@ impl Monitor {
         self.netsplits.look(now, &disconnected_pairs);
     }
 
-    /// Returns the netsplits that this leader would report in a health warning.
+    /// Returns the netsplits that this leader would report as `MON_NETSPLIT`, which Ceph has had since 19.2.4.
     pub fn reported_splits(&self, now: Time) -> impl Iterator<Item = Pair> {
-        self.netsplits.reported(now, self.options.mon_netsplit_grace_period)
+        let has_health_check = self.settings.release >= Release::SQUID;
+        self.netsplits.reported(now, self.options.mon_netsplit_grace_period).filter(move |_| has_health_check)
     }
 
     fn terminate(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {

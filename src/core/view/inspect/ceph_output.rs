@@ -15,6 +15,7 @@ use crate::mon::{Edition, MonId, Monitor, Rank, RankSet, Span, State};
 use crate::player::Player;
 use crate::scenario::syntax::value::{Field, Number, Value};
 use crate::sim::world::Skew;
+use crate::view::stage::scene_of_player::reported_netsplits;
 use crate::view::wording::template::push_fixed;
 
 /// A Ceph status command whose output can be simulated.
@@ -22,7 +23,7 @@ use crate::view::wording::template::push_fixed;
 pub enum Command {
     MonStatus,
     QuorumStatus,
-    /// `ceph health detail`, with only the checks `MON_CLOCK_SKEW` and `MON_DOWN`.
+    /// `ceph health detail`, with only the checks `MON_CLOCK_SKEW`, `MON_DOWN` and `MON_NETSPLIT`.
     HealthDetail,
 }
 
@@ -222,7 +223,8 @@ impl<'a> StatusPrinter<'a> {
 
     fn health_detail(&self) -> Vec<Printed> {
         let plain_line = |text: String| Printed { text, strong: false };
-        let checks: Vec<HealthCheck> = [self.clock_skew_check(), self.mon_down_check()].into_iter().flatten().collect();
+        let checks: Vec<HealthCheck> =
+            [self.clock_skew_check(), self.mon_down_check(), self.netsplit_check()].into_iter().flatten().collect();
         let summaries: Vec<&str> = checks.iter().map(|check| check.summary.as_str()).collect();
         let status =
             if checks.is_empty() { "HEALTH_OK".into() } else { ["HEALTH_WARN ", &summaries.join("; ")].concat() };
@@ -276,6 +278,17 @@ impl<'a> StatusPrinter<'a> {
         let summary =
             format!("{}/{monmap_size} mons down, quorum {}", monmap_size - quorum_names.len(), quorum_names.join(","));
         (!details.is_empty()).then_some(HealthCheck { code: "MON_DOWN", summary, details })
+    }
+
+    fn netsplit_check(&self) -> Option<HealthCheck> {
+        let format_detail = |(first, second)| {
+            let (first, second) = (name(self.player, first), name(self.player, second));
+            format!("Netsplit detected between mon.{} and mon.{}", first.min(second), first.max(second))
+        };
+        let details: Vec<String> = reported_netsplits(self.player).into_iter().map(format_detail).collect();
+        let summary =
+            format!("{} network partition{} detected", details.len(), if details.len() > 1 { "s" } else { "" });
+        (!details.is_empty()).then_some(HealthCheck { code: "MON_NETSPLIT", summary, details })
     }
 
     fn quorum_field(&self) -> Field {

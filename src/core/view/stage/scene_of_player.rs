@@ -70,7 +70,7 @@ fn messages_in_flight(wire: &Wire, monitor_count: usize) -> (Vec<FlightScene>, [
 }
 
 /// Returns the pairs of monitors that the current leader reports as unable to reach each other.
-fn reported_netsplits(player: &Player) -> Vec<(MonId, MonId)> {
+pub(in crate::view) fn reported_netsplits(player: &Player) -> Vec<(MonId, MonId)> {
     let world = player.world();
     let Some(leader) = world.serving().map(|leader| world.monitor(leader)) else {
         return Vec::new();

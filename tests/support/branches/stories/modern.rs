@@ -267,7 +267,7 @@ fn monitors_that_are_marked_down_do_not_lead() {
 // -- netsplit health warnings
 
 fn the_leader_reports_a_netsplit_after_the_grace_period() {
-    let document = "monitors 5\nstrategy connectivity\nat 20s cut 0 - 1\nat 90s heal\n";
+    let document = "monitors 5\nmin_mon_release tentacle\nstrategy connectivity\nat 20s cut 0 - 1\nat 90s heal\n";
     let reported = |player: &Player| {
         let leader = leader(player).expect("a leader");
         let m = player.world().monitor(leader);
