@@ -72,7 +72,7 @@ fn files() -> Vec<File> {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     let mut found = Vec::new();
     collect_files(&root, "", &mut found);
-    assert!(found.iter().any(|file| file.path == "src/core/lib.rs"), "the walk finds the source");
+    assert!(found.iter().any(|file| file.path == "src/core/lib.rs"), "the file list should include the core");
     found
 }
 
@@ -82,7 +82,7 @@ fn collect_files(folder: &Path, prefix: &str, found: &mut Vec<File>) {
     const TEXT_EXTENSIONS: &[&str] =
         &["css", "hbs", "html", "js", "json", "md", "mjs", "py", "rs", "rst", "sh", "svg", "toml", "ts", "yml"];
     let entries = fs::read_dir(folder).expect("a folder of the repository can be read");
-    for entry in entries.map(|entry| entry.expect("so can its entries")) {
+    for entry in entries.map(|entry| entry.expect("a directory entry")) {
         let name = entry.file_name().to_string_lossy().into_owned();
         let (path, full_path) = (format!("{prefix}{name}"), entry.path());
         if SKIPPED.contains(&name.as_str()) || LOCK_FILES.contains(&name.as_str()) {
@@ -166,7 +166,7 @@ fn dependencies(root: &str, crate_path: &str) -> BTreeMap<(String, String), Stri
             }
         }
     }
-    assert!(!dependencies.is_empty(), "{root} has parts that name each other");
+    assert!(!dependencies.is_empty(), "expected dependencies between the modules of {root}");
     dependencies
 }
 
@@ -201,7 +201,7 @@ fn check_dependencies(dependencies: &BTreeMap<(String, String), String>, rules: 
             .iter()
             .copied()
             .find(|module| dependencies.keys().all(|(from, to)| from != *module || !remaining.contains(to)));
-        let leaf = leaf.unwrap_or_else(|| panic!("these name each other in a circle: {remaining:?}"));
+        let leaf = leaf.unwrap_or_else(|| panic!("dependency cycle among {remaining:?}"));
         remaining.remove(leaf);
     }
 }
@@ -285,16 +285,25 @@ fn the_versions_of_the_tools_agree() {
     let versions = read(".ci/versions");
     let version = |name: &str| {
         let line = versions.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
-        line.unwrap_or_else(|| panic!(".ci/versions names no {name}")).to_owned()
+        line.unwrap_or_else(|| panic!(".ci/versions does not set {name}")).to_owned()
     };
     let (trunk, bindgen) = (read("Trunk.toml"), version("WASM_BINDGEN_VERSION"));
-    assert!(trunk.contains(&format!("wasm_bindgen = \"{bindgen}\"")), "Trunk.toml: wasm_bindgen");
-    assert!(read("Cargo.lock").contains(&format!("name = \"wasm-bindgen\"\nversion = \"{bindgen}\"")), "Cargo.lock");
+    assert!(trunk.contains(&format!("wasm_bindgen = \"{bindgen}\"")), "wrong wasm_bindgen version in Trunk.toml");
+    assert!(
+        read("Cargo.lock").contains(&format!("name = \"wasm-bindgen\"\nversion = \"{bindgen}\"")),
+        "wrong wasm-bindgen version in Cargo.lock"
+    );
     let binaryen = version("BINARYEN_VERSION");
     let major = binaryen.split('.').next().unwrap_or_default();
-    assert!(trunk.contains(&format!("wasm_opt = \"version_{major}\"")), "Trunk.toml: wasm_opt");
-    assert!(read(".ci/sphinx.txt").contains(&format!("Sphinx=={}\n", version("SPHINX_VERSION"))), ".ci/sphinx.txt");
-    assert!(read("Cargo.toml").contains(&format!("rust-version = \"{}\"", version("RUST_OLDEST"))), "Cargo.toml");
+    assert!(trunk.contains(&format!("wasm_opt = \"version_{major}\"")), "wrong wasm_opt version in Trunk.toml");
+    assert!(
+        read(".ci/sphinx.txt").contains(&format!("Sphinx=={}\n", version("SPHINX_VERSION"))),
+        "wrong Sphinx version in .ci/sphinx.txt"
+    );
+    assert!(
+        read("Cargo.toml").contains(&format!("rust-version = \"{}\"", version("RUST_OLDEST"))),
+        "wrong rust-version in Cargo.toml"
+    );
 }
 
 #[test]
@@ -302,7 +311,7 @@ fn the_packages_have_one_version() {
     let manifest = read("Cargo.toml");
     let line = manifest.lines().find(|line| line.starts_with("version = ")).expect("Cargo.toml names a version");
     let version = line.trim_start_matches("version = ").trim_matches('"');
-    assert!(read("www/sphinx/pyproject.toml").contains(line), "Sphinx");
+    assert!(read("www/sphinx/pyproject.toml").contains(line), "the Sphinx extension should have the same version");
     for (path, expected) in [
         ("www/package.json", format!("\"version\": \"{version}\"")),
         ("www/README.md", format!("monscope-{version}/")),
@@ -328,7 +337,7 @@ fn lock_files_contain_no_mirror_urls() {
     for folder in ["tests/e2e", "examples/embed/bundlers", "examples/embed/vitepress"] {
         assert!(
             !read(&format!("{folder}/package-lock.json")).contains("\"resolved\""),
-            "{folder}: npm install with the .npmrc beside it"
+            "{folder}: the lock file has registry URLs; regenerate it with the folder's .npmrc"
         );
     }
 }

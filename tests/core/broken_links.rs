@@ -92,7 +92,7 @@ fn count_anomalies(log: &[String], aborted: bool) -> AnomalyCounts {
     let (mut won, mut formed) = (LeadersByEpoch::default(), LeadersByEpoch::default());
     let mut followed: BTreeMap<String, LeadersByEpoch> = BTreeMap::new();
     for line in log {
-        let (rank, events) = line.split_once(' ').expect("the log says who");
+        let (rank, events) = line.split_once(' ').expect("the line starts with a rank");
         for event in events.split(", ") {
             let words: Vec<&str> = event.split(' ').collect();
             let epoch = |word: usize| words[word].parse().expect("an epoch");

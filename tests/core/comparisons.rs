@@ -210,6 +210,6 @@ fn a_damaged_recording_is_reported_and_nothing_is_drawn_for_it() {
         let scene = Recording::of_real_run(&real, player.scenario()).scene(Time::ZERO);
         assert!(scene.monitors.iter().all(|mon| mon.state.is_none()));
     }
-    let error = read("monitors 3\ncompare real \"\"\ncompare monitors 4").expect_err("two second runs");
+    let error = read("monitors 3\ncompare real \"\"\ncompare monitors 4").expect_err("only one comparison is allowed");
     assert!(error.to_string().contains("combined only with `compare until`"), "{error}");
 }

@@ -40,7 +40,7 @@ fn unmet_expectations(scenario: &Scenario) -> Vec<String> {
 /// Plays to the last expectation, and returns those that failed.
 fn play_and_list_unmet(mut player: Player) -> Vec<String> {
     let last = player.scenario().expects.iter().map(|expect| expect.when.time()).max();
-    player.advance_to(last.expect("a lesson expects something") + Span(1));
+    player.advance_to(last.expect("the lesson has an expectation") + Span(1));
     let unmet = player.score().rows().iter().filter(|(_, met)| *met != Met::Yes);
     unmet.map(|(expect, _)| player.scenario().expect_line(expect)).collect()
 }
@@ -61,7 +61,7 @@ fn player_with_answer(scenario: &Scenario, answer: usize) -> Player {
 fn the_list_has_every_lesson() {
     let mut folders: Vec<String> = fs::read_dir(course_dir())
         .expect("the course")
-        .map(|entry| entry.expect("a file of it"))
+        .map(|entry| entry.expect("a directory entry"))
         .filter(|entry| entry.path().is_dir())
         .map(|entry| entry.file_name().to_string_lossy().into_owned())
         .collect();
@@ -129,7 +129,7 @@ fn questions_and_wrong_answers_are_explained_and_tasks_start_unsolved() {
             };
             let (tasks, questions) = (of_kind(true), of_kind(false));
             assert!((3..=6).contains(&questions.len()), "{name}: {} questions", questions.len());
-            assert_eq!(tasks.len(), 2, "{name}: things to try");
+            assert_eq!(tasks.len(), 2, "{name}: expected two tasks");
             for ask in &questions {
                 let is_answered = scenario.notes.iter().any(|note| note.at > ask.at);
                 assert!(is_answered, "{name}: no note answers “{}”", ask.question);
@@ -147,7 +147,7 @@ fn questions_and_wrong_answers_are_explained_and_tasks_start_unsolved() {
                     None => format!("{}expect at {}s never {goal}", scenario.to_text(), ask.at),
                 };
                 let goal_unmet = read(&goal_unmet).unwrap_or_else(|error| panic!("{name}: {goal}: {error}"));
-                assert_eq!(unmet_expectations(&goal_unmet), [""; 0], "{name}: that is so already");
+                assert_eq!(unmet_expectations(&goal_unmet), [""; 0], "{name}: the task should start unsolved");
             }
         }
     }

@@ -105,8 +105,8 @@ type SentMessage = (Rank, Rank, Kind, u32);
 
 /// Returns the first election messages of a story. Epochs are renumbered from 1, as with an empty store.
 fn story_messages(slug: &str, limit: usize) -> Vec<SentMessage> {
-    let entry = gallery::find(slug).expect("it is in the gallery");
-    let mut player = Player::new(scenario::read(entry.text).expect("it is no mistake"));
+    let entry = gallery::find(slug).expect("a built-in scenario");
+    let mut player = Player::new(scenario::read(entry.text).expect("a valid scenario"));
     player.advance_to(Time::from_ms(60_000));
     let events = player.events().iter();
     let sends = events.filter(|event| event.kind == EventKind::Send);
@@ -173,8 +173,8 @@ fn five_monitors_are_safe_with_the_connectivity_strategy() {
 #[ignore = "slow; `make test-long` runs it"]
 fn a_violation_is_reported_with_its_shortest_trace() {
     let config = lossy_first_boot(Rules::new(CLASSIC, 3, &[0], &[]));
-    let message = std::panic::catch_unwind(|| search(config)).expect_err("votes go to mon.a");
-    let message = message.downcast::<String>().expect("a panic with values");
+    let message = std::panic::catch_unwind(|| search(config)).expect_err("votes for mon.a should violate SAFE-5");
+    let message = message.downcast::<String>().expect("a formatted panic message");
     let lines: Vec<_> = message.lines().collect();
     assert_eq!(
         lines,

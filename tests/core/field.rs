@@ -37,7 +37,7 @@ fn expectations() -> Vec<(String, Summary)> {
 fn expected_rows() -> Vec<Row> {
     let stored = expectations();
     let mut rows = compare(&runs(), |_| true, 0).rows;
-    assert_eq!(rows.len(), stored.len(), "every row has its expectation");
+    assert_eq!(rows.len(), stored.len(), "every row should have a stored result");
     for (row, (name, simulated)) in rows.iter_mut().zip(stored) {
         assert_eq!(row.name(), name);
         row.simulated = simulated;
@@ -49,7 +49,7 @@ fn expected_rows() -> Vec<Row> {
 fn stored_expectations_round_trip() {
     let stored = expectations();
     let text = expected::to_text(stored.iter().map(|(name, summary)| (name.clone(), summary)));
-    let written = std::fs::read_to_string(data_path("expected.jsonl")).expect("it can be read");
+    let written = std::fs::read_to_string(data_path("expected.jsonl")).expect("a readable file");
     assert_eq!(text, written);
 }
 
@@ -60,11 +60,11 @@ fn an_exported_scenario_reproduces_the_outcome() {
         let run = chain[0];
         let played = play::play(&chain[..1], 3);
         let document = played.scenario.to_text();
-        let mut player = Player::new(read(&document).expect("it can be read"));
-        let (origin, last) = (played.origins[0], run.phases.last().expect("it has a phase"));
+        let mut player = Player::new(read(&document).expect("a valid scenario"));
+        let (origin, last) = (played.origins[0], run.phases.last().expect("the run has a phase"));
         player.advance_to(origin + last.at + last.length);
         let replayed = measure::outcome(player.world(), player.events(), origin + last.at);
-        let outcomes = played.outcomes[0].as_ref().expect("it begins alike");
+        let outcomes = played.outcomes[0].as_ref().expect("the initial state matches the recording");
         assert_eq!(Some(&replayed), outcomes.last(), "{document}");
     }
 }
@@ -98,7 +98,7 @@ fn every_documented_reason_matches_a_row() {
 fn a_few_seeds_agree_with_the_stored_results() {
     let quick: Comparison = compare(&runs(), |_| true, SEEDS);
     assert_eq!(quick.runs, 198);
-    assert_eq!(quick.violations, 0, "every property holds in all of them");
+    assert_eq!(quick.violations, 0, "no run should violate a property");
     let mut errors = Vec::new();
     for (row, expected_row) in quick.rows.iter().zip(expected_rows()) {
         errors.extend(deviations(row, &expected_row.simulated));

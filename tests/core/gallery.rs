@@ -9,7 +9,7 @@ use monscope_core::view::{gather, verdict};
 use monscope_test_support::cases::scaled;
 
 fn read_story(slug: &str) -> Scenario {
-    let entry = find(slug).unwrap_or_else(|| panic!("{slug} is not there"));
+    let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
     scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
@@ -110,7 +110,7 @@ fn search_matches_notes_but_not_settings() {
     assert_eq!(found("").len(), GALLERY.len());
     assert_eq!(found("MTU leases"), ["wrong-mtu"]);
     assert!(found("tiebreaker").contains(&"two-sites"));
-    assert_eq!(found("latency"), [""; 0], "settings are no words for people");
+    assert_eq!(found("latency"), [""; 0], "search should not match settings");
 }
 
 /// The known failure modes: ID, the scenario that demonstrates it, and the expectations that prove it.
@@ -205,12 +205,12 @@ fn the_outage_verdict_is_consistent_at_every_second() {
             assert!(!texts.concat().contains(" 0.0 s"), "{context}");
             assert_eq!(texts[0].contains("leads in"), scene.unwritable_since.is_none(), "{context}");
             if let (Some(cause), Some(since)) = (&scene.because, scene.unwritable_since) {
-                assert!(cause.at <= since, "a cause that came later: {context}");
+                assert!(cause.at <= since, "the cause should not be later than the outage: {context}");
                 assert!(at.since(since) <= cause.unwritable, "{context}");
                 assert!(cause.unwritable <= at.since(cause.at), "{context}");
             }
             let number = texts[1].strip_prefix("for ");
-            assert!(number.is_none_or(|number| !texts[3].contains(number)), "said twice: {context}");
+            assert!(number.is_none_or(|number| !texts[3].contains(number)), "the number is repeated: {context}");
         }
     }
 }

@@ -39,7 +39,7 @@ fn cluster((edition, strategy): Variant, n: usize, seed: u64) -> Scenario {
 
 fn apply(player: &mut Player, action: Action) {
     let result = player.apply(action);
-    result.expect("it names monitors of the cluster");
+    result.expect("a valid action");
 }
 
 fn wait(player: &mut Player, span: Span) {

@@ -171,7 +171,7 @@ fn the_bar_hides_the_phases_after_a_question() {
     player.ask_from(Time::ZERO);
     player.seek(Time::from_ms(12_000));
     let last = |player: &Player| PhaseBar::new(player, &Phases::analyzed(player)).segments.last().map(|it| it.kind);
-    assert_eq!(last(&player), Some(SegmentKind::Phase(PhaseKind::Blocked)), "Detect would foretell the timeout");
+    assert_eq!(last(&player), Some(SegmentKind::Phase(PhaseKind::Blocked)), "Detect should be hidden");
     player.ask_from(Time::from_ms(13_000));
     assert_eq!(last(&player), Some(SegmentKind::Rest(Outcome::Quorum)));
 }

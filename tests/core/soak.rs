@@ -92,7 +92,7 @@ fn modern_connectivity_is_safe_under_random_faults() {
 #[ignore = "a tool, not a test: prints a scenario that takes a given branch"]
 fn find_a_branch() {
     let id = std::env::var("BRANCH").unwrap_or_default();
-    let branch = Branch::from_id(&id).unwrap_or_else(|| panic!("BRANCH={id} is no id"));
+    let branch = Branch::from_id(&id).unwrap_or_else(|| panic!("BRANCH={id} is not a branch id"));
     let takes_branch = |scenario: &Scenario| {
         let run = play(scenario, end_time(scenario));
         run.player.world().has_taken(branch, None)
@@ -130,12 +130,12 @@ fn a_failure_is_reported_with_its_seed_and_a_minimized_scenario() {
         twice.map(|pair| format!("two won epoch {}", pair[0]))
     };
     for flavour in flavours().into_iter().take(3) {
-        let report = soak_flavour(flavour, u64::MAX, find_double_victory).expect_err("FAIL-2 is common");
+        let report = soak_flavour(flavour, u64::MAX, find_double_victory).expect_err("the soak should find FAIL-2");
         let (head, text) = report.split_once("\n\n").expect("the scenario comes last");
         let seed = head.split_once(" seed ").and_then(|(_, rest)| rest.split_once(':'));
-        let seed: u64 = seed.expect("the seed is told").0.parse().expect("a number");
+        let seed: u64 = seed.expect("the report names the seed").0.parse().expect("a number");
         let original = faults::scenario(flavour, seed);
-        let minimal = scenario::read(text).expect("it can be pasted");
+        let minimal = scenario::read(text).expect("a valid scenario");
         assert!(find_double_victory(&play(&original, end_time(&original))).is_some());
         assert!(find_double_victory(&play(&minimal, end_time(&original))).is_some(), "{report}");
         assert!(minimal.script.len() <= 5, "{report}");

@@ -89,7 +89,7 @@ fn connectivity_elects_around_a_cut_link() {
         "(8) 2 quorum 4 {0 1 2 3 4}",
     ];
     assert_eq!(trace(&mut world, 0, 100), expected);
-    assert_eq!(world.now, 8, "then all is still");
+    assert_eq!(world.now, 8, "there should be no activity after step 8");
     let totals = [3.0, 3.0, 4.0, 4.0, 4.0].map(Real::of);
     for owner in &world.owners {
         for (rank, total) in (0..).zip(totals) {

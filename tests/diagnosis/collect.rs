@@ -75,7 +75,7 @@ fn run_script(method: Method, recording: &Path, monitor: &str, home: &Path) -> (
 fn collect_text(method: Method, recording: &Path, monitor: &str) -> String {
     let (output, files) = collect(method, recording, monitor);
     assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
-    let [(name, bytes)] = &files[..] else { panic!("{} files", files.len()) };
+    let [(name, bytes)] = &files[..] else { panic!("expected one file, found {}", files.len()) };
     assert_eq!(
         String::from_utf8_lossy(&output.stdout),
         format!("Wrote {name}. Read it before you share it: masking can miss a secret.\n")

@@ -39,9 +39,12 @@ fn find_disagreements(files: &[File]) -> Vec<String> {
         (diagnose_files(files), recording.scene(recording.end()), draw(recording, recording.end()));
     let mut disagreements = Vec::new();
     for row in &case.named.report(Method::Packages).monitors {
-        let mon =
-            scene.monitors.iter().find(|it| it.name == row.name.trim_start_matches("rank ")).expect("it is drawn");
-        let drawn = &picture.discs.iter().find(|disc| disc.id == mon.id).expect("a disc").name;
+        let mon = scene
+            .monitors
+            .iter()
+            .find(|it| it.name == row.name.trim_start_matches("rank "))
+            .expect("the monitor is drawn");
+        let drawn = &picture.discs.iter().find(|disc| disc.id == mon.id).expect("the monitor's shape").name;
         let allowed: &[&str] = match mon.state {
             _ if drawn.contains(", out of quorum") => &["out of quorum", "not in the monmap", "did not respond"],
             None if drawn.contains(", in quorum") => &["in quorum"],

@@ -109,7 +109,7 @@ fn a_refusal_points_to_the_error_and_not_to_the_output_around_it() {
         ("[global]\n# failed before\nmon_host = 10.1.0.1\nmkdir: cannot create directory", 4),
         ("ceph version 18.2.7 (abc) reef (stable)\nError: no such container", 2),
     ] {
-        let error = scenario::read(text).expect_err("no cluster");
+        let error = scenario::read(text).expect_err("the text should be rejected");
         assert!(error.line == line && error.to_string().contains("report an error"), "{error}");
     }
 }

@@ -134,7 +134,7 @@ fn the_note_on_the_page_follows_the_selected_tool() {
         session.reader().begin(&name);
         session.reader().feed(&bytes);
     }
-    let Outcome::Case(case) = session.finish(|_| Vec::new()) else { panic!("a case") };
+    let Outcome::Case(case) = session.finish(|_| Vec::new()) else { panic!("expected a case") };
     for variant in [&case.named, &case.anonymous] {
         for (method, tool) in
             [(Method::Packages, None), (Method::Rook, Some("Rook")), (Method::Cephadm, Some("cephadm"))]

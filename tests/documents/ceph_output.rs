@@ -44,15 +44,15 @@ fn an_imported_stretch_cluster_degrades_when_it_loses_a_site() {
         let sites: Vec<&str> = sites.map(|site| site.expect("a site")).collect();
         assert_eq!(sites, ["dc1", "dc1", "dc2", "dc2", "dc3"]);
         assert_eq!(scenario.import_remarks, []);
-        let (at, _) = as_printed(&mut scenario).expect("it settles");
+        let (at, _) = as_printed(&mut scenario).expect("the cluster forms a quorum");
         let mut player = Player::new(scenario);
         player.advance_to(at);
         let epoch = player.world().monitor(MonId(0)).monmap.epoch;
         let kill_site = scenario::Action::Kill(vec![MonId(2), MonId(3)]);
-        player.apply(kill_site).expect("they run");
+        player.apply(kill_site).expect("a valid action");
         player.advance_to(at + Span::from_secs(60));
         let map = &player.world().monitor(MonId(0)).monmap;
-        assert_eq!(map.epoch, epoch + 1, "degraded stretch mode is a new map");
+        assert_eq!(map.epoch, epoch + 1, "entering degraded stretch mode should commit a monmap");
         assert_eq!(map.disallowed_leaders().to_string(), "2 3 4");
     }
 }
@@ -125,7 +125,7 @@ fn the_edition_is_inferred_from_the_output() {
         assert_eq!(scenario.edition, edition, "{document}");
         assert_eq!(scenario.import_remarks.len(), remark_count, "{document}");
     }
-    let umbrella = read(&MONMAP.replace("18", "21")).min_release.expect("it is said");
+    let umbrella = read(&MONMAP.replace("18", "21")).min_release.expect("a minimum release");
     assert_eq!(umbrella.name(), "umbrella");
 }
 
@@ -217,8 +217,8 @@ fn comparable_fields(text: &str) -> Vec<String> {
 fn print_status(player: &Player, mon: &str, command: Command) -> String {
     let names = &player.scenario().monitors;
     let index = names.iter().position(|known| known.name == mon);
-    let mon = MonId(index.expect("it is there") as u8);
-    let lines = print_ceph_output(player, mon, command).expect("it runs");
+    let mon = MonId(index.expect("a known monitor") as u8);
+    let lines = print_ceph_output(player, mon, command).expect("the monitor is running");
     let lines: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
     lines.join("\n")
 }
@@ -255,7 +255,7 @@ fn simulated_status_matches_the_recorded_output() {
             // The output omits which monitors are marked down, so the simulated leader detects the lost site again and
             // commits one more monmap.
             let epoch = real.iter_mut().find(|field| field.ends_with("\"epoch\": 12"));
-            *epoch.expect("its map") = String::from("monmap\": { \"epoch\": 13");
+            *epoch.expect("the monmap's epoch") = String::from("monmap\": { \"epoch\": 13");
         }
         let difference = simulated.iter().zip(&real).find(|(simulated, real)| simulated != real);
         mismatches.extend(difference.map(|difference| (file, difference.0.clone(), difference.1.clone())));
@@ -272,12 +272,12 @@ fn releases_after_pacific_print_their_own_fields() {
         let keys = |text: &str| {
             let text = comparable_fields(text).join("\n");
             let map = text.split_once("min_mon_release\": ").expect("a map").1;
-            let map = map.split_once("tiebreaker").expect("its rules").0;
+            let map = map.split_once("tiebreaker").expect("a tiebreaker field").0;
             map.to_owned()
         };
         assert_eq!(keys(&simulated), keys(&recorded), "{file}");
         let status = json::parse(&simulated).expect("it is JSON");
-        let Data::Object(fields) = &status.data else { panic!("no object") };
+        let Data::Object(fields) = &status.data else { panic!("expected a JSON object") };
         assert!(fields.iter().any(|field| field.name == "uptime"));
     }
 }

@@ -14,7 +14,7 @@ fn render_glossary() -> String {
     );
     for term in TERMS {
         let entry = gallery::find(term.scenario);
-        let title = entry.unwrap_or_else(|| panic!("{}: no {}", term.name, term.scenario)).headline();
+        let title = entry.unwrap_or_else(|| panic!("{}: no scenario {}", term.name, term.scenario)).headline();
         page.push_str(&format!("| **{}** | {} | *{title}* |\n", term.name, term.meaning));
     }
     page

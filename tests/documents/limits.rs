@@ -103,7 +103,7 @@ fn each_error_names_the_exceeded_limit() {
     ] {
         let start: String = document.chars().take(60).collect();
         match read(&document) {
-            Ok(_) => panic!("it is read: {start}"),
+            Ok(_) => panic!("expected a limit error: {start}"),
             Err(error) => assert!(error.to_string().contains(limit), "{error}\n{start}"),
         }
     }
@@ -112,8 +112,8 @@ fn each_error_names_the_exceeded_limit() {
 /// Uses the same format as the browser: zlib.
 fn compress(text: &str) -> Vec<u8> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::fast());
-    encoder.write_all(text.as_bytes()).expect("into memory");
-    encoder.finish().expect("into memory")
+    encoder.write_all(text.as_bytes()).expect("writing to memory succeeds");
+    encoder.finish().expect("writing to memory succeeds")
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn a_saved_run_at_the_limits_round_trips() {
         player.advance_to(Time::from_ms(500));
         for mon in [0, 0] {
             let result = player.apply(Action::Restart(vec![MonId(mon)]));
-            result.expect("a deed by hand");
+            result.expect("a valid action");
         }
         assert_round_trips(label, &player);
     }
@@ -154,7 +154,7 @@ fn a_run_past_the_scenario_time_limit_round_trips() {
     let mut player = Player::new(quiet);
     player.advance_to(Time(TIME_MAX + 5));
     let result = player.apply(Action::Restart(vec![MonId(0)]));
-    result.expect("a deed by hand");
+    result.expect("a valid action");
     assert_round_trips("a deed after ten days", &player);
 }
 

@@ -14,8 +14,8 @@ use monscope_core::scenario::{Action, ENGINE, gallery, read};
 /// Uses the same format as the browser: zlib.
 fn compress(text: &str) -> Vec<u8> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(text.as_bytes()).expect("into memory");
-    encoder.finish().expect("into memory")
+    encoder.write_all(text.as_bytes()).expect("writing to memory succeeds");
+    encoder.finish().expect("writing to memory succeeds")
 }
 
 /// Returns the URL fragment for the player's current position.
@@ -64,7 +64,7 @@ fn sample_run() -> Player {
 #[test]
 fn a_link_restores_the_same_state() {
     for entry in gallery::GALLERY {
-        let mut player = Player::new(read(entry.text).expect("a test reads them all"));
+        let mut player = Player::new(read(entry.text).expect("a valid scenario"));
         player.advance_to(Time::from_ms(21_000));
         let _result = player.apply(Action::Kill(vec![MonId(1)]));
         for _ in 0..8 {
@@ -87,7 +87,7 @@ fn a_link_can_point_between_two_simultaneous_events() {
         between += u32::from(player.moment().1.is_some());
         player.step();
     }
-    assert!(between > 0, "they all boot at 0 s");
+    assert!(between > 0, "expected a position between the simultaneous boots");
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn a_truncated_link_loads_partially_with_a_warning() {
             failed += 1;
         }
     }
-    assert!(opened > failed, "{opened} of them show something, {failed} nothing");
+    assert!(opened > failed, "most truncated links should open: {opened} opened, {failed} failed");
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn a_corrupted_link_is_reported() {
     for index in (start..full_link.len() - 1).step_by(7) {
         let mut bytes = full_link.clone().into_bytes();
         bytes[index] = if bytes[index] == b'A' { b'B' } else { b'A' };
-        let damaged = String::from_utf8(bytes).expect("letters");
+        let damaged = String::from_utf8(bytes).expect("ASCII");
         let (_, problems) = open_link(&["#", &damaged].concat());
         assert!(!problems.is_empty(), "{index}: {damaged}");
     }
@@ -158,7 +158,7 @@ fn a_corrupted_link_is_reported() {
 fn a_link_from_a_newer_version_loads_the_supported_lines() {
     let text = "title Later\nmonscope 2\nmonitors 3\nweather rain\nat 5s kill 2\nat 9s teleport 1\n";
     let (scenario, problems) = read_in_part(text);
-    let scenario = scenario.expect("the rest of it");
+    let scenario = scenario.expect("a partial scenario");
     assert_eq!((scenario.monitors.len(), scenario.script.len()), (3, 1));
     let messages: Vec<String> = problems.iter().map(ToString::to_string).collect();
     assert_eq!(messages.len(), 4, "{messages:?}");
@@ -172,9 +172,9 @@ fn a_link_from_a_newer_version_loads_the_supported_lines() {
 fn old_links_keep_opening() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/links");
     let (mut links, mut mismatches) = (0, String::new());
-    for file in std::fs::read_dir(folder).expect("the folder is there") {
-        let path = file.expect("and can be read").path();
-        let text = std::fs::read_to_string(&path).expect("so can its files");
+    for file in std::fs::read_dir(folder).expect("a readable folder") {
+        let path = file.expect("a directory entry").path();
+        let text = std::fs::read_to_string(&path).expect("a readable file");
         let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with("# "));
         let lines: Vec<&str> = lines.collect();
         for pair in lines.chunks(2) {
@@ -200,7 +200,7 @@ fn old_links_keep_opening() {
             links += 1;
         }
     }
-    assert!(links > 4 && mismatches.is_empty(), "{links} links; others show:\n{mismatches}");
+    assert!(links > 4 && mismatches.is_empty(), "checked {links} links; mismatches:\n{mismatches}");
 }
 
 #[test]

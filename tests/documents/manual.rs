@@ -58,7 +58,7 @@ fn pages() -> Vec<Page> {
 fn collect_pages(folder: &str, paths: &mut Vec<String>) {
     let entries = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder));
     for entry in entries.expect("a folder of the repository") {
-        let name = entry.expect("its entries").file_name();
+        let name = entry.expect("a directory entry").file_name();
         let path = format!("{folder}/{}", name.to_string_lossy());
         if Path::new(env!("CARGO_MANIFEST_DIR")).join(&path).is_dir() {
             if name != "node_modules" {
@@ -84,7 +84,7 @@ fn blocks(page: &Page) -> Vec<Block> {
                 kind: kind.to_owned(),
                 text: String::new(),
             }),
-            (None, true) => blocks.iter_mut().last().expect("it is inside of one").text.extend([line, "\n"]),
+            (None, true) => blocks.iter_mut().last().expect("an open code block").text.extend([line, "\n"]),
             (None, false) => continue,
             (Some(_), true) => {}
         }
@@ -141,8 +141,8 @@ fn check_block(block: &Block) {
         "sh" => text.lines().for_each(|line| check_command(location, line)),
         _ => {
             let other = TESTED_ELSEWHERE.iter().find(|(other, _)| *other == kind);
-            let (_, test) = other.unwrap_or_else(|| panic!("{location}: nobody tries `{kind}`"));
-            assert!(exists(test), "{location}: {test} is gone");
+            let (_, test) = other.unwrap_or_else(|| panic!("{location}: no test covers `{kind}` blocks"));
+            assert!(exists(test), "{location}: {test} does not exist");
         }
     }
 }
@@ -221,7 +221,7 @@ fn check_command(location: &str, line: &str) {
             let imported = format!("monitors 1\nimported \"{known}\"");
             assert!(read(&imported).is_ok(), "{location}: {line}");
         }
-        _ => panic!("{location}: nobody knows what `{line}` does"),
+        _ => panic!("{location}: no check for the command `{line}`"),
     }
 }
 

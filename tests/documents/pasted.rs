@@ -89,7 +89,7 @@ fn summarize_sample(sample: &str) -> String {
             let message = error.said.text(Lang::En);
             assert!(
                 message.contains("`ceph quorum_status") || message.contains("`ceph daemon"),
-                "it names no command: {message}"
+                "the error should suggest a command: {message}"
             );
             return format!("refused: {}", message.split(['(', ';', ':']).next().unwrap_or_default().trim());
         }

@@ -18,7 +18,7 @@ pub(super) fn read(document: &str) -> Scenario {
 
 pub(super) fn read_error(document: &str) -> DocError {
     match scenario::read(document) {
-        Ok(scenario) => panic!("no mistake found, but read:\n{}", scenario.to_text()),
+        Ok(scenario) => panic!("expected an error, but parsed:\n{}", scenario.to_text()),
         Err(error) => error,
     }
 }
@@ -149,7 +149,7 @@ fn membership_and_store_changes_are_parsed() {
     assert_eq!((s.monitors[2].joined, s.monitors[2].last_committed), (Some(true), Some(90)));
     assert_eq!(s.monitors[3].features, Some(Features { con: 0, mon: 3 }));
     assert_eq!(s.monitors[1].required_features, Some(Features::NONE));
-    assert_eq!(s.by_rank(), [a, b, c, g, MonId(5), f], "who has no seat is numbered on");
+    assert_eq!(s.by_rank(), [a, b, c, g, MonId(5), f], "monitors outside the monmap should come last");
     assert_eq!((s.rank_of(c), s.rank_of(f)), (Some(Rank(2)), None));
     let actions: Vec<Action> = s.script.iter().map(|line| line.action.clone()).collect();
     let expected_actions = [

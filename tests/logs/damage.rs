@@ -18,7 +18,7 @@ const FUZZ_ITERATIONS: u32 = 3_000;
 fn sample_lines() -> Vec<Vec<u8>> {
     let mut lines: Vec<Vec<u8>> = Vec::new();
     for file in std::fs::read_dir(super::fixtures_dir().join("fragments")).expect("fragments") {
-        let bytes = std::fs::read(file.expect("a file").path()).expect("it can be read");
+        let bytes = std::fs::read(file.expect("a file").path()).expect("a readable file");
         lines.extend(bytes.split(|byte| *byte == b'\n').map(<[u8]>::to_vec));
     }
     for file in ["journal.json", "journal-seconds.txt", "skew-by-rank.log", "new-year/b.syslog.1", "new-year/a.syslog"]
@@ -71,7 +71,7 @@ fn randomly_corrupted_logs_give_well_formed_results() {
 
 fn compress(text: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(text).expect("memory takes all");
+    encoder.write_all(text).expect("writing to memory succeeds");
     encoder.finish().expect("gzip")
 }
 

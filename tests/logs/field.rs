@@ -37,7 +37,8 @@ fn load_clusters() -> Vec<Cluster> {
         let metadata: Value =
             serde_json::from_slice(&super::load(&format!("field/{name}/interventions.json"))).expect("JSON");
         let segments = metadata["segments"].as_array().expect("segments").iter();
-        let interventions = segments.flat_map(|segment| segment["interventions"].as_array().expect("deeds"));
+        let interventions =
+            segments.flat_map(|segment| segment["interventions"].as_array().expect("a list of interventions"));
         Cluster {
             name,
             logs: logs.into(),
@@ -128,7 +129,7 @@ fn elections_and_interventions_are_detected_at_default_debug_levels() {
 /// In this recording, the leader mon.a is killed, detected as down, and restarted.
 #[test]
 fn monitor_states_are_marked_as_logged_inferred_or_unknown() {
-    let cluster = load_clusters().into_iter().find(|cluster| cluster.name == "S2-S3").expect("it is there");
+    let cluster = load_clusters().into_iter().find(|cluster| cluster.name == "S2-S3").expect("the S2-S3 recording");
     let logs = cluster.at_default_levels();
     let run = read(logs.iter().map(|(file, text)| (file.as_str(), text.as_bytes())));
     let states_of = |name: &str| {

@@ -108,7 +108,7 @@ fn status_output_is_not_classified_as_a_log() {
     for file in std::fs::read_dir(pasted).expect("a folder") {
         let path = file.expect("a file").path();
         if path.is_file() {
-            let bytes = std::fs::read(&path).expect("it can be read");
+            let bytes = std::fs::read(&path).expect("a readable file");
             assert!(!is_log(&bytes), "{}", path.display());
         }
     }

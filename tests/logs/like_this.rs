@@ -14,9 +14,9 @@ fn recorded_and_simulated_winners(cluster: &str) -> (Vec<String>, Vec<String>, S
     let run = read(files.iter().map(String::as_str).zip(logs.iter().map(|log| &log[..])));
     let recorded = run.elections.iter().filter_map(|election| Some(run.name(election.won_by?).to_owned())).collect();
 
-    let scenario = like_this(&run).expect("something was done");
+    let scenario = like_this(&run).expect("the logs show a fault");
     let text = scenario.to_text();
-    assert_eq!(read_scenario(&text).expect("it can be read").to_text(), text);
+    assert_eq!(read_scenario(&text).expect("a valid scenario").to_text(), text);
     let last_action_at = scenario.timeline().last().map_or(Time::ZERO, |scripted| scripted.at);
     let names: Vec<String> = scenario.monitors.iter().map(|mon| mon.name.clone()).collect();
     let mut player = Player::new(scenario);

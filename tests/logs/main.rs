@@ -91,8 +91,8 @@ fn finding_summaries(run: &Run) -> Vec<String> {
 #[test]
 fn every_election_reason_and_finding_kind_is_documented() {
     let manual = fs::read_to_string(fixtures_dir().join("../../docs/logs.md")).expect("the manual");
-    let (_, tables) = manual.split_once("## Reasons").expect("its chapters");
-    let (reasons, _) = tables.split_once("## Findings").expect("its chapters");
+    let (_, tables) = manual.split_once("## Reasons").expect("the Reasons section");
+    let (reasons, _) = tables.split_once("## Findings").expect("the Findings section");
     let diagnosis = fs::read_to_string(fixtures_dir().join("../../docs/diagnosis.md")).expect("the manual");
     let (_, kinds) = diagnosis.split_once("## Causes").expect("the table of causes");
     assert!(Reason::NAMES.iter().all(|name| reasons.contains(&format!("`{name}`"))));

@@ -196,7 +196,7 @@ pacific (stable), process ceph-mon, pid 7
     let run = read([("-", post.as_bytes())]);
     assert_eq!(finding_summaries(&run), ["out_of_memory d", "restart d"]);
     let killed_at = run.findings[1].when.from.to_string();
-    assert_eq!(killed_at, "2022-01-18T02:41:55.000000Z", "the zone follows from the lines with two times");
+    assert_eq!(killed_at, "2022-01-18T02:41:55.000000Z", "the time zone should be inferred from double timestamps");
     let post: String =
         post.lines().filter(|line| !line.contains(" kernel: ")).map(|line| format!("{line}\n")).collect();
     assert_eq!(analyze_post(&post).1, ["stop d", "restart d"]);

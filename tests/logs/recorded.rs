@@ -19,7 +19,7 @@ fn load_recording() -> Recorded {
 fn find_time(recorded: &Recorded, time_of_day: &str) -> Time {
     let seconds = 0..=recorded.end().0 / 1_000_000;
     let mut instants = seconds.map(|second| Time(second * 1_000_000));
-    instants.find(|at| recorded.clock(*at) == time_of_day).unwrap_or_else(|| panic!("{time_of_day} is in the log"))
+    instants.find(|at| recorded.clock(*at) == time_of_day).unwrap_or_else(|| panic!("{time_of_day} is not in the log"))
 }
 
 #[test]
@@ -32,12 +32,12 @@ fn the_stage_shows_observed_and_inferred_states_at_a_given_time() {
     assert_eq!(states("03:24:12"), [Some(State::Leader), peon, peon, peon, peon]);
     assert_eq!(states("03:24:43"), [peon, Some(State::Down), peon, peon, peon]);
     assert_eq!(recorded.scene(find_time(&recorded, "03:24:12")).leader.map(|mon| mon.0), Some(0));
-    assert!(recorded.scene(find_time(&recorded, "03:24:43")).unwritable_since.is_some(), "its leader is gone");
+    assert!(recorded.scene(find_time(&recorded, "03:24:43")).unwritable_since.is_some(), "expected an outage");
 
     let stage = recorded.stage(find_time(&recorded, "03:24:43"), (600.0, 400.0), 1.0, Lang::En);
     assert!(stage.headline.starts_with("Map updates blocked for "), "{}", stage.headline);
     let large = recorded.stage(find_time(&recorded, "03:24:43"), (1_000.0, 800.0), 1.0, Lang::En);
-    assert!(!large.mons[1].words.contains("killed"), "no log says so: {}", large.mons[1].words);
+    assert!(!large.mons[1].words.contains("killed"), "no log shows a kill: {}", large.mons[1].words);
     let names: Vec<&str> = stage.mons.iter().map(|mon| mon.name.as_str()).collect();
     assert!(names[0].ends_with("(observed)") && names[3].ends_with("(inferred)"), "{names:?}");
     let first = recorded.stage(Time::ZERO, (600.0, 400.0), 1.0, Lang::En);
@@ -53,7 +53,7 @@ fn the_scene_includes_logged_votes() {
     assert_eq!((votes(1), votes(2)), (vec![1, 3, 4], vec![0, 2]), "mon.b and mon.c are both candidates");
     let voted = scene.monitors.iter().map(|mon| mon.leader_acked.map(|rank| rank.0));
     assert_eq!(voted.collect::<Vec<_>>(), [Some(2), None, None, Some(1), Some(1)]);
-    assert_eq!(scene.monitors[0].state, Some(State::Electing), "it led until then");
+    assert_eq!(scene.monitors[0].state, Some(State::Electing), "the previous leader should be electing");
 }
 
 #[test]
@@ -74,8 +74,8 @@ fn the_event_log_lists_events_with_their_causes_and_evidence() {
     assert!(victory.lines[0].text.contains("win_election epoch 14"), "{:?}", victory.lines);
 
     let (rows_of_d, _) = recorded.told(Time::ZERO, Some(3), 100, Lang::En);
-    assert!(!rows_of_d.is_empty() && rows_of_d.len() < rows.len(), "only what is about mon.d");
-    let first = recorded.beside(Time::ZERO, true).expect("something happens");
+    assert!(!rows_of_d.is_empty() && rows_of_d.len() < rows.len(), "the filter should keep only the rows of mon.d");
+    let first = recorded.beside(Time::ZERO, true).expect("a first event");
     assert_eq!(recorded.beside(first, false), None);
 }
 
@@ -91,13 +91,13 @@ fn the_timeline_fits_the_whole_run_and_zooms_around_the_pinned_time() {
         assert!(strip.clock.is_sorted_by_key(|(_, at)| *at));
         assert!(
             strip.svg.contains("mon.e</text>") && strip.svg.contains(">5</text>"),
-            "names, and numbers of elections"
+            "expected monitor names and election numbers"
         );
 
         let middle = recorded.end().0 / 2_000;
         let zoomed = Window { squeezed, zoom: Some(strip.zoom * 8), pinned: (middle, 400.0), ..full_window };
         let zoomed = recorded.strip(&zoomed, Lang::En);
-        let pinned_point = zoomed.clock.iter().find(|(x, _)| *x >= 400.0).expect("it is in sight");
-        assert!(pinned_point.1.abs_diff(middle) < 500, "{pinned_point:?} stands where it was pinned: {middle}");
+        let pinned_point = zoomed.clock.iter().find(|(x, _)| *x >= 400.0).expect("a visible point");
+        assert!(pinned_point.1.abs_diff(middle) < 500, "{pinned_point:?} should stay at the pinned time {middle}");
     }
 }

@@ -63,19 +63,19 @@ pub(crate) fn seconds_to_micros(seconds: f64) -> i64 {
 
 /// Converts a monitor's index to its name: 0 is `a`.
 pub(crate) fn monitor_name(index: &Value) -> String {
-    let index = index.as_u64().expect("a number of a monitor");
+    let index = index.as_u64().expect("a monitor index");
     char::from(b'a' + index as u8).to_string()
 }
 
 impl Intervention {
     /// Returns `None` for notes, latency and packet loss, which are not expected to produce a finding.
     pub(crate) fn parse(intervention: &Value, start_seconds: f64) -> Option<Self> {
-        let kind = intervention["do"].as_str().expect("what was done").to_owned();
+        let kind = intervention["do"].as_str().expect("the kind of intervention").to_owned();
         if matches!(kind.as_str(), "note" | "latency" | "loss") {
             return None;
         }
         let targets = ["mon", "from", "to"].iter().filter_map(|key| intervention.get(key)).map(monitor_name);
-        let description = intervention["action"].as_str().expect("in words").to_owned();
+        let description = intervention["action"].as_str().expect("a description").to_owned();
         let at = seconds_to_micros(start_seconds + intervention["t"].as_f64().expect("a time"));
         Some(Self { at, monitors: targets.collect(), kind, description })
     }
@@ -94,7 +94,7 @@ impl Intervention {
             "quorum_enter" => &[Kind::QuorumEnter],
             "command" => &[Kind::Monmap],
             "commit" => &[Kind::Writes],
-            other => panic!("{other}: who knows how that shows?"),
+            other => panic!("no finding kinds are listed for {other}"),
         };
         let named_monitors: Vec<&str> = finding.monitors.iter().map(|monitor| run.name(*monitor)).collect();
         let is_in_period =
@@ -151,7 +151,7 @@ pub(crate) fn compare(
         }
     }
     for finding in findings.iter().chain(&run.findings).filter(|finding| finding.kind != Kind::Elections) {
-        assert!(!finding.lines.is_empty(), "{finding:?} has no proof");
+        assert!(!finding.lines.is_empty(), "{finding:?} should cite log lines");
         if !interventions.iter().any(|intervention| intervention.explains(run, finding)) {
             counts.false_findings += 1;
             let named_monitors = super::join_names(run, &finding.monitors);

@@ -98,8 +98,8 @@ proptest! {
         let now = player.now();
         player.seek(now);
         let (hash, snapshot, document) = capture_state(&mut player);
-        let document = parse(&document.expect("it can be printed")).expect("as JSON");
-        let document = read_object(&document).expect("and read");
+        let document = parse(&document.expect("the scenario is exported")).expect("valid JSON");
+        let document = read_object(&document).expect("a valid scenario");
         let mut replayed = Player::new(document);
         replayed.advance_to(now);
         prop_assert_eq!(capture_state(&mut replayed).0, hash);

@@ -220,7 +220,7 @@ fn the_menu_sets_a_clock_and_undo_restores_it() {
     };
     let items = choices(&player);
     assert!(items.iter().map(|item| &item.words).eq(["−8 s", "correct", "+8 s"]));
-    let menu::Does::Act(action) = items[2].does.clone() else { panic!("an action") };
+    let menu::Does::Act(action) = items[2].does.clone() else { panic!("expected an action") };
     player.apply(action).expect("a valid action");
     assert!(choices(&player)[2].in_force);
     assert!(player.document().to_text().contains("clock 2 +8s"));
@@ -293,7 +293,8 @@ fn the_cluster_recovers_from_any_sequence_of_jumps() {
 fn inspect_shows_the_clock_the_lease_and_the_warning() {
     let mut player = play("edition modern\nat 0s clock 2 +8s\nat 20s kill 1\nat 60s kill 2", 10);
     let health = |player: &Player| {
-        let lines = ceph_output::print(player, MonId(0), ceph_output::Command::HealthDetail).expect("it is running");
+        let lines =
+            ceph_output::print(player, MonId(0), ceph_output::Command::HealthDetail).expect("the monitor is running");
         lines.into_iter().map(|line| line.text).collect::<Vec<_>>()
     };
     assert_eq!(

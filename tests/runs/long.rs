@@ -54,11 +54,11 @@ fn seeking_outside_the_event_buffer_matches_a_direct_run() {
     let end = secs(1_000);
     let mut player = run_to(&scenario, end);
     let last = player.world().last_event() as usize;
-    assert!(last > EVENTS_KEPT + 50_000, "{last} events");
+    assert!(last > EVENTS_KEPT + 50_000, "too few events to overflow the buffer: {last}");
     for s in [101, 0, 700, 131, 1, 999, 60, 400, 1_000, 102, 103, 950, 1_000] {
         player.seek(secs(s));
         assert_eq!(capture_state(&player), capture_state(&run_to(&scenario, secs(s))), "{s} s");
-        assert_eq!(player.known_until(), end, "what is known stays known");
+        assert_eq!(player.known_until(), end, "seeking should keep the known end of the run");
         assert!(player.known().len() <= EVENTS_KEPT);
         // Events after the current position are buffered too.
         let known = player.known();
@@ -72,7 +72,7 @@ fn seeking_outside_the_event_buffer_matches_a_direct_run() {
 fn the_latest_election_event_is_found_after_eviction() {
     let player = run_to(&read("monitors 9\nedition modern\nstrategy connectivity\n"), secs(2_000));
     let events = player.events();
-    assert!(events.iter().all(|event| event.kind != EventKind::State), "long ago");
+    assert!(events.iter().all(|event| event.kind != EventKind::State), "all state changes should have been evicted");
     let latest = player.latest_of_interest().map(|event| event.kind);
     assert_eq!(latest, Some(EventKind::State));
 }
@@ -108,10 +108,10 @@ fn steps_marks_and_causes_reach_evicted_events() {
     let scenario = busy_scenario();
     let mut player = run_to(&scenario, secs(899));
     let oldest_buffered = player.known()[0].id;
-    assert!(oldest_buffered.get() > 1, "the beginning is gone");
+    assert!(oldest_buffered.get() > 1, "the oldest events should have been evicted");
     assert!(player.previous_of(Target::Mark));
     let mark_time = player.now();
-    assert!(mark_time > secs(130) && mark_time < secs(140), "somebody won: {mark_time}");
+    assert!(mark_time > secs(130) && mark_time < secs(140), "expected a victory at 130 to 140 s: {mark_time}");
     assert_eq!(capture_state(&player), capture_state(&run_to(&scenario, mark_time)));
     for _ in 0..20 {
         assert!(player.step_back());
@@ -172,10 +172,10 @@ fn the_timeline_keeps_all_states_and_reloads_messages_after_a_seek() {
         let flights = facts.flights_in(secs(100), secs(125));
         flights.copied().collect::<Vec<_>>()
     };
-    assert_eq!(sample_flights(&facts), sample_flights(&short_run), "all messages are there again");
+    assert_eq!(sample_flights(&facts), sample_flights(&short_run), "all messages should be reloaded");
     let down = facts.lane(MonId(1)).iter().rev();
     let down = down.clone().find(|step| step.state == Some(State::Down));
-    assert_eq!(down.map(|step| step.at), Some(secs(900)), "the future stays");
+    assert_eq!(down.map(|step| step.at), Some(secs(900)), "later states should be kept");
 }
 
 #[test]
@@ -223,6 +223,6 @@ fn buffers_stay_bounded_during_a_simulated_day() {
         assert!(flights <= EVENTS_KEPT, "{flights}");
         assert!(timeline_items <= 4 * MARKS_KEPT, "{timeline_items}");
         assert!(rows <= EVENTS_KEPT, "{rows}");
-        assert!(!player.is_full(), "it goes on");
+        assert!(!player.is_full(), "the run should not reach a limit");
     }
 }

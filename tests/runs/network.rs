@@ -16,7 +16,7 @@ const CLUSTER: &str = "monitors 5\nedition modern\nlatency 0.2ms..2ms\nat 0s boo
 /// Runs `CLUSTER` with the extra `lines` until `seconds`.
 fn run(session: &str, seed: u64, lines: &str, seconds: f64) -> Player {
     let document = format!("{CLUSTER}session {session}\n{lines}");
-    let mut scenario = read(&document).expect("a document without mistakes");
+    let mut scenario = read(&document).expect("a valid scenario");
     scenario.seed = seed;
     let mut player = Player::new(scenario);
     player.advance_to(Time((seconds * 1e6) as u64));
@@ -56,7 +56,7 @@ fn arrivals_after_cut(seed: u64, link: &str, seconds: f64) -> Vec<Vec<f64>> {
     let player = run("messenger", seed, &lines, heal + 150.0);
     let held = [(0, 1), (1, 0)].map(|(from, to)| {
         let all = arrivals(&player, from, to, (29.99, heal));
-        assert!(is_ascending(all.iter().map(|(sent_at, _)| *sent_at)), "in order");
+        assert!(is_ascending(all.iter().map(|(sent_at, _)| *sent_at)), "messages should arrive in the order sent");
         let late = all.into_iter().filter(|(sent_at, at)| at - sent_at > 0.1);
         let late: Vec<_> = late.collect();
         let has_early_traffic = late.first().is_some_and(|(sent_at, _)| *sent_at < 31.0);
@@ -74,7 +74,7 @@ fn a_silent_cut_ends_with_the_first_retransmission_after_the_heal() {
                 assert!(held.len() > 3, "seed {seed}: {held:?}");
                 let (first, last) = (held[0], held[held.len() - 1]);
                 assert!((lowest..highest).contains(&first), "seed {seed}: {first}");
-                assert!(last - first < 0.1, "seed {seed}: one burst, {first} to {last}");
+                assert!(last - first < 0.1, "seed {seed}: expected one burst, found {first} to {last}");
                 if seconds > 50.0 {
                     (earliest, latest) = (earliest.min(first), latest.max(first));
                 }
@@ -113,9 +113,9 @@ fn a_one_way_cut_also_stalls_the_reverse_direction() {
         let reverse = arrivals(&player, 1, 0, (30.0, 90.0));
         assert!(forward.iter().all(|(_, at)| *at > 90.0), "seed {seed}");
         let through: Vec<_> = reverse.iter().filter(|(_, at)| *at < 90.0).collect();
-        assert!(!through.is_empty(), "seed {seed}: what was under way arrives");
+        assert!(!through.is_empty(), "seed {seed}: messages in flight should arrive");
         for (_, at) in through {
-            assert!(*at < 31.5, "seed {seed}: something arrives at {at}");
+            assert!(*at < 31.5, "seed {seed}: unexpected arrival at {at} s");
         }
         // The reverse direction recovers on its own retransmission, or when the peer's arrives.
         let first = |all: &[(f64, f64)]| {
@@ -147,7 +147,7 @@ fn after_a_reset_both_ends_reconnect_without_losing_messages() {
     waits.sort_by(f64::total_cmp);
     assert!(waits[0] > 0.0 && waits[waits.len() - 1] < 15.1, "{waits:?}");
     let median = waits[waits.len() / 2];
-    assert!((1.0..8.0).contains(&median), "half of them within {median} s");
+    assert!((1.0..8.0).contains(&median), "the median of {median} s is out of range");
 }
 
 /// The time from mon.c's restart until its first message reaches each peer.
@@ -170,7 +170,7 @@ fn stale_sessions_delay_the_reconnection_of_a_restarted_monitor() {
         lines.push("at 30s kill 0\nat 55s boot 0\nat 80s kill 2\nat 105s boot 2".to_owned());
         let cluster = CLUSTER.replace("at 0s boot\n", "");
         let document = format!("{cluster}seed {seed}\nsession messenger\n{}", lines.join("\n"));
-        let mut player = Player::new(read(&document).expect("a document without mistakes"));
+        let mut player = Player::new(read(&document).expect("a valid scenario"));
         player.advance_to(Time::from_ms(140_000));
         delays.extend(reconnect_delays(&player, 105.0));
         stale += count_losses(&player, Loss::StaleSession);
@@ -178,7 +178,10 @@ fn stale_sessions_delay_the_reconnection_of_a_restarted_monitor() {
         for peer in [0, 1, 3, 4] {
             let reconnected_at = arrivals(&player, 2, peer, (105.0, 140.0))[0].1;
             for (sent_at, _) in arrivals(&player, peer, 2, (105.0, reconnected_at - 0.01)) {
-                assert!(sent_at > reconnected_at - 0.02, "seed {seed}: sent at {sent_at}, known at {reconnected_at}");
+                assert!(
+                    sent_at > reconnected_at - 0.02,
+                    "seed {seed}: sent at {sent_at}, reconnected at {reconnected_at}"
+                );
             }
         }
     }
@@ -187,11 +190,11 @@ fn stale_sessions_delay_the_reconnection_of_a_restarted_monitor() {
         let count = delays.iter().filter(|at| (from..to).contains(*at)).count();
         count as f64 / delays.len() as f64
     };
-    assert!((0.02..0.35).contains(&share(0.0, 0.1)), "at once: {delays:?}");
-    assert!((0.4..0.95).contains(&share(0.1, 0.5)), "at the second try");
-    assert!(share(0.5, 1.2) > 0.02, "at the third try");
-    assert!(share(13.5, f64::INFINITY) == 0.0, "nobody later: {delays:?}");
-    assert!(stale > 0, "something was meant for the process before");
+    assert!((0.02..0.35).contains(&share(0.0, 0.1)), "wrong share of immediate reconnections: {delays:?}");
+    assert!((0.4..0.95).contains(&share(0.1, 0.5)), "wrong share of reconnections at the second attempt");
+    assert!(share(0.5, 1.2) > 0.02, "too few reconnections at the third attempt");
+    assert!(share(13.5, f64::INFINITY) == 0.0, "every reconnection should take less than 13.5 s: {delays:?}");
+    assert!(stale > 0, "expected a message for the previous process");
 }
 
 /// Peers remember a high sequence number for a monitor that has reconnected often, and its next process must retry
@@ -205,9 +208,9 @@ fn a_restart_after_many_reconnections_can_take_seconds_to_connect() {
     }
     let percent_above = |threshold: f64| delays.iter().filter(|at| **at > threshold).count() * 100 / delays.len();
     let shares = [1.2, 5.0, 30.0].map(percent_above);
-    assert!(shares[0] >= 2, "per cent after seconds: {shares:?}");
-    assert!(shares[1] >= 1, "per cent after many seconds: {shares:?}");
-    assert_eq!(shares[2], 0, "per cent after two of the longest waits");
+    assert!(shares[0] >= 2, "at least 2% should take over 1.2 s: {shares:?}");
+    assert!(shares[1] >= 1, "at least 1% should take over 5 s: {shares:?}");
+    assert_eq!(shares[2], 0, "less than 1% should take over 30 s");
 }
 
 #[test]
@@ -256,8 +259,8 @@ fn packet_loss_delays_messages_without_losing_them() {
         }
     }
     let share = f64::from(late as u32) / f64::from(total as u32);
-    assert!((0.15..0.4).contains(&share), "{share} of all are late");
-    assert!((0.6..30.0).contains(&max_delay), "the latest by {max_delay} s");
+    assert!((0.15..0.4).contains(&share), "the share of late messages is out of range: {share}");
+    assert!((0.6..30.0).contains(&max_delay), "the longest delay is out of range: {max_delay} s");
 }
 
 #[test]
@@ -265,12 +268,12 @@ fn lossy_sessions_drop_duplicate_and_reorder_messages() {
     let lines = "loss 0.1\nduplicate 0.05\nlatency 1ms..50ms";
     let lines = format!("{lines}\nat 100s loss 0\nat 130s loss 1 - 2 1");
     let document = format!("{}session lossy\n{lines}", CLUSTER.replace("latency 0.2ms..2ms\n", ""));
-    let mut player = Player::new(read(&document).expect("a document without mistakes"));
+    let mut player = Player::new(read(&document).expect("a valid scenario"));
     player.advance_to(Time::from_ms(100_000));
     let sent = player.events().iter().filter(|e| e.kind == EventKind::Send).count();
     let share = |count: usize| count as f64 / sent as f64;
     let lost = share(count_losses(&player, Loss::Network));
-    assert!((0.08..0.12).contains(&lost), "{lost} of all are lost");
+    assert!((0.08..0.12).contains(&lost), "the share of lost messages is out of range: {lost}");
     let mut causes: Vec<u32> = player
         .events()
         .iter()
@@ -281,9 +284,9 @@ fn lossy_sessions_drop_duplicate_and_reorder_messages() {
     causes.sort_unstable();
     causes.dedup();
     let twice = share(delivered - causes.len());
-    assert!((0.035..0.06).contains(&twice), "{twice} of all come twice");
+    assert!((0.035..0.06).contains(&twice), "the share of duplicates is out of range: {twice}");
     let times = arrivals(&player, 0, 1, (0.0, 100.0));
-    assert!(!is_ascending(times.iter().map(|(sent_at, _)| *sent_at)), "some are overtaken");
+    assert!(!is_ascending(times.iter().map(|(sent_at, _)| *sent_at)), "some messages should be reordered");
     let before = count_losses(&player, Loss::Network);
     player.advance_to(Time::from_ms(130_000));
     assert_eq!(count_losses(&player, Loss::Network), before);
@@ -314,7 +317,7 @@ fn message_times(player: &Player, kind: Kind, from: u8, to: u8, ordinal: usize) 
         let ends = (event.mon, event.peer) == (Some(MonId(from)), Some(MonId(to)));
         event.kind == EventKind::Send && event.message == Some(kind) && ends
     });
-    let send = sends.nth(ordinal - 1).expect("it is sent");
+    let send = sends.nth(ordinal - 1).expect("a matching send");
     let arrived = |event: &&Event| event.kind == EventKind::Deliver && event.cause == Some(send.id);
     let times = player.events().iter().filter(arrived).map(time_s).collect();
     (time_s(send), times)
@@ -354,7 +357,7 @@ fn an_action_on_an_already_delivered_message_has_no_effect() {
         let deliveries = |player: &Player| arrivals(player, 0, 1, (0.0, 60.0));
         assert_eq!(deliveries(&with), deliveries(&without));
         let action_count = with.events().iter().filter(|e| e.kind == EventKind::User).count();
-        assert_eq!(action_count, 3, "the boot, and two that changed nothing");
+        assert_eq!(action_count, 3, "expected the boot and both ineffective actions");
         with.seek(Time::from_ms(1_000));
     }
 }
@@ -373,7 +376,7 @@ fn messages_held_by_a_cut_can_be_delivered_or_dropped() {
             .collect();
         held.sort_unstable();
         assert!(held.len() > 2, "{session}: {held:?}");
-        let [first, second, third, ..] = held[..] else { panic!("some are held") };
+        let [first, second, third, ..] = held[..] else { panic!("expected at least three held messages") };
         let lines = format!(
             "at 30s cut 0 -> 1\nat 38s drop {} 0 -> 1 #{}\nat 39s deliver {} 0 -> 1 #{}",
             first.1, first.2, third.1, third.2
@@ -392,7 +395,7 @@ fn a_message_action_can_be_undone() {
     let before = player.world().hash();
     let message = Address { kind: Kind::Lease, from: MonId(0), to: MonId(1), ordinal: 60 };
     let deed = Deed::Drop;
-    player.apply(Action::Message { message, deed }).expect("these monitors are there");
+    player.apply(Action::Message { message, deed }).expect("a valid action");
     player.advance_to(Time::from_ms(400_000));
     assert_eq!(count_losses(&player, Loss::ByHand), 1);
     assert!(player.undo());

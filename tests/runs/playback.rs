@@ -7,7 +7,7 @@ use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::{self, Action, By, Scenario};
 
 fn built_in(slug: &str) -> Scenario {
-    let entry = find(slug).unwrap_or_else(|| panic!("{slug} is not there"));
+    let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
     scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
@@ -51,7 +51,7 @@ fn seeking_in_either_direction_matches_a_direct_run() {
             assert_eq!(capture_state(&player), capture_state(&direct), "{} at {at}", entry.slug);
             // The log panel is built from these events.
             assert_eq!(player.events(), direct.events(), "{}", entry.slug);
-            assert_eq!(player.known(), known, "{}: what is known stays", entry.slug);
+            assert_eq!(player.known(), known, "{}: seeking should keep the known events", entry.slug);
             assert_eq!(player.reigns(), reigns, "{}", entry.slug);
         }
     }
@@ -72,7 +72,7 @@ fn stepping_back_undoes_each_step() {
             assert_eq!(capture_state(&player).2, before.2, "{slug}");
         }
         while player.step_back() {}
-        assert_eq!(player.events().len(), 0, "{slug}: to the very beginning");
+        assert_eq!(player.events().len(), 0, "{slug}: stepping back should reach the start");
     }
 }
 
@@ -114,7 +114,7 @@ fn an_abandoned_run_can_be_restored() {
     let mut player = run_to(&built_in("leader-dies"), secs(30));
     assert!(!player.has_left());
     assert!(player.apply(Action::Kill(vec![MonId(1)])).is_ok());
-    assert!(!player.has_left(), "acting in the present leaves nothing");
+    assert!(!player.has_left(), "an action at the latest time should not abandon a run");
     player.advance_to(secs(50));
     let old = capture_state(&player);
     player.seek(secs(14));
@@ -189,7 +189,7 @@ fn a_breakpoint_fires_only_when_its_condition_becomes_true() {
     assert!(stopped.is_some());
     assert_eq!(player.world().monitor(MonId(1)).state, State::Leader);
     let (_, never) = run_to_breakpoint("leader-dies", "never violation none", 60);
-    assert_eq!(never, None, "nothing breaks there");
+    assert_eq!(never, None, "the breakpoint should not fire");
     let (_, twice) = run_to_breakpoint("two-victories", "victories >= 2", 120);
     assert!(twice.is_some());
 }
@@ -290,7 +290,7 @@ fn stepped_playback_shows_one_election_event_or_idle_second_per_second() {
     let scenario = built_in("leader-dies");
     let mut player = Player::new(scenario.clone());
     let redraws = record_redraws(&mut player, 1_000, 60);
-    assert_eq!(redraws.len(), 60, "the first at once, then one a second");
+    assert_eq!(redraws.len(), 60, "expected one immediate redraw, then one per second");
     assert!(redraws.windows(2).all(|pair| pair[1].1 - pair[0].1 >= 60));
 
     let mut stepper = Player::new(scenario);
@@ -302,7 +302,7 @@ fn stepped_playback_shows_one_election_event_or_idle_second_per_second() {
         stepper.next_of(Target::Election);
         assert_eq!(at, stepper.now());
     }
-    assert!(player.now() > secs(19), "the next election was come to");
+    assert!(player.now() > secs(19), "playback should reach the next election");
 }
 
 #[test]
@@ -310,13 +310,13 @@ fn stepped_playback_limits_the_redraw_rate_at_high_speed() {
     let mut player = Player::new(built_in("leader-dies"));
     let redraws = record_redraws(&mut player, 100_000, 10);
     assert!(redraws.windows(2).all(|pair| pair[1].1 - pair[0].1 >= 24));
-    assert!(player.now() > secs(300), "and yet time flies: {}", player.now());
+    assert!(player.now() > secs(300), "playback should keep its speed, but only reached {}", player.now());
 }
 
 #[test]
 fn stepped_playback_stops_at_breakpoints() {
     let mut player = Player::new(built_in("leader-dies"));
-    player.stop_when("outage >= 10s").expect("it is one of the forms");
+    player.stop_when("outage >= 10s").expect("a valid condition");
     let mut clock = Clock::default();
     clock.set_speed_milli(100_000);
     while player.stopped().is_none() && player.now() < secs(60) {

@@ -118,7 +118,7 @@ fn check_safety(player: &Player) -> Result<(), TestCaseError> {
         .events()
         .iter()
         .find(|event| event.kind == EventKind::Abort && !(removed && is_stale_promise_abort(event)));
-    prop_assert!(aborted.is_none(), "an assertion of Ceph's failed: {aborted:?}");
+    prop_assert!(aborted.is_none(), "a Ceph assertion failed: {aborted:?}");
     Ok(())
 }
 
@@ -185,14 +185,14 @@ fn check_settles_on_the_newest_map(player: &mut Player, members: usize) -> Resul
     let map = world.newest_map().expect("there are monitors");
     let owner = |rank: usize| world.owner(map.members[rank].addr);
     prop_assert_eq!(world.leader(), owner(0), "at {} s, of {:?}", player.now(), map);
-    let leader = world.monitor(owner(0).expect("it leads"));
+    let leader = world.monitor(owner(0).expect("a leader"));
     prop_assert_eq!(leader.quorum, RankSet::below(map.len()));
     let version = leader.store.paxos.last_committed;
     for mon in (0..map.len()).filter_map(owner) {
         prop_assert_eq!(world.monitor(mon).store.paxos.last_committed, version);
     }
     for m in world.monitors().iter().filter(|m| world.process(m.id).up) {
-        prop_assert!(m.rank.is_some(), "{:?} runs outside the map", m.id);
+        prop_assert!(m.rank.is_some(), "{:?} is running but is not in the monmap", m.id);
     }
     Ok(())
 }
@@ -256,7 +256,7 @@ proptest! {
                 let lost = player.events().iter().any(|event| {
                     event.message_epoch == round && (event.kind == EventKind::Drop || is_ignored(event))
                 });
-                prop_assert!(lost, "two victories in epoch {}, and every message was read", victory.epoch);
+                prop_assert!(lost, "two victories in epoch {} without a lost message", victory.epoch);
             }
         }
     }
@@ -307,7 +307,7 @@ proptest! {
             check_safety(&player)?;
             undo_faults(&mut player, n)?;
             let leader = player.world().leader();
-            prop_assert!(leader.is_some(), "{strategy:?}: nobody leads");
+            prop_assert!(leader.is_some(), "{strategy:?}: expected a leader");
             let expected_leader = match (strategy, disallowed) {
                 (ElectionStrategy::Classic, _) | (_, None | Some(1)) => MonId(0),
                 (_, Some(_)) => MonId(1),

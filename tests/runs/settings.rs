@@ -8,7 +8,7 @@ use monscope_core::scenario::{self, Action, Scenario};
 use monscope_core::view::wording::Lang;
 
 fn built_in(slug: &str) -> Scenario {
-    scenario::read(find(slug).expect("it is there").text).expect("a scenario")
+    scenario::read(find(slug).expect("a built-in scenario").text).expect("a scenario")
 }
 
 fn settings(player: &Player, changes: &[(Setting, &str)]) -> Settings {
@@ -25,7 +25,7 @@ fn a_new_seed_keeps_the_notes() {
         let player = Player::new(built_in(entry.slug));
         let mut reseeded = settings(&player, &[]);
         reseeded.another_seed();
-        let (scenario, removed) = player.again(&reseeded, true).expect("nothing is wrong");
+        let (scenario, removed) = player.again(&reseeded, true).expect("valid settings");
         assert!(removed.is_nothing(), "{}: {removed:?}", entry.slug);
         assert_eq!(scenario.notes, player.scenario().notes);
         assert_eq!(scenario.seed, player.scenario().seed + 1);
@@ -36,34 +36,34 @@ fn a_new_seed_keeps_the_notes() {
 fn notes_are_removed_when_the_expectations_no_longer_hold() {
     let player = Player::new(built_in("leader-dies"));
     // With a 20 s lease, the peons take up to 40 s to detect that mon.a is down.
-    let lease = Setting::named("mon_lease").expect("it is an option");
-    let (slow, removed) = player.again(&settings(&player, &[(lease, "20")]), true).expect("nothing is wrong");
+    let lease = Setting::named("mon_lease").expect("a known option");
+    let (slow, removed) = player.again(&settings(&player, &[(lease, "20")]), true).expect("valid settings");
     assert!(removed.story && slow.notes.is_empty());
     assert_eq!(slow.script, player.scenario().script);
-    assert!(!slow.expects.is_empty(), "what is expected can still be looked at");
+    assert!(!slow.expects.is_empty(), "the expectations should be kept");
 }
 
 #[test]
 fn user_actions_are_replayed_at_their_original_times() {
     let mut player = Player::new(built_in("leader-dies"));
     player.advance_to(Time(20_000_000));
-    player.apply(Action::Kill(vec![MonId(4)])).expect("it is there");
+    player.apply(Action::Kill(vec![MonId(4)])).expect("a valid action");
     player.advance_to(Time(30_000_000));
-    player.apply(Action::Restart(vec![MonId(4)])).expect("it is there");
+    player.apply(Action::Restart(vec![MonId(4)])).expect("a valid action");
     player.advance_to(Time(70_000_000));
     assert_eq!(player.by_hand(), 2);
 
     let same = settings(&player, &[]);
-    let (scenario, _) = player.again(&same, true).expect("nothing is wrong");
+    let (scenario, _) = player.again(&same, true).expect("valid settings");
     let mut rerun = Player::new(scenario);
     rerun.advance_to(player.now());
     assert_eq!(rerun.events(), player.events());
 
-    let (scenario, _) = player.again(&same, false).expect("nothing is wrong");
+    let (scenario, _) = player.again(&same, false).expect("valid settings");
     assert_eq!(scenario, *player.scenario());
 
     let fewer = settings(&player, &[(Setting::Monitors, "4")]);
-    let (scenario, removed) = player.again(&fewer, true).expect("nothing is wrong");
+    let (scenario, removed) = player.again(&fewer, true).expect("valid settings");
     assert_eq!((scenario.monitors.len(), removed.script.len()), (4, 2));
 }
 
@@ -71,8 +71,8 @@ fn user_actions_are_replayed_at_their_original_times() {
 fn a_manual_boot_does_not_suppress_the_implicit_boot() {
     let mut player = Player::new(scenario::read("monitors 3\nmon c starts down").expect("a scenario"));
     player.advance_to(Time(20_000_000));
-    player.apply(Action::Boot(vec![MonId(2)])).expect("it is there");
-    let (scenario, _) = player.again(&settings(&player, &[]), true).expect("nothing is wrong");
+    player.apply(Action::Boot(vec![MonId(2)])).expect("a valid action");
+    let (scenario, _) = player.again(&settings(&player, &[]), true).expect("valid settings");
     let mut rerun = Player::new(scenario);
     rerun.advance_to(Time::ZERO + Span::from_secs(15));
     assert_eq!(rerun.world().leader(), Some(MonId(0)));
@@ -94,7 +94,7 @@ fn every_setting_is_listed_once_with_a_one_line_description() {
         if let Some(option) = setting.option() {
             assert_eq!(option.name, name);
             let idle = Group::Idle.settings().contains(&setting);
-            assert!(idle || !option.idle, "{name} changes nothing here");
+            assert!(idle || !option.idle, "{name} has no effect, so it should be in the Idle group");
         }
     }
     assert_eq!(shown, []);

@@ -29,7 +29,7 @@ fn apply(player: &mut Player, action: Action) {
 }
 
 fn new_player(document: &str) -> Player {
-    Player::new(read(document).expect("a document without mistakes"))
+    Player::new(read(document).expect("a valid scenario"))
 }
 
 fn wait(player: &mut Player, ms: u64) {
@@ -58,7 +58,7 @@ fn rank_0_leads_a_full_quorum_and_rank_1_takes_over_when_it_dies() {
     assert_eq!(player.world().leader(), Some(A));
     assert_eq!(quorum(&player, A), RankSet::below(5));
     apply(&mut player, Action::Kill(vec![A]));
-    assert_eq!(player.world().leader(), None, "a dead leader leads nobody");
+    assert_eq!(player.world().leader(), None, "there should be no leader right after the kill");
     // Allow for the lease timeout (10 s), probing and the election timeout (5 s).
     wait(&mut player, 28_000);
     assert_eq!(player.world().leader(), Some(B));
@@ -77,7 +77,10 @@ fn the_leader_detects_a_dead_peon_by_the_lease_ack_timeout() {
     assert_eq!(timeout.mon, Some(A));
     assert_eq!(timeout.branch(), Some(Branch::LeaseAckTimeout));
     let span = timeout.at.since(Time::from_ms(12_000));
-    assert!((Span::from_secs(7)..Span::from_secs(13)).contains(&span), "{span} s after the death");
+    assert!(
+        (Span::from_secs(7)..Span::from_secs(13)).contains(&span),
+        "the detection time of {span} s is out of range"
+    );
 }
 
 #[test]
@@ -86,13 +89,13 @@ fn a_lease_timeout_is_traced_to_the_killed_leader() {
     apply(&mut player, Action::Kill(vec![A]));
     wait(&mut player, 12_000);
     let timeout = find_event(&player, |event| event.timer == Some(Timer::LeaseTimeout));
-    let armed_by = timeout.cause.and_then(|id| player.event(id)).expect("a timer was armed by something");
+    let armed_by = timeout.cause.and_then(|id| player.event(id)).expect("the event that armed the timer");
     assert_eq!(armed_by.message, Some(Kind::Lease));
-    let missing = timeout.missing.and_then(|id| player.event(id)).expect("something explains the silence");
+    let missing = timeout.missing.and_then(|id| player.event(id)).expect("the cause of the timeout");
     // The timeout points to the kill, either directly or through a lease that was dropped because of it.
     let death =
         if missing.kind == EventKind::Drop { missing.missing.and_then(|id| player.event(id)) } else { Some(missing) };
-    let death = death.expect("a loss names what explains it");
+    let death = death.expect("the cause of the loss");
     assert_eq!(death.kind, EventKind::User);
     assert_eq!(player.action(death).map(|scripted| &scripted.action), Some(&Action::Kill(vec![A])));
 }
@@ -126,7 +129,7 @@ fn messages_held_by_a_cut_arrive_in_order_after_the_heal() {
         .filter(|flight| flight.due.is_none())
         .map(|flight| flight.sent_by.get())
         .collect();
-    assert!(held.len() >= 2, "leases wait at the cut: {held:?}");
+    assert!(held.len() >= 2, "the cut should hold at least two leases: {held:?}");
     let first = player.world().wire().find(Kind::Lease, A, C, 5);
     assert_eq!(first.map(|flight| flight.sent_by.get()), held.iter().min().copied());
     apply(&mut player, Action::Heal(Some(HealLink { from: A, to: C, both: false })));
@@ -137,8 +140,8 @@ fn messages_held_by_a_cut_arrive_in_order_after_the_heal() {
         .filter(|event| event.kind == EventKind::Deliver && event.mon == Some(C) && event.peer == Some(A))
         .filter_map(|event| event.cause.map(|send| send.get()))
         .collect();
-    assert!(held.iter().all(|send| arrived.contains(send)), "nothing is lost");
-    assert!(arrived.is_sorted(), "in the order sent");
+    assert!(held.iter().all(|send| arrived.contains(send)), "every held message should arrive");
+    assert!(arrived.is_sorted(), "messages should arrive in the order sent");
 }
 
 #[test]
@@ -147,11 +150,11 @@ fn a_briefly_paused_peon_resumes_without_an_election() {
     apply(&mut player, Action::Pause(vec![C]));
     let before = player.world().monitor(C).clone();
     wait(&mut player, 6_000);
-    assert_eq!(*player.world().monitor(C), before, "a stopped process changes nothing");
+    assert_eq!(*player.world().monitor(C), before, "a paused monitor's state should not change");
     apply(&mut player, Action::Resume(vec![C]));
     wait(&mut player, 5_000);
     assert_eq!(state(&player, C), State::Peon);
-    assert_eq!(player.world().victories(), 1, "six seconds are too short to be missed");
+    assert_eq!(player.world().victories(), 1, "a pause of 6 s should not cause an election");
 }
 
 #[test]
@@ -172,7 +175,7 @@ fn a_single_monitor_elects_itself() {
     let player = player_at(1, 1, 1_000);
     assert_eq!(player.world().leader(), Some(A));
     assert!(player.world().has_taken(Branch::Boot10, Some(A)));
-    assert_eq!(player.next_at(), None, "and has nothing more to do");
+    assert_eq!(player.next_at(), None, "no event should be pending");
 }
 
 #[test]
@@ -219,7 +222,7 @@ fn seeking_and_replaying_reproduce_the_run() {
         replay.advance_to(Time::from_ms(60_000));
         replay.world().hash()
     };
-    assert_eq!(replayed, hash, "the document with what a person did replays to the same bit");
+    assert_eq!(replayed, hash, "replaying the saved user actions should give the same state");
 }
 
 #[test]
@@ -252,14 +255,14 @@ fn an_action_in_the_past_discards_later_user_actions() {
 fn inspecting_an_event_gives_the_state_before_and_after() {
     let player = player_at(3, 8, 12_000);
     let acked = find_event(&player, |event| event.branch() == Some(Branch::Propose7a));
-    let inspected = player.look(acked.id).expect("a monitor handled it");
+    let inspected = player.look(acked.id).expect("a handled event");
     assert_eq!(inspected.before.elector.epoch(), acked.epoch_before);
     assert_eq!(inspected.after.elector.epoch(), acked.epoch);
-    let step = inspected.steps.iter().find(|step| step.branch == Branch::Propose7a).expect("it is among the steps");
+    let step = inspected.steps.iter().find(|step| step.branch == Branch::Propose7a).expect("the branch was taken");
     let own_rank = inspected.after.rank.map(|rank| i64::from(rank.0));
-    assert_eq!(Some(step.values[0]), own_rank, "the values are those compared");
+    assert_eq!(Some(step.values[0]), own_rank, "the step should record the compared rank");
     let sent = find_event(&player, |event| event.kind == EventKind::Send);
-    assert!(player.look(sent.id).is_none(), "nobody handles a send");
+    assert!(player.look(sent.id).is_none(), "a send should have no state transition");
 }
 
 #[test]
@@ -278,14 +281,17 @@ fn playback_slows_down_while_election_messages_are_in_flight() {
     clock.play(16_000, &mut player);
     assert_eq!(clock.stretch(), 50, "a flight of 40 ms is shown for 2 s");
     let slow = player.now();
-    assert!(slow < Time::from_ms(1), "{slow} s of virtual time in a frame");
+    assert!(slow < Time::from_ms(1), "expected slow motion, but one frame advanced {slow} s");
     player.advance_to(Time::from_ms(2_000));
     for _ in 0..60 {
         clock.play(16_000, &mut player);
     }
-    assert_eq!(clock.stretch(), 1, "leases never slow it");
+    assert_eq!(clock.stretch(), 1, "leases should not slow playback");
     let passed = player.now().since(Time::from_ms(2_000));
-    assert!((Span::from_ms(700)..=Span::from_ms(960)).contains(&passed), "{passed} s in 0.96 s");
+    assert!(
+        (Span::from_ms(700)..=Span::from_ms(960)).contains(&passed),
+        "expected nearly real time, but advanced {passed} s in 0.96 s"
+    );
 }
 
 #[test]
@@ -339,7 +345,7 @@ fn a_new_session_is_not_delayed_by_messages_of_the_old_one() {
     player.advance_to(Time::from_ms(21_000));
     let probe = player.world().wire().flights().find(|flight| (flight.message.from, flight.to) == (C, A));
     let due = probe.and_then(|flight| flight.due);
-    assert_eq!(due, Some(Time::from_ms(21_001)), "not behind leases that died with the process");
+    assert_eq!(due, Some(Time::from_ms(21_001)), "leases of the old session should not delay the message");
 }
 
 #[test]
@@ -401,9 +407,9 @@ fn playback_does_not_stall_with_very_high_or_zero_latency() {
     };
     // These probes take 30 s. The slow motion for the fast links must not apply for all that time.
     let slow = simulated_time("monitors 3\nat 0s boot\nat 5s latency 0 - 2 30s..30s\nat 6s restart 2");
-    assert!(slow > Span::from_secs(1), "{slow} s in 9.6 s");
+    assert!(slow > Span::from_secs(1), "playback advanced only {slow} s in 9.6 s");
     let zero_latency = simulated_time("monitors 3\nlatency 0ms\nat 0s boot\nat 7s restart 2");
-    assert!(zero_latency > Span::from_secs(8), "{zero_latency} s in 9.6 s");
+    assert!(zero_latency > Span::from_secs(8), "playback advanced only {zero_latency} s in 9.6 s");
 }
 
 #[test]
@@ -419,7 +425,7 @@ fn a_user_action_voids_the_remaining_expectations() {
     assert_eq!(
         expectation_results(&replay),
         expectation_results(&player),
-        "and so it is in the document that replays it"
+        "the replay should void the same expectations"
     );
 }
 
@@ -438,7 +444,7 @@ fn a_lease_timeout_is_traced_to_a_pause_that_has_ended() {
     while player.next_at().is_some_and(|at| at < Time::from_ms(19_000)) {
         player.step();
     }
-    let due = player.world().monitor(B).armed(Timer::LeaseTimeout).expect("a peon waits").at;
+    let due = player.world().monitor(B).armed(Timer::LeaseTimeout).expect("an armed lease timeout").at;
     player.advance_to(Time(due.0 - 1_000));
     apply(&mut player, Action::Resume(vec![A]));
     wait(&mut player, 10);
@@ -472,6 +478,6 @@ fn a_probe_storm_stops_the_run_at_the_message_limit() {
     let mut player = new_player(text);
     player.advance_to(Time::from_ms(30_000));
     assert!(player.is_full());
-    assert_eq!(player.now(), Time::from_ms(30_000), "time goes on");
+    assert_eq!(player.now(), Time::from_ms(30_000), "the clock should still advance");
     assert!(player.world().wire().in_flight() < FLIGHTS_MAX + 1_000);
 }

@@ -41,7 +41,7 @@ fn parse_scores_dump(text: &str) -> ConnectionTracker {
         let rank = Rank(number(report));
         let mut links = ConnectionReport::of_rank(Some(rank));
         for peer in report.split("\"peer_rank\":").skip(1) {
-            let entry = peer.split('}').next().expect("an end");
+            let entry = peer.split('}').next().expect("the peer's entry");
             links.set_alive(Rank(number(peer)), entry.contains("\"peer_alive\":true"));
         }
         held.peer_reports.insert(rank, Arc::new(links));
@@ -61,5 +61,5 @@ fn real_clusters_without_a_cut_have_no_netsplit() {
     let reports_c_alive = |rank| without_c.peer_reports.get(Rank(rank)).and_then(|r| r.alive(Rank(2)));
     assert_eq!([0, 1, 3, 4].map(reports_c_alive), [Some(false); 4]);
     assert_eq!(without_c.splits(up), []);
-    assert_eq!(without_c.splits(all), [], "its old report says that it reaches everybody");
+    assert_eq!(without_c.splits(all), [], "the stale report of mon.c should not cause a netsplit");
 }

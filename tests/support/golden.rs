@@ -72,7 +72,8 @@ pub fn experiments() -> String {
     let sweep = Sweep::new(&gallery::find("broken-link").expect("a story").scenario(), &spec).expect("a valid sweep");
     let mut results = String::new();
     for variant in 0..2 {
-        let blocked = sweep.measure(variant, 0..20).expect("small runs").unwritable_ms.quantiles().expect("20 runs");
+        let blocked =
+            sweep.measure(variant, 0..20).expect("no limit is exceeded").unwritable_ms.quantiles().expect("20 runs");
         results += &format!("{} {} {} {}; ", blocked.min, blocked.median, blocked.p95, blocked.max);
     }
     let search = Search::new(&gallery::first(), &GoalPreset::TwoLeaders.spec()).expect("a valid search");

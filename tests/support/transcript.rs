@@ -50,7 +50,7 @@ pub fn read(file: &Path) -> Vec<Story> {
             let file = file.file_stem().unwrap_or_default().to_string_lossy();
             stories.push(Story { name: format!("{file}: {title}"), script: String::new(), transcript: String::new() });
         }
-        let story = stories.last_mut().expect("a title before all else");
+        let story = stories.last_mut().expect("the file starts with a title");
         let is_transcript = line.starts_with("   ");
         let part = if is_transcript { &mut story.transcript } else { &mut story.script };
         part.push_str(line);
@@ -128,7 +128,7 @@ impl Story {
     pub fn play(&self, mut on_step: impl FnMut(&Player, &[Event])) -> Player {
         let (scenario, words) = self.parts();
         let time_document = format!("monitors 1\nat {} boot", words[0]);
-        let until = scenario::read(&time_document).expect("a time behind `--`").script[0].at;
+        let until = scenario::read(&time_document).expect("a time after `--`").script[0].at;
         let mut player = Player::new(scenario);
         while player.next_at().is_some_and(|at| at <= until) {
             let before = player.world().last_event();
@@ -194,12 +194,12 @@ impl Story {
         for word in &words[1..] {
             if let Some(name) = word.strip_suffix(':') {
                 let index = scenario.monitors.iter().position(|mon| mon.name == name);
-                let index = index.unwrap_or_else(|| panic!("{}: who is `{name}`?", self.name));
+                let index = index.unwrap_or_else(|| panic!("{}: unknown monitor `{name}`", self.name));
                 mon = Some(MonId(index as u8));
                 continue;
             }
             let target = Target::read(word);
-            let target = target.unwrap_or_else(|| panic!("{}: what is `{word}`?", self.name));
+            let target = target.unwrap_or_else(|| panic!("{}: unknown target `{word}`", self.name));
             watches.push(Watch { mon, target, has_matched: false });
         }
         watches

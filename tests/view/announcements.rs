@@ -20,7 +20,7 @@ impl Listener {
     }
 
     fn from_gallery(slug: &str) -> Self {
-        Self::new(find(slug).unwrap_or_else(|| panic!("{slug} is not there")).text)
+        Self::new(find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}")).text)
     }
 
     /// Plays until `until_s` and returns the announcements, polling at every event and every 100 ms.
@@ -48,7 +48,7 @@ impl Listener {
 
     fn act(&mut self, action: Action) {
         let result = self.player.apply(action);
-        result.expect("there is such a monitor");
+        result.expect("a valid action");
     }
 }
 
@@ -123,7 +123,7 @@ fn stepping_announces_the_time_and_the_event() {
         "24.438 seconds. mon.b had 4 of 5 votes when its timer fired, so it declared victory in epoch 6.",
         "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6.",
     ] {
-        assert!(announced.iter().any(|text| text == line), "{line} in:\n{transcript}");
+        assert!(announced.iter().any(|text| text == line), "expected {line} in:\n{transcript}");
     }
     assert!(listener.player.undo());
     assert_eq!(

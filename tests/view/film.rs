@@ -81,12 +81,12 @@ const MAX_GZIP_BYTES: usize = 12_000;
 
 fn gzip_size(text: &str) -> usize {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-    encoder.write_all(text.as_bytes()).and_then(|()| encoder.finish()).expect("memory is enough").len()
+    encoder.write_all(text.as_bytes()).and_then(|()| encoder.finish()).expect("writing to memory succeeds").len()
 }
 
 #[test]
 fn a_run_without_notes_has_a_slide_for_each_action_and_each_leader() {
-    let scenario = read("monitors 5\nat 12s kill 0\n").expect("a good scenario");
+    let scenario = read("monitors 5\nat 12s kill 0\n").expect("a valid scenario");
     let shot = shot(&scenario);
     assert_eq!(shot.from, Time::from_ms(11_000));
     let contents: Vec<_> = slides(&scenario, &shot).iter().map(|slide| format!("{:?}", slide.shapes)).collect();
@@ -171,7 +171,7 @@ fn the_committed_leader_dies_animation_is_up_to_date() {
     let rendered = render_svg(&film(&scenario, &shot)) + "\n";
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/leader-dies.svg");
     if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(&path, &rendered).expect("the folder is there");
+        std::fs::write(&path, &rendered).expect("a writable file");
     }
     let committed = std::fs::read_to_string(path).unwrap_or_default();
     assert!(committed == rendered, "`UPDATE=1 cargo test --test view film` writes docs/leader-dies.svg");
@@ -179,14 +179,14 @@ fn the_committed_leader_dies_animation_is_up_to_date() {
 
 #[test]
 fn an_animation_shows_a_short_pulse_for_each_lease() {
-    let scenario = read("monitors 3").expect("a good scenario");
+    let scenario = read("monitors 3").expect("a valid scenario");
     let film = film(&scenario, &Shot { from: Time::from_ms(5_000), to: Time::from_ms(11_000), ..shot(&scenario) });
     let pulses = film.acts.iter().filter_map(|act| match act {
         Act::Rests(shape, ranges) if shape.pen.stroke == "leader" && shape.pen.round => Some(ranges),
         _ => None,
     });
     let pulses: Vec<_> = pulses.collect();
-    assert_eq!(pulses.len(), 2, "one for each peon: {:?}", film.clock);
+    assert_eq!(pulses.len(), 2, "expected one pulse for each peon: {:?}", film.clock);
     for ranges in pulses {
         assert!(ranges.len() == 2 && ranges[0].len() < (ranges[0].end..ranges[1].start).len(), "{ranges:?}");
     }

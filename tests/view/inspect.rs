@@ -13,7 +13,7 @@ use serde_json::Value;
 
 fn player_at(slug: &str, until_ms: u64) -> Player {
     let entry = gallery::find(slug).expect("a scenario of the gallery");
-    let mut scenario = scenario::read(entry.text).expect("it can be read");
+    let mut scenario = scenario::read(entry.text).expect("a valid scenario");
     if slug == "leader-dies" {
         scenario.seed = 21;
     }
@@ -47,7 +47,7 @@ fn a_peon_still_reports_a_dead_leader_before_its_lease_timeout() {
     assert_eq!(belief(&view, "leader"), ("mon.a", "none".into()));
     assert_eq!(belief(&view, "quorum"), ("a b c d e", "none".into()));
     let lease = view.timers.iter().find(|timer| timer.name == "lease timer");
-    let lease = lease.expect("a peon waits for a lease");
+    let lease = lease.expect("a lease timer");
     assert!(lease.left.is_some_and(|left| left < 700));
     assert!(lease.words.ends_with("of 10 s"));
 }
@@ -96,7 +96,7 @@ fn the_scores_show_a_cut_link() {
 }
 
 fn json_output(player: &Player, mon: u8, command: Command) -> Value {
-    let lines = print(player, MonId(mon), command).expect("it runs");
+    let lines = print(player, MonId(mon), command).expect("the monitor is running");
     let text: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
     serde_json::from_str(&text.join("\n")).unwrap_or_else(|e| panic!("{e}\n{}", text.join("\n")))
 }
@@ -169,9 +169,9 @@ fn status_output_matches_the_format_of_ceph() {
 #[test]
 fn simulated_quorum_status_can_be_imported() {
     let player = player_at("leader-dies", 40_000);
-    let lines = print(&player, MonId(1), Command::QuorumStatus).expect("it runs");
+    let lines = print(&player, MonId(1), Command::QuorumStatus).expect("the monitor is running");
     let text: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
-    let imported = scenario::read(&text.join("\n")).expect("it is what Ceph prints");
+    let imported = scenario::read(&text.join("\n")).expect("valid Ceph output");
     assert_eq!(imported.monitors.len(), 5);
     assert_eq!(imported.monitors[0].name, "a");
 }
@@ -189,7 +189,7 @@ fn every_monitor_of_the_gallery_can_be_inspected() {
                     if player.world().monitor(MonId(mon)).state.in_quorum() {
                         json_output(&player, mon, Command::QuorumStatus);
                     } else {
-                        let output = print(&player, MonId(mon), Command::QuorumStatus).expect("it is running");
+                        let output = print(&player, MonId(mon), Command::QuorumStatus).expect("the monitor is running");
                         assert!(output[0].text.contains("timed out"));
                     }
                 }
@@ -205,7 +205,7 @@ fn mon_down_waits_for_the_grace_periods_of_the_release() {
             if release == "luminous" { String::new() } else { format!("edition modern\nmin_mon_release {release}") };
         let mut player = Player::new(scenario::read(&format!("monitors 5\n{edition}\n{script}")).expect("a scenario"));
         player.advance_to(Time::from_ms(seconds * 1_000));
-        let lines = print(&player, MonId(1), Command::HealthDetail).expect("it is running");
+        let lines = print(&player, MonId(1), Command::HealthDetail).expect("the monitor is running");
         lines.into_iter().map(|line| line.text).collect::<Vec<_>>()
     };
     let (existing, new) = ("at 5s kill 4", "cluster new\nat 5s kill 4");

@@ -42,19 +42,19 @@ fn check_layout(kind: &str, n: u8, size: (f32, f32)) {
         let Some(bounds) = bounds else { continue };
         assert!(
             bounds.left >= 0.0 && bounds.right <= size.0 && bounds.top >= 0.0 && bounds.bottom <= size.1,
-            "{case}: the words of {} are cut off: {bounds:?}",
+            "{case}: the label of {} is clipped: {bounds:?}",
             disc.name
         );
         for (other, other_bounds) in &boxes[..i] {
             let overlaps = other_bounds.is_some_and(|other_bounds| other_bounds.meets(*bounds));
-            assert!(!overlaps, "{case}: the words of {} and {} meet", disc.name, other.name);
+            assert!(!overlaps, "{case}: the labels of {} and {} overlap", disc.name, other.name);
         }
         for other in &picture.discs {
-            assert!(!bounds.meets_disc(other.at, r), "{case}: the words of {} meet {}", disc.name, other.name);
+            assert!(!bounds.meets_disc(other.at, r), "{case}: the label of {} overlaps {}", disc.name, other.name);
         }
         for link in &picture.links {
             let crosses = bounds.meets_line(link.from, link.to);
-            assert!(!crosses, "{case}: {} crosses the words of {}", link.name, disc.name);
+            assert!(!crosses, "{case}: {} crosses the label of {}", link.name, disc.name);
         }
     }
 }
@@ -98,7 +98,7 @@ fn label_detail_depends_on_the_available_space() {
 fn ranks_go_clockwise_from_the_top() {
     let layout = lay_out(&scenes::scene("settled", 5), SIZES[0]);
     let [a, b, c, d, e] = layout.spots[..] else {
-        panic!("five monitors have five spots");
+        panic!("expected five positions");
     };
     assert!(a.y < b.y && b.y < c.y && (c.y - d.y).abs() < 0.1 && (b.y - e.y).abs() < 0.1);
     assert!(b.x > a.x && c.x > d.x && e.x < a.x);
@@ -141,7 +141,7 @@ fn held_messages_are_drawn_as_one_count_for_each_link() {
     let drawn: String = moving.shapes().iter().map(svg::element).collect();
     assert!(drawn.contains(&format!(">×{}<", held.len())), "{drawn}");
     for id in &held {
-        let mark = moving.find(&scene, *id).expect("each has a place for its menu");
+        let mark = moving.find(&scene, *id).expect("each held message has a position");
         assert_eq!(moving.hit(mark.x, mark.y, 1.0).map(|hit| hit.id), held.iter().min().copied());
     }
 }

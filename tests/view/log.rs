@@ -33,7 +33,7 @@ fn log_lines(player: &Player, essential: bool) -> Vec<String> {
 fn play_failover(scenario: Scenario) -> Player {
     let mut player = Player::new(scenario);
     player.advance_to(Time::from_ms(12_000));
-    player.apply(Action::Kill(vec![MonId(0)])).expect("mon.a is there");
+    player.apply(Action::Kill(vec![MonId(0)])).expect("a valid action");
     player.advance_to(Time::from_ms(40_000));
     player
 }
@@ -57,7 +57,8 @@ fn the_essential_log_lists_a_failover_without_lease_acks() {
     let player = play_failover(five_monitors());
     let lines = log_lines(&player, true);
     println!("{}", lines.join("\n"));
-    let assert_logged = |text: &str| assert!(lines.iter().any(|line| line.contains(text)), "no line says: {text}");
+    let assert_logged =
+        |text: &str| assert!(lines.iter().any(|line| line.contains(text)), "no log line contains: {text}");
     assert_logged("0.000  script: start");
     assert_logged("victory 4: quorum a b c d e");
     assert_logged("12.000 a you: kill mon.a");
@@ -75,7 +76,7 @@ fn the_verdict_names_the_leader_or_the_cause_of_the_outage() {
     let mut verdict_at = |at_ms: u64, kill: bool| {
         player.advance_to(Time::from_ms(at_ms));
         if kill {
-            player.apply(Action::Kill(vec![MonId(0)])).expect("mon.a is there");
+            player.apply(Action::Kill(vec![MonId(0)])).expect("a valid action");
         }
         let v = verdict(&gather(&player), player.now(), Lang::En);
         let text = [v.headline, v.count, v.line, v.since].map(|line| line.text());

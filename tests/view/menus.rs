@@ -15,7 +15,7 @@ use monscope_core::view::verdict::{Telling, action as describe_action};
 use monscope_core::view::wording::Lang;
 
 fn read_built_in(slug: &str) -> Scenario {
-    let entry = find(slug).unwrap_or_else(|| panic!("{slug} is not there"));
+    let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
     scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
@@ -28,13 +28,13 @@ fn player_at(scenario: Scenario, ms: u64) -> Player {
 /// Returns the menus of every monitor, of each adjacent pair and its link, and of the next few messages.
 fn menus(player: &Player) -> Vec<Menu> {
     let ids = || player.world().monitors().iter().map(|m| m.id);
-    let mut all: Vec<Menu> = ids().map(|id| menu::monitor(player, id, Lang::En).expect("it is there")).collect();
+    let mut all: Vec<Menu> = ids().map(|id| menu::monitor(player, id, Lang::En).expect("a monitor menu")).collect();
     for (a, b) in ids().zip(ids().skip(1)) {
         all.push(menu::link(player, b, a, Lang::En));
         all.push(menu::several(player, &[a, b], Lang::En));
     }
     for pending in &flight::coming(player, 4, Lang::En).0 {
-        all.push(menu::message(player, pending.id, Lang::En).expect("it is on its way"));
+        all.push(menu::message(player, pending.id, Lang::En).expect("a message in flight"));
     }
     all
 }
@@ -51,7 +51,7 @@ fn item<'m>(menu: &'m Menu, label: &str) -> &'m Item {
 fn action(item: &Item) -> Action {
     match &item.does {
         Does::Act(action) => action.clone(),
-        Does::Link(..) | Does::WhatIf(..) => panic!("{} does nothing", item.words),
+        Does::Link(..) | Does::WhatIf(..) => panic!("{} is not an action", item.words),
     }
 }
 
@@ -66,7 +66,7 @@ fn menus_offer_what_if_for_running_monitors_and_pairs() {
         found.collect::<Vec<_>>()
     };
     let imported = include_str!("../pasted/quorum_status.peon_down.json");
-    let imported = player_at(scenario::read(imported).expect("it is what Ceph prints"), 0);
+    let imported = player_at(scenario::read(imported).expect("valid Ceph output"), 0);
     // Four of the five monitors are running, which gives three links and three pairs.
     assert_eq!(loss_counts(&imported), [[1; 4].as_slice(), &[2; 6]].concat());
     let built_in = player_at(read_built_in("leader-dies"), 0);
@@ -113,11 +113,11 @@ fn the_predicted_outcome_of_a_message_matches_its_delivery() {
         for ms in [40, 130, 19_420, 19_480, 24_440] {
             let player = player_at(read_built_in(entry.slug), ms);
             for pending in flight::coming(&player, 1_000, Lang::En).0 {
-                let message = flight::find(&player, pending.id).expect("it is on its way");
+                let message = flight::find(&player, pending.id).expect("a message in flight");
                 let Some(due) = message.due.filter(|due| *due > player.now()) else {
                     continue;
                 };
-                let prediction = flight::told(&player, pending.id, Lang::En).expect("so it can be told");
+                let prediction = flight::told(&player, pending.id, Lang::En).expect("a description of the message");
                 let mut later = player.clone();
                 later.advance_to(due);
                 let is_delivery = |event: &&monscope_core::sim::Event| {
@@ -138,7 +138,7 @@ fn the_predicted_outcome_of_a_message_matches_its_delivery() {
             }
         }
     }
-    assert!(compared_count > 500, "{compared_count} messages");
+    assert!(compared_count > 500, "only {compared_count} messages were compared");
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn messages_are_listed_in_order_of_arrival() {
 #[test]
 fn a_disabled_item_gives_its_reason() {
     let player = player_at(read_built_in("leader-dies"), 15_000);
-    let dead = menu::monitor(&player, MonId(0), Lang::En).expect("it has a place");
+    let dead = menu::monitor(&player, MonId(0), Lang::En).expect("a monitor menu");
     assert_eq!(dead.title.text(), "mon.a · down");
     for label in ["Kill", "Pause", "Quorum exit", "100"] {
         assert_eq!(item(&dead, label).refused, "mon.a is not running.", "{label}");
@@ -180,8 +180,8 @@ fn a_message_waiting_for_a_paused_monitor_cannot_be_changed() {
     // Wait for the leader to send another lease.
     player.advance_to(Time::from_ms(9_000));
     let to_b = player.world().wire().flights().find(|f| f.to == MonId(1));
-    let id = to_b.expect("a message that nobody takes").sent_by.get();
-    let menu = menu::message(&player, id, Lang::En).expect("it is on the wire");
+    let id = to_b.expect("a message for the paused monitor").sent_by.get();
+    let menu = menu::message(&player, id, Lang::En).expect("a message in flight");
     assert_eq!(menu.about, "Waiting for mon.b, which is paused.");
     assert!(items(&menu).all(|item| item.refused == "The message has already arrived."));
 }
@@ -193,8 +193,8 @@ fn a_message_is_dropped_delayed_and_delivered_from_its_menu() {
     let player = player_at(scenario, 19_450);
     let is_proposal = |pending: &&flight::Coming| pending.words.text().starts_with("propose");
     let all = flight::coming(&player, 1_000, Lang::En).0;
-    let id = all.iter().find(is_proposal).expect("an election runs").id;
-    let menu = menu::message(&player, id, Lang::En).expect("it is on its way");
+    let id = all.iter().find(is_proposal).expect("a proposal in flight").id;
+    let menu = menu::message(&player, id, Lang::En).expect("a message in flight");
     let due = |player: &Player| flight::find(player, id).and_then(|flight| flight.due);
     let after = |label: &str| {
         let mut player = player.clone();
@@ -205,11 +205,11 @@ fn a_message_is_dropped_delayed_and_delivered_from_its_menu() {
     assert_eq!(due(&after("1 s")), due(&player).map(|due| due + Span::from_secs(1)));
     let mut delivered = after("Deliver now");
     delivered.step();
-    assert_eq!(due(&delivered), None, "it has landed");
+    assert_eq!(due(&delivered), None, "the message should have been delivered");
     let duplicated = after("Duplicate");
     let copies = duplicated.world().wire().flights().filter(|f| f.sent_by.get() == id);
     assert_eq!(copies.count(), 2);
-    let Action::Message { message, deed } = action(item(&menu, "Drop")) else { panic!("a deed on a message") };
+    let Action::Message { message, deed } = action(item(&menu, "Drop")) else { panic!("expected a message action") };
     assert_eq!((message.kind, deed), (Kind::Propose, Deed::Drop));
 }
 
@@ -225,7 +225,7 @@ fn cutting_off_monitors_subdivides_an_existing_partition() {
     let first = menu::cut_off(&player, &ids(&[0, 1])).expect("there are two sides");
     assert!(player.apply(first).is_ok());
     assert_eq!(groups(&player, &[1, 4]), [ids(&[1]), ids(&[0]), ids(&[4]), ids(&[2, 3])]);
-    assert_eq!(groups(&player, &[]).len(), 2, "all as it is");
+    assert_eq!(groups(&player, &[]).len(), 2, "an empty selection should keep the partition");
     assert!(menu::cut_off(&player, &ids(&[0, 1, 2, 3, 4])).is_none());
     let menu = menu::several(&player, &ids(&[0, 1, 2, 3, 4]), Lang::En);
     assert!(!item(&menu, "Cut off").refused.is_empty());

@@ -61,7 +61,7 @@ fn the_first_story_stops_on_each_message_that_it_names() {
 #[test]
 fn a_victory_lists_its_acks() {
     let player = story("leader-dies", 24_380);
-    let why = |lang| explain(&player, last_victory(&player).id, lang).expect("it has happened");
+    let why = |lang| explain(&player, last_victory(&player).id, lang).expect("a known event");
     assert_eq!(why(Lang::En).head.before, "mon.b won the election in epoch 6");
     assert_eq!(why(Lang::Zh).head.before, "mon.b 在 epoch 6 当选");
     let causes: Vec<String> = why(Lang::En).causes.into_iter().map(|cause| cause.words).collect();

@@ -24,7 +24,7 @@ fn act(player: &mut Player, action: Action) {
 }
 
 fn new_player(document: &str) -> Player {
-    Player::new(read(document).expect("a document without mistakes"))
+    Player::new(read(document).expect("a valid scenario"))
 }
 
 fn advance_by(player: &mut Player, ms: u64) {
@@ -86,7 +86,7 @@ fn serving_and_unwritable_expectations_are_evaluated() {
 #[test]
 fn seeking_back_reports_the_same_outages_as_playing() {
     for entry in GALLERY {
-        let scenario = read(entry.text).expect("it is built in");
+        let scenario = read(entry.text).expect("a valid scenario");
         let outage_state = |player: &Player| {
             let world = player.world();
             let cause = player.unwritable_because();
@@ -112,7 +112,7 @@ fn seeking_back_reports_the_same_outages_as_playing() {
 #[test]
 fn an_invalid_outage_condition_suggests_a_correction() {
     let parse_error = |document: &str| match read(document) {
-        Ok(_) => panic!("{document} was taken"),
+        Ok(_) => panic!("expected an error for {document}"),
         Err(error) => error.to_string(),
     };
     assert!(parse_error("monitors 3\nexpect at 5s unwriteable <= 3s").contains("`unwritable`"));

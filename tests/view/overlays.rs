@@ -46,7 +46,7 @@ fn a_lease_is_valid_for_five_seconds_and_times_out_after_ten() {
     {
         assert!(name(text, at_ms, 1).ends_with(expected), "at {at_ms} ms: {}", name(text, at_ms, 1));
     }
-    assert!(!name(text, 14_200, 0).contains("lease"), "a stopped monitor has none");
+    assert!(!name(text, 14_200, 0).contains("lease"), "a stopped monitor should show no lease");
     let mut player = player(text, 60_000);
     while player.world().leader().is_some() {
         player.step();

@@ -49,7 +49,7 @@ fn replay_status_file(file: &str) -> Replay {
 fn replay_output(output: Vec<u8>) -> Replay {
     let evidence = read([("paste", output)]).evidence;
     let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
-    Replay::new(Rc::new(Recording::of_report(&report, &evidence).expect("it names monitors")))
+    Replay::new(Rc::new(Recording::of_report(&report, &evidence).expect("the report names monitors")))
 }
 
 fn sources() -> [Box<dyn Source>; 2] {
@@ -126,7 +126,7 @@ fn both_sources_fill_a_timeline_a_log_and_an_image() {
 #[test]
 fn a_recording_survives_serialization() {
     for recording in [field_recording("S8"), (**replay_status_file("mon_status.no_quorum.json").recording()).clone()] {
-        let json = serde_json::to_string(&recording).expect("it is plain data");
+        let json = serde_json::to_string(&recording).expect("the recording is serializable");
         assert_eq!(serde_json::from_str::<Recording>(&json).expect("it parses"), recording);
     }
 }
@@ -163,7 +163,10 @@ fn status_output_shows_only_what_it_proves() {
     let scene = probing.scene();
     let known: Vec<Known> = probing.provenance().iter().map(|it| it.known).collect();
     assert_eq!(known[..3], [Known::Unknown; 3]);
-    assert!(known[3..].contains(&Known::InLog) && known[3..].contains(&Known::Concluded), "one of two was asked");
+    assert!(
+        known[3..].contains(&Known::InLog) && known[3..].contains(&Known::Concluded),
+        "expected one observed and one inferred state"
+    );
     assert!(scene.monitors.iter().all(|mon| mon.state != Some(State::Down)));
     assert_eq!(scene.groups, [[MonId(3), MonId(4)]], "they have answered each other's probes");
     assert!(!image(&probing).contains("found 0"));
@@ -205,7 +208,7 @@ fn anonymizing_removes_names_and_quoted_text() {
     let mut recording = field_recording("S8");
     recording.anonymize(|name| format!("x{}", name.as_bytes()[0] - b'a'));
     assert_eq!(recording.names(), ["x0", "x1", "x2", "x3", "x4"]);
-    let json = serde_json::to_string(&recording).expect("it is plain data");
+    let json = serde_json::to_string(&recording).expect("the recording is serializable");
     assert_eq!(json.matches("mon.").count(), json.matches("mon.x").count());
     assert!(json.contains("mon.x0") && !json.contains(".log"));
 }
@@ -234,9 +237,9 @@ fn quiet_hours_play_in_seconds() {
     while !replay.is_stopped() {
         replay.advance(&mut clock, FRAME_US);
         frames += 1;
-        assert!(frames < 30 * 60, "it takes less than 30 s");
+        assert!(frames < 30 * 60, "playback should take less than 30 s");
     }
-    assert!(frames > 5 * 60, "and each election can be seen");
+    assert!(frames > 5 * 60, "playback should take over 5 s, so that each election is visible");
 }
 
 #[test]
@@ -252,7 +255,7 @@ fn ten_thousand_elections_make_a_small_image() {
     for squeezed in [true, false] {
         let zoom = Scale::filling(facts.folding(), squeezed, 1_000.0, replay.end());
         let width = Scale::new(facts.folding(), squeezed, zoom, replay.end()).x(replay.end()) / SUB;
-        assert!((900..=1_000).contains(&width), "all of it fits the timeline: {width} px");
+        assert!((900..=1_000).contains(&width), "the run should fill the timeline: {width} px");
     }
 }
 

@@ -57,7 +57,10 @@ fn the_messages_of_the_winner_are_labeled_and_the_others_are_dimmed() {
         let (scene, plain) = (Scene::with_focus(&player), gather(&player));
         let label = format!("{label} {}", scene.focus.epoch);
         assert!(shows(&scene, &label), "{label}: {:?}", texts(&scene));
-        assert!(!shows(&plain, &label) && !shapes(&plain).iter().any(is_dimmed), "there is no focus");
+        assert!(
+            !shows(&plain, &label) && !shapes(&plain).iter().any(is_dimmed),
+            "nothing should be labeled or dimmed without a focus"
+        );
         assert!(kind != Kind::Ack || shapes(&scene).iter().any(is_dimmed));
     }
 }
@@ -284,7 +287,7 @@ fn a_pulse_depends_only_on_simulated_time() {
     player.advance_to(later);
     assert_eq!(pulses(&scene, later, false), pulses(&gather(&player), later, false));
     assert_ne!(pulses(&scene, later, false), pulses(&scene, scene.now, false));
-    assert_eq!(pulses(&scene, later, true), pulses(&scene, scene.now, true), "reduced motion");
+    assert_eq!(pulses(&scene, later, true), pulses(&scene, scene.now, true), "reduced motion should freeze pulses");
     assert!(pulses(&scene, Time::from_ms(14_000), false).is_empty());
 }
 

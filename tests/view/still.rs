@@ -11,7 +11,7 @@ use monscope_core::view::still::{Still, Window, ring};
 use monscope_core::view::wording::Lang;
 
 fn render_svg(text: &str, dark: bool) -> String {
-    let scenario = scenario::read(text).expect("a good scenario");
+    let scenario = scenario::read(text).expect("a valid scenario");
     let at = busiest(&scenario);
     let mut player = Player::new(scenario);
     player.advance_to(at);
@@ -28,15 +28,15 @@ fn images_use_literal_colors_instead_of_css() {
         for forbidden in ["var(", "light-dark", "class=", "<style", "\"\""] {
             assert!(!light.contains(forbidden), "{}: {forbidden}", entry.slug);
         }
-        assert!(light.contains("#fbfaf7"), "{}: its paper", entry.slug);
+        assert!(light.contains("#fbfaf7"), "{}: expected a literal background color", entry.slug);
         assert_ne!(light, render_svg(entry.text, true), "{}", entry.slug);
     }
 }
 
 #[test]
 fn the_default_image_shows_the_outage_after_the_first_fault() {
-    let entry = gallery::find("leader-dies").expect("it is built in");
-    let scenario = scenario::read(entry.text).expect("a good scenario");
+    let entry = gallery::find("leader-dies").expect("a built-in scenario");
+    let scenario = scenario::read(entry.text).expect("a valid scenario");
     let at = busiest(&scenario);
     assert!(Time::from_ms(12_000) < at && at < Time::from_ms(40_000));
     assert!(render_svg(entry.text, false).contains("Map updates blocked"));

@@ -18,7 +18,7 @@ use monscope_core::view::wording::Lang;
 const WIDE_ROOM: Room = Room { width: 1.0e6, height: 192.0, text: 0.9, bare: false };
 
 pub(super) fn read_built_in(slug: &str) -> Scenario {
-    let entry = find(slug).unwrap_or_else(|| panic!("{slug} is not there"));
+    let entry = find(slug).unwrap_or_else(|| panic!("no built-in scenario {slug}"));
     scenario::read(entry.text).unwrap_or_else(|error| panic!("{slug}: {error}"))
 }
 
@@ -174,9 +174,9 @@ fn the_remainder_of_an_ongoing_wait_is_dashed() {
     let picture = draw_all(&view, &player);
     let last = "5 s: waiting for mon.a's vote";
     assert_eq!(texts_with_look(&picture, TextLook::Wait).last(), Some(&last));
-    let [rest] = picture.strokes[Layer::WaitToCome as usize][..] else { panic!("one wait goes on") };
+    let [rest] = picture.strokes[Layer::WaitToCome as usize][..] else { panic!("expected one ongoing wait") };
     assert!((rest[0] - view.x(player.now())).abs() < 1.0);
-    assert!(rest[2] > rest[0] + 50.0, "it takes 2 s more");
+    assert!(rest[2] > rest[0] + 50.0, "the dashed line should cover the remaining 2 s");
 }
 
 #[test]
@@ -210,13 +210,13 @@ fn hit_testing_finds_messages_marks_and_states() {
         .flights()
         .iter()
         .find(|f| f.kind == Kind::Propose && f.fate == Fate::Landed && f.from.0.abs_diff(f.to.0) == 1);
-    let Some(propose) = propose else { panic!("nobody proposes") };
+    let Some(propose) = propose else { panic!("expected a proposal between adjacent lanes") };
     let x = (view.x(propose.sent) + view.x(propose.end)) / 2.0;
     let y = (heights.lane(propose.from) + heights.lane(propose.to)) / 2.0;
-    let Some(found) = view.hit(x, y) else { panic!("nothing there") };
+    let Some(found) = view.hit(x, y) else { panic!("the hit test should find the proposal") };
     assert!(found.message);
     let killed = facts.marks().iter().find(|mark| mark.kind == MarkKind::Deed);
-    let Some(killed) = killed else { panic!("nobody is killed") };
+    let Some(killed) = killed else { panic!("expected a mark for the kill") };
     let mark_hit = view.hit(view.x(killed.at) + 2.0, heights.lane(MonId(0)));
     assert_eq!(mark_hit.map(|found| event(found.event).kind), Some(EventKind::User));
     let state_hit = view.hit(view.x(Time(15_000_000)), heights.lane(MonId(0)));
@@ -229,16 +229,16 @@ fn the_family_of_an_event_includes_all_its_causes() {
     let (player, facts) = play(read_built_in("leader-dies"), 31);
     let known = player.known();
     let mut victory = known.iter().filter(|e| e.kind == EventKind::Deliver && e.message == Some(Kind::Victory));
-    let Some(victory) = victory.next_back() else { panic!("nobody wins") };
+    let Some(victory) = victory.next_back() else { panic!("expected a victory") };
     let family = Family::of(&player, victory.id);
     let event_by_id = |id: monscope_core::sim::EventId| &known[id.get() as usize - 1];
     assert!(family.has(victory.id));
     let first = family.members.first().map(|id| event_by_id(*id));
-    assert!(first.is_some_and(|event| event.cause.is_none()), "up to what nobody caused");
+    assert!(first.is_some_and(|event| event.cause.is_none()), "the family should start at a root cause");
     let includes_cause = |event: &Event| event.cause.is_none_or(|cause| family.has(cause));
     assert!(family.members.iter().all(|id| includes_cause(event_by_id(*id))));
     assert!(family.members.windows(2).all(|pair| pair[0] < pair[1]));
-    assert!(family.members.len() < known.len() / 4, "not everything comes of everything");
+    assert!(family.members.len() < known.len() / 4, "the family should exclude unrelated events");
     let view = strip(&player, &facts, true, ZOOM_ONE);
     let lines = view.family(&family, 0.0, view.x(player.known_until()));
     assert!(!lines.strokes[Layer::Victory as usize].is_empty());
@@ -286,7 +286,7 @@ fn axis_labels_do_not_overlap() {
                 .collect();
             boxes.sort_by(|a, b| a.0.total_cmp(&b.0));
             for pair in boxes.windows(2) {
-                assert!(pair[0].1 <= pair[1].0 + 1.0, "{} {zoom}: {:?} meets {:?}", entry.slug, pair[0], pair[1]);
+                assert!(pair[0].1 <= pair[1].0 + 1.0, "{} {zoom}: {:?} overlaps {:?}", entry.slug, pair[0], pair[1]);
             }
         }
     }
@@ -314,7 +314,7 @@ fn a_note_is_drawn_in_a_lane_only_if_the_monitor_is_down() {
             notes_in_lanes += 1;
         }
     }
-    assert!(notes_in_lanes > 0, "some stand there");
+    assert!(notes_in_lanes > 0, "expected at least one note in a lane");
 }
 
 /// At either scale, the number of strokes is limited by the width instead of growing with the run.
@@ -439,7 +439,7 @@ fn hit_testing_finds_nothing_after_the_end_of_the_run() {
 #[test]
 fn the_work_per_frame_stays_bounded_in_a_long_run() {
     let document = "monitors 5\nseed 1\nlatency 20ms..60ms\nat 0s boot\nat 12s cut 0 - 1";
-    let scenario = scenario::read(document).expect("a good scenario");
+    let scenario = scenario::read(document).expect("a valid scenario");
     let measure_frame = |until_s: u64| {
         let (player, facts) = play(scenario.clone(), until_s);
         let scene = gather(&player);
@@ -458,5 +458,5 @@ fn the_work_per_frame_stays_bounded_in_a_long_run() {
         strokes
     };
     let (short, long) = (measure_frame(900), measure_frame(10_000));
-    assert!(long < short * 3, "{short} strokes, later {long}");
+    assert!(long < short * 3, "the stroke count grew from {short} to {long}");
 }

@@ -20,7 +20,7 @@ fn positions_are_monotonic_and_convert_back_to_their_times() {
             let mut previous_x = -1;
             for event in player.known() {
                 let x = scale.x(event.at);
-                assert!(x >= previous_x, "{}: time goes on to the right", entry.slug);
+                assert!(x >= previous_x, "{}: x should not decrease with time", entry.slug);
                 previous_x = x;
                 // Allow two subpixels for rounding.
                 let (earliest, latest) = (scale.time(x), scale.time(x + 2));

@@ -29,7 +29,7 @@ fn a_monitor_in_an_unknown_state_shows_a_question_mark() {
     let svg: String = ring.shapes.iter().map(svg::element).collect();
     assert_eq!(svg.matches(">?</text>").count(), 2, "{svg}");
     assert_eq!(svg.matches(">unknown<").count(), 2, "{svg}");
-    assert!(svg.contains(">4</text>"), "others keep their rank");
+    assert!(svg.contains(">4</text>"), "the other monitors should show their rank");
 }
 
 #[test]

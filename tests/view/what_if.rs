@@ -10,7 +10,7 @@ use monscope_core::scenario::{self, Led, Origin, Scenario};
 fn import(file: &str) -> Scenario {
     let path = format!("{}/tests/pasted/{file}", env!("CARGO_MANIFEST_DIR"));
     let text = fs::read_to_string(path).expect("a recording");
-    scenario::read(&text).expect("it is what Ceph prints")
+    scenario::read(&text).expect("valid Ceph output")
 }
 
 fn analyze(scenario: &Scenario) -> WhatIf {
@@ -21,7 +21,7 @@ fn analyze(scenario: &Scenario) -> WhatIf {
 
 fn case<'w>(whatif: &'w WhatIf, lost: &[u8]) -> &'w Case {
     let found = whatif.cases().iter().find(|case| case.lost.iter().map(|mon| mon.0).eq(lost.iter().copied()));
-    found.expect("it is asked")
+    found.expect("a case for these monitors")
 }
 
 #[test]
@@ -33,14 +33,14 @@ fn five_monitors_with_one_down_tolerate_one_more_loss() {
     // Losing the leader: rank 1 takes over after the lease timeout, probing and the 5 s election timeout.
     let leader = case(&whatif, &[0]);
     assert_eq!(leader.survives(), Some(true));
-    let answer = leader.answer().expect("it has runs");
-    let (next, quorum) = answer.run.leads.expect("somebody leads");
+    let answer = leader.answer().expect("an answer");
+    let (next, quorum) = answer.run.leads.expect("a leader");
     assert_eq!((next, quorum.to_string().as_str()), (MonId(1), "1 2 3"));
     assert!(answer.least <= answer.run.outage && answer.run.outage <= answer.most);
     assert!(answer.least > Span::from_secs(10) && answer.most < Span::from_secs(20), "{answer:?}");
     // Losing a peon does not change the leader.
-    let peon = case(&whatif, &[2]).answer().expect("it has runs");
-    assert_eq!(peon.run.leads.expect("somebody leads").0, MonId(0));
+    let peon = case(&whatif, &[2]).answer().expect("an answer");
+    assert_eq!(peon.run.leads.expect("a leader").0, MonId(0));
     // Losing two monitors leaves no majority, so no simulation is needed.
     let pair = case(&whatif, &[1, 3]);
     assert_eq!((pair.left, pair.survives(), pair.runs.len()), (2, Some(false), 0));
@@ -53,12 +53,12 @@ fn replaying_an_answer_reproduces_its_outage_and_leader() {
     assert!(whatif.cases().iter().all(|case| case.done));
     for case in whatif.cases().iter().filter(|case| case.lost.contains(&MonId(0))) {
         assert_eq!(case.runs.len(), RUNS);
-        let answer = case.answer().expect("it has runs");
+        let answer = case.answer().expect("an answer");
         let document = whatif.document(case, &answer.run);
         assert!(whatif.is_about(&document));
         let mut player = Player::new(document);
         player.advance_to(answer.run.at + Span::from_secs(40));
-        let (action, outage) = player.last_deed().expect("they were killed");
+        let (action, outage) = player.last_deed().expect("the kill action");
         assert_eq!(action.at, answer.run.at);
         assert_eq!(outage, answer.run.outage, "{case:?}");
         assert_eq!(player.world().leader(), answer.run.leads.map(|(leader, _)| leader));
@@ -75,7 +75,7 @@ fn an_imported_cluster_has_the_reported_leader_quorum_and_epoch() {
         ("luminous.mon_status.json", 14, 0, "0 1 2"),
     ] {
         let mut scenario = import(file);
-        let (at, leader) = as_printed(&mut scenario).expect("it had a quorum");
+        let (at, leader) = as_printed(&mut scenario).expect("the cluster forms a quorum");
         assert_eq!(leader, MonId(expected_leader), "{file}");
         let mut player = Player::new(scenario);
         player.advance_to(at);
@@ -89,7 +89,7 @@ fn an_imported_cluster_has_the_reported_leader_quorum_and_epoch() {
     }
     // Status output has no scores, so the simulation may elect another leader. The origin keeps the reported one.
     let scenario = import("quorum_status.stretch_dc1_down.json");
-    let Origin::Ceph { led, .. } = scenario.origin else { panic!("Ceph printed it") };
+    let Origin::Ceph { led, .. } = scenario.origin else { panic!("expected an imported cluster") };
     assert_eq!(led, Led::Mon(MonId(3)));
 }
 

@@ -17,14 +17,14 @@ fn play_built_in(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
 
 fn read_built_in(name: &str) -> Scenario {
     let entry = gallery::find(name).expect("a scenario of the gallery");
-    scenario::read(entry.text).expect("it can be read")
+    scenario::read(entry.text).expect("a valid scenario")
 }
 
 /// Converts a scenario to another edition, dropping whatever that edition does not support.
 fn in_edition(scenario: &Scenario, edition: Edition) -> Scenario {
     let mut settings = Settings::of(scenario);
     settings.set(Setting::Edition, edition.name());
-    settings.apply(scenario).expect("it can be set").0
+    settings.apply(scenario).expect("valid settings").0
 }
 
 fn play(scenario: Scenario, until_ms: u64) -> Player {
@@ -34,7 +34,7 @@ fn play(scenario: Scenario, until_ms: u64) -> Player {
 }
 
 fn last_event(player: &Player, predicate: impl Fn(&&Event) -> bool) -> Event {
-    *player.events().iter().rev().find(predicate).expect("there is such an event")
+    *player.events().iter().rev().find(predicate).expect("a matching event")
 }
 
 /// The name of the Ceph function that handled the event, or "" if no monitor handled it.
@@ -97,7 +97,7 @@ fn row<'w>(why: &'w Why, label: &str) -> &'w Row {
 }
 
 fn explain(player: &Player, event: &Event) -> Why {
-    why::explain(player, event.id, Lang::En).expect("it has happened")
+    why::explain(player, event.id, Lang::En).expect("a known event")
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn a_changed_vote_is_explained_with_its_values() {
         event.mon == Some(MonId(4)) && event.message == Some(Kind::Propose) && event.peer == Some(MonId(1))
     });
     let why = explain(&player, &proposal);
-    let (_, message) = why.head.message.clone().expect("it is about a message");
+    let (_, message) = why.head.message.clone().expect("a message event");
     assert_eq!([&*why.head.before, &message, &why.head.after].concat(), "mon.e received propose 5 from mon.b");
     assert_eq!(ceph_function(&why), "Elector::handle_propose");
     assert_eq!(
@@ -135,7 +135,7 @@ fn a_changed_vote_is_explained_with_its_values() {
     );
     assert_eq!(row(&why, "7a").effect.text(), "send an ack to mon.b in epoch 5; restart the election timer");
     assert!(row(&why, "7a").end);
-    let (monitor, changes) = why.changes.clone().expect("a monitor handled it");
+    let (monitor, changes) = why.changes.clone().expect("a handled event");
     let changes: Vec<_> = changes.iter().map(|c| format!("{} {}", c.name, c.words.text())).collect();
     assert_eq!(monitor, "mon.e");
     assert_eq!(changes, ["leader_acked 2 (mon.c) → 1 (mon.b)", "election timer 5.99 s left → 6.00 s"]);
@@ -150,7 +150,7 @@ fn a_newer_epoch_skips_the_test_for_an_older_one() {
     assert!(!row(&why, "4").effect.is_empty());
     assert_eq!(row(&why, "5").mark, Reached::Never);
     assert_eq!(row(&why, "5").text.text(), "message epoch < my epoch");
-    let (_, changes) = why.changes.expect("a monitor handled it");
+    let (_, changes) = why.changes.expect("a handled event");
     let epoch = changes.iter().find(|change| change.name == "epoch");
     assert!(epoch.is_some_and(|epoch| epoch.words.text().ends_with("also on disk")));
 }
@@ -159,7 +159,7 @@ fn a_newer_epoch_skips_the_test_for_an_older_one() {
 fn an_unset_rank_is_shown_as_none() {
     let player = play_built_in("leader-dies", Some(21), 5_000);
     let victory = last_event(&player, |event| event.message == Some(Kind::Victory) && event.kind == EventKind::Deliver);
-    let (_, changes) = explain(&player, &victory).changes.expect("it was handled");
+    let (_, changes) = explain(&player, &victory).changes.expect("a handled event");
     let leader = changes.iter().find(|change| change.name == "leader");
     let text = leader.map(|change| change.words.text());
     assert_eq!(text.as_deref(), Some("none → 0 (mon.a)"));
@@ -170,10 +170,10 @@ fn causes_lead_back_to_the_action_and_collapse_repeats() {
     let player = play_built_in("leader-dies", Some(21), 24_000);
     let vote = last_event(&player, |event| event.message == Some(Kind::Ack) && event.kind == EventKind::Deliver);
     let why = explain(&player, &vote);
-    let last = why.causes.last().expect("it has causes");
+    let last = why.causes.last().expect("at least one cause");
     assert!(last.by_hand);
     assert_eq!(last.words, "the scenario killed mon.a");
-    assert!(last.missing, "nobody heard of it: what was missing is the leader's lease");
+    assert!(last.missing, "the kill should be linked through the missing lease");
     assert!(why.causes.iter().any(|cause| cause.branch == Some(Branch::LeaseTimeout)));
     // Lease renewals are collapsed into one cause with a count.
     let lease = last_event(&player, |event| event.message == Some(Kind::Lease) && event.at < Time::from_ms(12_000));
@@ -211,7 +211,7 @@ fn every_event_of_the_gallery_can_be_explained() {
                 if branch_counts[index] > 5 {
                     continue;
                 }
-                let why = why::explain(&player, event.id, Lang::En).expect("it has happened");
+                let why = why::explain(&player, event.id, Lang::En).expect("a known event");
                 check_structure(&why, event, entry.slug);
                 check_values(&why, event, entry.slug);
             }
@@ -275,7 +275,7 @@ fn matches_template(template: &str, text: &str) -> bool {
     if let Some(rest) = template.strip_prefix("{?") {
         let (choice, after) = rest.split_once("{.}").expect("a choice ends");
         let (_, choice) = choice.split_once('}').expect("a brace is closed");
-        let (one, other) = choice.split_once("{:}").expect("there are two ways");
+        let (one, other) = choice.split_once("{:}").expect("two alternatives");
         return matches_template(&[one, after].concat(), text) || matches_template(&[other, after].concat(), text);
     }
     if let Some(rest) = template.strip_prefix('{') {
@@ -298,12 +298,12 @@ fn check_structure(why: &Why, event: &Event, name: &str) {
     let rows: Vec<&Row> = why.lists.iter().flat_map(|list| &list.rows).collect();
     for branch in event.branches() {
         let row = rows.iter().find(|row| row.branch == Some(branch) && row.mark == Reached::Taken);
-        assert!(row.is_some(), "{name}: {} is not lit in\n{}", branch.id(), to_text(why));
+        assert!(row.is_some(), "{name}: {} is not marked as taken in\n{}", branch.id(), to_text(why));
     }
     for list in &why.lists {
         let end_count = list.rows.iter().filter(|row| row.end).count();
         assert_eq!(end_count, 1, "{name}: {}", to_text(why));
-        let end = list.rows.iter().position(|row| row.end).expect("one ends");
+        let end = list.rows.iter().position(|row| row.end).expect("a final row");
         let after = &list.rows[end + 1..];
         assert!(after.iter().all(|row| row.mark == Reached::Never), "{}", to_text(why));
     }

@@ -111,7 +111,7 @@ async fn the_page_unmounts_cleanly_and_can_be_mounted_again() -> Result<(), JsVa
     assert_eq!(host.monitor_count()?, 5);
     assert_eq!(host.clock()?, "0.000 s");
     host.step_forward().await?;
-    assert_ne!(host.clock()?, "0.000 s", "what is pressed is done");
+    assert_ne!(host.clock()?, "0.000 s", "the button should advance the clock");
 
     mounted.unmount();
     wait_for_render().await?;
@@ -119,8 +119,8 @@ async fn the_page_unmounts_cleanly_and_can_be_mounted_again() -> Result<(), JsVa
 
     let remounted = host.mount()?;
     wait_for_render().await?;
-    assert_eq!(host.monitor_count()?, 5, "a second time in the same element");
-    assert_eq!(host.clock()?, "0.000 s", "from the beginning");
+    assert_eq!(host.monitor_count()?, 5, "the page should mount again in the same element");
+    assert_eq!(host.clock()?, "0.000 s", "the remounted page should start at zero");
     remounted.unmount();
     Ok(())
 }
@@ -132,14 +132,14 @@ async fn two_instances_are_independent() -> Result<(), JsValue> {
     wait_for_render().await?;
     assert_eq!((left.monitor_count()?, right.monitor_count()?), (5, 5));
     left.step_forward().await?;
-    assert_ne!(left.clock()?, "0.000 s", "time goes on in one");
-    assert_eq!(right.clock()?, "0.000 s", "and stands still in the other");
+    assert_ne!(left.clock()?, "0.000 s", "the left clock should advance");
+    assert_eq!(right.clock()?, "0.000 s", "the right clock should not advance");
 
     left_page.unmount();
     wait_for_render().await?;
-    assert_eq!((left.monitor_count()?, right.monitor_count()?), (0, 5), "one goes, the other stays");
+    assert_eq!((left.monitor_count()?, right.monitor_count()?), (0, 5), "only the left page should unmount");
     right.step_forward().await?;
-    assert_ne!(right.clock()?, "0.000 s", "and works");
+    assert_ne!(right.clock()?, "0.000 s", "the right page should still respond");
     right_page.unmount();
     Ok(())
 }

@@ -149,7 +149,7 @@ fn read_byte(stream: &mut TcpStream) -> io::Result<u8> {
 #[test]
 fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
     let relay = Relay::start(&mon_ids(&[0, 1, 2]))?;
-    let [a, b, c] = relay.endpoints[..] else { panic!("three endpoints") };
+    let [a, b, c] = relay.endpoints[..] else { panic!("expected three endpoints") };
     let error = connect(b.public_addr.ip(), a.public_addr).expect_err("mon.a is down");
     assert_eq!(error.kind(), ErrorKind::ConnectionRefused);
 

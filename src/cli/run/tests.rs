@@ -46,7 +46,7 @@ fn output_is_streamed_during_the_run() {
         &Progress::hidden(),
         &mut LimitedPipe { remaining_bytes: 100_000 },
     );
-    assert!(result.is_err(), "it ends with its reader");
+    assert!(result.is_err(), "the run should stop when its output is closed");
     assert!(player.now() < Time::from_ms(100_000), "{}", player.now());
 }
 
@@ -57,17 +57,17 @@ fn every_event_is_printed() {
     let until = Time::from_ms(30_000_000);
     let outcome = json::write(&mut player, &Default::default(), until, Lang::En, &Progress::hidden(), &mut out)
         .expect("writing to memory succeeds");
-    assert!(!outcome.passed(), "mon.b never leads");
+    assert!(!outcome.passed(), "the expectation that mon.b leads should fail");
     let text = String::from_utf8(out).expect("JSON is UTF-8");
     let event_count = player.world().last_event() as usize;
-    assert!(player.events().len() < event_count, "not all are kept");
+    assert!(player.events().len() < event_count, "the oldest events should have been evicted");
     let mut lines = text.lines();
     for id in 1..=event_count {
         let line = lines.next().expect("one line per event");
         assert!(line.starts_with(&format!("{{\"id\":{id},")), "{line}");
     }
     let trailing_lines: Vec<&str> = lines.collect();
-    assert_eq!(trailing_lines.len(), 2, "what was expected, and the snapshot");
+    assert_eq!(trailing_lines.len(), 2, "expected the expectation's result and the snapshot");
     assert_eq!(trailing_lines[0], r#"{"expect":"expect at 9s leader 1","met":false}"#);
     // `Player::lines`, which the web UI uses for its export, must format events in the same way.
     let last_chunk = player.lines().last().expect("the last chunk");

@@ -246,7 +246,7 @@ fn check_action(draft: &mut Draft, now: Time, action: Action) {
     let mut lines = draft.text.lines();
     assert!(
         original_text.lines().all(|line| lines.any(|kept_line| kept_line == line)),
-        "the author's lines stay, in order"
+        "the original lines should be kept in order"
     );
     // Skip actions that need the modern edition: the page would not have offered them for this scenario.
     if draft.analysis.problems.iter().any(|problem| problem.message == crate::text::Phrase::DocNeedsModern.into()) {

@@ -127,7 +127,7 @@ fn a_link_first_replays_the_actions_of_skipped_links() -> Result<(), DocError> {
     let spec = parse_figure("monitors 5", &[("from", "10s")])?;
     let links = read_links(&[&[("data-play", "30s")], &[("data-do", "kill a")], &[("data-play", "vote")]]);
     let mut player = spec.new_player();
-    assert!(click(&spec, &links, 2, &mut player)?.restore.is_some(), "a calm run has no vote");
+    assert!(click(&spec, &links, 2, &mut player)?.restore.is_some(), "the skipped kill should be replayed");
     assert_eq!(player.by_hand(), 1);
     assert_eq!(click(&spec, &links, 2, &mut player)?.restore, None);
     assert_eq!(click(&spec, &links, 1, &mut player)?.restore, Some((spec.scenario.clone(), spec.from)));
@@ -382,7 +382,7 @@ fn a_code_figure_follows_the_named_monitor_or_the_last_running_one() -> Result<(
     assert_eq!(followed("monitors 3", &[("view", "code")])?, Some(2));
     assert_eq!(followed("monitors 3\nat 5s kill c", &[("view", "code")])?, Some(1));
     assert_eq!(followed("monitors 1\nat 5s kill a", &[("view", "code")])?, Some(0));
-    assert_eq!(followed("monitors 3", &[("mon", "x"), ("function", "x")])?, None, "released pages keep working");
+    assert_eq!(followed("monitors 3", &[("mon", "x"), ("function", "x")])?, None, "ignored without the code view");
     Ok(())
 }
 

@@ -127,11 +127,11 @@ fn a_lesson_stops_at_each_step_and_reports_answers() {
     let mut session = Session::new(QUIZ_LESSON);
     assert_eq!(session.time_and_phase(), (10_000, Phase::Note));
     assert_eq!(session.run_commands(&[Command::Next]).time_and_phase(), (12_000, Phase::Question(0)));
-    assert!(!session.send(Command::Answer(4)), "there is no such answer");
+    assert!(!session.send(Command::Answer(4)), "an out-of-range answer should be rejected");
     assert_eq!(session.run_commands(&[Command::Answer(0)]).time_and_phase(), (30_000, Phase::Note));
     assert_eq!(session.lesson.due_questions(&session.player), [0]);
     assert_eq!(session.run_commands(&[Command::Next, Command::Next]).time_and_phase(), (50_000, Phase::Note));
-    assert!(!session.send(Command::Next), "it is the last step");
+    assert!(!session.send(Command::Next), "Next should be rejected at the last step");
     let reports = session.lesson.take_reports();
     let reports: Vec<_> = reports.iter().map(|report| (report.at_ms, report.answer.as_deref(), report.right)).collect();
     assert_eq!(reports, [(12_000.0, Some("0"), false), (31_000.0, None, false)]);
@@ -186,11 +186,15 @@ fn seeking_to_a_step_makes_it_current() {
 #[test]
 fn questions_at_one_instant_are_asked_in_turn() {
     let mut session = Session::new("monitors 3\nask 5s \"A?\" x* y\nask 5s \"B?\" x* y");
-    assert_eq!(session.time_and_phase(), (0, Phase::Note), "the title is the setting");
+    assert_eq!(session.time_and_phase(), (0, Phase::Note), "the lesson should open with a note");
     session.run_commands(&[Command::Next]).send(Command::Answer(0));
     assert_eq!((session.time_and_phase(), session.is_playing), ((5_000, Phase::Question(1)), false));
     session.send(Command::Answer(1));
-    assert_eq!(session.lesson.due_questions(&session.player), [0, 1], "no later note gives the verdicts");
+    assert_eq!(
+        session.lesson.due_questions(&session.player),
+        [0, 1],
+        "both verdicts should be due without a later note"
+    );
     assert_eq!(session.run_commands(&[Command::Back]).time_and_phase().0, 0);
 }
 

@@ -165,7 +165,7 @@ mod tests {
             event.kind == EventKind::Send && event.message == Some(Kind::Propose) && period.contains(&event.at)
         };
         let sent_count = player.trace.events().iter().filter(is_counted).count();
-        assert!(sent_count > 0, "the others elect");
+        assert!(sent_count > 0, "the election should send messages");
         let format_condition = |max: usize| format!("messages propose <= {max} from 12s to 30s");
         let expect_lines = format!(
             "expect at 30s {}\nexpect at 30s {}\nexpect at 30s never {}\nexpect by 30s never {}",
@@ -184,7 +184,7 @@ mod tests {
             expect at 50000s elections == 1 from 0s to 9s\n";
         let mut player = Player::new(read(text).expect("a valid scenario"));
         player.advance_to(Time::from_ms(50_000_000));
-        assert!(player.events()[0].at > Time::from_ms(9_000), "long enough");
+        assert!(player.events()[0].at > Time::from_ms(9_000), "the oldest events should have been evicted");
         assert_eq!(player.score().rows().iter().map(|(_, status)| *status).collect::<Vec<Met>>(), [Met::Yes, Met::Yes]);
     }
 
@@ -196,7 +196,7 @@ mod tests {
             ("messages propose <= 4", "expected `from`, found the end of the line"),
             ("messages propose <= 4 from 2s to 1s", "the end time (1 s) is before the start time (2 s)"),
         ] {
-            let error = read(&format!("monitors 3\nexpect at 5s {condition}")).expect_err("a mistake");
+            let error = read(&format!("monitors 3\nexpect at 5s {condition}")).expect_err("an invalid condition");
             assert!(error.to_string().contains(expected_message), "{condition}: {error}");
         }
     }

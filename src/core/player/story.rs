@@ -125,7 +125,7 @@ mod tests {
         assert_eq!((player.now(), player.known_until()), (question_at, question_at));
         assert_eq!((player.step(), player.next_of(crate::player::Target::Election)), (None, None));
         assert_eq!((player.now(), player.next_at()), (question_at, None));
-        assert!(player.world().leader().is_none(), "what is done then is done");
+        assert!(player.world().leader().is_none(), "an action at the time of the question should be applied");
         player.ask_from(question_at + crate::mon::Span(1));
         assert_eq!(play_until_pause(&mut player), Time::from_ms(40_000));
         assert_eq!(player.world().leader(), Some(crate::mon::MonId(1)));

@@ -374,7 +374,7 @@ mod tests {
         let text = render_svg(&player_with_title(&title, 3));
         assert!(!text.contains("<script") && !text.contains("]]>"));
         assert!(text.contains("&lt;script&gt;"));
-        assert!(text.contains("…</text>"), "it is cut where the room ends");
+        assert!(text.contains("…</text>"), "a long title should be truncated");
     }
 
     #[test]

@@ -276,7 +276,7 @@ impl Cluster {
             return;
         }
         let code = u64::from(self.messages.intern(message)) + 1;
-        assert!(code < 256, "a message takes a byte");
+        assert!(code < 256, "a message code must fit in one byte");
         let link = self.link_index(from, to);
         let mut queue = *self.links.get(state[link]);
         let mut count = 8 - queue.leading_zeros() as usize / 8;
@@ -290,7 +290,7 @@ impl Cluster {
                 count -= 1;
             }
         }
-        assert!(count < LINK_CAPACITY, "a link is full");
+        assert!(count < LINK_CAPACITY, "the link's capacity is exceeded");
         state[link] = self.links.intern(queue | code << (8 * count));
     }
 

@@ -69,7 +69,7 @@ impl<T: Hash + Eq> Interner<T> {
             self.values.push(value);
             next
         });
-        u16::try_from(index).expect("a model of this size has fewer")
+        u16::try_from(index).expect("the index fits in 16 bits")
     }
 
     pub(crate) fn get(&self, index: u16) -> &T {

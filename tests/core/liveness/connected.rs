@@ -41,7 +41,7 @@ fn repair_all_faults(player: &mut Player, n: usize) {
 fn first_allowed(scenario: &Scenario) -> MonId {
     let is_disallowed = |mon: &MonId| scenario.strategy != Strategy::Classic && scenario.disallowed.contains(mon);
     let all = mon_ids(scenario.monitors.len()).into_iter();
-    all.filter(|mon| !is_disallowed(mon)).min().expect("somebody may lead")
+    all.filter(|mon| !is_disallowed(mon)).min().expect("an allowed leader")
 }
 
 /// Asserts that the best score wins the next election, with ties going to the lowest rank. All monitors have the same
@@ -57,12 +57,12 @@ fn assert_best_score_wins(player: &mut Player, n: usize, dice: &mut Dice) {
     apply(player, Action::QuorumEnter(MonId(dice.below(n as u64) as u8)));
     let before = player.world().clone();
     wait(player, Span::from_secs(30));
-    let (leader, quorum) = leader_and_quorum(player).expect("an election among all");
+    let (leader, quorum) = leader_and_quorum(player).expect("a leader");
     assert_eq!(quorum, RankSet::below(n));
     let monitor = before.monitor(leader);
     let logic = &monitor.elector.modern().expect("only modern monitors keep scores").logic;
     let total = |rank| logic.peer_tracker.total(Some(rank)).0;
-    let leader_rank = monitor.rank.expect("it has a seat");
+    let leader_rank = monitor.rank.expect("the leader is in the monmap");
     let disallowed = monitor.monmap.disallowed_leaders();
     assert!(!disallowed.contains(leader_rank));
     let some_differ = RankSet::below(n).iter().any(|rank| total(rank) != total(leader_rank));
@@ -98,7 +98,7 @@ fn live_1_the_preferred_leader_has_a_full_quorum_soon_after_the_last_fault() {
             wait(&mut player, Span::from_secs(90));
             let context = format!("{variant:?} seed {seed}: {}", player.document().to_text());
             let Some((leader, quorum)) = leader_and_quorum(&player) else {
-                panic!("nobody leads: {context}");
+                panic!("expected a leader: {context}");
             };
             assert_eq!(quorum, RankSet::below(n), "{context}");
             if variant.1 != Strategy::Connectivity {
@@ -109,7 +109,7 @@ fn live_1_the_preferred_leader_has_a_full_quorum_soon_after_the_last_fault() {
             let elapsed = settled_at(&player).since(repaired_at);
             assert!(
                 elapsed.0 <= round * (1 + wasted_rounds) + LATENCY_ALLOWANCE.0,
-                "{elapsed} s, {wasted_rounds} spoilt: {context}"
+                "too slow: {elapsed} s with {wasted_rounds} wasted rounds: {context}"
             );
             if wasted_rounds == 0 && variant.1 != Strategy::Connectivity {
                 assert!(elapsed <= DEFERRAL_TIMEOUT + LATENCY_ALLOWANCE, "{elapsed} s: {context}");
@@ -200,9 +200,9 @@ fn live_4_a_returning_monitor_joins_the_quorum_with_any_stored_epoch() {
                 path_counts[path] += u32::from(is_taken);
                 is_any_taken |= is_taken;
             }
-            assert!(is_any_taken, "{variant:?} seed {seed}: nobody minds its proposal: {taken:?}");
+            assert!(is_any_taken, "{variant:?} seed {seed}: expected a join path in {taken:?}");
             assert_no_violations(&player);
         }
-        assert!(path_counts.iter().all(|count| *count > 10), "{variant:?}: both ways are seen: {path_counts:?}");
+        assert!(path_counts.iter().all(|count| *count > 10), "{variant:?}: a join path is too rare: {path_counts:?}");
     }
 }

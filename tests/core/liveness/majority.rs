@@ -50,7 +50,7 @@ fn live_2_a_majority_soon_has_a_leader() {
             let mut player = settled_cluster(variant, n, &mut dice, seed);
             let max_failures = (n - 1) / 2;
             let failed = random_monitors(n, 1 + dice.below(max_failures as u64) as usize, &mut dice);
-            let (old_leader, _) = leader_and_quorum(&player).expect("it is settled");
+            let (old_leader, _) = leader_and_quorum(&player).expect("a leader");
             kill_or_isolate(&mut player, &failed, &mut dice);
             let start = player.now();
             wait(&mut player, Span::from_secs(90));
@@ -58,7 +58,7 @@ fn live_2_a_majority_soon_has_a_leader() {
             let is_on_survivor = |event: &&Event| event.mon.is_some_and(|mon| !failed.contains(&mon));
             let detection =
                 events_since(&player, start).filter(is_on_survivor).find(|event| is_detection_timeout(event));
-            let detection = detection.unwrap_or_else(|| panic!("nobody noticed: {context}"));
+            let detection = detection.unwrap_or_else(|| panic!("expected a timeout: {context}"));
             let delay = detection.at.since(start);
             let lost_leader = failed.contains(&old_leader);
             // The leader's timeout starts at the first unacknowledged lease; a peon's starts at the last lease
@@ -67,7 +67,7 @@ fn live_2_a_majority_soon_has_a_leader() {
             let (shortest, longest) = (Span::from_secs(shortest), Span::from_secs(longest));
             assert!(
                 delay + LATENCY_ALLOWANCE >= shortest && delay <= longest + LATENCY_ALLOWANCE,
-                "noticed after {delay} s: {context}"
+                "the detection time of {delay} s is out of range: {context}"
             );
             let min_index = if lost_leader { 0 } else { 2 };
             delay_bounds[min_index] = delay_bounds[min_index].min(delay);
@@ -75,11 +75,11 @@ fn live_2_a_majority_soon_has_a_leader() {
             let victory = events_since(&player, detection.at)
                 .filter(is_on_survivor)
                 .find(|event| event.kind == EventKind::Victory);
-            let victory = victory.unwrap_or_else(|| panic!("nobody won: {context}"));
+            let victory = victory.unwrap_or_else(|| panic!("expected a victory: {context}"));
             let limit = PROBE_TIMEOUT + CANDIDATE_TIMEOUT + CANDIDATE_TIMEOUT + LATENCY_ALLOWANCE;
             assert!(
                 victory.at.since(detection.at) <= limit,
-                "won {} s later: {context}",
+                "the victory is too late, {} s after detection: {context}",
                 victory.at.since(detection.at)
             );
             let quorum = leader_and_quorum(&player).map(|(_, quorum)| quorum.len());
@@ -144,6 +144,6 @@ fn live_3_without_a_majority_there_is_no_leader() {
             }
             assert_no_violations(&player);
         }
-        assert!(state_counts.iter().all(|count| *count > 10), "{variant:?}: both are seen: {state_counts:?}");
+        assert!(state_counts.iter().all(|count| *count > 10), "{variant:?}: a state is too rare: {state_counts:?}");
     }
 }

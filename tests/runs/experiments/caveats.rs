@@ -20,7 +20,7 @@ fn sweep(text: &str, vary: &[&str], runs: u32, until_seconds: Option<u64>) -> Sw
     let vary = vary.iter().map(ToString::to_string).collect();
     let spec = SweepSpec { vary, runs, until: until_seconds.map(seconds) };
     let sweep = Sweep::new(&scenario(text), &spec).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
-    let measure = |variant| sweep.measure(variant, 0..runs).expect("small runs");
+    let measure = |variant| sweep.measure(variant, 0..runs).expect("no limit is exceeded");
     SweepResult { tallies: (0..sweep.variants().len()).map(measure).collect(), sweep }
 }
 

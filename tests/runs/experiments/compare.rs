@@ -139,7 +139,7 @@ fn one_clock_plays_both_runs_and_slows_down_for_either() {
         assert_eq!(one.now(), other.now());
         was_slowed |= clock.stretch() > 1;
     }
-    assert!(was_slowed, "only the second run has an election");
+    assert!(was_slowed, "the second run's election should slow the clock");
     assert_eq!(other.world().hash(), replay(&second, other.now()).world().hash());
     assert_eq!(one.world().hash(), replay(&first, one.now()).world().hash());
 }

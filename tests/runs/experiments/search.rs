@@ -30,7 +30,7 @@ fn each_preset_is_found_on_healthy_clusters_with_any_seed() {
         for preset in GoalPreset::ALL {
             let results: Vec<Found> = (0..8).map(|seed| find(text, &SearchSpec { seed, ..preset.spec() })).collect();
             assert!(results.iter().all(|found| !found.faults.is_empty()));
-            assert!(results.iter().any(|found| *found != results[0]), "{preset:?}: the answer is not stored");
+            assert!(results.iter().any(|found| *found != results[0]), "{preset:?}: results should vary by seed");
         }
     }
 }

@@ -16,7 +16,9 @@ fn plan(scenario: &Scenario, spec: &SweepSpec) -> Sweep {
 }
 
 fn tallies(sweep: &Sweep) -> Vec<Tally> {
-    (0..sweep.variants().len()).map(|variant| sweep.measure(variant, 0..sweep.runs()).expect("small runs")).collect()
+    (0..sweep.variants().len())
+        .map(|variant| sweep.measure(variant, 0..sweep.runs()).expect("no limit is exceeded"))
+        .collect()
 }
 
 fn blocked(tally: &Tally) -> Quantiles {
@@ -35,7 +37,7 @@ fn failover_times_agree_with_real_clusters() {
 fn every_run_replays_as_a_scenario_with_the_measured_outcome() {
     for entry in gallery::GALLERY {
         let sweep = plan(&entry.scenario(), &spec(&["mon_lease=4s"], 2));
-        let (tally, saved) = (sweep.measure(0, 1..2).expect("a small run"), sweep.scenario(0, 1));
+        let (tally, saved) = (sweep.measure(0, 1..2).expect("no limit is exceeded"), sweep.scenario(0, 1));
         assert!(saved.notes.is_empty() && saved.expects.is_empty() && saved.compare.is_empty());
         let outcome = Outcome::of(replay(&saved, sweep.until()).world());
         assert_eq!(blocked(&tally).max, (outcome.longest_blocked.0 + 500) / 1_000, "{}", entry.slug);
@@ -65,7 +67,7 @@ fn the_split_of_the_runs_does_not_change_the_result() {
     let sweep = plan(&gallery::first(), &spec(&[], 60));
     let mut merged = Tally::default();
     for runs in [40..60, 0..1, 1..40] {
-        merged.merge(&sweep.measure(0, runs).expect("small runs"));
+        merged.merge(&sweep.measure(0, runs).expect("no limit is exceeded"));
     }
     assert_eq!(merged, tallies(&sweep)[0]);
 }
@@ -130,7 +132,7 @@ fn each_bar_has_a_run_from_its_own_range() {
     let bins = tally.unwritable_ms.histogram(axis.bin_width);
     assert_eq!(bins.iter().map(|bin| bin.count).sum::<u32>(), 100);
     for bin in bins {
-        let value = blocked(&sweep.measure(0, bin.run..bin.run + 1).expect("a small run")).max;
+        let value = blocked(&sweep.measure(0, bin.run..bin.run + 1).expect("no limit is exceeded")).max;
         assert!((bin.from..bin.from + axis.bin_width).contains(&value) && value < axis.end());
     }
 }

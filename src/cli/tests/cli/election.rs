@@ -103,7 +103,7 @@ fn the_sections_are_in_the_order_of_their_topics() {
         for (section_index, (_, name)) in sections.iter().enumerate() {
             let scenario = read_doc(&format!("{name}.txt"));
             let (time, id) = parse_note(&scenario);
-            assert!(scenario.contains(&format!("expect by {time} branch {id} ")), "{name}: {id} is not expected");
+            assert!(scenario.contains(&format!("expect by {time} branch {id} ")), "{name}: no `expect` for {id}");
             let topic = Topic::of(Branch::from_id(id).expect("a branch id").procedure());
             assert_eq!(topic as usize, section_index, "{lang}: {name} shows {id}, which links to {topic:?}");
         }

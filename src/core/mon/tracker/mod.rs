@@ -357,7 +357,7 @@ mod tests {
         let mut tracker = tracker_with_rank(0);
         assert!(!tracker.report_live(Some(Rank(1)), Real::ONE));
         let snapshot = tracker.clone();
-        assert!(tracker.report_dead(Some(Rank(1)), Real::ONE), "every second one");
+        assert!(tracker.report_dead(Some(Rank(1)), Real::ONE), "every second report should request a save");
         tracker.increase_epoch(3);
         assert_eq!(snapshot.total(Some(Rank(1))), (Real::ONE, 1));
         assert_eq!((snapshot.epoch, snapshot.version), (0, 1));

@@ -118,6 +118,6 @@ mod tests {
         assert!(splits.reported(at_secs(14), grace_period).eq([first_pair, second_pair]));
         splits.look(at_secs(15), &[second_pair]);
         splits.look(at_secs(16), &[first_pair, second_pair]);
-        assert!(splits.reported(at_secs(17), grace_period).eq([second_pair]), "it begins anew");
+        assert!(splits.reported(at_secs(17), grace_period).eq([second_pair]), "the grace period should restart");
     }
 }

@@ -267,7 +267,7 @@ mod tests {
         let mut player = Player::new(crate::scenario::read(scenario_text).expect("a scenario"));
         player.advance_to(Time::from_ms(30_000_000));
         let current_event_id = player.world().last_event();
-        assert!(player.events().len() < current_event_id as usize, "not all are kept");
+        assert!(player.events().len() < current_event_id as usize, "the oldest events should have been evicted");
         let make_range =
             |from_ms, to_ms, after| EventRange { from: Time::from_ms(from_ms), to: Time::from_ms(to_ms), after };
         let (mut ids, mut has_more) = (Vec::new(), true);
@@ -319,7 +319,7 @@ mod tests {
     #[test]
     fn errors_in_an_object_have_a_path_but_no_line() {
         let error = parse_object("{\n\"monscope\": 1, \"monitors\": 5, \"script\": [{\"at_ms\": 0, \"do\": \"kil\"}]}");
-        let error = line(&Problem::new(&error.expect_err("`kil` is nothing"), Lang::En));
+        let error = line(&Problem::new(&error.expect_err("`kil` is not an action"), Lang::En));
         let expected = concat!(
             r#"{"message":"script[0].do: `kil` is not an action; did you mean `kill`?","#,
             r#""path":"script[0].do","line":null,"column":null}"#

@@ -89,7 +89,7 @@ mod tests {
         player.advance_to(Time::from_ms(30_000_000));
         player.seek(Time::from_ms(29_000_000));
         let current_event_id = player.world().last_event();
-        assert!(player.events().len() < current_event_id as usize, "not all are kept");
+        assert!(player.events().len() < current_event_id as usize, "the oldest events should have been evicted");
         let mut expected_id = 0;
         for chunk in player.lines() {
             for line in chunk.lines() {

@@ -48,7 +48,7 @@ pub(in crate::scenario) fn record_word(context: &Said, accepted_names: &[&str], 
 fn samples_and_manual_cover_every_field_and_keyword() {
     let samples = json::parse(SAMPLES).expect("samples are JSON");
     let Data::List(samples) = &samples.data else {
-        panic!("samples are a list");
+        panic!("the samples should be a list");
     };
     for sample in samples {
         read_value(sample).unwrap_or_else(|error| panic!("{error}"));

@@ -56,7 +56,7 @@ fn invalid_input_reports_allowed_values() {
         let original = settings.clone();
         settings.set(setting, text);
         let error = settings.wrong(setting);
-        assert_eq!(settings.text(setting), text, "nothing typed is lost");
+        assert_eq!(settings.text(setting), text, "invalid input should be kept");
         assert_eq!(error.is_some(), settings.apply(&Scenario::of(3)).is_none());
         settings = original;
         error
@@ -99,7 +99,7 @@ fn names_and_count_stay_in_sync() {
     assert_eq!(settings.text(Setting::Names), "stor08 db");
     let mut settings = Settings::of(&parse_scenario("monitors 3\nat 5s boot d"));
     settings.set(Setting::Monitors, "4");
-    assert_eq!(settings.text(Setting::Names), "a b c e", "mon.d comes later");
+    assert_eq!(settings.text(Setting::Names), "a b c e", "the name d should be reserved for the scripted boot");
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn monitor_keeps_state_when_membership_changes() {
          at 5s boot f\nevery 10s from 10s to 30s kill 4 then restart 2 after 5s",
     );
     let (scenario, dropped) = apply_changes(&original, &[(Setting::Names, "a b sea d")]);
-    assert_eq!(scenario.monitors[2].epoch, Some(9), "a new name in its place is a new name");
+    assert_eq!(scenario.monitors[2].epoch, Some(9), "a renamed monitor should keep its epoch");
     let expected = parse_scenario(
         "monitors a b sea d\nmon sea epoch 9\nat 1s kill sea\nat 2s partition a b | sea d\nat 3s kill d\n\
          at 5s boot f\nevery 10s from 15s to 35s restart sea",
@@ -121,8 +121,8 @@ fn monitor_keeps_state_when_membership_changes() {
     assert_eq!(dropped.script[0].at, Time(4_000_000));
 
     let (scenario, _) = apply_changes(&original, &[(Setting::Names, "c a f")]);
-    assert_eq!(scenario.monitors[0].epoch, Some(9), "with its name it moves");
-    assert!(scenario.monitors[2].seat, "who has a name here has a seat");
+    assert_eq!(scenario.monitors[0].epoch, Some(9), "a reordered monitor should keep its epoch");
+    assert!(scenario.monitors[2].seat, "a listed monitor should be in the monmap");
 }
 
 #[test]

@@ -271,7 +271,7 @@ mod tests {
     fn concave_outline_encloses_only_interior_points() {
         let concave_outline = [(0.0, 0.0), (10.0, 0.0), (10.0, 10.0), (5.0, 2.0), (0.0, 10.0)];
         assert!(encloses(&concave_outline, (1.0, 5.0)) && encloses(&concave_outline, (9.0, 5.0)));
-        assert!(!encloses(&concave_outline, (5.0, 5.0)), "in the bay");
+        assert!(!encloses(&concave_outline, (5.0, 5.0)), "a point in the notch should be outside");
         assert!(!encloses(&concave_outline, (-1.0, 5.0)) && !encloses(&concave_outline, (11.0, 5.0)));
         assert!(!encloses(&concave_outline[..2], (5.0, 0.0)) && !encloses(&[], (0.0, 0.0)));
     }

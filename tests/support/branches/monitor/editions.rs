@@ -44,7 +44,7 @@ fn a_changed_address_restarts_the_process() {
     assert_eq!(result.effects.last(), Some(&Effect::StartAgain));
     assert_eq!(result.sent(), []);
     harness.mon.end();
-    assert_eq!(harness.mon.monmap, newer, "it was put aside");
+    assert_eq!(harness.mon.monmap, newer, "the new monmap should survive the restart");
     let booted = harness.step(Input::Boot);
     assert!(!booted.took(Branch::Boot5b));
     assert_eq!((harness.mon.state, harness.mon.rank), (State::Probing, Some(Rank(2))));
@@ -97,7 +97,7 @@ fn every_monmap_updates_the_disallowed_leaders() {
     });
     let reply = ProbeReply { map: Some(newer), ..DEFAULT_REPLY };
     let result = harness.receive_reply(0, reply);
-    assert!(result.took(Branch::C4) && !result.took(Branch::C4Start), "a probe calls no election");
+    assert!(result.took(Branch::C4) && !result.took(Branch::C4Start), "a probe reply should not start an election");
     assert_eq!(disallowed(&harness).as_deref(), Some("1"));
     // Without a tiebreaker there is no stretch mode, so `marked_down` is ignored.
     let marked = map(3, |map| map.rules.marked_down.insert(Name(0)));

@@ -40,7 +40,7 @@ fn a_seed_map_learns_a_name_that_it_lacks() {
     let mut harness = Harness::new(0, empty_store(map.clone()));
     let newcomer = ProbeReply { first: 0, last: 0, joined: false, ..DEFAULT_REPLY };
     let result = harness.receive_reply(1, newcomer.clone());
-    assert!(result.took(Branch::Reply3) && result.took(Branch::Reply11c), "and the peer counts at once");
+    assert!(result.took(Branch::Reply3) && result.took(Branch::Reply11c), "the peer should count immediately");
     assert_eq!(harness.mon.monmap.members[1].name, Name(1));
     // Learning the name during an election restarts probing.
     let mut harness = Harness::new(0, empty_store(map));
@@ -70,7 +70,7 @@ fn a_new_monitor_adopts_monmaps_only_from_peers_that_have_joined() {
     let result = harness.receive_reply(1, ProbeReply { map: other, ..DEFAULT_REPLY });
     assert!(result.took(Branch::Reply2) && result.effects.contains(&Effect::DropSessions));
     assert_eq!((harness.mon.rank, harness.mon.monmap.epoch), (Some(Rank(3)), 7));
-    assert_eq!(harness.mon.store.monmap.epoch, 0, "in memory only");
+    assert_eq!(harness.mon.store.monmap.epoch, 0, "the adopted monmap should not be stored");
     let older = Some(map_of(&[0, 1, 3], 6));
     assert!(harness.receive_reply(1, ProbeReply { map: older, ..DEFAULT_REPLY }).took(Branch::Reply2));
 }
@@ -105,7 +105,7 @@ fn a_probe_from_a_peer_far_ahead_makes_a_quorum_member_bootstrap() {
     let result = harness.receive_probe(1, ahead.clone(), true);
     assert!(result.took(Branch::Probe3) && !result.took(Branch::Probe4));
     assert_eq!(harness.mon.state, State::Probing);
-    assert!(harness.receive_probe(1, ahead, true).took(Branch::Probe4), "one that probes answers it");
+    assert!(harness.receive_probe(1, ahead, true).took(Branch::Probe4), "a probing monitor should reply");
     let result = harness.receive_probe(3, ProbeOp::Probe { first_committed: 0 }, false);
     assert!(result.took(Branch::Probe5) && harness.mon.extra_probe_peers.iter().eq([Addr(3)]));
     let result = harness.receive_from(
@@ -188,7 +188,7 @@ fn a_full_sync_takes_effect_after_the_last_chunk() {
     let get = SyncOp::GetCookie { extent: Extent::Full, last_committed: 0 };
     let cookie_reply = receive_sync(&mut from, 2, get);
     let cookie = Cookie(1);
-    assert_eq!(sync_ops(&cookie_reply), [&SyncOp::Cookie(cookie)], "epoch 0, the first one");
+    assert_eq!(sync_ops(&cookie_reply), [&SyncOp::Cookie(cookie)], "expected the first cookie of epoch 0");
     let mut ask = receive_sync(&mut to, 0, SyncOp::Cookie(cookie));
     assert!(receive_sync(&mut to, 0, SyncOp::Cookie(Cookie(9))).took(Branch::Cookie1));
     assert!(receive_sync(&mut to, 1, SyncOp::Cookie(Cookie(9))).took(Branch::Cookie1));
@@ -198,19 +198,22 @@ fn a_full_sync_takes_effect_after_the_last_chunk() {
         let sent = receive_sync(&mut from, 2, SyncOp::GetChunk(cookie));
         chunks += 1;
         let chunk = sync_ops(&sent)[0].clone();
-        assert!(receive_sync(&mut to, 1, chunk.clone()).took(Branch::Chunk1), "it is not theirs");
+        assert!(
+            receive_sync(&mut to, 1, chunk.clone()).took(Branch::Chunk1),
+            "a chunk from another provider should be ignored"
+        );
         ask = receive_sync(&mut to, 0, chunk);
         if ask.took(Branch::Chunk5) {
             break;
         }
-        assert_eq!(to.mon.store.paxos.last_committed, 0, "nothing is used before the end");
+        assert_eq!(to.mon.store.paxos.last_committed, 0, "nothing should be applied before the last chunk");
     }
     assert_eq!(chunks, 3, "601 versions at 300 a chunk");
-    assert_eq!(to.mon.store.paxos, from.mon.store.paxos, "proposal numbers and all");
+    assert_eq!(to.mon.store.paxos, from.mon.store.paxos, "the whole Paxos state should be copied");
     assert_eq!((to.mon.store.sync, to.mon.sync_floor), (SyncStore::default(), 5));
     assert_eq!((to.mon.state, to.mon.monmap.epoch), (State::Probing, 2));
     let again = receive_sync(&mut from, 2, SyncOp::GetChunk(cookie));
-    assert_eq!(sync_ops(&again), [&SyncOp::NoCookie], "the last chunk ends it");
+    assert_eq!(sync_ops(&again), [&SyncOp::NoCookie], "the last chunk should invalidate the cookie");
 }
 
 fn a_recent_sync_takes_effect_chunk_by_chunk() {
@@ -268,7 +271,7 @@ fn a_synchronizing_monitor_ignores_election_and_paxos_messages() {
     assert!(harness.receive_election(0, ElectionOp::Propose, 9).took(Branch::Gate3));
     assert!(harness.receive_paxos(0, PaxosOp::Collect, 900, 100).took(Branch::PaxosGate5));
     let result = harness.receive_probe(1, ProbeOp::Probe { first_committed: 0 }, true);
-    assert!(result.took(Branch::Probe4), "but it answers probes");
+    assert!(result.took(Branch::Probe4), "a synchronizing monitor should answer probes");
     assert!(harness.receive_reply(1, DEFAULT_REPLY).took(Branch::Reply1));
     let restarted = harness.step(Input::Timer(Timer::Sync));
     assert!(restarted.took(Branch::SyncTimeout) && harness.mon.state == State::Probing);

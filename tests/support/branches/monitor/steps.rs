@@ -91,7 +91,7 @@ fn an_old_proposal_from_outside_the_quorum_starts_a_round_and_is_acked_at_once()
     ];
     assert_eq!(effects, expected);
     assert_eq!(path, ["PROPOSE-5a", "PROPOSE-7a"]);
-    assert!(!mon.elector.electing_me, "the candidacy is dropped in the same breath");
+    assert!(!mon.elector.electing_me, "the monitor should drop its candidacy in the same step");
 }
 
 fn an_old_proposal_from_a_member_is_ignored() {
@@ -148,14 +148,14 @@ fn a_nak_ends_the_process() {
     let exits = (vec![ElectorEffect::Exit], vec!["HANDLE-NAK-3"]);
     assert_eq!(mon.receive(0, nak.clone(), 5), exits);
     let old = mon.receive(0, nak, 3);
-    assert_eq!(old, (vec![], vec!["DISPATCH-9"]), "an old one is dropped");
+    assert_eq!(old, (vec![], vec!["DISPATCH-9"]), "a NAK from an old epoch should be dropped");
 }
 
 fn a_unanimous_vote_wins_at_once_and_a_majority_wins_on_timeout() {
     let mut mon = ElectorHarness::new(0, 5, 4);
     mon.call(Elector::start);
     for peer in 1..4 {
-        assert_eq!(mon.receive(peer, ElectionOp::Ack, 5).0, [], "four of five wait for the timer");
+        assert_eq!(mon.receive(peer, ElectionOp::Ack, 5).0, [], "a majority should wait for the timeout");
     }
     let mut other = ElectorHarness::new(0, 5, 4);
     other.elector = mon.elector.clone();
@@ -173,7 +173,7 @@ fn a_timeout_without_a_majority_restarts_the_election_or_bootstraps() {
     mon.call(Elector::start);
     let (effects, path) = mon.call(Elector::expire);
     assert_eq!((path, effects.first()), (vec!["EXPIRE-2a"], Some(&ElectorEffect::PersistEpoch(6))));
-    assert_eq!(mon.elector.epoch, 7, "from an odd epoch a restart is two further");
+    assert_eq!(mon.elector.epoch, 7, "a restart should advance an odd epoch by two");
     mon.joined = false;
     let (effects, path) = mon.call(Elector::expire);
     assert_eq!((effects, path), (vec![ElectorEffect::Bootstrap], vec!["EXPIRE-2b"]));
@@ -193,7 +193,7 @@ fn a_victory_is_accepted_only_for_the_next_epoch() {
     ];
     assert_eq!(effects, expected);
     let (effects, path) = mon.receive(0, victory(&[0, 2]), 6);
-    assert_eq!(path, ["HVIC-4"], "the same claim once more is a funny epoch");
+    assert_eq!(path, ["HVIC-4"], "a repeated victory should be rejected for its epoch");
     assert!(effects.contains(&mon.send_effect(1, ElectionOp::Propose, 7)));
 }
 
@@ -339,7 +339,7 @@ fn quorum_exit_proposes_once_and_stops_participating() {
     assert_eq!(result.path(), ["EXIT-1"]);
     assert_eq!(mon.receive_election(1, ElectionOp::Ack, 3).path(), ["DISPATCH-1"]);
     let result = mon.step(Input::Timer(Timer::Election));
-    assert_eq!(result.effects, [], "its timer starts nothing");
+    assert_eq!(result.effects, [], "the election timer should have no effect");
     assert_eq!(mon.mon.state, State::Electing);
     assert_eq!(mon.step(Input::QuorumEnter).sent(), proposes);
 }

@@ -20,7 +20,7 @@ fn a_value_is_written_in_a_separate_step_after_all_peons_accept() {
     assert_eq!(begun.sent(), [(1, Kind::Begin), (2, Kind::Begin)]);
     let cancelled: Vec<&Effect> = begun.effects.iter().filter(|effect| matches!(effect, Effect::Cancel(_))).collect();
     let leases = [&Effect::Cancel(Timer::LeaseRenew), &Effect::Cancel(Timer::LeaseAck)];
-    assert_eq!(cancelled, leases, "a write holds the leases up");
+    assert_eq!(cancelled, leases, "a write should cancel the lease timers");
     assert!(begun.effects.contains(&Effect::Persist(Write::Accepted(2))));
     let accept_timeout = Effect::Arm(Timer::Accept, Span::from_secs(10));
     assert_eq!(begun.effects.last(), Some(&accept_timeout));
@@ -28,7 +28,7 @@ fn a_value_is_written_in_a_separate_step_after_all_peons_accept() {
     let final_reply = leader.receive_paxos(2, PaxosOp::Accept, 1, 100);
     assert_eq!(final_reply.effects, [Effect::Cancel(Timer::Accept), Effect::QueueWrite]);
     assert_eq!(leader.mon.paxos.phase, Phase::Writing);
-    assert_eq!(leader.mon.store.paxos.last_committed, 1, "not before it is written");
+    assert_eq!(leader.mon.store.paxos.last_committed, 1, "the value should not be committed before it is written");
     let written = leader.step(Input::Written);
     let expected = [(1, Kind::Commit), (2, Kind::Commit), (1, Kind::Lease), (2, Kind::Lease)];
     assert_eq!(written.sent(), expected);
@@ -37,7 +37,7 @@ fn a_value_is_written_in_a_separate_step_after_all_peons_accept() {
     assert!(written.effects.contains(&committed));
     assert_eq!(written.paxos_messages()[0].share.as_ref().map(|share| (share.from, share.to)), Some((2, 2)));
     assert_eq!(leader.mon.paxos.phase, Phase::Active);
-    assert!(leader.step(Input::Written).effects.is_empty(), "a second time it is nothing");
+    assert!(leader.step(Input::Written).effects.is_empty(), "a repeated `Written` should have no effect");
 }
 
 fn a_peon_accepts_stores_and_waits_for_the_commit_and_the_lease() {
@@ -47,7 +47,7 @@ fn a_peon_accepts_stores_and_waits_for_the_commit_and_the_lease() {
     let value = Value::Plain(7);
     let begin = PaxosOp::Begin { value: value.clone() };
     let begun = peon.receive_paxos(0, begin.clone(), 1, 100);
-    assert_eq!(begun.effects.len(), 2, "its lease timeout is left running");
+    assert_eq!(begun.effects.len(), 2, "the lease timeout should keep running");
     assert_eq!(begun.effects[0], Effect::Persist(Write::Accepted(2)));
     assert_eq!((begun.sent(), begun.paxos_messages()[0].pn), (vec![(0, Kind::Accept)], 100));
     assert_eq!((peon.mon.paxos.phase, peon.mon.paxos.lease_expire), (Phase::Updating, Time::ZERO));
@@ -56,7 +56,7 @@ fn a_peon_accepts_stores_and_waits_for_the_commit_and_the_lease() {
     let share = Share { from: 2, to: 2, maps: Vec::new(), first_committed: 1 };
     let committed = peon.receive_paxos_with(0, PaxosOp::Commit, (1, 2), 100, Some(share));
     assert_eq!(committed.effects, [Effect::Persist(Write::LastCommitted(2))]);
-    assert_eq!(peon.mon.paxos.phase, Phase::Updating, "it is active only with the lease");
+    assert_eq!(peon.mon.paxos.phase, Phase::Updating, "the peon should not be active before the lease");
     assert_eq!(peon.mon.store.paxos.accepted, None);
     // A lower proposal number is ignored; a higher one fails an assertion.
     assert!(peon.receive_paxos(0, begin.clone(), 2, 99).took(Branch::HandleBegin1));
@@ -85,7 +85,7 @@ fn a_standalone_leader_commits_without_sending_messages() {
     assert!(begun.took(Branch::Begin4) && begun.sent().is_empty());
     let written = harness.step(Input::Written);
     assert!(written.took(Branch::FinishRound) && written.took(Branch::Propose));
-    assert!(!written.took(Branch::ExtendLease1), "nobody needs a lease");
+    assert!(!written.took(Branch::ExtendLease1), "a standalone leader should not extend leases");
     // Shutdown first completes the second write (MON-WAITWRITE).
     let ended = harness.step(Input::Terminate);
     assert_eq!(ended.branches.first(), Some(&Branch::MonWaitWrite));
@@ -113,7 +113,7 @@ fn an_accept_timeout_bootstraps_and_keeps_the_stored_value() {
     assert!(fired.took(Branch::AcceptTimeout));
     assert_eq!(leader.mon.state, State::Probing);
     assert!(leader.mon.paxos.new_value.is_none() && leader.mon.paxos.proposals.is_empty());
-    assert!(leader.mon.store.paxos.uncommitted().is_some(), "what is on disk stays");
+    assert!(leader.mon.store.paxos.uncommitted().is_some(), "the uncommitted value should stay in the store");
 }
 
 fn old_versions_are_trimmed_in_a_separate_commit() {
@@ -136,7 +136,11 @@ fn recovery_proposes_the_value_with_the_highest_proposal_number() {
     let mut store = joined_store(3, 1);
     store.paxos.accepted = Some(accepted_value(2, 101, 5));
     let mut leader = collecting_leader(store);
-    assert_eq!(leader.mon.paxos.uncommitted, Some(accepted_value(2, 101, 5)), "its own (COLLECT-3)");
+    assert_eq!(
+        leader.mon.paxos.uncommitted,
+        Some(accepted_value(2, 101, 5)),
+        "expected the leader's own value (COLLECT-3)"
+    );
     let pn = leader.mon.paxos.accepted_pn;
     let lower = PaxosOp::Last { uncommitted: Some(Box::new(accepted_value(2, 100, 6))) };
     assert!(!leader.receive_paxos(1, lower, 1, pn).took(Branch::HandleLast7Uncommitted));
@@ -162,14 +166,14 @@ fn recovery_drops_an_uncommitted_value_whose_version_a_peon_has_committed() {
     let share = Share { from: 2, to: 4, maps: Vec::new(), first_committed: 1 };
     let result = leader.receive_paxos_with(1, LAST, (1, 4), pn, Some(share));
     assert_eq!(leader.mon.paxos.uncommitted, None);
-    assert!(result.took(Branch::HandleLast9), "what came is read at once");
+    assert!(result.took(Branch::HandleLast9), "the received versions should be refreshed immediately");
     // Rank 2 has only version 1. It gets the rest before its lease, in a commit without a proposal number.
     let result = leader.receive_paxos(2, LAST, 1, pn);
     assert_eq!(result.sent()[0], (2, Kind::Commit));
     let message = result.paxos_messages()[0];
     let share = message.share.as_ref().map(|share| (share.from, share.to));
     assert_eq!((message.pn, message.last_committed, share), (0, 4, Some((2, 4))));
-    assert!(!result.took(Branch::HandleLast9), "the round's own refresh has read it");
+    assert!(!result.took(Branch::HandleLast9), "no second refresh should be needed");
 }
 
 fn a_new_monmap_in_a_collect_reply_makes_the_leader_bootstrap() {
@@ -220,9 +224,12 @@ fn a_share_that_does_not_extend_the_stored_versions_is_ignored() {
     assert_eq!(peon.receive_paxos_with(0, PaxosOp::Commit, (1, 3), 0, share(2, 3)).effects, []);
     assert_eq!(peon.mon.store.paxos.last_committed, 4);
     peon.receive_paxos_with(0, PaxosOp::Commit, (1, 6), 0, share(3, 6));
-    assert_eq!(peon.mon.store.paxos.last_committed, 6, "one that overlaps is taken");
+    assert_eq!(peon.mon.store.paxos.last_committed, 6, "an overlapping share should be applied");
     let lease = PaxosOp::Lease { until: Time::from_ms(9_000), clock: Default::default() };
-    assert!(peon.receive_paxos(0, lease, 5, 0).took(Branch::HandleLease1), "a lease for other versions is not");
+    assert!(
+        peon.receive_paxos(0, lease, 5, 0).took(Branch::HandleLease1),
+        "a lease for another version should be ignored"
+    );
 }
 
 fn a_collect_or_commit_from_a_non_leader_aborts() {
@@ -242,9 +249,9 @@ fn membership_requests_are_proposed_only_if_they_change_the_monmap() {
     let result = leader.step(Input::Request(Request::Join { name, addr, site: None }));
     assert!(result.took(Branch::RequestJoin2) && result.took(Branch::Begin5));
     let duplicate = leader.step(Input::Request(Request::Add { name, addr, site: None }));
-    assert!(duplicate.took(Branch::RequestJoin1), "a map on its way counts");
+    assert!(duplicate.took(Branch::RequestJoin1), "the pending monmap should make the request redundant");
     let Some(Value::Monmap(map)) = &leader.mon.paxos.new_value else {
-        panic!("a map is proposed");
+        panic!("expected a proposed monmap");
     };
     assert_eq!(*map, map_of(&[0, 1, 2, 3], 2));
     let removal = leader.step(Input::Request(Request::Remove { name: Name(7) }));
@@ -269,7 +276,7 @@ fn a_request_is_forwarded_or_waits() {
     harness.receive_reply(1, DEFAULT_REPLY);
     harness.receive_election(1, ElectionOp::Ack, 3);
     let won = harness.receive_election(2, ElectionOp::Ack, 3);
-    assert!(won.took(Branch::RequestCommit) && !won.took(Branch::Propose), "it waits for the round");
+    assert!(won.took(Branch::RequestCommit) && !won.took(Branch::Propose), "the request should wait for recovery");
     harness.receive_paxos(1, LAST, 1, 100);
     assert!(harness.receive_paxos(2, LAST, 1, 100).took(Branch::Propose));
 }

@@ -38,7 +38,7 @@ fn advance(player: &mut Player, seconds: u64) {
 fn act(player: &mut Player, text: &str) {
     let document = format!("monitors 5\nat 0s {text}\n");
     let action = scenario::read(&document).expect("an action").script[0].action.clone();
-    player.apply(action).expect("its monitor is there");
+    player.apply(action).expect("a valid action");
 }
 
 fn state(player: &Player, mon: MonId) -> State {
@@ -63,7 +63,7 @@ fn took(player: &Player, mon: MonId, branch: Branch) -> bool {
 fn no_monitor_has_joined_before_the_second_election() {
     let mut player = play("monitors 3\ncluster new\nlatency 20ms..60ms\n", 0);
     while player.world().victories() < 2 {
-        player.step().expect("an election goes on by itself");
+        player.step().expect("a pending event");
         let joined = player.world().monitors().iter().any(|m| m.has_ever_joined);
         assert!(!joined, "at {} s", player.now());
     }
@@ -78,9 +78,7 @@ fn both_the_leader_and_a_peon_accept_commit_requests() {
     assert!(took(&player, B, Branch::RequestForward));
     let forwards = events(&player, |event| event.kind == EventKind::Deliver && event.message == Some(Kind::Forward));
     assert_eq!(forwards.count(), 1);
-    let write = events(&player, |event| event.kind == EventKind::Write)
-        .next()
-        .expect("a commit is written in a step of its own");
+    let write = events(&player, |event| event.kind == EventKind::Write).next().expect("a write event");
     let queued = write.cause.and_then(|id| player.event(id));
     assert_eq!(queued.and_then(|event| event.message), Some(Kind::Accept));
     assert_eq!(queued.map(|event| event.at), Some(write.at));
@@ -94,12 +92,11 @@ fn the_accept_timeout_detects_a_peon_that_dies_during_a_write() {
                     expect at 40s never last_committed 0 >= 2\n\
                     expect by 60s leader 0 quorum 0 1 last_committed 0 >= 2 last_committed 1 >= 2\n";
     let player = play(document, 60);
-    let timeout = events(&player, |event| event.branch() == Some(Branch::AcceptTimeout))
-        .next()
-        .expect("the leader waits for all accepts");
+    let timeout =
+        events(&player, |event| event.branch() == Some(Branch::AcceptTimeout)).next().expect("an accept timeout");
     let missing = timeout.missing.and_then(|id| player.event(id));
     assert!(missing.is_some_and(|event| matches!(event.kind, EventKind::Drop | EventKind::User)), "{missing:?}");
-    assert!(took(&player, A, Branch::Collect3), "its own value comes first");
+    assert!(took(&player, A, Branch::Collect3), "recovery should start with the leader's uncommitted value");
 }
 
 // -- catching up
@@ -109,7 +106,7 @@ const LONG_OUTAGE: &str = "monitors 3\nat 0s boot\nat 10s kill 2\nat 40s commit 
 /// Steps until the monitor has received its first sync chunk.
 fn run_until_mid_sync(player: &mut Player, mon: MonId) {
     while !took(player, mon, Branch::Chunk3) {
-        player.step().expect("the story goes on");
+        player.step().expect("a pending event");
         assert!(player.now() < Time::from_ms(130_000));
     }
     assert_eq!(state(player, mon), State::Synchronizing);
@@ -118,7 +115,7 @@ fn run_until_mid_sync(player: &mut Player, mon: MonId) {
 fn a_full_sync_restarts_after_a_crash() {
     let mut player = play(LONG_OUTAGE, 99);
     run_until_mid_sync(&mut player, C);
-    assert_eq!(version(&player, C), 0, "what was there is wiped");
+    assert_eq!(version(&player, C), 0, "the partial store should be cleared");
     let floor = player.world().monitor(C).store.sync.last_committed_floor;
     assert!(floor >= 1 && player.world().monitor(C).store.sync.in_sync);
     act(&mut player, "kill 2");
@@ -128,7 +125,7 @@ fn a_full_sync_restarts_after_a_crash() {
     advance(&mut player, 160);
     assert_eq!(version(&player, C), version(&player, A));
     assert_eq!(state(&player, C), State::Peon);
-    assert!(player.world().monitor(C).store.joined, "that is kept beside Paxos");
+    assert!(player.world().monitor(C).store.joined, "the joined flag should be kept");
 }
 
 fn a_new_cluster_forms_after_two_elections() {
@@ -140,7 +137,7 @@ fn a_new_cluster_forms_after_two_elections() {
     for mon in [A, B, C] {
         let m = player.world().monitor(mon);
         assert_eq!((m.monmap.epoch, m.store.latest_map().epoch), (1, 1));
-        assert_eq!(version(&player, mon), 1, "the map is the first version");
+        assert_eq!(version(&player, mon), 1, "the monmap should be the first committed version");
         assert!(m.store.joined);
         assert!(took(&player, mon, Branch::MonMonmap));
     }
@@ -156,7 +153,7 @@ fn a_monitor_that_missed_a_thousand_commits_does_a_full_sync() {
     assert!(took(&player, C, Branch::SyncStartFull) && took(&player, C, Branch::Chunk4));
     assert!(took(&player, A, Branch::FinishRoundTrim));
     let (a, c) = (player.world().monitor(A), player.world().monitor(C));
-    assert_eq!(a.store.paxos.maps, c.store.paxos.maps, "the map comes with it");
+    assert_eq!(a.store.paxos.maps, c.store.paxos.maps, "the sync should copy the monmaps");
     assert_eq!(c.store.sync, monscope_core::mon::paxos::sync::SyncStore::default());
     assert_eq!(c.store.paxos.first_committed, a.store.paxos.first_committed);
 }

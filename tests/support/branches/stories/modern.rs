@@ -80,7 +80,7 @@ fn connectivity_is_stable_even_with_a_monitor_out_of_quorum() {
 
 fn classic_elects_repeatedly_with_a_broken_link() {
     let player = play("monitors 5\nat 0s cut 0 - 1\n", 120);
-    assert!(player.world().victories() > 4, "it never comes to rest");
+    assert!(player.world().victories() > 4, "expected repeated elections");
 }
 
 /// The elector starts this election itself. (C4)
@@ -91,13 +91,13 @@ fn disallowing_a_leader_starts_an_election_before_probing() {
             event.mon == Some(MonId(mon)) && event.path.contains(&Some(Branch::C4Start))
         };
         let event = player.events().iter().find(committed);
-        let event = event.unwrap_or_else(|| panic!("mon {mon} calls no election"));
+        let event = event.unwrap_or_else(|| panic!("mon {mon} should call an election"));
         assert!(event.path.contains(&Some(Branch::MonMonmap)));
         assert_eq!((event.epoch_before, event.epoch), (4, 5));
         assert_eq!(event.state, State::Probing);
         let proposed =
             player.events().iter().any(|sent| sent.cause == Some(event.id) && sent.message == Some(Kind::Propose));
-        assert!(proposed, "mon {mon}");
+        assert!(proposed, "mon {mon} should propose");
     }
     // Changing only the strategy does not change the disallowed leaders.
     let player = play("monitors 3\nat 10s set_strategy connectivity\n", 30);
@@ -130,7 +130,7 @@ fn a_monitor_that_missed_a_removal_may_abort() {
              at 60s remove 0\nat 90s remove 1\nat 120s heal\nat 140s restart 5 6\n\
              expect at 119s leader 2 quorum 2 3 4\nexpect by 170s leader 2 quorum 2 3 4 5 6\n"
         );
-        let scenario = scenario::read(&document).expect("a good document");
+        let scenario = scenario::read(&document).expect("a valid scenario");
         let mut player = Player::new(scenario);
         player.advance_to(Time::from_ms(171_000));
         record_run(&player);
@@ -156,7 +156,7 @@ fn a_silent_peer_is_dead_after_two_seconds_and_gets_no_more_pings() {
         });
         sent.count()
     };
-    assert!(pings(10_000, 15_000) >= 5, "one a second each way, with answers");
+    assert!(pings(10_000, 15_000) >= 5, "expected at least one ping per second");
     assert_eq!(pings(24_000, 29_000), 0);
     assert!(pings(70_000, 75_000) >= 5);
 }
@@ -204,7 +204,7 @@ fn a_partitioned_site_is_marked_down_until_it_reconnects() {
         let (lost, won) = match marked_down(&player, 4) {
             0b00011 => ([0, 1], [2, 3]),
             0b01100 => ([2, 3], [0, 1]),
-            other => panic!("{other:b} are marked down, seed {seed}"),
+            other => panic!("seed {seed}: expected one site to be marked down, found {other:b}"),
         };
         assert!(leader(&player).is_some_and(|mon| won.contains(&mon.0)), "{seed}");
         assert!(world.has_taken(Branch::AConn1, Some(MonId(4))), "{seed}");
@@ -242,7 +242,7 @@ fn a_new_tiebreaker_must_be_outside_the_data_sites() {
         assert!(world.has_taken(refusal, None), "{refusal:?}");
     }
     let map = &world.monitor(MonId(0)).monmap;
-    assert_eq!(map.epoch, 6, "no tiebreaker, without mon.f, mon.a at its new site");
+    assert_eq!(map.epoch, 6, "disabling stretch mode, removing mon.f and moving mon.a should each commit a monmap");
     let site = map.members[0].site;
     assert_eq!(site.and_then(|site| world.location(site)), Some("dc4"));
     let player = play(

@@ -114,14 +114,14 @@ impl Run {
     fn elector(&mut self) -> &mut Elector {
         match &mut self.monitor.elector {
             AnyElector::Luminous(elector) => elector,
-            AnyElector::Modern(_) => panic!("this run is luminous"),
+            AnyElector::Modern(_) => panic!("expected the Luminous edition"),
         }
     }
 
     fn logic(&mut self) -> &mut ElectionLogic {
         match &mut self.monitor.elector {
             AnyElector::Modern(elector) => &mut elector.logic,
-            AnyElector::Luminous(_) => panic!("this run is modern"),
+            AnyElector::Luminous(_) => panic!("expected the modern edition"),
         }
     }
 
@@ -141,7 +141,7 @@ impl Run {
     /// Returns the latest event that matches `predicate`. Panics if there is none.
     fn last_event(&self, predicate: impl Fn(&Event) -> bool) -> Option<EventId> {
         let matching_event = self.trace.events().iter().rev().find(|event| predicate(event));
-        assert!(matching_event.is_some(), "there is such an event");
+        assert!(matching_event.is_some(), "no matching event in the trace");
         matching_event.map(|event| event.id)
     }
 
@@ -161,10 +161,10 @@ impl Run {
 
     fn assert_violation(&mut self, property: Property, conflicting_event: Option<EventId>) {
         let violations = self.violations();
-        assert!(!violations.is_empty(), "{} is not seen", property.id());
+        assert!(!violations.is_empty(), "expected a violation of {}", property.id());
         assert!(
             violations.iter().all(|violation| *violation == Broken { property, against: conflicting_event }),
-            "{} against {conflicting_event:?} is what is broken, not {violations:?}",
+            "expected only violations of {} against {conflicting_event:?}, found {violations:?}",
             property.id()
         );
     }
@@ -195,7 +195,7 @@ fn an_unexpected_abort_is_a_violation() {
     run.world.checker.distrust_sessions();
     let violations = run.violations();
     let is_assertion = |violation: &Broken| violation.property == Property::Assertion;
-    assert!(!violations.iter().any(is_assertion), "a message may be doubled");
+    assert!(!violations.iter().any(is_assertion), "an abort should be allowed if sessions are unreliable");
     run = simulate_monitor(STABLE_QUORUM, 9_000, MON_C);
     run.effect(Effect::Abort(Branch::C3));
     run.assert_no_violations();

@@ -116,7 +116,7 @@ fn safe_5_detects_a_switch_to_a_worse_candidate() {
         run.last_event(|event| event.kind == EventKind::Deliver && event.branches().any(|b| b == branch))
     };
     let mut minority_run = simulate_monitor(cluster_setup(4, &[1, 3]), 1_000, MonId(3));
-    assert_eq!(minority_run.elector().leader_acked, None, "two of four are no majority");
+    assert_eq!(minority_run.elector().leader_acked, None, "without a majority, no ack should be recorded");
     let mut classic_run = simulate_monitor(cluster_setup(4, &[1, 2, 3]), 2_000, MonId(3));
     assert_eq!(classic_run.elector().leader_acked, Some(Rank(1)));
     let vote_event = find_vote_event(&classic_run, Branch::Propose7a);
