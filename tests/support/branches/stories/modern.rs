@@ -201,9 +201,9 @@ fn a_partitioned_site_is_marked_down_until_it_reconnects() {
         );
         let mut player = play(&document, 119);
         let world = player.world();
-        let (lost, won) = match marked_down(&player, 4) {
-            0b00011 => ([0, 1], [2, 3]),
-            0b01100 => ([2, 3], [0, 1]),
+        let won = match marked_down(&player, 4) {
+            0b00011 => [2, 3],
+            0b01100 => [0, 1],
             other => panic!("seed {seed}: expected one site to be marked down, found {other:b}"),
         };
         assert!(leader(&player).is_some_and(|mon| won.contains(&mon.0)), "{seed}");
@@ -212,7 +212,6 @@ fn a_partitioned_site_is_marked_down_until_it_reconnects() {
         let late =
             player.events().iter().filter(|event| event.kind == EventKind::Victory && event.at > Time::from_ms(80_000));
         assert_eq!(late.count(), 0, "{seed}");
-        assert!(!lost.contains(&won[0]));
         player.advance_to(Time::from_ms(200_000));
         record_run(&player);
         assert_eq!(marked_down(&player, 4), 0, "{seed}");
