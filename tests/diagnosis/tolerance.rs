@@ -12,15 +12,19 @@ fn load_recording(name: &str) -> Vec<File> {
 
 #[test]
 fn the_monitor_that_the_quorum_depends_on_is_named() {
-    for (name, reason) in
-        [("one-allowed-leader", "is allowed to lead"), ("connectivity-cut", "mon.a and mon.b cannot reach each other")]
-    {
+    // An imported cluster has no cut links, so no loss is simulated for the second recording.
+    for (name, reason, result_count) in [
+        ("one-allowed-leader", "is allowed to lead", 1),
+        ("connectivity-cut", "mon.a and mon.b cannot reach each other", 0),
+    ] {
         let files = load_recording(name);
         let text = diagnose_files(&files).quorum.text;
         assert!(text.contains("cannot tolerate the loss of mon.c") && text.contains(reason), "{text}");
         let case = build_case(&files);
         let stops_c = case.named.simulations.iter().filter(|it| it.label == "Stop mon.c");
-        assert!(stops_c.flat_map(|it| &it.result).all(|result| result.contains("no quorum")), "{name}");
+        let results: Vec<_> = stops_c.flat_map(|it| &it.result).collect();
+        assert_eq!(results.len(), result_count, "{name}: {results:?}");
+        assert!(results.iter().all(|result| result.contains("no quorum")), "{name}: {results:?}");
         let anonymous = &case.anonymous.report(Method::Packages).markdown;
         assert!(anonymous.contains(r"cannot tolerate the loss of mon.MON\_3"), "{anonymous}");
     }
