@@ -37,8 +37,7 @@ struct Simulation {
 pub fn play(chain: &[&Run], seed: u64) -> Playback {
     let mut jitter = Jitter::of(seed);
     let (scenario, plan, mut origin) = set_up(chain[0], seed, &mut jitter);
-    let mut simulation =
-        Simulation { world: World::new(&scenario.cluster()), trace: Trace::default(), scenario, plan: Vec::new() };
+    let mut simulation = Simulation::new(scenario);
     simulation.schedule(plan);
     let (mut outcomes, mut origins) = (Vec::new(), Vec::new());
     for run in chain {
@@ -62,10 +61,13 @@ pub fn play(chain: &[&Run], seed: u64) -> Playback {
 }
 
 impl Simulation {
+    fn new(scenario: Scenario) -> Self {
+        Self { world: World::new(&scenario.cluster()), trace: Trace::default(), scenario, plan: Vec::new() }
+    }
+
     fn schedule(&mut self, actions: Vec<TimedAction>) {
-        self.plan.extend(actions);
-        // The sort is stable, so reversing first makes new actions with equal times pop in their original order.
-        self.plan.reverse();
+        // The sort is stable, so actions with equal times pop in the order in which they were scheduled.
+        self.plan.splice(..0, actions.into_iter().rev());
         self.plan.sort_by_key(|(at, _)| std::cmp::Reverse(*at));
     }
 
@@ -109,4 +111,22 @@ fn matches_initial_state(run: &Run, world: &World) -> bool {
 /// Concatenates the ranks, such as `012`.
 pub fn digits(ranks: RankSet) -> String {
     ranks.iter().map(|rank| rank.to_string()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use monscope_core::scenario::Action;
+
+    use super::*;
+
+    #[test]
+    fn simultaneous_actions_are_applied_in_the_order_scheduled() {
+        let boots = [0, 1, 2, 3].map(|mon| (Time::ZERO, Action::Boot(vec![MonId(mon)])));
+        let mut simulation = Simulation::new(Scenario { script: Vec::new(), ..Scenario::of(4) });
+        simulation.schedule(boots[..2].to_vec());
+        simulation.schedule(boots[2..].to_vec());
+        simulation.advance(Time::from_ms(1));
+        let applied: Vec<_> = simulation.scenario.script.into_iter().map(|entry| (entry.at, entry.action)).collect();
+        assert_eq!(applied, boots);
+    }
 }
