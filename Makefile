@@ -107,7 +107,7 @@ examples: setup-docs dist ## build the example sites in examples/embed
 
 examples-all: setup-docs dist ## build and test all example sites, including the slow ones
 	.ci/examples all
-	$(env) $(page_tests) ./embeds.test.mjs
+	$(env) export MONSCOPE_ALL_EXAMPLES=1 && $(page_tests) ./embeds.test.mjs
 
 check: setup-run ## check that the CLI and the page compile with the installed Rust version
 	$(env) cargo check --locked --package monscope --features dev-targets

@@ -31,6 +31,16 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
+      # Debian 12's Hugo is too old for the example's layout. Once Hugo is installed, the tests require its site.
+      - name: Install Hugo
+        if: matrix.target == 'examples-all'
+        env:
+          VERSION: 0.162.1
+        run: |
+          curl --fail --silent --show-error --location \
+            "https://github.com/gohugoio/hugo/releases/download/v$VERSION/hugo_${VERSION}_linux-amd64.tar.gz" |
+            tar -xz -C /usr/local/bin hugo
+          hugo version
       - run: make ${{ matrix.target }}
         env:
           # Firefox refuses to run as root in the runner's home folder, which belongs to another user.

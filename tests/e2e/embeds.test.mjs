@@ -1,6 +1,6 @@
 // Other people's pages, as `make examples` built them with their own tools: every cluster in them elects its leader.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -26,6 +26,17 @@ async function expectLeaders(page, count) {
 
 const made = fileURLToPath(new URL("../../target/embed/", import.meta.url));
 const sites = fileURLToPath(new URL("../../target/sites/", import.meta.url));
+
+/** Returns the reason to skip a site's tests, or false if the site was built or should have been. */
+function skipReason(site) {
+  if (existsSync(made + site) || !["docusaurus", "hugo", "jupyter", "starlight"].includes(site)) return false;
+  if (!process.env.MONSCOPE_ALL_EXAMPLES) return "only `make examples-all` builds this site";
+  return site === "hugo" && spawnSync("hugo", ["version"]).error ? "Hugo is not installed" : false;
+}
+
+function assertBuilt(site) {
+  assert.ok(existsSync(made + site), `.ci/examples should have built target/embed/${site}`);
+}
 
 /** Waits until the page has so many clusters, and time goes on in the first one. */
 async function expectRuns(page, count) {
@@ -140,8 +151,9 @@ describe("embeds", () => {
     ["starlight", "Starlight"],
     ["hugo", "Hugo"],
   ]) {
-    test(`fenced blocks become clusters in ${name}, also on the next page`, { skip: !existsSync(made + site) }, () =>
+    test(`fenced blocks become clusters in ${name}, also on the next page`, { skip: skipReason(site) }, () =>
       withPage({ clock: "real" }, async (page) => {
+        assertBuilt(site);
         await openSite(page, site);
         const play = async () => {
           await page.ready();
@@ -211,15 +223,17 @@ describe("embeds", () => {
       }));
   }
 
-  test("a notebook has a cluster in its page", { skip: !existsSync(`${made}jupyter`) }, () =>
+  test("a notebook has a cluster in its page", { skip: skipReason("jupyter") }, () =>
     withPage({ clock: "real" }, async (page) => {
+      assertBuilt("jupyter");
       await page.page.goto(`${page.origin}/embed/jupyter/`);
       await expectLeaders(page, 1);
       await expectShades(page, false);
     }));
 
-  test("and in JupyterLab, where it is written", { skip: !existsSync(`${made}jupyter`) }, () =>
+  test("and in JupyterLab, where it is written", { skip: skipReason("jupyter") }, () =>
     withPage({ clock: "real" }, async (page) => {
+      assertBuilt("jupyter");
       const cwd = `${sites}jupyter`;
       const words = "lab --no-browser --allow-root --ip=127.0.0.1 --port=0 --IdentityProvider.token=it".split(" ");
       const lab = spawn("venv/bin/jupyter", words, { cwd });
