@@ -123,6 +123,16 @@ fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> 
 }
 
 #[test]
+fn notes_and_expectations_are_dropped_from_the_first_user_action_on() -> Result<(), DocError> {
+    let claims = [9, 10, 30].map(|at| format!("note {at}s \"mon.a leads.\"\nexpect at {at}s leader a\n")).concat();
+    let scenario = parse_figure(&format!("monitors 3\nat 10s kill a by user\n{claims}"), &[])?.scenario;
+    let kept_times = [Time::from_ms(9_000)];
+    assert_eq!(scenario.notes.iter().map(|note| note.at).collect::<Vec<_>>(), kept_times);
+    assert_eq!(scenario.expects.iter().map(|expect| expect.when.time()).collect::<Vec<_>>(), kept_times);
+    Ok(())
+}
+
+#[test]
 fn a_link_first_replays_the_actions_of_skipped_links() -> Result<(), DocError> {
     let spec = parse_figure("monitors 5", &[("from", "10s")])?;
     let links = read_links(&[&[("data-play", "30s")], &[("data-do", "kill a")], &[("data-play", "vote")]]);
