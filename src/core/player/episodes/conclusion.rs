@@ -307,3 +307,30 @@ impl CauseFinder<'_> {
 fn pairs(first: MonSet, second: MonSet) -> impl Iterator<Item = (MonId, MonId)> {
     first.iter().flat_map(move |a| second.iter().map(move |b| (a, b)))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::Player;
+    use crate::scenario::read;
+
+    #[test]
+    fn a_wasted_vote_needs_an_ack_for_a_candidate_that_is_cut_off_from_the_winner() {
+        let [a, b, c, e] = [0, 1, 2, 4].map(MonId);
+        let mut player = Player::new(read("monitors 5\nat 10s cut a - b").expect("a valid scenario"));
+        player.advance_to(Time::from_ms(10_000));
+        let world = player.world();
+        // In each case, mon.b keeps winning, and mon.e keeps ending its quorum.
+        let cause_if_e_acks = |candidate: MonId| {
+            let empty_sets = vec![MonSet::EMPTY; 5];
+            let mut evidence = Evidence { disrupted: empty_sets.clone(), voters: empty_sets, ..Evidence::default() };
+            evidence.winners.insert(b);
+            evidence.disrupted[e.index()].insert(b);
+            evidence.voters[candidate.index()].insert(e);
+            CauseFinder { world, evidence: &evidence, faults: world.faults() }.storm_cause()
+        };
+        assert_eq!(cause_if_e_acks(a), Some(StormCause::WastedVote { mon: e, candidate: a }));
+        assert_eq!(cause_if_e_acks(b), None, "a vote for the winner should not be blamed");
+        assert_eq!(cause_if_e_acks(c), None, "a candidate that can reach the winner should not be blamed");
+    }
+}
