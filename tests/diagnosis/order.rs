@@ -101,8 +101,14 @@ fn a_watch_raises_and_clears_health_checks() {
         (fail("1/3 mons down, quorum a,b (MON_DOWN)"), "absent c"),
         (fail("1 daemons have recently crashed (RECENT_CRASH)"), ""),
         ([DEGRADED, &election(0, 3), &cleared].concat(), ""),
-        // An excerpt of `ceph.log` may be older than the status above it.
+        // An excerpt may be older than the status above it.
         ([DEGRADED, &as_ceph_log(&(election(0, 3) + &cleared))].concat(), "absent c"),
+        ([DEGRADED, "Yesterday, the log had:\n", &election(0, 3), &cleared].concat(), "absent c"),
+        (["$ ceph -s\n", DEGRADED, &election(0, 3), &cleared].concat(), "absent c"),
+        (
+            [DEGRADED, &election(0, 3), &cleared, "$ ceph health\nHEALTH_WARN 1/3 mons down, quorum a,b"].concat(),
+            "absent c",
+        ),
     ] {
         let report = diagnose_files(&pasted(&text));
         assert_eq!((faults_in(&report).join("; ").as_str(), report.restart_plan), (expected, None), "{text}");
@@ -136,6 +142,11 @@ fn two_quorums_in_an_unknown_order_get_no_all_clear() {
             assert_no_reassurance(&files, "c");
         }
     }
+}
+
+#[test]
+fn a_clock_that_steps_back_during_a_watch_hides_no_failure() {
+    assert_no_reassurance(&pasted(&[HEALTHY, &election(40, 3), &election(0, 2)].concat()), "c");
 }
 
 #[test]

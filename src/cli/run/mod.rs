@@ -11,6 +11,7 @@ use std::io::{self, BufWriter, IsTerminal};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use monscope_core::diagnosis::{Options, diagnose};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::text::Lang;
@@ -68,6 +69,9 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             .help("add `--log` to read monitor logs"));
     };
     let (scenario, evidence) = input::load_with_evidence(path, lang)?;
+    if let Some(warning) = diagnose(&evidence, &Options::default()).import_warning() {
+        output::warn(lang.say(warning));
+    }
     let mut player = Player::new(scenario);
     let until = args.until.or(args.until_ms).unwrap_or_else(|| player.scenario().default_end());
     // Hide the progress line when JSON events go to the terminal, because the two would overwrite each other.

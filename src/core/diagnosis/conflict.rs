@@ -205,6 +205,19 @@ pub(super) fn find_rival_quorum<'a>(
     differing.into_iter().rfind(is_rival).cloned()
 }
 
+/// Returns the last quorum that `ceph -w` printed, if its timestamp made it lose to `quorum`, as with clock skew.
+pub(super) fn find_backdated_quorum<'a>(
+    quorum: &QuorumClaim<'a>,
+    observations: &'a [Observation],
+) -> Option<QuorumClaim<'a>> {
+    let lines = observations.iter().filter(|line| line.source.file == quorum.observation.source.file);
+    lines.clone().find(|status| status.watch_start.is_some())?;
+    let claims = lines.filter_map(QuorumClaim::from_observation);
+    let claims = claims.filter(|claim| !claim.members.is_empty() && !claim.is_from_health());
+    let last = claims.max_by_key(|claim| claim.observation.source.line)?;
+    (last.is_from_log() && last.members.len() < quorum.members.len()).then_some(last)
+}
+
 fn is_failed_or_out_of_quorum(reply: &Observation) -> bool {
     status_answer(reply).is_none_or(|answer| !answer.state.in_quorum())
 }

@@ -82,6 +82,16 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
     let newest_status = inputs.status_claims().newest();
     let status_claim = newest_status.clone().filter(|status| !inputs.is_outdated(status, logged_claim.as_ref()));
     let is_status_outdated = newest_status.is_some() && status_claim.is_none();
+    // `ceph health` is otherwise a last resort, but it may have been run after the log that outdates the status.
+    let status_claim = status_claim.or_else(|| {
+        let logged_claim =
+            logged_claim.as_ref().filter(|_| newest_status.iter().any(|it| it.observation.watch_start.is_some()))?;
+        inputs
+            .status_claims()
+            .iter()
+            .filter(|claim| !claim.members.is_empty() && claim.is_newer_than(logged_claim))
+            .last()
+    });
     let mut storm_elections = inputs.find_storm();
     if let Some(stable_quorum) = status_claim.as_ref().filter(|status| {
         status.age_secs >= Some(MIN_STABLE_QUORUM_AGE_SECS)
@@ -152,10 +162,10 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
         outages.filter(|(name, _)| lost_monitors.contains(name)).unzip();
     let outage = outage_starts.into_iter().max().map(|since| (outage_monitors, since));
     let last_quorum = last_quorum.map(|claim| QuorumClaim { size: monmap_size, ..claim });
-    let rival_quorum = last_quorum
-        .as_ref()
-        .filter(|_| state == QuorumState::Shown)
-        .and_then(|quorum| conflict::find_rival_quorum(quorum, &inputs.all_claims(), inputs.observations));
+    let rival_quorum = last_quorum.as_ref().filter(|_| state == QuorumState::Shown).and_then(|quorum| {
+        conflict::find_rival_quorum(quorum, &inputs.all_claims(), inputs.observations)
+            .or_else(|| conflict::find_backdated_quorum(quorum, inputs.observations))
+    });
     Verdict {
         rival_quorum,
         is_status_outdated,
@@ -252,7 +262,9 @@ impl<'a> VerdictInputs<'a, '_> {
             let has_other_epoch = claim.epoch.zip(status.epoch).is_some_and(|(new, old)| new != old);
             claim.is_newer_than(status) && (has_other_epoch || has_other_leader || !claim.has_same_members(status))
         });
-        let open_election = self.elections().next_back().filter(|election| election.monitors.is_empty());
+        let open_election = self.elections().next_back().filter(|election| {
+            election.monitors.is_empty() && !is_check_cleared(self.observations, election, "MON_DOWN")
+        });
         // A monitor that is out of quorum can call elections without ending the quorum.
         let has_outsider = status.size > Some(status.members.len());
         is_replaced || !has_outsider && open_election.is_some_and(|election| election.updates(status.observation))

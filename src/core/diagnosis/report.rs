@@ -244,6 +244,12 @@ impl Report {
         !self.quorum.members.is_empty() && !self.has_faults() && !self.lacks_evidence
     }
 
+    /// Returns a warning if a scenario that was imported from the same input may start from an outdated quorum.
+    #[doc(hidden)]
+    pub fn import_warning(&self) -> Option<Phrase> {
+        self.quorum.is_status_in_doubt.then_some(Phrase::NoteImportOutdated)
+    }
+
     pub(super) fn has_faults(&self) -> bool {
         self.findings.iter().any(|finding| finding.severity < Severity::Note)
     }

@@ -16,7 +16,7 @@ pub(super) struct Watch {
     /// The lines from the preceding command to the first log entry.
     status_lines: RangeInclusive<u64>,
     start: Instant,
-    /// Whether the entry has the format of `ceph.log`, so it may be an older excerpt that was pasted below the status.
+    /// Whether anything differs from `ceph -w`, so the log may be an older excerpt that was pasted below the status.
     may_be_excerpt: bool,
 }
 
@@ -25,14 +25,20 @@ pub(super) struct Watch {
 pub(super) struct WatchFinder {
     pub watches: Vec<Watch>,
     command_line: u64,
+    is_other_command: bool,
     follows_status: bool,
+    follows_prose: bool,
 }
 
 impl WatchFinder {
     pub fn add_text(&mut self, line_number: u64, text: &str, is_command: bool) {
         if is_command {
             (self.command_line, self.follows_status) = (line_number, false);
-        } else {
+            self.is_other_command = !text.split(' ').any(|word| word == "-w" || word.starts_with("--watch"));
+        } else if !text.is_empty() {
+            // The last line of a status has a number, or is a lone label such as `pgs:`.
+            self.follows_prose = text.trim().contains(' ') && text.ends_with(':')
+                || !text.contains(|c: char| c == ':' || c.is_ascii_digit());
             self.follows_status = self.follows_status || text.contains("quorum") || text.contains("HEALTH_");
         }
     }
@@ -41,7 +47,8 @@ impl WatchFinder {
     pub fn add_entry(&mut self, line_number: u64, start: Instant, message: &[u8]) {
         if std::mem::take(&mut self.follows_status) && self.watches.len() < MAX_WATCHES {
             // `ceph -w` prints `mon.a [INF]` where the file has `mon.a (mon.0) 41 : cluster [INF]`.
-            let may_be_excerpt = message.iter().take_while(|byte| **byte != b'[').any(|byte| *byte == b':');
+            let has_file_format = message.iter().take_while(|byte| **byte != b'[').any(|byte| *byte == b':');
+            let may_be_excerpt = has_file_format || self.is_other_command || self.follows_prose;
             self.watches.push(Watch { status_lines: self.command_line..=line_number, start, may_be_excerpt });
         }
     }

@@ -82,6 +82,8 @@ phrases! {
     NoteStatusIsNewer = "The logs end at {time}. The status output has no timestamp, so it is assumed to be current.",
     NoteWatch = "The logs end at {time}. The cluster log below the status output is assumed to continue it, as in \
         `ceph -w`. That log cannot show a loss of quorum.",
+    NoteImportOutdated = "The simulation starts from the status output, but the rest of the input shows that its \
+        quorum may have changed. Run `monscope why` on this input.",
     NoteJournal = "If Ceph was installed from packages, the systemd journal contains only errors. Elections are logged \
         in /var/log/ceph/ceph-mon.NAME.log.",
     NoteOtherCluster = "The input also shows another quorum ({mons}), which has a different fsid. Diagnose each \

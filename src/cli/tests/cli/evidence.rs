@@ -132,3 +132,10 @@ fn the_report_says_when_its_commands_assume_packages() {
     assert!(!has_note("03-cephadm-status-gets-package-commands.txt --install packages"));
     assert!(!has_note("04-debug-pod-becomes-a-monitor.txt"));
 }
+
+#[test]
+fn simulating_an_outdated_status_gets_a_warning() {
+    let warns =
+        |path| crate::run(&format!("run ../../../../tests/diagnosis/{path}")).stderr.contains("may have changed");
+    assert!(warns("watch/peon-returns.txt") && !warns("watch/healthy.txt"));
+}

@@ -68,7 +68,7 @@ pub(super) fn is_check_failing(cluster: &Cluster<'_>, check: &Observation, code:
     let is_in_status_output = status_outputs
         .any(|output| matches!((&output.fact, &check.fact), (Fact::Message(a, _), Fact::Message(b, _)) if a == b));
     (is_in_status_output || !cluster.has_health_since(check))
-        && cluster.is_recent(check, MAX_CHECK_AGE_US)
+        && (cluster.is_recent(check, MAX_CHECK_AGE_US) || cluster.health_lines().any(|health| check.updates(health)))
         && !is_check_cleared(cluster.observations, check, code)
 }
 

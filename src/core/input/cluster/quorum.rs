@@ -55,7 +55,7 @@ impl<'a> QuorumClaim<'a> {
     }
 
     /// Whether the quorum comes from a health message.
-    fn is_from_health(&self) -> bool {
+    pub fn is_from_health(&self) -> bool {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }
 

@@ -548,7 +548,7 @@ impl FileParser {
             host: self.hosts.pop().filter(|_| self.hosts.is_empty()),
             guessed_writer: self.name_from_path.filter(|_| !self.blocks.has_named_writer()),
             is_reversed: self.clock.is_reversed(),
-            watches: self.watch_finder.watches,
+            watches: if self.clock.is_reversed() { Vec::new() } else { self.watch_finder.watches },
         }
     }
 }
