@@ -157,3 +157,10 @@ fn a_later_status_in_the_same_file_takes_precedence() {
                       quorum 0,1,2 a,b,c\n";
     assert_eq!(faults_in(&diagnose_files(&pasted(&[with_epoch, DEGRADED].concat()))), ["absent c"]);
 }
+
+#[test]
+fn only_a_watch_clears_the_overall_health() {
+    let excerpt = as_ceph_log(&entry(0, "[INF] overall HEALTH_OK"));
+    assert_no_reassurance(&pasted(&(HEALTHY.replace("HEALTH_OK", "HEALTH_WARN") + &excerpt)), "c");
+    assert!(diagnose_files(&load("watch/peon-returns.txt")).has_no_fault());
+}

@@ -39,7 +39,13 @@ pub(super) fn find<'a>(context: &Context<'a, '_>) -> Vec<&'a Observation> {
     lines.extend(checks.iter().filter(|(_, check)| check.topic == HealthTopic::Monitors).map(|(line, _)| line));
     // The checks may have been cut off.
     let is_unhealthy = |line: &&Observation| {
-        let is_cleared = line.watch_start.is_some() && !is_check_failing(cluster, line, "");
+        // `ceph -w` may instead have cleared the checks that were listed with this line.
+        let lists_checks = cluster.observations.iter().any(|check| {
+            matches!(check.fact, Fact::Message(..))
+                && check.watch_start.is_some()
+                && check.watch_start == line.watch_start
+        });
+        let is_cleared = lists_checks && !is_check_failing(cluster, line, "");
         (line.has_health("HEALTH_WARN") || line.has_health("HEALTH_ERR")) && !is_cleared
     };
     lines.extend(cluster.health_lines().filter(|_| checks.is_empty()).filter(is_unhealthy));
