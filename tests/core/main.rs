@@ -12,4 +12,5 @@ mod liveness;
 mod phases;
 mod soak;
 mod stories;
+mod takeover;
 mod traces;

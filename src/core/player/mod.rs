@@ -12,6 +12,7 @@
 //! * [`api`]: the programmatic interface.
 //! * `link_position`: playback positions in shared links.
 //! * `story`: pauses playback at notes and questions.
+//! * `takeover`: puts a story on hold while the user experiments.
 
 pub mod api;
 pub mod breakpoints;
@@ -28,6 +29,7 @@ pub(crate) mod phases;
 mod rerun;
 pub mod script;
 mod story;
+mod takeover;
 
 #[allow(deprecated, reason = "released paths")]
 pub use crate::compat::{tour, trial, what_if};
@@ -137,6 +139,9 @@ impl Player {
             engine: Some(ENGINE),
             ..self.scenario.clone()
         };
+        if let Some(at) = self.takeover_time() {
+            document.truncate_story(at);
+        }
         document.drop_invalid_comparison();
         document
     }

@@ -20,7 +20,8 @@ impl Player {
     /// The story is kept only if its expectations still hold. Returns `None` if the settings are invalid.
     pub fn again(&self, settings: &Settings, keep_user_actions: bool) -> Option<(Scenario, Left)> {
         let (mut scenario, mut removed_parts) = settings.apply(&self.begun_anew(keep_user_actions))?;
-        if !is_story_valid(&scenario) {
+        let is_story_incomplete = keep_user_actions && self.takeover_time().is_some();
+        if is_story_incomplete || !is_story_valid(&scenario) {
             removed_parts.story |= scenario.forget_story();
         }
         Some((scenario, removed_parts))
@@ -28,6 +29,9 @@ impl Player {
 
     /// Returns this run's scenario, with or without the user's actions.
     pub fn begun_anew(&self, keep_user_actions: bool) -> Scenario {
+        if keep_user_actions && self.takeover_time().is_some() {
+            return self.document();
+        }
         let is_user_boot = |entry: &&Scripted| is_user_action(entry) && matches!(entry.action, Action::Boot(_));
         if keep_user_actions && self.script().iter().any(|entry| is_user_boot(&entry)) {
             // Return the full script, including the initial boot. That boot is implicit only in a script that boots no

@@ -1,5 +1,6 @@
 //! The merged list of the author's and the user's actions, and the current position in it.
 
+use super::takeover::Takeover;
 use crate::mon::Time;
 use crate::scenario::{By, Scenario, Scripted};
 
@@ -11,11 +12,12 @@ pub struct Timeline {
     pub(crate) applied_count: usize,
     /// A counter that is incremented whenever `entries` is modified.
     pub(super) revision: u32,
+    pub(super) takeover: Option<Takeover>,
 }
 
 impl Timeline {
     pub fn new(scenario: &Scenario) -> Self {
-        Self { entries: scenario.timeline(), applied_count: 0, revision: 0 }
+        Self { entries: scenario.timeline(), applied_count: 0, revision: 0, takeover: None }
     }
 
     pub fn next_at(&self) -> Option<Time> {
@@ -50,7 +52,7 @@ impl Timeline {
         self.entries.extend(pending_entries);
     }
 
-    /// Removes the user's pending actions, and keeps the author's.
+    /// Removes the user's pending actions, and keeps the author's, including those that they had suspended.
     pub(super) fn remove_pending_user_actions(&mut self) {
         self.revision += 1;
         let mut visited_count = 0;
@@ -59,5 +61,8 @@ impl Timeline {
             visited_count += 1;
             visited_count <= applied_count || entry.by == By::Author
         });
+        if let Some(takeover) = self.takeover.take_if(|takeover| takeover.index >= applied_count) {
+            self.entries.extend(takeover.suspended);
+        }
     }
 }

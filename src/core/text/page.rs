@@ -77,6 +77,7 @@ phrases! {
     #[deprecated]
     StoryNext = "Try next",
     StoryLeft = "You now control the simulation, so the story is on hold.",
+    StoryChanged = "This run differs from the story, so the notes are hidden. Any scripted actions still run.",
     StoryReturn = "Return to the story",
     TermShow = "Show me",
 

@@ -96,10 +96,12 @@ impl Page {
         }
         let default_start = if config.is_empty_sandbox() { SANDBOX_START } else { default_start };
         let run = RunHandle::new(scenario);
-        saved_run.iter().flat_map(|saved_run| saved_run.case_changes(&run)).for_each(|change| ui.case.apply(change));
-        if config.standalone {
+        if let Some(SavedRun { scenario, held_story: Some(story), .. }) = &saved_run {
+            run.story().load_saved(scenario, Some(story), &EntryState::current().lesson_bookmark);
+        } else if config.standalone {
             run.story().restore_bookmark(&EntryState::current().lesson_bookmark);
         }
+        saved_run.iter().flat_map(|saved_run| saved_run.case_changes(&run)).for_each(|change| ui.case.apply(change));
         run.set_src(host.get_attribute("src").map(Into::into));
         run.set_real_time_speed(config.options.speed_milli);
         // If playback is not allowed, `skip_startup` seeks straight to the first note.

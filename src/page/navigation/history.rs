@@ -80,6 +80,7 @@ impl HistoryEntry {
             src: None,
             simulation_label: None,
             scenario: Scenario::default(),
+            held_story: None,
         };
         let step_time = page.run.story().step_time();
         let mut entry = Self {
@@ -105,6 +106,7 @@ impl HistoryEntry {
         let revision = Some((run.revision().loads, run.revision().history));
         if std::mem::replace(&mut self.scenario_revision, revision) != revision {
             self.saved_run.scenario = run.with_player(Player::as_made);
+            self.saved_run.held_story = run.with_player(Player::held_story);
             self.saved_run.is_changed = self.url_scenario.as_ref() != Some(&self.saved_run.scenario);
         }
         self.is_private = self.route.mode == Mode::Troubleshoot || page.editor.is_private();

@@ -155,8 +155,7 @@ pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmar
         && run.story().pauses_at_notes() == (waits_at_notes == Some(true));
     if !is_loaded {
         run.story().set_pauses_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
-        run.load(saved_run.scenario.clone());
-        run.story().restore_bookmark(lesson_bookmark);
+        run.story().load_saved(&saved_run.scenario, saved_run.held_story.as_ref(), lesson_bookmark);
         run.story().skip_startup_before(at.unwrap_or_default());
         run.set_src(saved_run.src.as_deref().map(Into::into));
         page.dispatch(Change::RunLoaded);
@@ -194,6 +193,10 @@ pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
     };
     let params = match (Mode::from_page(&page), page.view, translated_src) {
         (Mode::Learn, View::Run, Some(src)) => with_step(presentation_params.with("src", &src), &page),
+        // A link would omit the story that is on hold. The reload restores the run from session storage instead.
+        (Mode::Learn, View::Run, _) if is_top_level() && page.run.with_player(Player::takeover_time).is_some() => {
+            Params::current()
+        }
         (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
         // Write only the mode to the URL, to keep evidence private. The case is restored from session storage.
         _ => with_mode(presentation_params, &page),

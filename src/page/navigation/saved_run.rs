@@ -2,7 +2,7 @@
 //!
 //! Each saved run has three parts, separated by line breaks: `+` (changed) or `-`, followed by the URL's parameters;
 //! the position, as the fragment of a link; and the scenario. If storage is unavailable or full, the page opens the run
-//! that its URL names.
+//! that its URL names. A story that is on hold is stored with the position, as a second scenario.
 
 use js_sys::Reflect;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
@@ -33,6 +33,7 @@ pub struct SavedRun {
     /// The label of the fix that this run simulates, if any.
     pub(super) simulation_label: Option<String>,
     pub scenario: Scenario,
+    pub held_story: Option<Scenario>,
 }
 
 impl SavedRun {
@@ -50,13 +51,17 @@ impl SavedRun {
             src: params.get("src"),
             simulation_label: params.get("simulation"),
             scenario: parse(scenario_text).ok()?,
+            held_story: params.get("story").and_then(|text| parse(&text).ok()),
         })
     }
 
     fn to_text(&self) -> String {
         let mut params = Params::parse(&format!("#{}", self.position.to_fragment(None)));
         let (src, simulation_label) = (self.src.as_deref(), self.simulation_label.as_deref());
-        for (name, value) in [("mode", super::mode_name(self.view)), ("src", src), ("simulation", simulation_label)] {
+        let (mode, story) = (super::mode_name(self.view), self.held_story.as_ref().map(Scenario::to_text));
+        for (name, value) in
+            [("mode", mode), ("src", src), ("simulation", simulation_label), ("story", story.as_deref())]
+        {
             params = value.into_iter().fold(params, |params, value| params.with(name, value));
         }
         let changed_flag = if self.is_changed { "+" } else { "-" };
@@ -103,11 +108,12 @@ impl SavedRun {
 
     /// Lets Undo bring back a run that the user changed before opening another URL in this tab.
     pub fn offer_previous_for_undo(run: &RunHandle) {
-        if let Some(Self { scenario, position, .. }) =
+        if let Some(Self { scenario, held_story, position, .. }) =
             Self::load_from_last_unload().filter(|saved_run| saved_run.is_changed && !saved_run.matches_reloaded_page())
         {
             run.push_previous(
                 scenario,
+                held_story,
                 (position.at.unwrap_or_default(), position.events),
                 position.autoplay == Some(true),
             );
@@ -147,8 +153,10 @@ impl SavedRun {
         let navigations = window().and_then(|window| Some(window.performance()?.get_entries_by_type("navigation")));
         let navigation_type =
             navigations.and_then(|entries| Reflect::get(&entries.get(0), &"type".into()).ok()?.as_string());
+        let [saved_url, url] = [Params::parse(&self.url), Params::current()].map(|url| url.without("lang").text());
+        let has_switched_language = self.held_story.is_some() && saved_url == url;
         matches!(navigation_type.as_deref(), Some("reload" | "back_forward"))
-            && Some(&self.url) == query_and_fragment().as_ref()
+            && (has_switched_language || Some(&self.url) == query_and_fragment().as_ref())
     }
 }
 

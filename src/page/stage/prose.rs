@@ -27,7 +27,8 @@ pub fn current_note(page: &PageHandle) -> Option<String> {
     let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
     let has_real_run_ended =
         page.for_second_run().is_none() && page.run.with_player(|player| player.scenario().has_real_run());
-    note.filter(|_| !page.run.is_recorded() && !has_real_run_ended)
+    let is_on_hold = page.run.with_player(|player| player.takeover_time().is_some());
+    note.filter(|_| !page.run.is_recorded() && !has_real_run_ended && !is_on_hold)
 }
 
 /// Renders a note or question. In a comparison, its monitor icons take both runs into account.

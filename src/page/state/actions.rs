@@ -33,7 +33,9 @@ impl PageHandle {
         let (now, is_second_run) = (self.run.now(), self.run.is_second());
         let mapped_action = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second_run));
         let action = mapped_action.unwrap_or(Ok(action));
-        if let Err(reason) = action.and_then(|action| self.run.first().apply(action).map_err(Said::from)) {
+        if let Err(reason) =
+            action.and_then(|action| self.run.first().story().apply_from_controls(action).map_err(Said::from))
+        {
             self.notify(true, Phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
         }
     }
@@ -47,6 +49,10 @@ impl PageHandle {
             return self.dispatch(Change::RunLoaded);
         }
         self.run.undo();
+        // Otherwise the story's next action would look like a result of Undo.
+        if self.run.story().is_followed() {
+            self.run.set_playing(false);
+        }
         self.deselect_future_event();
     }
 

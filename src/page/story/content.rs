@@ -21,7 +21,10 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
         Phase::Question(ask_index) => render_question(page, *ask_index),
         Phase::Answered(ask_index) => render_answered_question(page, position, *ask_index),
         Phase::Task(ask_index, status) => render_task(page, *ask_index, status),
-        Phase::Left => html! { <p>{ page.lang.say(Phrase::StoryLeft) }</p> },
+        Phase::Left => {
+            let is_on_hold = page.run.with_player(|player| player.takeover_time().is_some());
+            html! { <p>{ page.lang.say(if is_on_hold { Phrase::StoryLeft } else { Phrase::StoryChanged }) }</p> }
+        }
     }
 }
 

@@ -3,12 +3,14 @@
 
 use crate::mon::Time;
 use crate::player::Player;
+use crate::player::takeover::Takeover;
 use crate::scenario::{By, Scripted};
 
 /// The data needed to replay a run that the user left by acting at an earlier time.
 #[derive(Clone, Debug)]
 pub(in crate::player) struct AbandonedRun {
     script: Vec<Scripted>,
+    takeover: Option<Takeover>,
     /// The id of the last event that this run has in common with the current run.
     last_shared_event: u32,
     simulated_until: Time,
@@ -41,7 +43,12 @@ impl Player {
     }
 
     fn to_abandoned_run(&self, last_shared_event: u32) -> AbandonedRun {
-        AbandonedRun { script: self.timeline.entries.to_vec(), last_shared_event, simulated_until: self.known_until() }
+        AbandonedRun {
+            script: self.timeline.entries.to_vec(),
+            takeover: self.timeline.takeover.clone(),
+            last_shared_event,
+            simulated_until: self.known_until(),
+        }
     }
 
     /// Returns whether there is an abandoned run to restore.
@@ -63,6 +70,7 @@ impl Player {
         self.restore_keyframe(|world, _| world.last_event() <= run_to_restore.last_shared_event);
         self.truncate_history(run_to_restore.last_shared_event);
         self.timeline.entries = run_to_restore.script;
+        self.timeline.takeover = run_to_restore.takeover;
         self.timeline.revision += 1;
         self.abandoned_run = Some(current_run);
         self.finish_seek();

@@ -93,6 +93,10 @@ impl PageHandle {
 
     /// Opens the story or lesson in the editor.
     pub fn edit_story(&self) {
+        // The draft would otherwise combine the user's actions with those that they had suspended.
+        if self.run.with_player(Player::takeover_time).is_some() {
+            self.run.story().return_to_story();
+        }
         let (page, load_count) = (self.clone(), self.run.revision().loads);
         spawn_local(async move {
             if let Some(src) = page.run.src() {

@@ -300,7 +300,15 @@ impl RunHandle {
     }
 
     pub fn apply(&self, action: Action) -> Result<(), BadAction> {
-        let result = self.player_mut().apply(action);
+        self.apply_with(Player::apply, action)
+    }
+
+    fn apply_with(
+        &self,
+        apply: fn(&mut Player, Action) -> Result<EventId, BadAction>,
+        action: Action,
+    ) -> Result<(), BadAction> {
+        let result = apply(&mut self.player_mut(), action);
         if result.is_ok() {
             self.on_story_action();
         }

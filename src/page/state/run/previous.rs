@@ -14,6 +14,7 @@ const MAX_PREVIOUS_RUNS: usize = 16;
 /// The state needed to restore a run.
 pub(super) struct PreviousRun {
     pub(super) scenario: Scenario,
+    pub(super) held_story: Option<Scenario>,
     /// The playback position, as returned by [`RunHandle::target_moment`].
     pub(super) moment: (Time, Option<u32>),
     pub(super) loop_range: Option<(Time, Time)>,
@@ -32,7 +33,13 @@ impl RunHandle {
     }
 
     /// Adds a run to the history, so that the user can return to it.
-    pub fn push_previous(&self, scenario: Scenario, moment: (Time, Option<u32>), was_playing: bool) {
+    pub fn push_previous(
+        &self,
+        scenario: Scenario,
+        held_story: Option<Scenario>,
+        moment: (Time, Option<u32>),
+        was_playing: bool,
+    ) {
         let lesson_bookmark = String::new();
         self.0.push_previous_run(PreviousRun {
             scenario,
@@ -40,7 +47,8 @@ impl RunHandle {
             loop_range: None,
             was_playing,
             src: None,
-            pauses_at_notes: false,
+            pauses_at_notes: held_story.is_some(),
+            held_story,
             lesson_bookmark,
         });
     }
@@ -59,7 +67,8 @@ impl RunHandle {
 
     /// Swaps the current run for the latest replaced one that matches. Returns whether there was one.
     pub fn restore_latest(&self, predicate: impl Fn(&Scenario) -> bool) -> bool {
-        let index = self.0.previous_runs.borrow().iter().rposition(|run| predicate(&run.scenario));
+        let index =
+            self.0.previous_runs.borrow().iter().rposition(|run| run.held_story.is_none() && predicate(&run.scenario));
         let Some(run) = index.map(|index| self.0.previous_runs.borrow_mut().remove(index)) else { return false };
         self.0.push_previous_run(self.snapshot());
         self.restore_run(run);
@@ -69,6 +78,7 @@ impl RunHandle {
     pub(super) fn snapshot(&self) -> PreviousRun {
         PreviousRun {
             scenario: self.with_player(Player::as_made),
+            held_story: self.with_player(Player::held_story),
             moment: self.target_moment(),
             loop_range: self.loop_range(),
             was_playing: self.is_playing(),
@@ -82,8 +92,11 @@ impl RunHandle {
         let (at, event_count) = previous_run.moment;
         self.show_recording(None);
         self.story().set_pauses_at_notes(previous_run.pauses_at_notes.then_some(Time::ZERO));
-        self.load(previous_run.scenario);
-        self.story().restore_bookmark(&previous_run.lesson_bookmark);
+        self.story().load_saved(
+            &previous_run.scenario,
+            previous_run.held_story.as_ref(),
+            &previous_run.lesson_bookmark,
+        );
         self.set_src(previous_run.src);
         self.0.loop_range.set(previous_run.loop_range);
         self.story().skip_questions_before(at);

@@ -6,6 +6,7 @@ use monscope_core::internal::{LeadIn, Outcome};
 use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::scenario::{Action, BadAction, Scenario};
 
 use super::{RunHandle, RunState};
 
@@ -90,6 +91,22 @@ impl StoryHandle<'_> {
     /// Restores the answers and the task of a [`Lesson::bookmark`]. Call this right after loading the scenario.
     pub fn restore_bookmark(&self, bookmark: &str) {
         self.run.0.with_lesson_mut(|lesson, player| lesson.resume(bookmark, player));
+    }
+
+    /// Loads a saved run at its start, with the story that it had put on hold, if any.
+    pub fn load_saved(&self, scenario: &Scenario, held_story: Option<&Scenario>, bookmark: &str) {
+        self.run.load(held_story.unwrap_or(scenario).clone());
+        self.restore_bookmark(bookmark);
+        if held_story.is_some() {
+            self.run.player_mut().resume_takeover(scenario);
+            self.run.0.after_edit();
+        }
+    }
+
+    /// Applies an action from the page's controls. Outside a task, it puts the story on hold.
+    pub fn apply_from_controls(&self, action: Action) -> Result<(), BadAction> {
+        let takes_over = self.is_shown() && !self.is_task_open();
+        self.run.apply_with(if takes_over { Player::take_over } else { Player::apply }, action)
     }
 
     /// Skips the cluster's startup in a built-in story. Returns `Some(true)` after seeking to the lead-in (the short

@@ -1,0 +1,104 @@
+//! Puts a story on hold when the user takes it over, so that its remaining actions cannot disturb their experiment.
+
+use super::Player;
+use crate::mon::{MonId, Time};
+use crate::scenario::{Action, BadAction, By, Change, Condition, Scenario, Scripted, Starts};
+use crate::sim::EventId;
+
+#[derive(Clone, Debug)]
+pub(super) struct Takeover {
+    /// The script index of the user's action. Discarding that action restores the suspended ones.
+    pub(super) index: usize,
+    pub(super) suspended: Vec<Scripted>,
+}
+
+#[doc(hidden)]
+impl Player {
+    /// Like [`Self::apply`], but also suspends the author's remaining actions.
+    pub fn take_over(&mut self, mut action: Action) -> Result<EventId, BadAction> {
+        // An export cannot name a monitor that only a suspended action would have added.
+        let played_count = self.script().partition_point(|entry| entry.at <= self.now());
+        let monitor_count = self.scenario.monitor_count_for(&self.script()[..played_count]);
+        let is_present = |mon: &MonId| mon.index() < monitor_count;
+        if let Action::Partition { groups, .. } = &mut action
+            && groups.iter().filter(|group| group.iter().any(is_present)).count() > 1
+        {
+            groups.iter_mut().for_each(|group| group.retain(is_present));
+            groups.retain(|group| !group.is_empty());
+        }
+        action.check(monitor_count, self.scenario.network.session)?;
+        let event_id = self.apply(action)?;
+        let timeline = &mut self.timeline;
+        timeline.takeover.get_or_insert_with(|| Takeover {
+            index: timeline.applied_count - 1,
+            suspended: timeline.entries.split_off(timeline.applied_count),
+        });
+        Ok(event_id)
+    }
+
+    /// Returns the time from which the story is on hold, if it is.
+    pub fn takeover_time(&self) -> Option<Time> {
+        Some(self.timeline.entries[self.timeline.takeover.as_ref()?.index].at)
+    }
+
+    /// Returns the whole story if it is on hold. [`Self::document`] then has only the part that was played.
+    pub fn held_story(&self) -> Option<Scenario> {
+        self.takeover_time().map(|_| self.begun_anew(false))
+    }
+
+    /// Restores a saved takeover on a new player of the [`Self::held_story`]. `run` is the saved [`Self::document`].
+    pub fn resume_takeover(&mut self, run: &Scenario) {
+        let index = run.script.iter().rposition(|entry| entry.by == By::Author).map_or(0, |index| index + 1);
+        let Some(first_action) = run.script.get(index) else { return };
+        let mut suspended = std::mem::replace(&mut self.timeline.entries, run.script.clone());
+        suspended.retain(|entry| entry.at > first_action.at);
+        self.timeline.takeover = Some(Takeover { index, suspended });
+        self.timeline.revision += 1;
+    }
+}
+
+impl Scenario {
+    /// Returns the number of monitors without the newcomers that `script` does not mention.
+    fn monitor_count_for(&self, script: &[Scripted]) -> usize {
+        // A monitor's own monmap can introduce newcomers too.
+        if self.monitors.iter().any(|mon| mon.monmap_epoch.is_some()) {
+            return self.monitors.len();
+        }
+        script
+            .iter()
+            .flat_map(|entry| entry.action.monitors())
+            .map(|mon| mon.index() + 1)
+            .fold(self.seats(), usize::max)
+    }
+
+    /// Removes the parts of a story that depend on its actions after `end`, which the script already omits.
+    pub(super) fn truncate_story(&mut self, end: Time) {
+        // A line that is kept must not name a monitor that is dropped.
+        let monitor_count = self.monitor_count_for(&self.script);
+        self.monitors.truncate(monitor_count);
+        let is_dropped = |condition: &Condition| match condition {
+            Condition::Leader(Some(mon))
+            | Condition::State(mon, _)
+            | Condition::BranchTaken(_, Some(mon))
+            | Condition::MonmapEpoch(mon, _)
+            | Condition::LastCommitted(mon, _)
+            | Condition::Lease(mon, _)
+            | Condition::ClockWarning(Some(mon)) => mon.index() >= monitor_count,
+            _ => false,
+        };
+        self.notes.retain(|note| note.at <= end);
+        self.asks.retain(|ask| ask.at <= end);
+        self.lesson.notes.retain(|index, _| *index < self.notes.len());
+        self.lesson.questions.retain(|index, _| *index < self.asks.len());
+        self.expects.retain(|expect| expect.when.time() <= end && !expect.what.iter().any(is_dropped));
+        self.loops.retain(|section| section.to <= end);
+        self.compare.retain(|change| change.action().is_none_or(|(at, _)| at <= end));
+        if let [Change::Until(_)] = self.compare[..] {
+            self.compare.clear();
+        }
+        // A script that has lost its `boot` would start all members implicitly.
+        if self.timeline().len() > self.script.len() {
+            self.monitors.iter_mut().filter(|mon| mon.seat).for_each(|mon| mon.starts = Starts::Down);
+        }
+    }
+}
