@@ -31,6 +31,7 @@ pub use crate::input::source_errors::{SourceError, source_errors, source_warning
 pub use crate::input::status::FILE_MAX;
 pub use crate::input::warnings::file_warnings;
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};
+pub use crate::lesson::screens::Screen;
 pub use crate::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
 };

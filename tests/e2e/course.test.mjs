@@ -40,28 +40,44 @@ test("an answer is told soon, however long its run takes", () =>
     page.assertNoComplaints();
   }));
 
-test("Show me starts at the question's replay time", () =>
+test("Replay starts at the question's replay time", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?src=course/03-the-leader-dies/lesson.en.txt&t=12000");
-    const { button, showMe } = lessonOf(page);
+    const { button, replay } = lessonOf(page);
     await button("in 0 to 2 s").click();
     await button("Skip ahead").click();
-    await page.expectVisible(showMe);
+    await page.expectVisible(replay);
     assert.equal(await page.now(), 19_300);
-    await showMe.click();
+    await replay.click();
     assert.equal(await page.now(), 17_500, "the lesson says `replay 17.5s`; its question is at 12 s");
     await page.until(async () => (await page.now()) === 19_300, "the replay stops at the note");
     page.assertNoComplaints();
   }));
 
-test("an answer can be pressed in the timeline", () =>
-  withPage({}, async (page) => {
-    await page.open(LESSON);
-    const { story, goOn } = lessonOf(page);
-    await goOn.click();
-    // It stands there for the eye and the mouse; the panel has the same for everybody.
-    await page.region.getByText("7–10 s", { exact: true }).click();
-    await story.getByText("Correct: in 7 to 10 s.").waitFor();
+test("a long step plays faster, and ends within 12 s, also in presenter mode", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    for (const [lesson, from, to] of [["02-count-the-seats", 46_000, 76_000], ["11-the-best-heard", 30_000, 60_000]]) {
+      await page.open(`?src=course/${lesson}/lesson.en.txt&t=${from}&present=1`);
+      await page.page.keyboard.press("PageDown");
+      await page.advance(3_000);
+      const { story } = lessonOf(page);
+      assert.doesNotMatch(await story.innerText(), /Answer:|\?/, "the previous text no longer describes the cluster");
+      assert.notEqual(await story.getByRole("note").first().innerText(), "");
+      await page.advance(9_000);
+      assert.equal(await page.now(), to);
+    }
+  }));
+
+test("a task that an action solves at once plays on to its conclusion", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?src=course/02-count-the-seats/lesson.en.txt&t=186000");
+    const { story, button } = lessonOf(page);
+    await button(/^Make the cluster lose quorum/).click();
+    await page.monitor("c").press("k");
+    await page.expectVisible(story.getByText(/are down/));
+    await page.expectVisible(page.button("Play"));
+    assert.match(await story.innerText(), /Solved/);
+    assert.doesNotMatch(await page.monitor("a").getAttribute("aria-label"), /leader/);
   }));
 
 test("in front of a class, a question waits until its answer is revealed", () =>
@@ -74,9 +90,11 @@ test("in front of a class, a question waits until its answer is revealed", () =>
     assert.doesNotMatch(await story.innerText(), /show of hands/);
     await button("Reveal").click();
     await story.getByText("Answer: in 7 to 10 s.").waitFor();
+    await story.getByText("Why not the other answers?").click();
     await story.getByText("Why not “in 20 to 30 s”? A lease").waitFor();
     await page.page.keyboard.press("PageDown");
     await button("Reveal").click();
+    await story.getByText("Why not the other answers?").click();
     await story.getByText(/mon\.c or .*mon\.d or .*mon\.e”\?/).waitFor();
     assert.equal(await story.getByText("is running and has a lower").count(), 1);
   }));

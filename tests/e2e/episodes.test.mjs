@@ -161,3 +161,17 @@ test("the timeline's PageUp and PageDown stop where N and B do", () =>
     assert.equal(new Set(stops).size, 4);
     assert.deepEqual(await stopsOf("PageDown", "PageUp"), stops);
   }));
+
+test("a replay continues with Why's own buttons, and with the arrow keys", () =>
+  withPage({ clock: "manual", reducedMotion: "reduce" }, async (page) => {
+    await page.open(`?autoplay=0&t=30000#s=${encodeURIComponent("monitors 5\nat 10s kill a")}`);
+    const steps = page.region.getByRole("tabpanel", { name: "Why" }).getByRole("listitem");
+    await page.button("Replay step by step").click();
+    const first = await steps.count();
+    await page.button("Continue").click();
+    await page.page.keyboard.press("ArrowRight");
+    assert.equal(await steps.count(), first + 2);
+    await page.button("Back").click();
+    await page.page.keyboard.press("ArrowLeft");
+    assert.equal(await steps.count(), first);
+  }));

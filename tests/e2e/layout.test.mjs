@@ -31,6 +31,11 @@ for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
   test(`${name} shows few controls and a large note, which Why does not repeat`, () =>
     withPage({ viewport: LAPTOP }, async (page) => {
       await page.open(search);
+      if (search === LESSON) {
+        const shown = await controls(page);
+        assert.deepEqual([...FAULTS, "Play", "Why"].filter((label) => shown.includes(label)), []);
+        await page.button("Explore from here").click();
+      }
       const names = await controls(page);
       assert.ok(names.length <= MAX_CONTROLS, names.join(" | "));
       const tab = (label) => page.region.getByRole("tab", { name: label });
@@ -200,3 +205,29 @@ test("presenter mode on a phone gives the note the whole width", () =>
     await assertInView(page, page.button("Exit presenter mode"));
     await assertInView(page, page.button("Continue"));
   }));
+
+test("on a laptop, Sandbox's ring is half the window's height, before and after the first action", () =>
+  withPage({ viewport: { width: 1366, height: 657 } }, async (page) => {
+    await page.open("?mode=sandbox&autoplay=0");
+    await page.region.getByRole("heading", { name: "Try a fault" }).waitFor();
+    assert.equal(await page.button("Start").count(), 0);
+    const before = await discs(page);
+    const height = Math.max(...before.map((disc) => disc.bottom)) - Math.min(...before.map((disc) => disc.top));
+    assert.ok(height >= 657 / 2, `${height} px`);
+    await page.button("Kill").click();
+    await page.monitor("a").click();
+    await page.button("Start").waitFor();
+    await page.settle();
+    assert.deepEqual(await discs(page), before);
+  }));
+
+test("on a phone held sideways and on a tablet, Sandbox's controls are on the screen", async () => {
+  for (const viewport of [{ width: 740, height: 360 }, { width: 820, height: 1180 }]) {
+    await withPage({ viewport, hasTouch: true }, async (page) => {
+      await page.open("?mode=sandbox&autoplay=0");
+      await page.button("Partition").click();
+      await page.monitor("a").click();
+      for (const name of ["Cut off", "Undo", "More"]) await assertInView(page, page.button(name));
+    });
+  }
+});

@@ -11,7 +11,7 @@ async function assertHidden(page, at) {
   for (const key of ["n", ".", "4"]) await page.page.keyboard.press(key);
   await page.frames(5);
   assert.equal(await page.now(), at);
-  for (const role of ["tab", "tabpanel"]) assert.equal(await page.region.getByRole(role).count(), 0, role);
+  for (const role of ["tab", "tabpanel", "toolbar"]) assert.equal(await page.region.getByRole(role).count(), 0, role);
   await page.region.getByRole("group", { name: "Time" }).waitFor({ state: "hidden" });
   assert.equal(await page.region.locator("[part=stage]").getByRole("heading").count(), 0, "the headline");
   assert.equal(await page.region.getByText(/lease timeout \d/).filter({ visible: true }).count(), 0, "timers");
@@ -24,7 +24,7 @@ for (const viewport of [
   test(`a lesson is taken by mouse, and Continue never moves, at ${viewport.width} x ${viewport.height}`, () =>
     withPage({ viewport }, async (page) => {
       await page.open(LESSON);
-      const { story, button, heading, showMe, goOn } = lessonOf(page);
+      const { story, button, heading, replay, goOn } = lessonOf(page);
       const corner = async (control) => {
         const [box, frame] = [await control.boundingBox(), await page.region.boundingBox()];
         return [box.x - frame.x, box.y - frame.y];
@@ -38,7 +38,7 @@ for (const viewport of [
       await story.getByText("You chose: in 0 to 2 s. Correct answer: in 7 to 10 s.").waitFor();
       await story.getByText("Their connections to mon.a close").waitFor();
       assert.deepEqual(await corner(goOn), first);
-      await showMe.click();
+      await replay.click();
       await page.until(async () => (await page.now()) === 19_300, "its instant is played once more");
 
       await goOn.click();
@@ -141,7 +141,7 @@ test("on a phone, a lesson shows both compared clusters with its note and its qu
     }
   }));
 
-test("a second click on Continue does not choose the answer that has appeared under the pointer", () =>
+test("a second click on Continue does not answer the question that has appeared", () =>
   withPage({ clock: "manual", viewport: { width: 1366, height: 768 } }, async (page) => {
     await page.open("?src=course/01-who-leads/lesson.en.txt");
     const { button, goOn } = lessonOf(page);
@@ -152,9 +152,6 @@ test("a second click on Continue does not choose the answer that has appeared un
     await button("Just show me").waitFor();
     await click();
     assert.ok(await button("Just show me").isVisible(), "the question is still open");
-    await page.advance(1_100);
-    await click();
-    await button("Just show me").waitFor({ state: "detached" });
   }));
 
 test("an election storm between steps stays slow enough to watch", () =>
@@ -172,4 +169,22 @@ test("idle time between steps is short, also after the first step", () =>
     await lessonOf(page).goOn.click();
     await page.advance(1_300);
     assert.equal(await page.now(), 20_000);
+  }));
+
+test("an answer and the next question have separate screens, and a link opens the question", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?src=course/01-who-leads/lesson.en.txt&t=1100");
+    const { story, button } = lessonOf(page);
+    const [verdict, choice] = [story.getByText("You chose: each votes for itself."), button("after 5 s")];
+    const shown = async () => [await page.now(), await verdict.count(), await choice.count()];
+    await button("each votes for itself").click();
+    await page.expectVisible(verdict);
+    assert.deepEqual(await shown(), [1_170, 1, 0]);
+    await page.page.keyboard.press("ArrowRight");
+    assert.deepEqual(await shown(), [1_170, 0, 1]);
+    await page.page.reload();
+    await page.ready();
+    assert.deepEqual(await shown(), [1_170, 0, 1]);
+    await page.page.keyboard.press("ArrowLeft");
+    assert.deepEqual(await shown(), [1_170, 1, 0]);
   }));

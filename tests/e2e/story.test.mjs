@@ -14,7 +14,7 @@ function storyOf({ region }) {
     story,
     note: story.getByRole("paragraph").first(),
     goOn: button("Continue"),
-    back: button("Previous step"),
+    back: button("Back"),
     button,
   };
 }
@@ -146,18 +146,40 @@ test("without notes=wait a run goes through its notes", () =>
     assert.equal(await storyOf(page).story.count(), 0);
   }));
 
-test("whoever acts leaves the story, and can return", () =>
+test("an action through the API leaves the story without suspending its script", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open(STORY);
     const { button, story } = storyOf(page);
     await page.steps.fill("2");
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.apply({ do: "kill", mon: 1 }));
-    await story.getByText("You now control the simulation, so the story is on hold").waitFor();
+    await story.getByText("This run differs from the story").waitFor();
     await page.until(async () => (await page.now()) > 6_000, "the run plays, to show what comes of it");
+    await page.expectMonitor("a", "down");
     await button("Return to the story").click();
     await page.steps.waitFor();
     const up = await page.page.evaluate(() => document.querySelector("mon-scope").cluster.snapshot().monitors[1].state);
     assert.notEqual(up, "down");
+  }));
+
+test("the first experiment puts the story on hold until Undo or Return, also after a reload", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const { story, goOn } = storyOf(page);
+    for (const [reloads, wayBack] of [[false, /^Undo/], [true, /^Undo/], [true, "Return to the story"]]) {
+      await page.page.goto("about:blank");
+      await page.open();
+      await page.button("Kill").click();
+      await page.monitor("d").click();
+      if (reloads) await page.page.reload().then(() => page.ready());
+      await story.getByText("the story is on hold").waitFor();
+      await page.seek(35_000);
+      assert.match(await page.verdict.innerText(), /^mon\.a leads/);
+      await page.button(wayBack).click();
+      await goOn.waitFor();
+      await page.steps.fill("9");
+      assert.match(await page.verdict.innerText(), /^mon\.b leads/);
+      await page.expectMonitor("d", "peon");
+    }
+    page.assertNoComplaints();
   }));
 
 test("a story goes on by itself once there was time to read", () =>

@@ -339,24 +339,15 @@ test("a tooltip of the timeline names no branch of the specification", () =>
     page.assertNoComplaints();
   }));
 
-test("an open question covers the timeline from the playhead on, at any size, and locks it", () =>
+test("an open question hides the timeline, which could reveal the answer", () =>
   withPage({}, async (page) => {
     const lesson = 'monitors 3\nat 12s kill 0\nask 12s "Who leads?" 1* 2\n';
     await page.open(`?autoplay=0&t=12000#s=${encodeURIComponent(lesson)}`);
     const strip = page.region.getByRole("slider", { name: "Timeline" });
-    const cover = page.region.getByText("Hidden until you answer");
-    await cover.waitFor();
-    for (const width of [1280, 1000]) {
-      await page.page.setViewportSize({ width, height: 860 });
-      await page.settle();
-      const parts = [strip, page.region.locator(".covered"), page.region.locator(".playhead")];
-      const [lanes, covered, playhead] = await Promise.all(parts.map((part) => part.boundingBox()));
-      assert.deepEqual([covered.y, covered.height], [lanes.y, lanes.height]);
-      assert.ok(Math.abs(covered.x - playhead.x) <= 2 && covered.x < lanes.x + lanes.width / 2);
-      assert.equal(await page.region.getByRole("group", { name: "Phases" }).getByText("Victory").count(), 0);
-      assert.equal(Math.round(covered.x + covered.width), Math.round(lanes.x + lanes.width));
-      await page.page.mouse.click(lanes.x + 4, lanes.y + lanes.height - 10);
-      assert.equal(await page.now(), 12_000);
-    }
+    assert.equal(await strip.or(page.region.getByRole("group", { name: "Phases" })).count(), 0);
+    await page.page.mouse.click(200, 840);
+    assert.equal(await page.now(), 12_000);
+    await page.button("mon.b").click();
+    await strip.waitFor();
     page.assertNoComplaints();
   }));

@@ -6,7 +6,7 @@ import { inlineText } from "./telling.js";
 
 /** The parts of the page that have a size before anything is in them: the style sheet gives it to them. */
 const OUTLINE = `
-  <section class="story" aria-hidden="true">
+  <section class="story stepped" aria-hidden="true">
     <div class="story-head"></div><div class="story-text"><p class="note"></p></div>
   </section>
   <div class="stage" aria-hidden="true"><div class="ring"></div></div>
@@ -150,6 +150,7 @@ export class Poster {
     view.innerHTML = `<section class="monscope">${bar}${OUTLINE}</section>`;
     const { dataset } = /** @type {HTMLElement} */ (view.firstElementChild);
     dataset.layout = hasPanels ? "both" : "stage";
+    if (bar) dataset.bar = "";
     if (theme) dataset.theme = theme;
     dataset.column = tells ? "story" : "sandbox";
     if (show !== null && !show.includes("timeline")) {

@@ -23,6 +23,7 @@ retired_phrases! {
     WhySteps = "Every step",
     WhyNever = "–",
     WhyFailed = "failed",
+    TermShow = "Show me",
     NavStories = "Stories",
     CourseIntro = "Predict what the monitors will do, then watch the simulation to check your answer.",
     StoryBrowse = "Browse stories",

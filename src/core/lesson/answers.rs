@@ -13,13 +13,12 @@ pub struct AnswerLabel {
     pub text: String,
     /// The monitor that the answer names. Clicking that monitor in the cluster view selects the answer.
     pub monitor: Option<MonId>,
-    /// The time range that the answer names, relative to the question's time. Clicking that range in the timeline
-    /// selects the answer.
+    /// The time range that the answer names, relative to the question's time.
     pub range: Option<(Span, Span)>,
 }
 
 impl AnswerLabel {
-    /// The short form of a time range, for the timeline.
+    /// The short form of a time range.
     pub fn range_text(&self, lang: Lang) -> Option<String> {
         self.range.map(|range| format_range(Phrase::AnswerRangeShort, range, lang))
     }
@@ -115,6 +114,22 @@ impl Verdict {
             None => (0..labels.len()).filter_map(format_shared_explanation).collect(),
         };
         Self { right, summary, explanations }
+    }
+
+    /// Returns a verdict that explains only the chosen answer, or else the correct one, and the other explanations.
+    #[doc(hidden)]
+    pub fn with_others(
+        scenario: &Scenario,
+        ask_index: usize,
+        chosen: Option<usize>,
+        lang: Lang,
+    ) -> (Self, Vec<String>) {
+        let answer = chosen.or_else(|| scenario.asks[ask_index].answers.iter().position(|answer| answer.right));
+        let explanation = answer.and_then(|answer| scenario.because_in(ask_index, answer, lang));
+        let mut others = Self::new(scenario, ask_index, None, lang).explanations;
+        others.retain(|other| explanation.is_none_or(|text| !other.ends_with(text)));
+        let explanations = explanation.map(str::to_owned).into_iter().collect();
+        (Self { explanations, ..Self::new(scenario, ask_index, chosen, lang) }, others)
     }
 }
 

@@ -10,6 +10,7 @@ mod bookmark;
 mod course;
 pub(crate) mod outline;
 mod progress;
+pub(crate) mod screens;
 mod steps;
 mod task;
 #[cfg(test)]
@@ -26,6 +27,7 @@ pub use task::TaskStatus;
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::scenario::{By, Scenario};
+use screens::Screen;
 use task::{Solution, TaskAttempt};
 
 /// The simulated time that ordinary fast-forwarding covers in about a second.
@@ -88,6 +90,9 @@ impl Plan {
 #[derive(Clone, Debug)]
 pub struct Lesson {
     steps: Vec<Step>,
+    screens: Vec<Screen>,
+    /// The index of the step that opens on its first screen, because the learner is moving forward into it.
+    entered_step: Option<usize>,
     /// The chosen answer's index, by question index. `None` if the question was skipped or its answer was revealed.
     answers: BTreeMap<usize, Option<usize>>,
     task_attempt: Option<TaskAttempt>,
@@ -98,8 +103,11 @@ pub struct Lesson {
 
 impl Lesson {
     pub fn new(scenario: &Scenario) -> Self {
+        let steps = steps::build_steps(scenario);
         Self {
-            steps: steps::build_steps(scenario),
+            screens: screens::build_screens(&steps),
+            steps,
+            entered_step: None,
             answers: BTreeMap::new(),
             task_attempt: None,
             looping_step: None,
@@ -158,6 +166,12 @@ impl Lesson {
 
     pub(crate) fn solution(&self) -> Option<&Solution> {
         self.task_attempt.as_ref()?.solution.as_ref()
+    }
+
+    /// Whether the learner's action solved the task by itself, before any monitor could react.
+    #[doc(hidden)]
+    pub fn is_solved_at_once(&self) -> bool {
+        self.solution().is_some_and(|solution| solution.elapsed == Span(0))
     }
 
     /// The answer that the learner chose, if any.
@@ -276,13 +290,7 @@ impl Lesson {
                 self.steps.get(index)?;
                 Plan::pause_at(self.steps[index.min(self.last_reachable())].at)
             }
-            (Command::Replay, Phase::Note) => {
-                let (ask_index, note_at) = (*self.due_questions(player).last()?, self.current_step(player)?.at);
-                let replay_start = player.scenario().question_spec(ask_index).and_then(|spec| spec.replay);
-                Plan::play_from(
-                    replay_start.filter(|from| *from < note_at).unwrap_or(player.scenario().asks[ask_index].at),
-                )
-            }
+            (Command::Replay, Phase::Note) => self.plan_replay(*self.due_questions(player).last()?, player)?,
             (Command::Loop, _) => {
                 let (from, _) = self.pending_loop(player)?;
                 self.looping_step = self.step_index(player);
@@ -295,6 +303,12 @@ impl Lesson {
         self.looping_step = None;
         self.pause_at_unanswered_question(player);
         Some(plan)
+    }
+
+    fn plan_replay(&self, ask_index: usize, player: &Player) -> Option<Plan> {
+        let (scenario, note_at) = (player.scenario(), self.current_step(player)?.at);
+        let replay_start = scenario.question_spec(ask_index).and_then(|spec| spec.replay);
+        Some(Plan::play_from(replay_start.filter(|from| *from < note_at).unwrap_or(scenario.asks[ask_index].at)))
     }
 
     fn plan_next_step(&self, player: &Player, is_playing: bool) -> Option<Plan> {

@@ -453,3 +453,37 @@ fn idle_time_is_sped_up_by_the_distance_between_steps() {
         assert_eq!(session.lesson.idle_speedup(&session.player), speedup, "{ms} ms");
     }
 }
+
+#[test]
+fn a_step_with_an_answer_and_a_question_has_two_screens() {
+    let Session { mut lesson, mut player, .. } = Session::new(&QUIZ_LESSON.replace("ask 31s", "ask 30s"));
+    assert_eq!((lesson.steps().len(), lesson.screens().len()), (4, 5));
+    let mut send = |command| {
+        let plan = lesson.handle_on_screen(command, &mut player, false)?;
+        plan.seek.iter().for_each(|at| player.seek(*at));
+        if let Some(at) = lesson.arm_next_stop(&mut player, Time::ZERO).filter(|_| plan.play) {
+            player.seek(at);
+        }
+        lesson.sync(&mut player);
+        Some((lesson.screen_phase(&player), lesson.screen(&player)?.answers.clone()))
+    };
+    let (answer, question) = (Some((Phase::Note, vec![0])), Some((Phase::Question(1), vec![])));
+    assert_eq!(send(Command::GoTo(4)), Some((Phase::Question(0), vec![])));
+    assert_eq!(send(Command::Answer(0)), answer);
+    assert_eq!(send(Command::Answer(0)), None, "the next question is not shown yet");
+    assert_eq!(send(Command::Replay), answer);
+    assert_eq!(send(Command::Next), question);
+    assert_eq!(send(Command::Back), answer);
+    assert_eq!(send(Command::GoTo(4)), question);
+    assert_eq!(send(Command::Next), Some((Phase::Note, vec![1])));
+    assert_eq!(send(Command::Back), Some((Phase::Answered(1), vec![])));
+    assert_eq!(send(Command::Back), answer);
+    assert_eq!(lesson.take_reports().len(), 2);
+}
+
+#[test]
+fn a_verdict_separates_the_chosen_explanation_from_the_others() {
+    let (verdict, others) = Verdict::with_others(&read(QUIZ_LESSON).expect("a lesson"), 0, Some(2), Lang::En);
+    assert_eq!(verdict.explanations, ["Its rank is higher."]);
+    assert_eq!(others, ["Why not “mon.a”? It is down."]);
+}

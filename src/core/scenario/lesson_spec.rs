@@ -40,7 +40,7 @@ pub struct QuestionSpec {
     /// The explicit kind. If `None`, the kind is inferred from the answers.
     pub kind: Option<QuestionKind>,
     pub question: Translations,
-    /// The time from which the *Show me* button replays the run, just before the event that decides the answer.
+    /// The time from which the *Replay* button replays the run, just before the event that decides the answer.
     /// Defaults to the time of the question.
     pub replay: Option<Time>,
     pub rules: TaskRules,

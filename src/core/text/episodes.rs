@@ -24,6 +24,9 @@ phrases! {
     EpisodeLatestEvent = "Explain the latest event",
     EpisodeBack = "Back to the steps",
     EpisodeReplay = "Replay step by step",
+    EpisodeInviteTitle = "Try a fault",
+    EpisodeInvite = "Click a monitor, and choose Kill. This panel then explains how the cluster reacts, step by \
+        step.",
     EpisodeRepair = "In simulation, this restores a lasting quorum:",
     EpisodeSet = "set {setting}",
     EpisodeStopLoss = "stop the random loss",

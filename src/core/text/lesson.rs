@@ -7,7 +7,9 @@ phrases! {
     LessonPlace = "Lesson {n} of {all}",
     LessonNext = "Next: {title}",
     LessonTakeaway = "Key point",
-    LessonReplay = "Show me",
+    LessonReplay = "Replay",
+    LessonExplore = "Explore from here",
+    LessonHideTools = "Hide the tools",
     StoryNextTitle = "Next: {title}",
     StoryAlso = "Related: {title}",
     StoryRestart = "Back to the first step",
@@ -29,6 +31,7 @@ phrases! {
     VerdictUngraded = "You chose: {answer}.",
     VerdictExplanation = "{answers}: {because}",
     VerdictWrongExplanation = "Why not “{answers}”? {because}",
+    VerdictOthers = "Why not the other answers?",
     AnswerAlternative = " or ",
     // Tasks.
     TaskList = "Try it yourself",

@@ -70,7 +70,7 @@ phrases! {
     StorySteps = "Story step",
     StoryContinue = "Continue",
     StorySkip = "Skip ahead",
-    StoryBack = "Previous step",
+    StoryBack = "Back",
     StoryByItself = "autoplay",
     #[deprecated]
     StoryShort = "In short:",
@@ -79,7 +79,7 @@ phrases! {
     StoryLeft = "You now control the simulation, so the story is on hold.",
     StoryChanged = "This run differs from the story, so the notes are hidden. Any scripted actions still run.",
     StoryReturn = "Return to the story",
-    TermShow = "Show me",
+    TermOpenStory = "Open story: {title}",
 
     // Tools.
     ToolLabel = "Tools",
@@ -344,7 +344,7 @@ phrases! {
     HelpWords = "Glossary",
     HelpPlay = "play / pause",
     HelpStep = "one event back / forward",
-    HelpStory = "previous / next step of a story",
+    HelpStory = "Back / Continue in a story, a lesson or Practice; the arrow keys also work in Why",
     HelpPresent = "presenter mode: enlarge the cluster and the narration (press B to blank the screen)",
     StoryPresent = "Present",
     HelpStrip = "When the timeline has focus, press ←/→ to step, +/− to zoom, 0 to show the whole run, Shift+←/→ to \
@@ -355,7 +355,7 @@ phrases! {
     HelpTools = "tools: kill, restart, pause (with Shift: resume), cut a link, partition the network, exit the quorum \
         (with Shift: enter it), heal all links",
     HelpUndo = "undo (also Ctrl+Z)",
-    HelpMonitors = "move between monitors, tools or panels",
+    HelpMonitors = "move between monitors, tools or panels, when one of them has focus",
     HelpMenu = "open the menu for a monitor and its links",
     HelpFlights = "list the messages in flight and the actions that you can apply to them",
     HelpLog = "in the log: move between lines and go to the selected event",

@@ -7,9 +7,10 @@ use yew::prelude::*;
 use crate::page::widgets::focus;
 
 /// Pairs of selectors: a container, and the element to focus when a focused control in that container disappears.
-const FOCUS_FALLBACKS: [(&str, &str); 5] = [
+const FOCUS_FALLBACKS: [(&str, &str); 6] = [
     (".hint", ".tools .row [tabindex='0']"),
-    (".summary, .fold, .code-links, .show-code", "[role=tab].on"),
+    (".conclusion", ".why-foot .primary"),
+    (".fold, .code-links, .show-code", "[role=tab].on"),
     (".decision", ".decision-buttons .line"),
     (".stops, .time-menu", ".phase-row .unfold"),
     (".learn", ".story .primary.solid"),

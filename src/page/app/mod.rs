@@ -34,7 +34,7 @@ use super::stage::{Stage, comparison, verdict};
 
 use super::phases::{EpisodeRow, PhaseButtons, PhaseSentence};
 use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
-use super::story::{self, Course, PracticeView, Story, TimelineCover};
+use super::story::{self, Course, PracticeView, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
 
@@ -147,12 +147,17 @@ pub fn App(props: &AppProps) -> Html {
         && has_duration
         && !in_practice;
 
+    let hides_controls = in_practice || story::hides_controls(&page);
+    let has_transport = has_time_bar && shown_parts.has(Panel::Transport) && !hides_controls;
+    let shows_panels =
+        has_panels && !hides_controls && !is_question_open && (!page.is_presenting || page.has_presenter_panel);
+
     use_playback(initial, &root);
     let (second_page, inspected_page) = (page.for_second_run(), page.for_inspected_run());
     let second_ring = comparison::use_second_ring(second_page.as_ref(), &initial.ring);
     comparison::use_comparison_height(&root, &page);
     let inspected_ring = second_ring.as_ref().filter(|_| inspected_page.run.is_second()).unwrap_or(&initial.ring);
-    use_clock(run, page.lang, &clock, has_time_bar && shown_parts.has(Panel::Transport));
+    use_clock(run, page.lang, &clock, has_transport);
     troubleshoot::use_case(&page, standalone);
     use_editor(&page);
     use_history(&page, standalone, initial.is_restored);
@@ -208,8 +213,10 @@ pub fn App(props: &AppProps) -> Html {
             data-story={in_story.then_some(story_state)}
             data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
             data-asks={bool_attr(is_question_open)}
-            data-expanded={bool_attr(in_story && has_panels && panels::is_expanded(&page))}
-            data-panel={(is_run_view && !in_practice).then_some(page.tab)} data-editor={bool_attr(shows_editor)}
+            data-bar={bool_attr(shown_parts.has_top_bar())}
+            data-guided={bool_attr(hides_controls)}
+            data-drawer={(in_story && shows_panels).then(|| if panels::is_expanded(&page) { "open" } else { "closed" })}
+            data-panel={shows_panels.then_some(page.tab)} data-editor={bool_attr(shows_editor)}
             data-over={page.open_sheet_name()} data-stops={bool_attr(page.shows_breakpoints)}
             data-armed={bool_attr(page.tool != Tool::Select)} data-noted={bool_attr(has_notes)}
             data-blank={bool_attr(page.is_screen_blank)}
@@ -244,16 +251,16 @@ pub fn App(props: &AppProps) -> Html {
             }
             { notifications::view(&page) }
             <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
-            if shown_parts.has_all() && is_run_view && !in_practice {
+            if shown_parts.has_all() && is_run_view && !hides_controls {
                 <Toolbar {in_story} />
             }
             if has_time_bar {
                 <div class={classes!("time", uses_phase_axis.then_some("by-phase"), (!has_panels).then_some("alone"))}
                     part="time">
-                    if shown_parts.has(Panel::Transport) {
+                    if has_transport {
                         <Transport {clock} {caption} state={playback_status(run, page.lang)} />
                     }
-                    if page.shows_breakpoints && is_run_view {
+                    if page.shows_breakpoints && is_run_view && !hides_controls {
                         { breakpoints::view(&page) }
                     }
                     // A story has its own steps.
@@ -263,14 +270,14 @@ pub fn App(props: &AppProps) -> Html {
                     if uses_phase_axis {
                         <PhaseButtons run={run.clone()} lang={page.lang} />
                     }
-                    <Timeline {headline} cover={html! { <TimelineCover /> }} />
+                    <Timeline {headline} />
                     if let Some(second) = &second_page {
                         { with_page_context(second, render_second_timeline(second)) }
                     }
                 </div>
             }
             // The panels come after the playback controls, so that Tab reaches Pause before their many links.
-            if has_panels && !in_practice {
+            if shows_panels {
                 { with_page_context(&inspected_page, html! { <Panels {in_story} {width_class} /> }) }
             }
             if shown_parts.has_top_bar() {
@@ -305,7 +312,7 @@ fn render_stage(page: &PageHandle, ring: &Ring) -> Html {
 
 fn render_second_timeline(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
-    html! { <Timeline headline={[verdict.headline.text(), verdict.count.text()].concat()} cover={html! {}} /> }
+    html! { <Timeline headline={[verdict.headline.text(), verdict.count.text()].concat()} /> }
 }
 
 fn on_monitor(page: &PageHandle, mon: MonId) {

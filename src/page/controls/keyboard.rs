@@ -15,12 +15,7 @@ use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
 use crate::page::story;
 
 pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {
-    let key = match event.key().as_str() {
-        // Treat arrows as Page Down and Page Up while presenting, because some presentation remotes send arrow keys.
-        "ArrowRight" if page.is_presenting => "PageDown".to_owned(),
-        "ArrowLeft" if page.is_presenting => "PageUp".to_owned(),
-        key => key.to_owned(),
-    };
+    let key = event.key();
     let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
     let is_undo = !event.alt_key() && !event.shift_key() && key == "z";
     if event.default_prevented() || has_modifier && !is_undo {
@@ -38,7 +33,6 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
     if is_typing && key != "Escape" || in_dialog || is_timeline_key(&target, &key) {
         return;
     }
-    let has_story_steps = page.view == View::Run && page.run.story().pauses_at_notes();
     // In views without a cluster, handle only `?` and Escape, so that the browser can scroll with the other keys.
     if page.view == View::Lessons || page.view == View::Troubleshoot && !page.case.has_cluster() {
         match key.as_str() {
@@ -48,10 +42,12 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
         }
         return;
     }
+    if let Some(direction) = step_direction(page, &target, &key) {
+        event.prevent_default();
+        return if direction == Direction::Forward { story::next_step(page) } else { story::previous_step(page) };
+    }
     // While a lesson's question is unanswered, ignore the keys that could reveal the answer.
-    if page.run.story().is_question_open()
-        && !matches!(key.as_str(), "PageDown" | "PageUp" | "Escape" | "?" | "v" | "V" | "o" | "O")
-    {
+    if page.run.story().is_question_open() && !matches!(key.as_str(), "Escape" | "?" | "v" | "V" | "o" | "O") {
         return;
     }
     match key.as_str() {
@@ -61,8 +57,6 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
         "Home" if tag != "INPUT" => page.run.restart(),
         "." => page.run.skip(Stride::Event, Direction::Forward),
         "," => page.run.skip(Stride::Event, Direction::Back),
-        "PageDown" if has_story_steps => story::next_step(page),
-        "PageUp" if has_story_steps => story::previous_step(page),
         "b" | "B" if page.is_presenting => page.dispatch(Change::BlankScreen(!page.is_screen_blank)),
         // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
         "Escape" if !page.handles_escape() => return,
@@ -80,6 +74,22 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
         }
     }
     event.prevent_default();
+}
+
+/// Returns the direction in which `key` turns the steps of the text column, unless the browser needs the key.
+fn step_direction(page: &PageHandle, target: &Element, key: &str) -> Option<Direction> {
+    let is_in = |selector| matches!(target.closest(selector), Ok(Some(_)));
+    let turns_steps = if key.starts_with("Arrow") {
+        !is_in("input[type=range], input[type=number], .settings, .card, .menu, [role=tabpanel]:not(#panel-why)")
+    } else {
+        page.run.story().is_followed() || page.run.story().is_task_open() || page.run.is_practicing()
+    };
+    match key {
+        _ if page.view != View::Run || !turns_steps && !page.is_presenting => None,
+        "ArrowRight" | "PageDown" => Some(Direction::Forward),
+        "ArrowLeft" | "PageUp" => Some(Direction::Back),
+        _ => None,
+    }
 }
 
 /// Whether the timeline has the focus and handles `key` itself.

@@ -17,7 +17,7 @@ const SHORTCUTS: [(&str, Phrase); 15] = [
     ("Space", Phrase::HelpPlay),
     ("B N", Phrase::PhasesHelp),
     (", .", Phrase::HelpStep),
-    ("PageUp PageDown", Phrase::HelpStory),
+    ("← → PageUp PageDown", Phrase::HelpStory),
     (PRESENTER_MODE_KEY, Phrase::HelpPresent),
     ("Home", Phrase::HelpRestart),
     ("− +", Phrase::HelpSpeed),

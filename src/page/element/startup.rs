@@ -119,7 +119,7 @@ impl Page {
         {
             autoplay |= plays_lead_in;
         } else if story_start == Some(StoryStart::Paused) || run.story().has_questions() {
-            run.story().go_to_step(0);
+            run.story().go_to_first_step();
         }
         run.story().set_pauses_at_notes(story_start.map(|_| Time::ZERO));
         share::apply_selection(&config.options, &run, &mut ui);
@@ -230,7 +230,7 @@ impl Page {
             run.story().skip_questions_before(start_time);
             run.go_to(start_time);
         } else if needs_load && run.story().has_questions() {
-            run.story().go_to_step(0);
+            run.story().go_to_first_step();
         }
         if needs_load || new.autoplay != old.autoplay {
             run.set_playing(config.should_autoplay() && !prefers_reduced_motion());

@@ -94,16 +94,11 @@ pub fn Panels(props: &PanelsProps) -> Html {
     html! { <aside>{ tab_group(page, &panels, open_panel.unwrap_or(first_panel), props.in_story) }</aside> }
 }
 
-/// Whether the panel beside a story is shown in full, instead of collapsed to a one-sentence summary.
+/// Whether the panel beside a story is open. Otherwise only its tabs are shown.
 pub fn is_expanded(page: &PageHandle) -> bool {
     available_panels(page).any(|panel| panel.id == page.tab)
         || page.selected_event.is_some()
         || !page.parts.has(Panel::Why)
-}
-
-/// Whether only the tabs are shown, because the story's note already explains the run.
-fn is_closed(page: &PageHandle) -> bool {
-    page.run.story().is_followed() && !is_expanded(page)
 }
 
 /// Whether the open panel needs most of a phone's screen.
@@ -131,8 +126,8 @@ pub fn use_width_class(root: &NodeRef) -> WidthClass {
 
 /// Renders a row of tabs and the open panel.
 fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry, in_story: bool) -> Html {
-    let is_summary = in_story && !is_expanded(page);
-    let is_closed = is_closed(page);
+    let is_collapsible = in_story && (page.run.story().is_followed() || page.run.story().is_task_open());
+    let is_closed = is_collapsible && !is_expanded(page);
     let render_tab = |&&PanelEntry { id, title, shortcut_key, .. }: &&PanelEntry| {
         let is_selected = id == open_panel.id;
         html! {
@@ -150,7 +145,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
                     onkeydown={Callback::from(on_tab_list_key)}>
                     { for panels.iter().map(render_tab) }
                 </div>
-                if in_story && !is_summary && (page.parts.has(Panel::Why) || page.tab == code::PANEL.id) {
+                if is_collapsible && !is_closed && (page.parts.has(Panel::Why) || page.tab == code::PANEL.id) {
                     <span class="fold">
                         { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse),
                             page.on_click(Change::CollapseWhy)) }
@@ -162,9 +157,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
                 if open_panel.id != editor::PANEL.id {
                     { inspected_run_selector(page, in_story) }
                 }
-                if is_summary && !is_closed {
-                    <why::Summary key={u32::from(page.run.is_second())} />
-                } else if !is_summary {
+                if !is_closed {
                     // The key recreates the panel when the inspected run changes, which clears its cached results.
                     <key={u32::from(page.run.is_second())}>{ (open_panel.view)(page) }</>
                 }

@@ -1,7 +1,6 @@
 //! The Why panel: the steps and conclusion of the current episode, or the details of a selected event.
 
 use monscope_core::internal::{ConclusionText, EpisodeText, StepText};
-use monscope_core::lesson::{Lesson, Phase, TaskStatus};
 use monscope_core::mon::{Span, Time};
 use monscope_core::view::wording::Phrase;
 use monscope_core::view::{Direction, verdict};
@@ -12,7 +11,8 @@ use super::PanelEntry;
 use super::event_details::{EventDetails, select_event};
 use crate::page::browser::{SizeObserver, use_element};
 use crate::page::stage::{prose, svg};
-use crate::page::state::{Change, PageHandle, UpdateRate, use_page, use_run, use_run_at};
+use crate::page::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
+use crate::page::widgets::step_buttons;
 
 pub const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, shortcut_key: "1", view: |_| html! { <WhyView /> } };
@@ -65,23 +65,57 @@ fn WhyView() -> Html {
         return html! { <div class="panel why"><p class="dim">{ page.lang.say(Phrase::WhyNothing) }</p></div> };
     };
     let is_latest = |index: usize| index + 1 == steps.len() && conclusion.is_none();
+    // The sandbox opens after the startup, so the user has not seen it.
+    let is_untouched = page.parts.has_all()
+        && !page.run.story().is_shown()
+        && page.run.now() >= SANDBOX_START
+        && page.run.phases(|phases, player| phases.episodes.is_uneventful(player));
+    let has_story_buttons = page.run.first().story().is_followed() || page.run.story().is_task_open();
     html! {
-        <div class="panel why episodes" ref={root}>
-            { for episodes.iter().filter(|it| it.start > Time::ZERO).map(|episode| earlier_episode(page, episode)) }
-            <h2>{ title }</h2>
-            <ol class="episode-steps">
-                { for steps.iter().enumerate().map(|(index, step)| step_item(page, step, is_latest(index))) }
-            </ol>
-            if let Some(conclusion) = conclusion {
-                { conclusion_box(page, conclusion, (!steps.is_empty()).then_some(*start)) }
-            }
-            if !page.run.is_playing() {
-                <button type="button" class="text-button" onclick={set_following(true).reform(|_| ())}>
-                    { page.lang.say(Phrase::EpisodeLatestEvent) }
-                </button>
-            }
+        <>
+            <div class="panel why episodes" ref={root}>
+                { for episodes.iter().filter(|it| it.start > Time::ZERO).map(|it| earlier_episode(page, it)) }
+                if is_untouched {
+                    <h2>{ page.lang.say(Phrase::EpisodeInviteTitle) }</h2>
+                    <p class="answer">{ page.lang.say(Phrase::EpisodeInvite) }</p>
+                } else {
+                    <h2>{ title }</h2>
+                    <ol class="episode-steps">
+                        { for steps.iter().enumerate().map(|(index, step)| step_item(page, step, is_latest(index))) }
+                    </ol>
+                    if let Some(conclusion) = conclusion {
+                        { conclusion_box(page, conclusion, (!steps.is_empty()).then_some(*start)) }
+                    }
+                }
+                if !page.run.is_playing() {
+                    <button type="button" class="text-button" onclick={set_following(true).reform(|_| ())}>
+                        { page.lang.say(Phrase::EpisodeLatestEvent) }
+                    </button>
+                }
+            </div>
+            if !is_untouched && !has_story_buttons { { footer(page) } }
+        </>
+    }
+}
+
+fn footer(page: &PageHandle) -> Html {
+    let on_back = (page.run.now() > Time::ZERO).then(|| page.callback(|page, _| page.run.skip_step(Direction::Back)));
+    let on_next = (has_next_step(page) || !page.run.is_playing()).then(|| page.callback(|page, _| next_step(page)));
+    let main = (page.lang.owned(Phrase::StoryContinue), on_next);
+    html! {
+        <div class={classes!("why-foot", page.run.is_stepping().then_some("stepping"))}>
+            { step_buttons(page.lang, on_back, Some(main), Html::default()) }
         </div>
     }
+}
+
+fn has_next_step(page: &PageHandle) -> bool {
+    page.run.phases(|phases, player| !phases.episodes.is_settled(player) || phases.episodes.next_stop(player).is_some())
+}
+
+/// Plays to the next step. After the last one, resumes playback.
+pub fn next_step(page: &PageHandle) {
+    if has_next_step(page) { page.run.skip_step(Direction::Forward) } else { page.run.set_playing(true) }
 }
 
 fn earlier_episode(page: &PageHandle, episode: &EpisodeText) -> Html {
@@ -152,28 +186,6 @@ fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: O
                     <button type="button" class="line" {onclick}>{ lang.say(Phrase::EpisodeReplay) }</button>
                 }
             </div>
-        </div>
-    }
-}
-
-/// The Why panel below a story whose notes no longer describe the run. A task leaves room for only a summary.
-#[component]
-pub fn Summary() -> Html {
-    let page = &use_page();
-    use_refresh(page);
-    let phase = page.run.story().with_lesson(Lesson::phase);
-    if phase == Phase::Left {
-        return html! { <WhyView /> };
-    }
-    // Omit the summary for a solved task, whose own text already includes it.
-    let is_solved = matches!(phase, Phase::Task(_, TaskStatus::Solved));
-    html! {
-        <div class="panel why summary">
-            if !is_solved {
-                <p class="answer">{ prose::view_for_run(page, &page.run.latest_statement(page.lang)) }</p>
-            }
-            <button type="button" class="quiet" onclick={page.on_click(Change::ExpandWhy)}>
-                { page.lang.say(Phrase::WhyExplain) }</button>
         </div>
     }
 }

@@ -13,8 +13,8 @@ use crate::page::state::{EDITOR_TAB, UpdateRate, use_page, use_run_at};
 pub fn EpisodeRow() -> Html {
     let page = &use_page();
     let (lang, has_notes) = (page.lang, page.tab == EDITOR_TAB);
-    let (chips, is_locked) = use_run_at(UpdateRate::Text, &page.run, move |run| {
-        (run.phases(|phases, player| phases.episodes.row(player, has_notes, lang)), run.story().is_question_open())
+    let chips = use_run_at(UpdateRate::Text, &page.run, move |run| {
+        run.phases(|phases, player| phases.episodes.row(player, has_notes, lang))
     });
     let root = use_node_ref();
     use_element(&root, chips.clone(), |row: Element| {
@@ -23,9 +23,13 @@ pub fn EpisodeRow() -> Html {
             row.set_scroll_left(current.offset_left() - (row.client_width() - current.offset_width()).max(0) / 2);
         })
     });
+    // A lone "Start" would look like the button that starts the run.
+    if chips.len() < 2 {
+        return Html::default();
+    }
     let button = |&EpisodeChip { at, kind, ref label }: &EpisodeChip| {
         html! {
-            <button type="button" class={(kind == ChipKind::Past).then_some("past")} disabled={is_locked}
+            <button type="button" class={(kind == ChipKind::Past).then_some("past")}
                 aria-current={(kind == ChipKind::Current).then_some("true")}
                 onclick={page.on_single_click(move |page| page.run.pause_at(at))}>{ label }</button>
         }

@@ -37,9 +37,8 @@ pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
 
 #[component]
 pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
-    let (bar, is_locked) = use_run_at(UpdateRate::ClusterRedraw, run, |run| {
-        (run.phases(|phases, player| PhaseBar::new(player, phases)), run.story().is_question_open())
-    });
+    let bar =
+        use_run_at(UpdateRate::ClusterRedraw, run, |run| run.phases(|phases, player| PhaseBar::new(player, phases)));
     let root = use_node_ref();
     let columns: String =
         bar.segments.iter().map(|segment| format!("minmax(0, {}fr) ", (segment.width_fraction * 1e4) as u32)).collect();
@@ -61,7 +60,7 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
         let duration_text = bar.duration(index).map(|span| lang.span_fine(span));
         html! {
             <button key={index} type="button" {class}
-                aria-current={is_current.then_some("step")} disabled={is_locked}
+                aria-current={is_current.then_some("step")}
                 onclick={move |_| run.go_to_phase(segment)}>
                 { phase_icon(segment.kind) }<b class={color}>{ segment.kind.label(*lang) }</b>
                 if let Some(duration_text) = duration_text { { " " }<span>{ duration_text }</span> }

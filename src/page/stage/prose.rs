@@ -114,8 +114,8 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     let example_button = gallery::find(term.scenario).map(|entry| {
         let open_example = page.callback(move |page, _: MouseEvent| page.open_built_in(entry));
         html! {
-            <button type="button" class="quiet" title={page.lang.told(entry.headline())} onclick={open_example}>
-                { page.lang.say(Phrase::TermShow) }</button>
+            <button type="button" class="quiet" onclick={open_example}>
+                { Phrase::TermOpenStory.with("title", page.lang.told(entry.headline())).text(page.lang) }</button>
         }
     });
     let definition = term.means(page.lang);

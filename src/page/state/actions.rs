@@ -133,7 +133,7 @@ impl PageHandle {
         if let Some(should_play) = run.story().skip_startup(may_play) {
             run.set_playing(should_play);
         } else {
-            run.story().go_to_step(0);
+            run.story().go_to_first_step();
         }
         self.dispatch(Change::CollapseWhy);
     }
@@ -200,7 +200,7 @@ impl PageHandle {
         self.run.replace(scenario);
         self.run.story().set_pauses_at_notes(Some(Time::ZERO));
         self.run.set_src(src.map(Into::into));
-        self.run.story().go_to_step(0);
+        self.run.story().go_to_first_step();
         self.dispatch(Change::RunLoaded);
         self.dispatch(Change::CollapseWhy);
     }

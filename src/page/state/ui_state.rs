@@ -155,6 +155,8 @@ pub struct UiState {
     pub is_dragging: bool,
     /// Whether a story advances automatically, after enough time to read each note.
     pub auto_advance: bool,
+    /// Whether the learner has asked for the tools, tabs and playback controls in a lesson.
+    pub is_exploring: bool,
     /// Whether presenter mode is on, in which the cluster and the note fill the page.
     pub is_presenting: bool,
     /// Whether a panel has been opened in presenter mode.
@@ -207,6 +209,7 @@ pub enum Change {
     /// Dismisses one thing, such as the open menu, the active tool or the selection.
     Escape,
     AutoAdvance(bool),
+    Explore(bool),
     ExpandWhy,
     /// Collapses the panel beside a story.
     CollapseWhy,
@@ -286,6 +289,9 @@ impl Reducible for UiState {
 
             Change::SetDragging(is_dragging) => ui.is_dragging = is_dragging,
             Change::AutoAdvance(auto_advance) => ui.auto_advance = auto_advance,
+            Change::Explore(is_exploring) => {
+                (ui.is_exploring, ui.tab, ui.selected_event, ui.tool) = (is_exploring, "", None, Tool::Select);
+            }
             Change::ExpandWhy => ui.tab = "why",
             Change::CollapseWhy => (ui.tab, ui.selected_event) = ("", None),
             Change::SetPresenting(is_presenting) => {

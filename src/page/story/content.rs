@@ -8,6 +8,8 @@ use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use super::{StoryPosition, command_callback};
+use crate::page::browser::scroll_into_view;
+use crate::page::phases::PhaseSentence;
 use crate::page::stage::prose;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
@@ -17,8 +19,9 @@ const MAX_SHORT_ANSWER_BYTES: usize = 16;
 
 pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
     match &position.phase {
+        Phase::Note if position.is_in_transition => render_transition(page),
         Phase::Note => render_note(page, position),
-        Phase::Question(ask_index) => render_question(page, *ask_index),
+        Phase::Question(ask_index) => render_question(page, *ask_index, true),
         Phase::Answered(ask_index) => render_answered_question(page, position, *ask_index),
         Phase::Task(ask_index, status) => render_task(page, *ask_index, status),
         Phase::Left => {
@@ -28,10 +31,10 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
     }
 }
 
-/// The note of the current step, if it has one.
+/// The note of the current screen, if it has one.
 pub(super) fn note_text(page: &PageHandle) -> Option<String> {
     page.run.story().with_lesson(|lesson, player| {
-        let note_index = lesson.steps()[lesson.step_index(player)?].note?;
+        let note_index = lesson.screen(player)?.note?;
         Some(player.scenario().note_in(note_index, page.lang).to_owned())
     })
 }
@@ -40,11 +43,6 @@ pub(super) fn note_text(page: &PageHandle) -> Option<String> {
 pub(super) fn related_stories(page: &PageHandle) -> Vec<&'static Entry> {
     let entry = page.run.with_player(|player| player.built_in());
     entry.iter().flat_map(|entry| entry.next.iter()).filter_map(|slug| gallery::find(slug)).collect()
-}
-
-/// Whether the step is a lesson's closing statement.
-pub(super) fn is_takeaway(page: &PageHandle, position: &StoryPosition) -> bool {
-    position.is_at_end() && !tasks(page).is_empty() && page.run.story().with_lesson(Lesson::due_questions).is_empty()
 }
 
 fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
@@ -57,44 +55,81 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
     });
     // Mark the note as past while playing toward the next step, because it may no longer be true.
     let is_past = position.is_advancing && position.step_index > Some(0);
-    let (verdicts, revealed_explanations) = render_verdicts(page);
+    let answers = &position.screen.answers;
+    let (verdicts, other_explanations) = render_verdicts(page, answers);
     html! {
         <>
+            if position.is_at_end() && answers.is_empty() && !tasks(page).is_empty() {
+                <p class="story-label">{ page.lang.say(Phrase::LessonTakeaway) }</p>
+            }
             { verdicts }
             <p class={classes!("note", is_past.then_some("past"))}>{ prose::view(page, &text) }</p>
-            { revealed_explanations }
+            if !answers.is_empty() {
+                <div class="follow-up">
+                    <button type="button" class="text-button" onclick={command_callback(page, Command::Replay)}>
+                        { page.lang.say(Phrase::LessonReplay) }
+                    </button>
+                    { other_explanations }
+                </div>
+            }
             { final_step_links(page, position) }
         </>
     }
 }
 
-fn question_heading(page: &PageHandle, ask_index: usize) -> Html {
-    let text = page.run.with_player(|player| player.scenario().question_in(ask_index, page.lang).to_owned());
-    // An open question is the `h1`, because the page's headline is hidden so as not to reveal the answer.
-    let heading_tag = if page.run.story().is_question_open() { "h1" } else { "h2" };
-    // Without the label, the heading's accessible name would include the definitions of its glossary terms.
-    html! { <@{heading_tag} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }
+/// Captions each run on the way to the next step, with the action that it is reacting to.
+fn render_transition(page: &PageHandle) -> Html {
+    let (lang, step_time) = (page.lang, page.run.story().step_time());
+    let render_caption = |page: PageHandle| {
+        let action = page.run.phases(|phases, player| {
+            let episode = phases.episodes.current(player).filter(|episode| Some(episode.start) >= step_time)?;
+            // Until the monitors react, the caption itself names the action.
+            let has_reaction = episode.conclusion.is_some() || episode.all_steps.iter().any(|step| step.has_caption);
+            has_reaction.then(|| episode.text(player, lang).title)
+        });
+        let heading: Vec<String> = page.run_label().into_iter().chain(action).collect();
+        html! {
+            <div class="transition" aria-live="off">
+                <p class="story-hint">{ heading.join(" · ") }</p>
+                <PhaseSentence run={page.run} {lang} />
+            </div>
+        }
+    };
+    let second_run = page.for_second_run().filter(|second| !second.run.is_recorded());
+    std::iter::once(page.clone()).chain(second_run).map(render_caption).collect()
 }
 
-fn render_question(page: &PageHandle, ask_index: usize) -> Html {
+/// While a question is open, the page's headline is hidden, so the text column has the `h1`.
+fn heading_tag(page: &PageHandle) -> &'static str {
+    if page.run.story().is_question_open() { "h1" } else { "h2" }
+}
+
+fn question_heading(page: &PageHandle, ask_index: usize) -> Html {
+    let text = page.run.with_player(|player| player.scenario().question_in(ask_index, page.lang).to_owned());
+    // Without the label, the heading's accessible name would include the definitions of its glossary terms.
+    html! {
+        <@{heading_tag(page)} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@>
+    }
+}
+
+fn render_question(page: &PageHandle, ask_index: usize, is_open: bool) -> Html {
     let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask_index, page.lang));
     let are_answers_short =
         labels.iter().all(|label| label.range.is_some() || label.text.len() <= MAX_SHORT_ANSWER_BYTES);
-    let has_hint = !page.is_presenting && labels.iter().any(|label| label.monitor.is_some());
-    let (scene, (verdicts, revealed_explanations)) = (page.run.scene(), render_verdicts(page));
+    let has_hint = is_open && !page.is_presenting && labels.iter().any(|label| label.monitor.is_some());
+    let (scene, chosen) = (page.run.scene(), page.run.story().with_lesson(|lesson, _| lesson.chosen(ask_index)));
     let render_answer = |(index, label): (usize, &AnswerLabel)| {
         let rank = label.monitor.and_then(|mon| scene.mon(mon)?.rank);
+        let onclick = is_open.then(|| command_callback(page, Command::Answer(index)));
         html! {
             // Keyed, so that the focus does not stay on an answer when the next question follows at once.
-            <li key={format!("{ask_index}.{index}")}>
-                { answer_button(&label.text, rank, command_callback(page, Command::Answer(index))) }
+            <li key={format!("{ask_index}.{index}")} aria-current={(chosen == Some(index)).then_some("true")}>
+                { answer_button(&label.text, rank.filter(|_| !page.is_presenting), onclick) }
             </li>
         }
     };
     html! {
         <>
-            { verdicts }
-            { revealed_explanations }
             if let Some(text) = note_text(page) {
                 <p class="lead">{ prose::view(page, &text) }</p>
             }
@@ -109,70 +144,73 @@ fn render_question(page: &PageHandle, ask_index: usize) -> Html {
     }
 }
 
-pub(super) fn answer_button(text: &str, rank: Option<Rank>, onclick: Callback<MouseEvent>) -> Html {
+pub(super) fn answer_button(text: &str, rank: Option<Rank>, onclick: Option<Callback<MouseEvent>>) -> Html {
     html! {
-        <button type="button" class="line" {onclick}>
-            if let Some(rank) = rank {
-                <small aria-hidden="true">{ rank.0 }</small>
-            }
+        <button type="button" class="line" disabled={onclick.is_none()} {onclick}>
+            // In presenter mode, the style sheet puts the choice's letter here.
+            <small aria-hidden="true">{ for rank.map(|rank| rank.0) }</small>
             <b>{ with_code(text) }</b>
         </button>
     }
 }
 
 fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_index: usize) -> Html {
+    let due_questions = page.run.story().with_lesson(Lesson::due_questions);
+    if !due_questions.is_empty() {
+        // No note follows, so the verdict is shown at once.
+        let (verdicts, other_explanations) = render_verdicts(page, &due_questions);
+        let links = final_step_links(page, position);
+        return html! { <>{ question_heading(page, ask_index) }{ verdicts }{ other_explanations }{ links }</> };
+    }
+    if !position.is_advancing && !position.is_in_transition {
+        return render_question(page, ask_index, false);
+    }
     let status = page.run.story().with_lesson(|lesson, player| {
         let labels = answer_labels(player.scenario(), ask_index, page.lang);
-        let status = match lesson.chosen(ask_index) {
+        match lesson.chosen(ask_index) {
             Some(answer_index) => Phrase::QuestionAnswered.with("answer", &labels[answer_index].text),
             None => Phrase::QuestionWatch.into(),
-        };
-        lesson.due_questions(player).is_empty().then(|| status.text(page.lang))
+        }
     });
-    let (verdicts, revealed_explanations) = render_verdicts(page);
+    html! { <><p>{ with_code(&status.text(page.lang)) }</p>{ render_transition(page) }</> }
+}
+
+/// Returns the feedback on these questions, and the folded explanations of the answers that were not chosen.
+fn render_verdicts(page: &PageHandle, questions: &[usize]) -> (Html, Html) {
+    let (verdicts, others): (Vec<Verdict>, Vec<Vec<String>>) = page.run.story().with_lesson(|lesson, player| {
+        let verdict_for =
+            |&index: &usize| Verdict::with_others(player.scenario(), index, lesson.chosen(index), page.lang);
+        questions.iter().map(verdict_for).unzip()
+    });
+    let others = others.concat();
+    let other_explanations = html! {
+        if !others.is_empty() {
+            <key={questions[0]}>{ folded(page, Phrase::VerdictOthers, paragraphs(page, &others)) }</>
+        }
+    };
+    (verdicts.iter().map(|verdict| verdict_box(page, verdict)).collect(), other_explanations)
+}
+
+pub(super) fn verdict_box(page: &PageHandle, verdict: &Verdict) -> Html {
     html! {
-        <>
-            if let Some(text) = note_text(page).filter(|_| !position.is_advancing) {
-                <p class="lead">{ prose::view(page, &text) }</p>
-            }
-            { question_heading(page, ask_index) }
-            if let Some(status) = status {
-                <p>{ with_code(&status) }</p>
-            }
-            { verdicts }
-            { revealed_explanations }
-            { final_step_links(page, position) }
-        </>
+        <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
+            <@{heading_tag(page)}>{ with_code(&verdict.summary) }</@>
+            { paragraphs(page, &verdict.explanations) }
+        </div>
     }
 }
 
-/// Returns the feedback for the questions whose outcome has now occurred, and the explanations for those that the
-/// learner skipped. The latter are returned separately so that they can go below the note, because they are long.
-fn render_verdicts(page: &PageHandle) -> (Html, Html) {
-    let due_verdicts: Vec<(Verdict, bool)> = page.run.story().with_lesson(|lesson, player| {
-        let verdict_for = |ask_index| {
-            let chosen_answer = lesson.chosen(ask_index);
-            (Verdict::new(player.scenario(), ask_index, chosen_answer, page.lang), chosen_answer.is_some())
-        };
-        lesson.due_questions(player).into_iter().map(verdict_for).collect()
-    });
-    let render_explanations = |verdict: &Verdict| -> Html {
-        verdict.explanations.iter().map(|text| html! { <p class="because">{ prose::view(page, text) }</p> }).collect()
-    };
-    let render_verdict = |(verdict, was_answered): &(Verdict, bool)| {
-        html! {
-            <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
-                <p><b>{ with_code(&verdict.summary) }</b></p>
-                { was_answered.then(|| render_explanations(verdict)) }
-            </div>
-        }
-    };
-    let revealed_explanations =
-        due_verdicts.iter().filter(|(_, was_answered)| !was_answered).map(|(verdict, _)| render_explanations(verdict));
-    (due_verdicts.iter().map(render_verdict).collect(), revealed_explanations.collect())
+fn paragraphs(page: &PageHandle, texts: &[String]) -> Html {
+    texts.iter().map(|text| html! { <p>{ prose::view(page, text) }</p> }).collect()
 }
 
-fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
+/// Renders content that is shown on request, and then scrolls into view.
+pub(super) fn folded(page: &PageHandle, summary: Phrase, content: Html) -> Html {
+    let ontoggle = |event: Event| scroll_into_view(&event.target_unchecked_into());
+    html! { <details {ontoggle}><summary>{ page.lang.say(summary) }</summary>{ content }</details> }
+}
+
+pub(super) fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
     page.run.with_player(|player| {
         let scenario = player.scenario();
         let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
@@ -223,11 +261,13 @@ fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html
     let status = match status {
         TaskStatus::Open => html! {
             <>
-                <p>{ lang.say(Phrase::TaskHelp) }</p>
                 if page.run.with_player(|player| player.by_hand() > 0) {
                     <button type="button" class="line skip" onclick={command_callback(page, Command::Next)}>
                         { lang.say(Phrase::StorySkip) }
                     </button>
+                    { latest_statement(page) }
+                } else {
+                    <p>{ lang.say(Phrase::TaskHelp) }</p>
                 }
             </>
         },
@@ -239,7 +279,7 @@ fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html
             { question_heading(page, ask_index) }
             { status }
             if let Some(hint) = hint {
-                <details><summary>{ lang.say(Phrase::TaskHint) }</summary><p>{ prose::view(page, &hint) }</p></details>
+                { folded(page, Phrase::TaskHint, paragraphs(page, &[hint])) }
             }
         </>
     }
@@ -251,10 +291,12 @@ fn render_solved_task(page: &PageHandle) -> Html {
     html! {
         <>
             <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</p>
-            // This text changes as the run plays, so a screen reader would announce it repeatedly.
-            <p class="lead" aria-live="off">
-                { prose::view_for_run(page, &page.run.latest_statement(lang)) }
-            </p>
+            { latest_statement(page) }
         </>
     }
+}
+
+fn latest_statement(page: &PageHandle) -> Html {
+    // This text changes as the run plays, so a screen reader would announce it repeatedly.
+    html! { <p class="lead" aria-live="off">{ prose::view_for_run(page, &page.run.latest_statement(page.lang)) }</p> }
 }

@@ -13,7 +13,9 @@ use crate::page::state::PageHandle;
 use crate::page::widgets::focus;
 
 /// Maximum time to play toward a lesson's next step before skipping to it, because the wait could take minutes.
-const MAX_STEP_PLAYBACK_MS: u32 = 15_000;
+const MAX_STEP_PLAYBACK_MS: u32 = 12_000;
+/// The time after which a lesson plays faster, so that it rarely has to skip.
+const HURRY_AFTER_MS: u32 = 8_000;
 
 /// Sends the commands that need no user input: going to a lesson's first step, starting a loop, and advancing on a
 /// timer.
@@ -29,8 +31,7 @@ pub(super) fn use_playback(page: &PageHandle, position: &StoryPosition) {
     };
     let delay_ms = match (is_lesson, position.is_advancing) {
         _ if !has_next_step => None,
-        // Never skip automatically in presenter mode, where the presenter sets the pace.
-        (true, true) if !page.is_presenting => Some(MAX_STEP_PLAYBACK_MS),
+        (true, true) => Some(MAX_STEP_PLAYBACK_MS),
         (false, false) if page.auto_advance => Some(reading_ms(&content::note_text(page).unwrap_or_default())),
         _ => None,
     };
@@ -38,6 +39,27 @@ pub(super) fn use_playback(page: &PageHandle, position: &StoryPosition) {
     use_effect_with((immediate_command, load_count), {
         let run = run.clone();
         move |(command, _)| command.iter().for_each(|command| run.story().send(*command))
+    });
+    use_effect_with((is_lesson && delay_ms.is_some(), position.step_index, load_count), {
+        let run = run.clone();
+        move |(is_advancing, ..)| {
+            let timed_run = run.clone();
+            let timer =
+                is_advancing.then(|| Timeout::new(HURRY_AFTER_MS, move || timed_run.story().set_hurrying(true)));
+            move || {
+                drop(timer);
+                run.story().set_hurrying(false);
+            }
+        }
+    });
+    // The cluster does not show such a goal yet: a leader that has lost its majority still has its crown.
+    use_effect_with(run.story().with_lesson(|lesson, _| lesson.is_solved_at_once()), {
+        let run = run.clone();
+        move |is_solved| {
+            if *is_solved {
+                run.play_to_conclusion();
+            }
+        }
     });
     use_effect_with((delay_ms, position.step_index, load_count), move |(delay_ms, ..)| {
         let timer = delay_ms.map(|delay_ms| Timeout::new(delay_ms, move || run.story().send(Command::Next)));
@@ -98,7 +120,7 @@ pub(super) fn has_focus(container: &Element) -> bool {
 /// extra key press would choose.
 pub(super) fn focus_story(container: &Element) {
     let find = |selector| container.query_selector(selector).ok().flatten();
-    let target = find(".story .primary.solid").or_else(|| find(".story .question"));
+    let target = [".story .primary.solid", ".story .question", ".story .primary"].into_iter().find_map(find);
     // Focusing alone would center the target, and scroll the cluster off a phone's screen.
     target.iter().for_each(scroll_into_view);
     focus(target);
@@ -118,13 +140,20 @@ pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &St
     });
 }
 
-/// Scrolls the text to the top at each step, and makes it focusable for keyboard scrolling if it overflows.
+/// Scrolls the text to the top at each step, or as far as needed to show the choices. Makes it focusable for keyboard
+/// scrolling if it overflows.
 #[hook]
 pub(super) fn use_scrolling<K: PartialEq + 'static>(text: &NodeRef, step_key: K) {
     use_element(text, step_key, |text_element: Element| {
         text_element.set_scroll_top(0);
         let observed_element = text_element.clone();
         SizeObserver::new(&observed_element, move || {
+            if let Ok(Some(choices)) = text_element.query_selector(".answers")
+                && text_element.scroll_top() == 0
+            {
+                let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
+                text_element.set_scroll_top((bottom(&choices) - bottom(&text_element)).ceil() as i32);
+            }
             let overflows = text_element.scroll_height() > text_element.client_height();
             let _ = if overflows {
                 text_element.set_attribute("tabindex", "0")

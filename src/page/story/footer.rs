@@ -1,39 +1,31 @@
 //! The row of buttons at the bottom of the story. The primary button is one element that never moves.
 
-use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus};
+use monscope_core::lesson::{Command, Phase, TaskStatus};
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::view::wording::{Phrase, Said};
 use yew::prelude::*;
 
 use super::course::{self, CoursePosition};
 use super::storage::ProgressRecorder;
-use super::{StoryPosition, command_callback, content};
-use crate::page::browser::icon;
+use super::{StoryPosition, command_callback, content, hides_controls};
 use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
+use crate::page::widgets::step_buttons;
 
 pub(super) fn view(page: &PageHandle, position: &StoryPosition, placement: Option<&CoursePosition>) -> Html {
     let lang = page.lang;
-    let back_label = lang.say(Phrase::StoryBack);
-    let primary_button = match primary_action(page, position, placement) {
-        Some((label, onclick)) => {
-            let is_task_unsolved = matches!(&position.phase, Phase::Task(_, status) if *status != TaskStatus::Solved);
-            let class = classes!("primary", if is_task_unsolved { "line" } else { "solid" });
-            html! { <button type="button" {class} {onclick}><span>{ label.text(lang) }</span></button> }
-        }
-        // Show no button at a question, so that a late click meant for "Skip ahead" cannot reveal the answer.
-        None => html! { <span class="story-hint">{ lang.say(Phrase::QuestionNoPenalty) }</span> },
-    };
+    let extra = html! { <>{ secondary_control(page, position) }<ProgressRecorder position={position.clone()} /></> };
+    if position.follows_script() {
+        let can_go_back = position.step_index > Some(0) || position.is_in_transition;
+        let main = primary_action(page, position, placement).map(|(label, onclick)| (label.text(lang), Some(onclick)));
+        return step_buttons(lang, can_go_back.then(|| command_callback(page, Command::Back)), main, extra);
+    }
+    let label = if position.phase == Phase::Left { Phrase::StoryReturn } else { Phrase::TaskLeave };
+    let is_solved = matches!(position.phase, Phase::Task(_, TaskStatus::Solved));
     html! {
         <div class="story-foot">
-            if position.follows_script() {
-                <button type="button" class="line icon-only" aria-label={back_label} title={back_label}
-                    disabled={position.step_index.unwrap_or(0) == 0} onclick={command_callback(page, Command::Back)}>
-                    { icon::BACK.view() }
-                </button>
-            }
-            { primary_button }
-            { secondary_control(page, position) }
-            <ProgressRecorder position={position.clone()} />
+            <button type="button" class={classes!("primary", if is_solved { "solid" } else { "line" })}
+                onclick={command_callback(page, Command::Return)}>{ lang.say(label) }</button>
+            { extra }
         </div>
     }
 }
@@ -43,16 +35,15 @@ fn primary_action(
     position: &StoryPosition,
     placement: Option<&CoursePosition>,
 ) -> Option<(Said, Callback<MouseEvent>)> {
-    let (phrase, command) = match position.phase {
-        Phase::Left => (Phrase::StoryReturn, Command::Return),
-        Phase::Task(..) => (Phrase::TaskLeave, Command::Return),
-        Phase::Question(_) if page.is_presenting => (Phrase::QuestionReveal, Command::Next),
+    let phrase = match position.phase {
+        Phase::Question(_) if page.is_presenting => Phrase::QuestionReveal,
+        // Show no button at a question, so that a late click meant for "Skip ahead" cannot reveal the answer.
         Phase::Question(_) => return None,
         _ if position.is_at_end() => return Some(final_step_action(page, placement)),
-        _ if position.is_advancing => (Phrase::StorySkip, Command::Next),
-        _ => (Phrase::StoryContinue, Command::Next),
+        _ if position.is_advancing => Phrase::StorySkip,
+        _ => Phrase::StoryContinue,
     };
-    Some((phrase.into(), command_callback(page, command)))
+    Some((phrase.into(), command_callback(page, Command::Next)))
 }
 
 /// Returns the label and handler of the primary button on the last step.
@@ -85,18 +76,27 @@ fn on_show_list(page: &PageHandle) -> Callback<MouseEvent> {
 }
 
 fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
-    let render_button = |phrase: Phrase, command: Command| {
-        let onclick = command_callback(page, command);
-        // The key keeps yew from reusing a focused button for a different command.
-        html! { <button key={phrase.id()} type="button" class="text-button" {onclick}>
-            { page.lang.say(phrase) }
-        </button> }
+    let render_button = |phrase: Phrase, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" class="text-button" {onclick}>{ page.lang.say(phrase) }</button> }
     };
+    // The tasks take the place of exploring.
+    let offers_tasks = position.is_at_end() && !content::tasks(page).is_empty();
     match position.phase {
-        Phase::Task(ask_index, _) => render_button(Phrase::TaskRetry, Command::StartTask(ask_index)),
-        Phase::Question(_) if !page.is_presenting => render_button(Phrase::QuestionSkip, Command::Next),
-        Phase::Note if !position.is_advancing && !page.run.story().with_lesson(Lesson::due_questions).is_empty() => {
-            render_button(Phrase::LessonReplay, Command::Replay)
+        Phase::Task(index, _) => render_button(Phrase::TaskRetry, command_callback(page, Command::StartTask(index))),
+        _ if page.is_presenting => Html::default(),
+        Phase::Question(index) => html! {
+            // The key keeps yew from reusing a focused button for a different command.
+            <key={index}>
+                if index == 0 { <span class="story-hint">{ page.lang.say(Phrase::QuestionNoPenalty) }</span> }
+                { render_button(Phrase::QuestionSkip, command_callback(page, Command::Next)) }
+            </>
+        },
+        Phase::Note | Phase::Answered(_)
+            if page.run.story().has_questions() && page.parts.has_all() && !offers_tasks =>
+        {
+            let is_hidden = hides_controls(page);
+            let label = if is_hidden { Phrase::LessonExplore } else { Phrase::LessonHideTools };
+            render_button(label, page.on_click(Change::Explore(is_hidden)))
         }
         Phase::Note if !page.run.story().has_questions() && !position.is_at_end() => html! {
             <label class="check">
@@ -106,11 +106,7 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
             </label>
         },
         Phase::Note if position.is_at_end() && can_navigate(page) && !content::related_stories(page).is_empty() => {
-            html! {
-                <button type="button" class="text-button" onclick={on_show_list(page)}>
-                    { page.lang.say(Phrase::LearnAll) }
-                </button>
-            }
+            render_button(Phrase::LearnAll, on_show_list(page))
         }
         _ => Html::default(),
     }

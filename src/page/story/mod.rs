@@ -3,24 +3,25 @@
 mod click_guard;
 mod content;
 mod course;
-mod cover;
 mod effects;
 mod footer;
 mod list;
 mod practice;
 mod storage;
 
+use monscope_core::internal::Screen;
 use monscope_core::lesson::{Command, Lesson, Phase, answer_labels};
 use monscope_core::mon::MonId;
+use monscope_core::view::Direction;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::page::state::{Change, PageHandle, View, use_page, use_run};
+use crate::page::panels;
+use crate::page::state::{Change, PageHandle, Tool, View, use_page, use_run};
 pub use course::translated_src;
 use course::{CoursePosition, use_placement};
-pub use cover::TimelineCover;
 pub use list::Course;
 pub use practice::PracticeView;
 
@@ -28,21 +29,26 @@ pub use practice::PracticeView;
 #[derive(Clone, PartialEq)]
 struct StoryPosition {
     phase: Phase,
-    /// The index of the current step, or `None` before the first step.
+    screen: Screen,
+    /// The index of the current screen, which the page calls a step, or `None` before the first.
     step_index: Option<usize>,
     step_count: usize,
     /// Whether the run is playing toward the next step.
     is_advancing: bool,
+    /// Whether a lesson is between two steps, where neither one's text describes the cluster.
+    is_in_transition: bool,
 }
 
 impl StoryPosition {
     fn from_page(page: &PageHandle) -> Self {
         let is_playing = page.run.is_playing();
         page.run.story().with_lesson(|lesson, player| Self {
-            phase: lesson.phase(player),
-            step_index: lesson.step_index(player),
-            step_count: lesson.steps().len(),
+            phase: lesson.screen_phase(player),
+            screen: lesson.screen(player).cloned().unwrap_or_default(),
+            step_index: lesson.screen_index(player),
+            step_count: lesson.screens().len(),
             is_advancing: is_playing && !lesson.is_looping(),
+            is_in_transition: !player.scenario().asks.is_empty() && lesson.is_between_steps(player),
         })
     }
 
@@ -55,6 +61,13 @@ impl StoryPosition {
         self.step_index.map(|step| step + 1) == Some(self.step_count)
             && matches!(self.phase, Phase::Note | Phase::Answered(_))
     }
+}
+
+/// Whether the page shows only a lesson's text, the cluster and the timeline. Parts that `show` lists are never hidden.
+pub fn hides_controls(page: &PageHandle) -> bool {
+    let story = page.run.story();
+    let needs_controls = page.is_exploring || page.tool != Tool::Select || panels::is_expanded(page);
+    page.view == View::Run && page.parts.has_all() && story.has_questions() && story.is_followed() && !needs_controls
 }
 
 #[component]
@@ -72,7 +85,7 @@ pub fn Story() -> Html {
     let class = classes!(
         "story",
         page.run.story().has_questions().then_some("lesson"),
-        (position.phase == Phase::Left).then_some("left"),
+        if position.phase == Phase::Left { "left" } else { "stepped" },
     );
     html! {
         <section {class} part="story" aria-label={page.lang.say(Phrase::StoryTitle)} ref={section_ref}>
@@ -112,7 +125,7 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
             <div class="story-title">
                 <b>{ story_title }</b>
                 if let Some(placement) = placement {
-                    <span>{ format_counter(Phrase::LessonPlace, placement.index, placement.lesson_count) }</span>
+                    { " " }<span>{ format_counter(Phrase::LessonPlace, placement.index, placement.lesson_count) }</span>
                 }
             </div>
             <div class="story-links">
@@ -135,9 +148,6 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
                             aria-valuetext={format_counter(Phrase::StoryStep, current_step, position.step_count)} />
                     </div>
                     <span>{ format_counter(step_phrase, current_step, position.step_count) }</span>
-                    if content::is_takeaway(page, position) {
-                        <b>{ lang.say(Phrase::LessonTakeaway) }</b>
-                    }
                 </div>
             }
         </div>
@@ -146,7 +156,7 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
 
 fn send_command(page: &PageHandle, command: Command) {
     if let (Command::Answer(answer_index), Phase::Question(ask_index)) =
-        (command, page.run.story().with_lesson(Lesson::phase))
+        (command, page.run.story().with_lesson(Lesson::screen_phase))
     {
         let mut progress = storage::load();
         page.run.with_player(|player| {
@@ -178,10 +188,14 @@ pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
     }
 }
 
-/// Goes to the next step. At an open question, reveals the answer. At the last step in presenter mode, opens the next
-/// lesson or story.
+/// Does what the text column's main button does. At an open question, reveals the answer. At the last step, opens the
+/// next lesson or story only in presenter mode.
 pub fn next_step(page: &PageHandle) {
-    if !page.is_presenting || !StoryPosition::from_page(page).is_at_end() {
+    if page.run.story().is_task_open() {
+        send_command(page, Command::Next);
+    } else if !page.run.story().is_followed() {
+        panels::why::next_step(page);
+    } else if !page.is_presenting || !StoryPosition::from_page(page).is_at_end() {
         send_command(page, Command::Next);
     } else if let Some(story) = content::related_stories(page).first() {
         page.open_built_in(story);
@@ -191,5 +205,9 @@ pub fn next_step(page: &PageHandle) {
 }
 
 pub fn previous_step(page: &PageHandle) {
-    send_command(page, Command::Back);
+    if page.run.story().is_followed() {
+        send_command(page, Command::Back);
+    } else {
+        page.run.skip_step(Direction::Back);
+    }
 }

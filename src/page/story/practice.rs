@@ -59,7 +59,7 @@ pub fn PracticeView() -> Html {
             },
         };
         html! {
-            <section class="story lesson practice" part="story" aria-label={lang.say(Phrase::PracticeTitle)}
+            <section class="story stepped lesson practice" part="story" aria-label={lang.say(Phrase::PracticeTitle)}
                 ref={&section}>
                 <div class="story-head">
                     <div class="story-title"><b>{ title }</b></div>
@@ -109,7 +109,7 @@ fn render_question(
     let hint = if question.prompt.message.is_some() { Phrase::PracticeDispatch } else { Phrase::PracticeStart };
     let ontoggle = |event: Event| scroll_into_view(&event.target_unchecked_into());
     let render_choice = |(index, text): (u8, &String)| {
-        html! { <li>{ content::answer_button(text, None, on_command(PracticeCommand::Answer(index))) }</li> }
+        html! { <li>{ content::answer_button(text, None, Some(on_command(PracticeCommand::Answer(index)))) }</li> }
     };
     html! {
         <>

@@ -37,15 +37,11 @@ const MIN_LABELED_LANE_SPACING_PX: f32 = 9.0;
 /// When zooming to fit, the run's width is rounded to a multiple of this, so that the zoom rarely changes.
 pub(super) const FIT_STEP_PX: i64 = 48;
 
-/// The rightmost position of the playhead while a question is open, as a fraction of the width.
-pub(super) const MAX_QUESTION_PLAYHEAD_FRACTION: f32 = 0.45;
-
 /// The page state that affects how the timeline is drawn.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct DrawMode {
     pub is_presenting: bool,
     pub is_in_story: bool,
-    pub is_question_open: bool,
     /// Whether the playhead is being dragged, in which case the view must not move.
     pub is_dragged: bool,
     /// The end of the time scale that two compared runs share, or `None` outside a comparison.
@@ -80,7 +76,6 @@ struct PaintKey {
     is_playing: bool,
     highlight: Option<EventId>,
     style: Style,
-    is_question_open: bool,
 }
 
 pub(super) struct TimelineRenderer {
@@ -113,8 +108,6 @@ pub(super) struct TimelineElements {
     pub(super) playhead: Marker,
     /// Dims the area after the playhead.
     pub(super) future_shade: Marker,
-    /// Hides the future while a question is open.
-    pub(super) future_cover: Marker,
     /// Tells the style sheet where the lanes begin and end.
     pub(super) margins: Marker,
     pub(super) lane_names: Marker,
@@ -210,7 +203,7 @@ impl TimelineRenderer {
         let bounds = Room { width, height, text: self.text_scale, bare: self.is_lanes_only() };
         let scroll_x = if self.phase_bar.is_some() { 0 } else { self.viewport.scroll_x };
         let layout = Strip::new(source, &self.data, self.scale(source), scroll_x, bounds, self.lang);
-        layout.styled(self.style()).hiding_forecast(self.mode.is_question_open)
+        layout.styled(self.style())
     }
 
     /// Returns the range and width of an exported image that matches the timeline, if the timeline is zoomable.
@@ -330,11 +323,6 @@ impl TimelineRenderer {
                 .style()
                 .set_property("visibility", if lane_spacing < MIN_LABELED_LANE_SPACING_PX { "hidden" } else { "" });
         });
-        if self.mode.is_question_open || !run.is_playing() {
-            self.elements
-                .future_cover
-                .update(Some(((playhead_x + 1.0).max(0.0), 0.0)), |cover, x, _| set_length(cover, "left", x));
-        }
         self.elements.playhead.update(Some((playhead_x, 0.0)), set_extent);
         self.elements.future_shade.update(fades_future.then_some((playhead_x, 0.0)), set_extent);
         self.elements.loop_range.update(loop_range, set_extent);
@@ -357,7 +345,6 @@ impl TimelineRenderer {
             is_playing,
             highlight: self.highlight.as_ref().map(|(id, _)| *id),
             style: self.style(),
-            is_question_open: self.mode.is_question_open,
         };
         let width = canvas.size.0;
         let repaint_from_x = match &self.last_paint {

@@ -17,9 +17,7 @@ pub(super) fn DifferenceMarker() -> Html {
     let (node, run) = (use_node_ref(), &page.run);
     let difference = run.comparison(|comparison| Some((comparison.first_difference()?, comparison.end()))).flatten();
     // While questions are unanswered, hide a future difference, because it could reveal an answer.
-    let difference = difference.filter(|(at, _)| {
-        !run.story().is_question_open() && (*at <= run.now() || !run.story().has_unanswered_questions())
-    });
+    let difference = difference.filter(|(at, _)| *at <= run.now() || !run.story().has_unanswered_questions());
     use_element(&node, difference, move |marker: Element| {
         let (at, end) = difference?;
         let style = marker.unchecked_into::<HtmlElement>().style();

@@ -33,8 +33,6 @@ const MAX_FULL_NAME_CHARS: usize = 5;
 pub struct TimelineProps {
     /// The headline at the current instant, for screen readers.
     pub headline: String,
-    /// Content drawn over the lanes and the axis, from the playhead to the right edge, to hide the future.
-    pub cover: Html,
 }
 
 #[component]
@@ -63,15 +61,13 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let name_labels = use_memo((revision.loads, revision.sources, page.selected, monitor_count, lane_total), |_| {
         lane_labels(&page, lane_total)
     });
-    // Disable seeking while a question is open, because it could reveal the answer.
-    let is_locked = page.run.story().is_question_open();
     let (run_label, is_second) = (page.run_label(), page.run.is_second());
     let label = match &run_label {
         Some(run) => Phrase::CompareTimeline.with("timeline", Phrase::StripLabel).with("run", run),
         None => Phrase::StripLabel.into(),
     };
     html! {
-        <div class={classes!("strip", is_second.then_some("second"), is_locked.then_some("locked"),
+        <div class={classes!("strip", is_second.then_some("second"),
             (!page.run.is_recorded()).then_some("simulated"))} ref={root}>
             if let Some(run) = &run_label {
                 <span class="run-name" aria-hidden="true">{ run }</span>
@@ -79,14 +75,13 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             <ul class="names" aria-hidden="true">{ (*name_labels).clone() }</ul>
             <div class="track">
                 <div class="lanes" tabindex="0" role="slider" aria-valuemin="0"
-                    aria-label={label.text(page.lang)} aria-disabled={is_locked.then_some("true")}>
+                    aria-label={label.text(page.lang)}>
                     <canvas></canvas>
                     <div class="section" hidden=true></div>
                     <div class="spot" hidden=true></div>
                     <div class="after" hidden=true></div>
                     <div class="playhead"><i></i></div>
                 </div>
-                <div class="covered">{ props.cover.clone() }</div>
                 if run_label.is_some() {
                     <DifferenceMarker />
                 }

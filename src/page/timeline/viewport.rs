@@ -5,7 +5,7 @@ use monscope_core::view::Source;
 use monscope_core::view::timeline::Scale;
 use monscope_core::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 
-use super::canvas::{FIT_STEP_PX, MAX_QUESTION_PLAYHEAD_FRACTION, TimelineRenderer};
+use super::canvas::{FIT_STEP_PX, TimelineRenderer};
 
 impl TimelineRenderer {
     /// Switches between linear and compressed time. A switch resets the zoom and scrolls to the playhead.
@@ -109,11 +109,6 @@ impl TimelineRenderer {
                 self.viewport.scroll_x = self.viewport.scroll_x.max(self.scale(source).x(self.start_time(now)));
             }
         }
-        let x = self.layout(source).x(now);
-        if self.mode.is_question_open && !(0.0..=width * MAX_QUESTION_PLAYHEAD_FRACTION).contains(&x) {
-            self.viewport.scroll_x =
-                (self.scale(source).x(now) - (width * MAX_QUESTION_PLAYHEAD_FRACTION) as i64 * SUB).max(0);
-        }
     }
 
     /// Returns the earliest time to show. In a story, the startup election is hidden once playback reaches a later
@@ -126,10 +121,7 @@ impl TimelineRenderer {
     /// Zooms so that the whole run fits, including the deadline of a timeout that is still pending.
     fn fit_overview(&mut self, source: &dyn Source) {
         let (from, wait_end) = (self.start_time(source.now()), self.data.waits().last().map(|wait| wait.to));
-        let (to, width) = match self.mode.is_question_open {
-            true => (source.now(), self.width() * MAX_QUESTION_PLAYHEAD_FRACTION),
-            false => (source.end().max(wait_end.unwrap_or_default()), self.width() - 8.0),
-        };
+        let (to, width) = (source.end().max(wait_end.unwrap_or_default()), self.width() - 8.0);
         self.viewport.zoom = ZOOM_ONE;
         let scale = self.scale(source);
         let needed_width = ((scale.x(to) - scale.x(from)) / SUB / FIT_STEP_PX + 1) * FIT_STEP_PX;

@@ -6,6 +6,7 @@ mod focus;
 mod loaded;
 mod modal;
 mod popup;
+mod step_buttons;
 mod text;
 
 pub use buttons::{icon_button, is_repeated_click, link, page_link, select, toggle_group, tooltip_text, with_shortcut};
@@ -14,4 +15,5 @@ pub use focus::{arrow_key_target, focus, keep_focus, on_tab_list_key, sibling_bu
 pub use loaded::use_loaded;
 pub use modal::Modal;
 pub use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
+pub use step_buttons::step_buttons;
 pub use text::{code_spans, load_chapter, render_blocks, with_code};

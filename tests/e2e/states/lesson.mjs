@@ -7,9 +7,7 @@ export function lessonOf({ region }) {
   const story = region.getByRole("region", { name: "Story" });
   const button = (name) => story.getByRole("button", { name, exact: true });
   const heading = (name) => story.getByRole("heading", { name });
-  // A glossary tooltip, which opens if the pointer rests on a term, has a button of the same name.
-  const showMe = button("Show me").and(story.locator(":not([role=tooltip] *)"));
-  return { story, button, heading, showMe, goOn: button("Continue") };
+  return { story, button, heading, replay: button("Replay"), goOn: button("Continue") };
 }
 
 /** @type {{ name: string, part?: string, search?: string, enter: (page: any) => any }[]} */
@@ -25,8 +23,18 @@ export const STATES = [
     search: `${LESSON}&t=12000`,
     async enter(page) {
       await lessonOf(page).button("in 0 to 2 s").click();
-      await lessonOf(page).showMe.waitFor();
+      await lessonOf(page).story.getByText("Why not the other answers?").click();
     },
+  },
+  {
+    name: "an answer before the next question, in presenter mode",
+    search: "?src=course/01-who-leads/lesson.en.txt&t=1170&present=1",
+    enter: (page) => lessonOf(page).button("Back").click(),
+  },
+  {
+    name: "a lesson between two steps, with its tools",
+    search: `${LESSON}&t=45000&autoplay=0`,
+    enter: (page) => lessonOf(page).button("Explore from here").click(),
   },
   {
     name: "the end of a lesson",

@@ -209,6 +209,17 @@ impl Episodes {
         self.outlook(player).is_some_and(|outlook| outlook.conclusion.event <= position)
     }
 
+    /// Returns the time at which the current episode concludes, if no action interrupts it.
+    pub fn conclusion_time(&self, player: &Player) -> Option<Time> {
+        Some(self.outlook(player)?.conclusion.at)
+    }
+
+    /// Returns whether nothing has happened or is scheduled, apart from an ordinary startup.
+    pub fn is_uneventful(&self, player: &Player) -> bool {
+        let quorum = self.current(player).and_then(|episode| episode.conclusion?.quorum());
+        (self.entries.len(), player.script().len()) == (1, 1) && quorum.is_some_and(|quorum| quorum.absent.is_empty())
+    }
+
     /// Returns the time of the next step, conclusion, action or question.
     pub fn next_stop(&self, player: &Player) -> Option<Time> {
         let action_times = player.script()[player.applied_action_count()..].iter().map(|entry| entry.at);

@@ -53,12 +53,34 @@ impl RunHandle {
         });
         match stop {
             None => self.seek_phase(|player, phases| phases.seek_next(player)),
-            Some(at) if is_settled || prefers_reduced_motion() => self.pause_at(at),
-            Some(at) => {
-                self.set_playing(true);
-                self.0.playback.step_stop_time.set(Some(at));
-            }
+            Some(at) if is_settled => self.pause_at(at),
+            Some(at) => self.play_to(at),
         }
+    }
+
+    /// Plays the rest of the current episode, and pauses.
+    pub fn play_to_conclusion(&self) {
+        let end = self.0.with_phases_mut(|player, phases| {
+            phases.episodes.complete(player, 0);
+            phases.episodes.conclusion_time(player)
+        });
+        if let Some(end) = end.filter(|end| *end > self.now()) {
+            self.play_to(end);
+        }
+    }
+
+    /// Whether the run is paused, or is playing only to the next step.
+    pub fn is_stepping(&self) -> bool {
+        !self.is_playing() || self.0.playback.step_stop_time.get().is_some()
+    }
+
+    fn play_to(&self, at: Time) {
+        if prefers_reduced_motion() {
+            return self.pause_at(at);
+        }
+        self.set_playing(true);
+        self.0.playback.step_stop_time.set(Some(at));
+        self.refresh();
     }
 }
 

@@ -10,6 +10,9 @@ use monscope_core::scenario::{Action, BadAction, Scenario};
 
 use super::{RunHandle, RunState};
 
+/// How much faster a lesson plays once a step has taken too long.
+const HURRY_FACTOR: u64 = 4;
+
 #[derive(Default)]
 pub(super) struct StoryState {
     /// If set, playback pauses at each note after this time.
@@ -20,6 +23,7 @@ pub(super) struct StoryState {
     is_restarting: Cell<bool>,
     /// The simulated time at the start of the current frame.
     frame_start: Cell<Time>,
+    is_hurrying: Cell<bool>,
 }
 
 /// The story or lesson of a run.
@@ -78,6 +82,11 @@ impl StoryHandle<'_> {
         self.run.0.story.pause_at_notes_after.set(after);
     }
 
+    /// Speeds up playback toward the next step, including its elections.
+    pub fn set_hurrying(&self, is_hurrying: bool) {
+        self.run.0.story.is_hurrying.set(is_hurrying);
+    }
+
     pub fn pauses_at_notes(&self) -> bool {
         self.run.0.pause_at_notes_after().is_some()
     }
@@ -132,9 +141,8 @@ impl StoryHandle<'_> {
         self.run.with_player(|player| player.built_in().and_then(|_| LeadIn::for_scenario(player.scenario())))
     }
 
-    /// Pauses at a step, or at the first open question before it.
-    pub fn go_to_step(&self, step_index: usize) {
-        self.send(Command::GoTo(step_index));
+    pub fn go_to_first_step(&self) {
+        self.send(Command::GoTo(0));
     }
 
     /// Returns to the story where the user left it. Undo brings their run back.
@@ -149,7 +157,9 @@ impl StoryHandle<'_> {
         let is_playing = self.run.is_playing();
         // Save the run for Undo only if it has user actions. Do so first, because the command may end the task.
         let snapshot = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
-        let Some(plan) = self.run.0.with_lesson_mut(|lesson, player| lesson.handle(command, player, is_playing)) else {
+        let Some(plan) =
+            self.run.0.with_lesson_mut(|lesson, player| lesson.handle_on_screen(command, player, is_playing))
+        else {
             return;
         };
         if plan.restart {
@@ -253,7 +263,7 @@ impl RunState {
     }
 
     /// Returns the factor by which to lengthen a frame while fast-forwarding to the story's next step, or `None` if
-    /// the story has not begun. Elections, stepped playback and real-time playback keep their pace.
+    /// the story has not begun. Stepped playback and real-time playback keep their pace.
     pub(super) fn story_speedup(&self, is_stepped: bool) -> Option<u64> {
         let speedup = self.with_lesson(Lesson::idle_speedup)?;
         let mut runs = self.weak_self.upgrade().map(RunHandle).into_iter().chain(self.second());
@@ -263,7 +273,12 @@ impl RunState {
                 phases.is_idle(player) && outcome != Some(Outcome::RepeatedElections)
             })
         };
-        Some(if !is_stepped && !self.playback.is_real_time.get() && runs.all(is_idle) { speedup } else { 1 })
+        let factor = if self.story.is_hurrying.get() { HURRY_FACTOR } else { 1 };
+        Some(match is_stepped || self.playback.is_real_time.get() {
+            true => 1,
+            false if runs.all(is_idle) => speedup * factor,
+            false => factor,
+        })
     }
 
     fn is_question_open(&self) -> bool {

@@ -95,7 +95,6 @@ impl TimelineController {
                 loop_range: find_marker(".section")?,
                 future_shade: find_marker(".after")?,
                 lane_names: find_marker(".names")?,
-                future_cover: find_marker(".covered")?,
                 margins: Marker::new(root.clone().dyn_into().ok()?),
                 event_ring: find_marker(".spot")?,
                 viewport_outline: find_marker(".frame")?,
@@ -188,7 +187,6 @@ impl TimelineController {
         renderer.set_mode(DrawMode {
             is_presenting: self.ui.borrow().is_presenting,
             is_in_story: !self.run.is_recorded() && self.run.story().is_followed(),
-            is_question_open: self.run.story().is_question_open(),
             is_dragged: matches!(self.gesture.get(), Some(Gesture::Scrubbing(_))),
             comparison_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
             is_second_run: self.run.is_second(),
@@ -395,7 +393,7 @@ impl TimelineController {
         let Some(at) = self.renderer.borrow().minimap_time(x) else { return };
         if !self.renderer.borrow().has_fixed_axis() {
             self.change_view(|renderer, source| renderer.scroll_to(source, at, 0.5));
-        } else if !self.run.story().is_question_open() {
+        } else {
             // The phase bar always shows the current election round and cannot scroll, so seek instead.
             self.run.go_to(at.min(self.run.with_source(|source| source.end())));
         }
