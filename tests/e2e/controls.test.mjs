@@ -32,7 +32,12 @@ test("a tool acts once on a double click, and never reverses its own effect", ()
     for (const name of ["Pause", "Resume", "Quorum exit", "Quorum enter", "Kill", "Restart"]) {
       await (await page.tool(name)).first().dblclick();
       await page.monitor("a").dblclick();
-      if (name !== "Restart") await page.monitor("a").click();
+      if (name !== "Restart") {
+        await page.monitor("a").click();
+        await page.region.getByRole("menu").waitFor();
+        // Close the menu, and deselect the monitor.
+        for (let i = 0; i < 2; i++) await page.page.keyboard.press("Escape");
+      }
       count += 1;
       assert.equal(await countActions(page), count, name);
       await page.button(`Undo: ${name.toLowerCase()} mon.a`).waitFor();
@@ -46,6 +51,30 @@ test("a tool acts once on a double click, and never reverses its own effect", ()
     for (const key of ["p", "Shift+P"]) await page.monitor("d").press(key);
     await page.button("Undo: resume mon.d").waitFor();
     page.assertNoComplaints();
+  }));
+
+test("a tool acts on the monitor that was just clicked, whose menu then offers the way back", () =>
+  withPage({}, async (page) => {
+    await page.open(SANDBOX);
+    for (const [tool, wayBack] of [["Kill", "Restart"], ["Quorum exit", "Quorum enter"], ["Partition", "Heal all"]]) {
+      const count = await countActions(page);
+      await page.monitor("b").click();
+      await page.button(tool).click();
+      if (tool === "Partition") await page.button("Cut off").click();
+      await page.monitor("b").click();
+      await page.region.getByRole("menuitem", { name: wayBack }).click();
+      assert.equal(await countActions(page), count + 2, tool);
+    }
+    await page.button("Kill").click();
+    assert.equal(await countActions(page), 6, "a monitor that merely stayed selected is not a target");
+  }));
+
+test("a tool's key moves the focus to a monitor", () =>
+  withPage({}, async (page) => {
+    await page.open(SANDBOX);
+    for (const key of ["k", "r", "g", "ArrowRight", "Enter"]) await page.page.keyboard.press(key);
+    await page.region.getByText("One side: mon.b.").waitFor();
+    assert.equal(await countActions(page), 0);
   }));
 
 test("the digits open the tabs in order, N and B step, and Help starts with the legend", () =>

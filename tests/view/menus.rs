@@ -230,3 +230,18 @@ fn cutting_off_monitors_subdivides_an_existing_partition() {
     let menu = menu::several(&player, &ids(&[0, 1, 2, 3, 4]), Lang::En);
     assert!(!item(&menu, "Cut off").refused.is_empty());
 }
+
+#[test]
+fn a_monitors_menu_heals_its_cut_links() {
+    for (fault, label) in [("cut b -> a", "Heal the link to mon.b"), ("partition a | b c", "Heal all")] {
+        let mut player = player_at(scenario::read(&format!("monitors 3\nat 5s {fault}")).expect("a scenario"), 6_000);
+        let heal_item = |player: &Player| {
+            let groups = menu::monitor(player, MonId(0), Lang::En)?.groups;
+            groups.into_iter().flat_map(|group| group.items).find(|item| item.words.starts_with("Heal"))
+        };
+        let Some(Item { words, does: Does::Act(action), .. }) = heal_item(&player) else { panic!("{fault}: no item") };
+        assert_eq!(words, label);
+        player.apply(action).expect("a valid action");
+        assert_eq!(heal_item(&player), None, "{fault}");
+    }
+}

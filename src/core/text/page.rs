@@ -161,6 +161,7 @@ phrases! {
     MenuCutTo = "Cut {mon} → {peer}",
     MenuCutBoth = "Cut both ways",
     MenuHeal = "Heal",
+    MenuHealLink = "Heal the link to mon.{peer}",
     MenuAllow = "Allow as leader",
     MenuDisallow = "Disallow as leader",
     MenuCommit = "Commit",

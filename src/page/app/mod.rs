@@ -330,8 +330,8 @@ fn on_monitor(page: &PageHandle, mon: MonId) {
 
 fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
     match page.tool {
-        Tool::Cut => page.cut(a, b),
-        Tool::Select if page.view == View::Run && !page.run.story().is_question_open() => {
+        Tool::Cut if page.cut(a, b) => {}
+        Tool::Select | Tool::Cut if page.view == View::Run && !page.run.story().is_question_open() => {
             page.dispatch(Change::OpenMenu(Menu::Link(a, b, Some((x, y)))));
         }
         _ => {}

@@ -13,6 +13,7 @@ use crate::page::panels;
 use crate::page::stage::monitor_at;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
 use crate::page::story;
+use crate::page::widgets::focus;
 
 pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) {
     let key = event.key();
@@ -68,7 +69,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
             change_speed(page, descending_speeds.find(|speed| **speed < page.run.clock().speed_milli()));
         }
         key => {
-            if !handle_letter_key(page, &target, &key.to_ascii_uppercase(), event.shift_key()) {
+            if !handle_letter_key(page, &target, &key.to_ascii_uppercase(), event.shift_key(), is_keyboard_focus) {
                 return;
             }
         }
@@ -99,7 +100,13 @@ fn is_timeline_key(target: &Element, key: &str) -> bool {
 }
 
 /// Runs the shortcut for an uppercase `letter`. Returns whether the key was handled.
-fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, has_shift: bool) -> bool {
+fn handle_letter_key(
+    page: &PageHandle,
+    target: &Element,
+    letter: &str,
+    has_shift: bool,
+    is_keyboard_focus: bool,
+) -> bool {
     match letter {
         "N" => page.run.skip_step(Direction::Forward),
         "B" => page.run.skip_step(Direction::Back),
@@ -119,15 +126,28 @@ fn handle_letter_key(page: &PageHandle, target: &Element, letter: &str, has_shif
             let Some((tool, ..)) = shifted_tool.or_else(|| TOOLS.iter().find(|(.., key)| *key == letter)) else {
                 return false;
             };
-            // If a monitor has the focus, apply the tool to it immediately.
-            let focused_mon = monitor_at(target);
-            let target_mon = focused_mon.filter(|_| !matches!(tool, Tool::Cut | Tool::Partition));
-            if !target_mon.is_some_and(|id| page.apply_to_monitor(*tool, id)) {
-                page.dispatch(Change::Tool(*tool));
-            }
+            on_tool_key(page, target, *tool, is_keyboard_focus);
         }
     }
     true
+}
+
+/// Applies a tool to the focused monitor. Otherwise activates it, and focuses a monitor for Enter to choose.
+fn on_tool_key(page: &PageHandle, target: &Element, tool: Tool, is_keyboard_focus: bool) {
+    // The previous tool's key may have placed the focus, so it does not show which monitor the user means.
+    let is_switching = page.tool != Tool::Select && is_keyboard_focus;
+    match monitor_at(target) {
+        Some(mon) if !is_switching && !matches!(tool, Tool::Select | Tool::Cut | Tool::Partition) => {
+            page.apply_to_monitor(tool, mon);
+        }
+        focused_mon => {
+            page.dispatch(Change::Tool(tool));
+            if focused_mon.is_none() && ![Tool::Select, page.tool].contains(&tool) {
+                let root = target.closest(".monscope").ok().flatten();
+                focus(root.and_then(|root| root.query_selector(".disc-button[tabindex='0']").ok()?));
+            }
+        }
+    }
 }
 
 fn change_speed(page: &PageHandle, new_speed: Option<&u32>) {

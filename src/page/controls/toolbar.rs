@@ -73,7 +73,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         let is_pressed = page.tool == tool;
         let onclick = page.callback(move |page, event: MouseEvent| {
             if !is_repeated_click(&event) {
-                page.dispatch(Change::Tool(tool));
+                page.choose_tool(tool);
             }
         });
         html! {
@@ -86,8 +86,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         }
     };
     html! {
-        <div class={classes!("tools", (!page.shows_all_tools).then_some("folded"))} part="tools"
-            role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
+        <div class="tools" part="tools" role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
             { render_hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
                 <>{ for common_tools.iter().map(tool_button) }</>

@@ -25,6 +25,7 @@ impl PageHandle {
 
     /// Applies an action to the cluster, or shows an error if it is invalid.
     pub fn apply(&self, action: Action) {
+        self.dispatch(Change::ActionApplied);
         self.deselect_future_event();
         if self.is_editing() {
             self.seek_to_rounded_time();
@@ -72,23 +73,21 @@ impl PageHandle {
         }
     }
 
-    /// Applies `tool` to a monitor. A tool never reverses its own effect, so a repeated click is harmless.
-    /// Returns `false` for the Select tool or an unknown monitor.
+    /// Applies `tool` to a monitor. Returns `false`, and does nothing, if the tool would not change that monitor.
     pub fn apply_to_monitor(&self, tool: Tool, id: MonId) -> bool {
         let scene = self.run.scene();
         let Some(monitor) = scene.mon(id) else {
             return false;
         };
+        let is_up = monitor.state != Some(State::Down);
         self.apply(match tool {
-            Tool::Select => return false,
-            Tool::Kill if monitor.state == Some(State::Down) => return true,
-            Tool::Kill => Action::Kill(vec![id]),
+            Tool::Kill if is_up => Action::Kill(vec![id]),
             Tool::Restart => Action::Restart(vec![id]),
-            Tool::Pause if !monitor.paused => Action::Pause(vec![id]),
+            Tool::Pause if is_up && !monitor.paused => Action::Pause(vec![id]),
             Tool::Resume if monitor.paused => Action::Resume(vec![id]),
-            Tool::Exit if monitor.participating => Action::QuorumExit(id),
-            Tool::Enter if !monitor.participating => Action::QuorumEnter(id),
-            Tool::Pause | Tool::Resume | Tool::Exit | Tool::Enter => return true,
+            Tool::Exit if is_up && monitor.participating => Action::QuorumExit(id),
+            Tool::Enter if is_up && !monitor.participating => Action::QuorumEnter(id),
+            Tool::Select | Tool::Kill | Tool::Pause | Tool::Resume | Tool::Exit | Tool::Enter => return false,
             Tool::Partition => {
                 self.dispatch(Change::Pick(id));
                 return true;
@@ -108,12 +107,25 @@ impl PageHandle {
         true
     }
 
-    /// Cuts a link in both directions, unless it is already cut.
-    pub fn cut(&self, from: MonId, to: MonId) {
+    /// Activates a tool, or applies it at once to the monitor that the user has just clicked.
+    pub fn choose_tool(&self, tool: Tool) {
+        let target = self.clicked_mon.filter(|mon| self.tool == Tool::Select && self.selected == Some(*mon));
+        if matches!(tool, Tool::Cut | Tool::Partition) {
+            self.dispatch(Change::Tool(tool));
+            self.dispatch(Change::PickAll(target.into_iter().collect()));
+        } else if !target.is_some_and(|mon| self.for_inspected_run().apply_to_monitor(tool, mon)) {
+            self.dispatch(Change::Tool(tool));
+        }
+    }
+
+    /// Cuts a link in both directions. Returns `false` if it is already cut.
+    pub fn cut(&self, from: MonId, to: MonId) -> bool {
         let scene = self.run.scene();
-        if !scene.cuts.contains(&(from, to)) || !scene.cuts.contains(&(to, from)) {
+        let can_cut = !scene.cuts.contains(&(from, to)) || !scene.cuts.contains(&(to, from));
+        if can_cut {
             self.apply(Action::Cut { from, to, both: true, how: How::Drop });
         }
+        can_cut
     }
 
     /// Partitions `side` from the remaining monitors, if there are any.

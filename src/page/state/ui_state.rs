@@ -131,6 +131,9 @@ pub struct UiState {
     /// The monitors picked for the active tool: one end of a link, or one side of a partition.
     pub picked_mons: Vec<MonId>,
     pub selected: Option<MonId>,
+    /// The monitor whose menu was opened, until the next action or tool. Unlike `selected`, which the panels also set,
+    /// it shows that the user wants to act on that monitor.
+    pub clicked_mon: Option<MonId>,
     pub selected_event: Option<EventId>,
     pub followed: Option<Followed>,
     /// Whether the panels and menus describe the second run of a comparison.
@@ -182,6 +185,7 @@ pub enum Change {
     /// Toggles whether a monitor is picked for the active tool.
     Pick(MonId),
     PickAll(Vec<MonId>),
+    ActionApplied,
     Select(Option<MonId>),
     SelectEvent(Option<EventId>),
     Follow(Followed),
@@ -236,7 +240,7 @@ impl Reducible for UiState {
             Change::Tool(tool) => {
                 ui.tool = if ui.tool == tool { Tool::Select } else { tool };
                 ui.picked_mons.clear();
-                ui.menu = None;
+                (ui.menu, ui.clicked_mon) = (None, None);
             }
             Change::Pick(mon) => match ui.picked_mons.iter().position(|picked| *picked == mon) {
                 Some(index) => {
@@ -245,6 +249,7 @@ impl Reducible for UiState {
                 None => ui.picked_mons.push(mon),
             },
             Change::PickAll(mons) => ui.picked_mons = mons,
+            Change::ActionApplied => ui.clicked_mon = None,
             Change::Select(mon) => (ui.selected, ui.followed) = (mon, mon.map(Followed::monitor).or(ui.followed)),
             Change::Follow(followed) => ui.followed = Some(followed),
             Change::ConfirmFollowed(followed) => (ui.selected, ui.followed) = (Some(followed.mon), Some(followed)),
@@ -262,6 +267,8 @@ impl Reducible for UiState {
             Change::OpenMenu(menu) => {
                 if let Menu::Monitor(mon) = menu {
                     (ui.selected, ui.followed) = (Some(mon), Some(Followed::monitor(mon)));
+                    (ui.clicked_mon, ui.tool) = (Some(mon), Tool::Select);
+                    ui.picked_mons.clear();
                 }
                 ui.menu = Some(menu);
             }

@@ -116,7 +116,7 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     Some(Menu {
         name: with_mon_name(Phrase::MenuMonitor).text(lang),
         title,
-        groups: groups.into_iter().chain(builder.what_if_group(&[id])).collect(),
+        groups: groups.into_iter().chain(builder.heal_group(id)).chain(builder.what_if_group(&[id])).collect(),
         ..Menu::default()
     })
 }
@@ -333,6 +333,22 @@ impl MenuBuilder<'_> {
         self.radio_group(monitor.clock, &CLOCK_OFFSET_PRESETS, |offset| {
             (self.lang.signed_clock_offset(offset), Action::Clock { mon: monitor.id, offset })
         })
+    }
+
+    /// Returns the items that heal a monitor's links, if any of them is cut.
+    fn heal_group(&self, id: MonId) -> Option<Group> {
+        let world = self.player.world();
+        let is_cut = |from, to| from != to && world.wire().link(from, to).cut_by.is_some();
+        let peers = world.monitors().iter().map(|peer| peer.id).filter(|peer| is_cut(id, *peer) || is_cut(*peer, id));
+        let heal_link = |to| {
+            let label = self.format_with_names(Phrase::MenuHealLink, None, Some(to));
+            Item::new(label, Does::Act(Action::Heal(Some(HealLink { from: id, to, both: true }))))
+        };
+        let items: Vec<Item> = match world.partition() {
+            [] => peers.map(heal_link).collect(),
+            _ => vec![Item::new(self.translate(Phrase::ToolHeal), Does::Act(Action::Heal(None)))],
+        };
+        (!items.is_empty()).then(|| untitled_group(items))
     }
 
     /// Lists a monitor's links, so that they can be selected by keyboard or touch.
