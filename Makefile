@@ -7,7 +7,7 @@ endif
 .PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-all \
 	test-long test-wasm test-api test-sphinx test-released test-page test-page-long test-optimized test-browsers \
 	test-ceph examples-all branches bench test-released-rust test-released-sets test-exhaustive bench-page \
-	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices
+	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices test-classroom
 
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 # Cargo would try to join the job server of a parallel make, which is closed to it.
@@ -54,7 +54,7 @@ test-all: setup-test-all tests/e2e/node_modules/.complete ## also run the linter
 	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
-test-long: setup release try test-released-rust test-optimized test-browsers
+test-long: setup release try test-released-rust test-optimized test-browsers test-classroom
 test-long: bench-smoke test-exhaustive ## test the optimized page, the packages and other browsers; run slow searches
 
 test-exhaustive:
@@ -161,6 +161,9 @@ test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in 
 
 test-page-long: tests/e2e/node_modules/.complete ## run the remaining end-to-end tests; needs `make examples book`
 	$(env) $(page_tests) $(long_page)
+
+test-classroom: tests/e2e/node_modules/.complete ## check that every story and lesson fits every screen; needs a page
+	$(env) export MONSCOPE_ALL_SCREENS=1 && $(page_tests) ./classroom.test.mjs
 
 test-optimized: tests/e2e/node_modules/.complete ## check the download size and the packaged CLI; needs `make release`
 	$(env) $(page_tests) $(optimized_page) ./experiments-native.test.mjs

@@ -14,6 +14,7 @@ missing_packages() {
   ! needs chromedriver || [ -n "$CHROMEDRIVER" ] || echo chromium-driver
   # On other systems, the tests skip the browsers that are missing.
   is_debian || return 0
+  ! needs chinese-font || [ -n "$(fc-list :lang=zh 2>/dev/null)" ] || echo fonts-wqy-microhei
   needs other-browsers || return 0
   [ -n "$FIREFOX" ] || echo firefox-esr
   { [ -n "$WEBKIT" ] && have WebKitWebDriver; } || echo webkit2gtk-driver

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { crowded } from "./legibility.mjs";
 import { openLogs } from "./states.mjs";
 
 const withPage = harness();
@@ -19,57 +20,6 @@ const SIZES = [
   [640, 430],
   [320, 215],
 ];
-
-/** What is wrong with the texts that can be seen: those that are cut, and what lies over each other. */
-function crowded(page) {
-  const wrong = new Set();
-  /** @type {{ text: string, box: { left: number, top: number, right: number, bottom: number }, node: Node }[]} */
-  const boxes = [];
-  const scrolls = (style, way) => /auto|scroll/.test(style[way]);
-  /** The part of a box that nothing around it hides; `null`: none. */
-  const inSight = (node, text, box) => {
-    let { left, top, right, bottom } = box;
-    for (let at = node; at && at !== page.parentElement; at = at.parentElement) {
-      const style = getComputedStyle(at);
-      if (style.clipPath !== "none") return null;
-      if (style.overflowX === "visible") continue;
-      const around = at.getBoundingClientRect();
-      const cut = left < around.left - 1 || right > around.right + 1;
-      const beside = box.right <= around.left || box.left >= around.right;
-      const seen = !beside && box.top < around.bottom && box.bottom > around.top;
-      const ends = style.textOverflow === "ellipsis" || scrolls(style, "overflowX");
-      if (cut && seen && !ends && !at.closest("svg")) wrong.add(`cut: ${text}`);
-      [left, top] = [Math.max(left, around.left), Math.max(top, around.top)];
-      [right, bottom] = [Math.min(right, around.right), Math.min(bottom, around.bottom)];
-    }
-    return right > left && bottom > top ? { left, top, right, bottom } : null;
-  };
-  const texts = document.createTreeWalker(page, NodeFilter.SHOW_TEXT);
-  while (texts.nextNode()) {
-    const { data, parentElement } = /** @type {Text} */ (texts.currentNode);
-    // A disc has its number in its middle; what stands over everything else is meant to.
-    if (!data.trim() || !parentElement.checkVisibility({ visibilityProperty: true })) continue;
-    if (parentElement.closest("style, option, dialog, [role=tooltip], [role=menu], .aloud")) continue;
-    const range = document.createRange();
-    range.selectNodeContents(texts.currentNode);
-    for (const box of range.getClientRects()) {
-      const seen = inSight(parentElement, data, box);
-      if (seen) boxes.push({ text: data, box: seen, node: texts.currentNode });
-    }
-  }
-  boxes.forEach(({ text: one, box: a, node }, place) => {
-    for (const { text: other, box: b, node: next } of boxes.slice(place + 1)) {
-      // The report scrolls behind its opaque row of actions.
-      const isAction = (text) => Boolean(text.parentElement.closest(".case-actions"));
-      if (node === next || isAction(node) !== isAction(next)) continue;
-      const wide = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-      const high = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-      // The boxes of two lines share a little air.
-      if (wide > 2 && high > 5) wrong.add(`over each other: ${one} / ${other}`);
-    }
-  });
-  return [...wrong];
-}
 
 /** The names of all that can be pressed now. */
 const pressable = (region) =>
