@@ -73,7 +73,9 @@ fn check_decision(player: &Player, event: &Event) -> Vec<Branch> {
 
     let mut marked: Vec<_> = lines.iter().filter(|line| line.is_taken).flat_map(|line| line.branches.clone()).collect();
     let mut recorded: Vec<_> = transition.steps.iter().map(|step| step.branch).collect();
-    recorded.retain(|branch| Listings::embedded().covers(branch.procedure()));
+    let has_won = recorded.contains(&Branch::WinElection5);
+    let is_recovery = |procedure| has_won && matches!(procedure, Procedure::LeaderInit | Procedure::Collect);
+    recorded.retain(|branch| Listings::embedded().covers(branch.procedure()) || is_recovery(branch.procedure()));
     marked.sort();
     recorded.sort();
     assert_eq!(marked, recorded, "{}", context());
@@ -99,6 +101,10 @@ fn check_decision(player: &Player, event: &Event) -> Vec<Branch> {
             let mut receivers = lines.iter().filter_map(|line| line.result.strip_prefix(&label));
             assert!(receivers.any(|names| names.split([' ', '.']).any(|name| name == peer)), "{label}{}", context());
         }
+    }
+    for values in decision.sentence.text().split(['(', ')']).filter(|part| part.contains(['<', '>'])) {
+        let line = CodeLine { values: values.trim_start_matches("epoch ").into(), ..CodeLine::default() };
+        assert!(evaluate_displayed(&line), "{}\n{}", decision.sentence.text(), context());
     }
     let has_failed_line = decision.functions.iter().flat_map(all_lines).any(|line| line.has_failed);
     assert_eq!(has_failed_line, effects.iter().any(|it| it.kind == EventKind::Abort), "{}", context());
@@ -231,6 +237,37 @@ fn recovery_is_one_call_and_claims_no_missing_version() {
     assert_eq!(calls.len(), 1);
     let line = calls[0].lines.iter().find(|line| line.branches == [Branch::HandleLast4]).expect("a line");
     assert_eq!((line.is_taken, line.answer), (true, None));
+}
+
+#[test]
+fn leader_init_shows_the_collect_that_it_sends() {
+    for edition in ["luminous", "modern"] {
+        let player = play(&format!("edition {edition}\n{FAILOVER}"), 30);
+        let victory = player.events().iter().rfind(|event| event.kind == EventKind::Victory).expect("a victory");
+        let decision = explain(&player, player.decision_of(victory.id).expect("the timeout"));
+        let stack = decision.functions[0].call_stack(Some("collect")).expect("a call");
+        let [.., win_election, leader_init, collect] = stack[..] else { panic!("{stack:?}") };
+        let sender = |function: &CodeFunction| {
+            let line = function.lines.iter().find(|line| line.result == "collect → c d e").expect("a send");
+            line.condition.clone() + &line.action
+        };
+        assert_eq!(sender(win_election), "paxos.leader_init()");
+        assert_eq!(sender(leader_init), Lang::En.branch(Branch::LeaderInit3).effect);
+        assert_eq!(sender(collect), Lang::En.branch(Branch::Collect6).effect);
+    }
+    let alone = play("monitors 1", 1);
+    let decision = explain(&alone, last_event(&alone, 0, Branch::Boot10));
+    assert!(decision.functions.iter().any(|function| function.call_stack(Some("leader_init")).is_some()));
+    assert!(decision.functions.iter().flat_map(all_lines).all(|line| !line.result.contains("collect")));
+}
+
+#[test]
+fn disallowed_monitor_acks_because_it_may_not_lead() {
+    for (strategy, branch) in [("disallow", Branch::ADisallow2), ("connectivity", Branch::AConn7a)] {
+        let player = play(&format!("monitors 3\nlatency 40ms\nedition modern\nstrategy {strategy}\ndisallowed 0"), 5);
+        let sentence = explain(&player, last_event(&player, 0, branch)).sentence.text();
+        assert!(sentence.ends_with("mon.a acks mon.b, because mon.a is not allowed to lead."), "{sentence}");
+    }
 }
 
 #[test]

@@ -343,6 +343,10 @@ const COMMON_PLACEHOLDERS: [&str; 21] = [
     "disallowed",
 ];
 
+const BRANCHES_WITH_REASONS: &str = "PROPOSE-5b HACK-6 A-PREFIX-2b A-ACK-3 A-CLAIM-3 A-DISALLOW-1a A-DISALLOW-1b \
+    A-DISALLOW-1c A-DISALLOW-2 A-DISALLOW-3 A-CONN-2 A-CONN-4b A-CONN-6a A-CONN-6b A-CONN-6c A-CONN-7a A-CONN-7b1 \
+    A-CONN-7b2 A-CONN-7b3 A-CONN-8";
+
 fn placeholder_names(template: &str) -> impl Iterator<Item = &str> {
     let inner = template.split('{').skip(1).filter_map(|rest| rest.split('}').next());
     inner
@@ -361,7 +365,8 @@ fn every_choice_has_its_texts_and_uses_only_available_placeholders() {
         for template in [entry.effect, entry.story] {
             for name in placeholder_names(template) {
                 let is_branch_value = branch.values().iter().any(|value| value.name == name);
-                assert!(is_branch_value || COMMON_PLACEHOLDERS.contains(&name), "{id} has no {name}");
+                let is_reason = name == "reason" && BRANCHES_WITH_REASONS.split(' ').any(|other| other == id);
+                assert!(is_branch_value || is_reason || COMMON_PLACEHOLDERS.contains(&name), "{id} has no {name}");
             }
         }
     }

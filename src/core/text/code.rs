@@ -23,4 +23,17 @@ phrases! {
     CodeStarted = "{mon} has started. It does not know whether there is a quorum, so it probes the other monitors.",
     CodeAborted = "One of Ceph's assertions fails, so the process of {mon} aborts.",
     CodeAssertionFailed = "assertion failed",
+    ReasonElecting = "an election is in progress",
+    ReasonInQuorum = "{mon} is already in the quorum",
+    ReasonAllVotes = "With every vote, it wins immediately.",
+    ReasonMajority = "That is a majority, but it keeps waiting: until its election timer fires, it needs every vote \
+        to win.",
+    ReasonMinority = "It keeps waiting: it needs every vote to win now, or {n} votes when its election timer fires.",
+    ReasonBestScore = "the monitor that it voted for, {mon}, has the best score",
+    ReasonSmallLead = "the best score exceeds its candidate's by only {lead}, below the margin of {margin}",
+    ReasonDisallowed = "{mon} is not allowed to lead",
+    ReasonSameVote = "{mon} already has its vote",
+    ReasonLowerRank = "{mon} has a lower rank than {other} ({a} < {b})",
+    ReasonHigherScore = "{mon} has a higher score than {other} ({a} > {b})",
+    ReasonTie = "{mon} has the same score as {other} ({score}) and a lower rank ({a} < {b})",
 }

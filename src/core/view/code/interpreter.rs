@@ -212,7 +212,7 @@ impl<'a> Interpreter<'a> {
     }
 }
 
-const SENT_TO: &str = " → ";
+pub(super) const SENT_TO: &str = " → ";
 
 /// Splits `defer(from)` into the name and the argument.
 fn split_call(text: &str) -> Option<(&str, &str)> {

@@ -2,6 +2,7 @@
 
 mod interpreter;
 mod listings;
+mod recovery;
 pub(crate) mod variables;
 
 pub use listings::Listings;
@@ -112,6 +113,7 @@ impl DecisionCode {
 
         let variables = Variables::new(values);
         let mut functions = interpreter::run(listings, variables.clone()).unwrap_or_default();
+        functions.iter_mut().for_each(|function| recovery::expand(function, &values));
         let has_listing = !functions.is_empty();
         let lists = why::build_lists(&values, branch_texts).into_iter();
         let texts =

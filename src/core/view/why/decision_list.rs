@@ -96,6 +96,13 @@ pub(in crate::view) fn build_lists(values: &EventValues<'_>, branch_texts: Branc
     shown_calls.into_iter().map(build_list).collect()
 }
 
+/// Returns the decision list of the first call of `procedure`, even if it made no decision.
+pub(in crate::view) fn build_list_of(values: &EventValues<'_>, procedure: Procedure) -> Option<List> {
+    let call = group_into_calls(&values.transition.steps).into_iter().find(|call| call.procedure == procedure)?;
+    let rows = ListBuilder::build(values, &|branch| values.names.lang.branch(branch), &call).rows;
+    Some(List { procedure, rows })
+}
+
 /// Groups steps into procedure calls, in order of their first steps. A step that goes back to an earlier branch starts
 /// a new call.
 fn group_into_calls(steps: &[Step]) -> Vec<ProcedureCall<'_>> {

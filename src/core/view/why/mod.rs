@@ -3,6 +3,7 @@
 //! * `values` fills template placeholders. `{epoch}` is a value, `{@leader_acked}` the monitor with that rank, and
 //!   `{#acked_me}` the size of a set. `{me}` and `{peer}` are the two monitors. `{leader_acked?}` counts as missing if
 //!   it is unset, and `{?acked_me}one{:}other{.}` is a conditional.
+//! * `reasons` fills `{reason}`, for a branch that can be taken for several reasons.
 //! * `decision_list` lists the branches that were tested, taken and not reached.
 //! * `causes` traces an event back to an action, and forward to its effects.
 //! * `clocks` explains the effect of clock skew or a clock jump.
@@ -10,12 +11,13 @@
 mod causes;
 mod clocks;
 mod decision_list;
+mod reasons;
 pub(in crate::view) mod values;
 
 pub use crate::compat::narrators::{Ahead, InShort, answer};
 pub use causes::{Cause, effects};
-pub(super) use decision_list::build_lists;
 pub use decision_list::{Answer, List, Reached, Row, ids_of, label};
+pub(super) use decision_list::{build_list_of, build_lists};
 
 use super::draw::glyph;
 use super::draw::glyph::Glyph;

@@ -1,5 +1,6 @@
 //! Fills the placeholders in branch texts with the values that an event's handler compared or chose.
 
+use super::reasons::find_reason;
 use crate::mon::branches::ValueKind;
 use crate::mon::decision::{Step, Value};
 use crate::mon::message::{Body, ProbeOp};
@@ -59,6 +60,9 @@ impl EventValues<'_> {
         if matches!(name, "me" | "peer") {
             return self.resolve_monitor(name);
         }
+        if name == "reason" {
+            return Some(find_reason(self, step?)?.text(self.names.lang));
+        }
         if name == "state" {
             let state = self.transition.before.state;
             return Some(self.names.lang.state(state).to_owned());
@@ -88,7 +92,7 @@ impl EventValues<'_> {
         mon.map(|mon| self.names.mon(mon))
     }
 
-    fn find_value(&self, name: &str, step: Option<&Step>) -> Option<TypedValue> {
+    pub(super) fn find_value(&self, name: &str, step: Option<&Step>) -> Option<TypedValue> {
         step.and_then(|step| find_in_step(step, name))
             .or_else(|| self.value_before_event(name))
             .or_else(|| self.recorded(name))
@@ -156,7 +160,7 @@ impl EventValues<'_> {
         monitor.monmap.rank_of_addr(self.names.player.world().monitor(peer).addr)
     }
 
-    fn name_of_rank(&self, rank: i64) -> String {
+    pub(super) fn name_of_rank(&self, rank: i64) -> String {
         let rank = u8::try_from(rank).ok().map(Rank);
         let name = rank.and_then(|rank| self.names.rank(&self.transition.before.monmap, rank));
         name.unwrap_or_else(|| self.names.lang.owned(Phrase::WhyNobody))
