@@ -229,6 +229,11 @@ impl Player {
         self.fork_count
     }
 
+    /// Starts another scenario. This counts as a fork, so that views discard what they derived from the old run.
+    pub(crate) fn load(&mut self, scenario: Scenario) {
+        *self = Self { version: self.version + 1, fork_count: self.fork_count + 1, ..Self::new(scenario) };
+    }
+
     /// Returns the known history of serving leaders, which starts with no leader at time zero.
     pub fn reigns(&self) -> &[Reign] {
         &self.leader_history.periods

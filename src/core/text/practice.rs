@@ -48,4 +48,18 @@ phrases! {
     PracticeNoMonFeature = "The sender lacks a required mon feature.",
     PracticeOldRelease = "The sender's release is older than `min_mon_release`.",
     PracticeMarkedDown = "You are the tiebreaker, and the sender is marked down.",
+    PracticeSnapshot = "The snapshot, `stable_peer_tracker`, decides. Joining a newer epoch refreshes it from \
+        `peer_tracker`.",
+    PracticeLeader = "You are the leader in epoch {epoch}. The quorum has {mons}.",
+    PracticePeon = "You are a peon in epoch {epoch}. The quorum has {mons}.",
+    PracticeCandidate = "You are a candidate in epoch {epoch}, with votes from {mons} ({n} of {total}).",
+    PracticeVoter = "You are in epoch {epoch}, and have voted for {mon}, rank {rank}.",
+    PracticeUndecided = "You are out of quorum in epoch {epoch}. You are not a candidate, and have not voted.",
+    PracticeProbing = "You are probing, in epoch {epoch}.",
+    PracticeSynchronizing = "You are synchronizing, in epoch {epoch}.",
+    PracticeNotParticipating = "You are not participating in elections.",
+    PracticeNeverJoined = "You have never been in a quorum.",
+    PracticeManyMonitors = "{n} monitors",
+    PracticeThenAck = "It then acks {peer}, whose rank is lower.",
+    PracticeSecondVote = "A monitor can vote again in the same epoch.",
 }

@@ -1,50 +1,82 @@
 //! "Be a monitor": a run with every basic election rule, and one question about each.
 
+use std::collections::BTreeSet;
+
 use super::Practice;
 use super::choice::Choice;
-use super::search::Decision;
+use super::search::{Case, Decision};
 use crate::mon::Branch;
 use crate::scenario::{Scenario, parse};
-use crate::text::hash::stable_hash;
 use crate::text::{Lang, Phrase};
 
-const SITUATIONS: [(Branch, Choice); 10] = [
-    (Branch::Propose7a, Choice::Ack),
-    (Branch::Propose6c, Choice::Nothing),
-    (Branch::Propose7b, Choice::Nothing),
-    (Branch::Propose6b, Choice::Elect),
-    (Branch::Propose5a, Choice::Elect),
-    (Branch::Hack6, Choice::Count),
-    (Branch::Hack6, Choice::Win),
-    (Branch::Hvic5, Choice::Follow),
-    (Branch::Expire1, Choice::Win),
-    (Branch::Expire2a, Choice::Elect),
+/// The number of different scripts: three peons that can fail, times three pairs of survivors.
+const SCRIPT_COUNT: u64 = 9;
+/// Lets [`select`] choose among the proposals of all four peers.
+pub(super) const MAX_REPEATS: usize = 4;
+
+/// The first branches, the answer and the case of each rule. Those that few monitors meet come first, so that the
+/// others can be asked of a monitor that the learner already plays.
+const SITUATIONS: [(&[Branch], Choice, Case); 10] = [
+    (&[Branch::Propose7a], Choice::Ack, Case::ChangedVote),
+    (&[Branch::Expire1], Choice::Win, Case::Ordinary),
+    (&[Branch::Propose4, Branch::Propose6b], Choice::Elect, Case::Ordinary),
+    (&[Branch::Hack6], Choice::Win, Case::Ordinary),
+    (&[Branch::Hack6], Choice::Count, Case::Majority),
+    (&[Branch::Propose5a], Choice::Elect, Case::Ordinary),
+    (&[Branch::Propose7a], Choice::Ack, Case::Ordinary),
+    (&[Branch::Propose7b], Choice::Nothing, Case::Ordinary),
+    (&[Branch::Propose6c], Choice::Nothing, Case::Ordinary),
+    (&[Branch::Expire2a], Choice::Elect, Case::Ordinary),
 ];
 
 impl Practice {
     /// Returns the exercise's run. A peon fails and returns with an old epoch, and later three monitors fail.
     pub fn exercise(seed: u64) -> Scenario {
-        let peon = 1 + seed % 4;
-        let (failed, survivor) = [("a b d", "e"), ("a c e", "d"), ("b d e", "c")][(seed % 3) as usize];
-        // A fixed latency keeps the order of the messages, so that every seed has every situation.
-        let text = format!(
-            "monitors 5\nlatency 40ms\nat 10s kill {peon}\nat 40s restart {peon}\n\
-             at 60s kill {failed}\nat 61s quorum enter {survivor}"
-        );
-        Scenario { title: Lang::En.owned(Phrase::PracticeExercise), seed, ..parse(&text).unwrap_or_default() }
+        // The peon is never the last monitor, so that a higher rank acks it and then changes its vote.
+        build_scenario(seed, 1 + seed / 3 % 3)
     }
 
+    /// Also recognizes the run that release `74ba0a94` saved for the seed.
     pub fn is_exercise(scenario: &Scenario) -> bool {
-        *scenario == Scenario { overlays: scenario.overlays, ..Self::exercise(scenario.seed) }
+        let Scenario { seed, overlays, .. } = *scenario;
+        let versions = [Self::exercise(seed), build_scenario(seed, 1 + seed % 4)];
+        versions.into_iter().any(|version| *scenario == Scenario { overlays, ..version })
     }
 }
 
-/// Picks one decision for each situation.
+fn build_scenario(seed: u64, peon: u64) -> Scenario {
+    let (failed, survivor) = [("a b d", "e"), ("a c e", "d"), ("b d e", "c")][(seed % 3) as usize];
+    // A fixed latency keeps the order of the messages, so that every seed has every situation.
+    let text = format!(
+        "monitors 5\nlatency 40ms\nat 10s kill {peon}\nat 40s restart {peon}\n\
+         at 60s kill {failed}\nat 61s quorum enter {survivor}"
+    );
+    Scenario { title: Lang::En.owned(Phrase::PracticeExercise), seed, ..parse(&text).unwrap_or_default() }
+}
+
+/// Picks one decision for each situation, with few changes of role.
 pub(super) fn select(decisions: &[Decision], seed: u64) -> Vec<Decision> {
-    let pick = |(branch, answer)| {
-        let matching = decisions.iter().filter(|it| it.rule.answer == answer && it.rule.branches.contains(&branch));
-        matching.map(|it| it.event.id).min_by_key(|id| stable_hash(&format!("{} {seed} {}", id.get(), branch.id())))
-    };
-    let picked = SITUATIONS.map(pick);
-    decisions.iter().filter(|decision| picked.contains(&Some(decision.event.id))).cloned().collect()
+    let mut picked = BTreeSet::<usize>::new();
+    // Each pick uses one digit of this number, so that seeds with the same script get different questions.
+    let mut variant = seed / SCRIPT_COUNT;
+    for (branches, answer, case) in SITUATIONS {
+        let is_match = |index: &usize| {
+            let rule = &decisions[*index].rule;
+            rule.branches.starts_with(branches) && (rule.answer, rule.case) == (answer, case)
+        };
+        let cost = |index: &usize| {
+            let mut roles: Vec<_> =
+                picked.union(&BTreeSet::from([*index])).map(|it| decisions[*it].event.mon).collect();
+            roles.dedup();
+            let is_new_role = picked.iter().all(|it| decisions[*it].event.mon != decisions[*index].event.mon);
+            (roles.len(), is_new_role)
+        };
+        let mut candidates: Vec<_> = (0..decisions.len()).filter(is_match).collect();
+        let Some(lowest_cost) = candidates.iter().map(cost).min() else { continue };
+        candidates.retain(|index| cost(index) == lowest_cost);
+        let count = candidates.len() as u64;
+        picked.insert(candidates[((variant + seed % SCRIPT_COUNT) % count) as usize]);
+        variant /= count;
+    }
+    picked.into_iter().map(|index| decisions[index].clone()).collect()
 }

@@ -1,25 +1,33 @@
 //! The text of a question: the input, and everything that the monitor reads to handle it.
 
-use super::OpenQuestion;
+use super::AskedQuestion;
 use crate::mon::elector::modern::ElectionLogic;
 use crate::mon::message::Body;
 use crate::mon::tracker::ConnectionTracker;
-use crate::mon::{Branch, Kind, Rank, Strategy};
+use crate::mon::{Branch, Kind, Monitor, Rank, RankSet, State, Strategy};
 use crate::player::Player;
 use crate::sim::world::Watched;
 use crate::view::code::variables::{format_scores, sender_rank};
 use crate::view::code::{CodeFunction, Listings};
+use crate::view::episodes::join_sentences;
 use crate::view::inspect::fields::{Names, Story, fields};
 use crate::view::why::values::EventValues;
 use crate::view::why::{self, Head};
 use crate::view::wording::template::push_fixed;
 use crate::view::wording::{Lang, Line, Phrase};
 
+/// A larger set of monitors is given by its size, so that the state fits beside the choices.
+const MAX_NAMES: usize = 7;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PracticeQuestion {
     /// For example, "You are mon.c, rank 2."
     pub role: String,
+    /// For example, "You are a candidate in epoch 5, with votes from mon.a and mon.c (2 of 5)."
+    pub state: String,
     pub variables: Vec<Story>,
+    /// Whether the answer can depend on a variable that `state` omits.
+    pub needs_variables: bool,
     /// How to read the scores, and what is unusual about the sender.
     pub remarks: Vec<&'static str>,
     pub prompt: Head,
@@ -30,7 +38,7 @@ pub struct PracticeQuestion {
 
 impl PracticeQuestion {
     pub(super) fn new(
-        OpenQuestion { decision, transition, choices, .. }: &OpenQuestion,
+        AskedQuestion { decision, transition, choices, .. }: &AskedQuestion,
         player: &Player,
         lang: Lang,
     ) -> Self {
@@ -46,10 +54,16 @@ impl PracticeQuestion {
         };
         let strategy = monitor.elector.modern().map(|elector| elector.logic.strategy);
         let variables = list_variables(names, event.message, transition);
-        let score_remark = variables.iter().any(|row| row.name == "peer_tracker").then_some(Phrase::PracticeScores);
-        let remarks = score_remark.into_iter().chain(event.branches().filter_map(sender_remark));
+        let has_row = |name: &str| variables.iter().any(|row| row.name == name);
+        let score_remarks =
+            [("peer_tracker", Phrase::PracticeScores), ("stable_peer_tracker", Phrase::PracticeSnapshot)]
+                .map(|(name, remark)| has_row(name).then_some(remark));
+        let remarks = score_remarks.into_iter().flatten().chain(event.branches().filter_map(sender_remark));
+        let omits_names = monitor.quorum.len().max(monitor.elector.voters().len()) > MAX_NAMES;
         Self {
             role: about(Phrase::PracticeRole, event.mon, monitor.rank).text(lang),
+            state: describe_state(names, monitor, event.message),
+            needs_variables: omits_names || has_row("strategy") || has_row("msg.monmap.epoch"),
             variables,
             remarks: remarks.map(|phrase| lang.say(phrase)).collect(),
             prompt: Head { before, after, ..why::headline(names, event) },
@@ -63,6 +77,32 @@ impl PracticeQuestion {
         let Head { before, message, after } = &self.prompt;
         [self.role.as_str(), " ", before, message.as_ref().map_or("", |(_, label)| label), after].concat()
     }
+}
+
+fn describe_state(names: Names<'_>, monitor: &Monitor, message: Option<Kind>) -> String {
+    let (lang, elector) = (names.lang, &monitor.elector);
+    let name = |rank| names.rank(&monitor.monmap, rank).unwrap_or_else(|| "?".to_owned());
+    let list = |ranks: RankSet| match ranks.len() {
+        0..=MAX_NAMES => lang.list(&ranks.iter().map(name).collect::<Vec<_>>()),
+        count => Phrase::PracticeManyMonitors.with("n", count as u64).text(lang),
+    };
+    let state = match (monitor.state, elector.leader_acked()) {
+        // A probing monitor drops messages, but its election timer can still fire.
+        (State::Probing, _) if message.is_some() => Phrase::PracticeProbing.into(),
+        (State::Synchronizing, _) if message.is_some() => Phrase::PracticeSynchronizing.into(),
+        (State::Leader, _) => Phrase::PracticeLeader.with("mons", list(monitor.quorum)),
+        (State::Peon, _) => Phrase::PracticePeon.with("mons", list(monitor.quorum)),
+        _ if elector.electing_me() => Phrase::PracticeCandidate
+            .with("mons", list(elector.voters()))
+            .with("n", elector.voters().len() as u64)
+            .with("total", monitor.monmap.len() as u64),
+        (_, Some(rank)) => Phrase::PracticeVoter.with("mon", name(rank)).with("rank", u64::from(rank.0)),
+        (_, None) => Phrase::PracticeUndecided.into(),
+    };
+    let mut sentences = vec![state.with("epoch", u64::from(elector.epoch())).text(lang)];
+    sentences.extend((!elector.participating()).then(|| lang.owned(Phrase::PracticeNotParticipating)));
+    sentences.extend((message.is_none() && !monitor.has_ever_joined).then(|| lang.owned(Phrase::PracticeNeverJoined)));
+    join_sentences(&sentences)
 }
 
 /// `strategy` is `None` in the luminous edition.

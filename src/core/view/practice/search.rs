@@ -1,20 +1,46 @@
 //! Finds the election decisions of a run, and the rule behind each.
 
+use super::Format;
 use super::choice::Choice;
 use crate::mon::{Branch, Kind, MonId, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventKind};
 
 /// How often a monitor is asked about one rule, at most.
-const MAX_REPEATS: usize = 3;
+pub(super) const MAX_REPEATS: usize = 3;
 /// How long before an election a replay starts, at most.
 const MAX_LEAD_IN: Span = Span::from_secs(60);
+
+/// Separates the two rules that distinguish Ceph from Raft from others with the same branches and answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Case {
+    Ordinary,
+    /// A candidate keeps waiting although it has a majority.
+    Majority,
+    /// A monitor acks a second candidate in the same epoch.
+    ChangedVote,
+}
+
+impl Case {
+    /// `acks` are the send events of the run's acks.
+    fn of(event: &Event, answer: Choice, acks: &[Event]) -> Self {
+        let (votes, monitor_count) = event.vote_tally();
+        let previous_ack = || acks.iter().rfind(|ack| ack.id < event.id && ack.mon == event.mon);
+        let is_for_rival = |ack: &Event| ack.message_epoch == event.epoch && ack.peer != event.peer;
+        match answer {
+            Choice::Count if votes > monitor_count / 2 => Self::Majority,
+            Choice::Ack if previous_ack().is_some_and(is_for_rival) => Self::ChangedVote,
+            _ => Self::Ordinary,
+        }
+    }
+}
 
 /// The answer is part of a rule, because the last ack and an earlier one take the same branch.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Rule {
     pub branches: Vec<Branch>,
     pub answer: Choice,
+    pub case: Case,
 }
 
 #[derive(Clone, Debug)]
@@ -36,10 +62,19 @@ fn is_election_branch(branch: &Branch) -> bool {
 }
 
 /// Returns the decisions from `start` on, up to a lesson's unanswered question. Moves the player to `start`.
-pub(super) fn find_decisions(player: &mut Player, mon: Option<MonId>, start: Time) -> Vec<Decision> {
+pub(super) fn find_decisions(
+    player: &mut Player,
+    mon: Option<MonId>,
+    start: Time,
+    format: Format,
+    max_repeats: usize,
+) -> Vec<Decision> {
     seek_before(player, start);
     let mut inputs: Vec<(Event, Vec<Kind>)> = Vec::new();
+    let is_ack = |event: &Event| event.kind == EventKind::Send && event.message == Some(Kind::Ack);
+    let mut acks: Vec<_> = player.events().iter().copied().filter(is_ack).collect();
     player.find_ahead(|event| {
+        acks.extend(is_ack(event).then_some(*event));
         if is_election_input(event) && (mon.is_none() || event.mon == mon) && Some(event.at) != player.question_time() {
             inputs.push((*event, Vec::new()));
         } else if let Some((_, sent)) = inputs.last_mut().filter(|(input, _)| event.cause == Some(input.id)) {
@@ -55,9 +90,11 @@ pub(super) fn find_decisions(player: &mut Player, mon: Option<MonId>, start: Tim
     let mut decisions: Vec<Decision> = Vec::new();
     for (event, sent) in inputs {
         let branches = event.branches().filter(is_election_branch).collect();
-        let rule = Rule { branches, answer: Choice::taken(&event, &sent) };
+        let answer = Choice::taken(&event, &sent);
+        let case = if format == Format::WithoutCases { Case::Ordinary } else { Case::of(&event, answer, &acks) };
+        let rule = Rule { branches, answer, case };
         let repeats = decisions.iter().filter(|other| other.event.mon == event.mon && other.rule == rule);
-        if !rule.branches.is_empty() && repeats.count() < MAX_REPEATS {
+        if !rule.branches.is_empty() && repeats.count() < max_repeats {
             decisions.push(Decision { event, rule });
         }
     }
