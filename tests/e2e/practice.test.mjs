@@ -40,6 +40,7 @@ test("Be a monitor works by keyboard, reports its answers, and can be repeated a
     assert.deepEqual(Object.keys(details[9]), ["at_ms", "question", "answer", "right"]);
     const score = heading(`${details.filter(({ right }) => right).length} of 10 correct`);
     await score.waitFor();
+    await practice.getByText("Rules that you missed").click();
     assert.equal(await practice.getByRole("listitem").count(), details.filter(({ right }) => !right).length);
 
     await button("Try again").dblclick();
@@ -63,10 +64,11 @@ test("Practice replays a past election, hides its outcome, and survives a reload
     const [askedAt, prompt] = [await page.now(), await question.innerText()];
     assert.doesNotMatch(await page.region.innerText(), /Victory|is the leader|Kill/);
     assert.equal(await page.region.getByRole("button", { name: /^mon\.[abde].*unknown/ }).count(), 4);
-    for (const key of [" ", ".", "n", "Home", "u", "PageDown"]) await page.page.keyboard.press(key);
+    for (const key of [" ", ".", "n", "Home", "u"]) await page.page.keyboard.press(key);
     assert.equal(await page.now(), askedAt);
 
     await button("Only ack mon.b").dblclick();
+    await practice.getByText("Show the code").click();
     await practice.getByRole("list", { name: "Elector::handle_propose" }).waitFor();
     await page.page.reload();
     await heading("Correct: Only ack mon.b.").waitFor();

@@ -21,6 +21,7 @@ phrases! {
     PracticeMessage = "You receive {message} from {mon}, rank {rank}. What do you do?",
     PracticeTimeout = "Your election timer fires. What do you do?",
     PracticeHint = "Hint: show the rules",
+    PracticeCode = "Show the code",
     PracticeStart = "`start()` does nothing if the monitor is not participating.",
     PracticeScores = "Each tracker lists total scores by rank. The score of a disallowed rank counts as -1.",
     PracticeDispatch = "`from` is the sender's rank. A monitor drops election messages while it is probing, \

@@ -45,7 +45,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
     }
     if let Some(direction) = step_direction(page, &target, &key) {
         event.prevent_default();
-        return if direction == Direction::Forward { story::next_step(page) } else { story::previous_step(page) };
+        return story::turn_step(page, &target, direction);
     }
     // While a lesson's question is unanswered, ignore the keys that could reveal the answer.
     if page.run.story().is_question_open() && !matches!(key.as_str(), "Escape" | "?" | "v" | "V" | "o" | "O") {

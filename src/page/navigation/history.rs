@@ -322,7 +322,13 @@ fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
         entry.save();
     }
     restore_saved_run(page, &saved_run, &written_state.lesson_bookmark);
-    page.run.resume_practice(&written_state.practice_bookmark);
+    if !page.run.resume_practice(&written_state.practice_bookmark)
+        && !written_state.practice_bookmark.is_empty()
+        && Params::current().get("practice").is_some()
+    {
+        // The bookmark is from an earlier version of the exercise, which had other questions.
+        page.start_practice(None, Time::ZERO);
+    }
     let url_scenario = (!saved_run.is_changed).then(|| page.run.with_player(Player::as_made));
     current_entry.replace(Some(HistoryEntry { written_state, ..HistoryEntry::new(page, index, url_scenario) }));
 }

@@ -99,8 +99,9 @@ fn WhyView() -> Html {
 }
 
 fn footer(page: &PageHandle) -> Html {
-    let on_back = (page.run.now() > Time::ZERO).then(|| page.callback(|page, _| page.run.skip_step(Direction::Back)));
-    let on_next = (has_next_step(page) || !page.run.is_playing()).then(|| page.callback(|page, _| next_step(page)));
+    let on_back = (page.run.now() > Time::ZERO).then(|| page.callback(|page, _| turn_step(page, Direction::Back)));
+    let on_next = (has_next_step(page) || !page.run.is_playing())
+        .then(|| page.callback(|page, _| turn_step(page, Direction::Forward)));
     let main = (page.lang.owned(Phrase::StoryContinue), on_next);
     html! {
         <div class={classes!("why-foot", page.run.is_stepping().then_some("stepping"))}>
@@ -113,9 +114,13 @@ fn has_next_step(page: &PageHandle) -> bool {
     page.run.phases(|phases, player| !phases.episodes.is_settled(player) || phases.episodes.next_stop(player).is_some())
 }
 
-/// Plays to the next step. After the last one, resumes playback.
-pub fn next_step(page: &PageHandle) {
-    if has_next_step(page) { page.run.skip_step(Direction::Forward) } else { page.run.set_playing(true) }
+/// Moves by one step. After the last one, resumes playback.
+pub fn turn_step(page: &PageHandle, direction: Direction) {
+    if direction == Direction::Back || has_next_step(page) {
+        page.run.skip_step(direction)
+    } else {
+        page.run.set_playing(true)
+    }
 }
 
 fn earlier_episode(page: &PageHandle, episode: &EpisodeText) -> Html {

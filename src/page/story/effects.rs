@@ -77,19 +77,18 @@ pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
     let (run, section) = (page.run.clone(), section.clone());
     use_effect(move || {
         for report in run.story().take_answer_reports() {
-            dispatch_answer(&section, &report);
+            section.cast().iter().for_each(|section| dispatch_answer(section, &report));
         }
     });
 }
 
-pub(super) fn dispatch_answer(section: &NodeRef, report: &AnswerReport) {
+pub(super) fn dispatch_answer(source: &Element, report: &AnswerReport) {
     let init = CustomEventInit::new();
     init.set_bubbles(true);
     init.set_composed(true);
     init.set_detail(&to_js(report));
     let event = CustomEvent::new_with_event_init_dict("monscope-answer", &init).ok();
-    let root = section.cast::<Element>().as_ref().and_then(shadow_root);
-    if let Some((root, event)) = root.zip(event) {
+    if let Some((root, event)) = shadow_root(source).zip(event) {
         // Dispatching fails only for an event that is already being dispatched.
         let _ = root.host().dispatch_event(&event);
     }
@@ -120,7 +119,9 @@ pub(super) fn has_focus(container: &Element) -> bool {
 /// extra key press would choose.
 pub(super) fn focus_story(container: &Element) {
     let find = |selector| container.query_selector(selector).ok().flatten();
-    let target = [".story .primary.solid", ".story .question", ".story .primary"].into_iter().find_map(find);
+    let target = [".practice .question", ".story .primary.solid", ".story .question", ".story .primary"]
+        .into_iter()
+        .find_map(find);
     // Focusing alone would center the target, and scroll the cluster off a phone's screen.
     target.iter().for_each(scroll_into_view);
     focus(target);

@@ -15,7 +15,7 @@ use monscope_core::mon::MonId;
 use monscope_core::view::Direction;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::page::panels;
@@ -188,26 +188,19 @@ pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
     }
 }
 
-/// Does what the text column's main button does. At an open question, reveals the answer. At the last step, opens the
-/// next lesson or story only in presenter mode.
-pub fn next_step(page: &PageHandle) {
-    if page.run.story().is_task_open() {
-        send_command(page, Command::Next);
-    } else if !page.run.story().is_followed() {
-        panels::why::next_step(page);
-    } else if !page.is_presenting || !StoryPosition::from_page(page).is_at_end() {
-        send_command(page, Command::Next);
-    } else if let Some(story) = content::related_stories(page).first() {
-        page.open_built_in(story);
-    } else {
-        course::open_next(page);
-    }
-}
-
-pub fn previous_step(page: &PageHandle) {
-    if page.run.story().is_followed() {
-        send_command(page, Command::Back);
-    } else {
-        page.run.skip_step(Direction::Back);
+/// Goes back or continues in whatever the text column shows. `source` is the element that received the key.
+pub fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
+    let story = page.run.story();
+    match direction {
+        _ if page.run.is_practicing() => practice::turn_step(page, source, direction),
+        _ if !story.is_followed() && !story.is_task_open() => panels::why::turn_step(page, direction),
+        Direction::Back => send_command(page, Command::Back),
+        Direction::Forward if page.is_presenting && StoryPosition::from_page(page).is_at_end() => {
+            match content::related_stories(page).first() {
+                Some(entry) => page.open_built_in(entry),
+                None => course::open_next(page),
+            }
+        }
+        Direction::Forward => send_command(page, Command::Next),
     }
 }

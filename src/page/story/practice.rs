@@ -5,6 +5,7 @@ use monscope_core::lesson::Command;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::Phrase;
+use monscope_core::view::Direction;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::code::{DecisionView, Listing, variable_table};
 use crate::page::stage::svg;
 use crate::page::state::{Change, Dialog, PageHandle, use_page, use_run};
-use crate::page::widgets::{is_repeated_click, with_code};
+use crate::page::widgets::{is_repeated_click, step_buttons, with_code};
 
 #[component]
 pub fn PracticeView() -> Html {
@@ -31,32 +32,26 @@ pub fn PracticeView() -> Html {
             effects::focus_story(&section);
         }
     });
-    let on_command = |command| {
-        let section = section.clone();
-        page.callback(move |page, event| send(page, &section, &event, command))
-    };
     let render = |practice: &Practice, player: &Player| {
         let (question, verdict) = (practice.question(player, lang), practice.verdict(player, lang));
         let on_stop = match question.is_some() && practice.has_answers() {
-            true => on_command(PracticeCommand::Finish),
+            true => command_callback(page, PracticeCommand::Finish),
             false => page.on_single_click(|page| page.run.close_practice()),
         };
         let title = lang.say(practice.exercise_seed.map_or(Phrase::PracticeTitle, |_| Phrase::PracticeExercise));
         let progress = practice.progress().text(lang);
         let body = match (&question, verdict.as_ref().zip(decision)) {
             (None, _) => render_results(page, &progress, &practice.missed_rules(player, lang)),
-            (Some(question), None) => render_question(page, question, &on_command),
-            (_, Some((verdict, decision))) => html! {
-                <>
-                    <h1 id="practice-verdict" class={classes!("outcome-box", verdict.right.then_some("right"))}>
-                        { &verdict.summary }
-                    </h1>
+            (Some(question), None) => render_question(page, question),
+            (_, Some((verdict, decision))) => {
+                let code = html! {
                     if let Some(mon) = decision.mon {
                         <DecisionView run={run.clone()} {mon} event={decision.id} {lang}
                             listings={Listings::embedded()} />
                     }
-                </>
-            },
+                };
+                html! { <>{ content::verdict_box(page, verdict) }{ content::folded(page, Phrase::PracticeCode, code) }</> }
+            }
         };
         html! {
             <section class="story stepped lesson practice" part="story" aria-label={lang.say(Phrase::PracticeTitle)}
@@ -70,65 +65,67 @@ pub fn PracticeView() -> Html {
                     </div>
                     if question.is_some() { <p class="steps-bar">{ &progress }</p> }
                 </div>
-                <div class="story-text" ref={&text}>
+                <div class="story-text" aria-live="polite" ref={&text}>
                     if practice.has_rewound && !practice.has_answers() {
                         <p class="dim">{ lang.say(Phrase::PracticeRewound) }</p>
                     }
                     <key={step}>{ body }</>
                 </div>
-                if verdict.is_some() {
-                    <div class="story-foot">
-                        <button type="button" class="primary solid" aria-describedby="practice-verdict"
-                            onclick={on_command(PracticeCommand::Continue)}>{ lang.say(Phrase::StoryContinue) }</button>
-                    </div>
-                } else if question.is_none() {
-                    <div class="story-foot">
-                        <button type="button" class="solid" onclick={page.on_single_click(retry)}>
-                            { lang.say(Phrase::TaskRetry) }
-                        </button>
-                        if asset_base_url().is_some() {
-                            <button type="button" class="line"
-                                onclick={page.on_single_click(|page| page.dispatch(Change::Dialog(Dialog::Share)))}>
-                                { lang.say(Phrase::PracticeShare) }
-                            </button>
-                        }
-                    </div>
-                }
+                { render_footer(page, practice, verdict.is_some()) }
             </section>
         }
     };
     run.practice(render).unwrap_or_default()
 }
 
-fn render_question(
-    page: &PageHandle,
-    question: &PracticeQuestion,
-    on_command: &dyn Fn(PracticeCommand) -> Callback<MouseEvent>,
-) -> Html {
+fn render_footer(page: &PageHandle, practice: &Practice, is_answered: bool) -> Html {
     let lang = page.lang;
-    let hint = if question.prompt.message.is_some() { Phrase::PracticeDispatch } else { Phrase::PracticeStart };
-    let ontoggle = |event: Event| scroll_into_view(&event.target_unchecked_into());
+    let command = |phrase, command| Some((phrase, command_callback(page, command)));
+    let (main, secondary) = match practice.decision() {
+        Some(_) if is_answered => (command(Phrase::StoryContinue, PracticeCommand::Continue), None),
+        Some(_) if page.is_presenting => (command(Phrase::QuestionReveal, PracticeCommand::Reveal), None),
+        Some(_) => (None, command(Phrase::QuestionSkip, PracticeCommand::Reveal)),
+        None => {
+            let on_share = page.on_single_click(|page| page.dispatch(Change::Dialog(Dialog::Share)));
+            let share = asset_base_url().map(|_| (Phrase::PracticeShare, on_share));
+            (Some((Phrase::TaskRetry, page.on_single_click(retry))), share)
+        }
+    };
+    let extra = html! {
+        if let Some((label, onclick)) = secondary {
+            <button type="button" class="text-button" {onclick}>{ lang.say(label) }</button>
+        }
+    };
+    let on_back = practice.can_go_back().then(|| command_callback(page, PracticeCommand::Back));
+    step_buttons(lang, on_back, main.map(|(label, onclick)| (lang.owned(label), Some(onclick))), extra)
+}
+
+fn render_question(page: &PageHandle, question: &PracticeQuestion) -> Html {
+    let lang = page.lang;
+    let remark = if question.prompt.message.is_some() { Phrase::PracticeDispatch } else { Phrase::PracticeStart };
     let render_choice = |(index, text): (u8, &String)| {
-        html! { <li>{ content::answer_button(text, None, Some(on_command(PracticeCommand::Answer(index)))) }</li> }
+        let onclick = command_callback(page, PracticeCommand::Answer(index));
+        html! { <li>{ content::answer_button(text, None, Some(onclick)) }</li> }
+    };
+    let hint = html! {
+        <>
+            if !question.needs_variables { { variable_table(&question.variables) } }
+            if let Some(function) = question.rules.clone() { <Listing {function} {lang} /> }
+            <p class="story-hint">{ with_code(lang.say(remark)) }</p>
+        </>
     };
     html! {
         <>
             <div id="practice-state">
-                <b>{ &question.role }</b>
-                { variable_table(&question.variables) }
+                <p class="lead"><b>{ &question.role }</b>{ " " }{ &question.state }</p>
+                if question.needs_variables { { variable_table(&question.variables) } }
                 { for question.remarks.iter().map(|remark| html! { <p>{ with_code(remark) }</p> }) }
             </div>
             <h1 class="question" tabindex="-1" aria-describedby="practice-state">
                 { svg::headline(&question.prompt) }
             </h1>
             <ul class="answers">{ for (0..).zip(&question.choices).map(render_choice) }</ul>
-            if let Some(function) = question.rules.clone() {
-                <details {ontoggle}>
-                    <summary>{ lang.say(Phrase::PracticeHint) }</summary>
-                    <Listing {function} {lang} />
-                    <p class="story-hint">{ with_code(lang.say(hint)) }</p>
-                </details>
-            }
+            { content::folded(page, Phrase::PracticeHint, hint) }
         </>
     }
 }
@@ -137,33 +134,47 @@ fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) 
     let render_rule = |[question, answer, rule]: &[String; 3]| {
         html! { <li class="outcome-box"><p>{ question }</p><b>{ answer }</b><p>{ with_code(rule) }</p></li> }
     };
+    let list = html! { <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul> };
     html! {
         <>
             <h1 class="question" tabindex="-1">{ score }</h1>
             if missed_rules.is_empty() {
                 <p>{ page.lang.say(Phrase::PracticeNoneMissed) }</p>
             } else {
-                <h2 class="story-label">{ page.lang.say(Phrase::PracticeMissed) }</h2>
-                <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul>
+                { content::folded(page, Phrase::PracticeMissed, list) }
             }
         </>
     }
 }
 
-fn send(page: &PageHandle, section: &NodeRef, event: &MouseEvent, command: PracticeCommand) {
+fn command_callback(page: &PageHandle, command: PracticeCommand) -> Callback<MouseEvent> {
     let click =
         if let PracticeCommand::Answer(index) = command { Command::Answer(index.into()) } else { Command::Next };
-    if !click_guard::accept(event, click) || is_repeated_click(event) {
-        return;
-    }
+    page.callback(move |page, event: MouseEvent| {
+        if click_guard::accept(&event, click) && !is_repeated_click(&event) {
+            send(page, &event.target_unchecked_into(), command);
+        }
+    })
+}
+
+pub(super) fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
+    let command = page.run.practice(|practice, player| match direction {
+        Direction::Back => PracticeCommand::Back,
+        Direction::Forward if practice.verdict(player, page.lang).is_some() => PracticeCommand::Continue,
+        Direction::Forward => PracticeCommand::Reveal,
+    });
+    command.into_iter().for_each(|command| send(page, source, command));
+}
+
+/// Carries out a command. `source` is the element that received the click or key.
+fn send(page: &PageHandle, source: &Element, command: PracticeCommand) {
     let report = page.run.send_to_practice(command);
-    let has_ended = page.run.practice(|practice, _| practice.decision()) == Some(None);
-    if has_ended && command == PracticeCommand::Continue && page.run.exercise_seed().is_some() {
+    if page.run.practice(|practice, _| practice.is_complete() && practice.exercise_seed.is_some()) == Some(true) {
         let mut progress = storage::load();
         progress.record_finished(&LearnEntry::Exercise.id());
         storage::save(&progress);
     }
-    report.iter().for_each(|report| effects::dispatch_answer(section, report));
+    report.iter().for_each(|report| effects::dispatch_answer(source, report));
 }
 
 /// Starts over with the next seed.
