@@ -1,5 +1,6 @@
 // <mon-scope> in other people's pages: what it is asked for, what it tells, and that it leaves nothing behind.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 
@@ -408,4 +409,21 @@ test("two hundred elements come and go, and leave nothing", () =>
     assert.ok(after.nodes <= before.nodes + 20, `${before.nodes} nodes before, ${after.nodes} after`);
     assert.ok(after.jsEventListeners <= before.jsEventListeners, `${JSON.stringify([before, after])}`);
     page.assertNoComplaints();
+  }));
+
+test("an element in a text column has the height for each panel that it can show", () =>
+  withBody("<mon-scope></mon-scope>", async (page) => {
+    const source = readFileSync(new URL("../../src/core/scenario/links/page_options.rs", import.meta.url), "utf8");
+    const parts = [...source.matchAll(/^ {4}\("(\w+)", Panel::/gm)].map(([, id]) => id);
+    const panels = parts.filter((id) => !["stage", "transport", "timeline"].includes(id));
+    assert.ok(panels.includes("code"));
+    await told(page, "ready");
+    for (const panel of panels) {
+      const height = await ask(page, (element, show) => {
+        element.style.width = "760px";
+        element.setAttribute("show", show);
+        return element.offsetHeight;
+      }, `stage,transport,${panel}`);
+      assert.equal(height, 640, panel);
+    }
   }));

@@ -1,10 +1,12 @@
-/** Matches an element that shows a part above its timeline. */
-const ABOVE_TIMELINE =
-  "[show*=stage], [show*=why], [show*=code], [show*=sequence], [show*=inspect], [show*=log], [show*=what]";
-
-// The room that an element takes on its page. It stands in a script, so that it is there before any style sheet is:
-// what is below the element doesn't move when that comes.
+// The default height of an element. It is defined in a script, so that the content below the element does not move
+// when the style sheet arrives.
 import { HOST_STYLE, sheetsOf } from "./loader.js";
+
+const PANELS = ["why", "code", "sequence", "editor", "inspect", "log"];
+/** Matches an element whose `show` attribute lists a panel. */
+const ANY_PANEL = PANELS.map((id) => `[show*=${id}]`).join();
+/** Matches an element that shows a part above its timeline. */
+const ABOVE_TIMELINE = `[show*=stage], [show*=what], ${ANY_PANEL}`;
 
 const ROOM = `
   ${HOST_STYLE}
@@ -12,14 +14,14 @@ const ROOM = `
   .room { container-type: inline-size; }
   /* The height it has unless its page says another one: that of what is shown. */
   .room::before { content: ""; display: block; height: var(--monscope-height, max(640px, 36em)); }
-  :host([show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+  :host([show]:not(${ANY_PANEL})) .room::before {
     height: var(--monscope-height, max(288px, 16em));
   }
-  :host([show*=timeline]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+  :host([show*=timeline]:not(${ANY_PANEL})) .room::before {
     height: var(--monscope-height, 480px);
   }
   @container (max-width: 639px) {
-    :host([show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+    :host([show]:not(${ANY_PANEL})) .room::before {
       height: var(--monscope-height, max(440px, 24em));
     }
   }
@@ -29,16 +31,21 @@ const ROOM = `
     height: var(--monscope-height, 280px);
   }
   /* Words stand beside the ring, or below it. */
-  :host([notes=wait][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+  :host([notes=wait][show]:not(${ANY_PANEL})) .room::before {
     height: var(--monscope-height, 400px);
   }
-  :host([notes=wait][show*=timeline]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+  :host([notes=wait][show*=timeline]:not(${ANY_PANEL})) .room::before {
     height: var(--monscope-height, 520px);
   }
   @container (max-width: 559px) {
-    :host([notes=wait][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+    :host([notes=wait][show]:not(${ANY_PANEL})) .room::before {
       height: var(--monscope-height, 560px);
     }
+  }
+  /* A lesson needs more height than a story. The page sets this attribute; [show] is repeated for specificity. */
+  :host([data-lesson][show][show]:not(${ANY_PANEL})) .room::before { height: var(--monscope-height, 560px); }
+  @container (max-width: 559px) {
+    :host([data-lesson][show][show]:not(${ANY_PANEL})) .room::before { height: var(--monscope-height, 720px); }
   }
   /* In a column of text the panels stand below the stage. */
   @container (max-width: 959px) {
@@ -46,18 +53,18 @@ const ROOM = `
   }
   /* Two compared runs need more height. The page sets this attribute. */
   :host([data-compares]) .room::before { min-height: var(--monscope-height, 720px); }
-  :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+  :host([data-compares][show]:not(${ANY_PANEL})) .room::before {
     min-height: var(--monscope-height, 520px);
   }
-  :host([data-compares][notes=wait][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+  :host([data-compares][notes=wait][show]:not(${ANY_PANEL})) .room::before {
     min-height: var(--monscope-height, 680px);
   }
   @container (max-width: 559px) {
     :host([data-compares]) .room::before { min-height: var(--monscope-height, 1080px); }
-    :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+    :host([data-compares][show]:not(${ANY_PANEL})) .room::before {
       min-height: var(--monscope-height, 760px);
     }
-    :host([data-compares][notes=wait][show]:not([show*=why], [show*=inspect], [show*=log])) .room::before {
+    :host([data-compares][notes=wait][show]:not(${ANY_PANEL})) .room::before {
       min-height: var(--monscope-height, 860px);
     }
   }
