@@ -147,3 +147,14 @@ fn announcements_do_not_repeat_and_their_number_is_bounded() {
         );
     }
 }
+
+#[test]
+fn a_note_is_announced_in_the_language_of_the_page() {
+    for (lang, note) in [(Lang::En, "Watch closely."), (Lang::Zh, "请仔细观察。")] {
+        let Listener { mut player, mut aloud } =
+            Listener::new("monitors 3\nnote 1s \"Watch closely.\"\nin zh \"请仔细观察。\"");
+        player.advance_to(Time::from_ms(2_000));
+        let announcement = aloud.arrives(&player, &gather(&player), lang);
+        assert!(announcement.ends_with(note), "{announcement}");
+    }
+}

@@ -53,11 +53,11 @@ impl Announcer {
 
     /// Announces the current scenario note, unless it has already been announced.
     fn announce_note(&mut self, player: &Player, lang: Lang) -> Option<String> {
-        let notes = player.scenario().notes.iter();
-        let note = notes.rev().find(|note| note.at <= player.now());
-        let is_new = note.map(|note| note.at) != self.last_note_time;
-        self.last_note_time = note.map(|note| note.at);
-        note.filter(|_| is_new).map(|note| super::note::line(lang.told(&note.text)).text())
+        let scenario = player.scenario();
+        let index = scenario.notes.iter().rposition(|note| note.at <= player.now());
+        let time = index.map(|index| scenario.notes[index].at);
+        let is_new = std::mem::replace(&mut self.last_note_time, time) != time;
+        index.filter(|_| is_new).map(|index| super::note::line(scenario.note_in(index, lang)).text())
     }
 }
 
