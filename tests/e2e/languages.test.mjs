@@ -138,7 +138,7 @@ test("a film that stands for a Chinese cluster moves, and says nothing in Englis
 const TEXTS = {
   en: {
     region: "Monitor cluster", leads: "mon.b leads in epoch 6", why: "Why", typo: "did you mean `kill`?",
-    branch: "reads its election epoch from its store.", reference: "in the election reference", steps: "Show the code",
+    branch: "reads its election epoch from its store.", reference: "Read about this step", steps: "Show the code",
     export: "Share", animation: "Animation of the run (SVG)", title: "The leader dies", open: "Open a file",
     diagnosis: "Diagnosis", guide: "No quorum", advice: "A quorum needs more than half of the monitors listed in",
     summary: /5 elections in 65 s\./, recorded: /^mon\.c leads/, question: "Just show me",
@@ -146,7 +146,7 @@ const TEXTS = {
   },
   zh: {
     region: "monitor 集群", leads: "mon.b 是 epoch 6 的 leader", why: "为什么", typo: "是否想写 `kill`？",
-    branch: "从磁盘读出选举 epoch。", reference: "在参考中查看", steps: "查看代码",
+    branch: "从磁盘读出选举 epoch。", reference: "阅读这一步的说明", steps: "查看代码",
     export: "分享", animation: "运行过程的动画（SVG）", title: "leader 宕机", open: "打开文件",
     diagnosis: "诊断", guide: "没有 quorum", advice: "先查清每个失联的 monitor",
     summary: /5 次选举，时间跨度 65 秒。/, recorded: /^mon\.c 是/, question: "直接看结果",

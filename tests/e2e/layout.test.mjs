@@ -92,15 +92,15 @@ for (const viewport of [LAPTOP, { width: 360, height: 740 }, { width: 740, heigh
     }));
 }
 
-test("branch ids appear only in the Code tab", () =>
+test("branch ids appear only in the reference", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=19470&autoplay=0");
     const branchId = /\b[A-Z]{3,}-[A-Z\d]/;
-    for (const name of ["Inspect", "Log", "Why"]) {
+    for (const name of ["Inspect", "Log", "Why", "Code"]) {
       assert.doesNotMatch(await (await page.panel(name)).innerText(), branchId, name);
     }
-    await page.panel("Code");
-    await page.region.getByRole("tabpanel").getByText(branchId).first().waitFor();
+    await page.button("Read about this step").click();
+    await page.region.getByRole("dialog").getByText(branchId).first().waitFor();
   }));
 
 async function embed(page, attributes) {

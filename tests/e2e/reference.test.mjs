@@ -8,11 +8,11 @@ const withPage = harness();
 
 const LANGUAGES = {
   en: {
-    file: "election.md", step: "See HVIC-5 in the election reference",
+    file: "election.md", step: "Read about this step",
     dialog: "How the election works", example: "Open an example of this step", note: "have moved to epoch 4",
   },
   zh: {
-    file: "election.zh.md", step: "在参考中查看 HVIC-5",
+    file: "election.zh.md", step: "阅读这一步的说明",
     dialog: "选举的工作原理", example: "打开这一步的示例", note: "进入 epoch 4，成为 peon",
   },
 };

@@ -77,12 +77,12 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
     page.assertNoComplaints();
   }));
 
-test("an id leads to its entry in the reference, and back", () =>
+test("a decision leads to its entry in the reference, and back", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
     await page.eventDetails();
     await page.button("Show the code").click();
-    await panel(page, "Code").getByRole("button", { name: "See HVIC-5 in the election reference" }).click();
+    await panel(page, "Code").getByRole("button", { name: "Read about this step" }).click();
     const reference = page.region.getByRole("dialog", { name: "How the election works" });
     await reference.waitFor();
     const entry = reference.locator(".here");
@@ -92,7 +92,7 @@ test("an id leads to its entry in the reference, and back", () =>
     assert.ok(close.y > 0 && close.y < 100, "the way out stands in sight, too");
     await page.page.keyboard.press("Escape");
     await reference.waitFor({ state: "detached" });
-    await panel(page, "Code").getByRole("button", { name: "See HVIC-5 in the election reference" }).click();
+    await panel(page, "Code").getByRole("button", { name: "Read about this step" }).click();
     await reference.waitFor();
     await page.page.mouse.click(40, 400);
     await reference.waitFor({ state: "detached" });
@@ -117,7 +117,7 @@ test("the log is filtered by kind, monitor and branch", () =>
     const decisions = said.filter((text) => !/you:|script:/.test(text));
     assert.ok(decisions.length > 0);
     await lines(page).filter({ hasNotText: /you:|script:/ }).first().click();
-    await (await page.panel("Code")).getByRole("button", { name: /See PROPOSE-7/ }).waitFor();
+    await (await page.panel("Code")).locator(".reached").getByTitle(/^PROPOSE-7/m).first().waitFor();
     for (const line of decisions) assert.match(line, /propose/);
     page.assertNoComplaints();
   }));

@@ -82,7 +82,7 @@ fn CodeView() -> Html {
                         </button>
                     }
                     { breakpoint_button(page, event, "text-button") }
-                    { for decision.branches().map(|branch| reference_link(page, branch)) }
+                    { decision.branch().map(|branch| reference_link(page, branch)) }
                 </p>
             }
         </div>
@@ -90,9 +90,6 @@ fn CodeView() -> Html {
 }
 
 fn reference_link(page: &PageHandle, branch: Branch) -> Html {
-    let description = Phrase::WhyReference.with("id", branch.id()).text(page.lang);
-    html! {
-        <button type="button" class="text-button" title={description.clone()} aria-label={description}
-            onclick={page.on_click(Change::Dialog(Dialog::Reference(branch)))}>{ branch.id() }</button>
-    }
+    let onclick = page.on_click(Change::Dialog(Dialog::Reference(branch)));
+    html! { <button type="button" class="text-button" {onclick}>{ page.lang.say(Phrase::WhyReference) }</button> }
 }

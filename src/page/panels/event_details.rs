@@ -153,10 +153,7 @@ pub fn breakpoint_button(page: &PageHandle, event: Option<EventId>, class: &'sta
         let (mon, branch) = (event.mon?, event.branch()?);
         Some((mon, branch.id(), player.starting_rank(mon).0))
     });
-    let title = breakpoint.map(|(mon, id, _)| {
-        let mon_name = page.full_name(mon);
-        Phrase::WhyStopTitle.with("mon", &mon_name).with("id", id).text(lang)
-    });
+    let title = breakpoint.map(|(mon, ..)| Phrase::WhyStopTitle.with("mon", page.full_name(mon)).text(lang));
     let onclick = page.callback(move |page, _: MouseEvent| {
         let condition = breakpoint.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
         if condition.is_some_and(|condition| page.add_breakpoint(&condition)) {
