@@ -52,6 +52,16 @@ test("typing searches the stories and their notes, and Enter opens the first", (
     page.assertNoComplaints();
   }));
 
+test("a function name finds the guide to the election code, and Enter opens it", () =>
+  withPage({}, async (page) => {
+    await page.open("?autoplay=0");
+    const gallery = await page.gallery();
+    await gallery.getByRole("searchbox").fill("handle_propose");
+    await gallery.getByRole("link", { name: "How the election works" }).waitFor();
+    await page.page.keyboard.press("Enter");
+    await page.page.getByRole("heading", { level: 1, name: "How the election works" }).waitFor();
+  }));
+
 test("the search knows the terms that operators use", () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0");

@@ -3,6 +3,7 @@
 
 mod announcements;
 mod answers;
+mod articles;
 mod code;
 mod contrast;
 mod film;

@@ -262,6 +262,7 @@ phrases! {
     WhyStop = "Stop here next time",
     WhyStopTitle = "Stop the next time {mon} takes this branch",
     ManualTitle = "How the election works",
+    ManualSummary = "A guide to Ceph's election code, function by function",
     GuidesUnavailable = "The guides could not be loaded. They are also in the manual, under Troubleshooting.",
     ManualLoading = "Loading the explanation…",
     ManualUnavailable = "The explanation could not be loaded. Check your connection, then reopen this dialog.",

@@ -7,6 +7,7 @@
 
 mod action_text;
 pub mod announcements;
+pub(crate) mod article;
 mod caption;
 pub mod case;
 pub(crate) mod code;

@@ -1,6 +1,6 @@
 //! Renders and opens one entry of the Learn list.
 
-use monscope_core::internal::{LearnEntry, Practice};
+use monscope_core::internal::{Article, LearnEntry, Practice};
 use monscope_core::lesson::Progress;
 use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
@@ -77,21 +77,24 @@ pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
     }
 }
 
-/// Renders the link to the introductory article. Returns `None` on a site built with a bundler, which lacks it.
-pub(super) fn article_link(lang: Lang) -> Option<Html> {
-    let file = if lang == Lang::En { "primer.html".to_owned() } else { format!("primer.{}.html", lang.tag()) };
-    let href = asset_base_url()? + &file;
-    Some(html! {
-        <ul><li>
+/// Returns the articles that match the search, with their URLs. A site built with a bundler has none.
+pub(super) fn find_articles(page: &PageHandle) -> Vec<(Article, String)> {
+    let with_url = |article: Article| Some((article, asset_base_url()? + &article.path(page.lang)));
+    Article::search(&page.query, page.lang).into_iter().filter_map(with_url).collect()
+}
+
+pub(super) fn article_link((article, href): (Article, String), lang: Lang) -> Html {
+    html! {
+        <li>
             <a class="button line" {href}>
                 <svg class="thumbnail" viewBox="0 0 48 48" aria-hidden="true" fill="none" stroke="var(--ink-3)">
                     <path d="M8 3h32v42H8zM13 9h22M13 13h16M13 36h22M13 40h16" />
                     <circle cx="24" cy="20" r="3" /><circle cx="18" cy="29" r="3" /><circle cx="30" cy="29" r="3" />
                 </svg>
                 <span>
-                    <b>{ lang.say(Phrase::PrimerTitle) }</b>{ " " }<small>{ lang.say(Phrase::PrimerDetail) }</small>
+                    <b>{ lang.say(article.title) }</b>{ " " }<small>{ lang.say(article.summary) }</small>
                 </span>
             </a>
-        </li></ul>
-    })
+        </li>
+    }
 }

@@ -1,4 +1,4 @@
-//! The list under Learn: the article, then lessons and stories by topic, with a search and the learner's progress.
+//! The list under Learn: the articles, then lessons and stories by topic, with a search and the learner's progress.
 
 mod item;
 mod lessons;
@@ -33,7 +33,10 @@ pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
     // Wait for the lessons, or the stories would shift under the pointer when they arrive.
     let is_waiting = course.is_loading && page.query.is_empty();
     let topics = if is_waiting { Vec::new() } else { LearnEntry::by_topic(&course.lessons, &page.query, lang) };
-    let status = topics.is_empty().then_some(if course.is_loading { Phrase::CourseLoading } else { Phrase::LearnNone });
+    let articles = item::find_articles(page);
+    let status =
+        if course.is_loading { Some(Phrase::CourseLoading) } else { articles.is_empty().then_some(Phrase::LearnNone) };
+    let status = status.filter(|_| topics.is_empty());
 
     let on_retry = {
         let heading = heading.clone();
@@ -56,9 +59,18 @@ pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
         }
     });
     let first_entry = topics.first().and_then(|(_, entries)| entries.first()).cloned();
+    let first_article = articles.first().cloned().filter(|_| !is_waiting);
     let onsubmit = page.callback(move |page, event: SubmitEvent| {
         event.prevent_default();
-        first_entry.iter().for_each(|entry| item::open(page, entry));
+        if let Some(entry) = &first_entry {
+            item::open(page, entry);
+        } else if let (Some((_, url)), Some(window)) = (&first_article, web_sys::window()) {
+            drop(window.location().assign(url));
+        }
+    });
+    let article_list = (!articles.is_empty()).then(|| {
+        let links = articles.into_iter().map(|article| item::article_link(article, lang));
+        html! { <div class="articles"><ul>{ for links }</ul></div> }
     });
     let context = item::ItemContext { page, page_url, progress: &progress, current_id: super::course::entry_id(page) };
     let render_topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
@@ -89,7 +101,7 @@ pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
                 }
             </form>
             if page.query.is_empty() {
-                { item::article_link(lang) }
+                { article_list.clone() }
                 if !course.lessons.is_empty() {
                     <p>{ lang.say(Phrase::LearnIntro) }</p>
                 }
@@ -102,6 +114,8 @@ pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
             }
             <p role="status">{ status.map(|status| lang.say(status)) }</p>
             <div>{ for topics.iter().map(render_topic) }</div>
+            // A search lists articles last, because many common words are part of a function's name.
+            if !page.query.is_empty() { { article_list } }
             if !progress.is_empty() && !topics.is_empty() {
                 <p>
                     { lang.say(Phrase::CourseStored) }

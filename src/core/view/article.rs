@@ -1,0 +1,41 @@
+//! The articles that Learn links to.
+
+use super::code::{CodeFunction, Listings};
+use crate::mon::Edition;
+use crate::mon::branches::BRANCHES;
+use crate::scenario::gallery::matches_query;
+use crate::text::{Lang, Phrase};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Article {
+    pub title: Phrase,
+    pub summary: Phrase,
+    stem: &'static str,
+}
+
+const PRIMER: Article = Article { title: Phrase::PrimerTitle, summary: Phrase::PrimerDetail, stem: "primer" };
+const ELECTION: Article =
+    Article { title: Phrase::ManualTitle, summary: Phrase::ManualSummary, stem: "manual/election" };
+
+impl Article {
+    /// Returns the articles that match `query`. The guide to the code also matches the name of any simulated function.
+    pub fn search(query: &str, lang: Lang) -> Vec<Self> {
+        let is_match = |article: &Self| {
+            matches_query(&[lang.say(article.title), lang.say(article.summary)].join(" "), query)
+                || *article == ELECTION && is_function_name(query.trim().trim_end_matches("()"))
+        };
+        [PRIMER, ELECTION].into_iter().filter(is_match).collect()
+    }
+
+    /// Returns the article's URL, relative to the site.
+    pub fn path(self, lang: Lang) -> String {
+        if lang == Lang::En { format!("{}.html", self.stem) } else { format!("{}.{}.html", self.stem, lang.tag()) }
+    }
+}
+
+fn is_function_name(query: &str) -> bool {
+    let listings = [Edition::Luminous, Edition::Modern].map(|edition| Listings::embedded().functions(edition));
+    // Paxos has branches, but no listings.
+    let procedures = BRANCHES.iter().map(|branch| branch.procedure().ceph_function());
+    listings.into_iter().flatten().map(CodeFunction::name).chain(procedures).any(|name| matches_query(name, query))
+}
