@@ -117,7 +117,8 @@ test("the log is filtered by kind, monitor and branch", () =>
     const decisions = said.filter((text) => !/you:|script:/.test(text));
     assert.ok(decisions.length > 0);
     await lines(page).filter({ hasNotText: /you:|script:/ }).first().click();
-    await (await page.panel("Code")).locator(".reached").getByTitle(/^PROPOSE-7/m).first().waitFor();
+    await (await page.panel("Code")).getByRole("button", { name: "Read about this step" }).click();
+    await page.region.getByRole("dialog").locator(".here").getByText(/^PROPOSE-7/).waitFor();
     for (const line of decisions) assert.match(line, /propose/);
     page.assertNoComplaints();
   }));
