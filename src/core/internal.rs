@@ -66,4 +66,5 @@ pub use crate::view::stage::annotations::{Annotations, MemberAnnotation};
 pub use crate::view::stage::emphasis::picture_with_phases;
 pub use crate::view::stage::headline::stage_verdict;
 pub use crate::view::stage::partition::{PartitionControls, SideControl};
+pub use crate::view::stage::symbols::LegendSection;
 pub use crate::view::thumbnail::entry_thumbnail;

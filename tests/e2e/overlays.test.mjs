@@ -155,5 +155,5 @@ test("an outdated leader and the tiebreaker are labeled", () =>
     await page.region.getByRole("button", { name: /^mon\.a, .*, outdated/ }).waitFor();
     await stageText(page, "outdated leader").waitFor();
     await page.open("?scenario=two-sites&t=19s&autoplay=0");
-    await page.region.getByRole("button", { name: /^mon\.e, .*dc3 · tiebreaker/ }).waitFor();
+    await page.region.getByRole("button", { name: /^mon\.e, .*site dc3, tiebreaker/ }).waitFor();
   }));

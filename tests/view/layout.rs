@@ -4,7 +4,7 @@ pub use monscope_cli::scenes;
 use monscope_core::view::draw::Anchor;
 use monscope_core::view::stage::label::Detail;
 use monscope_core::view::wording::Lang;
-use monscope_core::view::{Disc, Layout, Rect, Room, Scene, StagePicture};
+use monscope_core::view::{Disc, Layout, Rect, Room, Scene, StagePicture, still};
 
 const SIZES: [(f32, f32); 6] =
     [(864.0, 620.0), (1056.0, 860.0), (504.0, 384.0), (360.0, 300.0), (416.0, 196.0), (320.0, 280.0)];
@@ -16,7 +16,7 @@ fn lay_out(scene: &Scene, (width, height): (f32, f32)) -> Layout {
 }
 
 /// The bounding box of a monitor's label, or `None` if the label is empty or rotated.
-fn label_bounds(disc: &Disc, detail: Detail) -> Option<Rect> {
+pub(crate) fn label_bounds(disc: &Disc, detail: Detail) -> Option<Rect> {
     let place = disc.place;
     if disc.label.lines.is_empty() || place.turn != 0.0 {
         return None;
@@ -31,10 +31,13 @@ fn label_bounds(disc: &Disc, detail: Detail) -> Option<Rect> {
 }
 
 fn check_layout(kind: &str, n: u8, size: (f32, f32)) {
-    let scene = scenes::scene(kind, n);
-    let layout = lay_out(&scene, size);
-    let picture = StagePicture::new(&scene, &layout, Lang::En);
-    let case = format!("{kind} of {n} in {size:?}, {:?}", layout.detail);
+    check_scene(&format!("{kind} of {n}"), &scenes::scene(kind, n), size);
+}
+
+pub(crate) fn check_scene(name: &str, scene: &Scene, size: (f32, f32)) {
+    let layout = lay_out(scene, size);
+    let picture = StagePicture::new(scene, &layout, Lang::En);
+    let case = format!("{name} in {size:?}, {:?}", layout.detail);
     let boxes: Vec<_> = picture.discs.iter().map(|d| (d, label_bounds(d, layout.detail))).collect();
     for (i, (disc, bounds)) in boxes.iter().enumerate() {
         let ((x, y), r) = (disc.at, layout.arc());
@@ -154,4 +157,33 @@ fn a_phone_shows_each_state_and_epoch() {
     let picture = StagePicture::new(&scene, &lay_out(&scene, (360.0, 250.0)), Lang::En);
     let label = |id: usize| picture.discs[id].label.lines.iter().map(|line| line.line.text()).collect::<Vec<_>>();
     assert_eq!([label(1), label(2)], [["mon.b", "leader", "epoch 6"], ["mon.c", "peon", "epoch 6"]]);
+}
+
+#[test]
+fn five_monitors_fill_the_stage_of_a_laptop() {
+    let (scene, headline) = (scenes::scene("election", 5), still::overlays(950.0, false)[0]);
+    check_layout("election", 5, (950.0, 400.0));
+    for &lang in Lang::ALL {
+        let layout = Layout::new(&Room { width: 950.0, height: 400.0, text: 0.9, clear: vec![headline] }, &scene, lang);
+        let height = layout.spots[2].y - layout.spots[0].y + 2.0 * layout.disc;
+        assert!(height >= 320.0 && layout.detail == Detail::Full, "{height} px, {:?}", layout.detail);
+        for disc in StagePicture::new(&scene, &layout, lang).discs {
+            assert!(label_bounds(&disc, layout.detail).is_some_and(|bounds| !bounds.meets(headline)), "{}", disc.name);
+        }
+    }
+}
+
+#[test]
+fn a_label_in_a_crowded_ring_is_nearest_to_its_own_monitor() {
+    for (count, height) in (10..=15).flat_map(|count| [336.0, 400.0, 620.0].map(|height| (count, height))) {
+        let scene = scenes::scene("states", count);
+        let layout = lay_out(&scene, (950.0, height));
+        let discs = StagePicture::new(&scene, &layout, Lang::En).discs;
+        for disc in &discs {
+            let Rect { left, top, right, bottom } = label_bounds(disc, layout.detail).expect("a horizontal label");
+            let distance = |(x, y): (f32, f32)| f32::hypot(x - x.clamp(left, right), y - y.clamp(top, bottom));
+            let is_nearest = discs.iter().all(|other| distance(other.at) >= distance(disc.at));
+            assert!(is_nearest, "{count} monitors in {height} px: {}", disc.name);
+        }
+    }
 }

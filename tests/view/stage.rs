@@ -331,11 +331,15 @@ fn in_a_storm_only_the_working_leader_is_solid() {
 fn labels_show_sites_the_tiebreaker_and_disallowed_leaders() {
     let story = |slug, at_ms| gather(&player(gallery::find(slug).expect("a built-in story").text, at_ms));
     let scene = story("two-sites", 19_000);
-    assert!(["site dc1", "site dc2", "dc3 · tiebreaker"].iter().all(|text| shows(&scene, text)), "{:?}", texts(&scene));
+    assert!(
+        ["site dc1", "site dc2", "site dc3", "tiebreaker"].iter().all(|text| shows(&scene, text)),
+        "{:?}",
+        texts(&scene)
+    );
     let tiebreaker = &StagePicture::new(&scene, &layout(&scene, PHONE), Lang::En).discs[4];
     let lines: Vec<_> = tiebreaker.label.lines.iter().map(|line| line.line.text()).collect();
     assert!(["mon.e", "peon", "tiebreaker"].iter().all(|text| lines.iter().any(|line| line == text)), "{lines:?}");
-    assert!(tiebreaker.name.ends_with("dc3 · tiebreaker"));
+    assert!(tiebreaker.name.ends_with("site dc3, tiebreaker"));
     assert!(shows(&story("disallowed-leader", 10_000), "disallowed as leader"));
     assert!(!shows(&story("disallowed-leader", 25_000), "disallowed as leader"));
 }

@@ -24,6 +24,16 @@ retired_phrases! {
     WhyNever = "–",
     WhyFailed = "failed",
     TermShow = "Show me",
+    HelpLeader = "The leader is drawn as a filled circle with a crown. Thick arrows connect the leader to its peons, \
+        and a gold pulse shows each lease renewal. An outdated leader is hollow, and its crown is crossed out.",
+    HelpElecting = "A monitor that is in an election is drawn as a hollow circle. The boxes show the votes that it has \
+        received, and the tick mark shows how many it needs for a majority. A dashed arrow points to the candidate \
+        that the monitor voted for.",
+    HelpProbing = "A probing monitor has a dotted outline. A monitor that is down is gray and has a dashed outline.",
+    HelpArc = "The arc around a monitor shows the progress of its timer.",
+    HelpShapes = "Hollow shapes are requests, and filled shapes are replies. Each message is labeled with its epoch. \
+        Messages travel on the right-hand side of a link, like cars that drive on the right.",
+    MemberSiteAndRole = "{=strong}{site} · {role}{/}",
     NavStories = "Stories",
     CourseIntro = "Predict what the monitors will do, then watch the simulation to check your answer.",
     StoryBrowse = "Browse stories",

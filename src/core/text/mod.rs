@@ -50,6 +50,7 @@ pub mod glossary;
 pub(crate) mod hash;
 mod history;
 pub(crate) mod lang;
+mod legend;
 mod lesson;
 mod logs;
 mod overlays;
@@ -110,6 +111,7 @@ pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
     ("episodes", episodes::ALL),
     ("code", code::ALL),
     ("practice", practice::ALL),
+    ("legend", legend::ALL),
 ];
 
 /// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts

@@ -27,7 +27,6 @@ phrases! {
     ClockOffsetLabel = "clock {=fault}{offset}{/}",
     MemberSite = "site {=strong}{site}{/}",
     MemberRole = "{=strong}{role}{/}",
-    MemberSiteAndRole = "{=strong}{site} · {role}{/}",
     MemberTiebreaker = "tiebreaker",
     MemberDisallowed = "disallowed as leader",
     LabelOutdated = "outdated leader",

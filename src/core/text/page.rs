@@ -362,17 +362,8 @@ phrases! {
     HelpLog = "in the log: move between lines and go to the selected event",
     HelpEscape = "deselect the tool, or close a menu or dialog",
     HelpFocused = "When a monitor has focus, K, R, P and E act on it directly.",
-    HelpLeader = "The leader is drawn as a filled circle with a crown. Thick arrows connect the leader to its peons, \
-        and a gold pulse shows each lease renewal. An outdated leader is hollow, and its crown is crossed out.",
-    HelpElecting = "A monitor that is in an election is drawn as a hollow circle. The boxes show the votes that it has \
-        received, and the tick mark shows how many it needs for a majority. A dashed arrow points to the candidate \
-        that the monitor voted for.",
-    HelpProbing = "A probing monitor has a dotted outline. A monitor that is down is gray and has a dashed outline.",
-    HelpArc = "The arc around a monitor shows the progress of its timer.",
     HelpLanes = "On the timeline, each monitor has a row: solid for leader, thin for peon, hollow for electing and \
         dotted for probing. Shading shows when map updates are blocked.",
-    HelpShapes = "Hollow shapes are requests, and filled shapes are replies. Each message is labeled with its epoch. \
-        Messages travel on the right-hand side of a link, like cars that drive on the right.",
 
     // The settings of a run.
     SetTitle = "Settings of this run",

@@ -1,7 +1,8 @@
 //! The help dialog: a legend, keyboard shortcuts and the glossary.
 
+use monscope_core::internal::LegendSection;
 use monscope_core::text::glossary::TERMS;
-use monscope_core::view::wording::Phrase;
+use monscope_core::view::wording::{Lang, Phrase};
 use yew::prelude::*;
 
 use crate::page::browser::icon;
@@ -31,15 +32,6 @@ const SHORTCUTS: [(&str, Phrase); 15] = [
     ("Esc", Phrase::HelpEscape),
 ];
 
-const LEGEND: [Phrase; 6] = [
-    Phrase::HelpLeader,
-    Phrase::HelpElecting,
-    Phrase::HelpProbing,
-    Phrase::HelpArc,
-    Phrase::HelpShapes,
-    Phrase::HelpLanes,
-];
-
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let panel_shortcuts = PANELS.iter().map(|panel| (panel.shortcut_key, panel.title));
@@ -55,7 +47,7 @@ pub fn view(page: &PageHandle) -> Html {
                 </p>
             }
             <h3>{ lang.say(Phrase::HelpRead) }</h3>
-            <ul>{ for LEGEND.iter().map(|phrase| html! { <li>{ lang.say(*phrase) }</li> }) }</ul>
+            <Legend {lang} />
             <p>{ lang.say(Phrase::HintSelect) }</p>
             <h3>{ lang.say(Phrase::HelpKeys) }</h3>
             <dl>{ for shortcuts.map(|(key, phrase)| html! {
@@ -71,4 +63,25 @@ pub fn view(page: &PageHandle) -> Html {
         </div>
     };
     html! { <Modal title={lang.say(Phrase::HelpTitle)} is_sticky=false>{ children }</Modal> }
+}
+
+#[derive(PartialEq, Properties)]
+struct LegendProps {
+    lang: Lang,
+}
+
+#[component]
+fn Legend(LegendProps { lang }: &LegendProps) -> Html {
+    let render_entry =
+        |(svg, label): (String, String)| html! { <li>{ Html::from_html_unchecked(svg.into()) }{ label }</li> };
+    let render_section = |LegendSection { title, entries }| {
+        html! { <><h4>{ lang.say(title) }</h4><ul>{ for entries.into_iter().map(render_entry) }</ul></> }
+    };
+    html! {
+        <>
+            <div class="symbols">{ for LegendSection::all(*lang).map(render_section) }</div>
+            <p>{ lang.say(Phrase::LegendEpoch) }</p>
+            <p>{ lang.say(Phrase::HelpLanes) }</p>
+        </>
+    }
 }

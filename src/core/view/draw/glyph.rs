@@ -6,9 +6,9 @@ use crate::mon::Kind;
 /// How an icon's path is painted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Paint {
-    /// Filled, for replies and announcements.
+    /// A filled shape.
     Fill,
-    /// A 2 px outline, for requests.
+    /// A 2 px outline.
     Hollow,
     /// A stroke of 3 px.
     Bold,
@@ -37,7 +37,7 @@ const fn glyph(path: &'static str, paint: Paint, color_name: &'static str) -> Gl
     Glyph { path, paint, hue: color_name }
 }
 
-/// Returns the glyph for a message kind. Requests are hollow and replies are filled, in the color of the related state.
+/// Returns the glyph for a message kind, in the color of the related state.
 pub const fn of(kind: Kind) -> Glyph {
     use Paint::{Bold, Fill, Hollow};
     match kind {

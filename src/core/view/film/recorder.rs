@@ -19,7 +19,7 @@ use crate::view::stage::lease_pulse::{LeasePulse, PULSE_DURATION, lease_pulses};
 use crate::view::stage::partition::queue_label;
 use crate::view::still::{HEADLINE_STYLE, text_bounds, title};
 use crate::view::wording::Line;
-use crate::view::{Layout, Room, Scene, StagePicture, gather, note};
+use crate::view::{Layout, Rect, Room, Scene, StagePicture, gather, note};
 
 /// The minimum time that a message must be on screen to be included. Viewers would not notice a briefer one.
 const MIN_FLIGHT_MS: u32 = 300;
@@ -199,7 +199,8 @@ impl<'a> Recorder<'a> {
             width: self.stage_size.0,
             height: self.stage_size.1,
             text: self.options.text,
-            clear: vec![text_bounds(&headline, self.options.text)],
+            // Reserve the whole row, so that the ring does not move when the headline gets longer.
+            clear: vec![Rect { right: self.stage_size.0, ..text_bounds(&headline, self.options.text) }],
         };
         let layout = Layout::new(&viewport, &scene, self.options.lang);
         let picture = StagePicture::new(&static_scene, &layout, self.options.lang);

@@ -39,22 +39,38 @@ impl Annotations {
         self.outdated_leaders.contains(&mon)
     }
 
-    /// Returns the line of a monitor's label that gives its site and role. A narrow label has room for only one.
-    pub(super) fn member_line(&self, mon: MonId, detail: Detail, lang: Lang) -> Option<Line> {
+    pub(super) fn has_sites(&self) -> bool {
+        self.members.iter().any(|member| member.site.is_some())
+    }
+
+    pub(super) fn site(&self, mon: MonId) -> Option<&str> {
+        self.members.iter().find(|member| member.mon == mon)?.site.as_deref()
+    }
+
+    /// Returns the line of a monitor's label that says why it may not lead.
+    pub(super) fn role_line(&self, mon: MonId, detail: Detail, lang: Lang) -> Option<Line> {
         let member = self.members.iter().find(|member| member.mon == mon)?;
-        let site = member.site.as_deref();
-        let role = if member.is_tiebreaker {
-            Phrase::MemberTiebreaker
-        } else if !member.is_disallowed {
-            return Some(Phrase::MemberSite.with("site", site?).line(lang));
-        } else if detail == Detail::Full {
-            Phrase::MemberDisallowed
-        } else {
-            Phrase::MemberDisallowedTerse
+        (member.is_tiebreaker || member.is_disallowed).then(|| member.role_line(detail, lang))
+    }
+
+    /// Returns the role line that a monitor of a stretch cluster gains when its site is marked down. Labels reserve
+    /// space for it, so that the ring does not move then.
+    pub(super) fn reserved_role_line(&self, mon: MonId, detail: Detail, lang: Lang) -> Option<Line> {
+        let member =
+            self.members.iter().find(|member| member.mon == mon && !member.is_tiebreaker && !member.is_disallowed)?;
+        let is_stretched = self.members.iter().any(|member| member.is_tiebreaker);
+        (is_stretched && detail <= Detail::Name).then(|| member.role_line(detail, lang))
+    }
+}
+
+impl MemberAnnotation {
+    fn role_line(&self, detail: Detail, lang: Lang) -> Line {
+        let role = match detail {
+            _ if self.is_tiebreaker => Phrase::MemberTiebreaker,
+            Detail::Full => Phrase::MemberDisallowed,
+            _ => Phrase::MemberDisallowedTerse,
         };
-        let site = site.filter(|_| detail <= Detail::Short);
-        let phrase = if site.is_some() { Phrase::MemberSiteAndRole } else { Phrase::MemberRole };
-        Some(phrase.with("site", site.unwrap_or_default()).with("role", lang.say(role)).line(lang))
+        Phrase::MemberRole.with("role", lang.say(role)).line(lang)
     }
 }
 

@@ -20,12 +20,12 @@ use crate::view::wording::{Lang, Line, Phrase};
 /// The static shapes of the cluster view, grouped into layers from back to front.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StagePicture {
-    /// The background layer: quorum regions, group outlines and, with more than 15 monitors, a circle that replaces the
-    /// intact links.
+    /// The background layer: quorum and site regions, group outlines and, with more than 15 monitors, a circle that
+    /// replaces the intact links.
     pub back: Vec<Shape>,
     pub links: Vec<Link>,
     /// The layer above the links: an arrow from each monitor to its leader or acked candidate, then the connection
-    /// scores and partition walls.
+    /// scores, site names and partition walls.
     pub follows: Vec<Shape>,
     pub discs: Vec<Disc>,
 }
@@ -130,6 +130,7 @@ impl StagePicture {
         let rings = rings.chain(layout.partition_sides.is_empty().then_some((layout.middle, layout.radius)));
         let rings = rings.filter(|_| layout.spots.len() > MAX_MONITORS_WITH_ALL_LINKS);
         let mut background = quorum_regions(scene, layout);
+        background.extend_from_slice(&layout.sites.regions);
         background.extend(rings.map(|(center, radius)| Shape::circle(INTACT_LINK_PEN, center, radius)));
         background.extend(group_outlines(scene, layout).into_iter().chain(footer_shapes(scene, layout, lang)));
         Self {
@@ -190,6 +191,7 @@ impl StagePainter<'_> {
         let Self { scene, layout, lang } = *self;
         let arrows = scene.monitors.iter().filter_map(|mon| self.leader_arrow(mon));
         let mut shapes: Vec<Shape> = arrows.chain(self.draw_link_scores()).flatten().collect();
+        shapes.extend_from_slice(&layout.sites.names);
         shapes.extend(partition_shapes(scene, layout, is_question_open, lang));
         shapes
     }
@@ -234,8 +236,7 @@ impl StagePainter<'_> {
         let draw_monitor = |position: &Spot| {
             let mon = scene.mon(position.id)?;
             let label = label(mon, layout.detail, context);
-            let is_in_group = scene.groups.iter().any(|group| group.contains(&mon.id));
-            let label_position = if is_in_group { position.label_parted } else { position.label };
+            let label_position = layout.label_place(position, scene);
             let mut text_shapes = label_shapes(&label, label_position, layout, scene);
             text_shapes.extend(gauge_shapes(mon, &label, label_position, layout.detail, context));
             text_shapes.extend(inner_ring_shapes(mon, layout, context));
@@ -282,8 +283,10 @@ impl StagePainter<'_> {
         }
         let context = Around { scene: self.scene, usual_epoch: 0, lang };
         // Use `Detail::Short` to omit countdowns, which a screen reader would announce on every change.
-        let overlay_texts = overlay_lines(mon, Detail::Short, context).into_iter();
-        let overlay_texts = overlay_texts.map(|(line, _)| Phrase::OverlayInName.with("detail", line.text()).text(lang));
+        let lines = overlay_lines(mon, Detail::Short, context).into_iter().map(|(line, _)| line);
+        let site = self.scene.annotations.site(mon.id).map(|site| Phrase::MemberSite.with("site", site).line(lang));
+        let overlay_texts =
+            site.into_iter().chain(lines).map(|line| Phrase::OverlayInName.with("detail", line.text()).text(lang));
         phrases
             .into_iter()
             .map(|phrase| {

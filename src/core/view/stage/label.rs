@@ -235,6 +235,7 @@ fn base_label(mon: &MonScene, detail: Detail, context: Around<'_>) -> Label {
         if candidate_votes(mon).is_none()
             || has_room_for_overlays(context)
             || overlay_lines(mon, detail, context).is_empty()
+                && context.scene.annotations.reserved_role_line(mon.id, detail, lang).is_none()
         {
             label.add_line(false, ack_line.unwrap_or_else(|| label_state_line(mon, detail, context)));
         }
@@ -448,8 +449,10 @@ fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
 /// Returns the maximum width of a monitor's label, with its typical and maximum heights.
 pub fn extent(id: MonId, detail: Detail, context: Around<'_>, text_scale: f32) -> Extent {
     let mut extent = Extent::default();
+    let reserved_line = context.scene.annotations.reserved_role_line(id, detail, context.lang).unwrap_or_default();
     for (sample, state) in worst_case_samples(id, context) {
-        let label = label(&sample, detail, context);
+        let mut label = label(&sample, detail, context);
+        label.add_line(false, reserved_line.clone());
         extent.width = extent.width.max(label.width(detail, text_scale));
         extent.highest = extent.highest.max(f32::from(label.height));
         if state == StateName::Peon {

@@ -67,7 +67,7 @@ fn text_shape(line: &LabelLine, position: Place, detail: Detail) -> Shape {
     text
 }
 
-fn vote_box_shapes(ballot: &Ballot, position: Place, scene: &Scene) -> Vec<Shape> {
+pub(super) fn vote_box_shapes(ballot: &Ballot, position: Place, scene: &Scene) -> Vec<Shape> {
     let (cell_width, height) = (f32::from(ballot.cell), f32::from(ballot.height()));
     let left = position.left_edge(f32::from(ballot.width()));
     let top = position.y + f32::from(ballot.top);

@@ -8,6 +8,7 @@ use super::overlay_drawing::FOOTER_ROW_HEIGHT;
 use super::partition_layout::{PartitionSide, layout_sides};
 use super::ring_layout::{Ring, SMALL_NODE_RADIUS, layout_candidates};
 use super::scene::{MonScene, Scene};
+use super::sites::SiteShapes;
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point};
 use crate::view::wording::Lang;
@@ -120,7 +121,7 @@ pub struct Spot {
     /// The unit vector that points away from the ring's center.
     pub away: Point,
     pub label: Place,
-    /// The position of the label while partition outlines are drawn.
+    /// The position of the label while the outlines of sites or of a partition are drawn.
     pub label_parted: Place,
 }
 
@@ -152,6 +153,7 @@ pub struct Layout {
     pub(super) spot_index_by_id: Vec<usize>,
     /// The sides of a partition, if each is drawn as its own ring. Otherwise empty.
     pub(super) partition_sides: Vec<PartitionSide>,
+    pub(super) sites: SiteShapes,
     /// The font's relative width, from [`Room::text`].
     pub(super) text_scale: f32,
 }
@@ -166,7 +168,7 @@ impl Layout {
         let ring_viewport = Room { height: (viewport.height - footer_height).max(0.0), ..viewport.clone() };
         let layout = layout_sides(&ring_viewport, scene, lang)
             .unwrap_or_else(|| Self::best_fit(&ring_viewport, scene, lang, aspect_ratio));
-        Self { height: viewport.height, ..layout }
+        Self { height: viewport.height, sites: SiteShapes::new(&ring_viewport, scene, &layout, lang), ..layout }
     }
 
     /// Reorders the monitor positions to match `order`, and rebuilds the lookup table by monitor ID.
@@ -180,6 +182,12 @@ impl Layout {
     /// Whether two monitors are drawn on different sides of a partition.
     pub(super) fn are_separated(&self, a: MonId, b: MonId) -> bool {
         self.partition_sides.iter().any(|side| side.members.contains(&a) && !side.members.contains(&b))
+    }
+
+    /// Returns the position of a label. A tiny label does not move for a site, or it would be too far from its monitor.
+    pub(super) fn label_place(&self, spot: &Spot, scene: &Scene) -> Place {
+        let is_outlined = !scene.groups.is_empty() || self.detail != Detail::Tiny && scene.annotations.has_sites();
+        if is_outlined { spot.label_parted } else { spot.label }
     }
 
     /// The center and the radius of the ring that a monitor is on.
@@ -218,21 +226,35 @@ impl Layout {
         let order = rank_order(scene);
         let context = Around { scene, usual_epoch: 88, lang };
         let mut label_sizes: Vec<Extent> = Vec::new();
+        let has_outlines = !scene.groups.is_empty() || scene.annotations.has_sites();
         let mut measured_detail = None;
         for (detail, monitor_radius) in layout_candidates(order.len()) {
             if measured_detail != Some(detail) {
                 label_sizes = order.iter().map(|id| extent(*id, detail, context, viewport.text)).collect();
                 measured_detail = Some(detail);
             }
-            let ring = Ring { viewport, clockwise_mons: &order, detail, label_extents: &label_sizes, aspect_ratio };
+            let ring = Ring {
+                viewport,
+                clockwise_mons: &order,
+                detail,
+                label_extents: &label_sizes,
+                aspect_ratio,
+                has_outlines,
+            };
             if let Some(layout) = ring.largest_layout(monitor_radius) {
                 return layout;
             }
         }
         // No labeled layout fits, so fall back to small unlabeled circles.
         let label_sizes = vec![Extent::default(); order.len()];
-        let ring =
-            Ring { viewport, clockwise_mons: &order, detail: Detail::Bare, label_extents: &label_sizes, aspect_ratio };
+        let ring = Ring {
+            viewport,
+            clockwise_mons: &order,
+            detail: Detail::Bare,
+            label_extents: &label_sizes,
+            aspect_ratio,
+            has_outlines,
+        };
         let (half_width, half_height) = (viewport.width / 2.0, viewport.height / 2.0);
         ring.layout_at((half_width.min(half_height) - 18.0).max(0.0), 7.0, (half_width, half_height))
     }

@@ -17,9 +17,9 @@ const MIN_LABELED_LENGTH: f32 = 40.0;
 /// A lease that a peon has accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::view) struct LeaseRenewal {
-    leader: MonId,
-    peon: MonId,
-    at: Time,
+    pub(super) leader: MonId,
+    pub(super) peon: MonId,
+    pub(super) at: Time,
 }
 
 /// Returns each peon's latest renewal, if its pulse has not ended. A fault, election or update ends a pulse early.

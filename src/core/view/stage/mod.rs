@@ -23,3 +23,5 @@ mod regions;
 mod ring_layout;
 pub mod scene;
 pub mod scene_of_player;
+mod sites;
+pub(crate) mod symbols;

@@ -34,7 +34,7 @@ pub(super) fn overlay_lines(mon: &MonScene, detail: Detail, context: Around<'_>)
     let has_gauges = detail <= Detail::Short || detail <= Detail::Name && context.all() <= 5 && has_at_most_one_gauge;
     let choose_phrase = |full: Phrase, terse: Phrase| if is_abbreviated { terse } else { full };
     let mut lines = Vec::new();
-    lines.extend(context.scene.annotations.member_line(mon.id, detail, lang).map(|line| (line, None)));
+    lines.extend(context.scene.annotations.role_line(mon.id, detail, lang).map(|line| (line, None)));
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
         let phrase = choose_phrase(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
         lines.push((phrase.with("offset", lang.signed_clock_offset(offset)).line(lang), None));

@@ -123,7 +123,7 @@ pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question_open:
     shapes
 }
 
-fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2] {
+pub(super) fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2] {
     let height = bottom - top;
     let stripe_count = ((height - 4.0) / HATCH_SPACING) as u16;
     // Draw all stripes as one path of repeated relative moves, which compresses well in exported animations.

@@ -74,6 +74,7 @@ pub(super) fn layout_sides(viewport: &Room, scene: &Scene, lang: Lang) -> Option
             detail,
             label_extents,
             aspect_ratio: 1.0,
+            has_outlines: false,
         });
         let row = RingRow {
             viewport,

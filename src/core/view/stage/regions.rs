@@ -47,7 +47,7 @@ pub(super) fn group_outlines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
 }
 
 /// Draws the rounded convex hull of monitors on one ring. No sorting is needed, because rank order is clockwise.
-fn hull_shape(members: &[MonId], layout: &Layout, padding: f32, pen: Pen) -> Option<Shape> {
+pub(super) fn hull_shape(members: &[MonId], layout: &Layout, padding: f32, pen: Pen) -> Option<Shape> {
     let spots: Vec<&Spot> = layout.spots.iter().filter(|spot| members.contains(&spot.id)).collect();
     let (count, first_spot) = (spots.len(), spots.first()?);
     if count == 1 {

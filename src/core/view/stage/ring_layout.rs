@@ -2,6 +2,7 @@
 
 use super::label::{Detail, Extent};
 use super::layout::{Layout, Place, Rect, Room, Spot};
+use super::sites::SiteShapes;
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, unit_vector};
 
@@ -44,7 +45,9 @@ const CROWN_HEIGHT: f32 = 27.0;
 const LABEL_GAP: f32 = 3.0;
 /// The maximum number of two-pixel steps by which a label is shifted to avoid an overlap.
 const MAX_LABEL_STEPS: i16 = 50;
-/// The distance from the monitors to a partition outline.
+/// The number of monitors from which neighbors near the top and bottom of a ring are almost level with each other.
+const CROWDED_RING_SIZE: usize = 10;
+/// The distance from the monitors to the outline of a site or partition.
 pub(in crate::view) const OUTLINE_PADDING: f32 = 11.5;
 
 /// Returns the (side, top) clearance that a monitor needs, in pixels from its center. The side clearance also applies
@@ -64,6 +67,8 @@ pub(super) struct Ring<'a> {
     pub label_extents: &'a [Extent],
     /// The ratio of the ring's width to its height.
     pub aspect_ratio: f32,
+    /// Whether sites or the groups of a partition are outlined, which moves the labels outward.
+    pub has_outlines: bool,
 }
 
 impl Ring<'_> {
@@ -128,6 +133,7 @@ impl Ring<'_> {
             spots: Vec::with_capacity(monitor_count),
             spot_index_by_id: Vec::new(),
             partition_sides: Vec::new(),
+            sites: SiteShapes::default(),
             text_scale: self.viewport.text,
         };
         for (i, id) in self.clockwise_mons.iter().enumerate() {
@@ -158,7 +164,9 @@ impl Ring<'_> {
         for i in 0..layout.spots.len() {
             let position = match self.detail {
                 Detail::Radial => place_radially(&layout.spots[i], layout.disc),
-                _ => self.place_beside(layout, i, is_partitioned, &placed_labels),
+                _ => self
+                    .place_outward(layout, i, is_partitioned, &placed_labels)
+                    .unwrap_or_else(|| self.place_beside(layout, i, is_partitioned, &placed_labels)),
             };
             placed_labels.push(self.label_bounds(position, i));
             let spot = &mut layout.spots[i];
@@ -170,15 +178,35 @@ impl Ring<'_> {
         }
     }
 
-    /// Moves labels back to their normal positions if the positions used during a partition are outside the viewport.
+    /// Moves all labels back to their normal positions if outlines would push one out of the viewport. The two sets of
+    /// positions can overlap, so they must not be mixed.
     fn keep_labels_inside(&self, layout: &mut Layout) {
         let (width, height) = (self.viewport.width, self.viewport.height);
-        for (i, spot) in layout.spots.iter_mut().enumerate() {
-            let bounds = self.label_bounds(spot.label_parted, i);
-            if bounds.left < 0.0 || bounds.right > width || bounds.top < 0.0 || bounds.bottom > height {
-                spot.label_parted = spot.label;
-            }
+        let mut labels = layout.spots.iter().enumerate().map(|(i, spot)| self.label_bounds(spot.label_parted, i));
+        if labels.any(|bounds| bounds.left < 0.0 || bounds.right > width || bounds.top < 0.0 || bounds.bottom > height)
+        {
+            layout.spots.iter_mut().for_each(|spot| spot.label_parted = spot.label);
         }
+    }
+
+    /// Places a label of a crowded ring in line with its monitor and the center, if there is room. Beside the monitor,
+    /// it would be directly above or below the next one.
+    fn place_outward(&self, layout: &Layout, i: usize, is_partitioned: bool, placed_labels: &[Rect]) -> Option<Place> {
+        if self.detail != Detail::Name || layout.spots.len() < CROWDED_RING_SIZE {
+            return None;
+        }
+        let (spot, half_height) = (&layout.spots[i], self.label_extents[i].highest / 2.0);
+        let (side, step) = match spot.away.0 {
+            ..-0.02 => (Anchor::End, (-2.0, 0.0)),
+            0.02.. => (Anchor::Start, (2.0, 0.0)),
+            _ => (Anchor::Middle, (0.0, 2.0 * spot.away.1)),
+        };
+        let distance = if spot.away.1 < 0.0 { node_clearance(layout.disc).1 } else { layout.disc + 12.0 };
+        let (x, y) = (spot.x + spot.away.0 * distance, spot.y + spot.away.1 * (distance + half_height) - half_height);
+        (0..12_u8)
+            .map(f32::from)
+            .map(|steps| Place { x: x + step.0 * steps, y: y + step.1 * steps, side, turn: 0.0 })
+            .find(|place| self.is_area_free(layout, i, self.label_bounds(*place, i), is_partitioned, placed_labels))
     }
 
     /// Places a label on the outer side of its monitor, and shifts it vertically until it is clear of monitors, links
@@ -246,21 +274,7 @@ impl Ring<'_> {
 
     /// Returns the bounds of monitor `i`'s label at its maximum size.
     fn label_bounds(&self, position: Place, i: usize) -> Rect {
-        let Extent { width, highest: max_height, .. } = self.label_extents[i];
-        if self.detail == Detail::Radial {
-            let outward = unit_vector(i as f32 / self.clockwise_mons.len() as f32);
-            let (x, y) = (position.x + width * outward.0, position.y + width * outward.1);
-            return Rect {
-                left: position.x.min(x),
-                right: position.x.max(x),
-                top: position.y.min(y),
-                bottom: position.y.max(y),
-            }
-            .expanded(6.0);
-        }
-        let left = position.left_edge(width);
-        let right = left + width;
-        Rect { left, right, top: position.y, bottom: position.y + max_height }
+        max_label_bounds(position, self.label_extents[i], self.detail, i as f32 / self.clockwise_mons.len() as f32)
     }
 
     /// Returns the bounding box of each monitor and each label.
@@ -274,9 +288,11 @@ impl Ring<'_> {
         });
         let mut boxes: Vec<Rect> = monitor_boxes.collect();
         if self.detail != Detail::Bare {
-            // Partition outlines shift the labels, so small rings also reserve room for the shifted positions.
-            let include_shifted_labels =
-                layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect_ratio <= 1.0;
+            // Outlines shift the labels, so small rings also reserve room for the shifted positions.
+            let include_shifted_labels = self.has_outlines
+                && layout.spots.len() <= 7
+                && self.detail <= Detail::Short
+                && self.aspect_ratio <= 1.0;
             for (i, spot) in layout.spots.iter().enumerate() {
                 boxes.push(self.label_bounds(spot.label, i));
                 if include_shifted_labels {
@@ -296,18 +312,39 @@ impl Ring<'_> {
         if min_x > max_x || min_y > max_y {
             return None;
         }
-        let x = (self.viewport.width / 2.0).min(max_x).max(min_x);
-        // Try the vertical center first, then move down to clear the obstacles.
-        (0..=8)
-            .map(|step| (min_y + max_y) / 2.0 + (max_y - min_y) / 16.0 * step as f32)
-            .find(|y| {
-                let is_obstructed = |rect: &Rect| {
-                    self.viewport.clear.iter().any(|obstacle| obstacle.meets(rect.translated(x, *y).expanded(2.0)))
-                };
-                !boxes.iter().any(is_obstructed)
-            })
-            .map(|y| (x, y))
+        // Try the center first, then move down to clear the obstacles. A crowded ring has labels in its upper corners,
+        // so it may also move to the right of the headline.
+        let right_steps: u8 =
+            if layout.spots.len() >= CROWDED_RING_SIZE && self.detail == Detail::Name { 3 } else { 0 };
+        let xs =
+            (0..=right_steps).map(|step| (self.viewport.width / 2.0 + 40.0 * f32::from(step)).min(max_x).max(min_x));
+        let ys = (0..=8_u8).map(|step| (min_y + max_y) / 2.0 + (max_y - min_y) / 16.0 * f32::from(step));
+        xs.flat_map(|x| ys.clone().map(move |y| (x, y))).find(|(x, y)| {
+            let is_obstructed = |rect: &Rect| {
+                self.viewport.clear.iter().any(|obstacle| obstacle.meets(rect.translated(*x, *y).expanded(2.0)))
+            };
+            !boxes.iter().any(is_obstructed)
+        })
     }
+}
+
+/// Returns the largest bounds of a label, for a monitor at `turn` on its ring.
+pub(super) fn max_label_bounds(position: Place, extent: Extent, detail: Detail, turn: f32) -> Rect {
+    let Extent { width, highest: max_height, .. } = extent;
+    if detail == Detail::Radial {
+        let outward = unit_vector(turn);
+        let (x, y) = (position.x + width * outward.0, position.y + width * outward.1);
+        return Rect {
+            left: position.x.min(x),
+            right: position.x.max(x),
+            top: position.y.min(y),
+            bottom: position.y.max(y),
+        }
+        .expanded(6.0);
+    }
+    let left = position.left_edge(width);
+    let right = left + width;
+    Rect { left, right, top: position.y, bottom: position.y + max_height }
 }
 
 /// Places a label along the ring's radius, rotated so that it is never upside down.

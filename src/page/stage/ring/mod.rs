@@ -97,6 +97,7 @@ struct LayoutKey {
     footer_rows: u8,
     findings: Vec<(u8, String, bool)>,
     partition_sides: Vec<Vec<MonId>>,
+    is_partitioned: bool,
     lang: Lang,
 }
 
@@ -384,6 +385,7 @@ impl RingInner {
                 .map(|finding| (finding.monitor, finding.label.clone(), finding.is_possible))
                 .collect(),
             partition_sides: scene.separated_sides(),
+            is_partitioned: !scene.groups.is_empty(),
             lang: state.lang,
         };
         match &state.cached_layout {
@@ -391,11 +393,9 @@ impl RingInner {
             _ => {
                 let compute_layout = if self.is_figure.get() { figure_layout } else { Layout::new };
                 let layout = Rc::new(compute_layout(&key.available_space, scene, state.lang));
-                if state
-                    .cached_layout
-                    .as_ref()
-                    .is_some_and(|(cached_key, _)| cached_key.partition_sides != key.partition_sides)
-                {
+                if state.cached_layout.as_ref().is_some_and(|(cached_key, _)| {
+                    cached_key.partition_sides != key.partition_sides || cached_key.is_partitioned != key.is_partitioned
+                }) {
                     self.animate_layout_change(&state.monitors, &layout);
                 }
                 (state.cached_layout, state.painted_frame) = (Some((key, layout.clone())), None);
