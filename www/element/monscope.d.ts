@@ -332,7 +332,7 @@ export interface Question {
   question: string;
   question_in?: Translations;
   answers: QuestionAnswer[];
-  /** Where "Show me" starts to replay. By default, at the question. */
+  /** Where "Replay" starts to replay. By default, at the question. */
   replay_ms?: number;
   /** For tasks: actions that do not solve it. */
   forbid?: Action["do"][];
