@@ -8,7 +8,7 @@ const withPage = harness();
 
 /** Nothing that is known of the run, or can be brought to the page, is later than the question. */
 async function assertHidden(page, at) {
-  for (const key of ["n", ".", "4"]) await page.page.keyboard.press(key);
+  for (const key of ["n", ".", "4", "ArrowRight"]) await page.page.keyboard.press(key);
   await page.frames(5);
   assert.equal(await page.now(), at);
   for (const role of ["tab", "tabpanel", "toolbar"]) assert.equal(await page.region.getByRole(role).count(), 0, role);
@@ -36,7 +36,7 @@ for (const viewport of [
       await assertHidden(page, 12_000);
       await button("in 0 to 2 s").click();
       await story.getByText("You chose: in 0 to 2 s. Correct answer: in 7 to 10 s.").waitFor();
-      await story.getByText("Their connections to mon.a close").waitFor();
+      await story.getByText("connections to mon.a close").waitFor();
       assert.deepEqual(await corner(goOn), first);
       await replay.click();
       await page.until(async () => (await page.now()) === 19_300, "its instant is played once more");

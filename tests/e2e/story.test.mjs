@@ -182,6 +182,17 @@ test("the first experiment puts the story on hold until Undo or Return, also aft
     page.assertNoComplaints();
   }));
 
+test("a story stays on hold in another language", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=leader-dies&notes=wait&t=6000");
+    await page.monitor("d").press("k");
+    await page.button("中文").click();
+    await page.page.getByRole("button", { name: "English" }).click();
+    await storyOf(page).story.getByText("the story is on hold").waitFor();
+    await page.button("Return to the story").click();
+    assert.equal(await page.steps.getAttribute("max"), "11");
+  }));
+
 test("a story goes on by itself once there was time to read", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open(STORY);

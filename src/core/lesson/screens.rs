@@ -71,7 +71,12 @@ impl Lesson {
         match command {
             Command::GoTo(target) => self.go_to_screen(target, player),
             Command::Back if self.is_between_steps(player) => self.go_to_screen(index?, player),
-            Command::Back => self.go_to_screen(index?.saturating_sub(1), player),
+            Command::Back => {
+                // The time selects the step, so an earlier question at the same instant cannot be shown again.
+                let step = step?;
+                let is_reachable = |it: &Screen| it.step == step || self.steps[it.step].at < self.steps[step].at;
+                self.go_to_screen(self.screens[..index?].iter().rposition(is_reachable).unwrap_or(0), player)
+            }
             Command::Next if precedes_question => self.go_to_screen(index? + 1, player),
             Command::Answer(_) if precedes_question => None,
             Command::Replay if precedes_question => self.plan_replay(*self.screen(player)?.answers.last()?, player),
@@ -81,6 +86,13 @@ impl Lesson {
                 Some(plan)
             }
             _ => self.handle(command, player, is_playing),
+        }
+    }
+
+    /// Makes the next step open on its first screen. Call this when playback starts.
+    pub fn enter_next_step(&mut self, player: &Player) {
+        if !matches!(self.phase(player), Phase::Question(_)) {
+            self.entered_step = self.step_index(player).map(|step| step + 1);
         }
     }
 

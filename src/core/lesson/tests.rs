@@ -487,3 +487,11 @@ fn a_verdict_separates_the_chosen_explanation_from_the_others() {
     assert_eq!(verdict.explanations, ["Its rank is higher."]);
     assert_eq!(others, ["Why not “mon.a”? It is down."]);
 }
+
+#[test]
+fn back_leaves_two_questions_that_have_the_same_time() {
+    let mut session = Session::new("monitors 3\nnote 1s \"Start.\"\nask 9s \"One?\" 0* 1\nask 9s \"Two?\" 0* 1");
+    session.run_commands(&[Command::Next, Command::Answer(0)]);
+    let plan = session.lesson.handle_on_screen(Command::Back, &mut session.player, false);
+    assert_eq!(plan, Some(Plan::pause_at(Time::from_ms(1_000))));
+}

@@ -25,9 +25,9 @@ impl Scene {
     }
 }
 
-/// Returns the monitor to highlight: the first one mentioned in the note of the current lesson step.
+/// Returns the monitor to highlight: the first one mentioned in the note of the lesson's current screen.
 pub fn highlighted_monitor(lesson: &Lesson, player: &Player, scene: &Scene) -> Option<MonId> {
-    let note_index = lesson.steps().get(lesson.step_index(player)?)?.note?;
+    let note_index = lesson.screen(player)?.note?;
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
     pieces(&player.scenario().notes.get(note_index)?.text, &names).into_iter().find_map(|piece| match piece {
         Piece::Mon(mon, _) => Some(mon),

@@ -217,8 +217,7 @@ pub fn App(props: &AppProps) -> Html {
             data-guided={bool_attr(hides_controls)}
             data-drawer={(in_story && shows_panels).then(|| if panels::is_expanded(&page) { "open" } else { "closed" })}
             data-panel={shows_panels.then_some(page.tab)} data-editor={bool_attr(shows_editor)}
-            data-over={page.open_sheet_name()} data-stops={bool_attr(page.shows_breakpoints)}
-            data-armed={bool_attr(page.tool != Tool::Select)} data-noted={bool_attr(has_notes)}
+            data-over={page.open_sheet_name()} data-armed={bool_attr(page.tool != Tool::Select)}
             data-blank={bool_attr(page.is_screen_blank)}
             data-presents={page.is_presenting.then_some(if page.has_presenter_panel { "panel" } else { "" })}
             data-time={if shown_parts.has(Panel::Timeline) { "strip" } else { "row" }}

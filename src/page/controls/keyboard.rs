@@ -45,7 +45,15 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
     }
     if let Some(direction) = step_direction(page, &target, &key) {
         event.prevent_default();
-        return story::turn_step(page, &target, direction);
+        // A held key would reveal one answer after another.
+        if !event.repeat() {
+            story::turn_step(page, &target, direction);
+        }
+        return;
+    }
+    if page.is_presenting && key.eq_ignore_ascii_case("b") {
+        event.prevent_default();
+        return page.dispatch(Change::BlankScreen(!page.is_screen_blank));
     }
     // While a lesson's question is unanswered, ignore the keys that could reveal the answer.
     if page.run.story().is_question_open() && !matches!(key.as_str(), "Escape" | "?" | "v" | "V" | "o" | "O") {
@@ -58,7 +66,6 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent, is_keyboard_focus: bool) 
         "Home" if tag != "INPUT" => page.run.restart(),
         "." => page.run.skip(Stride::Event, Direction::Forward),
         "," => page.run.skip(Stride::Event, Direction::Back),
-        "b" | "B" if page.is_presenting => page.dispatch(Change::BlankScreen(!page.is_screen_blank)),
         // If there is nothing to close, let Escape reach any dialog of the host page that contains this element.
         "Escape" if !page.handles_escape() => return,
         "Escape" => page.dispatch(Change::Escape),
@@ -87,6 +94,8 @@ fn step_direction(page: &PageHandle, target: &Element, key: &str) -> Option<Dire
     };
     match key {
         _ if page.view != View::Run || !turns_steps && !page.is_presenting => None,
+        // A student may mean to move to the next choice, and a revealed answer cannot be hidden again.
+        "ArrowRight" if !page.is_presenting && story::is_asking(page) => None,
         "ArrowRight" | "PageDown" => Some(Direction::Forward),
         "ArrowLeft" | "PageUp" => Some(Direction::Back),
         _ => None,

@@ -91,6 +91,8 @@ fn secondary_control(page: &PageHandle, position: &StoryPosition) -> Html {
                 { render_button(Phrase::QuestionSkip, command_callback(page, Command::Next)) }
             </>
         },
+        // The next question is at this instant, and the controls would reveal its answer.
+        Phase::Note if page.run.story().is_question_open() => Html::default(),
         Phase::Note | Phase::Answered(_)
             if page.run.story().has_questions() && page.parts.has_all() && !offers_tasks =>
         {

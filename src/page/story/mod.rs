@@ -63,7 +63,7 @@ impl StoryPosition {
     }
 }
 
-/// Whether the page shows only a lesson's text, the cluster and the timeline. Parts that `show` lists are never hidden.
+/// Whether the page shows only a lesson's text, the cluster and the timeline. False if `show` lists the parts.
 pub fn hides_controls(page: &PageHandle) -> bool {
     let story = page.run.story();
     let needs_controls = page.is_exploring || page.tool != Tool::Select || panels::is_expanded(page);
@@ -186,6 +186,12 @@ pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
     if let Some(answer_index) = labels.iter().position(|label| label.monitor == Some(monitor)) {
         send_command(page, Command::Answer(answer_index));
     }
+}
+
+/// Whether the text column is showing choices that the learner has not answered.
+pub fn is_asking(page: &PageHandle) -> bool {
+    let in_practice = page.run.practice(|practice, player| practice.verdict(player, page.lang).is_none());
+    in_practice.unwrap_or_else(|| matches!(page.run.story().with_lesson(Lesson::screen_phase), Phase::Question(_)))
 }
 
 /// Goes back or continues in whatever the text column shows. `source` is the element that received the key.

@@ -215,12 +215,13 @@ impl RunState {
         self.with_lesson_mut(Lesson::attach);
     }
 
-    /// Pauses at the first step if playback starts before a lesson has begun.
+    /// Tells a lesson that playback has started. Pauses at its first step if it has not begun.
     pub(super) fn on_story_playback(&self, is_playing: bool) {
         if !is_playing || !self.has_questions() || !self.is_story_followed() {
             return;
         }
         self.with_lesson_mut(|lesson, player| {
+            lesson.enter_next_step(player);
             if let Some(first_step) = lesson.steps().first().filter(|_| lesson.step_index(player).is_none()) {
                 player.seek(first_step.at);
                 self.playback.is_playing.set(false);
