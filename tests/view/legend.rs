@@ -26,7 +26,7 @@ fn labels_match_the_icons_of_the_cluster_view() {
         ("leader", glyph::CROWN),
         ("down", glyph::KILLED),
         ("paused", glyph::PAUSED),
-        ("exited", glyph::EXITED),
+        ("told to exit", glyph::EXITED),
         ("cut link", glyph::CROSS),
         ("link cut in one", glyph::STOP),
         ("link that drops", glyph::FILTER),

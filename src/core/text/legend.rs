@@ -12,7 +12,7 @@ phrases! {
     LegendProbing = "probing: looking for peers",
     LegendSynchronizing = "synchronizing: copying a peer's data",
     LegendKilled = "down: killed",
-    LegendExited = "exited the quorum on command",
+    LegendExited = "told to exit the quorum",
     LegendOutside = "not in the monmap",
     LegendUnknown = "state unknown",
     LegendTimer = "arc: time left on its timer",

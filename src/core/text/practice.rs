@@ -51,8 +51,8 @@ phrases! {
     PracticeMarkedDown = "You are the tiebreaker, and the sender is marked down.",
     PracticeSnapshot = "The snapshot, `stable_peer_tracker`, decides. Joining a newer epoch refreshes it from \
         `peer_tracker`.",
-    PracticeLeader = "You are the leader in epoch {epoch}. The quorum has {mons}.",
-    PracticePeon = "You are a peon in epoch {epoch}. The quorum has {mons}.",
+    PracticeLeader = "You are the leader in epoch {epoch}. The quorum consists of {mons}.",
+    PracticePeon = "You are a peon in epoch {epoch}. The quorum consists of {mons}.",
     PracticeCandidate = "You are a candidate in epoch {epoch}, with votes from {mons} ({n} of {total}).",
     PracticeVoter = "You are in epoch {epoch}, and have voted for {mon}, rank {rank}.",
     PracticeUndecided = "You are out of quorum in epoch {epoch}. You are not a candidate, and have not voted.",
