@@ -39,7 +39,7 @@ const PAGE_DEPENDENCIES: DependencyRules = &[
     ("editor", &["browser", "state", "widgets"]),
     ("panels", &["browser", "code", "editor", "sequence", "stage", "state", "widgets"]),
     ("experiments", &["browser", "panels", "stage", "state", "widgets"]),
-    ("story", &["browser", "code", "stage", "state", "widgets"]),
+    ("story", &["browser", "code", "panels", "phases", "stage", "state", "widgets"]),
     ("troubleshoot", &["browser", "panels", "stage", "state", "widgets"]),
     ("navigation", &["browser", "state", "story", "troubleshoot"]),
     (

@@ -68,7 +68,7 @@ test("a long step plays faster, and ends within 12 s, also in presenter mode", (
     }
   }));
 
-test("a task that an action solves at once plays on to its conclusion", () =>
+test("a task that is solved before any monitor reacts plays on to its conclusion", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?src=course/02-count-the-seats/lesson.en.txt&t=186000");
     const { story, button } = lessonOf(page);

@@ -317,7 +317,7 @@ for (const site of ["sphinx", "vite", "webpack"]) {
       await page.page.evaluate(() => {
         document.body.innerHTML = '<mon-scope show="code" t="5000" autoplay="0">monitors 3</mon-scope>';
       });
-      await page.page.getByRole("button", { name: /in the election reference/ }).first().click();
+      await page.page.getByRole("button", { name: "Read about this step" }).first().click();
       await page.page.getByRole("button", { name: "Open an example of this step" }).waitFor();
     }));
 }

@@ -218,7 +218,7 @@ test("Escape in the preview closes the Embed dialog", () =>
 test("a definition that closes leaves its sentence in view", () =>
   withPage({ viewport: { width: 1000, height: 500 } }, async (page) => {
     // The conclusion is at the bottom of the panel.
-    await page.open("?mode=sandbox");
+    await page.open(`?t=60000#s=${encodeURIComponent("monitors 5\nat 10s kill e")}`);
     const why = page.region.getByRole("tabpanel", { name: "Why" });
     await why.getByText("mon.a leads, because").waitFor();
     const scrollTop = () => why.evaluate((panel) => panel.firstElementChild.scrollTop);

@@ -31,13 +31,12 @@ for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
   test(`${name} shows few controls and a large note, which Why does not repeat`, () =>
     withPage({ viewport: LAPTOP }, async (page) => {
       await page.open(search);
-      if (search === LESSON) {
-        const shown = await controls(page);
-        assert.deepEqual([...FAULTS, "Play", "Why"].filter((label) => shown.includes(label)), []);
-        await page.button("Explore from here").click();
-      }
       const names = await controls(page);
       assert.ok(names.length <= MAX_CONTROLS, names.join(" | "));
+      if (search === LESSON) {
+        assert.deepEqual([...FAULTS, "Play", "Why"].filter((label) => names.includes(label)), []);
+        await page.button("Explore from here").click();
+      }
       const tab = (label) => page.region.getByRole("tab", { name: label });
       const buttons = [...FAULTS, "Play", "Continue"].map((label) => page.button(label));
       const timeline = page.region.getByRole("slider", { name: "Timeline" });

@@ -188,3 +188,18 @@ test("an answer and the next question have separate screens, and a link opens th
     await page.page.keyboard.press("ArrowLeft");
     assert.deepEqual(await shown(), [1_170, 1, 0]);
   }));
+
+test("an action from a monitor's menu puts a lesson on hold, and Return keeps its answers", () =>
+  withPage({}, async (page) => {
+    await page.open(`${LESSON}&t=12000`);
+    const { story, button, replay } = lessonOf(page);
+    await button("in 0 to 2 s").click();
+    await replay.waitFor();
+    await page.monitor("b").click();
+    await page.region.getByRole("menuitem", { name: "Kill" }).click();
+    await page.region.getByRole("tabpanel", { name: "Why" }).waitFor();
+    await page.page.reload();
+    await button("Return to the story").click();
+    await story.getByText("You chose: in 0 to 2 s.").waitFor();
+    page.assertNoComplaints();
+  }));

@@ -156,7 +156,7 @@ export const STATES = [
     name: "the reference",
     part: "dialog",
     enter: async (page) => {
-      const ids = (await page.panel("Code")).getByRole("button", { name: "in the election reference" });
+      const ids = (await page.panel("Code")).getByRole("button", { name: "Read about this step" });
       await ids.first().press("Enter");
     },
   },

@@ -168,12 +168,6 @@ impl Lesson {
         self.task_attempt.as_ref()?.solution.as_ref()
     }
 
-    /// Whether the learner's action solved the task by itself, before any monitor could react.
-    #[doc(hidden)]
-    pub fn is_solved_at_once(&self) -> bool {
-        self.solution().is_some_and(|solution| solution.elapsed == Span(0))
-    }
-
     /// The answer that the learner chose, if any.
     pub fn chosen(&self, ask_index: usize) -> Option<usize> {
         self.answers.get(&ask_index).copied().flatten()

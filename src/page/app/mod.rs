@@ -249,7 +249,6 @@ pub fn App(props: &AppProps) -> Html {
                 </div>
             }
             { notifications::view(&page) }
-            <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
             if shown_parts.has_all() && is_run_view && !hides_controls {
                 <Toolbar {in_story} />
             }
@@ -279,6 +278,9 @@ pub fn App(props: &AppProps) -> Html {
             if shows_panels {
                 { with_page_context(&inspected_page, html! { <Panels {in_story} {width_class} /> }) }
             }
+            // Keep this permanent element after the panels. Yew panics if it inserts them before an empty component
+            // while it removes what follows that component, such as a menu.
+            <LiveRegion waits_for_focus={initial.autoplay && !standalone} />
             if shown_parts.has_top_bar() {
                 <SettingsView />
             }

@@ -150,8 +150,9 @@ fn on_tool_key(page: &PageHandle, target: &Element, tool: Tool, is_keyboard_focu
             page.apply_to_monitor(tool, mon);
         }
         focused_mon => {
+            let activates_tool = ![Tool::Select, page.tool].contains(&tool);
             page.dispatch(Change::Tool(tool));
-            if focused_mon.is_none() && ![Tool::Select, page.tool].contains(&tool) {
+            if activates_tool && focused_mon.is_none() {
                 let root = target.closest(".monscope").ok().flatten();
                 focus(root.and_then(|root| root.query_selector(".disc-button[tabindex='0']").ok()?));
             }

@@ -71,6 +71,7 @@ fn WhyView() -> Html {
         && page.run.now() >= SANDBOX_START
         && page.run.phases(|phases, player| phases.episodes.is_uneventful(player));
     let has_story_buttons = page.run.first().story().is_followed() || page.run.story().is_task_open();
+    let replay_from = (!steps.is_empty() && !has_story_buttons).then_some(*start);
     html! {
         <>
             <div class="panel why episodes" ref={root}>
@@ -84,7 +85,7 @@ fn WhyView() -> Html {
                         { for steps.iter().enumerate().map(|(index, step)| step_item(page, step, is_latest(index))) }
                     </ol>
                     if let Some(conclusion) = conclusion {
-                        { conclusion_box(page, conclusion, (!steps.is_empty()).then_some(*start)) }
+                        { conclusion_box(page, conclusion, replay_from) }
                     }
                 }
                 if !page.run.is_playing() {

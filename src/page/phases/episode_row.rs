@@ -23,10 +23,6 @@ pub fn EpisodeRow() -> Html {
             row.set_scroll_left(current.offset_left() - (row.client_width() - current.offset_width()).max(0) / 2);
         })
     });
-    // A lone "Start" would look like the button that starts the run.
-    if chips.len() < 2 {
-        return Html::default();
-    }
     let button = |&EpisodeChip { at, kind, ref label }: &EpisodeChip| {
         html! {
             <button type="button" class={(kind == ChipKind::Past).then_some("past")}
@@ -35,7 +31,9 @@ pub fn EpisodeRow() -> Html {
         }
     };
     html! {
-        <div class="episode-row" ref={root} role="group" aria-label={lang.say(Phrase::EpisodesLabel)}>
+        // A lone "Start" would look like the button that starts the run.
+        <div class="episode-row" ref={root} role="group" hidden={chips.len() < 2}
+            aria-label={lang.say(Phrase::EpisodesLabel)}>
             { for chips.iter().map(button) }
         </div>
     }

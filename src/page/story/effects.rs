@@ -1,7 +1,8 @@
 //! The story's side effects: timers, the element's answer event, focus and scrolling.
 
 use gloo_timers::callback::Timeout;
-use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
+use monscope_core::internal::PhaseKind;
+use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase, TaskStatus};
 use monscope_core::view::note::reading_ms;
 use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, CustomEventInit, Element, ShadowRoot};
@@ -52,11 +53,12 @@ pub(super) fn use_playback(page: &PageHandle, position: &StoryPosition) {
             }
         }
     });
-    // The cluster does not show such a goal yet: a leader that has lost its majority still has its crown.
-    use_effect_with(run.story().with_lesson(|lesson, _| lesson.is_solved_at_once()), {
+    use_effect_with(matches!(position.phase, Phase::Task(_, TaskStatus::Solved)), {
         let run = run.clone();
         move |is_solved| {
-            if *is_solved {
+            // Until a monitor detects the fault, the cluster does not show the goal: the leader still has its crown.
+            let phase = || run.phases(|phases, player| phases.all()[phases.current_index(player)].kind);
+            if *is_solved && phase() == PhaseKind::Detect {
                 run.play_to_conclusion();
             }
         }

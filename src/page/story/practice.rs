@@ -50,7 +50,8 @@ pub fn PracticeView() -> Html {
                             listings={Listings::embedded()} />
                     }
                 };
-                html! { <>{ content::verdict_box(page, verdict) }{ content::folded(page, Phrase::PracticeCode, code) }</> }
+                let folded_code = content::folded(page, Phrase::PracticeCode, code);
+                html! { <>{ content::verdict_box(page, verdict) }{ folded_code }</> }
             }
         };
         html! {
@@ -109,8 +110,8 @@ fn render_question(page: &PageHandle, question: &PracticeQuestion) -> Html {
     };
     let hint = html! {
         <>
-            if !question.needs_variables { { variable_table(&question.variables) } }
             if let Some(function) = question.rules.clone() { <Listing {function} {lang} /> }
+            if !question.needs_variables { { variable_table(&question.variables) } }
             <p class="story-hint">{ with_code(lang.say(remark)) }</p>
         </>
     };

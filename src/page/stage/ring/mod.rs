@@ -366,7 +366,7 @@ impl RingInner {
                     Vec::new()
                 } else if self.run.is_recorded() {
                     overlays(width, false).into_iter().filter(|_| width >= OVERLAYS_FROM).take(1).collect()
-                } else if self.run.story().is_followed() {
+                } else if self.run.story().is_shown() {
                     overlay_of_story(width)
                 } else {
                     // Reserve only the headline's area, because only exported images have a legend.

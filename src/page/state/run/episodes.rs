@@ -80,7 +80,7 @@ impl RunHandle {
         }
         self.set_playing(true);
         self.0.playback.step_stop_time.set(Some(at));
-        self.refresh();
+        self.first().refresh();
     }
 }
 
