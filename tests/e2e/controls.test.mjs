@@ -131,3 +131,16 @@ test("the first screen says what Ceph is, and defines a monitor", () =>
     await page.region.getByRole("region", { name: "Story" }).getByText("Ceph is a storage system.").waitFor();
     await page.button(/^Ceph monitors: A daemon/).waitFor();
   }));
+
+test("playback resumes after a breakpoint", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open(SANDBOX);
+    await page.openBreakpoints();
+    await page.region.locator(".stops input").fill("leader none");
+    await page.page.keyboard.press("Enter");
+    await page.monitor("a").press("k");
+    await page.button("Play").click();
+    await page.expectVisible(page.button("Play"));
+    await page.button("Play").click();
+    await page.expectMonitor("b", "leader");
+  }));

@@ -535,6 +535,7 @@ impl PlaybackTarget for RunState {
                 (story_stop_time.or(recording_end), story_stop_time.and_then(|_| self.story_speedup(is_stepped)))
             }
         };
+        let start_version = self.player.borrow().version();
         let has_moved = {
             let mut clock = self.playback.clock.borrow_mut();
             clock.hurries = speedup.is_some();
@@ -545,6 +546,8 @@ impl PlaybackTarget for RunState {
         }
         self.align_second();
         let (now, is_stopped) = self.with_source(|source| (source.now(), source.is_stopped()));
+        // A breakpoint stays hit until the next event, and must not stop playback again when it resumes.
+        let is_stopped = is_stopped && (is_recorded || self.player.borrow().version() != start_version);
         let loop_range = if is_recorded { self.replay_loop_range.get() } else { self.active_loop() };
         let loop_start = loop_range.filter(|(_, to)| now >= *to).map(|(from, _)| from);
         // A recording stops at its end, unless a loop ends there too.
