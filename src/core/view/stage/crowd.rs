@@ -9,8 +9,8 @@ use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
-/// The smallest ring radius, in pixels, at which the vote bar fits inside the ring.
-const MIN_RING_RADIUS_FOR_VOTE_BAR: f32 = 80.0;
+/// The smallest distance, in pixels, from the center to the monitors' edges at which the vote bar fits between them.
+const MIN_FREE_RADIUS_FOR_VOTE_BAR: f32 = 64.0;
 const VOTE_BAR_WIDTH: f32 = 124.0;
 
 /// Returns a monitor's epoch badge and vote bar, which are drawn inside the ring, above the messages.
@@ -25,7 +25,7 @@ pub(super) fn inner_ring_shapes(mon: &MonScene, layout: &Layout, context: Around
 pub(super) fn vote_card_bounds(mon: MonId, layout: &Layout) -> Option<Rect> {
     let ((x, y), radius) = layout.ring_of(mon);
     let card_bounds = Rect { left: x - 70.0, top: y - 22.0, right: x + 70.0, bottom: y + 22.0 };
-    (layout.detail >= Detail::Name && radius >= MIN_RING_RADIUS_FOR_VOTE_BAR).then_some(card_bounds)
+    (layout.detail >= Detail::Name && radius - layout.arc() >= MIN_FREE_RADIUS_FOR_VOTE_BAR).then_some(card_bounds)
 }
 
 /// Draws a candidate's votes as a bar, with a tick at the number needed for a majority.
