@@ -74,7 +74,7 @@ test("a task that is solved before any monitor reacts plays on to its conclusion
     const { story, button } = lessonOf(page);
     await button(/^Make the cluster lose quorum/).click();
     await page.monitor("c").press("k");
-    await page.expectVisible(story.getByText(/are down/));
+    await page.expectVisible(story.getByText("There is no working quorum."));
     await page.expectVisible(page.button("Play"));
     assert.match(await story.innerText(), /Solved/);
     assert.doesNotMatch(await page.monitor("a").getAttribute("aria-label"), /leader/);

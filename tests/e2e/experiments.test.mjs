@@ -311,6 +311,7 @@ test("stories and lessons have no experiment controls", () =>
   withPage({}, async (page) => {
     for (const url of ["?autoplay=0", LESSON]) {
       await page.open(url);
+      if (url === LESSON) await page.button("Explore from here").click();
       await page.button("More tools").click();
       await page.button("Heal all").waitFor();
       assert.equal(await page.region.getByRole("button", { name: "Experiments" }).count(), 0);

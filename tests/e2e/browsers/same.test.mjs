@@ -213,7 +213,7 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
     test("a lesson asks its question, and judges the answer", async () => {
       await open("?src=course/03-the-leader-dies/lesson.en.txt&t=12000&speed=100");
       await press("in 0 to 2 s");
-      await find("Show me");
+      await find("Replay");
       const text = await page.ask(textOf, ".story");
       assert.match(text, /You chose: in 0 to 2 s\. Correct answer: in 7 to 10 s\./);
       same("the verdict on an answer", text);
