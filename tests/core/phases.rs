@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use monscope_core::internal::{LeadIn, Outcome, PhaseBar, PhaseClock, PhaseKind, Phases, SegmentKind};
-use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::mon::{Kind, MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, How, gallery, read};
 use monscope_core::sim::EventKind;
@@ -48,6 +48,19 @@ fn a_failover_has_all_seven_phases() {
     let isolated = "monitors 5\nat 5s cut e - a\nat 5s cut e - b\nat 5s cut e - c\nat 5s cut e - d\nat 60s kill a";
     assert_eq!(phase_kinds(isolated, 40, 60), []);
     assert_eq!(phase_kinds(isolated, 60, 100)[..2], [Detect, Probe]);
+}
+
+#[test]
+fn old_proposals_that_a_quorum_ignores_are_not_an_election() {
+    let text = "monitors 5\nedition modern\nmin_mon_release tentacle\nstrategy connectivity\nlatency 40ms\n\
+        at 30s cut a - b\nat 105s heal";
+    let mut player = player(text);
+    player.seek(Time::from_ms(105_000));
+    assert!(player.world().wire().flying().any(|flight| flight.message.body.kind() == Kind::Propose));
+    assert_eq!(phase_kinds(text, 105, 140), []);
+    player.seek(Time::from_ms(140_000));
+    let bar = PhaseBar::new(&player, &Phases::analyzed(&player));
+    assert_eq!(bar.segments.iter().map(|it| it.kind).collect::<Vec<_>>(), [SegmentKind::Rest(Outcome::Quorum)]);
 }
 
 #[test]

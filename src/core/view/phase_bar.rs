@@ -124,7 +124,13 @@ fn outlook_segments(Outlook { phases, conclusion }: Outlook<'_>, start: Time, no
     // An uneventful startup is not what the reader came to see.
     let hides_phases = start == Time::ZERO && outcome == Outcome::Quorum && now.since(conclusion.at) >= SETTLE_TIME;
     let mut segments = if hides_phases { Vec::new() } else { fold_rounds(phases, outcome) };
-    segments.push(PhaseSegment::new(SegmentKind::Rest(outcome), conclusion.event, conclusion.at));
+    match &mut segments[..] {
+        // A quorum that was never interrupted needs only one segment.
+        [only] if (only.kind, outcome) == (SegmentKind::Phase(PhaseKind::Quorum), Outcome::Quorum) => {
+            only.kind = SegmentKind::Rest(outcome);
+        }
+        _ => segments.push(PhaseSegment::new(SegmentKind::Rest(outcome), conclusion.event, conclusion.at)),
+    }
     segments[0].start = segments[0].start.max(start);
     segments
 }

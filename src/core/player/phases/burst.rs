@@ -54,6 +54,8 @@ pub(super) struct Burst {
     first_update: Option<Step>,
     candidacies: Vec<Candidacy>,
     pub victory: Option<Victory>,
+    /// Whether the quorum has kept working throughout, with no monitor trying to join it.
+    pub is_quorum_undisturbed: bool,
 }
 
 impl Burst {
@@ -65,6 +67,7 @@ impl Burst {
             first_update: None,
             candidacies: Vec::new(),
             victory: None,
+            is_quorum_undisturbed: false,
         }
     }
 
@@ -113,6 +116,10 @@ impl Burst {
     /// Returns the burst's phases in order. A burst that only delivered messages left over from an earlier one has no
     /// phases.
     pub fn phases(&self) -> Vec<Phase> {
+        // A repaired link releases old probes and proposals, which are not an election if the monitors ignore them.
+        if self.is_quorum_undisturbed {
+            return self.first_update.map(|step| step.to_phase(PhaseKind::Commit)).into_iter().collect();
+        }
         let leading_candidacy = self.leading_candidacy();
         let vote_start = leading_candidacy.and_then(|candidacy| candidacy.first_ack);
         let propose_start = self.first_proposal.filter(|step| vote_start.is_none_or(|vote_start| *step < vote_start));

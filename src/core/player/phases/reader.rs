@@ -165,6 +165,7 @@ impl PhaseClassifier {
             self.close_burst();
         }
         let burst = self.burst.get_or_insert_with(|| Burst::new(step));
+        burst.is_quorum_undisturbed &= event.kind != EventKind::Victory && !starts_round(event);
         let Some(mon) = event.mon else { return };
         let rank_of = |monitor| world.monitor(monitor).rank.map_or(u8::MAX, |rank| rank.0);
         match (event.kind, event.message, event.peer) {
@@ -193,6 +194,7 @@ impl PhaseClassifier {
         }
         self.last_action_step = None;
         let burst = self.burst.insert(Burst::new(step));
+        burst.is_quorum_undisturbed = side.has_serving_leader() && !side.has_waiting_monitor();
         // Also record the messages already in flight: healing a link releases queued messages without new send events.
         side.messages_in_flight().for_each(|flight| burst.record_message(flight.message.body.kind(), step));
     }
