@@ -201,6 +201,17 @@ fn messages_held_by_a_partition_show_a_cross_and_arrive_after_it_heals() {
 }
 
 #[test]
+fn a_message_on_a_cut_link_shows_a_cross_as_soon_as_it_is_sent() {
+    let cross_strokes = |fault: &str| {
+        let text = format!("monitors 3\nlatency 40ms\n{fault}\nat 10.95s quorum enter a");
+        let (player, facts) = play(scenario::read(&text).expect("a valid scenario"), 11);
+        draw_all(&strip(&player, &facts, true, ZOOM_ONE), &player).strokes[Layer::Cross as usize].len()
+    };
+    assert_eq!(cross_strokes(""), 0);
+    assert_eq!(cross_strokes("at 10.9s cut a -> b"), 2);
+}
+
+#[test]
 fn hit_testing_finds_messages_marks_and_states() {
     let (player, facts) = play(read_built_in("leader-dies"), 31);
     let view = strip(&player, &facts, true, 4 * ZOOM_ONE);

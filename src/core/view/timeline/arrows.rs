@@ -124,7 +124,8 @@ impl Strip<'_> {
         let (sender_y, receiver_y) = (self.heights.lane(flight.from), self.heights.lane(flight.to));
         let y_at = |progress: f32| sender_y + (receiver_y - sender_y) * progress;
         let sent_x = self.x(flight.sent);
-        let is_held = self.facts.is_held(flight);
+        let is_held = self.facts.is_held(flight)
+            || flight.fate == Fate::Flying && self.facts.newly_blocked.binary_search(&flight.send).is_ok();
         // Draw an interrupted message as a short stub, as wide as a third of the typical latency.
         let stub_width = (self.x(flight.sent + Span(self.facts.folding().usual().0 / 3)) - sent_x).max(5.0);
         if is_held {

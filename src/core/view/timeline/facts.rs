@@ -98,6 +98,8 @@ pub struct Facts {
     pub(super) last_event_time: Time,
     lanes: Vec<Vec<Step>>,
     flights: Vec<Flight>,
+    /// The sorted send events of the messages that a link is blocking, but that are too recent for [`Self::is_held`].
+    pub(super) newly_blocked: Vec<EventId>,
     latest_end_by_block: Vec<Time>,
     /// The number of blocks at the start of `flights` in which every message has arrived, been lost or been blocked.
     settled_block_count: usize,

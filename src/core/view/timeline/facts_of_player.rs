@@ -3,12 +3,12 @@
 use super::Notes;
 use super::facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
 use super::scale::Folding;
-use crate::mon::{MonId, Rank, Span, State};
+use crate::mon::{MonId, Rank, Span, State, Time};
 use crate::player::{Player, is_mark};
 use crate::scenario::{Action, By};
 use crate::sim::invariants::Property;
 use crate::sim::trace::MARKS_KEPT;
-use crate::sim::{Event, EventKind};
+use crate::sim::{Event, EventId, EventKind, World};
 use crate::view::narration::lane_count;
 use crate::view::verdict::{STARTUP_DEADLINE, Telling, action};
 use crate::view::wording::{Lang, Phrase};
@@ -82,6 +82,7 @@ impl Facts {
                 self.set_arrival_time(flight.sent_by, arrives_at);
             }
         }
+        self.newly_blocked = player.map(|player| self.find_newly_blocked(player.world())).unwrap_or_default();
         self.settle_blocks();
         self.now = player.map_or(self.last_event_time, Player::now);
         self.until = player.map_or(self.last_event_time, Player::known_until);
@@ -91,6 +92,16 @@ impl Facts {
         if self.max_history_len == usize::MAX {
             self.max_history_len = self.history_len() + MARKS_KEPT;
         }
+    }
+
+    fn find_newly_blocked(&self, world: &World) -> Vec<EventId> {
+        let start = Time(self.last_event_time.0.saturating_sub(self.folding().held().0));
+        // A link delivers in order, so it also holds everything that was sent after its oldest held message.
+        let is_blocked = |flight: &&Flight| {
+            let oldest = world.wire().held(flight.from, flight.to).flatten().next();
+            oldest.is_some_and(|oldest| oldest.sent_by <= flight.send)
+        };
+        self.sent_in(start, world.now() + Span(1)).iter().filter(is_blocked).map(|flight| flight.send).collect()
     }
 
     /// Adds the unread marks whose event id is less than `end_id`.
