@@ -203,3 +203,15 @@ test("an action from a monitor's menu puts a lesson on hold, and Return keeps it
     await story.getByText("You chose: in 0 to 2 s.").waitFor();
     page.assertNoComplaints();
   }));
+
+test("a lesson on hold says why its second run is hidden, and only then", () =>
+  withPage({}, async (page) => {
+    for (const [time, count] of [[10_000, 1], [24_500, 0]]) {
+      await page.open(`?src=course/06-leaving-politely/lesson.en.txt&t=${time}`);
+      const { story } = lessonOf(page);
+      await page.monitor("d").first().press("k");
+      await story.getByText("the story is on hold").waitFor();
+      assert.equal(await story.getByText("The second run is hidden").count(), count);
+    }
+    page.assertNoComplaints();
+  }));

@@ -41,6 +41,12 @@ impl Player {
         Some(self.timeline.entries[self.timeline.takeover.as_ref()?.index].at)
     }
 
+    /// Whether the story compares two runs that differ only in suspended actions.
+    pub fn is_comparison_on_hold(&self) -> bool {
+        !self.scenario.compare.is_empty()
+            && self.takeover_time().is_some_and(|at| self.scenario.changes_until(at).is_empty())
+    }
+
     /// Returns the whole story if it is on hold. [`Self::document`] then has only the part that was played.
     pub fn held_story(&self) -> Option<Scenario> {
         self.takeover_time().map(|_| self.begun_anew(false))
@@ -71,6 +77,13 @@ impl Scenario {
             .fold(self.seats(), usize::max)
     }
 
+    /// Returns the comparison without its actions after `end`. It is empty if the two runs would then be the same.
+    fn changes_until(&self, end: Time) -> Vec<Change> {
+        let mut changes = self.compare.clone();
+        changes.retain(|change| change.action().is_none_or(|(at, _)| at <= end));
+        if let [Change::Until(_)] = changes[..] { Vec::new() } else { changes }
+    }
+
     /// Removes the parts of a story that depend on its actions after `end`, which the script already omits.
     pub(super) fn truncate_story(&mut self, end: Time) {
         // A line that is kept must not name a monitor that is dropped.
@@ -92,10 +105,7 @@ impl Scenario {
         self.lesson.questions.retain(|index, _| *index < self.asks.len());
         self.expects.retain(|expect| expect.when.time() <= end && !expect.what.iter().any(is_dropped));
         self.loops.retain(|section| section.to <= end);
-        self.compare.retain(|change| change.action().is_none_or(|(at, _)| at <= end));
-        if let [Change::Until(_)] = self.compare[..] {
-            self.compare.clear();
-        }
+        self.compare = self.changes_until(end);
         // A script that has lost its `boot` would start all members implicitly.
         if self.timeline().len() > self.script.len() {
             self.monitors.iter_mut().filter(|mon| mon.seat).for_each(|mon| mon.starts = Starts::Down);

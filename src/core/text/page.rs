@@ -77,6 +77,7 @@ phrases! {
     #[deprecated]
     StoryNext = "Try next",
     StoryLeft = "You now control the simulation, so the story is on hold.",
+    StoryComparisonOnHold = "The second run is hidden, because it differs only later in the story.",
     StoryChanged = "This run differs from the story, so the notes are hidden. Any scripted actions still run.",
     StoryReturn = "Return to the story",
     TermOpenStory = "Open story: {title}",

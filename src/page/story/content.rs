@@ -24,10 +24,21 @@ pub(super) fn view(page: &PageHandle, position: &StoryPosition) -> Html {
         Phase::Question(ask_index) => render_question(page, *ask_index, true),
         Phase::Answered(ask_index) => render_answered_question(page, position, *ask_index),
         Phase::Task(ask_index, status) => render_task(page, *ask_index, status),
-        Phase::Left => {
-            let is_on_hold = page.run.with_player(|player| player.takeover_time().is_some());
-            html! { <p>{ page.lang.say(if is_on_hold { Phrase::StoryLeft } else { Phrase::StoryChanged }) }</p> }
-        }
+        Phase::Left => render_departure(page),
+    }
+}
+
+/// Explains what has become of the story now that the user has acted.
+fn render_departure(page: &PageHandle) -> Html {
+    let (is_on_hold, hides_second_run) =
+        page.run.with_player(|player| (player.takeover_time().is_some(), player.is_comparison_on_hold()));
+    html! {
+        <p>
+            { page.lang.say(if is_on_hold { Phrase::StoryLeft } else { Phrase::StoryChanged }) }
+            if hides_second_run {
+                { " " }{ page.lang.say(Phrase::StoryComparisonOnHold) }
+            }
+        </p>
     }
 }
 
