@@ -183,6 +183,18 @@ test("the first experiment puts the story on hold until Undo or Return, also aft
     page.assertNoComplaints();
   }));
 
+test("a phone held sideways shows Return and Why's Continue while a story is on hold", () =>
+  withPage({ viewport: { width: 740, height: 360 }, hasTouch: true }, async (page) => {
+    await page.open("?scenario=leader-dies&notes=wait&t=6000");
+    await page.monitor("d").press("k");
+    await page.seek(35_000);
+    await page.button("Replay step by step").click();
+    for (const name of ["Return to the story", "Continue"]) {
+      const { y, height } = await page.button(name).boundingBox();
+      assert.ok(y >= 0 && y + height <= 360, `${name} is at ${y} px`);
+    }
+  }));
+
 test("a story stays on hold in another language", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&notes=wait&t=6000");
