@@ -288,7 +288,7 @@ impl ResultsView<'_> {
         }
     }
 
-    /// Explains why no leader is elected, with the remaining and required numbers of monitors.
+    /// Explains why no quorum lasts, with the remaining and required numbers of monitors.
     fn no_leader_text(&self, case: &Case) -> Html {
         let total = self.what_if.monmap_size();
         let phrase = if case.left < self.what_if.needed() { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
@@ -315,7 +315,10 @@ impl ResultsView<'_> {
                     .with("span", self.lang.span_left(answer.run.outage))
                     .text(self.lang)
             }
-            _ => Phrase::WhatIfOpenNobody.with("mons", &names).with("left", case.left as u64).text(self.lang),
+            _ => {
+                let phrase = if case.runs.is_empty() { Phrase::WhatIfOpenNobody } else { Phrase::WhatIfOpenUnstable };
+                phrase.with("mons", &names).with("left", case.left as u64).text(self.lang)
+            }
         };
         html! {
             <button type="button" {class} title={description.clone()} aria-label={description}
