@@ -2,10 +2,10 @@
 
 use std::fs;
 
-use monscope_core::experiment::{Case, RUNS, WhatIf, as_printed};
+use monscope_core::experiment::{Baseline, Case, RUNS, WhatIf, as_printed};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::scenario::{self, Led, Origin, Scenario};
+use monscope_core::scenario::{self, Action, Led, Origin, Scenario};
 
 fn import(file: &str) -> Scenario {
     let path = format!("{}/tests/pasted/{file}", env!("CARGO_MANIFEST_DIR"));
@@ -163,4 +163,45 @@ fn an_opened_answer_replays_past_actions_only() {
         assert_eq!(player.world().leader(), Some(MonId(2)));
         assert_eq!(player.last_deed().expect("the loss").1, run.outage);
     }
+}
+
+#[test]
+fn a_long_lease_delays_recovery_without_preventing_it() {
+    let whatif = analyze_at("monitors 5\noption mon_lease 45s", 9);
+    assert_eq!(whatif.spare(), 2);
+    let run = case(&whatif, &[0]).answer().expect("an answer").run;
+    assert_eq!(run.leads.expect("a leader").0, MonId(1));
+    assert!(run.outage > Span::from_secs(60), "{run:?}");
+    assert!(run.at < Time::from_ms(30_000), "expected the loss soon after the next lease renewal: {run:?}");
+}
+
+#[test]
+fn a_slow_failover_in_progress_finishes_before_the_loss() {
+    let whatif = analyze_at("monitors 3\noption mon_lease 90s\nat 10s kill a", 11);
+    assert_eq!((whatif.is_hopeless(), whatif.leader(), whatif.alive()), (false, Some(MonId(1)), 2));
+}
+
+#[test]
+fn a_quorum_between_repeated_elections_is_not_stable() {
+    for seconds in [10, 45] {
+        let whatif = analyze_at("monitors 3\nat 10s filter a - c lease", seconds);
+        assert!(whatif.is_hopeless() && whatif.cases().is_empty(), "at {seconds} s");
+    }
+}
+
+#[test]
+fn a_loss_that_starts_repeated_elections_is_not_tolerated() {
+    // The filter matters only once mon.b leads.
+    let whatif = analyze_at("monitors 3\nat 10s filter b - c lease", 11);
+    assert_eq!([0, 1].map(|mon| case(&whatif, &[mon]).survives()), [Some(false), Some(true)]);
+    assert_eq!(whatif.spare(), 0);
+}
+
+#[test]
+fn a_baseline_waits_for_a_slow_recovery() {
+    let baseline = Baseline::new(&scenario::read("monitors 3\noption mon_lease 60s").expect("a scenario"));
+    let kill = |count| baseline.simulate(&[(Span::ZERO, Action::Kill((0..count).map(MonId).collect()))]);
+    let (failover, total_loss) = (kill(1), kill(3));
+    assert_eq!((failover.leads, failover.settles), (Some(MonId(1)), failover.outage));
+    assert!(total_loss.leads.is_none() && total_loss.outage > failover.outage, "{total_loss:?}");
 }

@@ -1,6 +1,6 @@
 //! Simulates actions on copies of a cluster that has finished starting up.
 
-use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, SettlingRun, without_script};
+use super::settle::{RecoveryRun, SettlingRun, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, By, Led, Origin, Scenario, Scripted};
@@ -19,7 +19,7 @@ pub struct Baseline {
 /// The result of [`Baseline::simulate`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recovery {
-    /// The final leader, if there is one.
+    /// The final leader. `None` if there is no quorum, or if elections keep repeating.
     pub leads: Option<MonId>,
     /// How long map updates were blocked, from the first action on.
     pub outage: Span,
@@ -31,7 +31,7 @@ impl Baseline {
     /// Starts the scenario's cluster, and ignores its script.
     pub fn new(scenario: &Scenario) -> Self {
         let scenario = without_script(scenario);
-        let settled_run = SettlingRun::new(Simulation::from_scenario(&scenario), STARTUP_TIMEOUT).finish();
+        let settled_run = SettlingRun::new(Simulation::from_scenario(&scenario)).finish();
         let leader = settled_run.stable_quorum().map(|quorum| quorum.leader);
         let mut simulation = settled_run.simulation;
         if leader.is_none() {
@@ -60,11 +60,12 @@ impl Baseline {
             }
         }
         let last_action_at = simulation.now();
-        let settled_run = SettlingRun::new(simulation, RECOVERY_TIMEOUT).finish();
+        let mut run = RecoveryRun::new(simulation.world);
+        while run.step() {}
         Recovery {
-            leads: settled_run.stable_quorum().map(|quorum| quorum.leader),
-            outage: settled_run.simulation.world.unwritable() - self.simulation.world.unwritable(),
-            settles: settled_run.quorum_changed_at.since(last_action_at),
+            leads: run.quorum.map(|quorum| quorum.leader),
+            outage: run.world().unwritable() - self.simulation.world.unwritable(),
+            settles: run.quorum_changed_at.since(last_action_at),
         }
     }
 
@@ -88,7 +89,7 @@ pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
     if scenario.engine.is_some() || matches!(scenario.origin, Origin::Written | Origin::Ceph { led: Led::Nobody, .. }) {
         return None;
     }
-    let settled_run = SettlingRun::new(Simulation::from_scenario(scenario), STARTUP_TIMEOUT).finish();
+    let settled_run = SettlingRun::new(Simulation::from_scenario(scenario)).finish();
     let quorum = settled_run.stable_quorum()?;
     for mon in &mut scenario.monitors {
         // Do not lower an epoch below 2, which would change the monitor's startup behavior.

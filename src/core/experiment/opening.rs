@@ -1,6 +1,6 @@
 //! Chooses the playback start time of a run that is derived from another run, or from logs.
 
-use super::settle::{STARTUP_TIMEOUT, SettlingRun};
+use super::settle::SettlingRun;
 use super::simulation::Simulation;
 use crate::mon::{Span, Time};
 use crate::player::lead_in::LeadIn;
@@ -25,7 +25,7 @@ pub fn opening_time(scenario: &Scenario) -> Time {
     match scenario.timeline().iter().find(|entry| entry.at > Time::ZERO) {
         Some(first_action) => Time(first_action.at.0.saturating_sub(LEAD_IN.0)),
         None => {
-            let run = SettlingRun::new(Simulation::from_scenario(scenario), STARTUP_TIMEOUT).finish();
+            let run = SettlingRun::new(Simulation::from_scenario(scenario)).finish();
             let elected_at = run.stable_quorum().map_or(Time::ZERO, |_| run.quorum_changed_at);
             Time(elected_at.0.next_multiple_of(SECOND_US)).max(SANDBOX_START)
         }

@@ -35,7 +35,7 @@ impl FaultQuestion {
         }
         let mut simulation = Simulation::from_scenario(&scenario.plain());
         simulation.advance_to(last_action_at);
-        let settled_run = SettlingRun::new(simulation, STARTUP_TIMEOUT).finish();
+        let settled_run = SettlingRun::new(simulation).finish();
         let Some(leader) = settled_run.stable_quorum().map(|quorum| quorum.leader) else { return Vec::new() };
         let (world, at) = (
             &settled_run.simulation.world,

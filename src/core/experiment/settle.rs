@@ -1,22 +1,22 @@
-//! Runs a cluster until it has a stable quorum, or until a timeout.
+//! Runs a cluster until it has started up, or until the outcome of a fault is known.
 
+use super::limits::MAX_EVENTS_PER_RUN;
 use super::simulation::Simulation;
 use crate::mon::{MonId, RankSet, Span, State, Time};
+use crate::player::episodes::conclusion::Outcome;
+use crate::player::episodes::forecast::{Forecast, quiet_period};
 use crate::scenario::Scenario;
 use crate::sim::World;
 
-/// How long a quorum of all running monitors must last to be considered stable.
+/// How long a quorum of all running monitors must last for startup to be complete.
 const FULL_QUORUM_SETTLE_TIME: Span = Span::from_secs(6);
 
-/// How long a quorum that lacks a running monitor must last to be considered stable. The longer wait gives that monitor
-/// time to join.
+/// How long a quorum that lacks a running monitor must last for startup to be complete. The longer wait gives that
+/// monitor time to join.
 const PARTIAL_QUORUM_SETTLE_TIME: Span = Span::from_secs(20);
 
 /// How long to wait for the first lasting quorum.
 pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(120);
-
-/// How long to wait for a lasting quorum after a fault.
-pub(super) const RECOVERY_TIMEOUT: Span = Span::from_secs(90);
 
 /// A quorum that can commit map updates. It is considered lost as soon as a fault breaks it, even if the monitors have
 /// not yet detected the fault.
@@ -34,37 +34,81 @@ impl Quorum {
     }
 }
 
-/// A simulation that runs until its quorum is stable or its deadline passes.
+/// A simulation that runs until the forecast knows whether the cluster recovers from its faults.
+#[derive(Clone, Debug)]
+pub(super) struct RecoveryRun {
+    forecast: Forecast,
+    /// The current quorum. Once the run has finished, it is `None` unless the quorum lasts.
+    pub quorum: Option<Quorum>,
+    pub quorum_changed_at: Time,
+}
+
+impl RecoveryRun {
+    pub fn new(world: World) -> Self {
+        Self {
+            quorum: Quorum::from_world(&world),
+            quorum_changed_at: world.now(),
+            forecast: Forecast::without_evidence(world, MAX_EVENTS_PER_RUN as usize),
+        }
+    }
+
+    pub const fn world(&self) -> &World {
+        self.forecast.run.world()
+    }
+
+    /// Takes one step. Returns `false` once the outcome is known.
+    pub fn step(&mut self) -> bool {
+        let outcome = self.forecast.step();
+        if outcome == Some(Outcome::NoQuorum) {
+            // The outage continues even if no monitor is left to cause an event.
+            self.forecast.run.advance_to(self.quorum_changed_at + quiet_period(self.world()));
+        }
+        let quorum = Quorum::from_world(self.world()).filter(|_| matches!(outcome, None | Some(Outcome::Quorum)));
+        if quorum != self.quorum {
+            (self.quorum, self.quorum_changed_at) = (quorum, self.world().now());
+        }
+        outcome.is_none()
+    }
+}
+
+/// A simulation that finds when an experiment can begin. Its waits are fixed, because released start times depend on
+/// them, so it cannot judge recovery from a fault.
 #[derive(Clone, Debug)]
 pub(super) struct SettlingRun {
     pub simulation: Simulation,
     /// When the quorum last changed.
     pub quorum_changed_at: Time,
     quorum: Option<Quorum>,
-    deadline: Time,
+    earliest_end: Time,
 }
 
 impl SettlingRun {
-    pub fn new(simulation: Simulation, timeout: Span) -> Self {
+    pub fn new(simulation: Simulation) -> Self {
         Self {
             quorum_changed_at: simulation.now(),
             quorum: Quorum::from_world(&simulation.world),
-            deadline: simulation.now() + timeout,
+            earliest_end: simulation.now(),
             simulation,
         }
     }
 
+    /// Ignores the quorums that end before `earliest_end`.
+    pub fn not_before(self, earliest_end: Time) -> Self {
+        Self { earliest_end, ..self }
+    }
+
     /// Takes one step. Returns `false` once the cluster has settled or the time is up.
     pub fn step(&mut self) -> bool {
-        if !self.simulation.step_if_due(self.deadline) {
-            self.simulation.advance_to(self.deadline);
+        let deadline = self.earliest_end + STARTUP_TIMEOUT;
+        if !self.simulation.step_if_due(deadline) {
+            self.simulation.advance_to(deadline);
             return false;
         }
         let quorum = Quorum::from_world(&self.simulation.world);
         if quorum != self.quorum {
             (self.quorum, self.quorum_changed_at) = (quorum, self.simulation.now());
         }
-        self.stable_quorum().is_none()
+        self.quorum_changed_at < self.earliest_end || self.stable_quorum().is_none()
     }
 
     pub fn finish(mut self) -> Self {
@@ -72,7 +116,7 @@ impl SettlingRun {
         self
     }
 
-    /// Returns the quorum if it has lasted long enough to rule out an election storm.
+    /// Returns the quorum if it has lasted long enough for an experiment to begin.
     pub fn stable_quorum(&self) -> Option<Quorum> {
         self.quorum.filter(|quorum| {
             let includes_all_running = running_monitors(&self.simulation.world).count() == quorum.members.len();

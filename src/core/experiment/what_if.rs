@@ -4,7 +4,7 @@
 //! several times, because the outage depends on when the lease was last renewed. The caller simulates a few events at a
 //! time, so that the page stays responsive.
 
-use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, SettlingRun, running_monitors, without_script};
+use super::settle::{RecoveryRun, SettlingRun, running_monitors, without_script};
 use super::simulation::Simulation;
 use crate::mon::{MonId, RankSet, Span, Time};
 use crate::player::Player;
@@ -22,7 +22,7 @@ pub struct Run {
     pub seed: u64,
     /// When the monitors were lost.
     pub at: Time,
-    /// The final leader and its quorum, if there is one.
+    /// The final leader and its quorum. `None` if there is no quorum, or if elections keep repeating.
     pub leads: Option<(MonId, RankSet)>,
     /// How long map updates were blocked after the loss.
     pub outage: Span,
@@ -75,6 +75,16 @@ struct SettledCluster {
     simulation: Simulation,
 }
 
+#[derive(Clone, Debug)]
+enum Job {
+    /// Finds whether and when the cluster recovers from the faults that it already has.
+    Check(Box<RecoveryRun>),
+    /// Produces the next entry of `baselines`.
+    Baseline(Box<SettlingRun>),
+    /// Produces a result for the first unfinished case.
+    Loss(Box<RecoveryRun>),
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct WhatIf {
     scenario: Scenario,
@@ -85,9 +95,7 @@ pub struct WhatIf {
     /// The starting points for the failures: run `n` of every case starts from entry `n`.
     baselines: Vec<SettledCluster>,
     cases: Vec<Case>,
-    /// The run in progress. It produces the next entry of `baselines` or, once those are complete, a result for the
-    /// first unfinished case.
-    current_run: Option<Box<SettlingRun>>,
+    job: Option<Job>,
     failed_to_settle: bool,
 }
 
@@ -183,15 +191,20 @@ impl WhatIf {
     /// Simulates up to `events` events. Returns `false` once all cases are done.
     pub fn work(&mut self, events: u32) -> bool {
         for _ in 0..events {
-            let Some(mut current_run) = self.current_run.take().or_else(|| self.next_run().map(Box::new)) else {
-                return false;
+            let Some(mut job) = self.job.take().or_else(|| self.next_job()) else { return false };
+            let is_running = match &mut job {
+                Job::Check(run) | Job::Loss(run) => run.step(),
+                Job::Baseline(run) => run.step(),
             };
-            if current_run.step() {
-                self.current_run = Some(current_run);
-            } else if self.baselines.len() < RUNS {
-                self.add_baseline(*current_run);
-            } else {
-                self.record_run_result(&current_run);
+            match job {
+                _ if is_running => self.job = Some(job),
+                Job::Check(check) if check.quorum.is_none() => self.failed_to_settle = true,
+                Job::Check(check) => {
+                    let run = SettlingRun::new(self.next_initial_state()).not_before(check.quorum_changed_at);
+                    self.job = Some(Job::Baseline(Box::new(run)));
+                }
+                Job::Baseline(run) => self.add_baseline(*run),
+                Job::Loss(run) => self.record_run_result(&run),
             }
         }
         true
@@ -201,19 +214,26 @@ impl WhatIf {
         self.scenario.seed.wrapping_add(if self.initial_state.is_some() { 0 } else { self.baselines.len() as u64 })
     }
 
-    fn next_run(&self) -> Option<SettlingRun> {
+    fn next_initial_state(&self) -> Simulation {
+        let new_run = || Simulation::from_scenario(&Scenario { seed: self.next_seed(), ..self.scenario.clone() });
+        let mut simulation = self.initial_state.clone().unwrap_or_else(new_run);
+        // A forecast has no script, so apply the actions at 0 s first.
+        simulation.advance_to(simulation.now());
+        simulation
+    }
+
+    fn next_job(&self) -> Option<Job> {
         if self.failed_to_settle {
             return None;
         }
         if self.baselines.len() < RUNS {
-            let new_run = || Simulation::from_scenario(&Scenario { seed: self.next_seed(), ..self.scenario.clone() });
-            return Some(SettlingRun::new(self.initial_state.clone().unwrap_or_else(new_run), STARTUP_TIMEOUT));
+            return Some(Job::Check(Box::new(RecoveryRun::new(self.next_initial_state().world))));
         }
         let case = self.cases.iter().find(|case| !case.done)?;
         let mut simulation = self.baselines[case.runs.len()].simulation.clone();
         simulation.advance_to(simulation.now());
         simulation.apply(&Action::Kill(case.lost.clone())).ok()?;
-        Some(SettlingRun::new(simulation, RECOVERY_TIMEOUT))
+        Some(Job::Loss(Box::new(RecoveryRun::new(simulation.world))))
     }
 
     fn add_baseline(&mut self, finished_run: SettlingRun) {
@@ -228,20 +248,25 @@ impl WhatIf {
                 |mon: &MonId| simulation.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
             self.quorum_members = running_monitors(&simulation.world).filter(is_member).collect();
         }
+        // Runs that share an initial state are identical up to here, so it is checked and settled only once.
+        while self.initial_state.is_some() && self.baselines.len() + 1 < RUNS {
+            self.baselines.push(SettledCluster { seed: self.next_seed(), simulation: simulation.clone() });
+            simulation.advance_to(simulation.now() + FAILURE_TIME_STEP);
+        }
         self.baselines.push(SettledCluster { seed: self.next_seed(), simulation });
         if self.baselines.len() == RUNS {
             self.create_cases();
         }
     }
 
-    fn record_run_result(&mut self, finished_run: &SettlingRun) {
+    fn record_run_result(&mut self, finished_run: &RecoveryRun) {
         let Some(case) = self.cases.iter_mut().find(|case| !case.done) else { return };
         let baseline = &self.baselines[case.runs.len()];
         case.runs.push(Run {
             seed: baseline.seed,
             at: baseline.simulation.now(),
-            leads: finished_run.stable_quorum().map(|quorum| (quorum.leader, quorum.members)),
-            outage: finished_run.simulation.world.unwritable() - baseline.simulation.world.unwritable(),
+            leads: finished_run.quorum.map(|quorum| (quorum.leader, quorum.members)),
+            outage: finished_run.world().unwritable() - baseline.simulation.world.unwritable(),
         });
         case.done = case.runs.len() == RUNS;
     }

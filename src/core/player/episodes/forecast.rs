@@ -7,6 +7,8 @@ use super::fault::Fault;
 use crate::mon::paxos::Phase as PaxosPhase;
 use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Time, Timer};
 use crate::player::Player;
+use crate::player::script::Timeline;
+use crate::scenario::Scenario;
 use crate::sim::network::all_links;
 use crate::sim::{Action, Event, EventKind, Trace, World};
 
@@ -42,7 +44,7 @@ pub(super) fn uses_scores(world: &World) -> bool {
 }
 
 /// Returns how long a cluster must go without a victory for its elections to count as over.
-pub(super) fn quiet_period(world: &World) -> Span {
+pub(crate) fn quiet_period(world: &World) -> Span {
     Span(longest_timeout(world).0 * QUIET_TIMEOUTS * if uses_scores(world) { SCORE_DRIFT_FACTOR } else { 1 })
 }
 
@@ -117,12 +119,13 @@ pub(super) struct Evidence {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Forecast {
+pub(crate) struct Forecast {
     pub run: Player,
-    pub evidence: Evidence,
+    pub(super) evidence: Evidence,
     /// Whether chance can change the outcome later.
     pub is_random: bool,
     pub step_count: usize,
+    max_steps: usize,
     start: Time,
     start_event: u32,
     last_fault_index: Option<usize>,
@@ -149,6 +152,7 @@ impl Forecast {
             evidence: Evidence { disrupted: empty_sets.clone(), voters: empty_sets, ..Evidence::default() },
             is_random: world.faults().iter().any(Fault::is_random),
             step_count: 0,
+            max_steps: MAX_STEPS,
             start: world.now(),
             start_event: world.last_event(),
             last_fault_index: run.script().iter().rposition(|entry| !matches!(entry.action, Action::Commit { .. })),
@@ -166,9 +170,15 @@ impl Forecast {
         }
     }
 
+    /// Starts a forecast that finds only the outcome. It is faster, because it traces no events to collect evidence.
+    pub fn without_evidence(world: World, max_steps: usize) -> Self {
+        let timeline = Timeline { entries: Vec::new(), applied_count: 0, revision: 0, takeover: None };
+        Self { max_steps, ..Self::new(Player::without_history(Scenario::of(0), world, timeline)) }
+    }
+
     /// Takes one step of the simulation, or returns the outcome if it is known.
     pub fn step(&mut self) -> Option<Outcome> {
-        if self.step_count == MAX_STEPS || self.run.is_full() {
+        if self.step_count == self.max_steps || self.run.is_full() {
             return Some(Outcome::Undecided);
         }
         if self.has_recurring_faults() {

@@ -8,7 +8,7 @@ mod analysis;
 mod boundaries;
 pub(crate) mod conclusion;
 pub(crate) mod fault;
-mod forecast;
+pub(crate) mod forecast;
 mod observer;
 mod repair;
 mod selection;
