@@ -11,7 +11,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery, read};
 use monscope_core::view::draw::film::{Act, Colours, Film, Track, svg};
-use monscope_core::view::film::{Shot, film, slides, whole_story};
+use monscope_core::view::film::{Shot, busiest, film, slides, whole_story};
 use monscope_core::view::wording::Lang;
 
 use super::still::theme;
@@ -190,4 +190,37 @@ fn an_animation_shows_a_short_pulse_for_each_lease() {
     for ranges in pulses {
         assert!(ranges.len() == 2 && ranges[0].len() < (ranges[0].end..ranges[1].start).len(), "{ranges:?}");
     }
+}
+
+/// Returns the leaders that start working during the default period of an animation.
+fn elected_leaders(scenario: &Scenario) -> Vec<u8> {
+    let (from, to) = whole_story(scenario);
+    let mut player = Player::new(scenario.clone());
+    player.advance_to(to);
+    player.reigns().iter().filter(|period| period.at >= from).filter_map(|period| Some(period.leader?.0)).collect()
+}
+
+#[test]
+fn an_animation_waits_for_a_slow_failover() {
+    for lease in [15, 45] {
+        let scenario = read(&format!("monitors 3\noption mon_lease {lease}s\nat 10s kill a")).expect("a scenario");
+        assert_eq!(elected_leaders(&scenario), [1], "mon_lease {lease}s");
+        assert!(busiest(&scenario) > Time::from_ms(lease * 2_000), "mon_lease {lease}s");
+    }
+}
+
+#[test]
+fn an_animation_includes_repeated_actions_for_three_minutes() {
+    for (end, failover_count) in [("140s", 3), ("3600s", 4)] {
+        let text = format!("monitors 3\nevery 60s from 20s to {end} kill a then restart a after 30s");
+        let scenario = read(&text).expect("a scenario");
+        assert_eq!(elected_leaders(&scenario), [1, 0].repeat(failover_count), "{text}");
+        assert!(busiest(&scenario) > Time::from_ms(20_000), "{text}");
+    }
+}
+
+#[test]
+fn an_animation_includes_a_late_boot() {
+    let scenario = read("monitors 3\nat 0s boot b c\nat 50s boot a").expect("a scenario");
+    assert_eq!(elected_leaders(&scenario), [1, 0]);
 }

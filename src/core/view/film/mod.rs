@@ -11,7 +11,7 @@ use super::note::reading_ms;
 use super::wording::Lang;
 use crate::mon::{Span, Time};
 use crate::player::Player;
-use crate::player::phases::is_non_periodic;
+use crate::player::episodes::Episodes;
 use crate::scenario::{Action, Scenario};
 pub use moment::busiest;
 use pace::PlaybackTiming;
@@ -38,49 +38,39 @@ pub struct Shot {
     pub lang: Lang,
 }
 
-/// How long to keep simulating after the last action or note.
-const MAX_SETTLE_TIME: Span = Span::from_secs(30);
-
 /// The simulated time shown before the first action, if the run has no notes.
 const LEAD_IN_DURATION: Span = Span::from_secs(1);
 /// The maximum simulated duration of the animation, if the run has no notes.
 const MAX_DURATION: Span = Span::from_secs(300);
+/// How long an `every` line is followed. The rest of `MAX_DURATION` is left for the cluster to settle.
+const MAX_REPETITION_DURATION: Span = Span::from_secs(180);
 
 /// Returns the default time range: from the first note, or just before the first action, until the cluster settles
 /// after the last note or action.
 pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
-    let actions = scenario.script.iter().filter(|entry| !matches!(entry.action, Action::Boot(_)));
-    period_around(scenario, &actions.map(|entry| entry.at).collect::<Vec<_>>())
+    let (first_action_at, last_action_at) = action_period(scenario);
+    let to = end_after(scenario, scenario.notes.iter().map(|note| note.at).fold(last_action_at, Time::max));
+    let from = Time(first_action_at.0.saturating_sub(LEAD_IN_DURATION.0).max(to.0.saturating_sub(MAX_DURATION.0)));
+    (scenario.notes.first().map_or(from, |note| note.at), to)
 }
 
-/// Returns the period that covers the scenario's notes, the actions at the given times, and their effects.
-fn period_around(scenario: &Scenario, action_times: &[Time]) -> (Time, Time) {
-    let note_times = || scenario.notes.iter().map(|note| note.at);
-    let action_times = || action_times.iter().copied();
-    let last_scripted_at = note_times().chain(action_times()).max().unwrap_or_default();
-    let mut player = Player::new(scenario.clone());
-    player.advance_to(last_scripted_at);
-    let mut settled_at = last_scripted_at;
-    while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= last_scripted_at + MAX_SETTLE_TIME) {
-        if player
-            .world()
-            .wire()
-            .flying()
-            .any(|flight| flight.due.is_some() && is_non_periodic(flight.message.body.kind()))
-        {
-            settled_at = next_at;
-        }
-        player.advance_to(next_at);
+/// Returns the times of the first action other than a boot (or zero), and of the last action to show.
+fn action_period(scenario: &Scenario) -> (Time, Time) {
+    let mut scenario = scenario.clone();
+    for every in &mut scenario.every {
+        every.to = every.to.min(every.from + MAX_REPETITION_DURATION);
     }
-    let to = settled_at + Span::from_secs(1);
-    let from = match (note_times().next(), action_times().min()) {
-        (Some(first_note_at), _) => first_note_at,
-        (None, Some(first_action_at)) => {
-            Time(first_action_at.0.saturating_sub(LEAD_IN_DURATION.0).max(to.0.saturating_sub(MAX_DURATION.0)))
-        }
-        (None, None) => Time::ZERO,
-    };
-    (from, to)
+    let actions = scenario.timeline();
+    let first = actions.iter().find(|entry| !matches!(entry.action, Action::Boot(_)));
+    (first.map_or(Time::ZERO, |entry| entry.at), actions.last().map_or(Time::ZERO, |entry| entry.at))
+}
+
+/// Returns the end of a period that includes `at`, and the conclusion of the episode in progress at that time.
+fn end_after(scenario: &Scenario, at: Time) -> Time {
+    let (mut player, mut episodes) = (Player::new(scenario.clone()), Episodes::default());
+    player.advance_to(at);
+    episodes.complete(&player, 0);
+    episodes.conclusion_time(&player).unwrap_or(at).max(at) + Span::from_secs(1)
 }
 
 /// Plays the scenario and records it.

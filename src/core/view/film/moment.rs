@@ -1,28 +1,25 @@
 //! Chooses the time of a run to show in a static image.
 
+use std::cell::LazyCell;
+
+use super::{action_period, end_after};
 use crate::mon::{Kind, Span, Time};
 use crate::player::Player;
-use crate::scenario::{Action, Scenario};
+use crate::scenario::Scenario;
 use crate::view::gather;
-
-/// How long to keep searching after the script's last action.
-const SEARCH_WINDOW: Span = Span::from_secs(30);
 
 /// Returns the time with the most election messages in flight. Searches the first election after an action, or the
 /// startup if there is no action.
 ///
 /// The time is halfway between two events, so that the messages are drawn apart from the monitors.
 pub fn busiest(scenario: &Scenario) -> Time {
-    let actions = || {
-        let is_boot = |action: &Action| matches!(action, Action::Boot(_));
-        scenario.script.iter().filter(move |entry| !is_boot(&entry.action))
-    };
-    let search_start = actions().map(|entry| entry.at).min().unwrap_or(Time::ZERO);
-    let search_end = actions().map(|entry| entry.at).max().unwrap_or(Time::ZERO) + SEARCH_WINDOW;
+    let (search_start, last_action_at) = action_period(scenario);
+    // The search usually stops long before the last action of a long run.
+    let search_end = LazyCell::new(|| end_after(scenario, last_action_at));
     let mut player = Player::new(scenario.clone());
     player.advance_to(search_start);
     let (mut max_in_flight, mut busiest_at) = (0, search_start);
-    while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= search_end) {
+    while let Some(next_at) = player.next_at().filter(|next_at| *next_at <= last_action_at || *next_at <= *search_end) {
         let now = player.now();
         if next_at > now {
             let scene = gather(&player);

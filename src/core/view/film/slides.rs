@@ -1,7 +1,7 @@
 //! Exports a run as a series of static slides.
 
 use super::recorder::Recorder;
-use super::{Shot, period_around, whole_story};
+use super::{Shot, end_after, whole_story};
 use crate::mon::Time;
 use crate::player::{Player, is_mark};
 use crate::scenario::Scenario;
@@ -44,13 +44,13 @@ impl SlideDeck {
         Self { slides: render_slides(player, times, options), warning }
     }
 
-    /// Returns a period with every step. [`whole_story`] omits repeated actions, boots and the start of a long run.
+    /// Returns a period with every step. [`whole_story`] omits late repetitions, boots and the start of a long run.
     pub fn default_period(scenario: &Scenario) -> (Time, Time) {
         let (from, to) = whole_story(scenario);
-        let action_times: Vec<Time> =
-            scenario.timeline().iter().map(|entry| entry.at).filter(|at| *at > Time::ZERO).collect();
-        match action_times.first().filter(|_| scenario.notes.is_empty()) {
-            Some(first_at) => (from.min(*first_at), to.max(period_around(scenario, &action_times).1)),
+        let actions = scenario.timeline();
+        let first = actions.iter().find(|entry| entry.at > Time::ZERO);
+        match first.zip(actions.last()).filter(|_| scenario.notes.is_empty()) {
+            Some((first, last)) => (from.min(first.at), to.max(end_after(scenario, last.at))),
             None => (from, to),
         }
     }
