@@ -34,7 +34,8 @@ pub(crate) struct Args {
     /// A built-in scenario, a file, or - for standard input; with --log, any number of files and folders
     #[arg(value_name = "INPUT", required = true)]
     inputs: Vec<PathBuf>,
-    /// Stop at this simulated time, such as 45s or 2m [default: 30s after the last time in the scenario]
+    /// Stop at this simulated time, such as 45s or 2m [default: 30s after the last time in the scenario; text
+    /// output continues until the cluster has settled]
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, overrides_with = "until_ms")]
     until: Option<Time>,
     /// Same as --until, in milliseconds
@@ -73,7 +74,8 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         output::warn(lang.say(warning));
     }
     let mut player = Player::new(scenario);
-    let until = args.until.or(args.until_ms).unwrap_or_else(|| player.scenario().default_end());
+    let requested_end = args.until.or(args.until_ms);
+    let until = requested_end.unwrap_or_else(|| player.scenario().default_end());
     // Hide the progress line when JSON events go to the terminal, because the two would overwrite each other.
     let streams_to_terminal = args.format == Format::Json && io::stdout().is_terminal();
     let progress = if streams_to_terminal { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };
@@ -88,7 +90,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             }
         }
         Format::Text => {
-            let (outcome, report) = text::summarize(&mut player, until, lang, &progress);
+            let (outcome, report) = text::summarize(&mut player, requested_end, lang, &progress);
             drop(progress);
             report.print()?;
             outcome

@@ -8,7 +8,7 @@ use monscope_core::internal::{Episodes, Phases, release_caveat, stage_verdict};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
-use monscope_core::sim::EventKind;
+use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::comparison::ComparisonSummary;
 use monscope_core::view::{Scene, gather, log, still};
@@ -54,12 +54,13 @@ fn write_timeline(report: &mut Report, mut rows: Vec<Row>, player: &Player, lang
     }
 }
 
-pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: &Progress) -> (Outcome, Report) {
+/// Plays up to `end`. The default is the scenario's default end, or the last episode's conclusion if that is later.
+pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, progress: &Progress) -> (Outcome, Report) {
     let mut timechecks = Vec::new();
     let mut last_leader = None;
     let mut skewed_mons = Vec::new();
     let mut caveats = Vec::new();
-    let Ok(mut outcome) = simulation::play(player, until, lang, progress, |player, events| {
+    let mut on_events = |player: &Player, events: &[Event]| {
         if last_leader != player.world().serving() {
             last_leader = player.world().serving();
             caveats.extend(release_caveat(player, lang).filter(|caveat| !caveats.contains(caveat)));
@@ -72,7 +73,19 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
             }
         }
         Ok::<(), Infallible>(())
-    });
+    };
+    let mut play = |player: &mut Player, until| {
+        let Ok(outcome) = simulation::play(player, until, lang, progress, &mut on_events);
+        let mut phases = Phases::new(player);
+        phases.episodes.complete(player, usize::MAX);
+        (outcome, phases)
+    };
+    let until = end.unwrap_or_else(|| player.scenario().default_end());
+    let (mut outcome, mut phases) = play(player, until);
+    if let Some(settled_at) = phases.episodes.conclusion_time(player).filter(|at| end.is_none() && *at > until) {
+        // The report prints the end time, so round it up to a millisecond.
+        (outcome, phases) = play(player, Time(settled_at.0.next_multiple_of(1_000)));
+    }
 
     let mut report = Report::default();
     report.line(BOLD, still::title(player.scenario(), lang));
@@ -80,8 +93,6 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
     if player.scenario().origin != Origin::Written {
         report.line(PLAIN, lang.say(Phrase::CliSimulated));
     }
-    let mut phases = Phases::new(player);
-    phases.episodes.complete(player, usize::MAX);
     write_timeline(report.newline(), [episode_rows(player, &phases.episodes, lang), timechecks].concat(), player, lang);
     let end_message =
         Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe_state(player, &phases, lang));

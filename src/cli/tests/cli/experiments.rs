@@ -257,3 +257,16 @@ fn results_name_the_release_and_add_a_clock_jump_caveat_before_quincy() {
         assert!(run_with_stdin("sweep - --runs 1", &scenario).stdout.contains(name));
     }
 }
+
+#[test]
+fn only_text_output_without_an_end_time_waits_for_a_slow_failover() {
+    let slow = "monitors 3\noption mon_lease 15s\nat 10s kill a";
+    let end_line = |args, scenario| {
+        let stdout = run_with_stdin(args, scenario).stdout;
+        stdout.lines().find(|line| line.starts_with("At ")).expect("the final state").to_owned()
+    };
+    assert!(end_line("run - --format text", slow).contains("mon.b leads"));
+    assert!(end_line("run - --format text --until 40s", slow).starts_with("At 40 s"));
+    assert!(end_line("run - --format text", "monitors 3\nat 10s kill a").starts_with("At 40 s"));
+    assert_eq!(run_with_stdin("run -", slow).stdout, run_with_stdin("run - --until 40s", slow).stdout);
+}
