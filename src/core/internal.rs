@@ -36,7 +36,10 @@ pub use crate::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
 };
 pub use crate::player::episodes::fault::Fault;
-pub use crate::player::episodes::step::{Contest, Decision, ProbeReason, ProposalReason, Step, StepKind};
+pub use crate::player::episodes::step::{
+    Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
+};
+pub use crate::player::episodes::votes::{Advantage, Obstruction, Round, Vote, VoteResult};
 pub use crate::player::episodes::{Episode, Episodes, MonSet};
 pub use crate::player::lead_in::LeadIn;
 pub use crate::player::phases::clock::PhaseClock;
@@ -53,7 +56,7 @@ pub use crate::view::announcements::Announcer;
 pub use crate::view::article::Article;
 pub use crate::view::code::{CodeFunction, CodeLine, DecisionCode, Listings};
 pub use crate::view::episodes::row::{ChipKind, EpisodeChip};
-pub use crate::view::episodes::{ConclusionText, EpisodeText, EpisodeView, StepText};
+pub use crate::view::episodes::{ConclusionText, EpisodeText, EpisodeView, StepText, VoteRow};
 pub use crate::view::film::slides::SlideDeck;
 pub use crate::view::narration::{highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, SegmentKind};

@@ -3,6 +3,7 @@
 mod oracle;
 mod properties;
 mod random;
+mod votes;
 
 use monscope_core::internal::{ChipKind, Episodes, Outcome, PhaseBar, PhaseClock, Phases, SegmentKind, StepKind};
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
@@ -61,6 +62,14 @@ fn explanations_match_the_transcript() {
         "monitors 5; at 10s kill a; at 12s remove a",
         "monitors 3; at 10s kill a; at 10s clock b -120s; at 10s clock c -120s",
         "monitors 5; at 10s partition a b | c d e; at 40s kill c; at 80s heal",
+        "monitors 3; at 10s kill a b; at 45s restart a",
+        "monitors 5; at 10s kill c d e; at 43s restart c",
+        "monitors 5; edition modern; min_mon_release tentacle; at 10s kill a",
+        "monitors 5; at 10s quorum exit b; at 12s quorum enter b",
+        "monitors 5; at 10s partition a b | c d e; at 45s heal",
+        "monitors 3; at 10s partition a | b | c; at 40s heal a - b; at 43s commit 1",
+        "monitors 3; at 10s pause c; at 40s resume c",
+        "monitors 1; at 10s quorum exit a",
         &stretch,
         "too-old",
     ];

@@ -435,8 +435,8 @@ export interface Episode {
   from_ms: number;
   /** The actions that began the episode. */
   title: string;
-  /** At `at_ms`, the step's messages are in flight. */
-  steps: { at_ms: number; text: string }[];
+  /** At `at_ms`, the step's messages are in flight. `votes` groups a round's monitors by result, with an event id. */
+  steps: { at_ms: number; text: string; votes?: { mons: number[]; counted: boolean; event: number; text: string }[] }[];
   /** `undecided` until the conclusion, and if the next action came first. */
   outcome: "quorum" | "no_quorum" | "repeated_elections" | "undecided";
   /** The starting rank of the leader, if the outcome is `quorum`. */

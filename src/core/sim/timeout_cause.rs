@@ -95,6 +95,14 @@ fn awaited_peers(monitor: &Monitor, timer: Timer) -> (RankSet, MessageClass) {
     }
 }
 
+impl World {
+    /// Returns the peers from which a timer of `monitor` is still awaiting a message.
+    pub(crate) fn awaited_mons(&self, monitor: &Monitor, timer: Timer) -> impl Iterator<Item = MonId> {
+        let ranks = awaited_peers(monitor, timer).0.iter().filter(|rank| Some(*rank) != monitor.rank);
+        ranks.filter_map(|rank| self.owner(monitor.monmap.addr(rank)?))
+    }
+}
+
 /// Returns the event that explains why `timer` expired on `mon`, if any.
 pub(super) fn find_cause(world: &World, mon: MonId, timer: Timer, armed_timer: ArmedTimer) -> Option<EventId> {
     let monitor = world.monitor(mon);

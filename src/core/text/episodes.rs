@@ -51,14 +51,13 @@ phrases! {
     InForceMore = "Further faults: {n}.",
 
     ReactionNoEffect = "The action “{action}” had no effect.",
-    ReactionUndetected = "{=strong}{mon}{/} did not react at first: a monitor acts on a fault only when a timeout \
-        fires.",
+    ReactionUndetected = "No monitor reacted at first: a monitor acts on a fault only when a timeout fires.",
     ReactionLeaseTimeout = "{=strong}{mon}{/} received no lease for {span}, so it started probing for other \
         monitors.",
-    ReactionLeaseAckTimeout = "Not every peon acked the lease within {span}, so {=strong}{mon}{/} stopped leading and \
+    ReactionLeaseAckTimeout = "No lease ack came from {mons} within {span}, so {=strong}{mon}{/} stopped leading and \
         started probing.",
-    ReactionPaxosTimeout = "Not every peon answered a Paxos message within {span}, so {=strong}{mon}{/} stopped \
-        leading and started probing.",
+    ReactionPaxosTimeout = "No Paxos reply came from {mons} within {span}, so {=strong}{mon}{/} stopped leading and \
+        started probing.",
     ReactionSyncTimeout = "{=strong}{mon}{/} received no sync data for {span}, so it started probing again.",
     ReactionEarlyTimeout = "The clock of {=strong}{mon}{/} jumped forward, so a timeout fired early and it started \
         probing.",
@@ -68,25 +67,49 @@ phrases! {
     ReactionNewMonmap = "{=strong}{mon}{/} adopted a new monmap, so it started probing again.",
     ReactionSynchronized = "{=strong}{mon}{/} finished synchronizing, and started probing again.",
     ReactionProbed = "{=strong}{mon}{/} started probing for other monitors.",
-    ReactionFoundTooFew = "{=strong}{mon}{/} found {count} of the {needed} monitors that an election needs, including \
-        itself.",
+    ReactionProbedAgain = "{=strong}{mon}{/} was still probing when its probe timer fired, so it sent new probes.",
+    ReactionNeverJoined = "The election timer of {=strong}{mon}{/} fired without a victory. It had not been in a \
+        quorum yet, so it went back to probing.",
+    ReactionMissedVictory = "A Paxos message from {peer} reached {=strong}{mon}{/} without the victory that should \
+        precede it, so {mon} went back to probing.",
+    ReactionPaxosGap = "Recovery showed that one monitor was too far behind in Paxos, so {=strong}{mon}{/} went back \
+        to probing.",
+    ReactionFoundOwnQuorum = "When {peer} replied, it had not timed out, and was still in the quorum. Rejoining takes \
+        an election, so {=strong}{mon}{/} proposed itself in epoch {epoch}.",
+    ReactionFoundTooFew = "{=strong}{mon}{/} had found only {count} of the {needed} monitors that an election needs, \
+        including itself.",
     ReactionExit = "{=strong}{mon}{/} called one last election, in epoch {epoch}, and then stopped participating.",
     ReactionEnter = "{=strong}{mon}{/} called an election in epoch {epoch} to enter the quorum.",
     ReactionFoundMajority = "{=strong}{mon}{/} found a majority with its probes, so it proposed itself in epoch \
         {epoch}.",
     ReactionFoundQuorum = "{peer} replied that it was in a quorum. Joining one takes an election, so {=strong}{mon}{/} \
         proposed itself in epoch {epoch}.",
-    ReactionLowerRank = "{peer} proposed itself. {=strong}{mon}{/} has a lower rank, so it proposed itself too, in \
+    ReactionLowerRank = "{=strong}{mon}{/} has a lower rank than {peer}, so it answered {peer}'s proposal with its \
+        own, in epoch {epoch}.",
+    ReactionBetterCandidate = "{=strong}{mon}{/} had {advantage}, so it answered {peer}'s proposal with its own, in \
         epoch {epoch}.",
-    ReactionBetterCandidate = "{peer} proposed itself. {=strong}{mon}{/} was the better candidate, so it proposed \
-        itself too, in epoch {epoch}.",
-    ReactionOutsider = "{peer} proposed from outside the quorum, so {=strong}{mon}{/} called an election in epoch \
+    ReactionOnlyEligible = "{peer} may not lead, so {=strong}{mon}{/} answered its proposal by proposing itself, in \
+        epoch {epoch}.",
+    ReactionNewerAck = "{peer} acked {=strong}{mon}{/} in a newer epoch. {mon} caught up, and proposed again in epoch \
         {epoch}.",
-    ReactionNoVictory = "No victory reached {=strong}{mon}{/} in time, so it started over in epoch {epoch}.",
-    ReactionNoMajority = "{=strong}{mon}{/} had no majority when its timer fired, so it started over in epoch \
-        {epoch}.",
-    ReactionUnexpectedVictory = "{=strong}{mon}{/} could not accept the victory of {peer}, so it called a new election \
+    ReactionChangedScores = "{=strong}{mon}{/} had already voted, but the scores now favored {peer}. A second vote \
+        could elect two leaders, so it started over in epoch {epoch}.",
+    ReactionOutsider = "{=strong}{mon}{/} was already in epoch {older}, but {peer}'s old proposal came from outside \
+        its quorum. To admit {peer}, it called an election in epoch {epoch}.",
+    ReactionDelayed = "A proposal that {peer} had sent earlier reached {=strong}{mon}{/} only now.",
+    ReactionAckedLate = "The proposal that {peer} had sent in epoch {epoch} reached {=strong}{mon}{/} only now. {mon} \
+        acked it, but that round was already over.",
+    ReactionDelayedFromAhead = "A proposal that {peer} had sent earlier reached {=strong}{mon}{/} only now. Failed \
+        rounds had raised the epoch of {peer} to {epoch}, past the quorum's {older}.",
+    ReactionNoVictoryFrom = "{=strong}{mon}{/} had acked {other}, but no victory arrived in time, so it started over \
         in epoch {epoch}.",
+    ReactionNoVictory = "No victory reached {=strong}{mon}{/} in time, so it started over in epoch {epoch}.",
+    ReactionNoMajority = "The round that {=strong}{mon}{/} began at {at} timed out with {count} of the {needed} votes \
+        needed, so it started over in epoch {epoch}.",
+    ReactionUnexpectedVictory = "The victory of {peer} was not for the round that {=strong}{mon}{/} was in, so {mon} \
+        called a new election in epoch {epoch}.",
+    ReactionWeakerWinner = "{=strong}{mon}{/} had a higher score than {peer}, so it rejected that victory, and called \
+        a new election in epoch {epoch}.",
     ReactionProposed = "{=strong}{mon}{/} proposed itself as leader in epoch {epoch}.",
     ReactionAckedByRank = "{mons} acked {=strong}{mon}{/}, because a vote goes to the lowest rank.",
     ReactionAckedByAllowedRank = "{mons} acked {=strong}{mon}{/}, because a vote goes to the lowest rank that may \
@@ -97,13 +120,27 @@ phrases! {
     ReactionAckBlocked = "{mons} acked {=strong}{mon}{/}, but the network blocked acks from {blocked}.",
     ReactionAwaitingVotes = "{=strong}{mon}{/} counted {count} of {total} votes. Only a unanimous vote wins at once, \
         so it waited up to {span} for {mons}.",
+    ReactionStillAwaitingVotes = "{=strong}{mon}{/} had {count} of {total} votes in the round that it began at {at}. \
+        Without {mons}, it had to wait for its {span} timer.",
+    ReactionAwaitingTimer = "No ack can complete the round of {=strong}{mon}{/}, so only its {span} timer can.",
+    ReactionStillTooFewVotes = "{=strong}{mon}{/} had only {count} of the {needed} votes that it needed in the round \
+        that it began at {at}, in epoch {epoch}.",
+    ReactionOneFailedRound = "Another round failed: {=strong}{mon}{/} had {count} of the {needed} votes that it \
+        needed.",
+    ReactionOneWonRound = "{=strong}{mon}{/} won another round, with {count} of {total} votes.",
+    ReactionFailedRounds = "By then, {n} other rounds had failed. In the last, {=strong}{mon}{/} had {count} of the \
+        {needed} votes that it needed.",
+    ReactionMixedRounds = "By then, {n} other rounds had ended, of which {mons} won {victories}. In the last, \
+        {=strong}{mon}{/} had {count} of {total} votes.",
+    ReactionWonAloneOnTimer = "No peer could ack, so {=strong}{mon}{/} waited for its timer. Its own vote was a \
+        majority, so it declared victory in epoch {epoch}.",
     ReactionTooFewVotes = "{=strong}{mon}{/} had only {count} of the {needed} votes that it needed.",
     ReactionWonAlone = "{=strong}{mon}{/} is the only monitor in its monmap, so it needed no votes.",
     ReactionWonUnanimously = "{=strong}{mon}{/} had every vote, so it declared victory at once, in epoch {epoch}.",
     ReactionWon = "{=strong}{mon}{/} had {count} of {total} votes when its timer fired, so it declared victory in \
         epoch {epoch}.",
     ReactionWonToo = "{=strong}{mon}{/} declared victory in epoch {epoch}, which {other} had already won. Each had \
-        counted a majority.",
+        counted a majority, because a monitor can ack a second, better candidate.",
     ReactionWonLate = "{=strong}{mon}{/} declared victory in epoch {epoch}, but it was outdated: a voter was already \
         in epoch {newer}.",
     ReactionSynchronize = "{=strong}{mon}{/} was too far behind to vote, so it started synchronizing from {peer}.",
@@ -118,14 +155,95 @@ phrases! {
     ReactionIgnoreByScore = "{=strong}{mon}{/} ignored the proposal of {peer}, because the scores did not justify a \
         new leader.",
     ReactionQueueRequest = "{=strong}{mon}{/} was out of quorum, so it queued the request.",
-    ReactionRejectRequest = "{=strong}{mon}{/} rejected a request, because it was invalid or would change nothing.",
+    ReactionRejectRequest = "{=strong}{mon}{/} rejected a request, because {reason}.",
     ReactionCommitUpdate = "The whole quorum accepted an update, so {=strong}{mon}{/} committed it.",
     ReactionCommitMonmap = "The whole quorum accepted a new monmap, so {=strong}{mon}{/} committed it.",
     ReactionProposeUncommitted = "{=strong}{mon}{/} found an uncommitted update, and proposed it again.",
-    ReactionMarkSiteDown = "A site had no monitor in the quorum, so {=strong}{mon}{/} proposed marking it down.",
-    ReactionMarkSiteUp = "Both sites were back, so {=strong}{mon}{/} proposed ending degraded stretch mode.",
+    ReactionMarkSiteDown = "Site {site} had no monitor in the quorum, so {=strong}{mon}{/} proposed a monmap that \
+        marks it down.",
+    ReactionMarkSiteUp = "Both sites had been back for the waiting period, so {=strong}{mon}{/} proposed a monmap that \
+        ends degraded stretch mode.",
+    ReactionWithDetails = "{step} {details}",
 
-    CaptionUndetected = "{=strong}{mon}{/} has not detected the fault yet.",
+    RefusalNotMember = "that monitor is not in the monmap",
+    RefusalAlreadyMember = "that monitor is already in the monmap",
+    RefusalTiebreaker = "the tiebreaker cannot be removed",
+    RefusalLastMonitor = "it would remove the last monitor",
+    RefusalNoLocation = "that monitor has no location, which stretch mode requires",
+    RefusalUnchanged = "the monmap already has that setting",
+    RefusalUnsupported = "this release has no such setting",
+    RefusalLastLeader = "it would leave no monitor that may lead",
+    RefusalStretchStrategy = "stretch mode requires the connectivity strategy",
+    RefusalNoStretch = "stretch mode is not enabled",
+    RefusalDataSite = "a tiebreaker cannot share its location with other monitors",
+
+    DetailLikewise = "{mons} had just done the same.",
+    DetailProposedAt = "{mon} had proposed at {at}, in epoch {epoch}.",
+    DetailNewMonmap = "After every new monmap, the monitors probe again and hold an election.",
+    DetailRival = "{mon} and {other} were rivals: each could win without the other.",
+    DetailLeftQuorum = "By then, {mons} had left its quorum.",
+    DetailWasPaused = "That timer had expired while {mon} was paused.",
+    DetailInMinority = "Its side of the partition has no majority, so any election there fails.",
+    DetailSteppedDown = "A new election ends the quorum, so {other} had stopped leading.",
+    DetailOutrankedEarlier = "{other} had itself answered a weaker candidate, which also raised the epoch.",
+    DetailRaisedEpoch = "Other rounds had raised the epoch, by 2 each.",
+    DetailMissedEpoch = "{mon} had not caught up with epoch {epoch}.",
+    DetailDown = "{peer} was down.",
+    DetailPaused = "{peer} was paused.",
+    DetailExited = "{peer} had exited, and was ignoring acks.",
+    DetailUnreachable = "Between {mon} and {peer}, {reason}.",
+    DetailFollows = "{peer} had since voted for {other}.",
+    DetailProbing = "{peer} had gone back to probing.",
+    DetailSlow = "Messages between {mon} and {peer} were taking up to {span} each way.",
+    DetailEarlierProbe = "It had already been probing, and the reply from {peer} got through only now.",
+    DetailCandidate = "{peer} was collecting votes in epoch {epoch}.",
+    DetailWonWithout = "{peer} had won without the vote of {mon}.",
+    DetailVictoryMissing = "{peer} had won, but its message was late or lost.",
+    DetailWonEarlier = "{peer} had won epoch {epoch}, but {mon} had already joined a later round.",
+    DetailAwaitingPaxos = "{peer} was sending no leases, because it was waiting for a Paxos reply from {mons}.",
+
+    VotesLabel = "Votes",
+    VotesTitle = "Votes for {mon} in epoch {epoch}",
+    VotesRoundOver = "This round has ended.",
+    VoteSentence = "{mons} {result}.",
+    VoteProposedOnce = "A candidate proposes only once per round.",
+    VoteOwnScores = "Each monitor uses its own copy of the scores, and the copies can differ.",
+    VoteCounted = "voted for {mon}",
+    VoteDownOne = "was down",
+    VoteDown = "were down",
+    VotePausedOne = "was paused",
+    VotePaused = "were paused",
+    VoteExited = "had exited the quorum",
+    VoteWasDown = "missed the proposal at {at} while down",
+    VoteHadExited = "had exited the quorum when the proposal arrived, and dropped it",
+    VoteProbing = "had not finished probing, and so dropped the proposal",
+    VoteSynchronizing = "had not finished synchronizing, and so dropped the proposal",
+    VoteNoProposal = "had not received the proposal: {reason}",
+    VoteNoAck = "had sent an ack, but {reason}",
+    VoteAckIgnored = "had sent an ack, but {mon} had left the election, and dropped it",
+    VoteNewerEpoch = "ignored the proposal as too old: earlier rounds had raised the epoch to {epoch}",
+    VoteCalledElection = "answered by calling a new election, in epoch {epoch}",
+    VoteOutranks = "had {advantage}, and so did not ack",
+    VoteForOther = "had already acked {other} as the better candidate",
+    VoteDisallowed = "did not ack, because {mon} may not lead",
+    VoteIgnoredByScore = "stayed in quorum, because the scores did not justify a new leader",
+    VoteMarkedDown = "ignored the proposal, because the site of {mon} was marked down",
+    VoteMissingFeature = "could not vote for {mon}, because one side lacked a required feature",
+    VoteOtherMonmap = "could not vote for {mon}, because their monmaps differed",
+    VoteUnauthorized = "could not vote for {mon}, because their session lacked the monitor capability",
+    ObstructionInFlight = "it was still in flight",
+    ObstructionCut = "the link was cut",
+    ObstructionReconnecting = "the connection was waiting for its next retry",
+    ObstructionFiltered = "a filter dropped the message",
+    ObstructionDropped = "a drop action discarded it",
+    ObstructionLost = "the network lost it",
+    ObstructionSessionClosed = "it was lost with an old session",
+    AdvantageRank = "a lower rank",
+    AdvantageScore = "a higher connection score",
+    AdvantageRankAtEqualScore = "the same connection score and a lower rank",
+
+    CaptionUndetected = "No monitor has detected the fault yet.",
+    CaptionDelayed = "A delayed proposal from {peer} has reached {=strong}{mon}{/}.",
     CaptionTimedOut = "{=strong}{mon}{/} has timed out, and sent probes to its peers.",
     CaptionProbed = "{=strong}{mon}{/} has sent probes to find its peers.",
     CaptionFoundTooFew = "{=strong}{mon}{/} has found too few monitors for an election.",

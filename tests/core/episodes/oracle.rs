@@ -4,11 +4,16 @@ use monscope_core::internal::{
     Absence, Contest, Decision, EndState, Episode, LeaderReason, MonSet, Obstacle, Outcome, PhaseBar, Phases,
     ProbeReason, ProposalReason, Step, StepKind, StormCause, stage_verdict,
 };
+use monscope_core::internal::{Advantage, PeerStatus, Remark};
+use monscope_core::mon::paxos::Phase;
 use monscope_core::mon::{Kind, MonId, RankSet, Span, State, Strategy, Timer};
 use monscope_core::player::Player;
+use monscope_core::sim::network::LinkState;
 use monscope_core::sim::{Event, EventKind, World};
 use monscope_core::text::Lang;
 use monscope_core::view::{Scene, gather};
+
+use super::votes;
 
 /// Returns ten times the period after which victories count as repeated elections: 1,200 s with default settings.
 pub(super) fn long_run_duration(player: &Player) -> Span {
@@ -30,15 +35,34 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
     let effects = || player.events().iter().rev().take_while(|it| it.id > step.event);
     let is_send = |it: &Event, kind| it.kind == EventKind::Send && it.message == Some(kind);
     let sent = |kind| effects().find(|it| is_send(it, kind) && it.mon == Some(step.mon));
-    let (size, votes_now) = (monitor.monmap.len(), monitor.elector.voters().len());
+    let size = monitor.monmap.len();
     let before = || player.look(step.event).expect("a handled event").before;
+    let is_round_true = |round| {
+        let victory = effects().find(|it| it.kind == EventKind::Victory);
+        let ranks = match step.kind {
+            StepKind::Acked { .. } | StepKind::Waiting { .. } => monitor.elector.voters(),
+            _ => victory.map_or_else(|| before().elector.voters(), |victory| victory.quorum),
+        };
+        votes::is_round_true(round, ranks.len(), resolve_ranks(world, step.mon, ranks), player)
+    };
     event.at == step.at
+        && step.round.as_ref().is_none_or(is_round_true)
+        && step.remarks.iter().all(|remark| is_remark_true(*remark, step, player))
         && match step.kind {
             StepKind::NoEffect(index) => event.index == index && effects().count() == 0,
-            StepKind::Undetected => monitor.state.in_quorum() && sent(Kind::Propose).is_none(),
-            StepKind::TimedOut { timer, length } => {
+            StepKind::Undetected(mons) => {
+                !mons.is_empty()
+                    && mons.iter().all(|mon| world.monitor(mon).state.in_quorum())
+                    && !effects().any(|it| is_send(it, Kind::Propose))
+            }
+            StepKind::TimedOut { timer, length, awaited } => {
                 let armed_at = event.cause.and_then(|id| player.known_event(id)).expect("an armed timer").at;
-                event.timer == Some(timer) && sent(Kind::Probe).is_some() && event.at.since(armed_at) >= length
+                event.timer == Some(timer)
+                    && sent(Kind::Probe).is_some()
+                    && event.at.since(armed_at) >= length
+                    && !awaited.is_empty()
+                    && (timer != Timer::LeaseAck
+                        || resolve_ranks(world, step.mon, before().paxos.acked_lease).0 & awaited.0 == 0)
             }
             StepKind::TimedOutAfterJump { is_early } => {
                 let armed = event.timer.and_then(|timer| before().armed(timer)).expect("an armed timer");
@@ -60,21 +84,42 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
             }
             StepKind::Proposed(reason) => {
                 let peer_rank = step.peer.and_then(|peer| monitor.monmap.rank_of_addr(world.monitor(peer).addr));
-                effects().any(|it| is_send(it, Kind::Propose) && it.message_epoch == step.epoch)
+                (size == 1 || effects().any(|it| is_send(it, Kind::Propose) && it.message_epoch == step.epoch))
                     && match reason {
                         ProposalReason::Exit => !monitor.elector.participating(),
                         ProposalReason::Enter => event.kind == EventKind::Command,
-                        ProposalReason::FoundMajority | ProposalReason::FoundQuorum => {
-                            event.message == Some(Kind::ProbeReply)
+                        ProposalReason::FoundMajority
+                        | ProposalReason::FoundQuorum
+                        | ProposalReason::FoundOwnQuorum => event.message == Some(Kind::ProbeReply),
+                        ProposalReason::Outranks(Advantage::Rank | Advantage::RankAtEqualScore) => {
+                            monitor.rank < peer_rank
                         }
-                        ProposalReason::LowerRank => monitor.rank < peer_rank,
-                        ProposalReason::BetterCandidate => event.message == Some(Kind::Propose),
-                        ProposalReason::Outsider => peer_rank.is_none_or(|rank| !before().quorum.contains(rank)),
-                        ProposalReason::NoVictory => {
-                            event.timer == Some(Timer::Election) && !before().elector.electing_me()
+                        ProposalReason::Outranks(Advantage::Eligibility) => {
+                            peer_rank.is_some_and(|rank| monitor.monmap.disallowed_leaders().contains(rank))
+                        }
+                        ProposalReason::NewerAck => {
+                            event.message == Some(Kind::Ack) && event.message_epoch > event.epoch_before
+                        }
+                        ProposalReason::NewMonmap => monitor.monmap.epoch > before().monmap.epoch,
+                        ProposalReason::Outranks(Advantage::Score) | ProposalReason::ChangedScores => {
+                            event.message == Some(Kind::Propose)
+                        }
+                        ProposalReason::Outsider => {
+                            event.epoch_before + 1 == step.epoch
+                                && peer_rank.is_none_or(|rank| !before().quorum.contains(rank))
+                        }
+                        ProposalReason::NoVictory(candidate) => {
+                            candidate
+                                == resolve_ranks(world, step.mon, before().elector.leader_acked().into_iter().collect())
+                                    .iter()
+                                    .next()
+                                && event.timer == Some(Timer::Election)
+                                && !before().elector.electing_me()
                         }
                         ProposalReason::NoMajority => (1..=size / 2).contains(&before().elector.voters().len()),
-                        ProposalReason::UnexpectedVictory => event.message == Some(Kind::Victory),
+                        ProposalReason::UnexpectedVictory | ProposalReason::WeakerWinner => {
+                            event.message == Some(Kind::Victory)
+                        }
                         ProposalReason::Unknown => true,
                     }
             }
@@ -89,10 +134,25 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                     && blocked.iter().all(|voter| voters.contains(voter) && !is_counted(voter))
                     && (!is_ignored || world.process(step.mon).exited_by.is_some())
             }
-            StepKind::AwaitingVotes { votes, missing, .. } => {
-                votes == votes_now && votes > size / 2 && votes + missing.len() == size && !missing.is_empty()
+            StepKind::Waiting { .. } => step.round.is_some() && monitor.elector.electing_me(),
+            StepKind::DelayedProposal { quorum_epoch } => {
+                let sender = step.peer.expect("a sender");
+                let is_later_victory =
+                    |it: &Event| (it.kind, it.mon) == (EventKind::Victory, step.peer) && Some(it.epoch) > quorum_epoch;
+                event.message == Some(Kind::Propose)
+                    && world.monitor(sender).elector.epoch() == step.epoch
+                    && (quorum_epoch.is_none() || !player.events().iter().any(is_later_victory))
             }
-            StepKind::TooFewVotes { votes, needed } => votes == votes_now && votes < needed && needed == size / 2 + 1,
+            StepKind::AckedLate => {
+                let candidate = &world.monitor(step.peer.expect("a candidate")).elector;
+                sent(Kind::Ack).is_some()
+                    && !(candidate.electing_me() && candidate.participating() && candidate.epoch() == step.epoch)
+            }
+            StepKind::Folded { rounds, victories, winners } => {
+                let has_won =
+                    |mon| player.events().iter().any(|it| (it.kind, it.mon) == (EventKind::Victory, Some(mon)));
+                step.round.is_some() && (winners.len()..=rounds).contains(&victories) && winners.iter().all(has_won)
+            }
             StepKind::AwaitingVictory { candidate } => {
                 monitor.elector.leader_acked() == monitor.monmap.rank_of_addr(world.monitor(candidate).addr)
             }
@@ -126,6 +186,69 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
             StepKind::Decided(Decision::QueueRequest) => !monitor.state.in_quorum(),
             StepKind::Decided(_) => event.mon == Some(step.mon) && event.branch().is_some(),
         }
+}
+
+fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
+    let world = player.world();
+    let events_of = |mon| player.events().iter().rev().filter(move |it| it.mon == Some(mon));
+    let sent_by = |mon, kind| events_of(mon).filter(move |it| (it.kind, it.message) == (EventKind::Send, Some(kind)));
+    let last_victory = |mon| events_of(mon).find(|it| it.kind == EventKind::Victory);
+    match remark {
+        Remark::Likewise(mons) => {
+            let mut later = player.clone();
+            later.advance_to(step.at);
+            let recent = || later.events().iter().rev().take_while(|it| step.at.since(it.at) < Span::from_secs(1));
+            mons.iter().all(|mon| recent().any(|it| (it.mon, it.state) == (Some(mon), State::Probing)))
+        }
+        Remark::WasPaused => player.script().iter().any(|entry| entry.at == step.at),
+        Remark::InMinority => {
+            let is_connected = |peer: &MonId| world.wire().link(step.mon, *peer).cut_by.is_none();
+            let voters = world.by_addr().filter(|mon| world.seat_of(*mon).is_some()).filter(is_connected);
+            voters.count() < world.monitor(step.mon).monmap.majority()
+        }
+        Remark::SteppedDown(mon) => {
+            events_of(mon).any(|it| (it.state_before, it.state) == (State::Leader, State::Electing))
+        }
+        Remark::OutrankedEarlier(mon) => step.peer == Some(mon),
+        Remark::RaisedEpoch => step.epoch > 3,
+        Remark::EarlierProbe(peer) => sent_by(peer, Kind::ProbeReply).any(|it| it.peer == Some(step.mon)),
+        Remark::ProposedAt(at, epoch) => events_of(step.mon).any(|it| (it.at, it.epoch) == (at, epoch)),
+        Remark::NewMonmap => world.monitor(step.mon).state != State::Leader,
+        Remark::Rival(rival) => last_victory(rival).is_some() && last_victory(step.mon).is_some(),
+        Remark::LeftQuorum(mons) => mons
+            .iter()
+            .map(|mon| world.monitor(mon))
+            .all(|it| (it.state, it.elector.epoch()) != (State::Peon, step.epoch)),
+        Remark::MissedEpoch(epoch) => step.epoch < epoch && player.events().iter().rev().any(|it| it.epoch == epoch),
+        Remark::Peer(peer, status) => match status {
+            PeerStatus::Unreachable(_) => [(peer, step.mon), (step.mon, peer)].iter().any(|&(from, to)| {
+                let link = world.wire().link(from, to);
+                link.cut_by.is_some()
+                    || link.filter.is_some()
+                    || world.wire().state_of(step.at, from, to) != LinkState::Passes
+            }),
+            PeerStatus::Slow(delay) => world.wire().flying().any(|flight| flight.due == Some(flight.sent + delay)),
+            PeerStatus::Follows(other) => sent_by(peer, Kind::Ack).any(|it| it.peer == Some(other)),
+            PeerStatus::Down => !world.process(peer).up,
+            PeerStatus::Paused => world.process(peer).paused_by.is_some(),
+            PeerStatus::Exited => world.process(peer).exited_by.is_some(),
+            PeerStatus::Probing => world.monitor(peer).state.is_searching(),
+            PeerStatus::Candidate(epoch) => {
+                sent_by(peer, Kind::Propose).next().is_some_and(|it| it.message_epoch == epoch)
+            }
+            PeerStatus::WonWithout => {
+                last_victory(peer).is_some_and(|it| !resolve_ranks(world, peer, it.quorum).contains(step.mon))
+            }
+            PeerStatus::VictoryMissing => {
+                let send = sent_by(peer, Kind::Victory).find(|it| it.peer == Some(step.mon));
+                send.is_some_and(|send| !events_of(step.mon).any(|it| it.cause == Some(send.id)))
+            }
+            PeerStatus::WonEarlier(epoch) => {
+                last_victory(peer).is_some_and(|it| it.epoch == epoch && epoch < step.epoch)
+            }
+            PeerStatus::AwaitingPaxos(peons) => !peons.is_empty() && world.monitor(peer).paxos.phase != Phase::Active,
+        },
+    }
 }
 
 /// Continues the run without further actions, and classifies its outcome.
@@ -179,7 +302,10 @@ pub(super) fn is_conclusion_true(result: &EndState, world: &World) -> bool {
 }
 
 pub(super) fn assert_well_formed(episode: &Episode<'_>, player: &Player) {
-    assert!(episode.steps().count() <= 7);
+    assert!(episode.steps().count() <= 10);
+    let sentences: Vec<_> = episode.text(player, Lang::En).steps.iter().map(|step| step.text.text()).collect();
+    let steps: Vec<_> = episode.steps().collect();
+    assert!(votes::are_missing_votes_explained(&steps, &sentences.concat(), player), "{sentences:#?}");
     assert!(
         episode.all_steps.is_sorted_by_key(|step| step.event) && episode.steps().is_sorted_by_key(|step| step.moment)
     );

@@ -65,7 +65,7 @@ pub(super) struct AnalysisJob {
 
 impl AnalysisJob {
     pub fn new(player: &Player, entry: &Entry) -> Self {
-        let mut run = player.replay_before(entry.first_event);
+        let mut run = player.replay_rounds_before(entry.first_event);
         truncate_script(&mut run.timeline.entries, entry);
         Self {
             first_event: entry.first_event,

@@ -9,10 +9,13 @@ mod boundaries;
 pub(crate) mod conclusion;
 pub(crate) mod fault;
 pub(crate) mod forecast;
+mod narrative;
 mod observer;
+mod reasons;
 mod repair;
 mod selection;
 pub(crate) mod step;
+pub(crate) mod votes;
 
 use std::ops::Range;
 
@@ -76,7 +79,7 @@ pub struct Episode<'a> {
 impl<'a> Episode<'a> {
     /// Returns the steps so far that the explanation lists.
     pub fn steps(&self) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
-        self.all_steps.iter().filter(|step| step.is_listed)
+        listed_steps(self.all_steps)
     }
 
     pub fn outcome(&self) -> Outcome {
@@ -237,12 +240,18 @@ impl Episodes {
 
 impl Entry {
     fn stops(&self) -> impl Iterator<Item = Time> {
-        let moments = self.analysis.iter().flat_map(|analysis| {
-            let steps = analysis.steps.iter().filter(|step| step.is_listed);
-            steps.map(|step| step.moment).chain([analysis.conclusion.at])
-        });
+        let moments = self
+            .analysis
+            .iter()
+            .flat_map(|analysis| listed_steps(&analysis.steps).map(|step| step.moment).chain([analysis.conclusion.at]));
         moments.chain([self.start])
     }
+}
+
+/// Returns the listed steps, with only the latest count of folded rounds.
+fn listed_steps(steps: &[Step]) -> impl DoubleEndedIterator<Item = &Step> {
+    let last_fold = steps.iter().rfind(|step| step.kind.is_fold()).map(|step| step.event);
+    steps.iter().filter(move |step| step.is_listed && (!step.kind.is_fold() || Some(step.event) == last_fold))
 }
 
 fn slice_budget(player: &Player) -> usize {

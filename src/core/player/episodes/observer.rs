@@ -1,17 +1,16 @@
-//! Derives possible steps from the events of a run and the branches that they took.
+//! Derives possible steps from the events of a run, and links each to the step that caused it.
 
 use std::cmp::Reverse;
 
-use super::MonSet;
-use super::step::{Contest, Decision, ProbeReason, ProposalReason, Step, StepKind};
-use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Timer};
+use super::narrative::MIN_NOTABLE_DELAY;
+use super::reasons::{Trigger, decision, victory_step};
+use super::step::{Decision, Remark, Step, StepKind};
+use super::votes::{Obstruction, RoundTracker, VoteResult, acked_candidate, current_proposal};
+use crate::mon::{Kind, MonId, Monitor, Span, State, Strategy, Timer};
 use crate::player::Player;
 use crate::player::phases::reader::PhaseClassifier;
-use crate::player::phases::{PhaseKind, followed_side};
-use crate::sim::{Event, EventKind, World};
-
-/// How far a clock jump must move a timeout for a step to mention the jump.
-const MIN_NOTABLE_JUMP: Span = Span::from_secs(1);
+use crate::player::phases::{PhaseKind, followed_side, is_non_periodic};
+use crate::sim::{Event, EventId, EventKind, World};
 
 #[derive(Clone, Debug)]
 pub(super) struct Observer {
@@ -19,19 +18,13 @@ pub(super) struct Observer {
     /// Every possible step, in order.
     pub steps: Vec<Step>,
     first_event: u32,
-    /// The monitors that were candidates before the latest simulation step.
-    candidates: MonSet,
-    /// The actual lengths of the timers before the latest simulation step, for monitors whose clocks have jumped.
-    moved_timers: Vec<(MonId, Timer, Span)>,
-    /// The latest acks for each candidate.
-    acks: Vec<Acks>,
-}
-
-#[derive(Clone, Copy, Debug, Default)]
-struct Acks {
-    epoch: u32,
-    voters: MonSet,
-    blocked: MonSet,
+    rounds: RoundTracker,
+    /// For each event that follows from a step, the index of the nearest such step. Sorted by event.
+    origins: Vec<(EventId, usize)>,
+    /// The leader that stepped down for the election in progress.
+    deposed_leader: Option<MonId>,
+    /// The epoch of the quorum that existed when the episode began, until the next victory.
+    initial_quorum_epoch: Option<u32>,
 }
 
 impl Observer {
@@ -41,9 +34,10 @@ impl Observer {
             classifier: PhaseClassifier::new(world, None),
             steps: Vec::new(),
             first_event,
-            candidates: MonSet::EMPTY,
-            moved_timers: Vec::new(),
-            acks: vec![Acks::default(); world.monitors().len()],
+            rounds: RoundTracker::default(),
+            origins: Vec::new(),
+            deposed_leader: None,
+            initial_quorum_epoch: None,
         }
     }
 
@@ -52,97 +46,231 @@ impl Observer {
         let next_action = run.script().get(run.applied_action_count()).filter(|next| Some(next.at) == run.next_at());
         let is_redundant = next_action.is_some_and(|entry| run.world.is_redundant(&entry.action));
         let (old_leader, was_in_burst) = (run.world.leader(), self.classifier.is_in_burst());
-        self.candidates = run.world.by_addr().filter(|mon| run.world.monitor(*mon).elector.electing_me()).collect();
-        self.moved_timers.clear();
-        for monitor in run.world.monitors().iter().filter(|monitor| run.world.process(monitor.id).jump.is_some()) {
-            let length_of = |timer| Some((monitor.id, timer, monitor.armed(timer)?.length));
-            self.moved_timers.extend(Timer::ALL.into_iter().filter_map(length_of));
+        if run.world.last_event() < self.first_event {
+            self.initial_quorum_epoch = old_leader.map(|leader| run.world.monitor(leader).elector.epoch());
         }
+        let trigger = Trigger::peek(&run.world).unwrap_or_default();
         run.step_without_history();
         let (world, events) = (&run.world, run.trace.events());
         self.classifier.process_step(events, world);
-        let Some(trigger) = events.first().filter(|_| world.last_event() >= self.first_event) else { return };
+        let Some(first) = events.first() else { return };
+        // Read a round that timed out before the next proposal replaces it.
+        let expired_candidate = first.mon.filter(|_| first.timer.is_some() && trigger.ends_round);
+        let expired_round = expired_candidate.and_then(|mon| self.rounds.round(mon, world));
+        events.iter().for_each(|event| self.rounds.record(event, world));
+        if world.last_event() < self.first_event {
+            return;
+        }
 
         let first_new_index = self.steps.len();
-        if trigger.kind == EventKind::User {
-            let has_no_effect = is_redundant && events.len() == 1;
-            let kind = if has_no_effect { StepKind::NoEffect(trigger.index) } else { StepKind::Undetected };
-            self.steps.push(new_step(trigger, trigger.mon.unwrap_or_default(), kind));
+        if first.kind == EventKind::User {
+            let kind = if is_redundant && events.len() == 1 {
+                StepKind::NoEffect(first.index)
+            } else {
+                StepKind::Undetected(world.by_addr().filter(|mon| world.monitor(*mon).state.in_quorum()).collect())
+            };
+            self.steps.push(Step::new(first, first.mon.unwrap_or_default(), kind));
         }
-        for event in events {
-            self.record_event(event, events, world);
+        for event in events.iter().filter(|event| event.message.is_none_or(is_non_periodic)) {
+            let mut cause = self.origin_of(event.cause);
+            for mut step in self.steps_of(event, events, trigger, world) {
+                if step.kind.can_end_round() {
+                    step.round = step.round.or_else(|| expired_round.clone());
+                }
+                cause = self.add_step(Step { cause, ..step }, event, world).or(cause);
+            }
+            self.origins.extend(cause.map(|index| (event.id, index)));
         }
-        let may_start_wait = was_in_burst || self.steps.len() > first_new_index;
-        let state = match world.leader() {
-            Some(leader) if old_leader != Some(leader) => Some((world.monitor(leader), StepKind::Recovering)),
-            _ if may_start_wait && self.classifier.idle_kind() == Some(PhaseKind::Wait) => waiting_step(world),
-            _ => None,
-        };
-        if let Some((monitor, kind)) = state {
-            let event = self.steps[first_new_index..].last().map_or(trigger.id, |step| step.event);
-            self.steps.push(Step { event, epoch: monitor.elector.epoch(), ..new_step(trigger, monitor.id, kind) });
+        let has_news = self.steps.len() > first_new_index
+            || first.message.is_some_and(is_non_periodic) && first.mon.is_some_and(|it| is_on_main_side(world, it));
+        let may_start_wait =
+            self.classifier.idle_kind().map_or(has_news, |kind| kind == PhaseKind::Wait && (has_news || was_in_burst));
+        let last = Event { id: self.steps[first_new_index..].last().map_or(first.id, |step| step.event), ..*first };
+        match world.leader() {
+            Some(leader) if old_leader != Some(leader) => {
+                self.add_state(&last, world.monitor(leader), StepKind::Recovering, None)
+            }
+            _ if may_start_wait && is_quiet(world) => self.add_waits(&last, world),
+            _ => {}
         }
     }
 
-    fn record_event(&mut self, event: &Event, events: &[Event], world: &World) {
-        let Some(mon) = event.mon.filter(|_| event.kind.is_handled()) else { return };
+    fn origin_of(&self, event: Option<EventId>) -> Option<usize> {
+        let index = self.origins.binary_search_by_key(&event?, |(id, _)| *id).ok()?;
+        Some(self.origins[index].1)
+    }
+
+    /// Returns the steps that a monitor took in one event, in the order of their causes.
+    fn steps_of(&self, event: &Event, events: &[Event], trigger: Trigger, world: &World) -> Vec<Step> {
+        let mut steps = Vec::new();
+        let Some(mon) = event.mon.filter(|_| event.kind.is_handled()) else { return steps };
         let effects = || events.iter().filter(|effect| effect.cause == Some(event.id));
         let sent = |kind| effects().find(|effect| effect.kind == EventKind::Send && effect.message == Some(kind));
-        let monitor = world.monitor(mon);
-        let mut steps = Vec::new();
+        let (monitor, new_step) = (world.monitor(mon), |kind| Step::new(event, mon, kind));
+        let with_silence =
+            |kind| Step { remarks: Vec::from_iter(trigger.silence_remark(event, world)), ..new_step(kind) };
+        let has_proposed = sent(Kind::Propose).is_some() || current_proposal(world, mon) == Some(event.id);
+
+        let is_delayed =
+            event.message == Some(Kind::Propose) && event.cause.is_some_and(|it| it.get() < self.first_event);
+        if let Some(sender) = event.peer.filter(|_| is_delayed && (has_proposed || sent(Kind::Ack).is_some())) {
+            let epoch = world.monitor(sender).elector.epoch();
+            let quorum_epoch = self.initial_quorum_epoch.filter(|quorum_epoch| quorum_epoch + 1 < epoch);
+            steps.push(Step { epoch, ..new_step(StepKind::DelayedProposal { quorum_epoch }) });
+        }
         let has_aborted = effects().any(|effect| effect.kind == EventKind::Abort);
-        if let Some(decision) = if has_aborted { Some(Decision::Abort) } else { decision(event) } {
-            steps.push(new_step(event, mon, StepKind::Decided(decision)));
-        } else if sent(Kind::Begin).is_some() {
-            steps.push(new_step(event, mon, StepKind::Committing));
-        }
+        let decision = if has_aborted { Some(Decision::Abort) } else { decision(event, monitor, world) };
+        steps.extend(
+            decision.map(StepKind::Decided).or_else(|| sent(Kind::Begin).map(|_| StepKind::Committing)).map(new_step),
+        );
         if event.state == State::Probing && sent(Kind::Probe).is_some() {
-            let moved = self.moved_timers.iter().find(|(owner, timer, _)| (*owner, Some(*timer)) == (mon, event.timer));
-            steps.push(new_step(event, mon, probe_step(event, monitor, moved.map(|(.., length)| *length))));
+            steps.push(with_silence(trigger.probe_step(event, monitor)));
         }
-        if let Some(proposal) = sent(Kind::Propose) {
-            let kind = StepKind::Proposed(proposal_reason(event, self.candidates.contains(mon)));
-            steps.push(Step { epoch: proposal.message_epoch, ..new_step(event, mon, kind) });
+        if has_proposed {
+            steps.push(with_silence(StepKind::Proposed(trigger.proposal_reason(event, world))));
         }
-        if let Some(&Event { peer: Some(candidate), message_epoch: epoch, .. }) = sent(Kind::Ack) {
-            let acks = &mut self.acks[candidate.index()];
-            if acks.epoch != epoch {
-                *acks = Acks { epoch, ..Acks::default() };
-            }
-            acks.voters.insert(mon);
-            let link = world.wire().link(mon, candidate);
-            if link.cut_by.is_some() || link.loses(Kind::Ack) {
-                acks.blocked.insert(mon);
-            }
-            let kind = StepKind::Acked {
-                voters: acks.voters,
-                blocked: acks.blocked,
-                strategy: monitor.elector.modern().map_or(Strategy::Classic, |elector| elector.logic.strategy),
-                is_ignored: world.process(candidate).up && !world.monitor(candidate).elector.participating(),
-            };
-            steps.push(Step { epoch, ..new_step(event, candidate, kind) });
+        if let Some(ack) = sent(Kind::Ack) {
+            let late_ack =
+                || trigger.is_overdue.then(|| Step { epoch: event.message_epoch, ..new_step(StepKind::AckedLate) });
+            steps.extend(self.ack_step(event, ack, world).or_else(late_ack));
         }
         if let Some(victory) = effects().find(|effect| effect.kind == EventKind::Victory) {
-            steps.push(Step { epoch: victory.epoch, ..new_step(event, mon, victory_step(victory, monitor, world)) });
+            let round = self.rounds.round(mon, world).filter(|_| event.message == Some(Kind::Ack));
+            // Only a new monmap can cause a victory. Other decisions follow from it.
+            let index = if decision == Some(Decision::CommitMonmap) { steps.len() } else { 0 };
+            steps.insert(
+                index,
+                Step { epoch: victory.epoch, round, ..with_silence(victory_step(victory, monitor, world)) },
+            );
         }
-        for step in steps {
-            // The rounds on the smaller side of a partition would interleave with those that can succeed.
-            let is_routine = !matches!(step.kind, StepKind::Decided(_) | StepKind::Won { .. });
-            if is_routine && !matches!(event.kind, EventKind::Boot | EventKind::Command) && !is_on_main_side(world, mon)
-            {
-                continue;
+        steps
+    }
+
+    /// Returns a step for an ack, unless its round is already over.
+    fn ack_step(&self, event: &Event, ack: &Event, world: &World) -> Option<Step> {
+        let (voter, candidate) = (world.monitor(ack.mon?), ack.peer?);
+        current_proposal(world, candidate)?;
+        let round = self.rounds.round(candidate, world).filter(|round| round.epoch == ack.message_epoch)?;
+        let mut voters = round.mons_where(&VoteResult::has_acked);
+        voters.remove(candidate);
+        let is_blocked =
+            |result| matches!(result, VoteResult::Undelivered(Kind::Ack, Obstruction::Cut | Obstruction::Filtered));
+        let kind = StepKind::Acked {
+            voters,
+            blocked: round.mons_where(&is_blocked),
+            strategy: voter.elector.modern().map_or(Strategy::Classic, |elector| elector.logic.strategy),
+            is_ignored: !world.monitor(candidate).elector.participating(),
+        };
+        (!voters.is_empty()).then(|| Step {
+            epoch: round.epoch,
+            round: Some(round),
+            ..Step::new(event, candidate, kind)
+        })
+    }
+
+    /// Records a step unless it is irrelevant, and returns its index.
+    fn add_step(&mut self, mut step: Step, event: &Event, world: &World) -> Option<usize> {
+        let (mon, was_leader) = (event.mon?, event.state_before == State::Leader);
+        match step.kind {
+            StepKind::Won { .. } => {
+                step.remarks.extend(self.deposed_leader.take().map(Remark::SteppedDown));
+                self.initial_quorum_epoch = None;
             }
-            let flights =
-                world.wire().flying().filter(|flight| flight.sent_by > event.id && flight.message.from == mon);
-            let first_arrival = flights.filter_map(|flight| flight.due).min().unwrap_or(event.at);
-            self.steps.push(Step { moment: event.at + Span(first_arrival.since(event.at).0 * 2 / 3), ..step });
+            StepKind::Decided(Decision::CommitMonmap) if world.monitor(mon).monmap.len() > 1 => {
+                step.remarks.push(Remark::NewMonmap)
+            }
+            StepKind::Decided(_) => {}
+            // The rounds on the smaller side of a partition would interleave with those that can succeed.
+            _ if !is_on_main_side(world, mon) => {
+                let has_stepped_down = was_leader && event.state != State::Leader;
+                (has_stepped_down || matches!(event.kind, EventKind::Boot | EventKind::Command)).then_some(())?;
+                step.remarks.push(Remark::InMinority);
+            }
+            StepKind::DelayedProposal { .. } => {
+                let is_same = |other: &Step| (other.kind, other.peer) == (step.kind, step.peer);
+                if let Some(index) = self.steps.iter().position(is_same) {
+                    return Some(index);
+                }
+            }
+            StepKind::Proposed(_) | StepKind::Acked { .. } | StepKind::AckedLate => {
+                if event.message == Some(Kind::ProbeReply) && step.cause.is_none() {
+                    step.remarks.extend(event.peer.map(Remark::EarlierProbe));
+                }
+                if was_leader && event.message == Some(Kind::Propose) {
+                    self.deposed_leader = Some(mon);
+                }
+                step.remarks.extend(self.deposed_leader.map(Remark::SteppedDown));
+            }
+            _ => {}
+        }
+        let flights = world.wire().flying().filter(|flight| flight.sent_by > event.id && flight.message.from == mon);
+        let first_arrival = flights.filter_map(|flight| flight.due).min().unwrap_or(event.at);
+        self.steps.push(Step { moment: event.at + Span(first_arrival.since(event.at).0 * 2 / 3), ..step });
+        Some(self.steps.len() - 1)
+    }
+
+    /// Records a step that describes the state of a monitor.
+    fn add_state(&mut self, event: &Event, monitor: &Monitor, kind: StepKind, cause: Option<usize>) {
+        self.steps.push(Step { epoch: monitor.elector.epoch(), cause, ..Step::new(event, monitor.id, kind) });
+    }
+
+    /// Records what the monitors are waiting for while the network is quiet.
+    fn add_waits(&mut self, event: &Event, world: &World) {
+        let in_state = |state| {
+            world.monitors().iter().filter(move |monitor| {
+                monitor.state == state
+                    && monitor.elector.participating()
+                    && world.is_running(monitor.id)
+                    && is_on_main_side(world, monitor.id)
+            })
+        };
+        let candidates = || in_state(State::Electing).filter(|monitor| monitor.elector.electing_me());
+        let strength =
+            |monitor: &&Monitor| (monitor.elector.voters().len(), monitor.elector.epoch(), Reverse(monitor.rank));
+        let voter = in_state(State::Electing).find_map(|monitor| Some((monitor, acked_candidate(world, monitor.id)?)));
+        let probing =
+            in_state(State::Probing).filter(|monitor| monitor.rank.is_some() && !self.classifier.is_in_burst());
+        let last_probe =
+            |monitor: &Monitor| self.steps.iter().rposition(|it| it.mon == monitor.id && it.kind.is_probe());
+        if let Some(strongest) = candidates().max_by_key(strength) {
+            // The strongest candidate comes last, because its round is the one that matters next.
+            for candidate in candidates().filter(|other| other.id != strongest.id).chain([strongest]) {
+                let Some(round) = self.rounds.round(candidate.id, world) else { continue };
+                let kind = StepKind::Waiting {
+                    timeout: candidate.options.mon_election_timeout,
+                    is_strongest: candidate.id == strongest.id,
+                    began_earlier: round.proposal.get() < self.first_event,
+                };
+                self.steps.push(Step {
+                    epoch: round.epoch,
+                    round: Some(round),
+                    ..Step::new(event, candidate.id, kind)
+                });
+            }
+        } else if let Some((monitor, candidate)) = voter {
+            self.add_state(event, monitor, StepKind::AwaitingVictory { candidate }, None);
+        } else if let Some(monitor) = probing.max_by_key(|monitor| (monitor.outside_quorum.len(), last_probe(monitor)))
+        {
+            let (found, needed) = (monitor.outside_quorum.len(), monitor.monmap.majority());
+            if found < needed {
+                self.add_state(event, monitor, StepKind::FoundTooFew { found, needed }, last_probe(monitor));
+            }
         }
     }
 }
 
-const fn new_step(event: &Event, mon: MonId, kind: StepKind) -> Step {
-    let Event { id, at, peer, epoch, .. } = *event;
-    Step { event: id, at, moment: at, mon, peer, epoch, kind, is_listed: false, has_caption: false }
+/// Returns whether no message is about to arrive, and no vote in flight can still be counted.
+fn is_quiet(world: &World) -> bool {
+    !world.wire().flying().any(|flight| {
+        let (kind, sender) = (flight.message.body.kind(), flight.message.from);
+        let candidate = world.monitor(if kind == Kind::Ack { flight.to } else { sender });
+        let timer = candidate.armed(Timer::Election).filter(|_| matches!(kind, Kind::Propose | Kind::Ack));
+        let deadline = timer.map_or(world.now() + MIN_NOTABLE_DELAY, |timer| timer.at + timer.length);
+        is_non_periodic(kind)
+            && flight.due <= Some(deadline)
+            && world.is_running(flight.to)
+            && is_on_main_side(world, sender)
+    })
 }
 
 /// Returns false only if another side of a partition has a majority.
@@ -150,129 +278,4 @@ fn is_on_main_side(world: &World, mon: MonId) -> bool {
     let side = followed_side(world, None);
     let running_count = side.iter().filter(|mon| world.is_running(**mon)).count();
     side.contains(&mon) || running_count < world.monitor(mon).monmap.majority()
-}
-
-fn decision(event: &Event) -> Option<Decision> {
-    let changes_monmap = event.branches().any(|branch| branch == Branch::MonMonmap);
-    event.branches().find_map(|branch| {
-        Some(match branch {
-            Branch::Reply7 | Branch::Reply8 => Decision::Synchronize,
-            Branch::Reply10b => Decision::AskToJoin,
-            Branch::HandleNak3 => Decision::ExitAfterNak,
-            Branch::Boot5a | Branch::Preinit => Decision::ExitAfterRemoval,
-            Branch::Probe1 => Decision::RejectOldPeer,
-            Branch::ProbeFsid => Decision::IgnoreOtherCluster,
-            Branch::AConn1 => Decision::IgnoreMarkedDown,
-            Branch::AConn2 => Decision::IgnoreByScore,
-            Branch::RequestWait if event.kind == EventKind::Command => Decision::QueueRequest,
-            Branch::RequestJoin1 if event.kind == EventKind::Command => Decision::RejectRequest,
-            Branch::RequestRemove1
-            | Branch::RequestRules1
-            | Branch::RequestLast
-            | Branch::RequestStretch
-            | Branch::RequestNoStretch
-            | Branch::RequestUnknown
-            | Branch::RequestNowhere
-            | Branch::RequestDataSite => Decision::RejectRequest,
-            Branch::CommitFinish1 if changes_monmap => Decision::CommitMonmap,
-            Branch::CommitFinish1 => Decision::CommitUpdate,
-            Branch::HandleLast7Previous => Decision::ProposeUncommitted,
-            Branch::C5Degrade => Decision::MarkSiteDown,
-            Branch::C5Recover => Decision::MarkSiteUp,
-            _ => return None,
-        })
-    })
-}
-
-fn probe_step(event: &Event, monitor: &Monitor, actual_length: Option<Span>) -> StepKind {
-    let options = &monitor.options;
-    let timed_out = |timer, configured: Span| match actual_length.unwrap_or(configured) {
-        length if length.0.abs_diff(configured.0) < MIN_NOTABLE_JUMP.0 => StepKind::TimedOut { timer, length },
-        length => StepKind::TimedOutAfterJump { is_early: length < configured },
-    };
-    let reason = event.branches().find_map(|branch| match branch {
-        Branch::MonMonmap | Branch::Dispatch6 | Branch::Reply2 => Some(ProbeReason::NewMonmap),
-        Branch::Chunk5 => Some(ProbeReason::Synchronized),
-        Branch::ProbeTimeout => Some(ProbeReason::Retry),
-        _ => None,
-    });
-    match event.timer {
-        Some(timer @ (Timer::LeaseTimeout | Timer::LeaseAck)) => {
-            timed_out(timer, options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor))
-        }
-        Some(timer @ (Timer::Collect | Timer::Accept)) => {
-            timed_out(timer, options.mon_lease.times_milli(options.mon_accept_timeout_factor))
-        }
-        Some(Timer::Sync) => timed_out(Timer::Sync, options.mon_sync_timeout),
-        _ if event.kind == EventKind::Boot => StepKind::Probed(ProbeReason::Started),
-        _ => StepKind::Probed(reason.unwrap_or(ProbeReason::Unknown)),
-    }
-}
-
-fn proposal_reason(event: &Event, was_candidate: bool) -> ProposalReason {
-    let reason = event.branches().find_map(|branch| {
-        Some(match branch {
-            Branch::Exit1 => ProposalReason::Exit,
-            Branch::Enter2 => ProposalReason::Enter,
-            Branch::Reply11c => ProposalReason::FoundMajority,
-            Branch::Reply10a => ProposalReason::FoundQuorum,
-            Branch::Propose6b | Branch::AClassic1b => ProposalReason::LowerRank,
-            Branch::ADisallow1b | Branch::AConn6b => ProposalReason::BetterCandidate,
-            Branch::Propose5a | Branch::APrefix2a | Branch::AConn4a => ProposalReason::Outsider,
-            Branch::Expire2a | Branch::AEnd2a if was_candidate => ProposalReason::NoMajority,
-            Branch::Expire2a | Branch::AEnd2a => ProposalReason::NoVictory,
-            Branch::Hvic4 | Branch::AClaim3 | Branch::AClaim4 => ProposalReason::UnexpectedVictory,
-            _ => return None,
-        })
-    });
-    reason.unwrap_or(ProposalReason::Unknown)
-}
-
-fn victory_step(victory: &Event, winner: &Monitor, world: &World) -> StepKind {
-    let quorum = world.resolve_ranks(winner, victory.quorum);
-    let is_rival = |other: &&Monitor| {
-        other.id != winner.id && other.state == State::Leader && other.elector.epoch() == victory.epoch
-    };
-    let newest_epoch =
-        quorum.iter().filter(|mon| *mon != winner.id).map(|mon| world.monitor(mon).elector.epoch()).max();
-    let contest = match (newest_epoch, world.monitors().iter().find(is_rival)) {
-        (Some(epoch), _) if epoch > victory.epoch => Contest::Outdated(epoch),
-        (_, Some(rival)) => Contest::Rival(rival.id),
-        _ => Contest::Uncontested,
-    };
-    StepKind::Won { quorum, monmap_size: winner.monmap.len(), contest }
-}
-
-/// Describes what the monitors are waiting for while no election messages are in flight.
-fn waiting_step(world: &World) -> Option<(&Monitor, StepKind)> {
-    let in_state = |state| {
-        world.monitors().iter().filter(move |monitor| {
-            monitor.state == state
-                && monitor.elector.participating()
-                && world.is_running(monitor.id)
-                && is_on_main_side(world, monitor.id)
-        })
-    };
-    let candidates = in_state(State::Electing).filter(|monitor| monitor.elector.electing_me());
-    let strength =
-        |monitor: &&Monitor| (monitor.elector.voters().len(), monitor.elector.epoch(), Reverse(monitor.rank));
-    if let Some(candidate) = candidates.max_by_key(strength) {
-        let (voters, needed) = (candidate.elector.voters(), candidate.monmap.majority());
-        let missing = world.resolve_ranks(candidate, RankSet(candidate.monmap.others(None).0 & !voters.0));
-        let kind = match voters.len() {
-            votes if votes < needed => StepKind::TooFewVotes { votes, needed },
-            votes => StepKind::AwaitingVotes { votes, missing, timeout: candidate.options.mon_election_timeout },
-        };
-        return Some((candidate, kind));
-    }
-    let voter = in_state(State::Electing).find_map(|monitor| {
-        let candidate = world.owner(monitor.monmap.addr(monitor.elector.leader_acked()?)?)?;
-        Some((monitor, StepKind::AwaitingVictory { candidate }))
-    });
-    voter.or_else(|| {
-        let members = in_state(State::Probing).filter(|monitor| monitor.rank.is_some());
-        let monitor = members.max_by_key(|monitor| monitor.outside_quorum.len())?;
-        let (found, needed) = (monitor.outside_quorum.len(), monitor.monmap.majority());
-        (found < needed).then_some((monitor, StepKind::FoundTooFew { found, needed }))
-    })
 }

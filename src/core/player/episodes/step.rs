@@ -1,12 +1,15 @@
 //! The facts of one step of an episode.
 
 use super::MonSet;
+use super::votes::{Advantage, Obstruction, Round};
+use crate::mon::monmap::Site;
 use crate::mon::paxos::Phase as PaxosPhase;
 use crate::mon::{MonId, Span, State, Strategy, Time, Timer};
-use crate::sim::{EventId, World};
+use crate::sim::{Event, EventId, World};
+use crate::text::Phrase;
 
 /// Something that a monitor did, and why. Its facts hold at `event`, whatever happens later.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     pub event: EventId,
     pub at: Time,
@@ -18,6 +21,13 @@ pub struct Step {
     pub peer: Option<MonId>,
     pub epoch: u32,
     pub kind: StepKind,
+    /// The round that the step reports on. For a new proposal, it is the round that has just failed.
+    pub round: Option<Round>,
+    /// Whether the step says what became of the votes in `round`.
+    pub explains_votes: bool,
+    pub remarks: Vec<Remark>,
+    /// The index of the step that caused this one, among all observed steps.
+    pub(super) cause: Option<usize>,
     pub is_listed: bool,
     /// Whether the caption changes to this step. Each phase has at most one such step.
     pub has_caption: bool,
@@ -27,12 +37,13 @@ pub struct Step {
 pub enum StepKind {
     /// The action with this index in the script changed nothing.
     NoEffect(u32),
-    /// The monitor that will detect the fault has not done so yet.
-    Undetected,
+    /// These monitors are still in quorum, because none has detected the fault.
+    Undetected(MonSet),
     /// A timeout made the monitor probe.
     TimedOut {
         timer: Timer,
         length: Span,
+        awaited: MonSet,
     },
     /// A timeout made the monitor probe, but a jump of its clock had moved the timer.
     TimedOutAfterJump {
@@ -45,6 +56,11 @@ pub enum StepKind {
         needed: usize,
     },
     Proposed(ProposalReason),
+    /// A proposal from before the episode arrived. The step's epoch is the one that its sender has reached since.
+    DelayedProposal {
+        /// The epoch of the quorum, if failed rounds have taken the sender beyond it.
+        quorum_epoch: Option<u32>,
+    },
     /// `voters` have sent acks. `strategy` is the last voter's.
     Acked {
         voters: MonSet,
@@ -53,14 +69,15 @@ pub enum StepKind {
         strategy: Strategy,
         is_ignored: bool,
     },
-    AwaitingVotes {
-        votes: usize,
-        missing: MonSet,
+    /// The monitor acked a delayed proposal, whose round was already over.
+    AckedLate,
+    /// The candidate is waiting for its timer, and no vote in flight can arrive before that.
+    Waiting {
         timeout: Span,
-    },
-    TooFewVotes {
-        votes: usize,
-        needed: usize,
+        /// Whether it is the candidate with the most votes.
+        is_strongest: bool,
+        /// Whether its round began before the episode.
+        began_earlier: bool,
     },
     /// The monitor has acked `candidate`, and no candidate is collecting votes.
     AwaitingVictory {
@@ -70,6 +87,12 @@ pub enum StepKind {
         quorum: MonSet,
         monmap_size: usize,
         contest: Contest,
+    },
+    /// Counts the rounds so far that have no steps of their own.
+    Folded {
+        rounds: usize,
+        victories: usize,
+        winners: MonSet,
     },
     Recovering,
     Committing,
@@ -82,6 +105,12 @@ pub enum ProbeReason {
     NewMonmap,
     Synchronized,
     Retry,
+    /// An election failed, and the monitor has never been in a quorum.
+    NeverJoined,
+    /// A Paxos message came from a later epoch.
+    MissedVictory,
+    /// Recovery showed that the monitor or the peer needs a sync.
+    PaxosGap,
     Unknown,
 }
 
@@ -91,16 +120,75 @@ pub enum ProposalReason {
     Enter,
     FoundMajority,
     FoundQuorum,
-    LowerRank,
-    BetterCandidate,
+    /// The peer is still in the quorum that the monitor has left.
+    FoundOwnQuorum,
+    Outranks(Advantage),
+    NewerAck,
+    NewMonmap,
+    /// The monitor now prefers the peer, but cannot safely change its vote.
+    ChangedScores,
     /// The peer proposed from outside the quorum.
     Outsider,
-    /// The election timer fired after the monitor had acked another candidate.
-    NoVictory,
+    /// The election timer fired after the monitor had acked this candidate, or none.
+    NoVictory(Option<MonId>),
     /// The election timer fired while the monitor was a candidate.
     NoMajority,
     UnexpectedVictory,
+    /// The winner has a lower score than the monitor.
+    WeakerWinner,
     Unknown,
+}
+
+/// A fact that connects a step to the ones before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Remark {
+    /// These monitors have just taken the same step.
+    Likewise(MonSet),
+    /// The timer came due while the monitor was paused.
+    WasPaused,
+    InMinority,
+    /// This leader received a proposal, and left its quorum.
+    SteppedDown(MonId),
+    /// This monitor's proposal was itself the answer to a weaker candidate's.
+    OutrankedEarlier(MonId),
+    RaisedEpoch,
+    /// This peer answered a probe from before the episode.
+    EarlierProbe(MonId),
+    /// The time and epoch of the round's proposal, which is not listed.
+    ProposedAt(Time, u32),
+    /// A new monmap is followed by an election.
+    NewMonmap,
+    /// The monitor cannot reach this other winner.
+    Rival(MonId),
+    /// These peons did not answer, because they had left the quorum.
+    LeftQuorum(MonSet),
+    /// Another monitor has already reached this epoch.
+    MissedEpoch(u32),
+    /// The state of the peer that a timer was waiting for.
+    Peer(MonId, PeerStatus),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PeerStatus {
+    Down,
+    Paused,
+    Exited,
+    Unreachable(Obstruction),
+    /// A message to or from it is taking this long.
+    Slow(Span),
+    /// It has acked this monitor, or is its peon.
+    Follows(MonId),
+    Probing,
+    /// It is a candidate in this epoch.
+    Candidate(u32),
+    /// It is leading a quorum that excludes the monitor.
+    WonWithout,
+    /// It has sent the monitor a victory, which has not arrived.
+    VictoryMissing,
+    /// It won in this epoch, which the monitor had already left.
+    WonEarlier(u32),
+    /// It is the leader, and grants no leases until these peons answer.
+    AwaitingPaxos(MonSet),
 }
 
 /// Whether a victory is in conflict with the state of other monitors.
@@ -126,23 +214,75 @@ pub enum Decision {
     IgnoreMarkedDown,
     IgnoreByScore,
     QueueRequest,
-    RejectRequest,
+    /// The phrase gives the reason.
+    RejectRequest(Phrase),
     CommitUpdate,
     CommitMonmap,
     ProposeUncommitted,
-    MarkSiteDown,
+    MarkSiteDown(Site),
     MarkSiteUp,
 }
 
+impl StepKind {
+    pub(super) const fn is_timeout(self) -> bool {
+        matches!(self, Self::TimedOut { .. } | Self::TimedOutAfterJump { .. })
+    }
+
+    pub(super) const fn is_probe(self) -> bool {
+        self.is_timeout() || matches!(self, Self::Probed(_))
+    }
+
+    pub(super) const fn is_proposal(self) -> bool {
+        matches!(self, Self::Proposed(_))
+    }
+
+    pub(super) const fn is_victory(self) -> bool {
+        matches!(self, Self::Won { .. })
+    }
+
+    pub(super) const fn can_end_round(self) -> bool {
+        matches!(self, Self::Won { .. } | Self::Proposed(_) | Self::Probed(_))
+    }
+
+    pub(super) const fn is_fold(self) -> bool {
+        matches!(self, Self::Folded { .. })
+    }
+}
+
 impl Step {
+    pub(super) const fn new(event: &Event, mon: MonId, kind: StepKind) -> Self {
+        let Event { id, at, peer, epoch, .. } = *event;
+        Self {
+            event: id,
+            at,
+            moment: at,
+            mon,
+            peer,
+            epoch,
+            kind,
+            round: None,
+            explains_votes: false,
+            remarks: Vec::new(),
+            cause: None,
+            is_listed: false,
+            has_caption: false,
+        }
+    }
+
+    /// Returns whether the step is a candidate's victory, or the timeout of its round.
+    pub(super) const fn ends_round(&self) -> bool {
+        self.round.is_some() && self.kind.can_end_round()
+    }
+
     /// Returns whether the state that the step's caption describes still exists.
     pub fn is_current(&self, world: &World) -> bool {
         let monitor = world.monitor(self.mon);
         let is_electing = monitor.state == State::Electing && monitor.elector.epoch() == self.epoch;
         match self.kind {
-            StepKind::Undetected => monitor.state.in_quorum(),
+            StepKind::Undetected(mons) => mons.iter().all(|mon| world.monitor(mon).state.in_quorum()),
             StepKind::FoundTooFew { .. } => monitor.state == State::Probing,
-            StepKind::AwaitingVotes { votes, .. } | StepKind::TooFewVotes { votes, .. } => {
+            StepKind::Waiting { .. } => {
+                let votes = self.round.as_ref().map_or(0, |round| round.voters().len());
                 is_electing && monitor.elector.electing_me() && monitor.elector.voters().len() == votes
             }
             StepKind::AwaitingVictory { .. } => is_electing && monitor.elector.leader_acked().is_some(),

@@ -20,7 +20,7 @@ impl Step {
 
 /// Returns whether this kind of message indicates activity, such as an election or an update. Leases and pings do not,
 /// because even an idle cluster sends them periodically.
-pub(super) const fn is_non_periodic(kind: Kind) -> bool {
+pub(crate) const fn is_non_periodic(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }
 

@@ -17,6 +17,7 @@ use super::episodes::fault::Fault;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::sim::{Trace, World};
 use crate::text::Phrase;
+pub(crate) use burst::is_non_periodic;
 use reader::PhaseClassifier;
 
 /// How far the lookahead simulation runs ahead of the player, unless it reaches its event or phase limit first.

@@ -342,9 +342,13 @@ impl Wire {
         }
     }
 
+    pub(crate) fn in_slot(&self, slot: u32) -> Option<&Flight> {
+        self.flights.get(slot as usize)?.as_ref()
+    }
+
     /// Returns the receiver of a queued arrival, or `None` if the message was since lost, held or rescheduled.
     pub fn receiver(&self, slot: u32, token: u32) -> Option<MonId> {
-        let flight = self.flights.get(slot as usize)?.as_ref()?;
+        let flight = self.in_slot(slot)?;
         (flight.due.is_some() && flight.arrival_token == token).then_some(flight.to)
     }
 

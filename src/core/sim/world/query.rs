@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use super::start::CLUSTER_FSID;
 use super::{ArmedTimer, Process, StartupStats, Watched};
+use crate::mon::decision::VALUES_MAX;
 use crate::mon::{Addr, Branch, MonId, MonMap, Monitor, Rank, Span, Time, Timer};
 use crate::sim::network::{Flight, Wire};
-use crate::sim::{EventId, Property, World};
+use crate::sim::{Due, EventId, Property, World};
 
 impl World {
     pub const fn now(&self) -> Time {
@@ -200,6 +201,21 @@ impl World {
     /// Returns the details requested with [`Self::watch`].
     pub fn watched(self) -> Option<Watched> {
         self.captured_details.map(|watched| *watched)
+    }
+
+    /// Returns the queue entry that the next step will handle.
+    pub(crate) fn next_task(&self) -> Option<(Time, Due)> {
+        self.queue.peek()
+    }
+
+    /// Returns the values behind a branch that the latest handler took.
+    pub(crate) fn branch_values(&self, branch: Branch) -> Option<[i64; VALUES_MAX]> {
+        self.last_outcome.path.steps().iter().find(|step| step.branch == branch).map(|step| step.values)
+    }
+
+    /// Returns the event that armed a pending timer.
+    pub(crate) fn timer_origin(&self, mon: MonId, timer: Timer) -> Option<EventId> {
+        self.armed_timer(mon, timer).map(|armed| armed.armed_by)
     }
 
     pub(in crate::sim) fn armed_timer(&self, mon: MonId, timer: Timer) -> Option<ArmedTimer> {

@@ -5,6 +5,7 @@ mod faults;
 pub(crate) mod row;
 mod steps;
 mod title;
+mod votes;
 
 use serde::Serialize;
 
@@ -13,11 +14,13 @@ use super::wording::{Lang, Line, Phrase, Said};
 use crate::mon::{MonId, Time};
 use crate::player::Player;
 use crate::player::episodes::conclusion::Outcome;
+use crate::player::episodes::votes::VoteResult;
 use crate::player::episodes::{Episode, Episodes, MonSet};
 use crate::player::phases::Phases;
 use crate::sim::EventId;
 pub use conclusion::ConclusionText;
 pub(super) use faults::describe_faults;
+pub use votes::VoteRow;
 
 /// The maximum number of monitors, links or actions that a sentence lists.
 const MAX_LISTED_ITEMS: usize = 5;
@@ -39,16 +42,18 @@ pub struct StepText {
     /// The time at which the step's messages are visible.
     pub moment: Time,
     pub text: Line,
+    /// What became of each vote, if the step explains that.
+    pub votes: Vec<VoteRow>,
 }
 
 impl Episode<'_> {
     pub fn text(&self, player: &Player, lang: Lang) -> EpisodeText {
         let names = Names { player, lang };
-        let steps = self.steps().map(|step| StepText {
-            event: step.event,
-            at: step.at,
-            moment: self.moment_of(step),
-            text: names.step_sentence(step).line(lang),
+        let steps = self.steps().map(|step| {
+            let round = step.round.as_ref().filter(|_| step.explains_votes);
+            let votes = round.map(|round| round.rows(player, lang)).unwrap_or_default();
+            let text = names.step_sentences(step, &votes).line(lang);
+            StepText { event: step.event, at: step.at, moment: self.moment_of(step), text, votes }
         });
         EpisodeText {
             start: self.start,
@@ -93,25 +98,48 @@ pub struct EpisodeView {
 struct StepView {
     at_ms: f64,
     text: String,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    votes: Vec<VoteView>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct VoteView {
+    mons: Vec<u8>,
+    counted: bool,
+    event: u32,
+    text: String,
 }
 
 impl Episodes {
     /// Returns the episodes that have begun, for the JavaScript API.
     pub fn views(&self, player: &Player, lang: Lang) -> Vec<EpisodeView> {
         let to_ms = |at: Time| at.min(player.now()).0 as f64 / 1e3;
+        let rank_of = |mon| player.starting_rank(mon).0;
+        let sorted_ranks = |mons: MonSet| {
+            let ranks: MonSet = mons.iter().map(|mon| MonId(rank_of(mon))).collect();
+            ranks.iter().map(|rank| rank.0).collect()
+        };
+        let to_vote_view = |row: &VoteRow| VoteView {
+            mons: sorted_ranks(row.mons),
+            counted: row.result == VoteResult::Counted,
+            event: row.event.get(),
+            text: row.sentence.clone(),
+        };
         let to_view = |episode: Episode<'_>| {
             let text = episode.text(player, lang);
             let quorum = episode.conclusion.and_then(|conclusion| conclusion.quorum());
-            let steps = text.steps.iter().map(|step| StepView { at_ms: to_ms(step.moment), text: step.text.text() });
-            let rank_of = |mon| player.starting_rank(mon).0;
-            let ranks: MonSet = quorum.iter().flat_map(|it| it.members.iter()).map(|mon| MonId(rank_of(mon))).collect();
+            let steps = text.steps.iter().map(|step| StepView {
+                at_ms: to_ms(step.moment),
+                text: step.text.text(),
+                votes: step.votes.iter().map(to_vote_view).collect(),
+            });
             EpisodeView {
                 from_ms: to_ms(episode.start),
                 steps: steps.collect(),
                 title: text.title,
                 outcome: episode.outcome(),
                 leader_mon: quorum.map(|quorum| rank_of(quorum.leader)),
-                quorum_mons: ranks.iter().map(|rank| rank.0).collect(),
+                quorum_mons: sorted_ranks(quorum.map_or(MonSet::EMPTY, |quorum| quorum.members)),
                 conclusion: text.conclusion.as_ref().map(ConclusionText::text),
             }
         };

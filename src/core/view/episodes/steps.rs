@@ -1,57 +1,130 @@
 //! Describes a step: with its reason for the list, and briefly for the caption.
 
-use crate::mon::{Strategy, Timer};
-use crate::player::episodes::step::{Contest, Decision, ProbeReason, ProposalReason, Step, StepKind};
+use super::join_sentences;
+use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
+use crate::mon::{Span, Strategy, Timer};
+use crate::player::episodes::step::{
+    Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
+};
+use crate::player::episodes::votes::{Advantage, VoteResult};
 use crate::view::inspect::fields::Names;
 use crate::view::wording::{Phrase, Said};
 
+/// How long after a proposal a step can still describe the wait as beginning.
+const MAX_NEW_ROUND_AGE: Span = Span::from_secs(1);
+
 impl Names<'_> {
-    pub(super) fn step_sentence(&self, step: &Step) -> Said {
-        self.fill_step(phrases(step.kind).0, step)
+    /// Returns the step's own sentence, followed by the remarks and the reasons for missing votes.
+    pub(super) fn step_sentences(&self, step: &Step, votes: &[VoteRow]) -> Said {
+        let sentence = self.fill_step(phrases(step).0, step);
+        let reasons = step.round.iter().map(|round| self.explain_missing_votes(round, votes));
+        let remarks = step.remarks.iter().map(|it| self.remark(*it).with("mon", self.mon(step.mon)).text(self.lang));
+        let details = join_sentences(&remarks.chain(reasons).collect::<Vec<_>>());
+        if details.is_empty() {
+            sentence
+        } else {
+            Phrase::ReactionWithDetails.with("step", sentence).with("details", details)
+        }
     }
 
     pub(super) fn step_caption(&self, step: &Step) -> Said {
-        self.fill_step(phrases(step.kind).1, step)
+        self.fill_step(phrases(step).1, step)
     }
 
     fn fill_step(&self, phrase: Phrase, step: &Step) -> Said {
-        let message = phrase
+        let lang = self.lang;
+        let message = match step.kind {
+            StepKind::NoEffect(index) => {
+                phrase.with("action", self.scripted_commands(&self.player.script()[index as usize..][..1], false))
+            }
+            StepKind::TimedOut { length, awaited, .. } => {
+                phrase.with("span", lang.span_fine(length)).with("mons", self.mons(awaited))
+            }
+            StepKind::FoundTooFew { found, needed } => phrase.with("count", found as u64).with("needed", needed as u64),
+            StepKind::Proposed(ProposalReason::Outranks(advantage)) => {
+                phrase.with("advantage", advantage_phrase(advantage))
+            }
+            StepKind::Proposed(ProposalReason::Outsider) => {
+                phrase.with("older", u64::from(step.epoch.saturating_sub(1)))
+            }
+            StepKind::DelayedProposal { quorum_epoch: Some(epoch) } => phrase.with("older", u64::from(epoch)),
+            StepKind::Acked { voters, blocked, .. } => {
+                phrase.with("mons", self.mons(voters)).with("blocked", self.mons(blocked))
+            }
+            StepKind::Waiting { timeout, .. } => phrase.with("span", lang.span_fine(timeout)),
+            StepKind::AwaitingVictory { candidate: other }
+            | StepKind::Proposed(ProposalReason::NoVictory(Some(other)))
+            | StepKind::Won { contest: Contest::Rival(other), .. } => self.with_other(phrase, other),
+            StepKind::Won { contest: Contest::Outdated(epoch), .. } => phrase.with("newer", u64::from(epoch)),
+            StepKind::Won { quorum, monmap_size, .. } => {
+                phrase.with("count", quorum.len() as u64).with("total", monmap_size as u64)
+            }
+            StepKind::Folded { rounds, victories, winners } => {
+                phrase.with("n", rounds as u64).with("victories", victories as u64).with("mons", self.mons(winners))
+            }
+            StepKind::Decided(Decision::RejectRequest(reason)) => phrase.with("reason", reason),
+            StepKind::Decided(Decision::MarkSiteDown(site)) => {
+                phrase.with("site", self.player.world().location(site).unwrap_or_default())
+            }
+            _ => phrase.into(),
+        };
+        let message = message
             .with("mon", self.mon(step.mon))
             .with("peer", step.peer.map(|peer| self.mon(peer)).unwrap_or_default())
             .with("epoch", u64::from(step.epoch));
-        match step.kind {
-            StepKind::NoEffect(index) => {
-                message.with("action", self.scripted_commands(&self.player.script()[index as usize..][..1], false))
+        let Some(round) = &step.round else { return message };
+        // The values above take precedence.
+        message
+            .with("count", round.voters().len() as u64)
+            .with("needed", round.majority() as u64)
+            .with("total", round.monmap_size as u64)
+            .with("mons", self.mons(round.mons_where(&|result| result != VoteResult::Counted)))
+            .with("at", lang.span_left(Span(round.start.0)))
+    }
+
+    fn remark(&self, remark: Remark) -> Said {
+        match remark {
+            Remark::Likewise(mons) => Phrase::DetailLikewise.with("mons", self.mons(mons)),
+            Remark::WasPaused => Phrase::DetailWasPaused.into(),
+            Remark::InMinority => Phrase::DetailInMinority.into(),
+            Remark::SteppedDown(leader) => self.with_other(Phrase::DetailSteppedDown, leader),
+            Remark::OutrankedEarlier(peer) => self.with_other(Phrase::DetailOutrankedEarlier, peer),
+            Remark::RaisedEpoch => Phrase::DetailRaisedEpoch.into(),
+            Remark::ProposedAt(at, epoch) => {
+                Phrase::DetailProposedAt.with("at", self.lang.span_left(Span(at.0))).with("epoch", u64::from(epoch))
             }
-            StepKind::TimedOut { length, .. } => message.with("span", self.lang.span_fine(length)),
-            StepKind::FoundTooFew { found: count, needed } | StepKind::TooFewVotes { votes: count, needed } => {
-                message.with("count", count as u64).with("needed", needed as u64)
+            Remark::EarlierProbe(peer) => Phrase::DetailEarlierProbe.with("peer", self.mon(peer)),
+            Remark::NewMonmap => Phrase::DetailNewMonmap.into(),
+            Remark::Rival(rival) => self.with_other(Phrase::DetailRival, rival),
+            Remark::LeftQuorum(mons) => Phrase::DetailLeftQuorum.with("mons", self.mons(mons)),
+            Remark::MissedEpoch(epoch) => Phrase::DetailMissedEpoch.with("epoch", u64::from(epoch)),
+            Remark::Peer(peer, status) => match status {
+                PeerStatus::Unreachable(obstruction) => {
+                    Phrase::DetailUnreachable.with("reason", obstruction_phrase(obstruction))
+                }
+                PeerStatus::Follows(other) => self.with_other(Phrase::DetailFollows, other),
+                PeerStatus::Slow(delay) => Phrase::DetailSlow.with("span", self.lang.span(delay)),
+                PeerStatus::Down => Phrase::DetailDown.into(),
+                PeerStatus::Paused => Phrase::DetailPaused.into(),
+                PeerStatus::Exited => Phrase::DetailExited.into(),
+                PeerStatus::Probing => Phrase::DetailProbing.into(),
+                PeerStatus::Candidate(epoch) => Phrase::DetailCandidate.with("epoch", u64::from(epoch)),
+                PeerStatus::WonWithout => Phrase::DetailWonWithout.into(),
+                PeerStatus::VictoryMissing => Phrase::DetailVictoryMissing.into(),
+                PeerStatus::WonEarlier(epoch) => Phrase::DetailWonEarlier.with("epoch", u64::from(epoch)),
+                PeerStatus::AwaitingPaxos(mons) => Phrase::DetailAwaitingPaxos.with("mons", self.mons(mons)),
             }
-            StepKind::Acked { voters, blocked, .. } => {
-                message.with("mons", self.mons(voters)).with("blocked", self.mons(blocked))
-            }
-            StepKind::AwaitingVotes { votes, missing, timeout } => message
-                .with("count", votes as u64)
-                .with("total", (votes + missing.len()) as u64)
-                .with("mons", self.mons(missing))
-                .with("span", self.lang.span_fine(timeout)),
-            StepKind::AwaitingVictory { candidate: other } | StepKind::Won { contest: Contest::Rival(other), .. } => {
-                message.with("other", self.mon(other))
-            }
-            StepKind::Won { contest: Contest::Outdated(epoch), .. } => message.with("newer", u64::from(epoch)),
-            StepKind::Won { quorum, monmap_size, .. } => {
-                message.with("count", quorum.len() as u64).with("total", monmap_size as u64)
-            }
-            _ => message,
+            .with("peer", self.mon(peer)),
         }
     }
 }
 
 /// Returns the phrases for the list and for the caption.
-const fn phrases(kind: StepKind) -> (Phrase, Phrase) {
-    match kind {
+fn phrases(step: &Step) -> (Phrase, Phrase) {
+    let round = step.round.as_ref();
+    match step.kind {
         StepKind::NoEffect(_) => both(Phrase::ReactionNoEffect),
-        StepKind::Undetected => (Phrase::ReactionUndetected, Phrase::CaptionUndetected),
+        StepKind::Undetected(_) => (Phrase::ReactionUndetected, Phrase::CaptionUndetected),
         StepKind::TimedOutAfterJump { is_early: false } => (Phrase::ReactionLateTimeout, Phrase::CaptionTimedOut),
         StepKind::TimedOutAfterJump { is_early: true } => (Phrase::ReactionEarlyTimeout, Phrase::CaptionTimedOut),
         StepKind::TimedOut { timer, .. } => (timeout_phrase(timer), Phrase::CaptionTimedOut),
@@ -66,8 +139,28 @@ const fn phrases(kind: StepKind) -> (Phrase, Phrase) {
             Strategy::Disallow => (Phrase::ReactionAckedByAllowedRank, Phrase::CaptionAckedByRule),
             Strategy::Connectivity => (Phrase::ReactionAckedByScore, Phrase::CaptionAckedByRule),
         },
-        StepKind::AwaitingVotes { .. } => (Phrase::ReactionAwaitingVotes, Phrase::CaptionAwaitingVotes),
-        StepKind::TooFewVotes { .. } => (Phrase::ReactionTooFewVotes, Phrase::CaptionTooFewVotes),
+        StepKind::AckedLate => (Phrase::ReactionAckedLate, Phrase::CaptionDelayed),
+        StepKind::DelayedProposal { quorum_epoch: None } => (Phrase::ReactionDelayed, Phrase::CaptionDelayed),
+        StepKind::DelayedProposal { .. } => (Phrase::ReactionDelayedFromAhead, Phrase::CaptionDelayed),
+        StepKind::Waiting { began_earlier, .. } => {
+            let is_old = began_earlier || round.is_some_and(|round| step.at.since(round.start) > MAX_NEW_ROUND_AGE);
+            match (round.is_some_and(|round| round.voters().len() >= round.majority()), is_old) {
+                _ if round.is_some_and(|round| round.votes.len() == round.voters().len()) => {
+                    both(Phrase::ReactionAwaitingTimer)
+                }
+                (true, false) => (Phrase::ReactionAwaitingVotes, Phrase::CaptionAwaitingVotes),
+                (true, true) => (Phrase::ReactionStillAwaitingVotes, Phrase::CaptionAwaitingVotes),
+                (false, false) => (Phrase::ReactionTooFewVotes, Phrase::CaptionTooFewVotes),
+                (false, true) => (Phrase::ReactionStillTooFewVotes, Phrase::CaptionTooFewVotes),
+            }
+        }
+        StepKind::Folded { rounds: 1, victories: 0, .. } => both(Phrase::ReactionOneFailedRound),
+        StepKind::Folded { rounds: 1, .. } => both(Phrase::ReactionOneWonRound),
+        StepKind::Folded { victories: 0, .. } => both(Phrase::ReactionFailedRounds),
+        StepKind::Folded { .. } => both(Phrase::ReactionMixedRounds),
+        StepKind::Won { monmap_size: 1, .. } if round.is_some() => {
+            (Phrase::ReactionWonAloneOnTimer, Phrase::CaptionWon)
+        }
         StepKind::AwaitingVictory { .. } => both(Phrase::CaptionAwaitingVictory),
         StepKind::Won { monmap_size: 1, .. } => both(Phrase::ReactionWonAlone),
         StepKind::Won { quorum, monmap_size, contest } => match contest {
@@ -100,7 +193,11 @@ const fn probe_phrase(reason: ProbeReason) -> Phrase {
         ProbeReason::Started => Phrase::ReactionStarted,
         ProbeReason::NewMonmap => Phrase::ReactionNewMonmap,
         ProbeReason::Synchronized => Phrase::ReactionSynchronized,
-        ProbeReason::Retry | ProbeReason::Unknown => Phrase::ReactionProbed,
+        ProbeReason::Retry => Phrase::ReactionProbedAgain,
+        ProbeReason::NeverJoined => Phrase::ReactionNeverJoined,
+        ProbeReason::MissedVictory => Phrase::ReactionMissedVictory,
+        ProbeReason::PaxosGap => Phrase::ReactionPaxosGap,
+        ProbeReason::Unknown => Phrase::ReactionProbed,
     }
 }
 
@@ -110,13 +207,19 @@ const fn proposal_phrase(reason: ProposalReason) -> Phrase {
         ProposalReason::Enter => Phrase::ReactionEnter,
         ProposalReason::FoundMajority => Phrase::ReactionFoundMajority,
         ProposalReason::FoundQuorum => Phrase::ReactionFoundQuorum,
-        ProposalReason::LowerRank => Phrase::ReactionLowerRank,
-        ProposalReason::BetterCandidate => Phrase::ReactionBetterCandidate,
+        ProposalReason::FoundOwnQuorum => Phrase::ReactionFoundOwnQuorum,
+        ProposalReason::NewerAck => Phrase::ReactionNewerAck,
+        ProposalReason::ChangedScores => Phrase::ReactionChangedScores,
+        ProposalReason::Outranks(Advantage::Eligibility) => Phrase::ReactionOnlyEligible,
+        ProposalReason::Outranks(Advantage::Rank) => Phrase::ReactionLowerRank,
+        ProposalReason::Outranks(_) => Phrase::ReactionBetterCandidate,
         ProposalReason::Outsider => Phrase::ReactionOutsider,
-        ProposalReason::NoVictory => Phrase::ReactionNoVictory,
+        ProposalReason::NoVictory(Some(_)) => Phrase::ReactionNoVictoryFrom,
+        ProposalReason::NoVictory(None) => Phrase::ReactionNoVictory,
         ProposalReason::NoMajority => Phrase::ReactionNoMajority,
         ProposalReason::UnexpectedVictory => Phrase::ReactionUnexpectedVictory,
-        ProposalReason::Unknown => Phrase::ReactionProposed,
+        ProposalReason::WeakerWinner => Phrase::ReactionWeakerWinner,
+        ProposalReason::NewMonmap | ProposalReason::Unknown => Phrase::ReactionProposed,
     }
 }
 
@@ -132,11 +235,11 @@ const fn decision_phrase(decision: Decision) -> Phrase {
         Decision::IgnoreMarkedDown => Phrase::ReactionIgnoreMarkedDown,
         Decision::IgnoreByScore => Phrase::ReactionIgnoreByScore,
         Decision::QueueRequest => Phrase::ReactionQueueRequest,
-        Decision::RejectRequest => Phrase::ReactionRejectRequest,
+        Decision::RejectRequest(_) => Phrase::ReactionRejectRequest,
         Decision::CommitUpdate => Phrase::ReactionCommitUpdate,
         Decision::CommitMonmap => Phrase::ReactionCommitMonmap,
         Decision::ProposeUncommitted => Phrase::ReactionProposeUncommitted,
-        Decision::MarkSiteDown => Phrase::ReactionMarkSiteDown,
+        Decision::MarkSiteDown(_) => Phrase::ReactionMarkSiteDown,
         Decision::MarkSiteUp => Phrase::ReactionMarkSiteUp,
     }
 }

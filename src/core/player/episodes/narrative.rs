@@ -1,0 +1,354 @@
+//! Lists an episode's steps along their causes: the first round, the deciding one, and a count of those between.
+
+use super::MonSet;
+use super::step::{Decision, ProbeReason, ProposalReason, Remark, Step, StepKind};
+use super::votes::{Obstruction, Round, VoteResult};
+use crate::mon::{Span, Timer};
+
+const MAX_LISTED_STEPS: usize = 10;
+/// Steps that are closer together than this read as simultaneous.
+pub(super) const MIN_NOTABLE_DELAY: Span = Span::from_ms(500);
+
+/// How much a step adds to the explanation. The least important steps are omitted first, and of those the latest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Importance {
+    Aside,
+    /// Another step implies it, as a count of votes implies the acks.
+    Implied,
+    DecidingAcks,
+    EarlyWait,
+    /// Connects the start of an election to its result.
+    Link,
+    /// A decision outside the election itself.
+    Notable,
+    /// The start of an election, or its result.
+    Essential,
+    Outcome,
+}
+
+struct Narrative<'a> {
+    steps: &'a mut [Step],
+    /// For each step, its importance if it has been chosen.
+    chosen: Vec<Option<Importance>>,
+}
+
+/// Sets `is_listed` on the steps that explain the episode, and adds the steps that count the other rounds.
+pub(super) fn list_steps(steps: &mut Vec<Step>) {
+    let chosen = steps.iter().map(|step| step.is_listed.then_some(Importance::Essential)).collect();
+    let mut narrative = Narrative { steps, chosen };
+    let outcome = narrative.choose_rounds();
+    narrative.choose_other_steps();
+    let mut folded = narrative.untold_rounds(outcome);
+    if let [only] = folded[..]
+        && narrative.steps[only].kind.is_victory()
+    {
+        narrative.choose_round(only, false);
+        folded.clear();
+    }
+    if folded.iter().any(|index| narrative.steps[*index].kind.is_victory()) {
+        let first_victory =
+            (0..outcome).find(|it| narrative.chosen[*it].is_some() && narrative.steps[*it].kind.is_victory());
+        first_victory.into_iter().for_each(|index| narrative.choose_disruption(index, false));
+    }
+    narrative.shorten(MAX_LISTED_STEPS - usize::from(!folded.is_empty()));
+    narrative.add_context();
+    fold_rounds(steps, &folded);
+    remove_repetitions(steps);
+}
+
+impl Narrative<'_> {
+    fn choose(&mut self, index: usize, importance: Importance) {
+        self.chosen[index] = self.chosen[index].max(Some(importance));
+    }
+
+    fn first(&self, start: usize, matches: &dyn Fn(&Step) -> bool) -> Option<usize> {
+        (start..self.steps.len()).find(|index| matches(&self.steps[*index]))
+    }
+
+    fn last(&self, matches: &dyn Fn(&Step) -> bool) -> Option<usize> {
+        self.steps.iter().rposition(matches)
+    }
+
+    fn has_chosen(&self, matches: &dyn Fn(&Step) -> bool) -> bool {
+        self.steps.iter().zip(&self.chosen).any(|(step, importance)| importance.is_some() && matches(step))
+    }
+
+    /// Chooses the first round and the deciding one. Returns the index of the step that shows the outcome.
+    fn choose_rounds(&mut self) -> usize {
+        let is_result = |step: &Step| {
+            step.kind.is_victory()
+                || step.ends_round()
+                || matches!(step.kind, StepKind::Waiting { is_strongest: true, .. })
+        };
+        let Some(first) = self.first(0, &is_result) else { return 0 };
+        self.choose_round(first, false);
+        if let Some(victory) = self.last(&|step| step.kind.is_victory()) {
+            self.choose_round(victory, true);
+            self.choose(victory, Importance::Outcome);
+            self.choose_disruption(victory, true);
+            return victory;
+        }
+        let is_news = |step: &Step| {
+            let rounds = step.round.as_ref().zip(self.steps[first].round.as_ref());
+            matches!(step.kind, StepKind::Waiting { is_strongest: true, .. })
+                && !rounds.is_some_and(|(a, b)| a.has_same_results(b))
+        };
+        let last = self.last(&is_news).unwrap_or(first);
+        self.choose_round(last, true);
+        last
+    }
+
+    /// Chooses the step that disrupted the victory at `index`. The last quorum may be ignoring outsiders, so only its
+    /// members count.
+    fn choose_disruption(&mut self, index: usize, is_last: bool) {
+        let StepKind::Won { quorum, .. } = self.steps[index].kind else { return };
+        let is_disruption = |step: &Step| {
+            step.kind.is_proposal()
+                || step.kind.is_probe() && step.kind != StepKind::Probed(ProbeReason::Retry)
+                || is_monmap_commit(step)
+        };
+        if let Some(disruption) =
+            self.first(index, &|step| (!is_last || quorum.contains(step.mon)) && is_disruption(step))
+        {
+            self.choose(disruption, if is_last { Importance::Implied } else { Importance::EarlyWait });
+        }
+    }
+
+    /// Chooses the steps of the round that the step at `index` reports on, or else begins.
+    fn choose_round(&mut self, index: usize, is_deciding: bool) {
+        let step = &self.steps[index];
+        let id = step.round.as_ref().map_or(step.event, |round| round.proposal);
+        let is_in_round = |step: &Step| step.round.as_ref().is_some_and(|round| round.proposal == id);
+        let proposal = self.first(0, &|step| step.event == id && (step.kind.is_proposal() || step.kind.is_victory()));
+        let acks = self.last(&|step| is_in_round(step) && matches!(step.kind, StepKind::Acked { .. }));
+        let end = self.last(&|step| is_in_round(step) && step.ends_round());
+        let wait = self.first(acks.unwrap_or(0), &|step| {
+            let is_brief = end.is_some_and(|end| self.steps[end].at.since(step.at) < MIN_NOTABLE_DELAY);
+            is_in_round(step) && matches!(step.kind, StepKind::Waiting { .. }) && !is_brief
+        });
+        // Acks do not matter if the voters move on to another candidate at once.
+        let acks = acks.filter(|index| {
+            let is_next_vote = |step: &Step| {
+                matches!(step.kind, StepKind::Acked { .. }) && step.at.since(self.steps[*index].at) < MIN_NOTABLE_DELAY
+            };
+            end.or(wait).is_some() || self.first(index + 1, &is_next_vote).is_none()
+        });
+        // A round that began before the episode is explained by whatever let its last ack through.
+        self.choose_causes(proposal.or_else(|| self.steps[acks?].cause));
+        let result = end.filter(|end| self.steps[*end].kind.is_victory()).or(wait).or(end).or(acks);
+        let (acks_importance, wait_importance) = if is_deciding {
+            (Importance::DecidingAcks, Importance::Implied)
+        } else {
+            (Importance::Aside, Importance::EarlyWait)
+        };
+        for (index, importance) in [(acks, acks_importance), (wait, wait_importance), (result, Importance::Essential)] {
+            index.into_iter().for_each(|index| self.choose(index, importance));
+        }
+    }
+
+    /// Chooses a step and its causes, back to one that needs no further explanation.
+    fn choose_causes(&mut self, last: Option<usize>) {
+        use ProposalReason::{NoMajority, NoVictory, Outranks, UnexpectedVictory, WeakerWinner};
+        // Of many retries, only one that led to a proposal matters.
+        let (mut next, mut needs_retry) = (last, last.is_some_and(|index| self.steps[index].kind.is_proposal()));
+        let mut previous_kind = None;
+        while let Some(index) = next {
+            let Step { kind, cause, .. } = self.steps[index];
+            let effect = previous_kind.replace(kind);
+            next = cause;
+            match kind {
+                // Several monitors can outrank each other in turn. Only the last matters.
+                StepKind::Proposed(Outranks(_))
+                    if matches!(effect, Some(StepKind::Proposed(Outranks(_)))) && cause.is_some() => {}
+                StepKind::Probed(ProbeReason::Retry) if std::mem::take(&mut needs_retry) => {
+                    self.choose(index, Importance::Implied)
+                }
+                StepKind::Probed(ProbeReason::Retry) => {}
+                // The commit of a monmap already says that probes and an election follow.
+                StepKind::Probed(ProbeReason::NewMonmap) | StepKind::Proposed(ProposalReason::NewMonmap)
+                    if self.steps[..index].iter().any(is_monmap_commit) => {}
+                StepKind::Acked { .. } | StepKind::AckedLate | StepKind::Committing => {}
+                StepKind::Proposed(NoVictory(_)) => {
+                    let late_ack = cause.filter(|cause| self.steps[*cause].kind == StepKind::AckedLate);
+                    return late_ack.into_iter().chain([index]).for_each(|it| self.choose(it, Importance::Essential));
+                }
+                StepKind::Won { .. } if Some(index) != last => return,
+                StepKind::Proposed(NoMajority | UnexpectedVictory | WeakerWinner)
+                | StepKind::Probed(ProbeReason::NeverJoined | ProbeReason::MissedVictory)
+                | StepKind::Decided(Decision::CommitMonmap) => return self.choose(index, Importance::Essential),
+                _ if kind.is_timeout() || cause.is_none() => return self.choose(index, Importance::Essential),
+                _ => self.choose(index, Importance::Link),
+            }
+        }
+    }
+
+    /// Chooses the first reactions and the notable decisions that the rounds do not include.
+    fn choose_other_steps(&mut self) {
+        use ProposalReason::{Enter, Exit, Outranks, Outsider};
+        let first_proposal = self.first(0, &|step| step.kind.is_proposal());
+        let precedes_proposals =
+            |step: &Step| first_proposal.is_none_or(|it| self.steps[it].at.since(step.at) >= MIN_NOTABLE_DELAY);
+        let shortage =
+            self.first(0, &|step| matches!(step.kind, StepKind::FoundTooFew { .. }) && precedes_proposals(step));
+        self.choose_causes(shortage);
+        let first_probe = self.first(0, &|step| {
+            step.kind.is_probe() && !matches!(step.kind, StepKind::Probed(ProbeReason::Retry | ProbeReason::NewMonmap))
+        });
+        let mut restarted = MonSet::EMPTY;
+        for index in 0..self.steps.len() {
+            let Step { kind, at, mon, cause, .. } = self.steps[index];
+            let is_new = || !self.has_chosen(&|other| other.kind == kind);
+            let coincides_with = |matches: &dyn Fn(&Step) -> bool| {
+                self.has_chosen(&|other| matches(other) && other.at.0.abs_diff(at.0) < MIN_NOTABLE_DELAY.0)
+            };
+            match kind {
+                StepKind::Proposed(ProposalReason::NewMonmap) => {}
+                StepKind::Proposed(Enter | Exit) => self.choose_round(index, false),
+                StepKind::Proposed(_) if Some(index) == first_proposal || restarted.contains(mon) => {
+                    if !coincides_with(&|other| other.kind.is_proposal()) && !self.steps[index].ends_round() {
+                        self.choose_round(index, false);
+                    }
+                    restarted = MonSet::EMPTY;
+                }
+                _ if Some(index) == first_probe || kind == StepKind::Probed(ProbeReason::Started) => {
+                    if !coincides_with(&|other| other.kind == kind) {
+                        self.choose(index, Importance::Essential);
+                    }
+                    restarted.insert(mon);
+                }
+                StepKind::NoEffect(_) => self.choose(index, Importance::Link),
+                // These timeouts say what became of the old leader.
+                StepKind::TimedOut { timer, .. } if timer != Timer::LeaseTimeout && is_new() => {
+                    self.choose(index, Importance::Link)
+                }
+                StepKind::TimedOutAfterJump { .. } if is_new() => self.choose(index, Importance::Link),
+                // After an election, a monitor resends a request that may already have been committed.
+                StepKind::Decided(Decision::RejectRequest(_)) if self.steps[..index].iter().any(is_monmap_commit) => {}
+                StepKind::Decided(Decision::MarkSiteDown(_) | Decision::MarkSiteUp) => {
+                    let victory =
+                        cause.filter(|cause| self.steps[*cause].kind.is_victory() && self.steps[*cause].at == at);
+                    let proposal = victory.and_then(|victory| self.steps[victory].cause);
+                    proposal.into_iter().for_each(|index| self.choose(index, Importance::Link));
+                    victory.into_iter().chain([index]).for_each(|index| self.choose(index, Importance::Notable));
+                }
+                // Ignoring a proposal changes nothing if another monitor answers it.
+                StepKind::Decided(Decision::IgnoreByScore | Decision::IgnoreMarkedDown)
+                    if coincides_with(&|other| matches!(other.kind, StepKind::Proposed(Outranks(_) | Outsider))) => {}
+                StepKind::Decided(Decision::IgnoreByScore | Decision::IgnoreMarkedDown) if is_new() => {
+                    self.choose(index, Importance::Aside)
+                }
+                StepKind::Decided(_) if is_new() => self.choose(index, Importance::Notable),
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns the steps before `outcome` that end a round which no chosen step reports on.
+    fn untold_rounds(&self, outcome: usize) -> Vec<usize> {
+        let round_id = |step: &Step| step.round.as_ref().map(|round| round.proposal);
+        let is_untold = |end: &Step| end.ends_round() && !self.has_chosen(&|step| round_id(step) == round_id(end));
+        (0..outcome).filter(|index| is_untold(&self.steps[*index])).collect()
+    }
+
+    fn shorten(&mut self, max_count: usize) {
+        for _ in max_count..self.chosen.iter().flatten().count() {
+            self.chosen.iter_mut().rev().filter(|importance| importance.is_some()).min().map(Option::take);
+        }
+        self.steps.iter_mut().zip(&self.chosen).for_each(|(step, importance)| step.is_listed = importance.is_some());
+    }
+
+    /// Adds a remark wherever omitted steps would leave a gap.
+    fn add_context(&mut self) {
+        let mut highest_epoch = None;
+        for index in (0..self.steps.len()).filter(|index| self.chosen[*index].is_some()) {
+            let Step { kind, event, at, mon, epoch, cause, .. } = self.steps[index];
+            let omitted_cause = cause.map(|cause| &self.steps[cause]).filter(|cause| !cause.is_listed);
+            let introduces = |step: &Step, round: &Round| {
+                step.event == round.proposal
+                    || step.event < event && step.round.as_ref().is_some_and(|it| it.proposal == round.proposal)
+            };
+            let new_round =
+                self.steps[index].round.as_ref().filter(|round| !self.has_chosen(&|it| introduces(it, round)));
+            let remark = match (kind, omitted_cause.map(|cause| cause.kind), highest_epoch) {
+                (StepKind::TimedOut { .. } | StepKind::Probed(ProbeReason::Started), ..) => {
+                    let is_alike = |other: &&Step| {
+                        other.kind == kind
+                            && other.mon != mon
+                            && other.at <= at
+                            && at.since(other.at) < MIN_NOTABLE_DELAY
+                    };
+                    let mons: MonSet = self.steps.iter().filter(is_alike).map(|other| other.mon).collect();
+                    (!mons.is_empty()).then_some(Remark::Likewise(mons))
+                }
+                (
+                    StepKind::Proposed(ProposalReason::Outranks(_)),
+                    Some(StepKind::Proposed(ProposalReason::Outranks(_))),
+                    _,
+                ) => omitted_cause.map(|cause| Remark::OutrankedEarlier(cause.mon)),
+                (StepKind::Acked { .. } | StepKind::Won { .. }, ..) => {
+                    new_round.map(|round| Remark::ProposedAt(round.start, round.epoch))
+                }
+                (StepKind::Proposed(ProposalReason::Outsider), ..) => None,
+                (StepKind::Proposed(_), _, Some(highest)) if epoch < highest => Some(Remark::MissedEpoch(highest)),
+                (StepKind::Proposed(_), _, Some(highest)) if epoch > highest + 2 => Some(Remark::RaisedEpoch),
+                _ => None,
+            };
+            let remarks = &mut self.steps[index].remarks;
+            // A remark that refers back to the step's own sentence must follow it directly.
+            let refers_back =
+                matches!(remark, Some(Remark::Likewise(_) | Remark::OutrankedEarlier(_) | Remark::ProposedAt(..)));
+            remark.into_iter().for_each(|remark| remarks.insert(if refers_back { 0 } else { remarks.len() }, remark));
+            if kind.is_proposal()
+                || kind.is_victory()
+                || matches!(kind, StepKind::Acked { .. } | StepKind::Waiting { .. })
+            {
+                highest_epoch = highest_epoch.max(Some(epoch));
+            }
+        }
+    }
+}
+
+const fn is_monmap_commit(step: &Step) -> bool {
+    matches!(step.kind, StepKind::Decided(Decision::CommitMonmap))
+}
+
+/// Inserts a running count before the end of each round. Only the latest count is shown, so none describes the future.
+fn fold_rounds(steps: &mut Vec<Step>, ends: &[usize]) {
+    let (mut victories, mut winners) = (0, MonSet::EMPTY);
+    for (earlier_count, end) in ends.iter().enumerate() {
+        let step = steps[end + earlier_count].clone();
+        if step.kind.is_victory() {
+            victories += 1;
+            winners.insert(step.mon);
+        }
+        let is_cut_off = |result| matches!(result, VoteResult::Undelivered(_, Obstruction::Cut));
+        let cut_off = step.round.as_ref().map_or(MonSet::EMPTY, |round| round.mons_where(&is_cut_off));
+        let rival = cut_off.iter().find(|mon| winners.contains(*mon) && winners.contains(step.mon));
+        let kind = StepKind::Folded { rounds: earlier_count + 1, victories, winners };
+        steps.insert(
+            end + earlier_count,
+            Step {
+                kind,
+                is_listed: true,
+                has_caption: false,
+                remarks: Vec::from_iter(rival.map(Remark::Rival)),
+                ..step
+            },
+        );
+    }
+}
+
+/// Gives each remark once, and a round's votes again only if they have changed.
+fn remove_repetitions(steps: &mut [Step]) {
+    let (mut remarks, mut rounds): (Vec<Remark>, Vec<Round>) = Default::default();
+    for step in steps.iter_mut().filter(|step| step.is_listed) {
+        step.remarks.retain(|remark| !remarks.contains(remark));
+        // A fold is replaced by the next one, and its text with it.
+        remarks.extend(step.remarks.iter().filter(|_| !step.kind.is_fold()));
+        if let Some(round) = step.round.as_ref().filter(|_| !matches!(step.kind, StepKind::Acked { .. })) {
+            step.explains_votes =
+                !rounds.iter().any(|told| told.proposal == round.proposal && told.has_same_results(round));
+            rounds.push(round.clone());
+        }
+    }
+}

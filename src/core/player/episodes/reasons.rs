@@ -1,0 +1,245 @@
+//! Finds why a monitor acted, from the branches that it took and the state of its peers.
+
+use super::MonSet;
+use super::step::{Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, StepKind};
+use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, obstruction};
+use crate::mon::message::{Body, Probe, ProbeOp};
+use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Timer};
+use crate::sim::{Due, Event, EventKind, World};
+use crate::text::Phrase;
+
+/// How far a clock jump, a pause or a slow link must move an event for a step to mention it.
+const MIN_NOTABLE_SHIFT: Span = Span::from_secs(1);
+
+/// Facts about the next timer or message that its handler will erase.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Trigger {
+    /// The peers that the timer is waiting for.
+    awaited: MonSet,
+    /// The candidate that the monitor has acked.
+    candidate: Option<MonId>,
+    /// The timer's length, including any clock jump.
+    length: Span,
+    /// Whether the timer came due while the monitor was paused, or the message was held up.
+    pub is_overdue: bool,
+    /// Whether the timer ends the monitor's own round.
+    pub ends_round: bool,
+    /// Whether the message is a probe reply whose quorum includes the receiver.
+    names_own_quorum: bool,
+}
+
+impl Trigger {
+    pub fn peek(world: &World) -> Option<Self> {
+        match world.next_task()? {
+            (at, Due::Timer { mon, timer, .. }) if timer != Timer::Ping => {
+                let armed = world.monitor(mon).armed(timer)?;
+                Some(Self {
+                    awaited: world.awaited_mons(world.monitor(mon), timer).collect(),
+                    candidate: acked_candidate(world, mon),
+                    length: armed.length,
+                    is_overdue: at.since(armed.at) > armed.length + MIN_NOTABLE_SHIFT,
+                    ends_round: timer == Timer::Election && current_proposal(world, mon).is_some(),
+                    names_own_quorum: false,
+                })
+            }
+            (at, Due::Arrival { slot, .. }) => {
+                let flight = world.wire().in_slot(slot)?;
+                let quorum = match flight.message.body {
+                    Body::Probe(Probe { op: ProbeOp::Reply { quorum, .. }, .. }) => quorum,
+                    _ => RankSet::EMPTY,
+                };
+                let names_own_quorum = world.monitor(flight.to).rank.is_some_and(|rank| quorum.contains(rank));
+                Some(Self {
+                    names_own_quorum,
+                    is_overdue: at.since(flight.sent) >= MIN_NOTABLE_SHIFT,
+                    ..Self::default()
+                })
+            }
+            _ => None,
+        }
+    }
+
+    pub fn probe_step(self, event: &Event, monitor: &Monitor) -> StepKind {
+        let (Self { awaited, length, .. }, options) = (self, &monitor.options);
+        let timed_out = |timer, configured: Span| match length.0.abs_diff(configured.0) {
+            shift if shift < MIN_NOTABLE_SHIFT.0 => StepKind::TimedOut { timer, length, awaited },
+            _ => StepKind::TimedOutAfterJump { is_early: length < configured },
+        };
+        let reason = event.branches().find_map(|branch| match branch {
+            Branch::MonMonmap | Branch::Dispatch6 | Branch::Reply2 => Some(ProbeReason::NewMonmap),
+            Branch::PaxosGate1 => Some(ProbeReason::MissedVictory),
+            Branch::Chunk5 => Some(ProbeReason::Synchronized),
+            Branch::ProbeTimeout => Some(ProbeReason::Retry),
+            Branch::Expire2b | Branch::AEnd2b => Some(ProbeReason::NeverJoined),
+            _ => None,
+        });
+        match event.timer {
+            Some(timer @ (Timer::LeaseTimeout | Timer::LeaseAck)) => {
+                timed_out(timer, options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor))
+            }
+            Some(timer @ (Timer::Collect | Timer::Accept)) => {
+                timed_out(timer, options.mon_lease.times_milli(options.mon_accept_timeout_factor))
+            }
+            Some(Timer::Sync) => timed_out(Timer::Sync, options.mon_sync_timeout),
+            _ if event.kind == EventKind::Boot => StepKind::Probed(ProbeReason::Started),
+            _ if reason.is_none() && matches!(event.message, Some(Kind::Collect | Kind::Last)) => {
+                StepKind::Probed(ProbeReason::PaxosGap)
+            }
+            _ => StepKind::Probed(reason.unwrap_or(ProbeReason::Unknown)),
+        }
+    }
+
+    pub fn proposal_reason(self, event: &Event, world: &World) -> ProposalReason {
+        let reason = event.branches().find_map(|branch| {
+            Some(match branch {
+                Branch::Exit1 => ProposalReason::Exit,
+                Branch::Enter2 => ProposalReason::Enter,
+                Branch::Reply11c => ProposalReason::FoundMajority,
+                Branch::Reply10a if self.names_own_quorum => ProposalReason::FoundOwnQuorum,
+                Branch::Reply10a => ProposalReason::FoundQuorum,
+                Branch::Propose6b | Branch::AClassic1b => ProposalReason::Outranks(Advantage::Rank),
+                Branch::ADisallow1b | Branch::AConn6b => ProposalReason::Outranks(advantage(event, world)),
+                Branch::Propose5a | Branch::APrefix2a | Branch::AConn4a => ProposalReason::Outsider,
+                Branch::MonMonmap | Branch::Dispatch6 | Branch::Reply2 => ProposalReason::NewMonmap,
+                Branch::Hack2 | Branch::AAck2 => ProposalReason::NewerAck,
+                Branch::AConn7b2 => ProposalReason::ChangedScores,
+                Branch::Expire2a | Branch::AEnd2a if self.ends_round => ProposalReason::NoMajority,
+                Branch::Expire2a | Branch::AEnd2a => ProposalReason::NoVictory(self.candidate),
+                Branch::Hvic4 | Branch::AClaim4 => ProposalReason::UnexpectedVictory,
+                Branch::AClaim3 => ProposalReason::WeakerWinner,
+                _ => return None,
+            })
+        });
+        reason.unwrap_or(ProposalReason::Unknown)
+    }
+
+    /// Explains why the message that a timer was waiting for did not come.
+    pub fn silence_remark(self, event: &Event, world: &World) -> Option<Remark> {
+        let (mon, timer) = (event.mon?, event.timer?);
+        if self.is_overdue {
+            return Some(Remark::WasPaused);
+        }
+        let has_left = |peon: &MonId| {
+            let monitor = world.monitor(*peon);
+            let is_following = monitor.state == State::Peon && monitor.elector.epoch() == event.epoch_before;
+            world.is_running(*peon)
+                && !is_following
+                && obstruction(world, mon, *peon).or(obstruction(world, *peon, mon)).is_none()
+        };
+        let departed: MonSet = self.awaited.iter().filter(has_left).collect();
+        if event.state_before == State::Leader && !departed.is_empty() {
+            return Some(Remark::LeftQuorum(departed));
+        }
+        // A lease that stops after a kill, a pause or a cut needs no explanation.
+        let peer = world.monitor(self.awaited.iter().find(|peer| timer == Timer::Election || world.is_running(*peer))?);
+        let (request, kind) = match timer {
+            Timer::Election if self.candidate.is_some() => (Some(Kind::Ack), Kind::Victory),
+            Timer::LeaseTimeout => (None, Kind::Lease),
+            Timer::LeaseAck => (Some(Kind::Lease), Kind::LeaseAck),
+            Timer::Collect => (Some(Kind::Collect), Kind::Last),
+            Timer::Accept => (Some(Kind::Begin), Kind::Accept),
+            _ => return None,
+        };
+        let fault_on = |from, to, kind| {
+            let is_filtered = world.wire().link(from, to).loses(kind);
+            obstruction(world, from, to).or_else(|| is_filtered.then_some(Obstruction::Filtered))
+        };
+        let fault = fault_on(peer.id, mon, kind).or_else(|| fault_on(mon, peer.id, request?));
+        let leader = peer.leader.filter(|_| peer.state == State::Peon).and_then(|rank| peer.monmap.addr(rank));
+        let followed = leader.map_or_else(|| acked_candidate(world, peer.id), |addr| world.owner(addr));
+        let paxos_timer = [Timer::Collect, Timer::Accept].into_iter().find(|timer| peer.armed(*timer).is_some());
+        let flights =
+            world.wire().flying().filter(|it| [(mon, peer.id), (peer.id, mon)].contains(&(it.message.from, it.to)));
+        let delay = flights.filter_map(|flight| Some(flight.due?.since(flight.sent))).max().unwrap_or_default();
+        let status = match (fault, followed, paxos_timer) {
+            _ if !world.process(peer.id).up => PeerStatus::Down,
+            _ if !world.is_running(peer.id) => PeerStatus::Paused,
+            _ if !peer.elector.participating() => PeerStatus::Exited,
+            (Some(Obstruction::Cut), ..) if kind != Kind::Victory => return None,
+            (Some(obstruction), ..) => PeerStatus::Unreachable(obstruction),
+            (_, Some(other), _) if other != mon => PeerStatus::Follows(other),
+            _ if delay >= MIN_NOTABLE_SHIFT => PeerStatus::Slow(delay),
+            _ if peer.state.is_searching() => PeerStatus::Probing,
+            _ if peer.elector.electing_me() => PeerStatus::Candidate(peer.elector.epoch()),
+            _ if peer.state != State::Leader => return None,
+            _ if !world.resolve_ranks(peer, peer.quorum).contains(mon) => PeerStatus::WonWithout,
+            _ if kind == Kind::Victory && peer.elector.epoch() < event.epoch_before => {
+                PeerStatus::WonEarlier(peer.elector.epoch())
+            }
+            _ if kind == Kind::Victory => PeerStatus::VictoryMissing,
+            (.., Some(timer)) if kind == Kind::Lease => {
+                PeerStatus::AwaitingPaxos(world.awaited_mons(peer, timer).collect())
+            }
+            _ => return None,
+        };
+        Some(Remark::Peer(peer.id, status))
+    }
+}
+
+pub(super) fn decision(event: &Event, monitor: &Monitor, world: &World) -> Option<Decision> {
+    let changes_monmap = event.branches().any(|branch| branch == Branch::MonMonmap);
+    event.branches().find_map(|branch| {
+        Some(match branch {
+            Branch::Reply7 | Branch::Reply8 => Decision::Synchronize,
+            Branch::Reply10b => Decision::AskToJoin,
+            Branch::HandleNak3 => Decision::ExitAfterNak,
+            Branch::Boot5a | Branch::Preinit => Decision::ExitAfterRemoval,
+            Branch::Probe1 => Decision::RejectOldPeer,
+            Branch::ProbeFsid => Decision::IgnoreOtherCluster,
+            Branch::AConn1 => Decision::IgnoreMarkedDown,
+            Branch::AConn2 => Decision::IgnoreByScore,
+            Branch::RequestWait if event.kind == EventKind::Command => Decision::QueueRequest,
+            // A joining monitor asks each peer that it probes.
+            Branch::RequestJoin1 if event.kind != EventKind::Command => return None,
+            Branch::CommitFinish1 if changes_monmap => Decision::CommitMonmap,
+            Branch::CommitFinish1 => Decision::CommitUpdate,
+            Branch::HandleLast7Previous => Decision::ProposeUncommitted,
+            Branch::C5Degrade => {
+                let [lost_ranks, ..] = world.branch_values(branch)?;
+                Decision::MarkSiteDown(monitor.monmap.members.get(lost_ranks.trailing_zeros() as usize)?.site?)
+            }
+            Branch::C5Recover => Decision::MarkSiteUp,
+            _ => Decision::RejectRequest(refusal(branch, monitor, world)?),
+        })
+    })
+}
+
+/// Returns the reason for which a branch rejects a request.
+fn refusal(branch: Branch, leader: &Monitor, world: &World) -> Option<Phrase> {
+    let named_member = || {
+        let [name, ..] = world.branch_values(branch)?;
+        leader.newest_map().members.iter().map(|member| member.name).find(|other| i64::from(other.0) == name)
+    };
+    Some(match branch {
+        Branch::RequestRemove1 => match named_member() {
+            None => Phrase::RefusalNotMember,
+            name if name == leader.newest_map().rules.tiebreaker => Phrase::RefusalTiebreaker,
+            _ => Phrase::RefusalLastMonitor,
+        },
+        Branch::RequestJoin1 if named_member().is_some() => Phrase::RefusalAlreadyMember,
+        Branch::RequestJoin1 | Branch::RequestNowhere => Phrase::RefusalNoLocation,
+        Branch::RequestRules1 if leader.edition.has_rules() => Phrase::RefusalUnchanged,
+        Branch::RequestRules1 => Phrase::RefusalUnsupported,
+        Branch::RequestLast => Phrase::RefusalLastLeader,
+        Branch::RequestStretch => Phrase::RefusalStretchStrategy,
+        Branch::RequestNoStretch => Phrase::RefusalNoStretch,
+        Branch::RequestUnknown => Phrase::RefusalNotMember,
+        Branch::RequestDataSite => Phrase::RefusalDataSite,
+        _ => return None,
+    })
+}
+
+pub(super) fn victory_step(victory: &Event, winner: &Monitor, world: &World) -> StepKind {
+    let quorum = world.resolve_ranks(winner, victory.quorum);
+    let is_rival = |other: &&Monitor| {
+        other.id != winner.id && other.state == State::Leader && other.elector.epoch() == victory.epoch
+    };
+    let newest_epoch =
+        quorum.iter().filter(|mon| *mon != winner.id).map(|mon| world.monitor(mon).elector.epoch()).max();
+    let contest = match (newest_epoch, world.monitors().iter().find(is_rival)) {
+        (Some(epoch), _) if epoch > victory.epoch => Contest::Outdated(epoch),
+        (_, Some(rival)) => Contest::Rival(rival.id),
+        _ => Contest::Uncontested,
+    };
+    StepKind::Won { quorum, monmap_size: winner.monmap.len(), contest }
+}

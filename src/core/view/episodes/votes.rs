@@ -1,0 +1,136 @@
+//! Describes what became of each vote in a round.
+
+use super::join_sentences;
+use crate::mon::{Kind, MonId, Span};
+use crate::player::Player;
+use crate::player::episodes::MonSet;
+use crate::player::episodes::votes::{Advantage, Obstruction, Round, VoteResult};
+use crate::sim::EventId;
+use crate::view::inspect::fields::{Names, name};
+use crate::view::wording::{Lang, Phrase, Said};
+
+/// The monitors whose votes had the same result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct VoteRow {
+    pub mons: MonSet,
+    /// The monitors' names, without the `mon.` prefix.
+    pub names: Vec<String>,
+    pub result: VoteResult,
+    /// The latest event that shows the result.
+    pub event: EventId,
+    /// What the monitors did, without a subject.
+    pub predicate: String,
+    pub sentence: String,
+}
+
+impl Round {
+    /// Groups the votes by result: first those that were counted, and last those of absent monitors.
+    pub fn rows(&self, player: &Player, lang: Lang) -> Vec<VoteRow> {
+        let (names, mut rows) = (Names { player, lang }, Vec::<VoteRow>::new());
+        let order = |result: VoteResult| (result != VoteResult::Counted, result.is_visible(), result.is_absence());
+        for vote in &self.votes {
+            if let Some(row) = rows.iter_mut().find(|row| row.result == vote.result) {
+                row.event = row.event.max(vote.event);
+                continue;
+            }
+            let mons = self.mons_where(&|result| result == vote.result);
+            let predicate = names.vote_predicate(vote.result, mons.len()).with("mon", names.mon(self.candidate));
+            let predicate = predicate.with("at", lang.span_left(Span(self.start.0))).text(lang);
+            let row = VoteRow {
+                mons,
+                names: mons.iter().map(|mon| name(player, mon).to_owned()).collect(),
+                result: vote.result,
+                event: vote.event,
+                sentence: Phrase::VoteSentence.with("mons", names.mons(mons)).with("result", &predicate).text(lang),
+                predicate,
+            };
+            rows.insert(rows.partition_point(|other| order(other.result) <= order(vote.result)), row);
+        }
+        rows
+    }
+
+    /// Returns a heading for the rows.
+    pub fn title(&self, player: &Player, lang: Lang) -> String {
+        let candidate = Names { player, lang }.mon(self.candidate);
+        Phrase::VotesTitle.with("mon", candidate).with("epoch", u64::from(self.epoch)).text(lang)
+    }
+}
+
+impl Names<'_> {
+    /// Says why votes are missing. Absent monitors are mentioned only if they alone prevent a majority.
+    pub(super) fn explain_missing_votes(&self, round: &Round, rows: &[VoteRow]) -> String {
+        use VoteResult::{HadExited, Outranks, Probing, Synchronizing, WasDown};
+        let is_hopeless = round.mons_where(&|result| !result.is_absence()).len() < round.majority();
+        let missing =
+            rows.iter().filter(|row| row.result != VoteResult::Counted && (is_hopeless || !row.result.is_absence()));
+        let mut sentences = Vec::new();
+        for row in missing {
+            sentences.push(row.sentence.clone());
+            let rule = match row.result {
+                WasDown | HadExited | Probing | Synchronizing => Phrase::VoteProposedOnce,
+                Outranks(advantage) if advantage != Advantage::Rank && round.voters().len() > 1 => {
+                    Phrase::VoteOwnScores
+                }
+                _ => continue,
+            };
+            sentences.retain(|sentence| sentence != self.lang.say(rule));
+            sentences.push(self.lang.owned(rule));
+        }
+        join_sentences(&sentences)
+    }
+
+    fn vote_predicate(&self, result: VoteResult, count: usize) -> Said {
+        let by_count = |one, many| if count == 1 { one } else { many };
+        Said::from(match result {
+            VoteResult::Counted => Phrase::VoteCounted,
+            VoteResult::Down => by_count(Phrase::VoteDownOne, Phrase::VoteDown),
+            VoteResult::Paused => by_count(Phrase::VotePausedOne, Phrase::VotePaused),
+            VoteResult::Exited => Phrase::VoteExited,
+            VoteResult::WasDown => Phrase::VoteWasDown,
+            VoteResult::HadExited => Phrase::VoteHadExited,
+            VoteResult::Probing => Phrase::VoteProbing,
+            VoteResult::Synchronizing => Phrase::VoteSynchronizing,
+            VoteResult::Undelivered(kind, obstruction) => {
+                let phrase = if kind == Kind::Ack { Phrase::VoteNoAck } else { Phrase::VoteNoProposal };
+                return phrase.with("reason", obstruction_phrase(obstruction));
+            }
+            VoteResult::AckIgnored => Phrase::VoteAckIgnored,
+            VoteResult::NewerEpoch(epoch) => return Phrase::VoteNewerEpoch.with("epoch", u64::from(epoch)),
+            VoteResult::CalledElection(epoch) => return Phrase::VoteCalledElection.with("epoch", u64::from(epoch)),
+            VoteResult::Outranks(advantage) => {
+                return Phrase::VoteOutranks.with("advantage", advantage_phrase(advantage));
+            }
+            VoteResult::VotedFor(other) => return self.with_other(Phrase::VoteForOther, other),
+            VoteResult::Disallowed => Phrase::VoteDisallowed,
+            VoteResult::IgnoredByScore => Phrase::VoteIgnoredByScore,
+            VoteResult::MarkedDown => Phrase::VoteMarkedDown,
+            VoteResult::MissingFeature => Phrase::VoteMissingFeature,
+            VoteResult::OtherMonmap => Phrase::VoteOtherMonmap,
+            VoteResult::Unauthorized => Phrase::VoteUnauthorized,
+        })
+    }
+
+    pub(super) fn with_other(&self, phrase: Phrase, other: MonId) -> Said {
+        phrase.with("other", self.mon(other))
+    }
+}
+
+pub(super) const fn obstruction_phrase(obstruction: Obstruction) -> Phrase {
+    match obstruction {
+        Obstruction::InFlight => Phrase::ObstructionInFlight,
+        Obstruction::Cut => Phrase::ObstructionCut,
+        Obstruction::Reconnecting => Phrase::ObstructionReconnecting,
+        Obstruction::Filtered => Phrase::ObstructionFiltered,
+        Obstruction::Dropped => Phrase::ObstructionDropped,
+        Obstruction::Lost => Phrase::ObstructionLost,
+        Obstruction::SessionClosed => Phrase::ObstructionSessionClosed,
+    }
+}
+
+pub(super) const fn advantage_phrase(advantage: Advantage) -> Phrase {
+    match advantage {
+        Advantage::Rank | Advantage::Eligibility => Phrase::AdvantageRank,
+        Advantage::Score => Phrase::AdvantageScore,
+        Advantage::RankAtEqualScore => Phrase::AdvantageRankAtEqualScore,
+    }
+}
