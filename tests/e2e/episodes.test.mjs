@@ -175,3 +175,56 @@ test("a replay continues with Why's own buttons, and with the arrow keys", () =>
     await page.page.keyboard.press("ArrowLeft");
     assert.equal(await steps.count(), first);
   }));
+
+const RESTART = "monitors 5; at 10s kill c d e; at 43s restart c";
+const VOTES_FOR_A = [
+  "mon.a and mon.b voted for mon.a.", "mon.c missed the proposal at 42.0 s while down.", "mon.d and mon.e were down.",
+];
+const plain = (text) => text.replace(/\s/g, " ");
+const namesOf = async (rows) => (await rows.evaluateAll((all) => all.map((row) => row.ariaLabel))).map(plain);
+
+test("Why and the API account for every vote, and a row leads to its code", () =>
+  withPage({}, async (page) => {
+    await open(page, RESTART, 46);
+    const rows = why(page).getByRole("group", { name: "Votes" }).last().getByRole("button");
+    await rows.first().waitFor();
+    assert.deepEqual(await namesOf(rows), VOTES_FOR_A);
+    const { votes } = (await episodes(page)).at(-1).steps.at(-1);
+    assert.deepEqual(votes.map(({ text }) => plain(text)), VOTES_FOR_A);
+    assert.deepEqual(votes.map(({ mons }) => mons), [[0, 1], [2], [3, 4]]);
+    assert.deepEqual(votes.map(({ counted }) => counted), [true, false, false]);
+    const events = await page.page.evaluate(() => document.querySelector("mon-scope").cluster.events());
+    assert.equal(events.find(({ id }) => id === votes[1].event).kind, "drop");
+
+    await why(page).getByRole("button", { name: /^mon\.a and mon\.b ignored the proposal/ }).click();
+    await why(page).getByText("Show the code").click();
+    await page.region.getByRole("tabpanel", { name: "Code" }).getByText("handle_propose").first().waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("a plain failover has no list of votes", () =>
+  withPage({}, async (page) => {
+    await open(page, "monitors 5; at 10s kill a", 30);
+    await why(page).getByText(/^mon\.b leads,/).waitFor();
+    assert.equal(await why(page).getByRole("group", { name: "Votes" }).count(), 0);
+  }));
+
+test("a candidate's vote boxes and its menu show its current round", () =>
+  withPage({}, async (page) => {
+    await open(page, RESTART, 46);
+    // The boxes have no role, because the menu gives keyboards and screen readers the same list.
+    await page.region.locator('[data-mon="0"] .vote-boxes').click();
+    const rowsOf = (name) => page.region.getByRole("menu", { name }).getByRole("menuitem");
+    await rowsOf("Votes for mon.a in epoch 13").first().waitFor();
+    assert.deepEqual(await namesOf(rowsOf("Votes for mon.a in epoch 13")), VOTES_FOR_A);
+    await page.page.keyboard.press("Escape");
+
+    await page.monitor("c").press("Enter");
+    await page.region.getByRole("menuitem", { name: "Votes" }).press("Enter");
+    await rowsOf("Votes for mon.c in epoch 5").nth(1).press("Enter");
+    await why(page).getByText("Show the code").waitFor();
+    assert.equal(Math.floor((await page.now()) / 1000), 43);
+    await why(page).getByRole("button", { name: /46\.0/ }).click();
+    assert.equal(await page.now(), 46_000);
+    page.assertNoComplaints();
+  }));

@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::menu_position::{highlight_message, link_element, position_menu};
 use crate::page::browser::{SizeObserver, icon, use_element};
 use crate::page::experiments::what_if;
+use crate::page::panels::votes::vote_buttons;
 use crate::page::stage::ring::Ring;
 use crate::page::stage::svg::{glyph, line};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
@@ -58,7 +59,7 @@ fn build_menu(page: &PageHandle, target: Menu) -> Option<menu::Menu> {
         Menu::Link(a, b, _) => Some(menu::link(player, a, b, lang)),
         Menu::Message(id) => menu::message(player, id, lang),
         Menu::Selection(..) => Some(menu::several(player, &page.picked_mons, lang)),
-        Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
+        Menu::Votes(_) | Menu::MessageList | Menu::Share | Menu::Overlays | Menu::More => None,
     })
 }
 
@@ -138,6 +139,12 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
             </>
         };
         (menu_label.to_owned(), header, message_list(page, &messages, hidden_count, &hovered_message_id))
+    } else if let Menu::Votes(id) = target {
+        let (title, rows) = page.run.with_player(|player| match player.current_round(id) {
+            Some(round) => (round.title(player, lang), round.rows(player, lang)),
+            None => (lang.owned(Phrase::VotesRoundOver), Vec::new()),
+        });
+        (title.clone(), html! { <h2><b>{ title }</b></h2> }, vote_buttons(page, &rows, true))
     } else if let Some(menu) = build_menu(page, target) {
         let header = html! {
             <>
@@ -152,12 +159,10 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 { render_groups(page, &menu.groups) }
                 if let Menu::Monitor(id) = target {
                     <div role="group">
-                        <button type="button" role="menuitem" tabindex="-1" aria-haspopup="menu"
-                            onclick={page.callback(move |page, event| {
-                                switch_menu(page, &event, Menu::MonitorMore(id))
-                            })}>
-                            { lang.say(Phrase::NavMore) }{ icon::STEP.view() }
-                        </button>
+                        if has_votes(page, id) {
+                            { submenu_button(page, Phrase::VotesLabel, Menu::Votes(id)) }
+                        }
+                        { submenu_button(page, Phrase::NavMore, Menu::MonitorMore(id)) }
                     </div>
                 }
             </>
@@ -183,6 +188,21 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
                 }
             </div>
         </>
+    }
+}
+
+/// Whether the monitor is a candidate. Its votes are hidden during a question, because they could give the answer.
+fn has_votes(page: &PageHandle, id: MonId) -> bool {
+    !page.run.story().is_question_open()
+        && page.run.with_player(|player| player.world().monitor(id).elector.electing_me())
+}
+
+fn submenu_button(page: &PageHandle, label: Phrase, submenu: Menu) -> Html {
+    html! {
+        <button type="button" role="menuitem" tabindex="-1" aria-haspopup="menu"
+            onclick={page.callback(move |page, event| switch_menu(page, &event, submenu))}>
+            { page.lang.say(label) }{ icon::STEP.view() }
+        </button>
     }
 }
 

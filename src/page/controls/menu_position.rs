@@ -13,7 +13,9 @@ use crate::page::widgets::position_beside;
 /// from it.
 fn menu_anchor(ring: &Ring, target: Menu) -> (f32, f32, f32) {
     let position = match target {
-        Menu::Monitor(id) | Menu::MonitorMore(id) => ring.monitor_circle(id).map(|(x, y, radius)| (x, y, radius + 8.0)),
+        Menu::Monitor(id) | Menu::MonitorMore(id) | Menu::Votes(id) => {
+            ring.monitor_circle(id).map(|(x, y, radius)| (x, y, radius + 8.0))
+        }
         Menu::Link(_, _, Some((x, y))) | Menu::Selection(x, y) => Some((x, y, 10.0)),
         // Without a click position, open beside the link's rightmost monitor, so that both monitors stay visible.
         Menu::Link(a, b, None) => ring.monitor_circle(a).zip(ring.monitor_circle(b)).map(|(a, b)| {

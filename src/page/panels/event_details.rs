@@ -1,6 +1,5 @@
 //! The causes and effects of the selected or latest event, shown in the Why panel.
 
-use monscope_core::mon::Time;
 use monscope_core::sim::EventId;
 use monscope_core::view::why::{Cause, effects, explain};
 use monscope_core::view::wording::{Phrase, tenths};
@@ -9,20 +8,12 @@ use yew::prelude::*;
 use crate::page::browser::icon;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle, use_page, use_run};
+use crate::page::state::{Change, Jump, PageHandle, use_page, use_run};
 
 /// Maximum number of rows in a collapsed list of causes.
 const MAX_COLLAPSED_CAUSES: usize = 8;
 /// Number of rows that a collapsed list reserves for the earliest causes.
 const EARLIEST_CAUSE_COUNT: usize = 2;
-
-/// A jump to a cause or effect, with the previous selection and time for the Back button.
-#[derive(Clone, Copy, PartialEq)]
-struct Jump {
-    previous_event: Option<EventId>,
-    previous_time: Time,
-    target_event: EventId,
-}
 
 /// Returns the event to explain: the selected one, or else the latest relevant one.
 pub fn explained_event(page: &PageHandle) -> Option<EventId> {
@@ -56,7 +47,6 @@ pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html 
     };
     let expanded_event = use_state(|| None::<EventId>);
 
-    let jumps = use_state(Vec::<Jump>::new);
     // Playback and new actions are explained by the episode.
     let action_count = page.run.with_player(|player| player.script().len());
     let initial_action_count = *use_memo((), |()| action_count);
@@ -72,25 +62,14 @@ pub fn EventDetails(EventDetailsProps { on_close }: &EventDetailsProps) -> Html 
         let event = why.event;
         Callback::from(move |_: MouseEvent| expanded_event.set(Some(event)))
     };
-    let on_jump = {
-        let jumps = jumps.clone();
-        page.callback(move |page, target_event: EventId| {
-            let mut history = Vec::new();
-            if can_go_back(page, &jumps) {
-                history.clone_from(&jumps);
-            }
-            history.push(Jump { previous_event: page.selected_event, previous_time: page.run.now(), target_event });
-            jumps.set(history);
-            select_event(page, target_event);
-        })
-    };
+    let on_jump = page.callback(jump_to_event);
     let effects = page.run.with_player(|player| effects(player, why.event, page.lang));
     html! {
         <div class="panel why">
             <button type="button" class="line way-back" onclick={on_close.reform(|_| ())}>
                 { icon::BACK.view() }{ page.lang.say(Phrase::EpisodeBack) }
             </button>
-            { back_button(page, &jumps) }
+            { back_button(page) }
             <h2 class="what">{ svg::headline(&why.head) }</h2>
             <p class="moment">{ &why.when }</p>
             if !why.story.is_empty() {
@@ -119,18 +98,24 @@ fn code_button(page: &PageHandle, event: EventId) -> Option<Html> {
     Some(html! { <button type="button" class="text-button show-code" {onclick}>{ label }</button> })
 }
 
-/// Whether the target of the last jump is still selected.
-fn can_go_back(page: &PageHandle, jumps: &[Jump]) -> bool {
-    jumps.last().is_some_and(|last_jump| page.selected_event == Some(last_jump.target_event))
+/// Returns the jumps that led to the selected event.
+fn jumps(page: &PageHandle) -> &[Jump] {
+    let is_current = page.jumps.last().is_some_and(|jump| page.selected_event == Some(jump.target_event));
+    if is_current { &page.jumps } else { &[] }
 }
 
-fn back_button(page: &PageHandle, jumps: &UseStateHandle<Vec<Jump>>) -> Html {
-    let Some(last_jump) = jumps.last().copied().filter(|_| can_go_back(page, jumps)) else {
-        return Html::default();
-    };
-    let jumps = jumps.clone();
+/// Selects an event, and offers a way back to the current selection and time.
+pub fn jump_to_event(page: &PageHandle, target_event: EventId) {
+    let jump = Jump { previous_event: page.selected_event, previous_time: page.run.now(), target_event };
+    page.dispatch(Change::Jumps([jumps(page), &[jump]].concat()));
+    select_event(page, target_event);
+}
+
+fn back_button(page: &PageHandle) -> Html {
+    let Some((&last_jump, earlier_jumps)) = jumps(page).split_last() else { return Html::default() };
+    let earlier_jumps = earlier_jumps.to_vec();
     let onclick = page.callback(move |page, _: MouseEvent| {
-        jumps.set(jumps[..jumps.len() - 1].to_vec());
+        page.dispatch(Change::Jumps(earlier_jumps.clone()));
         page.run.go_to(last_jump.previous_time);
         page.select_event(last_jump.previous_event);
     });

@@ -13,6 +13,7 @@ pub mod reference;
 mod scores;
 mod sequence;
 pub mod settings;
+pub mod votes;
 pub mod why;
 
 use monscope_core::scenario::links::page_options::{PANELS as URL_PANELS, Panel};

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::PanelEntry;
 use super::event_details::{EventDetails, select_event};
+use super::votes::vote_buttons;
 use crate::page::browser::{SizeObserver, use_element};
 use crate::page::stage::{prose, svg};
 use crate::page::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
@@ -146,6 +147,11 @@ fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
                 <span class="dim">{ page.lang.span_left(Span(at.0)) }</span>{ " " }
                 <span>{ svg::line(&step.text) }</span>
             </button>
+            if step.votes.iter().any(|row| !row.result.is_visible()) {
+                <div role="group" aria-label={page.lang.say(Phrase::VotesLabel)}>
+                    { vote_buttons(page, &step.votes, false) }
+                </div>
+            }
             if is_latest {
                 <button type="button" class="text-button"
                     onclick={page.on_single_click(move |page| select_event(page, event))}>

@@ -18,7 +18,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::state::{CODE_TAB, Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, use_page, use_run};
+use super::state::{
+    CODE_TAB, Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, View, use_page, use_run,
+};
 use super::widgets::{Tooltip, is_repeated_click, position_popup};
 use partition::PartitionButtons;
 use pointer::{PointerHandler, use_pointer_handler};
@@ -135,6 +137,11 @@ fn on_click(
             if is_context_menu {
                 event.prevent_default();
                 ui.dispatch(Change::OpenMenu(Menu::Monitor(mon)));
+            } else if (ui.view, ui.tool) == (View::Run, Tool::Select)
+                && !run.story().is_question_open()
+                && target.matches(".vote-boxes") == Ok(true)
+            {
+                ui.dispatch(Change::OpenMenu(Menu::Votes(mon)));
             } else {
                 on_monitor_click.emit(mon);
             }

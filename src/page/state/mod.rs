@@ -21,7 +21,7 @@ pub use experiments::Experiment;
 pub use followed::{CODE_TAB, Followed};
 pub use run::{PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
 pub use sandbox::{SANDBOX_START, sandbox_scenario};
-pub use ui_state::{Axis, Change, Dialog, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts};
+pub use ui_state::{Axis, Change, Dialog, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts};
 
 /// The context that gives components access to the run and the UI state.
 #[derive(Clone, PartialEq)]

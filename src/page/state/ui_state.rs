@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use monscope_core::mon::{Branch, MonId};
+use monscope_core::mon::{Branch, MonId, Time};
 pub use monscope_core::scenario::links::page_options::Theme;
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
 use monscope_core::sim::EventId;
@@ -55,12 +55,22 @@ pub enum Tool {
     Enter,
 }
 
+/// A jump to a cause, an effect or a vote, with the previous selection and time for the Back button.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Jump {
+    pub previous_event: Option<EventId>,
+    pub previous_time: Time,
+    pub target_event: EventId,
+}
+
 /// Identifies the open menu.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Menu {
     Monitor(MonId),
     /// The second level of a monitor's menu.
     MonitorMore(MonId),
+    /// The votes in a candidate's current round.
+    Votes(MonId),
     /// A link's menu, with the position on the stage where it was clicked, if any.
     Link(MonId, MonId, Option<(f32, f32)>),
     /// A message's menu, identified by the id of its send event.
@@ -135,6 +145,7 @@ pub struct UiState {
     /// it shows that the user wants to act on that monitor.
     pub clicked_mon: Option<MonId>,
     pub selected_event: Option<EventId>,
+    pub jumps: Vec<Jump>,
     pub followed: Option<Followed>,
     /// Whether the panels and menus describe the second run of a comparison.
     pub inspects_second: bool,
@@ -188,6 +199,7 @@ pub enum Change {
     ActionApplied,
     Select(Option<MonId>),
     SelectEvent(Option<EventId>),
+    Jumps(Vec<Jump>),
     Follow(Followed),
     /// The Code tab is showing this monitor, which becomes the selected one.
     ConfirmFollowed(Followed),
@@ -253,6 +265,8 @@ impl Reducible for UiState {
             Change::Select(mon) => (ui.selected, ui.followed) = (mon, mon.map(Followed::monitor).or(ui.followed)),
             Change::Follow(followed) => ui.followed = Some(followed),
             Change::ConfirmFollowed(followed) => (ui.selected, ui.followed) = (Some(followed.mon), Some(followed)),
+            Change::Jumps(jumps) => ui.jumps = jumps,
+            Change::SelectEvent(None) => (ui.selected_event, ui.jumps) = (None, Vec::new()),
             Change::SelectEvent(event) => ui.selected_event = event,
             Change::InspectSecond(is_second) if is_second == ui.inspects_second => {}
             // Clear the selections, because event, message and monitor ids differ between the runs.

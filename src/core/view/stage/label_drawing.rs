@@ -1,5 +1,6 @@
 //! Draws a monitor's label: its text, its epoch badge and its vote boxes.
 
+use super::display::Disc;
 use super::label::{Ballot, Detail, EPOCH_BADGE_GAP, Label, LabelLine, badge_width};
 use super::layout::{Layout, Place};
 use super::scene::Scene;
@@ -67,10 +68,21 @@ fn text_shape(line: &LabelLine, position: Place, detail: Detail) -> Shape {
     text
 }
 
+impl Disc {
+    /// Returns the left edge, top edge, width and height of a candidate's vote boxes.
+    #[doc(hidden)]
+    pub fn vote_box_bounds(&self) -> Option<[f32; 4]> {
+        self.label.ballot.as_ref().map(|ballot| ballot_bounds(ballot, self.place))
+    }
+}
+
+fn ballot_bounds(ballot: &Ballot, position: Place) -> [f32; 4] {
+    let width = f32::from(ballot.width());
+    [position.left_edge(width), position.y + f32::from(ballot.top), width, f32::from(ballot.height())]
+}
+
 pub(super) fn vote_box_shapes(ballot: &Ballot, position: Place, scene: &Scene) -> Vec<Shape> {
-    let (cell_width, height) = (f32::from(ballot.cell), f32::from(ballot.height()));
-    let left = position.left_edge(f32::from(ballot.width()));
-    let top = position.y + f32::from(ballot.top);
+    let (cell_width, [left, top, _, height]) = (f32::from(ballot.cell), ballot_bounds(ballot, position));
     let cell_lefts = (0..u16::from(ballot.all)).map(|i| left + f32::from(ballot.left(i)));
     let draw_boxes = |pen, left_edges: Vec<f32>| {
         let corner_radius = if ballot.cell > 6 { 2.0 } else { 0.5 };

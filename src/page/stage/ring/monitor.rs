@@ -34,6 +34,8 @@ pub(super) struct MonitorElement {
     outer_circles: [Element; 2],
     body: ShapeGroup,
     label: ShapeGroup,
+    /// The hit area of the vote boxes.
+    vote_boxes: Element,
 }
 
 impl MonitorElement {
@@ -54,6 +56,7 @@ impl MonitorElement {
             outer_circles,
             body,
             label: ShapeGroup::new(&label_group)?,
+            vote_boxes: append_svg(&label_group, "rect", "grip vote-boxes")?,
         })
     }
 
@@ -99,6 +102,11 @@ impl MonitorElement {
                 for (name, value) in [("cx", x), ("cy", y), ("r", r)] {
                     set_attr(circle, name, &tenths(value));
                 }
+            }
+        }
+        if previous.and_then(|(old_view, _)| old_view.vote_box_bounds()) != view.vote_box_bounds() {
+            for (name, value) in ["x", "y", "width", "height"].iter().zip(view.vote_box_bounds().unwrap_or_default()) {
+                set_attr(&self.vote_boxes, name, &tenths(value));
             }
         }
         self.body.update(view.shapes.clone());

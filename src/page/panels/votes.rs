@@ -1,0 +1,32 @@
+//! The list of what became of each vote in a round. Why and a candidate's vote boxes both show it.
+
+use monscope_core::internal::{VoteResult, VoteRow};
+use monscope_core::scenario::links::page_options::Panel;
+use yew::prelude::*;
+
+use super::event_details::jump_to_event;
+use super::why;
+use crate::page::state::{CODE_TAB, Change, PageHandle};
+
+/// Renders a button for each row, which leads to the row's event.
+pub fn vote_buttons(page: &PageHandle, rows: &[VoteRow], is_in_menu: bool) -> Html {
+    let button = |row: &VoteRow| {
+        let event = row.event;
+        let onclick = page.on_single_click(move |page| {
+            page.dispatch(Change::CloseMenu);
+            jump_to_event(page, event);
+            if is_in_menu && page.tab != CODE_TAB {
+                page.dispatch(Change::Tab(if page.parts.has(Panel::Why) { why::PANEL.id } else { CODE_TAB }));
+            }
+        });
+        html! {
+            <button type="button" class={classes!("vote", (row.result == VoteResult::Counted).then_some("counted"))}
+                role={is_in_menu.then_some("menuitem")} tabindex={is_in_menu.then_some("-1")}
+                aria-label={row.sentence.clone()} {onclick}>
+                <span>{ for row.names.iter().map(|name| html! { <b>{ name }</b> }) }</span>
+                <span>{ &row.predicate }</span>
+            </button>
+        }
+    };
+    rows.iter().map(button).collect()
+}
