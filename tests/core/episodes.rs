@@ -221,7 +221,7 @@ fn under_random_loss_a_later_election_begins_a_new_episode() {
 
 #[test]
 fn a_chance_victory_is_the_first_step_of_a_new_episode() {
-    let player = play_until(&random::scenario_text(1_246), 2_100);
+    let player = play_until(random::LATE_RACES[0], 2_100);
     let episodes = Episodes::new(&player);
     let episode = episodes.current(&player).expect("an episode");
     assert!(episode.actions.is_empty() && episode.outcome() == Outcome::NoQuorum);

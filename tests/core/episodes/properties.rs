@@ -12,9 +12,6 @@ use monscope_test_support::cases::scaled;
 use super::{oracle, random};
 use crate::soak::faults;
 
-/// The runs in which a race between messages changes the outcome long after the forecast has ended.
-const LATE_RACE_SEEDS: [u64; 2] = [1_246, 1_901];
-
 #[derive(Default)]
 struct Tally {
     counts: BTreeMap<String, usize>,
@@ -65,7 +62,7 @@ impl Tally {
         while !phases.episodes.search_repair_slice(&player) {}
         if !conclusion.is_provisional {
             let actual = oracle::long_run_outcome(&player, Span::ZERO);
-            if LATE_RACE_SEEDS.contains(&player.scenario().seed) {
+            if random::LATE_RACES.contains(&name) {
                 assert_eq!(actual, Outcome::Undecided, "{name}");
                 let mut later = player.clone();
                 later.advance_to(player.now() + oracle::long_run_duration(&player));
@@ -114,7 +111,7 @@ impl Tally {
 
 fn check_random_runs(seeds: impl Iterator<Item = u64>, min_per_outcome: u32) {
     let mut tally = Tally::default();
-    for text in seeds.map(random::scenario_text) {
+    for text in seeds.map(random::scenario_text).chain(random::LATE_RACES.map(|text| text.replace("; ", "\n"))) {
         tally.check_run(&text.replace('\n', "; "), read(&text).unwrap_or_else(|error| panic!("{text}: {error}")));
     }
     for name in ["Quorum", "NoQuorum", "RepeatedElections", "repairs"] {
@@ -125,7 +122,7 @@ fn check_random_runs(seeds: impl Iterator<Item = u64>, min_per_outcome: u32) {
 
 #[test]
 fn random_runs_are_explained_truthfully() {
-    check_random_runs((0..scaled(120).into()).chain(LATE_RACE_SEEDS), scaled(6));
+    check_random_runs(0..scaled(120).into(), scaled(6));
 }
 
 #[test]

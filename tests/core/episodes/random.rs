@@ -1,4 +1,4 @@
-//! Seeded clusters with a few overlapping faults.
+//! Seeded clusters with a few overlapping faults, some of which are repaired.
 
 use monscope_test_support::dice::Dice;
 
@@ -11,6 +11,14 @@ pub(super) const STRETCH: &str = "monitors 5\n\
     mon d location dc2\n\
     mon e location dc3\n\
     tiebreaker e";
+
+/// Runs in which a race between messages changes the outcome long after the forecast has ended.
+pub(super) const LATE_RACES: [&str; 2] = [
+    "monitors 3; seed 1246; option mon_election_timeout 12s; at 12433ms cut 2 -> 1; at 39006ms cut 1 -> 0; \
+        at 96432ms quorum enter 0",
+    "monitors 5; edition modern; strategy disallow; disallowed 2; seed 1901; at 10000ms disallow 2; \
+        at 12183ms cut 0 -> 1; at 12183ms filter 3 - 0 victory; at 12279ms kill 4",
+];
 
 pub(super) fn scenario_text(seed: u64) -> String {
     let mut dice = Dice::new(seed);
@@ -29,24 +37,49 @@ pub(super) fn scenario_text(seed: u64) -> String {
         "latency 20ms..60ms",
         "latency 100ms..400ms",
         "session messenger",
+        "session messenger",
+        "session lossy",
         "session lossy\nloss 0.05",
         "option mon_lease 2s",
         "option mon_election_timeout 12s",
     ]);
     text += &format!("\nseed {seed}\n{setting}");
-    let mut at_ms = 10_000;
-    for _ in 0..=dice.below(4) {
+    let (mut at_ms, mut repairs) = (10_000, Vec::new());
+    for _ in 0..=dice.below(5) {
         let longest_gap_ms = dice.pick(&[1, 3_000, 20_000, 60_000]);
         at_ms += dice.below(longest_gap_ms);
-        text += &format!("\nat {at_ms}ms {}", action(size, kind >= 4, &mut dice));
+        let action = if !repairs.is_empty() && dice.once_in(3) {
+            repairs.remove(dice.below(repairs.len() as u64) as usize)
+        } else {
+            let action = action(size, kind >= 4, setting.starts_with("session"), &mut dice);
+            repairs.extend(repair(&action));
+            action
+        };
+        text += &format!("\nat {at_ms}ms {action}");
     }
     text
 }
 
-fn action(size: u64, has_rules: bool, dice: &mut Dice) -> String {
+/// Returns the action that undoes a fault.
+fn repair(action: &str) -> Option<String> {
+    Some(match action.split(' ').collect::<Vec<_>>()[..] {
+        ["kill", mon] => format!("restart {mon}"),
+        ["pause", mon] => format!("resume {mon}"),
+        ["quorum", "exit", mon] => format!("quorum enter {mon}"),
+        ["disallow", mon] => format!("allow {mon}"),
+        ["cut" | "filter", a, direction, b, ..] => format!("heal {a} {direction} {b}"),
+        ["partition", ..] => "heal".to_owned(),
+        ["loss", a, _, b, _] => format!("loss {a} - {b} 0"),
+        ["latency", a, _, b, _] => format!("latency {a} - {b} 1ms..5ms"),
+        ["latency", _] => "latency 1ms..5ms".to_owned(),
+        _ => return None,
+    })
+}
+
+fn action(size: u64, has_rules: bool, may_lose: bool, dice: &mut Dice) -> String {
     let a = dice.below(size);
     let b = (a + 1 + dice.below(size - 1)) % size;
-    match dice.below(24) {
+    match dice.below(if may_lose { 32 } else { 27 }) {
         0..=3 => format!("kill {a}"),
         4..=7 => format!("cut {a} - {b}"),
         8..=10 => format!("cut {a} -> {b}"),
@@ -61,6 +94,8 @@ fn action(size: u64, has_rules: bool, dice: &mut Dice) -> String {
         17 => format!("clock {a} {}", dice.pick(&["+8s", "-8s", "+1s"])),
         18 => dice.pick(&["heal", "commit 1", "commit 30", "latency 3s"]).to_owned(),
         19 if has_rules => format!("disallow {a}"),
+        24..=26 => format!("latency {a} - {b} {}", dice.pick(&["300ms", "1500ms", "3s", "12s"])),
+        27.. => format!("loss {a} - {b} {}", dice.pick(&["0.001", "0.05", "0.5", "1"])),
         _ => format!("{} {a}", dice.pick(&["restart", "wipe", "resume", "quorum enter", "remove", "restart"])),
     }
 }
