@@ -32,10 +32,13 @@ pub use crate::input::status::FILE_MAX;
 pub use crate::input::warnings::file_warnings;
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};
 pub use crate::lesson::screens::Screen;
+pub use crate::player::episodes::blame::Blame;
 pub use crate::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
 };
 pub use crate::player::episodes::fault::Fault;
+pub use crate::player::episodes::requests::FailedRequests;
+pub use crate::player::episodes::scores::{Penalty, ScoreComparison};
 pub use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
 };

@@ -91,7 +91,10 @@ fn why_attributes_the_leader_to_the_scores_that_the_overlay_shows() {
     let scores: Vec<_> =
         gather(&player).monitors.iter().map(|mon| mon.overlay.score.expect("the overlay is on")).collect();
     assert!(scores[0].max(scores[1]) < scores[2]);
-    assert_eq!(answer(&player, Lang::En).sentence, "mon.c leads, elected by connection score and then by rank.");
+    assert_eq!(
+        answer(&player, Lang::En).sentence,
+        "mon.c leads, because it had a higher connection score than mon.a and mon.b."
+    );
 }
 
 #[test]

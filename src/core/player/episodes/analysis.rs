@@ -3,17 +3,21 @@
 use std::ops::Range;
 
 use super::Entry;
+use super::blame::{Blame, BlameSearch};
 use super::boundaries::truncate_script;
-use super::conclusion::{Conclusion, EndState, Outcome};
-use super::forecast::{Forecast, persistent_faults};
+use super::conclusion::{CauseFinder, Conclusion, Outcome};
+use super::forecast::{Forecast, persistent_faults, uses_scores};
 use super::observer::Observer;
+use super::requests::{FailedRequests, RequestLog};
+use super::scores::ScoreComparison;
 use super::selection::select_steps;
 use super::step::Step;
+use crate::mon::monmap::Site;
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::Phase;
 use crate::scenario::{Action, Scripted};
-use crate::sim::World;
+use crate::sim::{EventKind, World};
 
 /// How long a conclusion waits for the messages in flight to arrive.
 const MAX_CONCLUSION_DELAY: Span = Span::from_secs(1);
@@ -35,6 +39,7 @@ struct Totals {
     has_leader: bool,
     monmap_epoch: u32,
     paxos_version: u64,
+    lost_site: Option<Site>,
 }
 
 impl Totals {
@@ -46,6 +51,9 @@ impl Totals {
             has_leader: world.leader().is_some(),
             monmap_epoch: world.newest_map().map_or(0, |map| map.epoch),
             paxos_version: versions.max().unwrap_or_default(),
+            lost_site: world
+                .newest_map()
+                .and_then(|map| map.members.iter().find(|member| map.rules.marked_down.contains(member.name))?.site),
         }
     }
 }
@@ -61,6 +69,12 @@ pub(super) struct AnalysisJob {
     forecast: Option<Forecast>,
     outcome: Option<Outcome>,
     evident_since: Option<Time>,
+    /// The first event that `record_reasons` has not seen.
+    next_event: u32,
+    requests: RequestLog,
+    /// The scores that decided the latest victory.
+    scores: Option<ScoreComparison>,
+    blame_search: Option<BlameSearch>,
 }
 
 impl AnalysisJob {
@@ -75,6 +89,10 @@ impl AnalysisJob {
             forecast: None,
             outcome: None,
             evident_since: None,
+            next_event: entry.first_event,
+            requests: RequestLog::default(),
+            scores: None,
+            blame_search: None,
             run,
         }
     }
@@ -87,6 +105,11 @@ impl AnalysisJob {
     pub fn advance(&mut self, budget: &mut usize) -> Option<Analysis> {
         while *budget > 0 {
             *budget -= 1;
+            if let Some(search) = &mut self.blame_search {
+                let Some(blame) = search.step(self.forecast.as_ref()?.is_random) else { continue };
+                return self.finish(self.outcome?, blame);
+            }
+            self.record_reasons();
             let (position, next_at) = (self.run.world.last_event(), self.run.next_at());
             match (&mut self.forecast, self.outcome) {
                 (None, _) if next_at.is_some() && position < self.first_event => {
@@ -106,7 +129,11 @@ impl AnalysisJob {
                             || next_at.is_none_or(|at| at > deadline)
                             || position >= forecast.run.world.last_event()
                         {
-                            return self.finish(outcome);
+                            if !CauseFinder::new(forecast, &[]).needs_blame(outcome) {
+                                return self.finish(outcome, Blame::default());
+                            }
+                            self.blame_search = Some(BlameSearch::new(&self.run));
+                            continue;
                         }
                     }
                     self.observer.step(&mut self.run);
@@ -116,20 +143,45 @@ impl AnalysisJob {
         None
     }
 
-    fn finish(&self, outcome: Outcome) -> Option<Analysis> {
+    /// Keeps the facts of the latest simulation step that the final state will not show.
+    fn record_reasons(&mut self) {
+        let run = self.forecast.as_ref().map_or(&self.run, |forecast| &forecast.run);
+        let is_request = |action: &Action| action.requests_monmap_change() || matches!(action, Action::Commit { .. });
+        let latest_action = run.applied_action_count().checked_sub(1).filter(|index| self.actions.contains(index));
+        let request = latest_action.filter(|index| is_request(&run.script()[*index].action));
+        for event in run.trace.events().iter().filter(|event| event.id.get() >= self.next_event) {
+            self.requests.record(event, request, &run.world);
+            if event.kind == EventKind::Victory && uses_scores(&run.world) {
+                self.scores = event.mon.and_then(|winner| ScoreComparison::new(run, run.world.monitor(winner)));
+            }
+        }
+        self.next_event = self.next_event.max(run.world.last_event() + 1);
+    }
+
+    fn finish(&self, outcome: Outcome, blame: Blame) -> Option<Analysis> {
         let (world, forecast) = (&self.run.world, self.forecast.as_ref()?);
         let (before, after) = (self.totals_before, Totals::new(&forecast.run.world));
         let actions = &self.run.script()[self.actions.clone()];
+        let has_uncommitted_request = has_uncommitted_request(actions, before, after);
+        let is_stretched = world.newest_map().is_some_and(|map| map.rules.tiebreaker.is_some());
         let conclusion = Conclusion {
             at: world.now(),
             event: world.last_event(),
-            result: EndState::new(outcome, forecast),
+            result: CauseFinder::new(forecast, blame.established()).end_state(outcome, self.scores.clone()),
+            blame,
+            lost_site: after.lost_site,
+            recovered_site: before.lost_site.filter(|_| is_stretched && after.lost_site.is_none()),
             blocked: world.unwritable() - before.blocked,
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional: forecast.is_random,
             persistent_faults: forecast.has_recurring_faults().then(|| persistent_faults(&self.run)),
-            has_uncommitted_request: has_uncommitted_request(actions, before, after),
+            has_uncommitted_request,
+            failed_requests: if has_uncommitted_request {
+                self.requests.failures(&forecast.run.world)
+            } else {
+                FailedRequests::default()
+            },
         };
         let mut phases = self.observer.classifier.phases();
         phases.drain(..phases.partition_point(|phase| phase.first_event <= self.first_event).saturating_sub(1));

@@ -3,10 +3,14 @@
 use serde::Serialize;
 
 use super::MonSet;
+use super::blame::Blame;
 use super::fault::Fault;
 use super::forecast::{Evidence, Forecast};
+use super::requests::FailedRequests;
+use super::scores::ScoreComparison;
+use crate::mon::monmap::Site;
 use crate::mon::{Kind, MonId, Monitor, Rank, Span, State, Strategy, Time};
-use crate::sim::World;
+use crate::sim::{Share, World};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -34,6 +38,11 @@ pub struct Conclusion {
     pub at: Time,
     pub event: u32,
     pub result: EndState,
+    pub blame: Blame,
+    /// The site that stretch mode has marked down.
+    pub lost_site: Option<Site>,
+    /// The site whose return ended degraded stretch mode during the episode.
+    pub recovered_site: Option<Site>,
     /// How long the outages that overlap the episode had lasted by then.
     pub blocked: Span,
     /// The number of victories in the run before the episode.
@@ -45,6 +54,7 @@ pub struct Conclusion {
     pub persistent_faults: Option<Vec<Fault>>,
     /// Whether an action requested a change that was not committed.
     pub has_uncommitted_request: bool,
+    pub failed_requests: FailedRequests,
 }
 
 impl Conclusion {
@@ -79,6 +89,8 @@ pub struct LastingQuorum {
     pub reason: LeaderReason,
     /// The members of the monmap that are out of quorum.
     pub absent: Vec<(Absence, MonSet)>,
+    /// The absent monitors whose proposals the quorum drops.
+    pub ignored: MonSet,
     /// The members of the quorum that have a lower rank than the leader, but may not lead.
     pub disallowed: MonSet,
     /// Whether a link between two peons is cut.
@@ -87,13 +99,13 @@ pub struct LastingQuorum {
     pub early_leases: MonSet,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LeaderReason {
-    OnlyMonitor,
+    OnlyMonitor { has_exited: bool },
     LowestRank,
     LowestRankInQuorum,
     LowestAllowedRank,
-    Score,
+    Score(Option<ScoreComparison>),
 }
 
 /// Why a monitor is out of quorum.
@@ -105,9 +117,14 @@ pub enum Absence {
     TooOld,
     /// It cannot exchange messages with the leader.
     Unreachable,
-    /// It cannot exchange messages with the leader, and the quorum drops its proposals.
-    UnreachableAndIgnored,
+    /// A filter on its link to the leader drops messages that it needs to join.
+    Filtered,
+    /// A round trip to the leader can outlast the election timeout.
+    Slow,
+    /// The quorum drops its proposals, and none of the above applies.
     Ignored,
+    /// Its link to the leader has random loss.
+    Lossy,
     Unknown,
 }
 
@@ -117,77 +134,93 @@ pub enum Obstacle {
     /// Only `available` are running and taking part in elections.
     NoMajority { available: MonSet, monmap_size: usize },
     /// No available monitor is connected to more than `most`, including itself.
-    NoReachableMajority { available: MonSet, most: usize, monmap_size: usize },
+    NoReachableMajority { most: usize, monmap_size: usize },
     /// These monitors can reach a majority, but may not lead.
     NoEligibleLeader(MonSet),
     /// `voters` keep acking a candidate that cannot collect a majority.
     WastedVotes { candidate: MonId, voters: MonSet },
-    /// These monitors never finish probing, and the others are too few.
+    /// These monitors reach too few peers to finish probing, and the others are no majority.
     StuckProbing(MonSet),
     /// The leader keeps its quorum, but a filter drops the messages of an update.
-    FilteredUpdates(MonId, Fault),
-    /// Without the links that this fault affects, no monitor reaches a majority.
-    Network(Fault),
+    FilteredUpdates(MonId),
+    /// No monitor has a majority whose round trips always fit in the election timeout.
+    SlowVotes,
+    /// Without the links that the blamed faults affect, no monitor reaches a majority.
+    Network,
 }
 
-/// What makes elections repeat.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// How the blamed faults make elections repeat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StormCause {
-    /// Both keep winning, and `fault` separates them.
-    Rivals { mons: MonSet, fault: Fault },
-    /// `mon` keeps proposing from outside the quorum of `leader`, from which `fault` separates it.
-    Outsider { mon: MonId, leader: MonId, fault: Fault },
+    /// Both keep winning, and a cut separates them.
+    Rivals { mons: MonSet },
+    /// `mon` keeps proposing from outside the quorum of `leader`, from which a fault separates it.
+    Outsider { mon: MonId, leader: MonId, is_slow: bool },
     /// `mon` keeps proposing from outside the quorum, because its vote goes to a `candidate` that does not win.
     WastedVote { mon: MonId, candidate: MonId },
-    /// `mons` keep timing out in quorum, because of `fault`.
-    Timeouts { mons: MonSet, fault: Fault },
+    /// `mons` keep timing out in quorum.
+    Timeouts { mons: MonSet },
 }
 
-impl EndState {
-    pub(super) fn new(outcome: Outcome, forecast: &Forecast) -> Self {
-        let (world, evidence) = (&forecast.run.world, &forecast.evidence);
-        let finder = CauseFinder { world, evidence, faults: world.faults() };
-        // Under recurring faults, the final state shows only one moment of the cycle, so it establishes no cause.
-        let is_cyclic = forecast.has_recurring_faults();
-        match (outcome, world.serving()) {
-            (Outcome::Quorum, Some(leader)) => Self::Quorum(finder.quorum(world.monitor(leader))),
-            (Outcome::NoQuorum, _) => Self::NoQuorum(finder.obstacle().filter(|_| !is_cyclic)),
-            (Outcome::RepeatedElections, _) => Self::RepeatedElections {
-                winners: evidence.winners,
-                cause: finder.storm_cause().filter(|_| !is_cyclic),
-            },
-            _ => Self::Undecided,
-        }
-    }
-}
-
-struct CauseFinder<'a> {
+pub(super) struct CauseFinder<'a> {
     world: &'a World,
     evidence: &'a Evidence,
-    faults: Vec<Fault>,
+    /// The faults that are known to matter.
+    faults: &'a [Fault],
+    /// Under recurring faults, the final state shows only one moment of the cycle, so it establishes no cause.
+    is_cyclic: bool,
 }
 
-impl CauseFinder<'_> {
-    fn is_cut(&self, a: MonId, b: MonId) -> bool {
-        [(a, b), (b, a)].iter().any(|(from, to)| self.world.wire().link(*from, *to).cut_by.is_some())
+impl<'a> CauseFinder<'a> {
+    pub fn new(forecast: &'a Forecast, faults: &'a [Fault]) -> Self {
+        let is_cyclic = forecast.has_recurring_faults();
+        Self { world: &forecast.run.world, evidence: &forecast.evidence, faults, is_cyclic }
     }
 
-    fn quorum(&self, leader: &Monitor) -> LastingQuorum {
+    /// Returns whether the cluster is stuck for a reason that counting monitors and links does not establish.
+    pub fn needs_blame(&self, outcome: Outcome) -> bool {
+        !self.is_cyclic && outcome.is_stuck() && (outcome != Outcome::NoQuorum || self.obstacle().is_none())
+    }
+
+    pub fn end_state(&self, outcome: Outcome, scores: Option<ScoreComparison>) -> EndState {
+        match (outcome, self.world.serving()) {
+            (Outcome::Quorum, Some(leader)) => EndState::Quorum(self.quorum(self.world.monitor(leader), scores)),
+            (Outcome::NoQuorum, _) => EndState::NoQuorum(self.obstacle().filter(|_| !self.is_cyclic)),
+            (Outcome::RepeatedElections, _) => {
+                EndState::RepeatedElections { winners: self.evidence.winners, cause: self.storm_cause() }
+            }
+            _ => EndState::Undecided,
+        }
+    }
+
+    fn is_cut(&self, a: MonId, b: MonId) -> bool {
+        self.world.has_cut_between(a, b)
+    }
+
+    fn is_slow(&self, candidate: MonId, voter: MonId) -> bool {
+        let latency = self.world.wire().latency_of(candidate, voter).1;
+        candidate != voter && latency + latency > self.world.monitor(candidate).options.mon_election_timeout
+    }
+
+    fn is_blamed(&self, a: MonId, b: MonId) -> bool {
+        a != b && self.faults.iter().any(|fault| fault.separates(a, b))
+    }
+
+    fn quorum(&self, leader: &Monitor, scores: Option<ScoreComparison>) -> LastingQuorum {
         let (world, options) = (self.world, &leader.options);
         let members = world.resolve_ranks(leader, leader.quorum);
         let reason = match leader.monmap.rules.strategy {
-            _ if leader.monmap.len() == 1 => LeaderReason::OnlyMonitor,
-            Strategy::Connectivity => LeaderReason::Score,
+            _ if leader.monmap.len() == 1 => LeaderReason::OnlyMonitor { has_exited: !leader.elector.participating() },
+            Strategy::Connectivity => LeaderReason::Score(scores),
             _ if leader.rank == Some(Rank(0)) => LeaderReason::LowestRank,
             _ if leader.rank == leader.quorum.first() => LeaderReason::LowestRankInQuorum,
             _ => LeaderReason::LowestAllowedRank,
         };
-        let mut absent: Vec<(Absence, MonSet)> = Vec::new();
+        let (mut absent, mut ignored) = (Vec::new(), MonSet::EMPTY);
         for (_, mon) in world.members(&leader.monmap).filter(|(_, mon)| !members.contains(*mon)) {
-            let absence = self.absence(mon, leader.id);
-            match absent.iter_mut().find(|(other, _)| *other == absence) {
-                Some((_, mons)) => mons.insert(mon),
-                None => absent.push((absence, MonSet::from_iter([mon]))),
+            add_to_group(&mut absent, self.absence(mon, leader.id), mon);
+            if self.evidence.ignored.contains(mon) && self.can_vote(mon) {
+                ignored.insert(mon);
             }
         }
         let lease_margin = options.mon_lease - options.mon_lease.times_milli(options.mon_lease_renew_interval_factor);
@@ -202,6 +235,7 @@ impl CauseFinder<'_> {
             monmap_size: leader.monmap.len(),
             reason,
             absent,
+            ignored,
             disallowed: world
                 .resolve_ranks(leader, leader.monmap.disallowed_leaders().iter().filter(is_passed_over).collect()),
             has_cut_between_peons: pairs(members, members).any(|(a, b)| self.is_cut(a, b)),
@@ -209,24 +243,31 @@ impl CauseFinder<'_> {
         }
     }
 
+    fn can_vote(&self, mon: MonId) -> bool {
+        self.world.is_running(mon) && self.world.monitor(mon).elector.participating()
+    }
+
     fn absence(&self, mon: MonId, leader: MonId) -> Absence {
-        match (self.is_cut(mon, leader), self.evidence.ignored.contains(mon)) {
+        let (outgoing, incoming) = (self.world.wire().link(mon, leader), self.world.wire().link(leader, mon));
+        match self.world.monitor(mon).state {
             _ if !self.world.process(mon).up => Absence::Down,
             _ if !self.world.is_running(mon) => Absence::Paused,
             _ if !self.world.monitor(mon).elector.participating() => Absence::Exited,
             _ if self.evidence.too_old.contains(mon) => Absence::TooOld,
-            (true, true) => Absence::UnreachableAndIgnored,
-            (true, false) => Absence::Unreachable,
-            (false, true) => Absence::Ignored,
-            (false, false) => Absence::Unknown,
+            _ if self.is_cut(mon, leader) => Absence::Unreachable,
+            _ if incoming.loses(Kind::Propose) || outgoing.loses(Kind::Ack) => Absence::Filtered,
+            State::Probing if outgoing.loses(Kind::Probe) || incoming.loses(Kind::ProbeReply) => Absence::Filtered,
+            _ if self.is_slow(leader, mon) => Absence::Slow,
+            _ if self.evidence.ignored.contains(mon) && outgoing.loss < Share::ALL => Absence::Ignored,
+            _ if outgoing.loss > Share::NONE => Absence::Lossy,
+            _ => Absence::Unknown,
         }
     }
 
     fn obstacle(&self) -> Option<Obstacle> {
         let (world, map) = (self.world, self.world.newest_map()?);
         let (monmap_size, majority) = (map.len(), map.majority());
-        let is_available = |mon: &MonId| world.is_running(*mon) && world.monitor(*mon).elector.participating();
-        let available: MonSet = world.member_set().iter().filter(is_available).collect();
+        let available: MonSet = world.member_set().iter().filter(|mon| self.can_vote(*mon)).collect();
         if available.len() < majority {
             return Some(Obstacle::NoMajority { available, monmap_size });
         }
@@ -234,7 +275,7 @@ impl CauseFinder<'_> {
         let connected: MonSet = available.iter().filter(|mon| peers(*mon).count() >= majority).collect();
         if connected.is_empty() {
             let most = available.iter().map(|mon| peers(mon).count()).max()?;
-            return Some(Obstacle::NoReachableMajority { available, most, monmap_size });
+            return Some(Obstacle::NoReachableMajority { most, monmap_size });
         }
         let may_lead = |mon: &MonId| {
             map.rules.strategy == Strategy::Classic
@@ -244,18 +285,11 @@ impl CauseFinder<'_> {
         if eligible.is_empty() {
             return Some(Obstacle::NoEligibleLeader(connected));
         }
-        let filter = world.leader().and_then(|leader| {
-            let loses = |from, to, kind| world.wire().link(from, to).loses(kind);
-            let peon = available
-                .iter()
-                .find(|peon| loses(leader, *peon, Kind::Begin) || loses(*peon, leader, Kind::Accept))?;
-            Some(Obstacle::FilteredUpdates(
-                leader,
-                self.faults.iter().find(|fault| fault.separates(leader, peon))?.clone(),
-            ))
-        });
-        if filter.is_some() {
-            return filter;
+        let loses = |from, to, kind| world.wire().link(from, to).loses(kind) && self.is_blamed(from, to);
+        if let Some(leader) = world.leader()
+            && available.iter().any(|peon| loses(leader, peon, Kind::Begin) || loses(peon, leader, Kind::Accept))
+        {
+            return Some(Obstacle::FilteredUpdates(leader));
         }
         // Whether the peers that pass a test are too few for every monitor that could lead.
         let are_too_few = |counts: &dyn Fn(MonId, MonId) -> bool| {
@@ -267,14 +301,22 @@ impl CauseFinder<'_> {
                 .any(|(voter, mon)| !self.is_cut(voter, mon))
                 .then_some(Obstacle::WastedVotes { candidate, voters })
         });
-        let probing: MonSet = available.iter().filter(|mon| world.monitor(*mon).state == State::Probing).collect();
-        let is_decisive = |fault: &&Fault| are_too_few(&|mon, peer| mon == peer || !fault.separates(mon, peer));
+        let is_stuck_probing = |mon: &MonId| {
+            let answers = |peer: &MonId| world.is_running(*peer) && !self.is_cut(*mon, *peer);
+            world.monitor(*mon).state == State::Probing && world.member_set().iter().filter(answers).count() < majority
+        };
+        let probing: MonSet = available.iter().filter(is_stuck_probing).collect();
+        let blames_latency = self.faults.iter().any(|fault| matches!(fault, Fault::Latency { .. }));
+        if blames_latency && are_too_few(&|mon, peer| !self.is_slow(mon, peer)) {
+            return Some(Obstacle::SlowVotes);
+        }
         wasted_votes
             .or_else(|| are_too_few(&|_, peer| !probing.contains(peer)).then_some(Obstacle::StuckProbing(probing)))
-            .or_else(|| self.faults.iter().find(is_decisive).cloned().map(Obstacle::Network))
+            .filter(|_| self.faults.iter().any(Fault::is_cut))
+            .or_else(|| are_too_few(&|mon, peer| !self.is_blamed(mon, peer)).then_some(Obstacle::Network))
     }
 
-    /// Looks for a cause among the faults in their order, so that a cut link is preferred to loss or latency.
+    /// Looks for the effect of each blamed fault in turn.
     fn storm_cause(&self) -> Option<StormCause> {
         let Evidence { winners, timed_out, ref disrupted, ref voters, .. } = *self.evidence;
         let outsiders: MonSet = self.world.by_addr().filter(|mon| !disrupted[mon.index()].is_empty()).collect();
@@ -282,14 +324,17 @@ impl CauseFinder<'_> {
             let separated = |a, b| pairs(a, b).filter(|(a, b)| a != b && fault.separates(*a, *b));
             let rivals = separated(winners, winners).find(|_| matches!(fault, Fault::Cut(_)));
             let outsider = separated(outsiders, winners).find(|(mon, leader)| disrupted[mon.index()].contains(*leader));
-            let has_timeouts = !matches!(fault, Fault::Cut(_) | Fault::Partition(_))
+            let has_timeouts = !fault.is_cut()
                 && separated(timed_out, self.world.member_set())
                     .any(|(a, b)| winners.contains(a) || winners.contains(b));
-            let fault = fault.clone();
             match (rivals, outsider) {
-                (Some((a, b)), _) => Some(StormCause::Rivals { mons: MonSet::from_iter([a, b]), fault }),
-                _ if has_timeouts => Some(StormCause::Timeouts { mons: timed_out, fault }),
-                (_, Some((mon, leader))) => Some(StormCause::Outsider { mon, leader, fault }),
+                (Some((a, b)), _) => Some(StormCause::Rivals { mons: MonSet::from_iter([a, b]) }),
+                _ if has_timeouts => Some(StormCause::Timeouts { mons: timed_out }),
+                (_, Some((mon, leader))) => Some(StormCause::Outsider {
+                    mon,
+                    leader,
+                    is_slow: matches!(fault, Fault::Latency { .. }) && self.is_slow(leader, mon),
+                }),
                 _ => None,
             }
         };
@@ -297,10 +342,17 @@ impl CauseFinder<'_> {
             let (mon, candidate) = pairs(outsiders, self.world.member_set()).find(|(mon, candidate)| {
                 !winners.contains(*candidate)
                     && voters[candidate.index()].contains(*mon)
-                    && winners.iter().any(|winner| self.is_cut(*candidate, winner))
+                    && winners.iter().any(|winner| self.is_blamed(*candidate, winner))
             })?;
             Some(StormCause::WastedVote { mon, candidate })
         })
+    }
+}
+
+pub(super) fn add_to_group<T: PartialEq>(groups: &mut Vec<(T, MonSet)>, reason: T, mon: MonId) {
+    match groups.iter_mut().find(|(other, _)| *other == reason) {
+        Some((_, mons)) => mons.insert(mon),
+        None => groups.push((reason, MonSet::from_iter([mon]))),
     }
 }
 
@@ -327,7 +379,7 @@ mod tests {
             evidence.winners.insert(b);
             evidence.disrupted[e.index()].insert(b);
             evidence.voters[candidate.index()].insert(e);
-            CauseFinder { world, evidence: &evidence, faults: world.faults() }.storm_cause()
+            CauseFinder { world, evidence: &evidence, faults: &world.faults(), is_cyclic: false }.storm_cause()
         };
         assert_eq!(cause_if_e_acks(a), Some(StormCause::WastedVote { mon: e, candidate: a }));
         assert_eq!(cause_if_e_acks(b), None, "a vote for the winner should not be blamed");

@@ -3,7 +3,7 @@
 use super::MonSet;
 use crate::mon::{ClockOffset, MonId, Monitor, RankSet, Span};
 use crate::sim::network::{Link, Network, all_links};
-use crate::sim::{Action, HealLink, Share, World};
+use crate::sim::{Action, HealLink, Share, Trace, World};
 
 /// A latency counts as a fault if this many messages in sequence can outlast a timeout.
 const SLOW_MESSAGE_COUNT: u64 = 4;
@@ -18,8 +18,11 @@ pub enum Fault {
     Partition(Vec<MonSet>),
     Cut(HealLink),
     Filter(HealLink),
-    /// Random loss, with the highest rate of any link.
-    Loss(Share),
+    /// Random loss on one link, or else the rate that all links have at least.
+    Loss {
+        link: Option<(MonId, MonId)>,
+        share: Share,
+    },
     Latency {
         link: Option<(MonId, MonId)>,
         range: (Span, Span),
@@ -28,6 +31,7 @@ pub enum Fault {
 }
 
 impl Fault {
+    /// Returns the action that a repair offers. It can remove other faults too.
     pub(super) fn remedy(&self) -> Action {
         match *self {
             Self::Down(mon) => Action::Restart(vec![mon]),
@@ -35,15 +39,37 @@ impl Fault {
             Self::Exited(mon) => Action::QuorumEnter(mon),
             Self::Partition(_) => Action::Heal(None),
             Self::Cut(link) | Self::Filter(link) => Action::Heal(Some(link)),
-            Self::Loss(_) => Action::Loss { link: None, share: Share::NONE },
+            Self::Loss { .. } => Action::Loss { link: None, share: Share::NONE },
             Self::Latency { link, .. } => Action::Latency { link, range: Network::default().latency },
             Self::Clock(mon, _) => Action::Clock { mon, offset: ClockOffset::ZERO },
         }
     }
 
+    /// Removes this fault, and leaves those on other links in force.
+    pub(super) fn remove_from(&self, world: &mut World) {
+        if !matches!(self, Self::Partition(_) | Self::Loss { .. } | Self::Latency { link: None, .. }) {
+            let _always_valid = world.act(&self.remedy(), 0, &mut Trace::off());
+            return;
+        }
+        for (from, to) in all_links(world.monitors().len()).filter(|(a, b)| a < b && self.separates(*a, *b)) {
+            let (link, state) = (Some((from, to)), world.wire().link(from, to));
+            let action = match *self {
+                Self::Partition(_) => Action::Heal(Some(HealLink { from, to, both: true })),
+                Self::Loss { share, .. } if share == state.loss => Action::Loss { link, share: Share::NONE },
+                Self::Latency { range, .. } if state.latency.is_none() => Self::Latency { link, range }.remedy(),
+                _ => continue,
+            };
+            let _always_valid = world.act(&action, 0, &mut Trace::off());
+        }
+    }
+
+    pub(super) const fn is_cut(&self) -> bool {
+        matches!(self, Self::Partition(_) | Self::Cut(_))
+    }
+
     /// Returns whether the fault can cause a timeout by chance, at any time.
     pub(super) fn is_random(&self) -> bool {
-        matches!(self, Self::Loss(_)) || matches!(self, Self::Latency { range: (min, max), .. } if min != max)
+        matches!(self, Self::Loss { .. }) || matches!(self, Self::Latency { range: (min, max), .. } if min != max)
     }
 
     /// Returns whether the fault keeps some messages between two monitors from arriving in time.
@@ -52,14 +78,18 @@ impl Fault {
         match self {
             Self::Partition(groups) => groups.iter().any(|group| group.contains(a) != group.contains(b)),
             Self::Cut(link) | Self::Filter(link) => is_between(link.from, link.to),
-            Self::Latency { link, .. } => link.is_none_or(|(from, to)| is_between(from, to)),
-            Self::Loss(_) => true,
+            Self::Loss { link, .. } | Self::Latency { link, .. } => link.is_none_or(|(from, to)| is_between(from, to)),
             Self::Down(_) | Self::Paused(_) | Self::Exited(_) | Self::Clock(..) => false,
         }
     }
 }
 
 impl World {
+    /// Returns whether a link is cut in either direction.
+    pub(super) fn has_cut_between(&self, a: MonId, b: MonId) -> bool {
+        self.wire().link(a, b).cut_by.or(self.wire().link(b, a).cut_by).is_some()
+    }
+
     /// Returns the monitors in the newest monmap.
     pub(crate) fn member_set(&self) -> MonSet {
         self.newest_map().into_iter().flat_map(|map| self.members(map)).map(|(_, mon)| mon).collect()
@@ -88,19 +118,24 @@ impl World {
         let (wire, groups) = (self.wire(), self.connected_groups(mons));
         let is_within_group = |a, b| groups.iter().any(|group| group.contains(a) && group.contains(b));
         let pairs: Vec<_> =
-            all_links(self.monitors().len()).filter(|(a, b)| a < b && is_within_group(*a, *b)).collect();
+            all_links(self.monitors().len()).filter(|(a, b)| a < b && mons.contains(*a) && mons.contains(*b)).collect();
         let links_where = |is_faulty: fn(&Link) -> bool| {
             pairs.iter().filter_map(move |&(a, b)| match (is_faulty(wire.link(a, b)), is_faulty(wire.link(b, a))) {
+                _ if !is_within_group(a, b) => None,
                 (true, both) => Some(HealLink { from: a, to: b, both }),
                 (false, true) => Some(HealLink { from: b, to: a, both: false }),
                 (false, false) => None,
             })
         };
-        faults.extend((groups.len() > 1).then_some(Fault::Partition(groups)));
+        faults.extend((groups.len() > 1).then(|| Fault::Partition(groups.clone())));
         faults.extend(links_where(|link| link.cut_by.is_some()).map(Fault::Cut));
         faults.extend(links_where(|link| link.filter.is_some()).map(Fault::Filter));
-        let loss = pairs.iter().map(|(a, b)| wire.link(*a, *b).loss).max();
-        faults.extend(loss.filter(|share| *share > Share::NONE).map(Fault::Loss));
+        let common_loss = pairs.iter().map(|(a, b)| wire.link(*a, *b).loss).min().unwrap_or(Share::NONE);
+        faults.extend((common_loss > Share::NONE).then_some(Fault::Loss { link: None, share: common_loss }));
+        for &(a, b) in &pairs {
+            let share = wire.link(a, b).loss;
+            faults.extend((share > common_loss).then_some(Fault::Loss { link: Some((a, b)), share }));
+        }
 
         let options = self.monitors().iter().map(|monitor| &monitor.options);
         let timeout = options.map(|options| options.mon_election_timeout.min(options.mon_lease)).min();

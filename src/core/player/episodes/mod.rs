@@ -5,6 +5,7 @@
 //! steps (`observer`, `selection`). A later action therefore cuts an episode short, but never rewrites it.
 
 mod analysis;
+pub(crate) mod blame;
 mod boundaries;
 pub(crate) mod conclusion;
 pub(crate) mod fault;
@@ -13,6 +14,9 @@ mod narrative;
 mod observer;
 mod reasons;
 mod repair;
+pub(crate) mod requests;
+pub(crate) mod scores;
+mod search;
 mod selection;
 pub(crate) mod step;
 pub(crate) mod votes;
@@ -139,7 +143,9 @@ impl Episodes {
     pub fn search_repair_slice(&mut self, player: &Player) -> bool {
         let Some(first_event) = self.stuck_episode(player) else { return true };
         self.repair.take_if(|search| search.episode != first_event);
-        self.repair.get_or_insert_with(|| RepairSearch::new(player, first_event)).advance(slice_budget(player))
+        // The repair removes the faults that the conclusion blames, so that the two agree.
+        let blamed = self.outlook(player).map_or_else(Vec::new, |outlook| outlook.conclusion.blame.decisive.clone());
+        self.repair.get_or_insert_with(|| RepairSearch::new(player, first_event, blamed)).advance(slice_budget(player))
     }
 
     /// Returns actions that gave the stuck cluster a lasting quorum in simulation. Empty if none are known.

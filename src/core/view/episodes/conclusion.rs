@@ -1,11 +1,12 @@
 //! Describes the conclusion of an episode.
 
-use super::{describe_faults, join_sentences};
+use super::{MAX_LISTED_ITEMS, describe_faults, join_sentences};
 use crate::mon::{MonId, Span, Time};
 use crate::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
 };
 use crate::player::episodes::fault::Fault;
+use crate::player::episodes::scores::Penalty;
 use crate::player::episodes::{Episode, MonSet};
 use crate::view::inspect::fields::{Names, name};
 use crate::view::wording::{Phrase, Said};
@@ -40,7 +41,9 @@ impl Names<'_> {
             EndState::Quorum(quorum) => {
                 (self.quorum_summary(quorum, conclusion), self.explain_quorum(quorum, episode, conclusion))
             }
-            EndState::NoQuorum(obstacle) => (Phrase::EndNoQuorum.into(), self.explain_obstacle(obstacle.as_ref())),
+            EndState::NoQuorum(obstacle) => {
+                (Phrase::EndNoQuorum.into(), vec![self.explain_obstacle(obstacle.as_ref()).text(lang)])
+            }
             EndState::RepeatedElections { winners, cause } => {
                 let mut sentences = if is_cyclic { Vec::new() } else { self.explain_storm(*winners, cause.as_ref()) };
                 if episode.end.is_none_or(|end| player.now() < end) {
@@ -53,7 +56,10 @@ impl Names<'_> {
             }
             EndState::Undecided => (Phrase::EndUndecided.into(), vec![lang.owned(Phrase::EndWorkLimit)]),
         };
-        sentences.extend(conclusion.has_uncommitted_request.then(|| lang.owned(Phrase::EndUncommitted)));
+        let blame = &conclusion.blame;
+        let doubt = if blame.established().len() < blame.faults.len() { lang.say(Phrase::EndUntested) } else { "" };
+        sentences.insert(0, join_sentences(&[self.faults(&blame.faults), doubt.to_owned()]));
+        sentences.extend(conclusion.has_uncommitted_request.then(|| self.explain_requests(conclusion)));
         if let Some(faults) = &conclusion.persistent_faults {
             sentences.extend([self.faults(faults), lang.owned(Phrase::EndRecurring)]);
         }
@@ -70,6 +76,16 @@ impl Names<'_> {
             summary: summary.text(lang),
             explanation: join_sentences(&sentences),
         }
+    }
+
+    fn explain_requests(&self, conclusion: &Conclusion) -> String {
+        let (failed, mut sentences) = (&conclusion.failed_requests, Vec::new());
+        for (phrase, indices) in [(Phrase::EndRefused, &failed.refused), (Phrase::EndQueued, &failed.queued)] {
+            for entry in indices.iter().take(MAX_LISTED_ITEMS).filter_map(|index| self.player.script().get(*index)) {
+                sentences.push(phrase.with("action", self.command(&entry.action)).text(self.lang));
+            }
+        }
+        if sentences.is_empty() { self.lang.owned(Phrase::EndUncommitted) } else { join_sentences(&sentences) }
     }
 
     pub(super) fn conclusion_label(&self, conclusion: &Conclusion) -> Option<Said> {
@@ -111,15 +127,25 @@ impl Names<'_> {
     }
 
     fn quorum_summary(&self, quorum: &LastingQuorum, conclusion: &Conclusion) -> Said {
-        let phrase = match quorum.reason {
+        let mut others = quorum.disallowed;
+        let phrase = match &quorum.reason {
             _ if !conclusion.had_election => Phrase::EndUnchanged,
-            LeaderReason::OnlyMonitor => Phrase::EndOnlyMonitor,
+            LeaderReason::OnlyMonitor { .. } => Phrase::EndOnlyMonitor,
             LeaderReason::LowestRank => Phrase::EndLowestRank,
             LeaderReason::LowestRankInQuorum => Phrase::EndLowestRankInQuorum,
             LeaderReason::LowestAllowedRank => Phrase::EndLowestAllowedRank,
-            LeaderReason::Score => Phrase::EndScore,
+            LeaderReason::Score(None) => Phrase::EndScore,
+            LeaderReason::Score(Some(scores)) if !scores.tied.is_empty() => {
+                others = scores.tied;
+                Phrase::EndScoreTie
+            }
+            LeaderReason::Score(Some(scores)) if scores.lower.is_empty() => Phrase::EndOnlyAllowed,
+            LeaderReason::Score(Some(scores)) => {
+                others = scores.lower;
+                Phrase::EndHigherScore
+            }
         };
-        phrase.with("mon", self.mon(quorum.leader))
+        phrase.with("mon", self.mon(quorum.leader)).with("mons", self.mons(others))
     }
 
     fn explain_quorum(&self, quorum: &LastingQuorum, episode: &Episode<'_>, conclusion: &Conclusion) -> Vec<String> {
@@ -132,6 +158,20 @@ impl Names<'_> {
         {
             sentences.push(lang.owned(if was_blocked { Phrase::EndBriefFault } else { Phrase::EndLeasesArrive }));
         }
+        let mut has_harmless_cut = quorum.has_cut_between_peons;
+        match &quorum.reason {
+            LeaderReason::OnlyMonitor { has_exited: true } => sentences.push(lang.owned(Phrase::EndExitedAlone)),
+            LeaderReason::Score(scores) if conclusion.had_election => {
+                for &(penalty, mons) in scores.iter().flat_map(|scores| &scores.penalties).take(MAX_LISTED_ITEMS) {
+                    has_harmless_cut &= !matches!(penalty, Penalty::Cut(_));
+                    sentences.push(self.explain_penalty(penalty, mons).text(lang));
+                }
+                if !quorum.disallowed.is_empty() {
+                    sentences.push(Phrase::EndDisallowed.with("mons", self.mons(quorum.disallowed)).text(lang));
+                }
+            }
+            _ => {}
+        }
         for &(absence, mons) in &quorum.absent {
             let say = |phrase: Phrase| phrase.with("mons", self.mons(mons)).text(lang);
             let say_fault = |fault: fn(MonId) -> Fault| self.faults(&mons.iter().map(fault).collect::<Vec<_>>());
@@ -141,24 +181,20 @@ impl Names<'_> {
                 Absence::Exited => say_fault(Fault::Exited),
                 Absence::TooOld => say(Phrase::EndTooOld),
                 Absence::Unreachable => say(Phrase::EndUnreachable),
-                Absence::UnreachableAndIgnored => {
-                    join_sentences(&[Phrase::EndUnreachable, Phrase::EndIgnored].map(say))
-                }
-                Absence::Ignored => say(Phrase::EndIgnored),
-                Absence::Unknown => say(Phrase::EndAbsent),
+                Absence::Filtered => say(Phrase::EndFiltered),
+                Absence::Slow => say(Phrase::EndSlow),
+                Absence::Lossy => say(Phrase::EndLossy),
+                Absence::Ignored | Absence::Unknown => say(Phrase::EndAbsent),
             });
         }
-        let has_won_by_score = conclusion.had_election && quorum.reason == LeaderReason::Score;
-        if has_won_by_score && !quorum.disallowed.is_empty() {
-            sentences.push(Phrase::EndDisallowed.with("mons", self.mons(quorum.disallowed)).text(lang));
+        if !quorum.ignored.is_empty() {
+            sentences.push(Phrase::EndIgnored.with("mons", self.mons(quorum.ignored)).text(lang));
         }
-        if quorum.has_cut_between_peons {
-            sentences.push(lang.owned(if has_won_by_score {
-                Phrase::EndCutLowersScores
-            } else {
-                Phrase::EndCutBetweenPeons
-            }));
+        if let Some(site) = conclusion.lost_site.or(conclusion.recovered_site) {
+            let phrase = if conclusion.lost_site.is_some() { Phrase::EndDegraded } else { Phrase::EndRecovered };
+            sentences.push(phrase.with("site", self.player.world().location(site).unwrap_or_default()).text(lang));
         }
+        sentences.extend(has_harmless_cut.then(|| lang.owned(Phrase::EndCutBetweenPeons)));
         if !quorum.early_leases.is_empty() {
             sentences.push(Phrase::EndEarlyLeases.with("mons", self.mons(quorum.early_leases)).text(lang));
         }
@@ -171,48 +207,53 @@ impl Names<'_> {
         sentences
     }
 
-    fn explain_obstacle(&self, obstacle: Option<&Obstacle>) -> Vec<String> {
-        let no_winner = self.lang.owned(Phrase::EndNoWinner);
-        let Some(obstacle) = obstacle else { return vec![no_winner] };
-        let message = match *obstacle {
+    fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> Said {
+        let message = match penalty {
+            Penalty::Cut(ends) => Phrase::EndScoreCut.with("ends", self.mons(ends)),
+            Penalty::WasCut => Phrase::EndScoreWasCut.into(),
+            Penalty::WasDown if mons.len() == 1 => Phrase::EndScoreWasDownOne.into(),
+            Penalty::WasDown => Phrase::EndScoreWasDown.into(),
+            Penalty::WasPaused => Phrase::EndScoreWasPaused.into(),
+            Penalty::MissedPings(peer) => Phrase::EndScoreMissedPings.with("other", self.mon(peer)),
+            Penalty::Unreported => Phrase::EndScoreUnreported.into(),
+            Penalty::Unknown => Phrase::EndScoreLower.into(),
+        };
+        message.with("mons", self.mons(mons))
+    }
+
+    fn explain_obstacle(&self, obstacle: Option<&Obstacle>) -> Said {
+        let Some(obstacle) = obstacle else { return Phrase::EndNoWinner.into() };
+        match *obstacle {
             Obstacle::NoMajority { available: MonSet::EMPTY, .. } => Phrase::EndNoVoters.into(),
             Obstacle::NoMajority { available, monmap_size } => {
                 with_counts(Phrase::EndNoMajority, available.len(), monmap_size).with("mons", self.mons(available))
             }
-            Obstacle::NoReachableMajority { available, most, monmap_size } => {
-                let voters =
-                    (available.len() < monmap_size).then(|| Phrase::EndOnlyVoters.with("mons", self.mons(available)));
-                let links = with_counts(Phrase::EndNoReachableMajority, most, monmap_size);
-                return voters.iter().chain([&links]).map(|message| message.text(self.lang)).collect();
+            Obstacle::NoReachableMajority { most, monmap_size } => {
+                with_counts(Phrase::EndNoReachableMajority, most, monmap_size)
             }
             Obstacle::NoEligibleLeader(mons) => Phrase::EndNoEligibleLeader.with("mons", self.mons(mons)),
             Obstacle::WastedVotes { candidate, voters } => {
                 Phrase::EndWastedVotes.with("mon", self.mon(candidate)).with("mons", self.mons(voters))
             }
             Obstacle::StuckProbing(mons) => Phrase::EndStuckProbing.with("mons", self.mons(mons)),
-            Obstacle::FilteredUpdates(leader, ref fault) => {
-                let effect = Phrase::EndFilteredUpdates.with("mon", self.mon(leader));
-                return vec![self.faults(std::slice::from_ref(fault)), effect.text(self.lang)];
-            }
-            Obstacle::Network(ref fault) => return vec![self.faults(std::slice::from_ref(fault)), no_winner],
-        };
-        vec![message.text(self.lang)]
+            Obstacle::FilteredUpdates(leader) => Phrase::EndFilteredUpdates.with("mon", self.mon(leader)),
+            Obstacle::SlowVotes => Phrase::EndSlowVotes.into(),
+            Obstacle::Network => Phrase::EndFaultyLinks.into(),
+        }
     }
 
     fn explain_storm(&self, winners: MonSet, cause: Option<&StormCause>) -> Vec<String> {
         let with_pair = |phrase: Phrase, mon, other| phrase.with("mon", self.mon(mon)).with("other", self.mon(other));
-        let (fault, message) = match cause.cloned() {
-            Some(StormCause::Rivals { mons, fault }) => (Some(fault), Phrase::EndRivals.with("mons", self.mons(mons))),
-            Some(StormCause::Outsider { mon, leader, fault }) => {
-                (Some(fault), with_pair(Phrase::EndOutsider, mon, leader))
+        let message = match cause.copied() {
+            Some(StormCause::Rivals { mons }) => Phrase::EndRivals.with("mons", self.mons(mons)),
+            Some(StormCause::Outsider { mon, leader, is_slow }) => {
+                with_pair(if is_slow { Phrase::EndSlowOutsider } else { Phrase::EndOutsider }, mon, leader)
             }
-            Some(StormCause::WastedVote { mon, candidate }) => (None, with_pair(Phrase::EndWastedVote, mon, candidate)),
-            Some(StormCause::Timeouts { mons, fault }) => {
-                (Some(fault), Phrase::EndTimeouts.with("mons", self.mons(mons)))
-            }
-            None => (None, Phrase::EndWinners.with("mons", self.mons(winners))),
+            Some(StormCause::WastedVote { mon, candidate }) => with_pair(Phrase::EndWastedVote, mon, candidate),
+            Some(StormCause::Timeouts { mons }) => Phrase::EndTimeouts.with("mons", self.mons(mons)),
+            None => Phrase::EndWinners.with("mons", self.mons(winners)),
         };
-        vec![self.faults(fault.as_slice()), message.text(self.lang)]
+        vec![message.text(self.lang)]
     }
 
     fn faults(&self, faults: &[Fault]) -> String {

@@ -11,7 +11,8 @@ use crate::view::wording::{Lang, Phrase, Said};
 /// Returns a sentence for each kind of fault.
 pub(in crate::view) fn describe_faults(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> String {
     let shares_sentence = |a: &Fault, b: &Fault| {
-        discriminant(a) == discriminant(b) && !matches!(a, Fault::Latency { .. } | Fault::Clock(..))
+        discriminant(a) == discriminant(b)
+            && !matches!(a, Fault::Loss { .. } | Fault::Latency { .. } | Fault::Clock(..))
     };
     let sentences = faults.chunk_by(shares_sentence).map(|group| describe_group(group, name_of, lang).text(lang));
     join_sentences(&abbreviate(sentences.collect(), MAX_LISTED_ITEMS, Phrase::InForceMore, lang))
@@ -46,7 +47,9 @@ fn describe_group(faults: &[Fault], name_of: NameLookup<'_>, lang: Lang) -> Said
         Fault::Cut(link) if link.both => between(Phrase::InForceCut, link.from, link.to),
         Fault::Cut(link) => between(Phrase::InForceCutOneWay, link.from, link.to),
         Fault::Filter(_) => Phrase::InForceFilter.into(),
-        Fault::Loss(share) => Phrase::InForceLoss.with("share", loss_words(share, lang)),
+        Fault::Loss { link, share } => link
+            .map_or_else(|| Phrase::InForceLoss.into(), |(from, to)| between(Phrase::InForceLinkLoss, from, to))
+            .with("share", loss_words(share, lang)),
         Fault::Latency { link, range } => link
             .map_or_else(|| Phrase::InForceLatency.into(), |(from, to)| between(Phrase::InForceLinkLatency, from, to))
             .with("range", range_words(range, lang)),

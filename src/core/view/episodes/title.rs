@@ -36,7 +36,7 @@ impl Names<'_> {
         self.join(actions.iter().map(|action| self.command(action)).collect()).unwrap_or_default()
     }
 
-    fn command(&self, command: &Action) -> String {
+    pub(super) fn command(&self, command: &Action) -> String {
         action(command, &|mon| name(self.player, *mon), Telling::Command, self.lang)
     }
 

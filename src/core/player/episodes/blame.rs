@@ -1,0 +1,74 @@
+//! Finds the faults that keep a cluster stuck, by simulating it without them.
+
+use super::conclusion::Outcome;
+use super::fault::Fault;
+use super::forecast::Forecast;
+use super::search::{FaultSearch, Goal};
+use super::slice_budget;
+use crate::player::Player;
+
+/// The number of slices of work for which the search may delay an episode's analysis.
+const MAX_SLICES: usize = 24;
+
+/// The faults that the conclusion of a stuck cluster names.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Blame {
+    /// `decisive`, and any other fault whose removal alone gives a quorum. All faults if `decisive` is empty.
+    pub faults: Vec<Fault>,
+    /// The cluster recovers without these, but not while any of them remains. Empty if the search was inconclusive.
+    pub decisive: Vec<Fault>,
+}
+
+impl Blame {
+    /// Returns the faults that are known to matter.
+    pub fn established(&self) -> &[Fault] {
+        if self.decisive.is_empty() { &[] } else { &self.faults }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct BlameSearch {
+    search: FaultSearch,
+    faults: Vec<Fault>,
+    /// The number of leading `faults` that are known to matter.
+    confirmed_count: usize,
+    /// A forecast without only the next fault. These trials follow `search`.
+    trial: Option<Forecast>,
+    steps_left: usize,
+}
+
+impl BlameSearch {
+    pub fn new(run: &Player) -> Self {
+        let faults = run.world.faults();
+        let mut search = FaultSearch::new(run.clone(), Goal::Cause, faults.clone(), Vec::new());
+        search.trial.take_if(|_| faults.len() < 2);
+        let steps_left = MAX_SLICES * slice_budget(run);
+        Self { search, faults, confirmed_count: 0, trial: None, steps_left }
+    }
+
+    /// Takes one simulation step, or returns the result. If the run `is_random`, it only finds the decisive faults,
+    /// because any further trial could succeed by chance.
+    pub fn step(&mut self, is_random: bool) -> Option<Blame> {
+        self.steps_left = self.steps_left.saturating_sub(1);
+        let search = &mut self.search;
+        if search.trial.is_some() {
+            if self.steps_left == 0 || search.step() == Some(Outcome::Undecided) {
+                (search.trial, search.faults) = (None, Vec::new());
+            }
+            return None;
+        }
+        let Some(fault) = self.faults.get(self.confirmed_count).filter(|_| !search.faults.is_empty()) else {
+            return Some(Blame { faults: self.faults.clone(), decisive: search.faults.clone() });
+        };
+        let new_trial = || search.forecast_without(std::slice::from_ref(fault));
+        if search.faults.contains(fault)
+            || !is_random && self.steps_left > 0 && self.trial.get_or_insert_with(new_trial).step()? == Outcome::Quorum
+        {
+            self.confirmed_count += 1;
+        } else {
+            self.faults.remove(self.confirmed_count);
+        }
+        self.trial = None;
+        None
+    }
+}

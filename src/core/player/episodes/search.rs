@@ -1,0 +1,78 @@
+//! Searches for a few faults without which a stuck cluster gets a quorum.
+//!
+//! The first trial removes every fault. Each later trial leaves one more in force, which is dropped from the result if
+//! the cluster recovers anyway.
+
+use super::conclusion::Outcome;
+use super::fault::Fault;
+use super::forecast::Forecast;
+use crate::player::Player;
+use crate::sim::Trace;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Goal {
+    /// Any quorum, after removing exactly the chosen faults.
+    Cause,
+    /// A quorum that chance cannot end, after the actions that the reader would apply.
+    Repair,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct FaultSearch {
+    /// The faults to remove. Empty if removing them all did not help.
+    pub faults: Vec<Fault>,
+    /// The faults that every trial removes.
+    required: Vec<Fault>,
+    origin: Player,
+    goal: Goal,
+    /// The index of the fault that the trial leaves in force. In the first trial, it is past the end.
+    kept: usize,
+    /// `None` once the search has finished.
+    pub trial: Option<Forecast>,
+}
+
+impl FaultSearch {
+    pub fn new(origin: Player, goal: Goal, mut faults: Vec<Fault>, required: Vec<Fault>) -> Self {
+        // Repair the network first, so that the first messages of a restarted monitor arrive.
+        let process_fault_count =
+            faults.iter().filter(|it| matches!(it, Fault::Down(_) | Fault::Paused(_) | Fault::Exited(_))).count();
+        faults.rotate_left(process_fault_count);
+        let mut search = Self { kept: faults.len(), faults, required, origin, goal, trial: None };
+        search.trial = Some(search.forecast_without(&search.faults));
+        search
+    }
+
+    pub fn forecast_without(&self, faults: &[Fault]) -> Forecast {
+        let mut run = self.origin.clone();
+        for fault in faults {
+            match self.goal {
+                Goal::Cause => fault.remove_from(&mut run.world),
+                Goal::Repair => _ = run.world.act(&fault.remedy(), 0, &mut Trace::off()),
+            }
+        }
+        Forecast::new(run)
+    }
+
+    /// Takes one simulation step. Returns the trial's outcome if it has ended.
+    pub fn step(&mut self) -> Option<Outcome> {
+        let outcome = self.trial.as_mut()?.step()?;
+        let is_reliable = !self.trial.take()?.is_random || self.goal == Goal::Cause;
+        match (outcome == Outcome::Quorum && is_reliable, self.kept < self.faults.len()) {
+            (true, true) => {
+                self.faults.remove(self.kept);
+                // One fault can make another harmless, so the earlier trials no longer count.
+                self.kept = self.faults.len();
+            }
+            (false, false) => self.faults.clear(),
+            _ => {}
+        }
+        if self.faults.len() > 1
+            && let Some(index) = self.faults[..self.kept].iter().rposition(|fault| !self.required.contains(fault))
+        {
+            let mut removed = self.faults.clone();
+            removed.remove(index);
+            (self.kept, self.trial) = (index, Some(self.forecast_without(&removed)));
+        }
+        Some(outcome)
+    }
+}
