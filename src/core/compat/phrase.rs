@@ -25,6 +25,7 @@ retired_phrases! {
     WhyFailed = "failed",
     EndCutLowersScores = "A cut link lowers the scores of both of its ends, and this leader can reach both.",
     EndOnlyVoters = "Only {mons} can vote.",
+    EndWastedVote = "{mon} votes for {other}, which does not win. It is then left out, and calls a new election.",
     TermShow = "Show me",
     HelpLeader = "The leader is drawn as a filled circle with a crown. Thick arrows connect the leader to its peons, \
         and a gold pulse shows each lease renewal. An outdated leader is hollow, and its crown is crossed out.",

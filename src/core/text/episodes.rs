@@ -288,8 +288,8 @@ phrases! {
     EndScoreWasDown = "{mons} still scored lower, because they had been down.",
     EndScoreWasPaused = "{mons} still scored lower, because of an earlier pause.",
     EndScoreMissedPings = "{mons} scored lower, because pings from {other} had not been answered in time.",
-    EndScoreUnreported = "{mons} scored lower, because some connection reports had not arrived yet.",
-    EndScoreLower = "{mons} scored lower.",
+    EndScoreUnreported = "{mons} scored lower, because not every peer had reported a score yet.",
+    EndScoreRounding = "{mons} scored lower only because of floating-point rounding.",
     EndDegraded = "Site {site} is marked down, so the cluster is in degraded stretch mode.",
     EndRecovered = "Site {site} has recovered, so the cluster has left degraded stretch mode.",
     EndUnchanged = "{mon} still leads, with no new election.",
@@ -323,14 +323,14 @@ phrases! {
     EndSlowVotes = "Every candidate needs votes that can take longer to arrive than the election timeout.",
     EndFaultyLinks = "Every candidate needs a faulty link to reach a majority, and no election produces a working \
         leader.",
-    EndUntested = "The simulation has not established which of these faults matter.",
+    EndUntested = "The simulation has not established the cause.",
     EndRepeated = "The elections keep repeating.",
     EndRivals = "{mons} can each reach a majority, so each wins without the other, and no quorum lasts.",
     EndOutsider = "{mon} is left out when {other} wins, but its proposals still reach the quorum and start new \
         elections.",
     EndSlowOutsider = "A round trip can outlast the election timeout, so {other} wins without {mon}, whose proposals \
         then start new elections.",
-    EndWastedVote = "{mon} votes for {other}, which does not win. It is then left out, and calls a new election.",
+    EndMissedVictory = "{mon} votes for {other}, but never receives its victory message, so the quorum does not last.",
     EndTimeouts = "Timeouts on {mons} keep ending the quorum.",
     EndWinners = "The victories go to {mons}.",
     EndVictories = "There have been {n} victories in {span}.",

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::Entry;
 use super::blame::{Blame, BlameSearch};
 use super::boundaries::truncate_script;
-use super::conclusion::{CauseFinder, Conclusion, Outcome};
+use super::conclusion::{CauseFinder, Conclusion, EndState, Outcome};
 use super::forecast::{Forecast, persistent_faults, uses_scores};
 use super::observer::Observer;
 use super::requests::{FailedRequests, RequestLog};
@@ -17,7 +17,7 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::Phase;
 use crate::scenario::{Action, Scripted};
-use crate::sim::{EventKind, World};
+use crate::sim::{EventKind, Session, World};
 
 /// How long a conclusion waits for the messages in flight to arrive.
 const MAX_CONCLUSION_DELAY: Span = Span::from_secs(1);
@@ -106,7 +106,7 @@ impl AnalysisJob {
         while *budget > 0 {
             *budget -= 1;
             if let Some(search) = &mut self.blame_search {
-                let Some(blame) = search.step(self.forecast.as_ref()?.is_random) else { continue };
+                let Some(blame) = search.step() else { continue };
                 return self.finish(self.outcome?, blame);
             }
             self.record_reasons();
@@ -132,7 +132,7 @@ impl AnalysisJob {
                             if !CauseFinder::new(forecast, &[]).needs_blame(outcome) {
                                 return self.finish(outcome, Blame::default());
                             }
-                            self.blame_search = Some(BlameSearch::new(&self.run));
+                            self.blame_search = Some(BlameSearch::new(&self.run, is_provisional(forecast, outcome)));
                             continue;
                         }
                     }
@@ -158,23 +158,32 @@ impl AnalysisJob {
         self.next_event = self.next_event.max(run.world.last_event() + 1);
     }
 
-    fn finish(&self, outcome: Outcome, blame: Blame) -> Option<Analysis> {
+    fn finish(&self, outcome: Outcome, mut blame: Blame) -> Option<Analysis> {
         let (world, forecast) = (&self.run.world, self.forecast.as_ref()?);
         let (before, after) = (self.totals_before, Totals::new(&forecast.run.world));
         let actions = &self.run.script()[self.actions.clone()];
         let has_uncommitted_request = has_uncommitted_request(actions, before, after);
         let is_stretched = world.newest_map().is_some_and(|map| map.rules.tiebreaker.is_some());
+        let result = CauseFinder::new(forecast, blame.established()).end_state(outcome, self.scores.clone());
+        let is_provisional = is_provisional(forecast, outcome);
+        // A trial can succeed by chance, so it counts only if the run also shows the fault's effect.
+        if is_provisional
+            && self.blame_search.is_some()
+            && matches!(result, EndState::NoQuorum(None) | EndState::RepeatedElections { cause: None, .. })
+        {
+            blame = Blame { faults: world.faults(), decisive: Vec::new() };
+        }
         let conclusion = Conclusion {
             at: world.now(),
             event: world.last_event(),
-            result: CauseFinder::new(forecast, blame.established()).end_state(outcome, self.scores.clone()),
+            result,
             blame,
             lost_site: after.lost_site,
             recovered_site: before.lost_site.filter(|_| is_stretched && after.lost_site.is_none()),
             blocked: world.unwritable() - before.blocked,
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,
-            is_provisional: forecast.is_random,
+            is_provisional,
             persistent_faults: forecast.has_recurring_faults().then(|| persistent_faults(&self.run)),
             has_uncommitted_request,
             failed_requests: if has_uncommitted_request {
@@ -191,6 +200,11 @@ impl AnalysisJob {
         phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);
         Some(Analysis { steps, phases, conclusion })
     }
+}
+
+/// Returns whether chance can change the outcome. Even without loss, a lossy session reorders an election's messages.
+fn is_provisional(forecast: &Forecast, outcome: Outcome) -> bool {
+    forecast.is_random || outcome == Outcome::RepeatedElections && forecast.run.world.wire().session() == Session::Lossy
 }
 
 /// Returns whether fewer changes were committed than `actions` requested. Each change has its own version.

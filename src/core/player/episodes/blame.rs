@@ -35,20 +35,21 @@ pub(super) struct BlameSearch {
     /// A forecast without only the next fault. These trials follow `search`.
     trial: Option<Forecast>,
     steps_left: usize,
+    /// Whether a trial can succeed by chance. Only the decisive faults are blamed then.
+    is_random: bool,
 }
 
 impl BlameSearch {
-    pub fn new(run: &Player) -> Self {
+    pub fn new(run: &Player, is_random: bool) -> Self {
         let faults = run.world.faults();
         let mut search = FaultSearch::new(run.clone(), Goal::Cause, faults.clone(), Vec::new());
         search.trial.take_if(|_| faults.len() < 2);
         let steps_left = MAX_SLICES * slice_budget(run);
-        Self { search, faults, confirmed_count: 0, trial: None, steps_left }
+        Self { search, faults, confirmed_count: 0, trial: None, steps_left, is_random }
     }
 
-    /// Takes one simulation step, or returns the result. If the run `is_random`, it only finds the decisive faults,
-    /// because any further trial could succeed by chance.
-    pub fn step(&mut self, is_random: bool) -> Option<Blame> {
+    /// Takes one simulation step, or returns the result.
+    pub fn step(&mut self) -> Option<Blame> {
         self.steps_left = self.steps_left.saturating_sub(1);
         let search = &mut self.search;
         if search.trial.is_some() {
@@ -62,7 +63,9 @@ impl BlameSearch {
         };
         let new_trial = || search.forecast_without(std::slice::from_ref(fault));
         if search.faults.contains(fault)
-            || !is_random && self.steps_left > 0 && self.trial.get_or_insert_with(new_trial).step()? == Outcome::Quorum
+            || !self.is_random
+                && self.steps_left > 0
+                && self.trial.get_or_insert_with(new_trial).step()? == Outcome::Quorum
         {
             self.confirmed_count += 1;
         } else {

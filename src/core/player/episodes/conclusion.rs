@@ -156,8 +156,8 @@ pub enum StormCause {
     Rivals { mons: MonSet },
     /// `mon` keeps proposing from outside the quorum of `leader`, from which a fault separates it.
     Outsider { mon: MonId, leader: MonId, is_slow: bool },
-    /// `mon` keeps proposing from outside the quorum, because its vote goes to a `candidate` that does not win.
-    WastedVote { mon: MonId, candidate: MonId },
+    /// `mon` votes for `leader`, but a filter drops the victory message.
+    MissedVictory { mon: MonId, leader: MonId },
     /// `mons` keep timing out in quorum.
     Timeouts { mons: MonSet },
 }
@@ -296,7 +296,7 @@ impl<'a> CauseFinder<'a> {
             eligible.iter().all(|mon| peers(mon).filter(|peer| counts(mon, *peer)).count() < majority)
         };
         let wasted_votes = available.iter().filter(|mon| !connected.contains(*mon)).find_map(|candidate| {
-            let voters = self.evidence.voters[candidate.index()];
+            let voters = self.evidence.voters[candidate.index()].iter().filter(|mon| self.can_vote(*mon)).collect();
             pairs(voters, eligible)
                 .any(|(voter, mon)| !self.is_cut(voter, mon))
                 .then_some(Obstacle::WastedVotes { candidate, voters })
@@ -339,12 +339,12 @@ impl<'a> CauseFinder<'a> {
             }
         };
         self.faults.iter().find_map(explain).or_else(|| {
-            let (mon, candidate) = pairs(outsiders, self.world.member_set()).find(|(mon, candidate)| {
-                !winners.contains(*candidate)
-                    && voters[candidate.index()].contains(*mon)
-                    && winners.iter().any(|winner| self.is_blamed(*candidate, winner))
+            let (leader, mon) = pairs(winners, self.world.member_set()).find(|&(leader, mon)| {
+                voters[leader.index()].contains(mon)
+                    && self.world.wire().link(leader, mon).loses(Kind::Victory)
+                    && self.is_blamed(leader, mon)
             })?;
-            Some(StormCause::WastedVote { mon, candidate })
+            Some(StormCause::MissedVictory { mon, leader })
         })
     }
 }
@@ -358,31 +358,4 @@ pub(super) fn add_to_group<T: PartialEq>(groups: &mut Vec<(T, MonSet)>, reason: 
 
 fn pairs(first: MonSet, second: MonSet) -> impl Iterator<Item = (MonId, MonId)> {
     first.iter().flat_map(move |a| second.iter().map(move |b| (a, b)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::player::Player;
-    use crate::scenario::read;
-
-    #[test]
-    fn a_wasted_vote_needs_an_ack_for_a_candidate_that_is_cut_off_from_the_winner() {
-        let [a, b, c, e] = [0, 1, 2, 4].map(MonId);
-        let mut player = Player::new(read("monitors 5\nat 10s cut a - b").expect("a valid scenario"));
-        player.advance_to(Time::from_ms(10_000));
-        let world = player.world();
-        // In each case, mon.b keeps winning, and mon.e keeps ending its quorum.
-        let cause_if_e_acks = |candidate: MonId| {
-            let empty_sets = vec![MonSet::EMPTY; 5];
-            let mut evidence = Evidence { disrupted: empty_sets.clone(), voters: empty_sets, ..Evidence::default() };
-            evidence.winners.insert(b);
-            evidence.disrupted[e.index()].insert(b);
-            evidence.voters[candidate.index()].insert(e);
-            CauseFinder { world, evidence: &evidence, faults: &world.faults(), is_cyclic: false }.storm_cause()
-        };
-        assert_eq!(cause_if_e_acks(a), Some(StormCause::WastedVote { mon: e, candidate: a }));
-        assert_eq!(cause_if_e_acks(b), None, "a vote for the winner should not be blamed");
-        assert_eq!(cause_if_e_acks(c), None, "a candidate that can reach the winner should not be blamed");
-    }
 }

@@ -29,9 +29,10 @@ pub enum Penalty {
     WasPaused,
     /// This peer reported unanswered pings.
     MissedPings(MonId),
-    /// A peer's report on the monitor had not arrived.
+    /// A peer had not reported on the monitor.
     Unreported,
-    Unknown,
+    /// The totals differ only by floating-point rounding.
+    Rounding,
 }
 
 impl ScoreComparison {
@@ -54,7 +55,8 @@ impl ScoreComparison {
                 return None;
             }
             if rank < winner_rank {
-                let penalty = penalty(run, scores, winner, rank, mon).unwrap_or(Penalty::Unknown);
+                let is_rounding = (winner_score - own_score).get() < MIN_DIFFERENCE;
+                let penalty = if is_rounding { Penalty::Rounding } else { penalty(run, scores, winner, rank, mon)? };
                 add_to_group(&mut comparison.penalties, penalty, mon);
             }
         }

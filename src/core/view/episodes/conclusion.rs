@@ -116,7 +116,7 @@ impl Names<'_> {
             },
             EndState::RepeatedElections { cause, .. } => match *cause {
                 Some(StormCause::Rivals { mons, .. }) => Phrase::CaptionRivals.with("mons", self.mons(mons)),
-                Some(StormCause::Outsider { mon, .. } | StormCause::WastedVote { mon, .. }) => {
+                Some(StormCause::Outsider { mon, .. } | StormCause::MissedVictory { mon, .. }) => {
                     Phrase::CaptionOutsider.with("mon", self.mon(mon))
                 }
                 Some(StormCause::Timeouts { mons, .. }) => Phrase::EndTimeouts.with("mons", self.mons(mons)),
@@ -216,7 +216,7 @@ impl Names<'_> {
             Penalty::WasPaused => Phrase::EndScoreWasPaused.into(),
             Penalty::MissedPings(peer) => Phrase::EndScoreMissedPings.with("other", self.mon(peer)),
             Penalty::Unreported => Phrase::EndScoreUnreported.into(),
-            Penalty::Unknown => Phrase::EndScoreLower.into(),
+            Penalty::Rounding => Phrase::EndScoreRounding.into(),
         };
         message.with("mons", self.mons(mons))
     }
@@ -249,7 +249,7 @@ impl Names<'_> {
             Some(StormCause::Outsider { mon, leader, is_slow }) => {
                 with_pair(if is_slow { Phrase::EndSlowOutsider } else { Phrase::EndOutsider }, mon, leader)
             }
-            Some(StormCause::WastedVote { mon, candidate }) => with_pair(Phrase::EndWastedVote, mon, candidate),
+            Some(StormCause::MissedVictory { mon, leader }) => with_pair(Phrase::EndMissedVictory, mon, leader),
             Some(StormCause::Timeouts { mons }) => Phrase::EndTimeouts.with("mons", self.mons(mons)),
             None => Phrase::EndWinners.with("mons", self.mons(winners)),
         };
