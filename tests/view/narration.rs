@@ -93,7 +93,7 @@ fn why_attributes_the_leader_to_the_scores_that_the_overlay_shows() {
     assert!(scores[0].max(scores[1]) < scores[2]);
     assert_eq!(
         answer(&player, Lang::En).sentence,
-        "mon.c leads, because it had a higher connection score than mon.a and mon.b."
+        "mon.c leads, because it tied with mon.d and mon.e on connection score, and has the lower rank."
     );
 }
 

@@ -203,7 +203,11 @@ impl<'a> CauseFinder<'a> {
     }
 
     fn is_blamed(&self, a: MonId, b: MonId) -> bool {
-        a != b && self.faults.iter().any(|fault| fault.separates(a, b))
+        // A link's own latency overrides the network's.
+        let is_overridden = |fault: &Fault| {
+            matches!(fault, Fault::Latency { link: None, .. }) && self.world.wire().link(a, b).latency.is_some()
+        };
+        a != b && self.faults.iter().any(|fault| fault.separates(a, b) && !is_overridden(fault))
     }
 
     fn quorum(&self, leader: &Monitor, scores: Option<ScoreComparison>) -> LastingQuorum {
@@ -321,7 +325,7 @@ impl<'a> CauseFinder<'a> {
         let Evidence { winners, timed_out, ref disrupted, ref voters, .. } = *self.evidence;
         let outsiders: MonSet = self.world.by_addr().filter(|mon| !disrupted[mon.index()].is_empty()).collect();
         let explain = |fault: &Fault| {
-            let separated = |a, b| pairs(a, b).filter(|(a, b)| a != b && fault.separates(*a, *b));
+            let separated = |a, b| pairs(a, b).filter(|(a, b)| fault.separates(*a, *b) && self.is_blamed(*a, *b));
             let rivals = separated(winners, winners).find(|_| matches!(fault, Fault::Cut(_)));
             let outsider = separated(outsiders, winners).find(|(mon, leader)| disrupted[mon.index()].contains(*leader));
             let has_timeouts = !fault.is_cut()
