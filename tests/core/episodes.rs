@@ -1,5 +1,8 @@
 //! Episodes: where they begin, what they say, and how playback uses them.
 
+mod blame;
+mod causes;
+mod conclusions;
 mod oracle;
 mod properties;
 mod random;

@@ -1,8 +1,8 @@
 //! Checks episodes against the trace and against a much longer run.
 
 use monscope_core::internal::{
-    Absence, Contest, Decision, EndState, Episode, LeaderReason, MonSet, Obstacle, Outcome, PhaseBar, Phases,
-    ProbeReason, ProposalReason, Step, StepKind, StormCause, stage_verdict,
+    Contest, Decision, Episode, MonSet, Outcome, PhaseBar, Phases, ProbeReason, ProposalReason, Step, StepKind,
+    stage_verdict,
 };
 use monscope_core::internal::{Advantage, PeerStatus, Remark};
 use monscope_core::mon::paxos::Phase;
@@ -23,7 +23,7 @@ pub(super) fn long_run_duration(player: &Player) -> Span {
     Span(timeouts.max().expect("a monitor").0 * 240 * if uses_scores { 3 } else { 1 })
 }
 
-fn resolve_ranks(world: &World, mon: MonId, ranks: RankSet) -> MonSet {
+pub(super) fn resolve_ranks(world: &World, mon: MonId, ranks: RankSet) -> MonSet {
     ranks.iter().filter_map(|rank| world.owner(world.monitor(mon).monmap.addr(rank)?)).collect()
 }
 
@@ -262,42 +262,6 @@ pub(super) fn long_run_outcome(player: &Player, settling_time: Span) -> Outcome 
         _ if end.victories() > settled.victories() || end.serving() != settled.serving() => Outcome::Undecided,
         Some(_) => Outcome::Quorum,
         None => Outcome::NoQuorum,
-    }
-}
-
-/// Compares a conclusion's facts with the state at the conclusion.
-pub(super) fn is_conclusion_true(result: &EndState, world: &World) -> bool {
-    let is_cut = |a, b| world.wire().cuts().any(|cut| cut == (a, b) || cut == (b, a));
-    let can_vote = |mon| {
-        let process = world.process(mon);
-        process.up && process.paused_by.is_none() && world.monitor(mon).elector.participating()
-    };
-    match result {
-        EndState::Quorum(quorum) => {
-            let leader = world.monitor(quorum.leader);
-            let mut absent =
-                quorum.absent.iter().flat_map(|(absence, mons)| mons.iter().map(move |mon| (absence, mon)));
-            let mut lower_ranks = leader.quorum.iter().filter(|rank| Some(*rank) < leader.rank);
-            world.serving() == Some(leader.id)
-                && quorum.members == resolve_ranks(world, leader.id, leader.quorum)
-                && (quorum.reason == LeaderReason::Score
-                    || lower_ranks.all(|rank| leader.monmap.disallowed_leaders().contains(rank)))
-                && absent.all(|(absence, mon)| match absence {
-                    Absence::Down | Absence::Paused | Absence::Exited => !can_vote(mon),
-                    Absence::Unreachable | Absence::UnreachableAndIgnored => is_cut(mon, leader.id),
-                    _ => can_vote(mon),
-                })
-        }
-        EndState::NoQuorum(Some(Obstacle::NoMajority { available, monmap_size })) => {
-            let voters = world.by_addr().filter(|mon| world.seat_of(*mon).is_some() && can_vote(*mon));
-            *available == voters.collect() && available.len() <= monmap_size / 2
-        }
-        EndState::NoQuorum(_) => world.serving().is_none(),
-        EndState::RepeatedElections { cause: Some(StormCause::Rivals { mons, .. }), .. } => {
-            mons.iter().any(|a| mons.iter().any(|b| is_cut(a, b)))
-        }
-        EndState::RepeatedElections { winners, .. } => !winners.is_empty(),
-        EndState::Undecided => true,
     }
 }
 

@@ -9,8 +9,17 @@ use monscope_core::scenario::{Scenario, gallery, read};
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 
-use super::{oracle, random};
+use super::{blame, causes, conclusions, oracle, random};
 use crate::soak::faults;
+
+/// In this run, a retransmission delay outlasts both the loss that caused it and the forecast. The storm then ends.
+const LATE_RETRANSMISSION_SEED: u64 = 450;
+/// In this run, reordered messages spoil most elections, so the repair takes longer than 400 s.
+const SLOW_REPAIR_SEED: u64 = 322;
+/// In this run, slow links allow an occasional victory, but the forecast ends before the next one.
+const RARE_VICTORY_SEED: u64 = 1_605;
+/// In this run, a messenger session stays stalled after its total loss stops, so removing the only fault does not help.
+const STALLED_SESSION_SEED: u64 = 1_729;
 
 #[derive(Default)]
 struct Tally {
@@ -56,13 +65,20 @@ impl Tally {
         if is_unexplained {
             println!("unexplained {outcome:?}: {name}");
         }
-        if !oracle::is_conclusion_true(result, player.world()) {
+        self.count("blamed faults", conclusion.blame.established().len());
+        self.count("inconclusive blame", (conclusion.blame.established() != conclusion.blame.faults).into());
+        if player.scenario().seed == STALLED_SESSION_SEED {
+            assert!(conclusion.blame.faults.len() == 1 && !blame::is_blame_true(&conclusion, &player), "{name}");
+        } else if !blame::is_blame_true(&conclusion, &player) {
+            self.failures.push(format!("false {:?}: {name}", conclusion.blame));
+        }
+        if !causes::is_conclusion_true(&conclusion, &player) {
             self.failures.push(format!("false conclusion {result:?}: {name}"));
         }
         while !phases.episodes.search_repair_slice(&player) {}
         if !conclusion.is_provisional {
             let actual = oracle::long_run_outcome(&player, Span::ZERO);
-            if random::LATE_RACES.contains(&name) {
+            if random::LATE_RACES.contains(&name) || player.scenario().seed == LATE_RETRANSMISSION_SEED {
                 assert_eq!(actual, Outcome::Undecided, "{name}");
                 let mut later = player.clone();
                 later.advance_to(player.now() + oracle::long_run_duration(&player));
@@ -70,6 +86,8 @@ impl Tally {
                 let reported = episodes.current(&later).filter(|it| it.start > conclusion.at).map(|it| it.outcome());
                 assert_eq!(reported, Some(oracle::long_run_outcome(&later, Span::ZERO)), "{name}");
                 self.check_steps(name, &later);
+            } else if player.scenario().seed == RARE_VICTORY_SEED {
+                assert_eq!((outcome, actual), (Outcome::NoQuorum, Outcome::RepeatedElections), "{name}");
             } else if actual != outcome {
                 self.failures.push(format!("{outcome:?}, but later {actual:?}: {name}"));
             }
@@ -94,10 +112,15 @@ impl Tally {
     fn check_repair(&mut self, name: &str, mut player: Player, episodes: &Episodes) {
         let Some(label) = episodes.repair_label(&player, Lang::En) else { return };
         self.count("repairs", 1);
+        let conclusion = episodes.current(&player).and_then(|it| it.conclusion).expect(name).clone();
         for action in episodes.repair(&player) {
             player.apply(action.clone()).expect("a valid action");
         }
-        let actual = oracle::long_run_outcome(&player, Span::from_secs(400));
+        if let Some(fault) = conclusion.blame.decisive.iter().find(|it| blame::is_in_force(it, player.world())) {
+            self.failures.push(format!("`{label}` does not remove the blamed {fault:?}: {name}"));
+        }
+        let settling_secs = if player.scenario().seed == SLOW_REPAIR_SEED { 960 } else { 400 };
+        let actual = oracle::long_run_outcome(&player, Span::from_secs(settling_secs));
         if actual != Outcome::Quorum {
             self.failures.push(format!("`{label}` led to {actual:?}: {name}"));
         }
@@ -122,13 +145,22 @@ fn check_random_runs(seeds: impl Iterator<Item = u64>, min_per_outcome: u32) {
 
 #[test]
 fn random_runs_are_explained_truthfully() {
-    check_random_runs(0..scaled(120).into(), scaled(6));
+    check_random_runs((0..scaled(120).into()).chain([LATE_RETRANSMISSION_SEED, STALLED_SESSION_SEED]), scaled(6));
 }
 
 #[test]
 #[ignore = "slow; part of `make test-long`"]
 fn two_thousand_random_runs_are_explained_truthfully() {
     check_random_runs(0..2_000, 6);
+}
+
+#[test]
+fn every_kind_of_cause_is_explained_truthfully() {
+    let mut tally = Tally::default();
+    for (text, _) in conclusions::examples() {
+        tally.check_run(&text.replace('\n', "; "), read(&text).expect(&text));
+    }
+    tally.finish();
 }
 
 #[test]
