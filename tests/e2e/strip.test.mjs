@@ -54,7 +54,7 @@ test("a failover plays by phase, and the bar and the buttons move through it", (
       await page.expectVisible(sentence.filter({ hasText: text }));
     };
     await page.monitor("a").press("k");
-    await expectPhase("Detect", "has not detected the fault yet");
+    await expectPhase("Detect", "No monitor has detected the fault yet");
     await page.button("Play").click();
     await page.advance(7_000);
     await expectPhase("Wait", "mon.b has a majority, and is waiting for mon.a");

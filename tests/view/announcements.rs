@@ -107,7 +107,7 @@ fn stepping_announces_the_time_and_the_event() {
     listener.act(Action::Kill(vec![MonId(0)]));
     assert_eq!(
         listener.announce_position(),
-        "12.000 seconds. You killed mon.a. mon.e did not react at first: a monitor acts on a fault only when a timeout \
+        "12.000 seconds. You killed mon.a. No monitor reacted at first: a monitor acts on a fault only when a timeout \
          fires."
     );
     let mut announced = Vec::new();

@@ -276,8 +276,7 @@ phrases! {
     EndExitedAlone = "Exiting the quorum only makes it ignore election messages, and its own vote is a majority.",
     EndLowestRank = "{mon} leads, because it has the lowest rank.",
     EndLowestRankInQuorum = "{mon} leads, because it has the lowest rank in the quorum.",
-    EndLowestAllowedRank = "{mon} leads, because the disallowed leaders include {mons}, and it has the next rank in \
-        the quorum.",
+    EndLowestAllowedRank = "The monmap disallows {mons} as leader, so {mon} leads, with the next rank in the quorum.",
     EndScore = "{mon} leads, elected by connection score and then by rank.",
     EndScoreTie = "{mon} leads, because it tied with {mons} on connection score, and has the lower rank.",
     EndHigherScore = "{mon} leads, because it had a higher connection score than {mons}.",
@@ -338,6 +337,6 @@ phrases! {
     EndWorkLimit = "The simulation reached its work limit while looking ahead.",
     EndProvisional = "Random loss or delay can change this at any time.",
     EndUncommitted = "A requested change has not been committed.",
-    EndRefused = "The request “{action}” was refused.",
-    EndQueued = "The request “{action}” is still queued.",
+    EndRefused = "This request was refused: {action}.",
+    EndQueued = "This request is still queued: {action}.",
 }

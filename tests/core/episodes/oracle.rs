@@ -1,10 +1,10 @@
 //! Checks episodes against the trace and against a much longer run.
 
+use monscope_core::internal::{Advantage, PeerStatus, Remark};
 use monscope_core::internal::{
     Contest, Decision, Episode, MonSet, Outcome, PhaseBar, Phases, ProbeReason, ProposalReason, Step, StepKind,
     stage_verdict,
 };
-use monscope_core::internal::{Advantage, PeerStatus, Remark};
 use monscope_core::mon::paxos::Phase;
 use monscope_core::mon::{Kind, MonId, RankSet, Span, State, Strategy, Timer};
 use monscope_core::player::Player;

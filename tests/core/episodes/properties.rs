@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use monscope_core::internal::{Absence, EndState, Episodes, Outcome, Phases};
-use monscope_core::mon::{Span, Time};
+use monscope_core::mon::{Span, Time, Timer};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Scenario, gallery, read};
 use monscope_core::text::Lang;
 use monscope_test_support::cases::scaled;
 
-use super::{blame, causes, conclusions, oracle, random};
+use super::{blame, causes, conclusions, oracle, random, votes};
 use crate::soak::faults;
 
 /// In this run, a retransmission delay outlasts both the loss that caused it and the forecast. The storm then ends.
@@ -42,6 +42,21 @@ impl Tally {
         }
     }
 
+    /// Checks each round that ends at its timer, including the rounds that no step reports on.
+    fn check_rounds(&mut self, name: &str, player: &Player) {
+        let mut replay = player.clone();
+        for timer in player.events().iter().filter(|event| event.timer == Some(Timer::Election)) {
+            replay.seek(Time(timer.at.0 - 1));
+            let (world, mon) = (replay.world(), timer.mon.expect("a monitor"));
+            let Some(round) = replay.current_round(mon) else { continue };
+            let ranks = world.monitor(mon).elector.voters();
+            self.count("votes", round.votes.len());
+            if !votes::is_round_true(&round, ranks.len(), oracle::resolve_ranks(world, mon, ranks), &replay) {
+                self.failures.push(format!("false {round:?}: {name}"));
+            }
+        }
+    }
+
     fn check_run(&mut self, name: &str, scenario: Scenario) {
         let mut player = Player::new(scenario);
         player.advance_to(player.script().last().map_or(Time::ZERO, |entry| entry.at));
@@ -51,6 +66,7 @@ impl Tally {
             oracle::screen_text(&player, &mut phases);
         }
         self.check_steps(name, &player);
+        self.check_rounds(name, &player);
         let conclusion = phases.episodes.current(&player).and_then(|it| it.conclusion).expect(name).clone();
         let (outcome, result) = (conclusion.outcome(), &conclusion.result);
         let is_unexplained = match result {

@@ -205,7 +205,7 @@ pub(super) fn decision(event: &Event, monitor: &Monitor, world: &World) -> Optio
 }
 
 /// Returns the reason for which a branch rejects a request.
-fn refusal(branch: Branch, leader: &Monitor, world: &World) -> Option<Phrase> {
+pub(super) fn refusal(branch: Branch, leader: &Monitor, world: &World) -> Option<Phrase> {
     let named_member = || {
         let [name, ..] = world.branch_values(branch)?;
         leader.newest_map().members.iter().map(|member| member.name).find(|other| i64::from(other.0) == name)

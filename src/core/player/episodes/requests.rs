@@ -1,5 +1,6 @@
 //! Follows the requests of an episode, to name those that are refused or stay queued.
 
+use super::reasons::refusal;
 use crate::mon::message::Request;
 use crate::mon::{Branch, Kind, MonId, State};
 use crate::sim::{Event, EventKind, World};
@@ -23,8 +24,10 @@ pub(super) struct RequestLog {
 impl RequestLog {
     /// Records an event. `index` is the latest action, if that is one of the episode's requests.
     pub fn record(&mut self, event: &Event, index: Option<usize>, world: &World) {
+        let monitor = event.mon.map(|mon| world.monitor(mon));
+        let is_refusal = |branch| monitor.is_some_and(|monitor| refusal(branch, monitor, world).is_some());
         let is_refused = event.message != Some(Kind::Join) && event.branches().any(is_refusal);
-        match (event.kind, index, event.mon.map(|mon| world.monitor(mon))) {
+        match (event.kind, index, monitor) {
             (EventKind::Command, Some(index), _) if is_refused => self.refused.push(index),
             (EventKind::Command, Some(index), Some(monitor)) => {
                 let request = match event.branch() {
@@ -54,19 +57,4 @@ impl RequestLog {
         }
         failures
     }
-}
-
-pub(super) const fn is_refusal(branch: Branch) -> bool {
-    matches!(
-        branch,
-        Branch::RequestJoin1
-            | Branch::RequestRemove1
-            | Branch::RequestRules1
-            | Branch::RequestLast
-            | Branch::RequestStretch
-            | Branch::RequestNoStretch
-            | Branch::RequestUnknown
-            | Branch::RequestNowhere
-            | Branch::RequestDataSite
-    )
 }
