@@ -8,6 +8,7 @@ import assert from "node:assert/strict";
 import { parseArgs } from "node:util";
 import { FULL_BROWSER, launch } from "../tests/e2e/browser.mjs";
 import { serve } from "../tests/e2e/server.mjs";
+import { measureActions } from "./actions.mjs";
 import { measureChapter } from "./chapter.mjs";
 import { measureEditor } from "./editor.mjs";
 import { measureExperiments } from "./experiments.mjs";
@@ -117,6 +118,7 @@ const measurements = {
   chapter: () => measureChapter(browser, settings.scrollMs),
   "long logs": () => measureLongLogs(browser, settings.logMegabytes),
   experiments: () => measureExperiments(browser, server.origin, settings),
+  actions: () => measureActions(browser, server.origin, asked.smoke),
   editor: () => measureEditor(browser, server.origin, asked.smoke ? 1 : 21),
   "first visit": (name) => measureStartup(browser, name, { runs }),
   "first visit, processor / 4": (name) => measureStartup(browser, name, { runs, cpuSlowdown: 4 }),
