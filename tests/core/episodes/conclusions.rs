@@ -116,3 +116,16 @@ fn no_fault_is_blamed_if_testing_them_is_too_expensive() {
     let text = last_conclusion(&format!("monitors 31{cuts}"));
     assert!(text.contains("16 more. The simulation has not established the cause."), "{text}");
 }
+
+#[test]
+fn the_only_fault_is_not_blamed_if_the_cluster_is_stuck_without_it() {
+    for script in [
+        "monitors 3; mon b fsid 5d0c; mon c fsid 5d0d; at 10s clock a +1s",
+        "monitors 3; option mon_lease_renew_interval_factor 3; at 10s cut b - c",
+    ] {
+        let player = play_until(script, 100);
+        let episodes = Episodes::new(&player);
+        let conclusion = episodes.current(&player).and_then(|episode| episode.conclusion).expect(script);
+        assert!(conclusion.outcome().is_stuck() && conclusion.blame.established().is_empty(), "{conclusion:?}");
+    }
+}

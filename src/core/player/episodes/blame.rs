@@ -6,6 +6,7 @@ use super::forecast::Forecast;
 use super::search::{FaultSearch, Goal};
 use super::slice_budget;
 use crate::player::Player;
+use crate::sim::Session;
 
 /// The number of slices of work for which the search may delay an episode's analysis.
 const MAX_SLICES: usize = 24;
@@ -43,7 +44,10 @@ impl BlameSearch {
     pub fn new(run: &Player, is_random: bool) -> Self {
         let faults = run.world.faults();
         let mut search = FaultSearch::new(run.clone(), Goal::Cause, faults.clone(), Vec::new());
-        search.trial.take_if(|_| faults.len() < 2);
+        // Retransmissions can outlast both the loss and the trial, so a failed trial would not clear the loss.
+        search.trial.take_if(|_| {
+            matches!(faults[..], [Fault::Loss { .. }]) && run.world.wire().session() == Session::Messenger
+        });
         let steps_left = MAX_SLICES * slice_budget(run);
         Self { search, faults, confirmed_count: 0, trial: None, steps_left, is_random }
     }
@@ -54,7 +58,11 @@ impl BlameSearch {
         let search = &mut self.search;
         if search.trial.is_some() {
             if self.steps_left == 0 || search.step() == Some(Outcome::Undecided) {
-                (search.trial, search.faults) = (None, Vec::new());
+                search.trial = None;
+                // The only fault stays the explanation unless a trial clears it.
+                if self.faults.len() > 1 {
+                    search.faults.clear();
+                }
             }
             return None;
         }

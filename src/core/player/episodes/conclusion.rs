@@ -179,7 +179,9 @@ impl<'a> CauseFinder<'a> {
 
     /// Returns whether the cluster is stuck for a reason that counting monitors and links does not establish.
     pub fn needs_blame(&self, outcome: Outcome) -> bool {
-        !self.is_cyclic && outcome.is_stuck() && (outcome != Outcome::NoQuorum || self.obstacle().is_none())
+        let is_open =
+            || matches!(self.obstacle(), None | Some(Obstacle::WastedVotes { .. } | Obstacle::StuckProbing(_)));
+        !self.is_cyclic && outcome.is_stuck() && (outcome != Outcome::NoQuorum || is_open())
     }
 
     pub fn end_state(&self, outcome: Outcome, scores: Option<ScoreComparison>) -> EndState {
@@ -306,7 +308,9 @@ impl<'a> CauseFinder<'a> {
                 .then_some(Obstacle::WastedVotes { candidate, voters })
         });
         let is_stuck_probing = |mon: &MonId| {
-            let answers = |peer: &MonId| world.is_running(*peer) && !self.is_cut(*mon, *peer);
+            let fsid = |mon| world.monitor(mon).monmap.fsid;
+            let answers =
+                |peer: &MonId| world.is_running(*peer) && fsid(*mon) == fsid(*peer) && !self.is_cut(*mon, *peer);
             world.monitor(*mon).state == State::Probing && world.member_set().iter().filter(answers).count() < majority
         };
         let probing: MonSet = available.iter().filter(is_stuck_probing).collect();
@@ -316,7 +320,7 @@ impl<'a> CauseFinder<'a> {
         }
         wasted_votes
             .or_else(|| are_too_few(&|_, peer| !probing.contains(peer)).then_some(Obstacle::StuckProbing(probing)))
-            .filter(|_| self.faults.iter().any(Fault::is_cut))
+            .filter(|_| self.faults.is_empty() || self.faults.iter().any(Fault::is_cut))
             .or_else(|| are_too_few(&|mon, peer| !self.is_blamed(mon, peer)).then_some(Obstacle::Network))
     }
 

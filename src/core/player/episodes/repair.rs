@@ -26,7 +26,11 @@ impl RepairSearch {
         origin.advance_to(player.now());
         let mut faults = player.world.faults();
         // One action stops the loss on every link.
-        faults.dedup_by(|a, b| matches!((a, b), (Fault::Loss { .. }, Fault::Loss { .. })));
+        let is_loss = |fault: &Fault| matches!(fault, Fault::Loss { .. });
+        faults.dedup_by(|a, b| is_loss(a) && is_loss(b));
+        if required.iter().any(is_loss) {
+            required.extend(faults.iter().find(|fault| is_loss(fault)).cloned());
+        }
         // Connection scores drift while any link is faulty, so a partial repair that works now can fail later.
         if uses_scores(&player.world) {
             required.extend(faults.iter().filter(|fault| fault.is_cut()).cloned());
