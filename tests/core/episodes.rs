@@ -73,6 +73,11 @@ fn explanations_match_the_transcript() {
         "monitors 3; at 10s partition a | b | c; at 40s heal a - b; at 43s commit 1",
         "monitors 3; at 10s pause c; at 40s resume c",
         "monitors 1; at 10s quorum exit a",
+        "monitors 3; edition modern; at 10s disallow a",
+        "monitors 5; seed 52; at 10s pause b; at 14s kill a",
+        "monitors 3; edition modern; session messenger; seed 18; at 10s partition a | b c; at 50s heal",
+        "monitors 3; at 10s latency a - c 7s; at 25s latency a - c 2ms",
+        "monitors 3; at 10s quorum exit c; at 11s pause a; at 18s resume a",
         &stretch,
         "too-old",
     ];

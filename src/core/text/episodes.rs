@@ -55,10 +55,10 @@ phrases! {
     ReactionUndetected = "No monitor reacted at first: a monitor acts on a fault only when a timeout fires.",
     ReactionLeaseTimeout = "{=strong}{mon}{/} received no lease for {span}, so it started probing for other \
         monitors.",
-    ReactionLeaseAckTimeout = "No lease ack came from {mons} within {span}, so {=strong}{mon}{/} stopped leading and \
-        started probing.",
-    ReactionPaxosTimeout = "No Paxos reply came from {mons} within {span}, so {=strong}{mon}{/} stopped leading and \
-        started probing.",
+    ReactionLeaseAckTimeout = "After {span}, {=strong}{mon}{/} was still waiting for {mons} to ack its lease, so it \
+        stopped leading and started probing.",
+    ReactionPaxosTimeout = "After {span}, {=strong}{mon}{/} was still waiting for {mons} to answer a Paxos message, so \
+        it stopped leading and started probing.",
     ReactionSyncTimeout = "{=strong}{mon}{/} received no sync data for {span}, so it started probing again.",
     ReactionEarlyTimeout = "The clock of {=strong}{mon}{/} jumped forward, so a timeout fired early and it started \
         probing.",
@@ -75,8 +75,8 @@ phrases! {
         precede it, so {mon} went back to probing.",
     ReactionPaxosGap = "Recovery showed that one monitor was too far behind in Paxos, so {=strong}{mon}{/} went back \
         to probing.",
-    ReactionFoundOwnQuorum = "When {peer} replied, it had not timed out, and was still in the quorum. Rejoining takes \
-        an election, so {=strong}{mon}{/} proposed itself in epoch {epoch}.",
+    ReactionFoundOwnQuorum = "{peer} had not timed out when it answered the probe, so it still reported a quorum. \
+        Rejoining takes an election, so {=strong}{mon}{/} proposed itself in epoch {epoch}.",
     ReactionFoundTooFew = "{=strong}{mon}{/} had found only {count} of the {needed} monitors that an election needs, \
         including itself.",
     ReactionExit = "{=strong}{mon}{/} called one last election, in epoch {epoch}, and then stopped participating.",
@@ -100,7 +100,7 @@ phrases! {
     ReactionDelayed = "A proposal that {peer} had sent earlier reached {=strong}{mon}{/} only now.",
     ReactionAckedLate = "The proposal that {peer} had sent in epoch {epoch} reached {=strong}{mon}{/} only now. {mon} \
         acked it, but that round was already over.",
-    ReactionDelayedFromAhead = "A proposal that {peer} had sent earlier reached {=strong}{mon}{/} only now. Failed \
+    ReactionDelayedFromAhead = "An old proposal from {peer} reached {=strong}{mon}{/} only now. Meanwhile, failed \
         rounds had raised the epoch of {peer} to {epoch}, past the quorum's {older}.",
     ReactionNoVictoryFrom = "{=strong}{mon}{/} had acked {other}, but no victory arrived in time, so it started over \
         in epoch {epoch}.",
@@ -162,16 +162,17 @@ phrases! {
     ReactionProposeUncommitted = "{=strong}{mon}{/} found an uncommitted update, and proposed it again.",
     ReactionMarkSiteDown = "Site {site} had no monitor in the quorum, so {=strong}{mon}{/} proposed a monmap that \
         marks it down.",
-    ReactionMarkSiteUp = "Both sites had been back for the waiting period, so {=strong}{mon}{/} proposed a monmap that \
-        ends degraded stretch mode.",
+    ReactionMarkSiteUp = "Both sites had been back for the {span} waiting period, so {=strong}{mon}{/} proposed a \
+        monmap that ends degraded stretch mode.",
     ReactionWithDetails = "{step} {details}",
 
-    RefusalNotMember = "that monitor is not in the monmap",
+    RefusalNotMember = "that monitor is not in the latest monmap",
     RefusalAlreadyMember = "that monitor is already in the monmap",
     RefusalTiebreaker = "the tiebreaker cannot be removed",
     RefusalLastMonitor = "it would remove the last monitor",
     RefusalNoLocation = "that monitor has no location, which stretch mode requires",
-    RefusalUnchanged = "the monmap already has that setting",
+    RefusalUnchanged = "it would not change the latest monmap",
+    RefusalClassic = "it changes nothing under the classic strategy",
     RefusalUnsupported = "this release has no such setting",
     RefusalLastLeader = "it would leave no monitor that may lead",
     RefusalStretchStrategy = "stretch mode requires the connectivity strategy",
@@ -185,9 +186,17 @@ phrases! {
     DetailLeftQuorum = "By then, {mons} had left its quorum.",
     DetailWasPaused = "That timer had expired while {mon} was paused.",
     DetailInMinority = "Its side of the partition has no majority, so any election there fails.",
-    DetailSteppedDown = "A new election ends the quorum, so {other} had stopped leading.",
+    DetailSteppedDown = "{other} had stopped leading to take part in the election.",
+    DetailSlowerRival = "{other} had also counted a majority in that epoch, but its timer had not fired yet.",
+    DetailDelayedAck = "The last ack, from {other}, had been held up until now.",
+    DetailSlowProposal = "The proposal had been delayed, and reached {other} only now.",
+    DetailMarkedDown = "The site of {other} was still marked down, so it could vote but not lead.",
+    DetailReordered = "The victory was still in flight: a lossy session can reorder messages, even without loss.",
+    DetailBackoff = "A healed link resumes only at the connection's next retry, and a long cut makes retries rare.",
+    DetailMutualAcks = "{peer} had also acked {mon}: each had judged the other the better candidate, so neither was \
+        counting votes.",
     DetailOutrankedEarlier = "{other} had itself answered a weaker candidate, which also raised the epoch.",
-    DetailRaisedEpoch = "Other rounds had raised the epoch, by 2 each.",
+    DetailRaisedEpoch = "Other proposals in between had raised the epoch.",
     DetailMissedEpoch = "{mon} had not caught up with epoch {epoch}.",
     DetailDown = "{peer} was down.",
     DetailPaused = "{peer} was paused.",
@@ -227,21 +236,24 @@ phrases! {
     VoteOutranks = "had {advantage}, and so did not ack",
     VoteForOther = "had already acked {other} as the better candidate",
     VoteDisallowed = "did not ack, because {mon} may not lead",
-    VoteIgnoredByScore = "stayed in quorum, because the scores did not justify a new leader",
+    VoteIgnoredByScore = "ignored the proposal while in quorum, because the scores did not justify a new leader",
     VoteMarkedDown = "ignored the proposal, because the site of {mon} was marked down",
     VoteMissingFeature = "could not vote for {mon}, because one side lacked a required feature",
     VoteOtherMonmap = "could not vote for {mon}, because their monmaps differed",
     VoteUnauthorized = "could not vote for {mon}, because their session lacked the monitor capability",
     ObstructionInFlight = "it was still in flight",
+    ObstructionSlowLink = "it was still crossing the slow link",
+    ObstructionRetransmitting = "it was waiting for lost packets to be retransmitted",
+    ObstructionDelayed = "an earlier delay on the link was still holding it up",
     ObstructionCut = "the link was cut",
     ObstructionReconnecting = "the connection was waiting for its next retry",
     ObstructionFiltered = "a filter dropped the message",
     ObstructionDropped = "a drop action discarded it",
     ObstructionLost = "the network lost it",
-    ObstructionSessionClosed = "it was lost with an old session",
+    ObstructionSessionClosed = "it was lost with a session that had ended, as after a restart",
     AdvantageRank = "a lower rank",
     AdvantageScore = "a higher connection score",
-    AdvantageRankAtEqualScore = "the same connection score and a lower rank",
+    AdvantageRankAtEqualScore = "a lower rank and at least the same connection score",
 
     CaptionUndetected = "No monitor has detected the fault yet.",
     CaptionDelayed = "A delayed proposal from {peer} has reached {=strong}{mon}{/}.",

@@ -6,10 +6,10 @@ use monscope_core::internal::{
     stage_verdict,
 };
 use monscope_core::mon::paxos::Phase;
-use monscope_core::mon::{Kind, MonId, RankSet, Span, State, Strategy, Timer};
+use monscope_core::mon::{Branch, Kind, MonId, RankSet, Span, State, Strategy, Timer};
 use monscope_core::player::Player;
 use monscope_core::sim::network::LinkState;
-use monscope_core::sim::{Event, EventKind, World};
+use monscope_core::sim::{Event, EventKind, Session, World};
 use monscope_core::text::Lang;
 use monscope_core::view::{Scene, gather};
 
@@ -210,6 +210,21 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             events_of(mon).any(|it| (it.state_before, it.state) == (State::Leader, State::Electing))
         }
         Remark::OutrankedEarlier(mon) => step.peer == Some(mon),
+        Remark::SlowerRival(rival) => {
+            world.monitor(rival).elector.voters().len() > world.monitor(rival).monmap.len() / 2
+                && sent_by(rival, Kind::Propose).next().is_some_and(|it| it.message_epoch + 1 == step.epoch)
+        }
+        Remark::DelayedAck(voter) => sent_by(voter, Kind::Ack)
+            .any(|it| it.message_epoch + 1 == step.epoch && step.at.since(it.at) >= Span::from_secs(1)),
+        Remark::MarkedDown(peer) => {
+            world.has_taken(Branch::C5Degrade, None)
+                && resolve_ranks(world, step.mon, world.monitor(step.mon).monmap.disallowed_leaders()).contains(peer)
+        }
+        Remark::Reordered => world.wire().counts()[Kind::Victory as usize] > 0,
+        Remark::Backoff => world.wire().session() == Session::Messenger,
+        Remark::SlowProposal(voter) => sent_by(step.mon, Kind::Propose).any(|it| {
+            (it.peer, it.message_epoch) == (Some(voter), step.epoch) && step.at.since(it.at) >= Span::from_secs(1)
+        }),
         Remark::RaisedEpoch => step.epoch > 3,
         Remark::EarlierProbe(peer) => sent_by(peer, Kind::ProbeReply).any(|it| it.peer == Some(step.mon)),
         Remark::ProposedAt(at, epoch) => events_of(step.mon).any(|it| (it.at, it.epoch) == (at, epoch)),

@@ -57,6 +57,11 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
                 event.message == Some(kind)
                     && match obstruction {
                         Obstruction::InFlight => flight.is_some_and(|flight| flight.due.is_some()),
+                        Obstruction::SlowLink | Obstruction::Retransmitting | Obstruction::Delayed => {
+                            let is_link_slow = world.wire().latency_of(from, to).1 >= Span::from_secs(1);
+                            flight.is_some_and(|flight| flight.due >= Some(event.at + Span::from_secs(1)))
+                                && is_link_slow == (obstruction == Obstruction::SlowLink)
+                        }
                         Obstruction::Cut => event.loss == Some(Loss::Cut) || flight.is_some() && is_cut,
                         Obstruction::Reconnecting => {
                             flight.is_some() && world.wire().state_of(world.now(), from, to) != LinkState::Passes
@@ -138,7 +143,9 @@ fn each_missing_vote_has_its_reason() {
         ("cut a -> c", Undelivered(Kind::Propose, Obstruction::Cut)),
         ("cut c -> a", Undelivered(Kind::Ack, Obstruction::Cut)),
         ("filter a - c ack", Undelivered(Kind::Ack, Obstruction::Filtered)),
-        ("latency a - c 3s", Undelivered(Kind::Propose, Obstruction::InFlight)),
+        ("latency a - c 3s", Undelivered(Kind::Propose, Obstruction::SlowLink)),
+        ("latency a - c 700ms", Undelivered(Kind::Ack, Obstruction::InFlight)),
+        ("loss a - c 1; session messenger", Undelivered(Kind::Propose, Obstruction::Retransmitting)),
         ("loss a - c 1; session lossy", Undelivered(Kind::Propose, Obstruction::Lost)),
     ] {
         let script = format!("monitors 3; at 10s {fault}; at 10s quorum enter a");

@@ -1,11 +1,15 @@
 //! Lists an episode's steps along their causes: the first round, the deciding one, and a count of those between.
 
+use std::cmp::Reverse;
+
 use super::MonSet;
 use super::step::{Decision, ProbeReason, ProposalReason, Remark, Step, StepKind};
 use super::votes::{Obstruction, Round, VoteResult};
 use crate::mon::{Span, Timer};
 
 const MAX_LISTED_STEPS: usize = 10;
+/// How often the count of folded rounds is updated at most. Each update keeps a round's votes.
+const MAX_FOLD_UPDATES: usize = 32;
 /// Steps that are closer together than this read as simultaneous.
 pub(super) const MIN_NOTABLE_DELAY: Span = Span::from_ms(500);
 
@@ -19,6 +23,7 @@ enum Importance {
     EarlyWait,
     /// Connects the start of an election to its result.
     Link,
+    DecidingProposal,
     /// A decision outside the election itself.
     Notable,
     /// The start of an election, or its result.
@@ -28,29 +33,29 @@ enum Importance {
 
 struct Narrative<'a> {
     steps: &'a mut [Step],
-    /// For each step, its importance if it has been chosen.
-    chosen: Vec<Option<Importance>>,
+    /// The index and importance of each step that has been chosen.
+    chosen: Vec<(usize, Importance)>,
 }
 
 /// Sets `is_listed` on the steps that explain the episode, and adds the steps that count the other rounds.
 pub(super) fn list_steps(steps: &mut Vec<Step>) {
-    let chosen = steps.iter().map(|step| step.is_listed.then_some(Importance::Essential)).collect();
+    let chosen =
+        (0..steps.len()).filter(|index| steps[*index].is_listed).map(|index| (index, Importance::Essential)).collect();
     let mut narrative = Narrative { steps, chosen };
     let outcome = narrative.choose_rounds();
     narrative.choose_other_steps();
-    let mut folded = narrative.untold_rounds(outcome);
-    if let [only] = folded[..]
+    if let [only] = narrative.untold_rounds(outcome)[..]
         && narrative.steps[only].kind.is_victory()
     {
         narrative.choose_round(only, false);
-        folded.clear();
     }
-    if folded.iter().any(|index| narrative.steps[*index].kind.is_victory()) {
-        let first_victory =
-            (0..outcome).find(|it| narrative.chosen[*it].is_some() && narrative.steps[*it].kind.is_victory());
-        first_victory.into_iter().for_each(|index| narrative.choose_disruption(index, false));
+    let first_victory = narrative.first(0, &|step| step.is_listed && step.kind.is_victory());
+    first_victory.into_iter().for_each(|index| narrative.choose_disruption(index, index == outcome));
+    narrative.shorten(MAX_LISTED_STEPS);
+    if !narrative.untold_rounds(outcome).is_empty() {
+        narrative.shorten(MAX_LISTED_STEPS - 1);
     }
-    narrative.shorten(MAX_LISTED_STEPS - usize::from(!folded.is_empty()));
+    let folded = narrative.untold_rounds(outcome);
     narrative.add_context();
     fold_rounds(steps, &folded);
     remove_repetitions(steps);
@@ -58,7 +63,11 @@ pub(super) fn list_steps(steps: &mut Vec<Step>) {
 
 impl Narrative<'_> {
     fn choose(&mut self, index: usize, importance: Importance) {
-        self.chosen[index] = self.chosen[index].max(Some(importance));
+        self.steps[index].is_listed = true;
+        match self.chosen.iter_mut().find(|(other, _)| *other == index) {
+            Some((_, previous)) => *previous = importance.max(*previous),
+            None => self.chosen.push((index, importance)),
+        }
     }
 
     fn first(&self, start: usize, matches: &dyn Fn(&Step) -> bool) -> Option<usize> {
@@ -70,7 +79,7 @@ impl Narrative<'_> {
     }
 
     fn has_chosen(&self, matches: &dyn Fn(&Step) -> bool) -> bool {
-        self.steps.iter().zip(&self.chosen).any(|(step, importance)| importance.is_some() && matches(step))
+        self.chosen.iter().any(|(index, _)| matches(&self.steps[*index]))
     }
 
     /// Chooses the first round and the deciding one. Returns the index of the step that shows the outcome.
@@ -107,10 +116,23 @@ impl Narrative<'_> {
                 || step.kind.is_probe() && step.kind != StepKind::Probed(ProbeReason::Retry)
                 || is_monmap_commit(step)
         };
-        if let Some(disruption) =
+        let Some(disruption) =
             self.first(index, &|step| (!is_last || quorum.contains(step.mon)) && is_disruption(step))
-        {
+        else {
+            return;
+        };
+        let Step { event, at, .. } = self.steps[disruption];
+        if !self.has_chosen(&|step| {
+            is_disruption(step) && step.event > self.steps[index].event && step.at.since(at) < MIN_NOTABLE_DELAY
+        }) {
             self.choose(disruption, if is_last { Importance::Implied } else { Importance::EarlyWait });
+            let is_result = |step: &Step| {
+                matches!(step.kind, StepKind::Waiting { .. })
+                    && step.round.as_ref().is_some_and(|it| it.proposal == event)
+            };
+            self.first(disruption, &is_result)
+                .into_iter()
+                .for_each(|index| self.choose(index, Importance::DecidingAcks));
         }
     }
 
@@ -135,6 +157,16 @@ impl Narrative<'_> {
         });
         // A round that began before the episode is explained by whatever let its last ack through.
         self.choose_causes(proposal.or_else(|| self.steps[acks?].cause));
+        proposal.into_iter().filter(|_| is_deciding).for_each(|index| self.choose(index, Importance::DecidingProposal));
+        // If a better candidate withheld a vote that was needed, say why that candidate is not winning either.
+        let rival = wait.and_then(|wait| {
+            let round = self.steps[wait].round.as_ref().filter(|round| round.voters().len() < round.majority())?;
+            let rivals = round.mons_where(&|result| matches!(result, VoteResult::Outranks(_)));
+            let is_simultaneous =
+                |step: &Step| step.event == self.steps[wait].event && matches!(step.kind, StepKind::Waiting { .. });
+            self.first(0, &|step| rivals.contains(step.mon) && is_simultaneous(step))
+        });
+        rival.into_iter().for_each(|index| self.choose(index, Importance::EarlyWait));
         let result = end.filter(|end| self.steps[*end].kind.is_victory()).or(wait).or(end).or(acks);
         let (acks_importance, wait_importance) = if is_deciding {
             (Importance::DecidingAcks, Importance::Implied)
@@ -148,7 +180,7 @@ impl Narrative<'_> {
 
     /// Chooses a step and its causes, back to one that needs no further explanation.
     fn choose_causes(&mut self, last: Option<usize>) {
-        use ProposalReason::{NoMajority, NoVictory, Outranks, UnexpectedVictory, WeakerWinner};
+        use ProposalReason::{ChangedScores, NoMajority, NoVictory, Outranks, UnexpectedVictory, WeakerWinner};
         // Of many retries, only one that led to a proposal matters.
         let (mut next, mut needs_retry) = (last, last.is_some_and(|index| self.steps[index].kind.is_proposal()));
         let mut previous_kind = None;
@@ -159,7 +191,7 @@ impl Narrative<'_> {
             match kind {
                 // Several monitors can outrank each other in turn. Only the last matters.
                 StepKind::Proposed(Outranks(_))
-                    if matches!(effect, Some(StepKind::Proposed(Outranks(_)))) && cause.is_some() => {}
+                    if matches!(effect, Some(StepKind::Proposed(Outranks(_) | ChangedScores))) && cause.is_some() => {}
                 StepKind::Probed(ProbeReason::Retry) if std::mem::take(&mut needs_retry) => {
                     self.choose(index, Importance::Implied)
                 }
@@ -196,7 +228,7 @@ impl Narrative<'_> {
         });
         let mut restarted = MonSet::EMPTY;
         for index in 0..self.steps.len() {
-            let Step { kind, at, mon, cause, .. } = self.steps[index];
+            let Step { kind, at, mon, peer, cause, .. } = self.steps[index];
             let is_new = || !self.has_chosen(&|other| other.kind == kind);
             let coincides_with = |matches: &dyn Fn(&Step) -> bool| {
                 self.has_chosen(&|other| matches(other) && other.at.0.abs_diff(at.0) < MIN_NOTABLE_DELAY.0)
@@ -214,7 +246,9 @@ impl Narrative<'_> {
                     if !coincides_with(&|other| other.kind == kind) {
                         self.choose(index, Importance::Essential);
                     }
-                    restarted.insert(mon);
+                    if !kind.is_timeout() {
+                        restarted.insert(mon);
+                    }
                 }
                 StepKind::NoEffect(_) => self.choose(index, Importance::Link),
                 // These timeouts say what became of the old leader.
@@ -231,9 +265,12 @@ impl Narrative<'_> {
                     proposal.into_iter().for_each(|index| self.choose(index, Importance::Link));
                     victory.into_iter().chain([index]).for_each(|index| self.choose(index, Importance::Notable));
                 }
-                // Ignoring a proposal changes nothing if another monitor answers it.
+                // Another monitor may answer the proposal anyway, and a count of votes already gives this reason.
                 StepKind::Decided(Decision::IgnoreByScore | Decision::IgnoreMarkedDown)
-                    if coincides_with(&|other| matches!(other.kind, StepKind::Proposed(Outranks(_) | Outsider))) => {}
+                    if coincides_with(&|other| {
+                        matches!(other.kind, StepKind::Proposed(Outranks(_) | Outsider))
+                            || Some(other.mon) == peer && matches!(other.kind, StepKind::Waiting { .. })
+                    }) => {}
                 StepKind::Decided(Decision::IgnoreByScore | Decision::IgnoreMarkedDown) if is_new() => {
                     self.choose(index, Importance::Aside)
                 }
@@ -246,21 +283,30 @@ impl Narrative<'_> {
     /// Returns the steps before `outcome` that end a round which no chosen step reports on.
     fn untold_rounds(&self, outcome: usize) -> Vec<usize> {
         let round_id = |step: &Step| step.round.as_ref().map(|round| round.proposal);
-        let is_untold = |end: &Step| end.ends_round() && !self.has_chosen(&|step| round_id(step) == round_id(end));
+        // A count of votes implies a failure, but every victory must be listed or counted.
+        let is_implied =
+            |end: &Step| !end.kind.is_victory() && self.has_chosen(&|step| round_id(step) == round_id(end));
+        let is_untold = |end: &Step| end.ends_round() && !end.is_listed && !is_implied(end);
         (0..outcome).filter(|index| is_untold(&self.steps[*index])).collect()
     }
 
     fn shorten(&mut self, max_count: usize) {
-        for _ in max_count..self.chosen.iter().flatten().count() {
-            self.chosen.iter_mut().rev().filter(|importance| importance.is_some()).min().map(Option::take);
+        while self.chosen.len() > max_count
+            && let Some(&(omitted, _)) =
+                self.chosen.iter().min_by_key(|(index, importance)| (*importance, Reverse(*index)))
+        {
+            self.steps[omitted].is_listed = false;
+            self.chosen.retain(|(index, _)| *index != omitted);
         }
-        self.steps.iter_mut().zip(&self.chosen).for_each(|(step, importance)| step.is_listed = importance.is_some());
     }
 
     /// Adds a remark wherever omitted steps would leave a gap.
     fn add_context(&mut self) {
         let mut highest_epoch = None;
-        for index in (0..self.steps.len()).filter(|index| self.chosen[*index].is_some()) {
+        for index in 0..self.steps.len() {
+            if !self.steps[index].is_listed {
+                continue;
+            }
             let Step { kind, event, at, mon, epoch, cause, .. } = self.steps[index];
             let omitted_cause = cause.map(|cause| &self.steps[cause]).filter(|cause| !cause.is_listed);
             let introduces = |step: &Step, round: &Round| {
@@ -293,11 +339,12 @@ impl Narrative<'_> {
                 (StepKind::Proposed(_), _, Some(highest)) if epoch > highest + 2 => Some(Remark::RaisedEpoch),
                 _ => None,
             };
-            let remarks = &mut self.steps[index].remarks;
-            // A remark that refers back to the step's own sentence must follow it directly.
-            let refers_back =
-                matches!(remark, Some(Remark::Likewise(_) | Remark::OutrankedEarlier(_) | Remark::ProposedAt(..)));
-            remark.into_iter().for_each(|remark| remarks.insert(if refers_back { 0 } else { remarks.len() }, remark));
+            let is_new = new_round.is_some();
+            if let StepKind::Waiting { is_round_new, .. } = &mut self.steps[index].kind {
+                *is_round_new = is_new;
+            }
+            // These remarks refer back to the step's own sentence, so they come first.
+            remark.into_iter().for_each(|remark| self.steps[index].remarks.insert(0, remark));
             if kind.is_proposal()
                 || kind.is_victory()
                 || matches!(kind, StepKind::Acked { .. } | StepKind::Waiting { .. })
@@ -314,19 +361,23 @@ const fn is_monmap_commit(step: &Step) -> bool {
 
 /// Inserts a running count before the end of each round. Only the latest count is shown, so none describes the future.
 fn fold_rounds(steps: &mut Vec<Step>, ends: &[usize]) {
-    let (mut victories, mut winners) = (0, MonSet::EMPTY);
+    let (mut victories, mut winners, original_count) = (0, MonSet::EMPTY, steps.len());
     for (earlier_count, end) in ends.iter().enumerate() {
-        let step = steps[end + earlier_count].clone();
-        if step.kind.is_victory() {
+        let index = end + steps.len() - original_count;
+        if steps[index].kind.is_victory() {
             victories += 1;
-            winners.insert(step.mon);
+            winners.insert(steps[index].mon);
         }
+        if !(ends.len() - 1 - earlier_count).is_multiple_of(ends.len().div_ceil(MAX_FOLD_UPDATES)) {
+            continue;
+        }
+        let step = steps[index].clone();
         let is_cut_off = |result| matches!(result, VoteResult::Undelivered(_, Obstruction::Cut));
         let cut_off = step.round.as_ref().map_or(MonSet::EMPTY, |round| round.mons_where(&is_cut_off));
         let rival = cut_off.iter().find(|mon| winners.contains(*mon) && winners.contains(step.mon));
         let kind = StepKind::Folded { rounds: earlier_count + 1, victories, winners };
         steps.insert(
-            end + earlier_count,
+            index,
             Step {
                 kind,
                 is_listed: true,
@@ -348,7 +399,7 @@ fn remove_repetitions(steps: &mut [Step]) {
         if let Some(round) = step.round.as_ref().filter(|_| !matches!(step.kind, StepKind::Acked { .. })) {
             step.explains_votes =
                 !rounds.iter().any(|told| told.proposal == round.proposal && told.has_same_results(round));
-            rounds.push(round.clone());
+            rounds.extend((!step.kind.is_fold()).then(|| round.clone()));
         }
     }
 }

@@ -106,9 +106,8 @@ impl Observer {
         let Some(mon) = event.mon.filter(|_| event.kind.is_handled()) else { return steps };
         let effects = || events.iter().filter(|effect| effect.cause == Some(event.id));
         let sent = |kind| effects().find(|effect| effect.kind == EventKind::Send && effect.message == Some(kind));
-        let (monitor, new_step) = (world.monitor(mon), |kind| Step::new(event, mon, kind));
-        let with_silence =
-            |kind| Step { remarks: Vec::from_iter(trigger.silence_remark(event, world)), ..new_step(kind) };
+        let monitor = world.monitor(mon);
+        let new_step = |kind| Step { remarks: trigger.remarks(kind, event, world), ..Step::new(event, mon, kind) };
         let has_proposed = sent(Kind::Propose).is_some() || current_proposal(world, mon) == Some(event.id);
 
         let is_delayed =
@@ -124,24 +123,23 @@ impl Observer {
             decision.map(StepKind::Decided).or_else(|| sent(Kind::Begin).map(|_| StepKind::Committing)).map(new_step),
         );
         if event.state == State::Probing && sent(Kind::Probe).is_some() {
-            steps.push(with_silence(trigger.probe_step(event, monitor)));
+            steps.push(new_step(trigger.probe_step(event, monitor)));
         }
         if has_proposed {
-            steps.push(with_silence(StepKind::Proposed(trigger.proposal_reason(event, world))));
+            steps.push(new_step(StepKind::Proposed(trigger.proposal_reason(event, world))));
         }
         if let Some(ack) = sent(Kind::Ack) {
             let late_ack =
                 || trigger.is_overdue.then(|| Step { epoch: event.message_epoch, ..new_step(StepKind::AckedLate) });
-            steps.extend(self.ack_step(event, ack, world).or_else(late_ack));
+            let remarks = Vec::from_iter((trigger.is_overdue && !is_delayed).then_some(Remark::SlowProposal(mon)));
+            steps.extend(self.ack_step(event, ack, world).map(|step| Step { remarks, ..step }).or_else(late_ack));
         }
         if let Some(victory) = effects().find(|effect| effect.kind == EventKind::Victory) {
             let round = self.rounds.round(mon, world).filter(|_| event.message == Some(Kind::Ack));
             // Only a new monmap can cause a victory. Other decisions follow from it.
             let index = if decision == Some(Decision::CommitMonmap) { steps.len() } else { 0 };
-            steps.insert(
-                index,
-                Step { epoch: victory.epoch, round, ..with_silence(victory_step(victory, monitor, world)) },
-            );
+            steps
+                .insert(index, Step { epoch: victory.epoch, round, ..new_step(victory_step(victory, monitor, world)) });
         }
         steps
     }
@@ -194,7 +192,7 @@ impl Observer {
             }
             StepKind::Proposed(_) | StepKind::Acked { .. } | StepKind::AckedLate => {
                 if event.message == Some(Kind::ProbeReply) && step.cause.is_none() {
-                    step.remarks.extend(event.peer.map(Remark::EarlierProbe));
+                    step.remarks.insert(0, Remark::EarlierProbe(event.peer?));
                 }
                 if was_leader && event.message == Some(Kind::Propose) {
                     self.deposed_leader = Some(mon);
@@ -239,11 +237,12 @@ impl Observer {
                 let kind = StepKind::Waiting {
                     timeout: candidate.options.mon_election_timeout,
                     is_strongest: candidate.id == strongest.id,
-                    began_earlier: round.proposal.get() < self.first_event,
+                    is_round_new: false,
                 };
                 self.steps.push(Step {
                     epoch: round.epoch,
                     round: Some(round),
+                    remarks: Vec::from_iter(self.deposed_leader.map(Remark::SteppedDown)),
                     ..Step::new(event, candidate.id, kind)
                 });
             }
@@ -265,7 +264,7 @@ fn is_quiet(world: &World) -> bool {
         let (kind, sender) = (flight.message.body.kind(), flight.message.from);
         let candidate = world.monitor(if kind == Kind::Ack { flight.to } else { sender });
         let timer = candidate.armed(Timer::Election).filter(|_| matches!(kind, Kind::Propose | Kind::Ack));
-        let deadline = timer.map_or(world.now() + MIN_NOTABLE_DELAY, |timer| timer.at + timer.length);
+        let deadline = timer.map_or(world.now() + MIN_NOTABLE_DELAY, |timer| timer.at);
         is_non_periodic(kind)
             && flight.due <= Some(deadline)
             && world.is_running(flight.to)

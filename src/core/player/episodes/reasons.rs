@@ -4,8 +4,8 @@ use super::MonSet;
 use super::step::{Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, StepKind};
 use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, obstruction};
 use crate::mon::message::{Body, Probe, ProbeOp};
-use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Timer};
-use crate::sim::{Due, Event, EventKind, World};
+use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Timer};
+use crate::sim::{Due, Event, EventKind, Session, World};
 use crate::text::Phrase;
 
 /// How far a clock jump, a pause or a slow link must move an event for a step to mention it.
@@ -37,7 +37,7 @@ impl Trigger {
                     awaited: world.awaited_mons(world.monitor(mon), timer).collect(),
                     candidate: acked_candidate(world, mon),
                     length: armed.length,
-                    is_overdue: at.since(armed.at) > armed.length + MIN_NOTABLE_SHIFT,
+                    is_overdue: at.since(armed.at) >= MIN_NOTABLE_SHIFT,
                     ends_round: timer == Timer::Election && current_proposal(world, mon).is_some(),
                     names_own_quorum: false,
                 })
@@ -113,25 +113,50 @@ impl Trigger {
         reason.unwrap_or(ProposalReason::Unknown)
     }
 
+    /// Returns what the state of the cluster adds to a step.
+    pub fn remarks(self, kind: StepKind, event: &Event, world: &World) -> Vec<Remark> {
+        let monitor = world.monitor(event.mon.unwrap_or_default());
+        let mut remarks = Vec::from_iter(self.silence_remark(event, world));
+        if kind.is_victory() {
+            let has_majority = |other: &&Monitor| {
+                let is_competing = world.is_running(other.id) && other.elector.epoch() == event.epoch_before;
+                is_competing && other.elector.electing_me() && other.elector.voters().len() >= other.monmap.majority()
+            };
+            let rival = world.monitors().iter().find(has_majority).filter(|_| event.timer.is_some());
+            remarks.extend(rival.map(|rival| Remark::SlowerRival(rival.id)));
+        }
+        let Some(peer) = event.peer else { return remarks };
+        let (wire, monmap) = (world.wire(), &monitor.monmap);
+        let is_marked_down = world.resolve_ranks(monitor, monmap.ranks_of(monmap.rules.marked_down)).contains(peer);
+        remarks.extend(match kind {
+            StepKind::Won { .. } if self.is_overdue => Some(Remark::DelayedAck(peer)),
+            StepKind::Proposed(_) if is_marked_down && event.message == Some(Kind::Propose) => {
+                Some(Remark::MarkedDown(peer))
+            }
+            StepKind::Probed(ProbeReason::MissedVictory) => {
+                let is_overtaken = wire
+                    .flying()
+                    .any(|it| (it.message.from, it.to, it.message.body.kind()) == (peer, monitor.id, Kind::Victory));
+                (is_overtaken && wire.session() == Session::Lossy).then_some(Remark::Reordered)
+            }
+            _ => None,
+        });
+        let has_just_resumed =
+            |from, to| wire.link(from, to).last_cut.is_some_and(|(_, at)| event.at < at + MIN_NOTABLE_SHIFT);
+        if wire.session() == Session::Messenger
+            && (has_just_resumed(peer, monitor.id) || has_just_resumed(monitor.id, peer))
+        {
+            remarks.push(Remark::Backoff);
+        }
+        remarks
+    }
+
     /// Explains why the message that a timer was waiting for did not come.
-    pub fn silence_remark(self, event: &Event, world: &World) -> Option<Remark> {
+    fn silence_remark(self, event: &Event, world: &World) -> Option<Remark> {
         let (mon, timer) = (event.mon?, event.timer?);
         if self.is_overdue {
             return Some(Remark::WasPaused);
         }
-        let has_left = |peon: &MonId| {
-            let monitor = world.monitor(*peon);
-            let is_following = monitor.state == State::Peon && monitor.elector.epoch() == event.epoch_before;
-            world.is_running(*peon)
-                && !is_following
-                && obstruction(world, mon, *peon).or(obstruction(world, *peon, mon)).is_none()
-        };
-        let departed: MonSet = self.awaited.iter().filter(has_left).collect();
-        if event.state_before == State::Leader && !departed.is_empty() {
-            return Some(Remark::LeftQuorum(departed));
-        }
-        // A lease that stops after a kill, a pause or a cut needs no explanation.
-        let peer = world.monitor(self.awaited.iter().find(|peer| timer == Timer::Election || world.is_running(*peer))?);
         let (request, kind) = match timer {
             Timer::Election if self.candidate.is_some() => (Some(Kind::Ack), Kind::Victory),
             Timer::LeaseTimeout => (None, Kind::Lease),
@@ -144,20 +169,34 @@ impl Trigger {
             let is_filtered = world.wire().link(from, to).loses(kind);
             obstruction(world, from, to).or_else(|| is_filtered.then_some(Obstruction::Filtered))
         };
-        let fault = fault_on(peer.id, mon, kind).or_else(|| fault_on(mon, peer.id, request?));
+        let fault_with = |peer| fault_on(peer, mon, kind).or_else(|| fault_on(mon, peer, request?));
+        let has_left = |peon: &MonId| {
+            let monitor = world.monitor(*peon);
+            let is_following = monitor.state == State::Peon && monitor.elector.epoch() == event.epoch_before;
+            world.is_running(*peon) && !is_following && fault_with(*peon).is_none()
+        };
+        let departed: MonSet = self.awaited.iter().filter(has_left).collect();
+        if event.state_before == State::Leader && !departed.is_empty() {
+            return Some(Remark::LeftQuorum(departed));
+        }
+        // A lease that stops after a kill, a pause or a cut needs no explanation.
+        let needs_remark = |peer: &MonId| {
+            timer == Timer::Election || world.is_running(*peer) || world.monitor(*peer).state == State::Electing
+        };
+        let peer = world.monitor(self.awaited.iter().find(needs_remark)?);
         let leader = peer.leader.filter(|_| peer.state == State::Peon).and_then(|rank| peer.monmap.addr(rank));
         let followed = leader.map_or_else(|| acked_candidate(world, peer.id), |addr| world.owner(addr));
         let paxos_timer = [Timer::Collect, Timer::Accept].into_iter().find(|timer| peer.armed(*timer).is_some());
         let flights =
             world.wire().flying().filter(|it| [(mon, peer.id), (peer.id, mon)].contains(&(it.message.from, it.to)));
         let delay = flights.filter_map(|flight| Some(flight.due?.since(flight.sent))).max().unwrap_or_default();
-        let status = match (fault, followed, paxos_timer) {
+        let status = match (fault_with(peer.id), followed, paxos_timer) {
             _ if !world.process(peer.id).up => PeerStatus::Down,
-            _ if !world.is_running(peer.id) => PeerStatus::Paused,
+            _ if !world.is_running(peer.id) && followed.is_none() => PeerStatus::Paused,
             _ if !peer.elector.participating() => PeerStatus::Exited,
             (Some(Obstruction::Cut), ..) if kind != Kind::Victory => return None,
             (Some(obstruction), ..) => PeerStatus::Unreachable(obstruction),
-            (_, Some(other), _) if other != mon => PeerStatus::Follows(other),
+            (_, Some(other), _) if other != mon || kind == Kind::Victory => PeerStatus::Follows(other),
             _ if delay >= MIN_NOTABLE_SHIFT => PeerStatus::Slow(delay),
             _ if peer.state.is_searching() => PeerStatus::Probing,
             _ if peer.elector.electing_me() => PeerStatus::Candidate(peer.elector.epoch()),
@@ -218,8 +257,9 @@ pub(super) fn refusal(branch: Branch, leader: &Monitor, world: &World) -> Option
         },
         Branch::RequestJoin1 if named_member().is_some() => Phrase::RefusalAlreadyMember,
         Branch::RequestJoin1 | Branch::RequestNowhere => Phrase::RefusalNoLocation,
-        Branch::RequestRules1 if leader.edition.has_rules() => Phrase::RefusalUnchanged,
-        Branch::RequestRules1 => Phrase::RefusalUnsupported,
+        Branch::RequestRules1 if !leader.edition.has_rules() => Phrase::RefusalUnsupported,
+        Branch::RequestRules1 if leader.newest_map().rules.strategy == Strategy::Classic => Phrase::RefusalClassic,
+        Branch::RequestRules1 => Phrase::RefusalUnchanged,
         Branch::RequestLast => Phrase::RefusalLastLeader,
         Branch::RequestStretch => Phrase::RefusalStretchStrategy,
         Branch::RequestNoStretch => Phrase::RefusalNoStretch,

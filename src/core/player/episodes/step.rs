@@ -76,8 +76,8 @@ pub enum StepKind {
         timeout: Span,
         /// Whether it is the candidate with the most votes.
         is_strongest: bool,
-        /// Whether its round began before the episode.
-        began_earlier: bool,
+        /// Whether no earlier step in the list mentions its round.
+        is_round_new: bool,
     },
     /// The monitor has acked `candidate`, and no candidate is collecting votes.
     AwaitingVictory {
@@ -152,6 +152,17 @@ pub enum Remark {
     /// This monitor's proposal was itself the answer to a weaker candidate's.
     OutrankedEarlier(MonId),
     RaisedEpoch,
+    /// This candidate has a majority in the same epoch, but its timer has not fired.
+    SlowerRival(MonId),
+    DelayedAck(MonId),
+    /// The proposal took a long time to reach this voter.
+    SlowProposal(MonId),
+    /// This peer's site is marked down.
+    MarkedDown(MonId),
+    /// The victory message is still in flight.
+    Reordered,
+    /// The link has only just resumed after a cut.
+    Backoff,
     /// This peer answered a probe from before the episode.
     EarlierProbe(MonId),
     /// The time and epoch of the round's proposal, which is not listed.

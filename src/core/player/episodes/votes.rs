@@ -1,10 +1,14 @@
 //! Accounts for the votes of a round: follows the candidate's proposal to each peer, and the peer's ack back.
 
 use super::MonSet;
-use crate::mon::{Branch, Kind, MonId, State, Strategy, Time, Timer};
+use crate::mon::message::Body;
+use crate::mon::{Branch, Kind, MonId, Span, State, Strategy, Time, Timer};
 use crate::player::Player;
-use crate::sim::network::LinkState;
-use crate::sim::{Event, EventId, EventKind, Loss, World};
+use crate::sim::network::{Flight, LinkState};
+use crate::sim::{Event, EventId, EventKind, Loss, Session, Share, World};
+
+/// The travel time from which a message's delay needs a reason.
+const MIN_SLOW_FLIGHT: Span = Span::from_secs(1);
 
 /// One candidate's attempt to be elected, from its proposal to its timer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,6 +67,12 @@ pub enum VoteResult {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Obstruction {
     InFlight,
+    /// The message is in flight, and the link's latency is high.
+    SlowLink,
+    /// The message is in flight behind lost packets.
+    Retransmitting,
+    /// The message is in flight, but slower than the link is now.
+    Delayed,
     Cut,
     Reconnecting,
     Filtered,
@@ -154,7 +164,12 @@ impl RoundTracker {
     /// link and the peer completes each result.
     pub fn round(&self, candidate: MonId, world: &World) -> Option<Round> {
         let mut round = self.0.iter().find(|round| round.candidate == candidate)?.clone();
-        for Vote { mon, result, .. } in &mut round.votes {
+        let is_slow = |flight: &&Flight| {
+            matches!(flight.message.body, Body::Election(_)) && flight.due >= Some(flight.sent + MIN_SLOW_FLIGHT)
+        };
+        let slow_flights: Vec<&Flight> =
+            world.wire().flying().filter(is_slow).filter(|it| [it.message.from, it.to].contains(&candidate)).collect();
+        for Vote { mon, result, event } in &mut round.votes {
             *result = match *result {
                 VoteResult::Counted => continue,
                 _ if !world.process(*mon).up => VoteResult::Down,
@@ -162,12 +177,29 @@ impl RoundTracker {
                 VoteResult::Undelivered(Kind::Propose, _) if !world.is_running(*mon) => VoteResult::Paused,
                 VoteResult::Undelivered(kind, Obstruction::InFlight) => {
                     let (from, to) = if kind == Kind::Ack { (*mon, candidate) } else { (candidate, *mon) };
-                    VoteResult::Undelivered(kind, obstruction(world, from, to).unwrap_or(Obstruction::InFlight))
+                    let delay =
+                        slow_flights.iter().any(|flight| flight.sent_by == *event).then(|| delay_on(world, from, to));
+                    VoteResult::Undelivered(
+                        kind,
+                        obstruction(world, from, to).or(delay).unwrap_or(Obstruction::InFlight),
+                    )
                 }
                 other => other,
             };
         }
         Some(round)
+    }
+}
+
+/// Returns why a message on a working link is slow.
+fn delay_on(world: &World, from: MonId, to: MonId) -> Obstruction {
+    let (wire, link) = (world.wire(), world.wire().link(from, to));
+    match wire.session() {
+        _ if wire.latency_of(from, to).1 >= MIN_SLOW_FLIGHT => Obstruction::SlowLink,
+        Session::Messenger if link.loss > Share::NONE || link.loss_by.is_some() && link.latency.is_none() => {
+            Obstruction::Retransmitting
+        }
+        _ => Obstruction::Delayed,
     }
 }
 

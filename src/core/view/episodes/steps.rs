@@ -2,7 +2,7 @@
 
 use super::join_sentences;
 use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
-use crate::mon::{Span, Strategy, Timer};
+use crate::mon::{MonId, Span, Strategy, Timer};
 use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
 };
@@ -18,8 +18,22 @@ impl Names<'_> {
     pub(super) fn step_sentences(&self, step: &Step, votes: &[VoteRow]) -> Said {
         let sentence = self.fill_step(phrases(step).0, step);
         let reasons = step.round.iter().map(|round| self.explain_missing_votes(round, votes));
-        let remarks = step.remarks.iter().map(|it| self.remark(*it).with("mon", self.mon(step.mon)).text(self.lang));
-        let details = join_sentences(&remarks.chain(reasons).collect::<Vec<_>>());
+        // Remarks about the election as a whole must not separate a count of votes from its reasons.
+        let is_general = |remark: &Remark| {
+            matches!(
+                remark,
+                Remark::RaisedEpoch
+                    | Remark::MissedEpoch(_)
+                    | Remark::SteppedDown(_)
+                    | Remark::Rival(_)
+                    | Remark::SlowerRival(_)
+            )
+        };
+        let remarks = |general| {
+            let remarks = step.remarks.iter().filter(move |remark| is_general(remark) == general);
+            remarks.map(|remark| self.remark(*remark, step.mon).with("mon", self.mon(step.mon)).text(self.lang))
+        };
+        let details = join_sentences(&remarks(false).chain(reasons).chain(remarks(true)).collect::<Vec<_>>());
         if details.is_empty() {
             sentence
         } else {
@@ -66,6 +80,10 @@ impl Names<'_> {
             StepKind::Decided(Decision::MarkSiteDown(site)) => {
                 phrase.with("site", self.player.world().location(site).unwrap_or_default())
             }
+            StepKind::Decided(Decision::MarkSiteUp) => phrase.with(
+                "span",
+                lang.span_fine(self.player.world().monitor(step.mon).options.mon_stretch_recovery_min_wait),
+            ),
             _ => phrase.into(),
         };
         let message = message
@@ -82,9 +100,15 @@ impl Names<'_> {
             .with("at", lang.span_left(Span(round.start.0)))
     }
 
-    fn remark(&self, remark: Remark) -> Said {
+    fn remark(&self, remark: Remark, subject: MonId) -> Said {
         match remark {
             Remark::Likewise(mons) => Phrase::DetailLikewise.with("mons", self.mons(mons)),
+            Remark::SlowerRival(other) => self.with_other(Phrase::DetailSlowerRival, other),
+            Remark::DelayedAck(other) => self.with_other(Phrase::DetailDelayedAck, other),
+            Remark::MarkedDown(other) => self.with_other(Phrase::DetailMarkedDown, other),
+            Remark::Reordered => Phrase::DetailReordered.into(),
+            Remark::Backoff => Phrase::DetailBackoff.into(),
+            Remark::SlowProposal(voter) => self.with_other(Phrase::DetailSlowProposal, voter),
             Remark::WasPaused => Phrase::DetailWasPaused.into(),
             Remark::InMinority => Phrase::DetailInMinority.into(),
             Remark::SteppedDown(leader) => self.with_other(Phrase::DetailSteppedDown, leader),
@@ -102,6 +126,7 @@ impl Names<'_> {
                 PeerStatus::Unreachable(obstruction) => {
                     Phrase::DetailUnreachable.with("reason", obstruction_phrase(obstruction))
                 }
+                PeerStatus::Follows(other) if other == subject => Phrase::DetailMutualAcks.into(),
                 PeerStatus::Follows(other) => self.with_other(Phrase::DetailFollows, other),
                 PeerStatus::Slow(delay) => Phrase::DetailSlow.with("span", self.lang.span(delay)),
                 PeerStatus::Down => Phrase::DetailDown.into(),
@@ -142,8 +167,8 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
         StepKind::AckedLate => (Phrase::ReactionAckedLate, Phrase::CaptionDelayed),
         StepKind::DelayedProposal { quorum_epoch: None } => (Phrase::ReactionDelayed, Phrase::CaptionDelayed),
         StepKind::DelayedProposal { .. } => (Phrase::ReactionDelayedFromAhead, Phrase::CaptionDelayed),
-        StepKind::Waiting { began_earlier, .. } => {
-            let is_old = began_earlier || round.is_some_and(|round| step.at.since(round.start) > MAX_NEW_ROUND_AGE);
+        StepKind::Waiting { is_round_new, .. } => {
+            let is_old = is_round_new || round.is_some_and(|round| step.at.since(round.start) > MAX_NEW_ROUND_AGE);
             match (round.is_some_and(|round| round.voters().len() >= round.majority()), is_old) {
                 _ if round.is_some_and(|round| round.votes.len() == round.voters().len()) => {
                     both(Phrase::ReactionAwaitingTimer)

@@ -118,6 +118,9 @@ impl Names<'_> {
 pub(super) const fn obstruction_phrase(obstruction: Obstruction) -> Phrase {
     match obstruction {
         Obstruction::InFlight => Phrase::ObstructionInFlight,
+        Obstruction::SlowLink => Phrase::ObstructionSlowLink,
+        Obstruction::Retransmitting => Phrase::ObstructionRetransmitting,
+        Obstruction::Delayed => Phrase::ObstructionDelayed,
         Obstruction::Cut => Phrase::ObstructionCut,
         Obstruction::Reconnecting => Phrase::ObstructionReconnecting,
         Obstruction::Filtered => Phrase::ObstructionFiltered,
