@@ -160,7 +160,9 @@ impl Run<'_> {
                             .iter()
                             .any(|peer| self.is_cut(mon, peer) && (missed_pings(peer) || report(peer).is_none()))
                 }
-                Penalty::WasCut => follows(&|it| matches!(it, Action::Cut { .. } | Action::Partition { .. })),
+                Penalty::WasCut | Penalty::BothWereCut => {
+                    follows(&|it| matches!(it, Action::Cut { .. } | Action::Partition { .. }))
+                }
                 Penalty::WasDown => follows(&|it| matches!(it, Action::Kill(mons) if mons.contains(&mon))),
                 Penalty::WasPaused => follows(&|it| matches!(it, Action::Pause(mons) if mons.contains(&mon))),
                 Penalty::MissedPings(peer) => missed_pings(peer),

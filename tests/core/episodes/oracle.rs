@@ -60,7 +60,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                 event.timer == Some(timer)
                     && sent(Kind::Probe).is_some()
                     && event.at.since(armed_at) >= length
-                    && !awaited.is_empty()
+                    && (!awaited.is_empty() || timer == Timer::Collect)
                     && (timer != Timer::LeaseAck
                         || resolve_ranks(world, step.mon, before().paxos.acked_lease).0 & awaited.0 == 0)
             }
@@ -210,12 +210,16 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             events_of(mon).any(|it| (it.state_before, it.state) == (State::Leader, State::Electing))
         }
         Remark::OutrankedEarlier(mon) => step.peer == Some(mon),
-        Remark::SlowerRival(rival) => {
-            world.monitor(rival).elector.voters().len() > world.monitor(rival).monmap.len() / 2
+        Remark::SlowerRival(rival, voters) => {
+            !voters.is_empty()
+                && voters.iter().all(|it| it == rival || sent_by(it, Kind::Ack).any(|ack| ack.peer == Some(rival)))
+                && world.monitor(rival).elector.voters().len() > world.monitor(rival).monmap.len() / 2
                 && sent_by(rival, Kind::Propose).next().is_some_and(|it| it.message_epoch + 1 == step.epoch)
         }
-        Remark::DelayedAck(voter) => sent_by(voter, Kind::Ack)
-            .any(|it| it.message_epoch + 1 == step.epoch && step.at.since(it.at) >= Span::from_secs(1)),
+        Remark::DelayedAck(voter) => sent_by(voter, Kind::Ack).any(|it| {
+            it.message_epoch + 1 == step.epoch
+                && (step.at.since(it.at) >= Span::from_secs(1) || world.wire().link(voter, step.mon).last_cut.is_some())
+        }),
         Remark::MarkedDown(peer) => {
             world.has_taken(Branch::C5Degrade, None)
                 && resolve_ranks(world, step.mon, world.monitor(step.mon).monmap.disallowed_leaders()).contains(peer)
@@ -225,6 +229,9 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
         Remark::SlowProposal(voter) => sent_by(step.mon, Kind::Propose).any(|it| {
             (it.peer, it.message_epoch) == (Some(voter), step.epoch) && step.at.since(it.at) >= Span::from_secs(1)
         }),
+        Remark::AbandonedRound => player.current_round(step.mon).is_none(),
+        Remark::ScoreDisagreement => world.has_taken(Branch::AConn7b2, None) || world.has_taken(Branch::AConn6b, None),
+        Remark::LaterRounds(sender, epoch) => world.monitor(sender).elector.epoch() == epoch,
         Remark::RaisedEpoch => step.epoch > 3,
         Remark::EarlierProbe(peer) => sent_by(peer, Kind::ProbeReply).any(|it| it.peer == Some(step.mon)),
         Remark::ProposedAt(at, epoch) => events_of(step.mon).any(|it| (it.at, it.epoch) == (at, epoch)),
@@ -242,7 +249,10 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
                     || link.filter.is_some()
                     || world.wire().state_of(step.at, from, to) != LinkState::Passes
             }),
-            PeerStatus::Slow(delay) => world.wire().flying().any(|flight| flight.due == Some(flight.sent + delay)),
+            PeerStatus::Slow(_) => world
+                .wire()
+                .flying()
+                .any(|it| [it.message.from, it.to].contains(&peer) && it.due >= Some(it.sent + Span::from_secs(1))),
             PeerStatus::Follows(other) => sent_by(peer, Kind::Ack).any(|it| it.peer == Some(other)),
             PeerStatus::Down => !world.process(peer).up,
             PeerStatus::Paused => world.process(peer).paused_by.is_some(),
@@ -261,7 +271,9 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             PeerStatus::WonEarlier(epoch) => {
                 last_victory(peer).is_some_and(|it| it.epoch == epoch && epoch < step.epoch)
             }
-            PeerStatus::AwaitingPaxos(peons) => !peons.is_empty() && world.monitor(peer).paxos.phase != Phase::Active,
+            PeerStatus::AwaitingPaxos(peons) => {
+                !peons.contains(peer) && world.monitor(peer).paxos.phase != Phase::Active
+            }
         },
     }
 }

@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use super::Entry;
 use super::blame::{Blame, BlameSearch};
 use super::boundaries::truncate_script;
 use super::conclusion::{CauseFinder, Conclusion, EndState, Outcome};
@@ -12,12 +11,13 @@ use super::requests::{FailedRequests, RequestLog};
 use super::scores::ScoreComparison;
 use super::selection::select_steps;
 use super::step::Step;
+use super::{Entry, MonSet};
 use crate::mon::monmap::Site;
 use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::phases::Phase;
 use crate::scenario::{Action, Scripted};
-use crate::sim::{EventKind, Session, World};
+use crate::sim::{EventKind, Session, Share, World};
 
 /// How long a conclusion waits for the messages in flight to arrive.
 const MAX_CONCLUSION_DELAY: Span = Span::from_secs(1);
@@ -173,6 +173,7 @@ impl AnalysisJob {
         {
             blame = Blame { faults: world.faults(), decisive: Vec::new() };
         }
+        let is_complete = matches!(&result, EndState::Quorum(quorum) if quorum.absent.is_empty());
         let conclusion = Conclusion {
             at: world.now(),
             event: world.last_event(),
@@ -184,6 +185,7 @@ impl AnalysisJob {
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional,
+            stalled_link: stalled_link(&forecast.run.world).filter(|_| !is_complete),
             persistent_faults: forecast.has_recurring_faults().then(|| persistent_faults(&self.run)),
             has_uncommitted_request,
             failed_requests: if has_uncommitted_request {
@@ -200,6 +202,12 @@ impl AnalysisJob {
         phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);
         Some(Analysis { steps, phases, conclusion })
     }
+}
+
+fn stalled_link(world: &World) -> Option<MonSet> {
+    let mut waiting = world.wire().flying().filter(|flight| flight.left > world.now());
+    let flight = waiting.find(|flight| world.wire().link(flight.message.from, flight.to).loss == Share::NONE)?;
+    Some(MonSet::from_iter([flight.message.from, flight.to]))
 }
 
 /// Returns whether chance can change the outcome. Even without loss, a lossy session reorders an election's messages.

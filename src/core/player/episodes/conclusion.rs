@@ -50,6 +50,8 @@ pub struct Conclusion {
     pub had_election: bool,
     /// Whether random loss or latency can change the outcome at any time.
     pub is_provisional: bool,
+    /// The ends of a repaired link whose next retransmission comes after the forecast.
+    pub stalled_link: Option<MonSet>,
     /// If periodic actions keep changing the faults, the ones that stay in force.
     pub persistent_faults: Option<Vec<Fault>>,
     /// Whether an action requested a change that was not committed.

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use super::MonSet;
 use super::step::{Decision, ProbeReason, ProposalReason, Remark, Step, StepKind};
-use super::votes::{Obstruction, Round, VoteResult};
+use super::votes::{Advantage, Obstruction, Round, VoteResult};
 use crate::mon::{Span, Timer};
 
 const MAX_LISTED_STEPS: usize = 10;
@@ -190,7 +190,7 @@ impl Narrative<'_> {
             next = cause;
             match kind {
                 // Several monitors can outrank each other in turn. Only the last matters.
-                StepKind::Proposed(Outranks(_))
+                StepKind::Proposed(Outranks(_) | ChangedScores)
                     if matches!(effect, Some(StepKind::Proposed(Outranks(_) | ChangedScores))) && cause.is_some() => {}
                 StepKind::Probed(ProbeReason::Retry) if std::mem::take(&mut needs_retry) => {
                     self.choose(index, Importance::Implied)
@@ -200,7 +200,16 @@ impl Narrative<'_> {
                 StepKind::Probed(ProbeReason::NewMonmap) | StepKind::Proposed(ProposalReason::NewMonmap)
                     if self.steps[..index].iter().any(is_monmap_commit) => {}
                 StepKind::Acked { .. } | StepKind::AckedLate | StepKind::Committing => {}
-                StepKind::Proposed(NoVictory(_)) => {
+                StepKind::Proposed(NoVictory(candidate)) => {
+                    // If the candidate has just started over, its own step says why its round failed.
+                    let Step { event, at, .. } = self.steps[index];
+                    let is_recent = |step: &Step| step.event < event && at.since(step.at) < MIN_NOTABLE_DELAY;
+                    let restart = self.last(&|it| {
+                        Some(it.mon) == candidate
+                            && is_recent(it)
+                            && matches!(it.kind, StepKind::Proposed(NoVictory(_)))
+                    });
+                    restart.into_iter().for_each(|it| self.choose(it, Importance::DecidingProposal));
                     let late_ack = cause.filter(|cause| self.steps[*cause].kind == StepKind::AckedLate);
                     return late_ack.into_iter().chain([index]).for_each(|it| self.choose(it, Importance::Essential));
                 }
@@ -234,6 +243,12 @@ impl Narrative<'_> {
                 self.has_chosen(&|other| matches(other) && other.at.0.abs_diff(at.0) < MIN_NOTABLE_DELAY.0)
             };
             match kind {
+                // This proposal ended the quorum, even if the winner's round has other causes.
+                StepKind::Proposed(Outsider) if is_new() && coincides_with(&|other| other.kind.is_proposal()) => {
+                    let is_delay = |step: &Step| matches!(step.kind, StepKind::DelayedProposal { .. });
+                    let delay = cause.filter(|cause| is_delay(&self.steps[*cause]) && !self.has_chosen(&is_delay));
+                    delay.into_iter().chain([index]).for_each(|index| self.choose(index, Importance::EarlyWait));
+                }
                 StepKind::Proposed(ProposalReason::NewMonmap) => {}
                 StepKind::Proposed(Enter | Exit) => self.choose_round(index, false),
                 StepKind::Proposed(_) if Some(index) == first_proposal || restarted.contains(mon) => {
@@ -248,6 +263,12 @@ impl Narrative<'_> {
                     }
                     if !kind.is_timeout() {
                         restarted.insert(mon);
+                    }
+                }
+                _ if self.steps[index].remarks.contains(&Remark::AbandonedRound) => {
+                    let is_rival = |remark: &Remark| matches!(remark, Remark::SlowerRival(rival, _) if *rival == mon);
+                    if self.has_chosen(&|step| step.remarks.iter().any(is_rival)) {
+                        self.choose(index, Importance::Notable);
                     }
                 }
                 StepKind::NoEffect(_) => self.choose(index, Importance::Link),
@@ -300,6 +321,25 @@ impl Narrative<'_> {
         }
     }
 
+    /// Returns whether, in the omitted causes of a step, a monitor changed its mind or outranked its own successor.
+    fn follows_score_disagreement(&self, index: usize) -> bool {
+        let (step, mut proposers) = (&self.steps[index], MonSet::EMPTY);
+        let causes =
+            std::iter::successors(Some(step), |step| Some(&self.steps[step.cause?]).filter(|it| !it.is_listed));
+        causes.take_while(|it| !it.kind.is_victory()).any(|it| match it.kind {
+            StepKind::Proposed(ProposalReason::ChangedScores) => it.event != step.event,
+            StepKind::Proposed(ProposalReason::Outranks(Advantage::Score | Advantage::RankAtEqualScore)) => {
+                let is_repeated = proposers.contains(it.mon);
+                proposers.insert(it.mon);
+                is_repeated
+            }
+            _ => {
+                proposers = MonSet::EMPTY;
+                false
+            }
+        })
+    }
+
     /// Adds a remark wherever omitted steps would leave a gap.
     fn add_context(&mut self) {
         let mut highest_epoch = None;
@@ -325,6 +365,9 @@ impl Narrative<'_> {
                     };
                     let mons: MonSet = self.steps.iter().filter(is_alike).map(|other| other.mon).collect();
                     (!mons.is_empty()).then_some(Remark::Likewise(mons))
+                }
+                (StepKind::Proposed(_), ..) if self.follows_score_disagreement(index) => {
+                    Some(Remark::ScoreDisagreement)
                 }
                 (
                     StepKind::Proposed(ProposalReason::Outranks(_)),

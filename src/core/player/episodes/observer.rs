@@ -6,7 +6,7 @@ use super::narrative::MIN_NOTABLE_DELAY;
 use super::reasons::{Trigger, decision, victory_step};
 use super::step::{Decision, Remark, Step, StepKind};
 use super::votes::{Obstruction, RoundTracker, VoteResult, acked_candidate, current_proposal};
-use crate::mon::{Kind, MonId, Monitor, Span, State, Strategy, Timer};
+use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Timer};
 use crate::player::Player;
 use crate::player::phases::reader::PhaseClassifier;
 use crate::player::phases::{PhaseKind, followed_side, is_non_periodic};
@@ -122,6 +122,9 @@ impl Observer {
         steps.extend(
             decision.map(StepKind::Decided).or_else(|| sent(Kind::Begin).map(|_| StepKind::Committing)).map(new_step),
         );
+        if decision == Some(Decision::CommitMonmap) && event.branches().any(|branch| branch == Branch::Boot5a) {
+            steps.push(new_step(StepKind::Decided(Decision::ExitAfterRemoval)));
+        }
         if event.state == State::Probing && sent(Kind::Probe).is_some() {
             steps.push(new_step(trigger.probe_step(event, monitor)));
         }

@@ -1,8 +1,9 @@
 //! Finds why a monitor acted, from the branches that it took and the state of its peers.
 
 use super::MonSet;
+use super::forecast::uses_scores;
 use super::step::{Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, StepKind};
-use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, obstruction};
+use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, delay_on, obstruction};
 use crate::mon::message::{Body, Probe, ProbeOp};
 use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Timer};
 use crate::sim::{Due, Event, EventKind, Session, World};
@@ -22,6 +23,8 @@ pub(super) struct Trigger {
     length: Span,
     /// Whether the timer came due while the monitor was paused, or the message was held up.
     pub is_overdue: bool,
+    /// Whether a cut held the message, however briefly.
+    was_held: bool,
     /// Whether the timer ends the monitor's own round.
     pub ends_round: bool,
     /// Whether the message is a probe reply whose quorum includes the receiver.
@@ -39,7 +42,7 @@ impl Trigger {
                     length: armed.length,
                     is_overdue: at.since(armed.at) >= MIN_NOTABLE_SHIFT,
                     ends_round: timer == Timer::Election && current_proposal(world, mon).is_some(),
-                    names_own_quorum: false,
+                    ..Self::default()
                 })
             }
             (at, Due::Arrival { slot, .. }) => {
@@ -51,6 +54,11 @@ impl Trigger {
                 let names_own_quorum = world.monitor(flight.to).rank.is_some_and(|rank| quorum.contains(rank));
                 Some(Self {
                     names_own_quorum,
+                    was_held: world
+                        .wire()
+                        .link(flight.message.from, flight.to)
+                        .last_cut
+                        .is_some_and(|(_, end)| flight.sent < end),
                     is_overdue: at.since(flight.sent) >= MIN_NOTABLE_SHIFT,
                     ..Self::default()
                 })
@@ -123,13 +131,27 @@ impl Trigger {
                 is_competing && other.elector.electing_me() && other.elector.voters().len() >= other.monmap.majority()
             };
             let rival = world.monitors().iter().find(has_majority).filter(|_| event.timer.is_some());
-            remarks.extend(rival.map(|rival| Remark::SlowerRival(rival.id)));
+            remarks.extend(rival.map(|rival| {
+                Remark::SlowerRival(
+                    rival.id,
+                    world.resolve_ranks(monitor, RankSet(monitor.quorum.0 & rival.elector.voters().0)),
+                )
+            }));
         }
         let Some(peer) = event.peer else { return remarks };
         let (wire, monmap) = (world.wire(), &monitor.monmap);
         let is_marked_down = world.resolve_ranks(monitor, monmap.ranks_of(monmap.rules.marked_down)).contains(peer);
         remarks.extend(match kind {
-            StepKind::Won { .. } if self.is_overdue => Some(Remark::DelayedAck(peer)),
+            StepKind::DelayedProposal { quorum_epoch: None } => {
+                let epoch = world.monitor(peer).elector.epoch();
+                (epoch > event.message_epoch + 2).then_some(Remark::LaterRounds(peer, epoch))
+            }
+            StepKind::Probed(ProbeReason::NewMonmap)
+                if monitor.elector.electing_me() && monitor.armed(Timer::Election).is_none() =>
+            {
+                Some(Remark::AbandonedRound)
+            }
+            StepKind::Won { .. } if self.is_overdue || self.was_held => Some(Remark::DelayedAck(peer)),
             StepKind::Proposed(_) if is_marked_down && event.message == Some(Kind::Propose) => {
                 Some(Remark::MarkedDown(peer))
             }
@@ -195,13 +217,19 @@ impl Trigger {
             _ if !world.is_running(peer.id) && followed.is_none() => PeerStatus::Paused,
             _ if !peer.elector.participating() => PeerStatus::Exited,
             (Some(Obstruction::Cut), ..) if kind != Kind::Victory => return None,
+            _ if peer.state == State::Leader && !world.resolve_ranks(peer, peer.quorum).contains(mon) => {
+                PeerStatus::WonWithout
+            }
             (Some(obstruction), ..) => PeerStatus::Unreachable(obstruction),
-            (_, Some(other), _) if other != mon || kind == Kind::Victory => PeerStatus::Follows(other),
-            _ if delay >= MIN_NOTABLE_SHIFT => PeerStatus::Slow(delay),
+            (_, Some(other), _)
+                if other != mon || kind == Kind::Victory && uses_scores(world) && peer.state == State::Electing =>
+            {
+                PeerStatus::Follows(other)
+            }
+            _ if delay >= MIN_NOTABLE_SHIFT => PeerStatus::Slow(delay_on(world, peer.id, mon)),
             _ if peer.state.is_searching() => PeerStatus::Probing,
             _ if peer.elector.electing_me() => PeerStatus::Candidate(peer.elector.epoch()),
             _ if peer.state != State::Leader => return None,
-            _ if !world.resolve_ranks(peer, peer.quorum).contains(mon) => PeerStatus::WonWithout,
             _ if kind == Kind::Victory && peer.elector.epoch() < event.epoch_before => {
                 PeerStatus::WonEarlier(peer.elector.epoch())
             }

@@ -25,6 +25,8 @@ pub enum Penalty {
     /// The link between these two monitors is cut.
     Cut(MonSet),
     WasCut,
+    /// An earlier cut affected the winner too.
+    BothWereCut,
     WasDown,
     WasPaused,
     /// This peer reported unanswered pings.
@@ -86,6 +88,11 @@ fn penalty(run: &Player, scores: &ConnectionTracker, winner: &Monitor, rank: Ran
         _ if world.has_cut_between(mon, peer) => Penalty::Cut(MonSet::from_iter([mon, peer])),
         _ if scores.peer_reports.get(reporter).is_none_or(|report| report.score(rank).is_none()) => Penalty::Unreported,
         // A score does not record why pings failed, so name a past fault only if there was no other.
+        (true, None, None, false)
+            if world.by_addr().any(|other| world.wire().link(other, winner.id).last_cut.is_some()) =>
+        {
+            Penalty::BothWereCut
+        }
         (true, None, None, false) => Penalty::WasCut,
         (false, Some(_), None, false) => Penalty::WasDown,
         (false, None, Some(_), false) => Penalty::WasPaused,

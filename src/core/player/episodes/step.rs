@@ -152,8 +152,14 @@ pub enum Remark {
     /// This monitor's proposal was itself the answer to a weaker candidate's.
     OutrankedEarlier(MonId),
     RaisedEpoch,
-    /// This candidate has a majority in the same epoch, but its timer has not fired.
-    SlowerRival(MonId),
+    /// This candidate has a majority in the same epoch, but its timer has not fired. These monitors acked both.
+    SlowerRival(MonId, MonSet),
+    /// A new monmap cancelled the monitor's election timer.
+    AbandonedRound,
+    /// The omitted proposals before this one were caused by copies of the scores that disagreed.
+    ScoreDisagreement,
+    /// This sender of a delayed proposal has since reached this epoch.
+    LaterRounds(MonId, u32),
     DelayedAck(MonId),
     /// The proposal took a long time to reach this voter.
     SlowProposal(MonId),
@@ -185,8 +191,8 @@ pub enum PeerStatus {
     Paused,
     Exited,
     Unreachable(Obstruction),
-    /// A message to or from it is taking this long.
-    Slow(Span),
+    /// A message to or from it is late.
+    Slow(Obstruction),
     /// It has acked this monitor, or is its peon.
     Follows(MonId),
     Probing,

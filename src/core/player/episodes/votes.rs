@@ -192,7 +192,7 @@ impl RoundTracker {
 }
 
 /// Returns why a message on a working link is slow.
-fn delay_on(world: &World, from: MonId, to: MonId) -> Obstruction {
+pub(super) fn delay_on(world: &World, from: MonId, to: MonId) -> Obstruction {
     let (wire, link) = (world.wire(), world.wire().link(from, to));
     match wire.session() {
         _ if wire.latency_of(from, to).1 >= MIN_SLOW_FLIGHT => Obstruction::SlowLink,

@@ -59,6 +59,9 @@ impl Names<'_> {
         let blame = &conclusion.blame;
         let doubt = if blame.established().len() < blame.faults.len() { lang.say(Phrase::EndUntested) } else { "" };
         sentences.insert(0, join_sentences(&[self.faults(&blame.faults), doubt.to_owned()]));
+        sentences.extend(
+            conclusion.stalled_link.map(|ends| Phrase::EndStalledLink.with("mons", self.mons(ends)).text(lang)),
+        );
         sentences.extend(conclusion.has_uncommitted_request.then(|| self.explain_requests(conclusion)));
         if let Some(faults) = &conclusion.persistent_faults {
             sentences.extend([self.faults(faults), lang.owned(Phrase::EndRecurring)]);
@@ -210,6 +213,7 @@ impl Names<'_> {
     fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> Said {
         let message = match penalty {
             Penalty::Cut(ends) => Phrase::EndScoreCut.with("ends", self.mons(ends)),
+            Penalty::BothWereCut => Phrase::EndScoreBothWereCut.into(),
             Penalty::WasCut => Phrase::EndScoreWasCut.into(),
             Penalty::WasDown if mons.len() == 1 => Phrase::EndScoreWasDownOne.into(),
             Penalty::WasDown => Phrase::EndScoreWasDown.into(),

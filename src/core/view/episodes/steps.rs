@@ -3,6 +3,7 @@
 use super::join_sentences;
 use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
 use crate::mon::{MonId, Span, Strategy, Timer};
+use crate::player::episodes::MonSet;
 use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
 };
@@ -26,7 +27,8 @@ impl Names<'_> {
                     | Remark::MissedEpoch(_)
                     | Remark::SteppedDown(_)
                     | Remark::Rival(_)
-                    | Remark::SlowerRival(_)
+                    | Remark::SlowerRival(..)
+                    | Remark::ScoreDisagreement
             )
         };
         let remarks = |general| {
@@ -52,7 +54,7 @@ impl Names<'_> {
                 phrase.with("action", self.scripted_commands(&self.player.script()[index as usize..][..1], false))
             }
             StepKind::TimedOut { length, awaited, .. } => {
-                phrase.with("span", lang.span_fine(length)).with("mons", self.mons(awaited))
+                phrase.with("span", lang.span_fine(length)).with("mons", self.peons(awaited))
             }
             StepKind::FoundTooFew { found, needed } => phrase.with("count", found as u64).with("needed", needed as u64),
             StepKind::Proposed(ProposalReason::Outranks(advantage)) => {
@@ -100,10 +102,22 @@ impl Names<'_> {
             .with("at", lang.span_left(Span(round.start.0)))
     }
 
+    /// A leader that has repeated its `collect` does not record which peons have answered the repetition.
+    fn peons(&self, mons: MonSet) -> String {
+        if mons.is_empty() { self.lang.owned(Phrase::EpisodeSomePeon) } else { self.mons(mons) }
+    }
+
     fn remark(&self, remark: Remark, subject: MonId) -> Said {
         match remark {
             Remark::Likewise(mons) => Phrase::DetailLikewise.with("mons", self.mons(mons)),
-            Remark::SlowerRival(other) => self.with_other(Phrase::DetailSlowerRival, other),
+            Remark::SlowerRival(other, voters) => {
+                self.with_other(Phrase::DetailSlowerRival, other).with("mons", self.mons(voters))
+            }
+            Remark::AbandonedRound => Phrase::DetailAbandonedRound.into(),
+            Remark::ScoreDisagreement => Phrase::DetailScoreDisagreement.into(),
+            Remark::LaterRounds(other, epoch) => {
+                self.with_other(Phrase::DetailLaterRounds, other).with("epoch", u64::from(epoch))
+            }
             Remark::DelayedAck(other) => self.with_other(Phrase::DetailDelayedAck, other),
             Remark::MarkedDown(other) => self.with_other(Phrase::DetailMarkedDown, other),
             Remark::Reordered => Phrase::DetailReordered.into(),
@@ -128,7 +142,7 @@ impl Names<'_> {
                 }
                 PeerStatus::Follows(other) if other == subject => Phrase::DetailMutualAcks.into(),
                 PeerStatus::Follows(other) => self.with_other(Phrase::DetailFollows, other),
-                PeerStatus::Slow(delay) => Phrase::DetailSlow.with("span", self.lang.span(delay)),
+                PeerStatus::Slow(delay) => Phrase::DetailSlow.with("reason", obstruction_phrase(delay)),
                 PeerStatus::Down => Phrase::DetailDown.into(),
                 PeerStatus::Paused => Phrase::DetailPaused.into(),
                 PeerStatus::Exited => Phrase::DetailExited.into(),
@@ -137,7 +151,7 @@ impl Names<'_> {
                 PeerStatus::WonWithout => Phrase::DetailWonWithout.into(),
                 PeerStatus::VictoryMissing => Phrase::DetailVictoryMissing.into(),
                 PeerStatus::WonEarlier(epoch) => Phrase::DetailWonEarlier.with("epoch", u64::from(epoch)),
-                PeerStatus::AwaitingPaxos(mons) => Phrase::DetailAwaitingPaxos.with("mons", self.mons(mons)),
+                PeerStatus::AwaitingPaxos(mons) => Phrase::DetailAwaitingPaxos.with("mons", self.peons(mons)),
             }
             .with("peer", self.mon(peer)),
         }

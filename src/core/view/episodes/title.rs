@@ -1,6 +1,7 @@
 //! Describes the actions of an episode or a repair.
 
 use super::{MAX_LISTED_ITEMS, abbreviate, capitalize};
+use crate::mon::Span;
 use crate::player::Player;
 use crate::player::episodes::{Episode, Episodes};
 use crate::scenario::{Action, Scripted};
@@ -19,7 +20,14 @@ impl Names<'_> {
         }
         let mut entries = episode.actions.to_vec();
         entries.dedup_by(|next, previous| next.by == previous.by && merge(&mut previous.action, &next.action));
-        let clauses = entries.iter().map(|entry| self.did(entry)).collect();
+        let describe = |entry: &Scripted| match entry.at.since(episode.start) {
+            delay if delay < Span::from_secs(1) => self.did(entry),
+            _ => Phrase::EpisodeLaterAction
+                .with("action", self.did(entry))
+                .with("at", lang.span_whole(Span(entry.at.0)))
+                .text(lang),
+        };
+        let clauses = entries.iter().map(describe).collect();
         let title = self.join(clauses);
         capitalize(title.unwrap_or_else(|| lang.owned(Phrase::EpisodeUnprompted)), lang)
     }

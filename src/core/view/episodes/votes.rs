@@ -68,9 +68,7 @@ impl Names<'_> {
             sentences.push(row.sentence.clone());
             let rule = match row.result {
                 WasDown | HadExited | Probing | Synchronizing => Phrase::VoteProposedOnce,
-                Outranks(advantage) if advantage != Advantage::Rank && round.voters().len() > 1 => {
-                    Phrase::VoteOwnScores
-                }
+                Outranks(Advantage::Score) if round.voters().len() > 1 => Phrase::VoteOwnScores,
                 _ => continue,
             };
             sentences.retain(|sentence| sentence != self.lang.say(rule));
