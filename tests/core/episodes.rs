@@ -81,6 +81,7 @@ fn explanations_match_the_transcript() {
         "monitors 3; edition modern; session messenger; seed 271; at 10s loss a - b 0.7; at 75s loss a - b 0",
         "monitors 7; edition modern; strategy connectivity; seed 10; at 10s partition a b c | d e f g; at 60s heal",
         "monitors 3; at 10s remove a",
+        "monitors 5; seed 341; at 10s kill a; at 22s restart a",
         &stretch,
         "too-old",
     ];

@@ -104,9 +104,10 @@ phrases! {
         acked it, but that round was already over.",
     ReactionDelayedFromAhead = "An old proposal from {peer} reached {=strong}{mon}{/} only now. Meanwhile, failed \
         rounds had raised the epoch of {peer} to {epoch}, past the quorum's {older}.",
-    ReactionNoVictoryFrom = "{=strong}{mon}{/} had acked {other}, but no victory arrived in time, so it started over \
-        in epoch {epoch}.",
-    ReactionNoVictory = "No victory reached {=strong}{mon}{/} in time, so it started over in epoch {epoch}.",
+    ReactionNoVictoryFrom = "{=strong}{mon}{/} had acked {other}, but still had no leader when its timer fired, so it \
+        started over in epoch {epoch}.",
+    ReactionNoVictory = "{=strong}{mon}{/} still had no leader when its timer fired, so it started over in epoch \
+        {epoch}.",
     ReactionNoMajority = "The round that {=strong}{mon}{/} began at {at} timed out with {count} of the {needed} votes \
         needed, so it started over in epoch {epoch}.",
     ReactionUnexpectedVictory = "The victory of {peer} was not for the round that {=strong}{mon}{/} was in, so {mon} \
@@ -164,8 +165,8 @@ phrases! {
     ReactionProposeUncommitted = "{=strong}{mon}{/} found an uncommitted update, and proposed it again.",
     ReactionMarkSiteDown = "Site {site} had no monitor in the quorum, so {=strong}{mon}{/} proposed a monmap that \
         marks it down.",
-    ReactionMarkSiteUp = "Both sites had been back for the {span} waiting period, so {=strong}{mon}{/} proposed a \
-        monmap that ends degraded stretch mode.",
+    ReactionMarkSiteUp = "An election had brought both sites back, and the {span} waiting period had passed, so \
+        {=strong}{mon}{/} proposed a monmap that ends degraded stretch mode.",
     ReactionWithDetails = "{step} {details}",
 
     RefusalNotMember = "that monitor is not in the latest monmap",
@@ -188,7 +189,7 @@ phrases! {
     DetailLeftQuorum = "By then, {mons} had left its quorum.",
     DetailWasPaused = "Its timer had expired while it was paused.",
     DetailInMinority = "Its side of the partition has no majority, so any election there fails.",
-    DetailSteppedDown = "{other} gave up leading to take part in this election.",
+    DetailSteppedDown = "The old leader, {other}, had stepped down when a proposal reached it.",
     DetailSlowerRival = "{other} had also counted a majority, because {mons} had acked both, but its timer was due \
         later.",
     DetailAbandonedRound = "That ended its round without a victory.",
@@ -196,14 +197,16 @@ phrases! {
         uses its own copy of the scores, and the copies were changing as new reports arrived.",
     DetailLaterRounds = "Since then, further rounds had raised the epoch of {other} to {epoch}.",
     DetailDelayedAck = "The last ack, from {other}, had been held up until now.",
-    DetailSlowProposal = "The proposal had been delayed, and reached {other} only now.",
+    DetailSlowProposal = "The proposal of {peer} had been delayed, and reached {other} only now.",
     DetailMarkedDown = "The site of {other} was still marked down, so it could vote but not lead.",
     DetailReordered = "The victory was still in flight: a lossy session can reorder messages, even without loss.",
     DetailBackoff = "A healed link resumes only at the connection's next retry, and a long cut makes retries rare.",
-    DetailMutualAcks = "{peer} had also acked {mon}, because each one's copy of the scores favored the other, so \
-        neither was counting votes.",
+    DetailMutualAcks = "No candidate was left to count that vote: {mons} had acked each other, because their copies of \
+        the scores disagreed.",
+    DetailScoresChanged = "Each round uses fresh scores, and those of {mons} now favored {mon}.",
+    DetailInFailedRound = "In the failed round (epoch {epoch}), {reasons}",
     DetailOutrankedEarlier = "{other} had itself answered a weaker candidate, which also raised the epoch.",
-    DetailRaisedEpoch = "Other proposals in between had raised the epoch.",
+    DetailRaisedEpoch = "Earlier proposals, not listed here, account for the jump in the epoch.",
     DetailMissedEpoch = "{mon} had not caught up with epoch {epoch}.",
     DetailDown = "{peer} was down.",
     DetailPaused = "{peer} was paused.",
@@ -215,8 +218,9 @@ phrases! {
     DetailEarlierProbe = "It had already been probing, and the reply from {peer} got through only now.",
     DetailCandidate = "{peer} was collecting votes in epoch {epoch}.",
     DetailWonWithout = "{peer} had won without the vote of {mon}.",
-    DetailVictoryMissing = "{peer} had won, but its message was late or lost.",
-    DetailWonEarlier = "{peer} had won epoch {epoch}, but {mon} had already joined a later round.",
+    DetailVictoryMissing = "{peer} had won, but the network had delayed or lost its victory message.",
+    DetailWonEarlier = "The victory of {peer} in epoch {epoch} had arrived, but {mon} dropped it, because another \
+        proposal had already taken it to a later epoch.",
     DetailAwaitingPaxos = "{peer} was sending no leases, because it was waiting for a Paxos reply from {mons}.",
 
     VotesLabel = "Votes",
@@ -323,7 +327,7 @@ phrases! {
     EndEarlyLeases = "Leases expire early on {mons} because of clock skew, which delays client commands there.",
     EndBlocked = "Map updates were blocked for {span}.",
     EndRecurring = "The scenario keeps repeating its actions.",
-    EndBlockedEarlier = "Map updates were blocked for {span} in total.",
+    EndBlockedEarlier = "In this outage, map updates were blocked for {span} in total.",
     EndDisallowed = "{mons} may not lead.",
     EndTooOld = "{mons} cannot join without a required feature.",
     EndUnreachable = "{mons} cannot exchange messages with the leader, and so cannot join.",

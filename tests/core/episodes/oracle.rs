@@ -226,16 +226,21 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
         }
         Remark::Reordered => world.wire().counts()[Kind::Victory as usize] > 0,
         Remark::Backoff => world.wire().session() == Session::Messenger,
-        Remark::SlowProposal(voter) => sent_by(step.mon, Kind::Propose).any(|it| {
-            (it.peer, it.message_epoch) == (Some(voter), step.epoch) && step.at.since(it.at) >= Span::from_secs(1)
-        }),
+        Remark::SlowProposal(sender, voter) => sent_by(sender, Kind::Propose)
+            .any(|it| it.peer == Some(voter) && step.at.since(it.at) >= Span::from_secs(1)),
         Remark::AbandonedRound => player.current_round(step.mon).is_none(),
         Remark::ScoreDisagreement => world.has_taken(Branch::AConn7b2, None) || world.has_taken(Branch::AConn6b, None),
         Remark::LaterRounds(sender, epoch) => world.monitor(sender).elector.epoch() == epoch,
+        Remark::ScoresChanged(voters) => {
+            voters.iter().all(|voter| sent_by(voter, Kind::Ack).any(|it| it.peer == Some(step.mon)))
+        }
         Remark::RaisedEpoch => step.epoch > 3,
         Remark::EarlierProbe(peer) => sent_by(peer, Kind::ProbeReply).any(|it| it.peer == Some(step.mon)),
         Remark::ProposedAt(at, epoch) => events_of(step.mon).any(|it| (it.at, it.epoch) == (at, epoch)),
-        Remark::NewMonmap => world.monitor(step.mon).state != State::Leader,
+        // The leader keeps its quorum until the monmap is committed.
+        Remark::NewMonmap => {
+            (world.monitor(step.mon).state != State::Leader) == (step.kind == StepKind::Decided(Decision::CommitMonmap))
+        }
         Remark::Rival(rival) => last_victory(rival).is_some() && last_victory(step.mon).is_some(),
         Remark::LeftQuorum(mons) => mons
             .iter()
@@ -257,6 +262,9 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             PeerStatus::Down => !world.process(peer).up,
             PeerStatus::Paused => world.process(peer).paused_by.is_some(),
             PeerStatus::Exited => world.process(peer).exited_by.is_some(),
+            PeerStatus::AckCycle(mons) => mons
+                .iter()
+                .all(|mon| sent_by(mon, Kind::Ack).next().and_then(|ack| ack.peer).is_some_and(|it| mons.contains(it))),
             PeerStatus::Probing => world.monitor(peer).state.is_searching(),
             PeerStatus::Candidate(epoch) => {
                 sent_by(peer, Kind::Propose).next().is_some_and(|it| it.message_epoch == epoch)
@@ -268,9 +276,9 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
                 let send = sent_by(peer, Kind::Victory).find(|it| it.peer == Some(step.mon));
                 send.is_some_and(|send| !events_of(step.mon).any(|it| it.cause == Some(send.id)))
             }
-            PeerStatus::WonEarlier(epoch) => {
-                last_victory(peer).is_some_and(|it| it.epoch == epoch && epoch < step.epoch)
-            }
+            PeerStatus::WonEarlier(epoch) => events_of(step.mon).any(|it| {
+                (it.message, it.peer, it.message_epoch) == (Some(Kind::Victory), Some(peer), epoch) && it.epoch > epoch
+            }),
             PeerStatus::AwaitingPaxos(peons) => {
                 !peons.contains(peer) && world.monitor(peer).paxos.phase != Phase::Active
             }

@@ -2,12 +2,14 @@
 //!
 //! `boundaries` finds where episodes begin in the part of the run that has been played. `analysis` then simulates one
 //! episode as if no action followed it: first to find the outcome (`forecast`, `conclusion`), and again to record the
-//! steps (`observer`, `selection`). A later action therefore cuts an episode short, but never rewrites it.
+//! steps (`observer`, `votes`, `selection`, `narrative`). A later action therefore cuts an episode short, but never
+//! rewrites it.
 
 mod analysis;
 pub(crate) mod blame;
 mod boundaries;
 pub(crate) mod conclusion;
+mod context;
 pub(crate) mod fault;
 pub(crate) mod forecast;
 mod narrative;
@@ -19,6 +21,7 @@ pub(crate) mod scores;
 mod search;
 mod selection;
 pub(crate) mod step;
+mod voters;
 pub(crate) mod votes;
 
 use std::ops::Range;

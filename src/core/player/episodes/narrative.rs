@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 
 use super::MonSet;
+use super::context::{add_context, compare_with_earlier_steps};
 use super::step::{Decision, ProbeReason, ProposalReason, Remark, Step, StepKind};
-use super::votes::{Advantage, Obstruction, Round, VoteResult};
+use super::votes::{Obstruction, VoteResult};
 use crate::mon::{Span, Timer};
 
 const MAX_LISTED_STEPS: usize = 10;
@@ -23,7 +24,7 @@ enum Importance {
     EarlyWait,
     /// Connects the start of an election to its result.
     Link,
-    DecidingProposal,
+    KeyProposal,
     /// A decision outside the election itself.
     Notable,
     /// The start of an election, or its result.
@@ -49,16 +50,18 @@ pub(super) fn list_steps(steps: &mut Vec<Step>) {
     {
         narrative.choose_round(only, false);
     }
-    let first_victory = narrative.first(0, &|step| step.is_listed && step.kind.is_victory());
-    first_victory.into_iter().for_each(|index| narrative.choose_disruption(index, index == outcome));
+    if let Some(first_victory) = narrative.first(0, &|step| step.kind.is_victory()) {
+        narrative.choose(first_victory, Importance::Link);
+        narrative.choose_disruption(first_victory, first_victory == outcome);
+    }
     narrative.shorten(MAX_LISTED_STEPS);
     if !narrative.untold_rounds(outcome).is_empty() {
         narrative.shorten(MAX_LISTED_STEPS - 1);
     }
     let folded = narrative.untold_rounds(outcome);
-    narrative.add_context();
+    add_context(steps);
     fold_rounds(steps, &folded);
-    remove_repetitions(steps);
+    compare_with_earlier_steps(steps);
 }
 
 impl Narrative<'_> {
@@ -114,7 +117,7 @@ impl Narrative<'_> {
         let is_disruption = |step: &Step| {
             step.kind.is_proposal()
                 || step.kind.is_probe() && step.kind != StepKind::Probed(ProbeReason::Retry)
-                || is_monmap_commit(step)
+                || step.remarks.contains(&Remark::NewMonmap)
         };
         let Some(disruption) =
             self.first(index, &|step| (!is_last || quorum.contains(step.mon)) && is_disruption(step))
@@ -123,7 +126,7 @@ impl Narrative<'_> {
         };
         let Step { event, at, .. } = self.steps[disruption];
         if !self.has_chosen(&|step| {
-            is_disruption(step) && step.event > self.steps[index].event && step.at.since(at) < MIN_NOTABLE_DELAY
+            is_disruption(step) && step.event >= self.steps[index].event && step.at.since(at) < MIN_NOTABLE_DELAY
         }) {
             self.choose(disruption, if is_last { Importance::Implied } else { Importance::EarlyWait });
             let is_result = |step: &Step| {
@@ -155,25 +158,34 @@ impl Narrative<'_> {
             };
             end.or(wait).is_some() || self.first(index + 1, &is_next_vote).is_none()
         });
+        let is_routine =
+            proposal.is_some_and(|it| self.steps[it].kind == StepKind::Proposed(ProposalReason::FoundMajority));
         // A round that began before the episode is explained by whatever let its last ack through.
         self.choose_causes(proposal.or_else(|| self.steps[acks?].cause));
-        proposal.into_iter().filter(|_| is_deciding).for_each(|index| self.choose(index, Importance::DecidingProposal));
-        // If a better candidate withheld a vote that was needed, say why that candidate is not winning either.
+        proposal
+            .into_iter()
+            .filter(|_| is_deciding && !is_routine)
+            .for_each(|index| self.choose(index, Importance::KeyProposal));
+        // If a better candidate withheld its vote, say what became of that candidate's own round.
         let rival = wait.and_then(|wait| {
-            let round = self.steps[wait].round.as_ref().filter(|round| round.voters().len() < round.majority())?;
+            let round = self.steps[wait].round.as_ref()?;
             let rivals = round.mons_where(&|result| matches!(result, VoteResult::Outranks(_)));
             let is_simultaneous =
                 |step: &Step| step.event == self.steps[wait].event && matches!(step.kind, StepKind::Waiting { .. });
             self.first(0, &|step| rivals.contains(step.mon) && is_simultaneous(step))
         });
-        rival.into_iter().for_each(|index| self.choose(index, Importance::EarlyWait));
         let result = end.filter(|end| self.steps[*end].kind.is_victory()).or(wait).or(end).or(acks);
         let (acks_importance, wait_importance) = if is_deciding {
             (Importance::DecidingAcks, Importance::Implied)
         } else {
             (Importance::Aside, Importance::EarlyWait)
         };
-        for (index, importance) in [(acks, acks_importance), (wait, wait_importance), (result, Importance::Essential)] {
+        for (index, importance) in [
+            (acks, acks_importance),
+            (wait, wait_importance),
+            (rival, wait_importance),
+            (result, Importance::Essential),
+        ] {
             index.into_iter().for_each(|index| self.choose(index, importance));
         }
     }
@@ -200,18 +212,16 @@ impl Narrative<'_> {
                 StepKind::Probed(ProbeReason::NewMonmap) | StepKind::Proposed(ProposalReason::NewMonmap)
                     if self.steps[..index].iter().any(is_monmap_commit) => {}
                 StepKind::Acked { .. } | StepKind::AckedLate | StepKind::Committing => {}
-                StepKind::Proposed(NoVictory(candidate)) => {
-                    // If the candidate has just started over, its own step says why its round failed.
-                    let Step { event, at, .. } = self.steps[index];
-                    let is_recent = |step: &Step| step.event < event && at.since(step.at) < MIN_NOTABLE_DELAY;
-                    let restart = self.last(&|it| {
-                        Some(it.mon) == candidate
-                            && is_recent(it)
-                            && matches!(it.kind, StepKind::Proposed(NoVictory(_)))
-                    });
-                    restart.into_iter().for_each(|it| self.choose(it, Importance::DecidingProposal));
+                StepKind::Proposed(NoVictory(_)) => {
                     let late_ack = cause.filter(|cause| self.steps[*cause].kind == StepKind::AckedLate);
                     return late_ack.into_iter().chain([index]).for_each(|it| self.choose(it, Importance::Essential));
+                }
+                // The step that marks a site already implies the commit.
+                StepKind::Decided(Decision::CommitMonmap) if self.follows_site_change(index) => {
+                    return self.choose(index, Importance::Implied);
+                }
+                StepKind::Proposed(ProposalReason::Outsider) if cause.is_some() => {
+                    self.choose(index, Importance::KeyProposal)
                 }
                 StepKind::Won { .. } if Some(index) != last => return,
                 StepKind::Proposed(NoMajority | UnexpectedVictory | WeakerWinner)
@@ -295,10 +305,16 @@ impl Narrative<'_> {
                 StepKind::Decided(Decision::IgnoreByScore | Decision::IgnoreMarkedDown) if is_new() => {
                     self.choose(index, Importance::Aside)
                 }
+                StepKind::Decided(Decision::CommitMonmap) if self.follows_site_change(index) => {}
                 StepKind::Decided(_) if is_new() => self.choose(index, Importance::Notable),
                 _ => {}
             }
         }
+    }
+
+    fn follows_site_change(&self, index: usize) -> bool {
+        let decision = self.steps[..index].iter().rfind(|step| step.remarks.contains(&Remark::NewMonmap));
+        decision.is_some_and(|step| !is_monmap_commit(step))
     }
 
     /// Returns the steps before `outcome` that end a round which no chosen step reports on.
@@ -318,82 +334,6 @@ impl Narrative<'_> {
         {
             self.steps[omitted].is_listed = false;
             self.chosen.retain(|(index, _)| *index != omitted);
-        }
-    }
-
-    /// Returns whether, in the omitted causes of a step, a monitor changed its mind or outranked its own successor.
-    fn follows_score_disagreement(&self, index: usize) -> bool {
-        let (step, mut proposers) = (&self.steps[index], MonSet::EMPTY);
-        let causes =
-            std::iter::successors(Some(step), |step| Some(&self.steps[step.cause?]).filter(|it| !it.is_listed));
-        causes.take_while(|it| !it.kind.is_victory()).any(|it| match it.kind {
-            StepKind::Proposed(ProposalReason::ChangedScores) => it.event != step.event,
-            StepKind::Proposed(ProposalReason::Outranks(Advantage::Score | Advantage::RankAtEqualScore)) => {
-                let is_repeated = proposers.contains(it.mon);
-                proposers.insert(it.mon);
-                is_repeated
-            }
-            _ => {
-                proposers = MonSet::EMPTY;
-                false
-            }
-        })
-    }
-
-    /// Adds a remark wherever omitted steps would leave a gap.
-    fn add_context(&mut self) {
-        let mut highest_epoch = None;
-        for index in 0..self.steps.len() {
-            if !self.steps[index].is_listed {
-                continue;
-            }
-            let Step { kind, event, at, mon, epoch, cause, .. } = self.steps[index];
-            let omitted_cause = cause.map(|cause| &self.steps[cause]).filter(|cause| !cause.is_listed);
-            let introduces = |step: &Step, round: &Round| {
-                step.event == round.proposal
-                    || step.event < event && step.round.as_ref().is_some_and(|it| it.proposal == round.proposal)
-            };
-            let new_round =
-                self.steps[index].round.as_ref().filter(|round| !self.has_chosen(&|it| introduces(it, round)));
-            let remark = match (kind, omitted_cause.map(|cause| cause.kind), highest_epoch) {
-                (StepKind::TimedOut { .. } | StepKind::Probed(ProbeReason::Started), ..) => {
-                    let is_alike = |other: &&Step| {
-                        other.kind == kind
-                            && other.mon != mon
-                            && other.at <= at
-                            && at.since(other.at) < MIN_NOTABLE_DELAY
-                    };
-                    let mons: MonSet = self.steps.iter().filter(is_alike).map(|other| other.mon).collect();
-                    (!mons.is_empty()).then_some(Remark::Likewise(mons))
-                }
-                (StepKind::Proposed(_), ..) if self.follows_score_disagreement(index) => {
-                    Some(Remark::ScoreDisagreement)
-                }
-                (
-                    StepKind::Proposed(ProposalReason::Outranks(_)),
-                    Some(StepKind::Proposed(ProposalReason::Outranks(_))),
-                    _,
-                ) => omitted_cause.map(|cause| Remark::OutrankedEarlier(cause.mon)),
-                (StepKind::Acked { .. } | StepKind::Won { .. }, ..) => {
-                    new_round.map(|round| Remark::ProposedAt(round.start, round.epoch))
-                }
-                (StepKind::Proposed(ProposalReason::Outsider), ..) => None,
-                (StepKind::Proposed(_), _, Some(highest)) if epoch < highest => Some(Remark::MissedEpoch(highest)),
-                (StepKind::Proposed(_), _, Some(highest)) if epoch > highest + 2 => Some(Remark::RaisedEpoch),
-                _ => None,
-            };
-            let is_new = new_round.is_some();
-            if let StepKind::Waiting { is_round_new, .. } = &mut self.steps[index].kind {
-                *is_round_new = is_new;
-            }
-            // These remarks refer back to the step's own sentence, so they come first.
-            remark.into_iter().for_each(|remark| self.steps[index].remarks.insert(0, remark));
-            if kind.is_proposal()
-                || kind.is_victory()
-                || matches!(kind, StepKind::Acked { .. } | StepKind::Waiting { .. })
-            {
-                highest_epoch = highest_epoch.max(Some(epoch));
-            }
         }
     }
 }
@@ -429,20 +369,5 @@ fn fold_rounds(steps: &mut Vec<Step>, ends: &[usize]) {
                 ..step
             },
         );
-    }
-}
-
-/// Gives each remark once, and a round's votes again only if they have changed.
-fn remove_repetitions(steps: &mut [Step]) {
-    let (mut remarks, mut rounds): (Vec<Remark>, Vec<Round>) = Default::default();
-    for step in steps.iter_mut().filter(|step| step.is_listed) {
-        step.remarks.retain(|remark| !remarks.contains(remark));
-        // A fold is replaced by the next one, and its text with it.
-        remarks.extend(step.remarks.iter().filter(|_| !step.kind.is_fold()));
-        if let Some(round) = step.round.as_ref().filter(|_| !matches!(step.kind, StepKind::Acked { .. })) {
-            step.explains_votes =
-                !rounds.iter().any(|told| told.proposal == round.proposal && told.has_same_results(round));
-            rounds.extend((!step.kind.is_fold()).then(|| round.clone()));
-        }
     }
 }

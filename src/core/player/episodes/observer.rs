@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use super::narrative::MIN_NOTABLE_DELAY;
 use super::reasons::{Trigger, decision, victory_step};
 use super::step::{Decision, Remark, Step, StepKind};
+use super::voters::VoterTracker;
 use super::votes::{Obstruction, RoundTracker, VoteResult, acked_candidate, current_proposal};
 use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Timer};
 use crate::player::Player;
@@ -19,6 +20,7 @@ pub(super) struct Observer {
     pub steps: Vec<Step>,
     first_event: u32,
     rounds: RoundTracker,
+    voters: VoterTracker,
     /// For each event that follows from a step, the index of the nearest such step. Sorted by event.
     origins: Vec<(EventId, usize)>,
     /// The leader that stepped down for the election in progress.
@@ -35,6 +37,7 @@ impl Observer {
             steps: Vec::new(),
             first_event,
             rounds: RoundTracker::default(),
+            voters: VoterTracker::default(),
             origins: Vec::new(),
             deposed_leader: None,
             initial_quorum_epoch: None,
@@ -49,7 +52,7 @@ impl Observer {
         if run.world.last_event() < self.first_event {
             self.initial_quorum_epoch = old_leader.map(|leader| run.world.monitor(leader).elector.epoch());
         }
-        let trigger = Trigger::peek(&run.world).unwrap_or_default();
+        let trigger = Trigger::peek(&run.world, &self.voters).unwrap_or_default();
         run.step_without_history();
         let (world, events) = (&run.world, run.trace.events());
         self.classifier.process_step(events, world);
@@ -57,7 +60,10 @@ impl Observer {
         // Read a round that timed out before the next proposal replaces it.
         let expired_candidate = first.mon.filter(|_| first.timer.is_some() && trigger.ends_round);
         let expired_round = expired_candidate.and_then(|mon| self.rounds.round(mon, world));
-        events.iter().for_each(|event| self.rounds.record(event, world));
+        for event in events {
+            self.rounds.record(event, world);
+            self.voters.record(event);
+        }
         if world.last_event() < self.first_event {
             return;
         }
@@ -128,13 +134,17 @@ impl Observer {
         if event.state == State::Probing && sent(Kind::Probe).is_some() {
             steps.push(new_step(trigger.probe_step(event, monitor)));
         }
+        let is_slow = event.message == Some(Kind::Propose) && trigger.is_overdue && !is_delayed;
+        let slow_remark = event.peer.filter(|_| is_slow).map(|sender| Remark::SlowProposal(sender, mon));
         if has_proposed {
-            steps.push(new_step(StepKind::Proposed(trigger.proposal_reason(event, world))));
+            let mut step = new_step(StepKind::Proposed(trigger.proposal_reason(event, world)));
+            step.remarks.extend(slow_remark);
+            steps.push(step);
         }
         if let Some(ack) = sent(Kind::Ack) {
             let late_ack =
                 || trigger.is_overdue.then(|| Step { epoch: event.message_epoch, ..new_step(StepKind::AckedLate) });
-            let remarks = Vec::from_iter((trigger.is_overdue && !is_delayed).then_some(Remark::SlowProposal(mon)));
+            let remarks = Vec::from_iter(slow_remark);
             steps.extend(self.ack_step(event, ack, world).map(|step| Step { remarks, ..step }).or_else(late_ack));
         }
         if let Some(victory) = effects().find(|effect| effect.kind == EventKind::Victory) {
@@ -174,10 +184,13 @@ impl Observer {
         let (mon, was_leader) = (event.mon?, event.state_before == State::Leader);
         match step.kind {
             StepKind::Won { .. } => {
-                step.remarks.extend(self.deposed_leader.take().map(Remark::SteppedDown));
+                step.remarks
+                    .extend(self.deposed_leader.take().filter(|leader| *leader != mon).map(Remark::SteppedDown));
                 self.initial_quorum_epoch = None;
             }
-            StepKind::Decided(Decision::CommitMonmap) if world.monitor(mon).monmap.len() > 1 => {
+            StepKind::Decided(Decision::CommitMonmap | Decision::MarkSiteDown(_) | Decision::MarkSiteUp)
+                if world.monitor(mon).monmap.len() > 1 =>
+            {
                 step.remarks.push(Remark::NewMonmap)
             }
             StepKind::Decided(_) => {}

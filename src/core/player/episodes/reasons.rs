@@ -1,8 +1,8 @@
 //! Finds why a monitor acted, from the branches that it took and the state of its peers.
 
 use super::MonSet;
-use super::forecast::uses_scores;
 use super::step::{Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, StepKind};
+use super::voters::VoterTracker;
 use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, delay_on, obstruction};
 use crate::mon::message::{Body, Probe, ProbeOp};
 use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Timer};
@@ -25,6 +25,8 @@ pub(super) struct Trigger {
     pub is_overdue: bool,
     /// Whether a cut held the message, however briefly.
     was_held: bool,
+    /// What the trace shows to have become of that candidate.
+    candidate_status: Option<PeerStatus>,
     /// Whether the timer ends the monitor's own round.
     pub ends_round: bool,
     /// Whether the message is a probe reply whose quorum includes the receiver.
@@ -32,13 +34,14 @@ pub(super) struct Trigger {
 }
 
 impl Trigger {
-    pub fn peek(world: &World) -> Option<Self> {
+    pub fn peek(world: &World, voters: &VoterTracker) -> Option<Self> {
         match world.next_task()? {
             (at, Due::Timer { mon, timer, .. }) if timer != Timer::Ping => {
                 let armed = world.monitor(mon).armed(timer)?;
                 Some(Self {
                     awaited: world.awaited_mons(world.monitor(mon), timer).collect(),
                     candidate: acked_candidate(world, mon),
+                    candidate_status: voters.candidate_status(mon, world),
                     length: armed.length,
                     is_overdue: at.since(armed.at) >= MIN_NOTABLE_SHIFT,
                     ends_round: timer == Timer::Election && current_proposal(world, mon).is_some(),
@@ -138,6 +141,15 @@ impl Trigger {
                 )
             }));
         }
+        if let StepKind::Won { quorum, contest: Contest::Outdated(epoch), .. } = kind {
+            let mut defectors = quorum.iter().filter(|voter| world.monitor(*voter).elector.epoch() == epoch);
+            remarks.extend(defectors.find_map(|voter| {
+                Some(Remark::Peer(
+                    voter,
+                    PeerStatus::Follows(acked_candidate(world, voter).filter(|it| *it != monitor.id)?),
+                ))
+            }));
+        }
         let Some(peer) = event.peer else { return remarks };
         let (wire, monmap) = (world.wire(), &monitor.monmap);
         let is_marked_down = world.resolve_ranks(monitor, monmap.ranks_of(monmap.rules.marked_down)).contains(peer);
@@ -221,19 +233,12 @@ impl Trigger {
                 PeerStatus::WonWithout
             }
             (Some(obstruction), ..) => PeerStatus::Unreachable(obstruction),
-            (_, Some(other), _)
-                if other != mon || kind == Kind::Victory && uses_scores(world) && peer.state == State::Electing =>
-            {
-                PeerStatus::Follows(other)
-            }
+            _ if self.candidate_status.is_some() && kind == Kind::Victory => self.candidate_status?,
+            (_, Some(other), _) if other != mon => PeerStatus::Follows(other),
             _ if delay >= MIN_NOTABLE_SHIFT => PeerStatus::Slow(delay_on(world, peer.id, mon)),
             _ if peer.state.is_searching() => PeerStatus::Probing,
             _ if peer.elector.electing_me() => PeerStatus::Candidate(peer.elector.epoch()),
             _ if peer.state != State::Leader => return None,
-            _ if kind == Kind::Victory && peer.elector.epoch() < event.epoch_before => {
-                PeerStatus::WonEarlier(peer.elector.epoch())
-            }
-            _ if kind == Kind::Victory => PeerStatus::VictoryMissing,
             (.., Some(timer)) if kind == Kind::Lease => {
                 PeerStatus::AwaitingPaxos(world.awaited_mons(peer, timer).collect())
             }

@@ -152,6 +152,8 @@ pub enum Remark {
     /// This monitor's proposal was itself the answer to a weaker candidate's.
     OutrankedEarlier(MonId),
     RaisedEpoch,
+    /// These voters outscored the candidate in an earlier round.
+    ScoresChanged(MonSet),
     /// This candidate has a majority in the same epoch, but its timer has not fired. These monitors acked both.
     SlowerRival(MonId, MonSet),
     /// A new monmap cancelled the monitor's election timer.
@@ -161,8 +163,8 @@ pub enum Remark {
     /// This sender of a delayed proposal has since reached this epoch.
     LaterRounds(MonId, u32),
     DelayedAck(MonId),
-    /// The proposal took a long time to reach this voter.
-    SlowProposal(MonId),
+    /// A proposal took a long time from this sender to this receiver.
+    SlowProposal(MonId, MonId),
     /// This peer's site is marked down.
     MarkedDown(MonId),
     /// The victory message is still in flight.
@@ -195,6 +197,8 @@ pub enum PeerStatus {
     Slow(Obstruction),
     /// It has acked this monitor, or is its peon.
     Follows(MonId),
+    /// Its ack leads to these monitors, which have acked each other.
+    AckCycle(MonSet),
     Probing,
     /// It is a candidate in this epoch.
     Candidate(u32),
@@ -202,7 +206,7 @@ pub enum PeerStatus {
     WonWithout,
     /// It has sent the monitor a victory, which has not arrived.
     VictoryMissing,
-    /// It won in this epoch, which the monitor had already left.
+    /// Its victory arrived, but the monitor had already left this epoch.
     WonEarlier(u32),
     /// It is the leader, and grants no leases until these peons answer.
     AwaitingPaxos(MonSet),

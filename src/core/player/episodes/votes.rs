@@ -303,10 +303,10 @@ impl Player {
         rounds.round(mon, &self.world)
     }
 
-    /// Like [`Self::replay_before`], but also replays the start of the rounds that are in progress.
+    /// Like [`Self::replay_before`], but also replays the proposals and acks that are still awaiting a result.
     pub(super) fn replay_rounds_before(&self, event_id: u32) -> Self {
         let run = self.replay_before(event_id);
-        let first_proposal = run.world.by_addr().filter_map(|mon| current_proposal(&run.world, mon)).min();
-        first_proposal.map_or(run, |proposal| self.replay_before(proposal.get()))
+        let first_event = run.world.by_addr().filter_map(|mon| run.world.timer_origin(mon, Timer::Election)).min();
+        first_event.map_or(run, |event| self.replay_before(event.get()))
     }
 }

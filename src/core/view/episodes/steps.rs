@@ -2,7 +2,7 @@
 
 use super::join_sentences;
 use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
-use crate::mon::{MonId, Span, Strategy, Timer};
+use crate::mon::{Span, Strategy, Timer};
 use crate::player::episodes::MonSet;
 use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
@@ -18,7 +18,15 @@ impl Names<'_> {
     /// Returns the step's own sentence, followed by the remarks and the reasons for missing votes.
     pub(super) fn step_sentences(&self, step: &Step, votes: &[VoteRow]) -> Said {
         let sentence = self.fill_step(phrases(step).0, step);
-        let reasons = step.round.iter().map(|round| self.explain_missing_votes(round, votes));
+        let reasons = step.round.iter().map(|round| match self.explain_missing_votes(round, votes) {
+            reasons if reasons.is_empty() || !matches!(step.kind, StepKind::Proposed(_) | StepKind::Probed(_)) => {
+                reasons
+            }
+            reasons => Phrase::DetailInFailedRound
+                .with("epoch", u64::from(round.epoch))
+                .with("reasons", reasons)
+                .text(self.lang),
+        });
         // Remarks about the election as a whole must not separate a count of votes from its reasons.
         let is_general = |remark: &Remark| {
             matches!(
@@ -33,7 +41,7 @@ impl Names<'_> {
         };
         let remarks = |general| {
             let remarks = step.remarks.iter().filter(move |remark| is_general(remark) == general);
-            remarks.map(|remark| self.remark(*remark, step.mon).with("mon", self.mon(step.mon)).text(self.lang))
+            remarks.map(|remark| self.remark(*remark).with("mon", self.mon(step.mon)).text(self.lang))
         };
         let details = join_sentences(&remarks(false).chain(reasons).chain(remarks(true)).collect::<Vec<_>>());
         if details.is_empty() {
@@ -102,12 +110,12 @@ impl Names<'_> {
             .with("at", lang.span_left(Span(round.start.0)))
     }
 
-    /// A leader that has repeated its `collect` does not record which peons have answered the repetition.
+    /// The set is empty if a peon has answered only an earlier `collect`, because Paxos just counts the valid answers.
     fn peons(&self, mons: MonSet) -> String {
         if mons.is_empty() { self.lang.owned(Phrase::EpisodeSomePeon) } else { self.mons(mons) }
     }
 
-    fn remark(&self, remark: Remark, subject: MonId) -> Said {
+    fn remark(&self, remark: Remark) -> Said {
         match remark {
             Remark::Likewise(mons) => Phrase::DetailLikewise.with("mons", self.mons(mons)),
             Remark::SlowerRival(other, voters) => {
@@ -122,7 +130,10 @@ impl Names<'_> {
             Remark::MarkedDown(other) => self.with_other(Phrase::DetailMarkedDown, other),
             Remark::Reordered => Phrase::DetailReordered.into(),
             Remark::Backoff => Phrase::DetailBackoff.into(),
-            Remark::SlowProposal(voter) => self.with_other(Phrase::DetailSlowProposal, voter),
+            Remark::SlowProposal(from, to) => {
+                self.with_other(Phrase::DetailSlowProposal, to).with("peer", self.mon(from))
+            }
+            Remark::ScoresChanged(mons) => Phrase::DetailScoresChanged.with("mons", self.mons(mons)),
             Remark::WasPaused => Phrase::DetailWasPaused.into(),
             Remark::InMinority => Phrase::DetailInMinority.into(),
             Remark::SteppedDown(leader) => self.with_other(Phrase::DetailSteppedDown, leader),
@@ -140,7 +151,7 @@ impl Names<'_> {
                 PeerStatus::Unreachable(obstruction) => {
                     Phrase::DetailUnreachable.with("reason", obstruction_phrase(obstruction))
                 }
-                PeerStatus::Follows(other) if other == subject => Phrase::DetailMutualAcks.into(),
+                PeerStatus::AckCycle(mons) => Phrase::DetailMutualAcks.with("mons", self.mons(mons)),
                 PeerStatus::Follows(other) => self.with_other(Phrase::DetailFollows, other),
                 PeerStatus::Slow(delay) => Phrase::DetailSlow.with("reason", obstruction_phrase(delay)),
                 PeerStatus::Down => Phrase::DetailDown.into(),
