@@ -82,6 +82,7 @@ fn explanations_match_the_transcript() {
         "monitors 7; edition modern; strategy connectivity; seed 10; at 10s partition a b c | d e f g; at 60s heal",
         "monitors 3; at 10s remove a",
         "monitors 5; seed 341; at 10s kill a; at 22s restart a",
+        "monitors 3; edition modern; strategy disallow; disallowed a; at 10s pause b; at 40s allow a; at 70s resume b",
         &stretch,
         "too-old",
     ];

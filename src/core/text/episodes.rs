@@ -91,14 +91,14 @@ phrases! {
         own, in epoch {epoch}.",
     ReactionBetterCandidate = "{=strong}{mon}{/} had {advantage}, so it answered {peer}'s proposal with its own, in \
         epoch {epoch}.",
-    ReactionOnlyEligible = "{peer} may not lead, so {=strong}{mon}{/} answered its proposal by proposing itself, in \
-        epoch {epoch}.",
+    ReactionOnlyEligible = "According to the monmap of {=strong}{mon}{/}, {peer} may not lead, so {mon} answered its \
+        proposal with its own, in epoch {epoch}.",
     ReactionNewerAck = "{peer} acked {=strong}{mon}{/} in a newer epoch. {mon} caught up, and proposed again in epoch \
         {epoch}.",
     ReactionChangedScores = "{=strong}{mon}{/} had already voted, but the scores now favored {peer}. A second vote \
         could elect two leaders, so it started over in epoch {epoch}.",
-    ReactionOutsider = "{=strong}{mon}{/} was already in epoch {older}, but {peer}'s old proposal came from outside \
-        its quorum. To admit {peer}, it called an election in epoch {epoch}.",
+    ReactionOutsider = "{=strong}{mon}{/} was already in epoch {older}. {peer}'s proposal had an older epoch, but came \
+        from outside the quorum, so {mon} called an election in epoch {epoch} to admit it.",
     ReactionDelayed = "A proposal that {peer} had sent earlier reached {=strong}{mon}{/} only now.",
     ReactionAckedLate = "The proposal that {peer} had sent in epoch {epoch} reached {=strong}{mon}{/} only now. {mon} \
         acked it, but that round was already over.",
@@ -152,6 +152,7 @@ phrases! {
     ReactionExitAfterNak = "{=strong}{mon}{/} lacks a required feature. {peer} sent it a nak, so it shut down.",
     ReactionExitAfterRemoval = "{=strong}{mon}{/} was removed from the monmap, so it shut down.",
     ReactionAbort = "{=strong}{mon}{/} crashed, because one of Ceph's assertions failed.",
+    ReactionAssertion = "{=strong}{mon}{/} crashed, because Ceph's assertion {branch} failed. {rule}",
     ReactionRejectOldPeer = "{=strong}{mon}{/} rejected the probe of {peer}, which is too old for this cluster.",
     ReactionIgnoreOtherCluster = "{=strong}{mon}{/} ignored the probe of {peer}, which has a different fsid.",
     ReactionIgnoreMarkedDown = "The tiebreaker {=strong}{mon}{/} ignored the proposal of {peer}, whose site is marked \
@@ -184,12 +185,15 @@ phrases! {
 
     DetailLikewise = "{mons} had just done the same.",
     DetailProposedAt = "{mon} had proposed at {at}, in epoch {epoch}.",
+    DetailAnsweredAt = "As the better candidate, {mon} had answered a proposal from {other} with its own at {at}, in \
+        epoch {epoch}.",
+    DetailLossy = "The link between {mon} and {peer} was losing messages at random.",
     DetailNewMonmap = "After every new monmap, the monitors probe again and hold an election.",
     DetailRival = "{mon} and {other} were rivals: each could win without the other.",
     DetailLeftQuorum = "By then, {mons} had left its quorum.",
     DetailWasPaused = "Its timer had expired while it was paused.",
     DetailInMinority = "Its side of the partition has no majority, so any election there fails.",
-    DetailSteppedDown = "The old leader, {other}, had stepped down when a proposal reached it.",
+    DetailSteppedDown = "The previous leader, {other}, had stepped down for this election.",
     DetailSlowerRival = "{other} had also counted a majority, because {mons} had acked both, but its timer was due \
         later.",
     DetailAbandonedRound = "That ended its round without a victory.",
@@ -203,9 +207,12 @@ phrases! {
     DetailBackoff = "A healed link resumes only at the connection's next retry, and a long cut makes retries rare.",
     DetailMutualAcks = "No candidate was left to count that vote: {mons} had acked each other, because their copies of \
         the scores disagreed.",
-    DetailScoresChanged = "Each round uses fresh scores, and those of {mons} now favored {mon}.",
+    DetailScoresChanged = "A new round takes a fresh copy of the scores, by which {mons} now preferred {mon}.",
     DetailInFailedRound = "In the failed round (epoch {epoch}), {reasons}",
-    DetailOutrankedEarlier = "{other} had itself answered a weaker candidate, which also raised the epoch.",
+    DetailOutrankedEarlier = "{other} had answered a proposal from {peer} in the same way, which also raised the \
+        epoch.",
+    DetailOldMonmap = "{mon} had missed a change of the monmap.",
+    DetailWasLeader = "Until this election, {mon} had been acting as leader.",
     DetailRaisedEpoch = "Earlier proposals, not listed here, account for the jump in the epoch.",
     DetailMissedEpoch = "{mon} had not caught up with epoch {epoch}.",
     DetailDown = "{peer} was down.",
@@ -246,8 +253,11 @@ phrases! {
     VoteCalledElection = "answered by calling a new election, in epoch {epoch}",
     VoteOutranks = "had {advantage}, and so did not ack",
     VoteForOther = "had already acked {other} as the better candidate",
-    VoteDisallowed = "did not ack, because {mon} may not lead",
-    VoteIgnoredByScore = "ignored the proposal while in quorum, because the scores did not justify a new leader",
+    VoteDisallowed = "had a monmap that did not allow {mon} to lead",
+    VoteIgnoredByScore = "ignored the proposal while in quorum, because the scores from the last election did not \
+        justify a new leader",
+    VoteOnlyPeonsIgnore = "A leader has no such rule, and judges a new round by the current scores.",
+    VoteExitedAnswersProbes = "A monitor that has exited still answers probes, but does not vote.",
     VoteMarkedDown = "ignored the proposal, because the site of {mon} was marked down",
     VoteMissingFeature = "could not vote for {mon}, because one side lacked a required feature",
     VoteOtherMonmap = "could not vote for {mon}, because their monmaps differed",
@@ -303,6 +313,8 @@ phrases! {
     EndScore = "{mon} leads, elected by connection score and then by rank.",
     EndScoreTie = "{mon} leads, because it tied with {mons} on connection score, and has the lower rank.",
     EndHigherScore = "{mon} leads, because it had a higher connection score than {mons}.",
+    EndUnbeaten = "{mon} leads, because no eligible member of the quorum had a better connection score or a lower \
+        rank.",
     EndOnlyAllowed = "{mon} leads, because no other member of the quorum is allowed to.",
     EndScoreCut = "{mons} scored lower, because the link between {ends} is cut.",
     EndScoreWasCut = "{mons} still scored lower, because of an earlier cut.",
@@ -311,7 +323,9 @@ phrases! {
     EndScoreWasDownOne = "{mons} still scored lower, because it had been down.",
     EndScoreWasDown = "{mons} still scored lower, because they had been down.",
     EndScoreWasPaused = "{mons} still scored lower, because of an earlier pause.",
-    EndScoreMissedPings = "{mons} scored lower, because pings from {other} had not been answered in time.",
+    EndScoreMissedPings = "{mons} scored lower, because {other} had recorded ping timeouts.",
+    EndScoreReporterWasPaused = "{mons} scored lower, because the pings of {other} timed out during its own pause, \
+        which it counted against its peers.",
     EndScoreUnreported = "{mons} scored lower, because not every peer had reported a score yet.",
     EndScoreRounding = "{mons} scored lower only because of floating-point rounding.",
     EndDegraded = "Site {site} is marked down, so the cluster is in degraded stretch mode. In this mode, the \
@@ -321,13 +335,13 @@ phrases! {
     EndLeasesArrive = "Its leases reach its whole quorum, so no timeout fires.",
     EndStalledLink = "The link between {mons} works again, but its retransmissions have backed off, so messages are \
         still waiting. The outcome can change when they arrive.",
-    EndBriefFault = "The fault ended before a timeout fired.",
+    EndBriefFault = "The fault ended before a timeout fired, but an update needs every member of the quorum.",
     EndCutBetweenPeons = "A cut between peons does not affect this quorum, because only the leader sends leases and \
         updates.",
     EndEarlyLeases = "Leases expire early on {mons} because of clock skew, which delays client commands there.",
     EndBlocked = "Map updates were blocked for {span}.",
     EndRecurring = "The scenario keeps repeating its actions.",
-    EndBlockedEarlier = "In this outage, map updates were blocked for {span} in total.",
+    EndBlockedEarlier = "Map updates were blocked for {span} in total, counting from {at}.",
     EndDisallowed = "{mons} may not lead.",
     EndTooOld = "{mons} cannot join without a required feature.",
     EndUnreachable = "{mons} cannot exchange messages with the leader, and so cannot join.",

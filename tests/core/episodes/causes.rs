@@ -163,8 +163,18 @@ impl Run<'_> {
                 Penalty::WasCut | Penalty::BothWereCut => {
                     follows(&|it| matches!(it, Action::Cut { .. } | Action::Partition { .. }))
                 }
-                Penalty::WasDown => follows(&|it| matches!(it, Action::Kill(mons) if mons.contains(&mon))),
+                Penalty::WasDown => {
+                    follows(&|it| matches!(it, Action::Kill(mons) | Action::KillHost(mons) if mons.contains(&mon)))
+                }
                 Penalty::WasPaused => follows(&|it| matches!(it, Action::Pause(mons) if mons.contains(&mon))),
+                Penalty::ReporterWasPaused(peer) => {
+                    missed_pings(peer)
+                        && self
+                            .player
+                            .script()
+                            .iter()
+                            .any(|it| matches!(&it.action, Action::Pause(mons) if mons.contains(&peer)))
+                }
                 Penalty::MissedPings(peer) => missed_pings(peer),
                 Penalty::Unreported => peers().any(|peer| report(peer).is_none()),
                 Penalty::Rounding => (winning - own).get() < 1e-13,

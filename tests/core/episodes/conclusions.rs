@@ -42,7 +42,12 @@ const EXAMPLES: &[(&str, &str)] = &[
     ("SCORES; at 10s pause a; at 40s resume a", "because of an earlier pause."),
     ("SCORES; at 10s cut a - b", "mon.a and mon.b scored lower, because the link between mon.a and mon.b is cut."),
     ("SCORES; at 10s cut a - b; at 40s heal; at 60s restart b", "because of an earlier cut."),
-    ("SCORES; at 10s filter a - b ping; at 40s restart c", "pings from mon.b had not been answered"),
+    ("SCORES; at 10s filter a - b ping; at 40s restart c", "mon.b had recorded ping timeouts"),
+    (
+        "monitors 3; seed 590; edition modern; strategy connectivity; session messenger; at 12s kill a how host; \
+         at 36s pause c; at 62s restart a; at 90s resume c",
+        "the pings of mon.c timed out during its own pause",
+    ),
     ("SCORES; at 10s kill a", "mon.b leads, because it tied with mon.c"),
     ("SCORES; disallowed a b; at 10s restart a", "no other member of the quorum is allowed to."),
     (

@@ -9,7 +9,7 @@ use monscope_core::mon::paxos::Phase;
 use monscope_core::mon::{Branch, Kind, MonId, RankSet, Span, State, Strategy, Timer};
 use monscope_core::player::Player;
 use monscope_core::sim::network::LinkState;
-use monscope_core::sim::{Event, EventKind, Session, World};
+use monscope_core::sim::{Event, EventKind, Session, Share, World};
 use monscope_core::text::Lang;
 use monscope_core::view::{Scene, gather};
 
@@ -175,7 +175,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
             }
             StepKind::Recovering => monitor.state == State::Leader,
             StepKind::Committing => sent(Kind::Begin).is_some(),
-            StepKind::Decided(Decision::Abort | Decision::ExitAfterNak | Decision::ExitAfterRemoval) => {
+            StepKind::Decided(Decision::Abort(_) | Decision::ExitAfterNak | Decision::ExitAfterRemoval) => {
                 !world.process(step.mon).up
             }
             StepKind::Decided(Decision::Synchronize) => monitor.state == State::Synchronizing,
@@ -209,7 +209,10 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
         Remark::SteppedDown(mon) => {
             events_of(mon).any(|it| (it.state_before, it.state) == (State::Leader, State::Electing))
         }
-        Remark::OutrankedEarlier(mon) => step.peer == Some(mon),
+        Remark::OutrankedEarlier(mon, weaker) => {
+            step.peer == Some(mon) && sent_by(weaker, Kind::Propose).any(|it| it.peer == Some(mon))
+        }
+        Remark::OldMonmap => world.monitors().iter().any(|it| it.monmap.epoch > world.monitor(step.mon).monmap.epoch),
         Remark::SlowerRival(rival, voters) => {
             !voters.is_empty()
                 && voters.iter().all(|it| it == rival || sent_by(it, Kind::Ack).any(|ack| ack.peer == Some(rival)))
@@ -236,7 +239,8 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
         }
         Remark::RaisedEpoch => step.epoch > 3,
         Remark::EarlierProbe(peer) => sent_by(peer, Kind::ProbeReply).any(|it| it.peer == Some(step.mon)),
-        Remark::ProposedAt(at, epoch) => events_of(step.mon).any(|it| (it.at, it.epoch) == (at, epoch)),
+        Remark::ProposedAt(at, epoch, weaker) => events_of(step.mon)
+            .any(|it| weaker.is_none_or(|mon| it.peer == Some(mon)) && (it.at, it.epoch) == (at, epoch)),
         // The leader keeps its quorum until the monmap is committed.
         Remark::NewMonmap => {
             (world.monitor(step.mon).state != State::Leader) == (step.kind == StepKind::Decided(Decision::CommitMonmap))
@@ -265,6 +269,7 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             PeerStatus::AckCycle(mons) => mons
                 .iter()
                 .all(|mon| sent_by(mon, Kind::Ack).next().and_then(|ack| ack.peer).is_some_and(|it| mons.contains(it))),
+            PeerStatus::Lossy => world.wire().link(peer, step.mon).loss > Share::NONE,
             PeerStatus::Probing => world.monitor(peer).state.is_searching(),
             PeerStatus::Candidate(epoch) => {
                 sent_by(peer, Kind::Propose).next().is_some_and(|it| it.message_epoch == epoch)

@@ -36,6 +36,7 @@ struct Totals {
     victories: u32,
     /// The duration of the outages that have ended.
     blocked: Span,
+    blocked_since: Option<Time>,
     has_leader: bool,
     monmap_epoch: u32,
     paxos_version: u64,
@@ -48,6 +49,7 @@ impl Totals {
         Self {
             victories: world.victories(),
             blocked: world.unwritable() - world.unwritable_since().map_or(Span::ZERO, |at| world.now().since(at)),
+            blocked_since: world.unwritable_since(),
             has_leader: world.leader().is_some(),
             monmap_epoch: world.newest_map().map_or(0, |map| map.epoch),
             paxos_version: versions.max().unwrap_or_default(),
@@ -182,6 +184,7 @@ impl AnalysisJob {
             lost_site: after.lost_site,
             recovered_site: before.lost_site.filter(|_| is_stretched && after.lost_site.is_none()),
             blocked: world.unwritable() - before.blocked,
+            blocked_since: before.blocked_since,
             prior_victories: before.victories,
             had_election: after.victories > before.victories || !before.has_leader,
             is_provisional,

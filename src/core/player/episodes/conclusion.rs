@@ -45,6 +45,8 @@ pub struct Conclusion {
     pub recovered_site: Option<Site>,
     /// How long the outages that overlap the episode had lasted by then.
     pub blocked: Span,
+    /// The start of the outage that was in progress when the episode began.
+    pub blocked_since: Option<Time>,
     /// The number of victories in the run before the episode.
     pub prior_victories: u32,
     pub had_election: bool,

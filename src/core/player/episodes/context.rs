@@ -51,10 +51,12 @@ pub(super) fn add_context(steps: &mut [Step]) {
                 StepKind::Proposed(ProposalReason::Outranks(_)),
                 Some(StepKind::Proposed(ProposalReason::Outranks(_))),
                 _,
-            ) => omitted_cause.map(|cause| Remark::OutrankedEarlier(cause.mon)),
-            (StepKind::Acked { .. } | StepKind::Won { .. }, ..) => {
-                new_round.map(|round| Remark::ProposedAt(round.start, round.epoch))
-            }
+            ) => omitted_cause.and_then(|cause| Some(Remark::OutrankedEarlier(cause.mon, cause.peer?))),
+            (StepKind::Acked { .. } | StepKind::Won { .. }, ..) => new_round.map(|round| {
+                let is_answer = |step: &&Step| matches!(step.kind, StepKind::Proposed(ProposalReason::Outranks(_)));
+                let answer = steps.iter().filter(is_answer).find(|step| step.event == round.proposal);
+                Remark::ProposedAt(round.start, round.epoch, answer.and_then(|step| step.peer))
+            }),
             (StepKind::Proposed(ProposalReason::Outsider), ..) => None,
             (StepKind::Proposed(_), _, Some(highest)) if epoch < highest => Some(Remark::MissedEpoch(highest)),
             (StepKind::Proposed(_), _, Some(highest)) if epoch > highest + 2 => Some(Remark::RaisedEpoch),
@@ -83,8 +85,12 @@ pub(super) fn compare_with_earlier_steps(steps: &mut [Step]) {
     let (mut remarks, mut rounds): (Vec<Remark>, Vec<Round>) = Default::default();
     for step in steps.iter_mut().filter(|step| step.is_listed) {
         if let Some(round) = &step.round {
-            let outscores =
-                |result| matches!(result, VoteResult::Outranks(Advantage::Score | Advantage::RankAtEqualScore));
+            let outscores = |result| {
+                matches!(
+                    result,
+                    VoteResult::IgnoredByScore | VoteResult::Outranks(Advantage::Score | Advantage::RankAtEqualScore)
+                )
+            };
             let earlier = rounds.iter().rfind(|told| told.candidate == round.candidate && told.epoch < round.epoch);
             let converts = MonSet(
                 earlier.map_or(0, |told| told.mons_where(&outscores).0) & round.mons_where(&VoteResult::has_acked).0,
@@ -92,7 +98,7 @@ pub(super) fn compare_with_earlier_steps(steps: &mut [Step]) {
             step.remarks.extend((!converts.is_empty()).then_some(Remark::ScoresChanged(converts)));
         }
         step.remarks.retain(|remark| {
-            matches!(remark, Remark::OutrankedEarlier(_) | Remark::Peer(..)) || !remarks.contains(remark)
+            matches!(remark, Remark::OutrankedEarlier(..) | Remark::Peer(..)) || !remarks.contains(remark)
         });
         // A fold is replaced by the next one, and its text with it.
         remarks.extend(step.remarks.iter().filter(|_| !step.kind.is_fold()));

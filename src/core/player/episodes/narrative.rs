@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use super::MonSet;
 use super::context::{add_context, compare_with_earlier_steps};
-use super::step::{Decision, ProbeReason, ProposalReason, Remark, Step, StepKind};
+use super::step::{Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind};
 use super::votes::{Obstruction, VoteResult};
 use crate::mon::{Span, Timer};
 
@@ -24,7 +24,7 @@ enum Importance {
     EarlyWait,
     /// Connects the start of an election to its result.
     Link,
-    KeyProposal,
+    TurningPoint,
     /// A decision outside the election itself.
     Notable,
     /// The start of an election, or its result.
@@ -125,10 +125,14 @@ impl Narrative<'_> {
             return;
         };
         let Step { event, at, .. } = self.steps[disruption];
+        let next_victory = self.first(disruption, &|step| step.kind.is_victory()).map(|it| self.steps[it].event);
         if !self.has_chosen(&|step| {
-            is_disruption(step) && step.event >= self.steps[index].event && step.at.since(at) < MIN_NOTABLE_DELAY
+            is_disruption(step)
+                && step.event >= self.steps[index].event
+                && next_victory.is_none_or(|next| step.event < next)
+                && step.at.since(at) < MIN_NOTABLE_DELAY
         }) {
-            self.choose(disruption, if is_last { Importance::Implied } else { Importance::EarlyWait });
+            self.choose(disruption, if is_last { Importance::Implied } else { Importance::TurningPoint });
             let is_result = |step: &Step| {
                 matches!(step.kind, StepKind::Waiting { .. })
                     && step.round.as_ref().is_some_and(|it| it.proposal == event)
@@ -165,7 +169,7 @@ impl Narrative<'_> {
         proposal
             .into_iter()
             .filter(|_| is_deciding && !is_routine)
-            .for_each(|index| self.choose(index, Importance::KeyProposal));
+            .for_each(|index| self.choose(index, Importance::TurningPoint));
         // If a better candidate withheld its vote, say what became of that candidate's own round.
         let rival = wait.and_then(|wait| {
             let round = self.steps[wait].round.as_ref()?;
@@ -221,7 +225,7 @@ impl Narrative<'_> {
                     return self.choose(index, Importance::Implied);
                 }
                 StepKind::Proposed(ProposalReason::Outsider) if cause.is_some() => {
-                    self.choose(index, Importance::KeyProposal)
+                    self.choose(index, Importance::TurningPoint)
                 }
                 StepKind::Won { .. } if Some(index) != last => return,
                 StepKind::Proposed(NoMajority | UnexpectedVictory | WeakerWinner)
@@ -245,9 +249,12 @@ impl Narrative<'_> {
         let first_probe = self.first(0, &|step| {
             step.kind.is_probe() && !matches!(step.kind, StepKind::Probed(ProbeReason::Retry | ProbeReason::NewMonmap))
         });
+        let has_commit = self.steps.iter().any(is_monmap_commit);
         let mut restarted = MonSet::EMPTY;
         for index in 0..self.steps.len() {
             let Step { kind, at, mon, peer, cause, .. } = self.steps[index];
+            let has_ack_cycle =
+                self.steps[index].remarks.iter().any(|it| matches!(it, Remark::Peer(_, PeerStatus::AckCycle(_))));
             let is_new = || !self.has_chosen(&|other| other.kind == kind);
             let coincides_with = |matches: &dyn Fn(&Step) -> bool| {
                 self.has_chosen(&|other| matches(other) && other.at.0.abs_diff(at.0) < MIN_NOTABLE_DELAY.0)
@@ -275,6 +282,14 @@ impl Narrative<'_> {
                         restarted.insert(mon);
                     }
                 }
+                // The monmap was committed before this episode, so no other step implies the probes.
+                StepKind::Probed(ProbeReason::NewMonmap) if !has_commit && is_new() => {
+                    self.choose(index, Importance::TurningPoint)
+                }
+                // Such a round has no candidate whose timer would count it as failed.
+                _ if has_ack_cycle && !coincides_with(&|other| other.kind.is_proposal()) => {
+                    self.choose(index, Importance::Link)
+                }
                 _ if self.steps[index].remarks.contains(&Remark::AbandonedRound) => {
                     let is_rival = |remark: &Remark| matches!(remark, Remark::SlowerRival(rival, _) if *rival == mon);
                     if self.has_chosen(&|step| step.remarks.iter().any(is_rival)) {
@@ -284,7 +299,7 @@ impl Narrative<'_> {
                 StepKind::NoEffect(_) => self.choose(index, Importance::Link),
                 // These timeouts say what became of the old leader.
                 StepKind::TimedOut { timer, .. } if timer != Timer::LeaseTimeout && is_new() => {
-                    self.choose(index, Importance::Link)
+                    self.choose(index, Importance::TurningPoint)
                 }
                 StepKind::TimedOutAfterJump { .. } if is_new() => self.choose(index, Importance::Link),
                 // After an election, a monitor resends a request that may already have been committed.

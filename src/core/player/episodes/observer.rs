@@ -123,8 +123,8 @@ impl Observer {
             let quorum_epoch = self.initial_quorum_epoch.filter(|quorum_epoch| quorum_epoch + 1 < epoch);
             steps.push(Step { epoch, ..new_step(StepKind::DelayedProposal { quorum_epoch }) });
         }
-        let has_aborted = effects().any(|effect| effect.kind == EventKind::Abort);
-        let decision = if has_aborted { Some(Decision::Abort) } else { decision(event, monitor, world) };
+        let assertion = effects().find(|effect| effect.kind == EventKind::Abort).and_then(Event::branch);
+        let decision = assertion.map(Decision::Abort).or_else(|| decision(event, monitor, world));
         steps.extend(
             decision.map(StepKind::Decided).or_else(|| sent(Kind::Begin).map(|_| StepKind::Committing)).map(new_step),
         );

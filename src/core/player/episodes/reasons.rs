@@ -6,7 +6,7 @@ use super::voters::VoterTracker;
 use super::votes::{Advantage, Obstruction, acked_candidate, advantage, current_proposal, delay_on, obstruction};
 use crate::mon::message::{Body, Probe, ProbeOp};
 use crate::mon::{Branch, Kind, MonId, Monitor, RankSet, Span, State, Strategy, Timer};
-use crate::sim::{Due, Event, EventKind, Session, World};
+use crate::sim::{Due, Event, EventKind, Session, Share, World};
 use crate::text::Phrase;
 
 /// How far a clock jump, a pause or a slow link must move an event for a step to mention it.
@@ -164,6 +164,9 @@ impl Trigger {
                 Some(Remark::AbandonedRound)
             }
             StepKind::Won { .. } if self.is_overdue || self.was_held => Some(Remark::DelayedAck(peer)),
+            StepKind::Proposed(reason) if world.newest_map().is_some_and(|newest| newest.epoch > monmap.epoch) => {
+                matches!(reason, ProposalReason::Outranks(_)).then_some(Remark::OldMonmap)
+            }
             StepKind::Proposed(_) if is_marked_down && event.message == Some(Kind::Propose) => {
                 Some(Remark::MarkedDown(peer))
             }
@@ -238,10 +241,10 @@ impl Trigger {
             _ if delay >= MIN_NOTABLE_SHIFT => PeerStatus::Slow(delay_on(world, peer.id, mon)),
             _ if peer.state.is_searching() => PeerStatus::Probing,
             _ if peer.elector.electing_me() => PeerStatus::Candidate(peer.elector.epoch()),
-            _ if peer.state != State::Leader => return None,
             (.., Some(timer)) if kind == Kind::Lease => {
                 PeerStatus::AwaitingPaxos(world.awaited_mons(peer, timer).collect())
             }
+            _ if world.wire().link(peer.id, mon).loss > Share::NONE => PeerStatus::Lossy,
             _ => return None,
         };
         Some(Remark::Peer(peer.id, status))

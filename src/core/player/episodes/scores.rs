@@ -29,6 +29,8 @@ pub enum Penalty {
     BothWereCut,
     WasDown,
     WasPaused,
+    /// This peer's pings timed out because of its own pause.
+    ReporterWasPaused(MonId),
     /// This peer reported unanswered pings.
     MissedPings(MonId),
     /// A peer had not reported on the monitor.
@@ -96,6 +98,7 @@ fn penalty(run: &Player, scores: &ConnectionTracker, winner: &Monitor, rank: Ran
         (true, None, None, false) => Penalty::WasCut,
         (false, Some(_), None, false) => Penalty::WasDown,
         (false, None, Some(_), false) => Penalty::WasPaused,
+        (false, None, None, false) if world.process(peer).last_pause.is_some() => Penalty::ReporterWasPaused(peer),
         _ => Penalty::MissedPings(peer),
     })
 }

@@ -4,7 +4,7 @@ use super::MonSet;
 use super::votes::{Advantage, Obstruction, Round};
 use crate::mon::monmap::Site;
 use crate::mon::paxos::Phase as PaxosPhase;
-use crate::mon::{MonId, Span, State, Strategy, Time, Timer};
+use crate::mon::{Branch, MonId, Span, State, Strategy, Time, Timer};
 use crate::sim::{Event, EventId, World};
 use crate::text::Phrase;
 
@@ -149,10 +149,12 @@ pub enum Remark {
     InMinority,
     /// This leader received a proposal, and left its quorum.
     SteppedDown(MonId),
-    /// This monitor's proposal was itself the answer to a weaker candidate's.
-    OutrankedEarlier(MonId),
+    /// The first monitor's proposal was itself the answer to that of the second, a weaker candidate.
+    OutrankedEarlier(MonId, MonId),
     RaisedEpoch,
-    /// These voters outscored the candidate in an earlier round.
+    /// The monitor judged by a monmap that has been replaced.
+    OldMonmap,
+    /// These voters turned the candidate down on score in an earlier round.
     ScoresChanged(MonSet),
     /// This candidate has a majority in the same epoch, but its timer has not fired. These monitors acked both.
     SlowerRival(MonId, MonSet),
@@ -173,8 +175,8 @@ pub enum Remark {
     Backoff,
     /// This peer answered a probe from before the episode.
     EarlierProbe(MonId),
-    /// The time and epoch of the round's proposal, which is not listed.
-    ProposedAt(Time, u32),
+    /// The time and epoch of the round's proposal, which is not listed, and the weaker candidate that it answered.
+    ProposedAt(Time, u32, Option<MonId>),
     /// A new monmap is followed by an election.
     NewMonmap,
     /// The monitor cannot reach this other winner.
@@ -195,6 +197,8 @@ pub enum PeerStatus {
     Unreachable(Obstruction),
     /// A message to or from it is late.
     Slow(Obstruction),
+    /// The link to it has random loss.
+    Lossy,
     /// It has acked this monitor, or is its peon.
     Follows(MonId),
     /// Its ack leads to these monitors, which have acked each other.
@@ -229,7 +233,8 @@ pub enum Decision {
     AskToJoin,
     ExitAfterNak,
     ExitAfterRemoval,
-    Abort,
+    /// The assertion at this branch failed.
+    Abort(Branch),
     RejectOldPeer,
     IgnoreOtherCluster,
     IgnoreMarkedDown,

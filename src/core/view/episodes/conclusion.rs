@@ -143,6 +143,7 @@ impl Names<'_> {
                 Phrase::EndScoreTie
             }
             LeaderReason::Score(Some(scores)) if scores.lower.is_empty() => Phrase::EndOnlyAllowed,
+            LeaderReason::Score(Some(scores)) if scores.penalties.is_empty() => Phrase::EndUnbeaten,
             LeaderReason::Score(Some(scores)) => {
                 others = scores.lower;
                 Phrase::EndHigherScore
@@ -203,9 +204,11 @@ impl Names<'_> {
         }
         // Startup is not an outage.
         if was_blocked && conclusion.prior_victories > 0 {
-            let began_earlier = conclusion.blocked > conclusion.at.since(episode.start);
-            let phrase = if began_earlier { Phrase::EndBlockedEarlier } else { Phrase::EndBlocked };
-            sentences.push(phrase.with("span", lang.span(conclusion.blocked)).text(lang));
+            let message = conclusion.blocked_since.filter(|at| *at < episode.start).map_or_else(
+                || Phrase::EndBlocked.into(),
+                |at| Phrase::EndBlockedEarlier.with("at", lang.span_left(Span(at.0))),
+            );
+            sentences.push(message.with("span", lang.span(conclusion.blocked)).text(lang));
         }
         sentences
     }
@@ -214,6 +217,7 @@ impl Names<'_> {
         let message = match penalty {
             Penalty::Cut(ends) => Phrase::EndScoreCut.with("ends", self.mons(ends)),
             Penalty::BothWereCut => Phrase::EndScoreBothWereCut.into(),
+            Penalty::ReporterWasPaused(peer) => self.with_other(Phrase::EndScoreReporterWasPaused, peer),
             Penalty::WasCut => Phrase::EndScoreWasCut.into(),
             Penalty::WasDown if mons.len() == 1 => Phrase::EndScoreWasDownOne.into(),
             Penalty::WasDown => Phrase::EndScoreWasDown.into(),

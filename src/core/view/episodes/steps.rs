@@ -2,7 +2,7 @@
 
 use super::join_sentences;
 use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
-use crate::mon::{Span, Strategy, Timer};
+use crate::mon::{MonId, Span, Strategy, Timer};
 use crate::player::episodes::MonSet;
 use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
@@ -41,7 +41,7 @@ impl Names<'_> {
         };
         let remarks = |general| {
             let remarks = step.remarks.iter().filter(move |remark| is_general(remark) == general);
-            remarks.map(|remark| self.remark(*remark).with("mon", self.mon(step.mon)).text(self.lang))
+            remarks.map(|remark| self.remark(*remark, step.mon).with("mon", self.mon(step.mon)).text(self.lang))
         };
         let details = join_sentences(&remarks(false).chain(reasons).chain(remarks(true)).collect::<Vec<_>>());
         if details.is_empty() {
@@ -94,6 +94,9 @@ impl Names<'_> {
                 "span",
                 lang.span_fine(self.player.world().monitor(step.mon).options.mon_stretch_recovery_min_wait),
             ),
+            StepKind::Decided(Decision::Abort(branch)) => {
+                phrase.with("branch", branch.id()).with("rule", lang.branch(branch).sentence)
+            }
             _ => phrase.into(),
         };
         let message = message
@@ -115,7 +118,7 @@ impl Names<'_> {
         if mons.is_empty() { self.lang.owned(Phrase::EpisodeSomePeon) } else { self.mons(mons) }
     }
 
-    fn remark(&self, remark: Remark) -> Said {
+    fn remark(&self, remark: Remark, subject: MonId) -> Said {
         match remark {
             Remark::Likewise(mons) => Phrase::DetailLikewise.with("mons", self.mons(mons)),
             Remark::SlowerRival(other, voters) => {
@@ -136,12 +139,20 @@ impl Names<'_> {
             Remark::ScoresChanged(mons) => Phrase::DetailScoresChanged.with("mons", self.mons(mons)),
             Remark::WasPaused => Phrase::DetailWasPaused.into(),
             Remark::InMinority => Phrase::DetailInMinority.into(),
+            Remark::OldMonmap => Phrase::DetailOldMonmap.into(),
+            Remark::SteppedDown(leader) if leader == subject => Phrase::DetailWasLeader.into(),
             Remark::SteppedDown(leader) => self.with_other(Phrase::DetailSteppedDown, leader),
-            Remark::OutrankedEarlier(peer) => self.with_other(Phrase::DetailOutrankedEarlier, peer),
-            Remark::RaisedEpoch => Phrase::DetailRaisedEpoch.into(),
-            Remark::ProposedAt(at, epoch) => {
-                Phrase::DetailProposedAt.with("at", self.lang.span_left(Span(at.0))).with("epoch", u64::from(epoch))
+            Remark::OutrankedEarlier(other, peer) => {
+                self.with_other(Phrase::DetailOutrankedEarlier, other).with("peer", self.mon(peer))
             }
+            Remark::RaisedEpoch => Phrase::DetailRaisedEpoch.into(),
+            Remark::ProposedAt(at, epoch, weaker) => weaker
+                .map_or_else(
+                    || Phrase::DetailProposedAt.into(),
+                    |other| self.with_other(Phrase::DetailAnsweredAt, other),
+                )
+                .with("at", self.lang.span_left(Span(at.0)))
+                .with("epoch", u64::from(epoch)),
             Remark::EarlierProbe(peer) => Phrase::DetailEarlierProbe.with("peer", self.mon(peer)),
             Remark::NewMonmap => Phrase::DetailNewMonmap.into(),
             Remark::Rival(rival) => self.with_other(Phrase::DetailRival, rival),
@@ -157,6 +168,7 @@ impl Names<'_> {
                 PeerStatus::Down => Phrase::DetailDown.into(),
                 PeerStatus::Paused => Phrase::DetailPaused.into(),
                 PeerStatus::Exited => Phrase::DetailExited.into(),
+                PeerStatus::Lossy => Phrase::DetailLossy.into(),
                 PeerStatus::Probing => Phrase::DetailProbing.into(),
                 PeerStatus::Candidate(epoch) => Phrase::DetailCandidate.with("epoch", u64::from(epoch)),
                 PeerStatus::WonWithout => Phrase::DetailWonWithout.into(),
@@ -221,6 +233,7 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
         },
         StepKind::Recovering => both(Phrase::CaptionRecovering),
         StepKind::Committing => both(Phrase::CaptionCommitting),
+        StepKind::Decided(Decision::Abort(_)) => (Phrase::ReactionAssertion, Phrase::ReactionAbort),
         StepKind::Decided(decision) => both(decision_phrase(decision)),
     }
 }
@@ -279,7 +292,7 @@ const fn decision_phrase(decision: Decision) -> Phrase {
         Decision::AskToJoin => Phrase::ReactionAskToJoin,
         Decision::ExitAfterNak => Phrase::ReactionExitAfterNak,
         Decision::ExitAfterRemoval => Phrase::ReactionExitAfterRemoval,
-        Decision::Abort => Phrase::ReactionAbort,
+        Decision::Abort(_) => Phrase::ReactionAbort,
         Decision::RejectOldPeer => Phrase::ReactionRejectOldPeer,
         Decision::IgnoreOtherCluster => Phrase::ReactionIgnoreOtherCluster,
         Decision::IgnoreMarkedDown => Phrase::ReactionIgnoreMarkedDown,

@@ -69,6 +69,8 @@ impl Names<'_> {
             let rule = match row.result {
                 WasDown | HadExited | Probing | Synchronizing => Phrase::VoteProposedOnce,
                 Outranks(Advantage::Score) if round.voters().len() > 1 => Phrase::VoteOwnScores,
+                VoteResult::IgnoredByScore if round.voters().len() > 1 => Phrase::VoteOnlyPeonsIgnore,
+                VoteResult::Exited => Phrase::VoteExitedAnswersProbes,
                 _ => continue,
             };
             sentences.retain(|sentence| sentence != self.lang.say(rule));
