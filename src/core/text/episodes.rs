@@ -207,7 +207,9 @@ phrases! {
     DetailBackoff = "A healed link resumes only at the connection's next retry, and a long cut makes retries rare.",
     DetailMutualAcks = "No candidate was left to count that vote: {mons} had acked each other, because their copies of \
         the scores disagreed.",
-    DetailScoresChanged = "A new round takes a fresh copy of the scores, by which {mons} now preferred {mon}.",
+    DetailScoresChanged = "{mons} had turned {mon} down before, but now compared the current scores, which favored \
+        it.",
+    DetailLowerScore = "{other} had acked {mon} on score: {reason}",
     DetailInFailedRound = "In the failed round (epoch {epoch}), {reasons}",
     DetailOutrankedEarlier = "{other} had answered a proposal from {peer} in the same way, which also raised the \
         epoch.",

@@ -237,6 +237,10 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
         Remark::ScoresChanged(voters) => {
             voters.iter().all(|voter| sent_by(voter, Kind::Ack).any(|it| it.peer == Some(step.mon)))
         }
+        Remark::LowerScore(voter, _) => {
+            world.monitor(voter).rank < world.monitor(step.mon).rank
+                && sent_by(voter, Kind::Ack).any(|it| it.peer == Some(step.mon))
+        }
         Remark::RaisedEpoch => step.epoch > 3,
         Remark::EarlierProbe(peer) => sent_by(peer, Kind::ProbeReply).any(|it| it.peer == Some(step.mon)),
         Remark::ProposedAt(at, epoch, weaker) => events_of(step.mon)

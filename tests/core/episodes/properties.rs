@@ -165,6 +165,15 @@ fn random_runs_are_explained_truthfully() {
 }
 
 #[test]
+fn rare_votes_and_reactions_are_explained_truthfully() {
+    let mut tally = Tally::default();
+    for text in [220, 382, 1_247, 1_320, 1_373, 1_511, 1_656, 1_671].map(random::scenario_text) {
+        tally.check_run(&text.replace('\n', "; "), read(&text).expect(&text));
+    }
+    tally.finish();
+}
+
+#[test]
 #[ignore = "slow; part of `make test-long`"]
 fn two_thousand_random_runs_are_explained_truthfully() {
     check_random_runs(0..2_000, 6);

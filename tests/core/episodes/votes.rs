@@ -80,7 +80,8 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
                 let peer = handler().after;
                 let uses_scores = peer.elector.modern().is_some_and(|it| it.logic.strategy == Strategy::Connectivity);
                 was_declined
-                    && peer.elector.electing_me()
+                    // A peer that acked in an earlier epoch does not become a candidate again.
+&& (peer.elector.electing_me() || peer.elector.leader_acked() == rank_in(&peer, candidate))
                     && (advantage != Advantage::Rank) == uses_scores
                     && (advantage == Advantage::Score || peer.rank < rank_in(&peer, candidate))
             }

@@ -51,7 +51,7 @@ pub(super) fn list_steps(steps: &mut Vec<Step>) {
         narrative.choose_round(only, false);
     }
     if let Some(first_victory) = narrative.first(0, &|step| step.kind.is_victory()) {
-        narrative.choose(first_victory, Importance::Link);
+        narrative.choose(first_victory, Importance::TurningPoint);
         narrative.choose_disruption(first_victory, first_victory == outcome);
     }
     narrative.shorten(MAX_LISTED_STEPS);
@@ -305,6 +305,11 @@ impl Narrative<'_> {
                 // After an election, a monitor resends a request that may already have been committed.
                 StepKind::Decided(Decision::RejectRequest(_)) if self.steps[..index].iter().any(is_monmap_commit) => {}
                 StepKind::Decided(Decision::MarkSiteDown(_) | Decision::MarkSiteUp) => {
+                    // Another victory interrupted this change, so it explains nothing.
+                    let next = self.first(index, &|step| step.kind.is_victory() || is_monmap_commit(step));
+                    if next.is_some_and(|next| self.steps[next].kind.is_victory()) {
+                        continue;
+                    }
                     let victory =
                         cause.filter(|cause| self.steps[*cause].kind.is_victory() && self.steps[*cause].at == at);
                     let proposal = victory.and_then(|victory| self.steps[victory].cause);
@@ -328,8 +333,12 @@ impl Narrative<'_> {
     }
 
     fn follows_site_change(&self, index: usize) -> bool {
-        let decision = self.steps[..index].iter().rfind(|step| step.remarks.contains(&Remark::NewMonmap));
-        decision.is_some_and(|step| !is_monmap_commit(step))
+        let decision = self.steps[..index]
+            .iter()
+            .rfind(|step| step.kind.is_victory() || step.remarks.contains(&Remark::NewMonmap));
+        decision.is_some_and(|step| {
+            matches!(step.kind, StepKind::Decided(Decision::MarkSiteDown(_) | Decision::MarkSiteUp))
+        })
     }
 
     /// Returns the steps before `outcome` that end a round which no chosen step reports on.

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use super::narrative::MIN_NOTABLE_DELAY;
 use super::reasons::{Trigger, decision, victory_step};
+use super::scores::voter_penalty;
 use super::step::{Decision, Remark, Step, StepKind};
 use super::voters::VoterTracker;
 use super::votes::{Obstruction, RoundTracker, VoteResult, acked_candidate, current_proposal};
@@ -69,7 +70,9 @@ impl Observer {
         }
 
         let first_new_index = self.steps.len();
-        if first.kind == EventKind::User {
+        if first.kind == EventKind::User
+            && !events.iter().any(|it| (it.kind, it.message) == (EventKind::Send, Some(Kind::Propose)))
+        {
             let kind = if is_redundant && events.len() == 1 {
                 StepKind::NoEffect(first.index)
             } else {
@@ -96,7 +99,7 @@ impl Observer {
             Some(leader) if old_leader != Some(leader) => {
                 self.add_state(&last, world.monitor(leader), StepKind::Recovering, None)
             }
-            _ if may_start_wait && is_quiet(world) => self.add_waits(&last, world),
+            _ if may_start_wait && is_quiet(world) => self.add_waits(&last, run),
             _ => {}
         }
     }
@@ -229,7 +232,8 @@ impl Observer {
     }
 
     /// Records what the monitors are waiting for while the network is quiet.
-    fn add_waits(&mut self, event: &Event, world: &World) {
+    fn add_waits(&mut self, event: &Event, run: &Player) {
+        let world = &run.world;
         let in_state = |state| {
             world.monitors().iter().filter(move |monitor| {
                 monitor.state == state
@@ -250,6 +254,14 @@ impl Observer {
             // The strongest candidate comes last, because its round is the one that matters next.
             for candidate in candidates().filter(|other| other.id != strongest.id).chain([strongest]) {
                 let Some(round) = self.rounds.round(candidate.id, world) else { continue };
+                let mut remarks = Vec::from_iter(self.deposed_leader.map(Remark::SteppedDown));
+                // No conclusion explains the scores of a round that fails.
+                let defector = self
+                    .deposed_leader
+                    .filter(|mon| round.voters().contains(*mon) && round.voters().len() < round.majority());
+                remarks.extend(
+                    defector.and_then(|mon| Some(Remark::LowerScore(mon, voter_penalty(run, candidate, mon)?))),
+                );
                 let kind = StepKind::Waiting {
                     timeout: candidate.options.mon_election_timeout,
                     is_strongest: candidate.id == strongest.id,
@@ -258,7 +270,7 @@ impl Observer {
                 self.steps.push(Step {
                     epoch: round.epoch,
                     round: Some(round),
-                    remarks: Vec::from_iter(self.deposed_leader.map(Remark::SteppedDown)),
+                    remarks,
                     ..Step::new(event, candidate.id, kind)
                 });
             }

@@ -163,7 +163,9 @@ impl Trigger {
             {
                 Some(Remark::AbandonedRound)
             }
-            StepKind::Won { .. } if self.is_overdue || self.was_held => Some(Remark::DelayedAck(peer)),
+            StepKind::Won { .. } if event.message == Some(Kind::Ack) && (self.is_overdue || self.was_held) => {
+                Some(Remark::DelayedAck(peer))
+            }
             StepKind::Proposed(reason) if world.newest_map().is_some_and(|newest| newest.epoch > monmap.epoch) => {
                 matches!(reason, ProposalReason::Outranks(_)).then_some(Remark::OldMonmap)
             }

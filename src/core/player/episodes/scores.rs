@@ -2,6 +2,7 @@
 
 use super::MonSet;
 use super::conclusion::add_to_group;
+use super::forecast::uses_scores;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{MonId, Monitor, Rank};
 use crate::player::Player;
@@ -66,6 +67,14 @@ impl ScoreComparison {
         }
         Some(comparison)
     }
+}
+
+/// Returns why `voter` scores itself below a candidate that it would beat by rank.
+pub(super) fn voter_penalty(run: &Player, candidate: &Monitor, voter: MonId) -> Option<Penalty> {
+    let monitor = run.world.monitor(voter);
+    let scores = monitor.elector.modern().filter(|_| uses_scores(&run.world))?.logic.stable_tracker.as_ref()?;
+    let is_outscored = monitor.rank < candidate.rank && scores.total(monitor.rank).0 < scores.total(candidate.rank).0;
+    penalty(run, scores, candidate, monitor.rank?, voter).filter(|_| is_outscored)
 }
 
 /// Finds the link on which `mon` loses the most against `winner`, and what happened to that link.

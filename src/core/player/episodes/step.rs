@@ -1,6 +1,7 @@
 //! The facts of one step of an episode.
 
 use super::MonSet;
+use super::scores::Penalty;
 use super::votes::{Advantage, Obstruction, Round};
 use crate::mon::monmap::Site;
 use crate::mon::paxos::Phase as PaxosPhase;
@@ -152,6 +153,8 @@ pub enum Remark {
     /// The first monitor's proposal was itself the answer to that of the second, a weaker candidate.
     OutrankedEarlier(MonId, MonId),
     RaisedEpoch,
+    /// Why this voter scored itself below the candidate.
+    LowerScore(MonId, Penalty),
     /// The monitor judged by a monmap that has been replaced.
     OldMonmap,
     /// These voters turned the candidate down on score in an earlier round.

@@ -19,6 +19,7 @@ pub struct Round {
     pub start: Time,
     pub epoch: u32,
     pub monmap_size: usize,
+    pub uses_scores: bool,
     /// One for each monitor in the candidate's monmap, in rank order.
     pub votes: Vec<Vote>,
 }
@@ -145,7 +146,15 @@ impl RoundTracker {
             });
             let (Event { id: proposal, at: start, epoch, .. }, monmap_size) = (*event, monmap.len());
             self.0.retain(|round| round.candidate != mon);
-            self.0.push(Round { candidate: mon, proposal, start, epoch, monmap_size, votes: votes.collect() });
+            self.0.push(Round {
+                candidate: mon,
+                proposal,
+                start,
+                epoch,
+                monmap_size,
+                uses_scores: monmap.rules.strategy == Strategy::Connectivity,
+                votes: votes.collect(),
+            });
         }
         let (Some(kind @ (Kind::Propose | Kind::Ack)), Some(peer)) = (event.message, event.peer) else { return };
         let is_at_candidate = (kind == Kind::Ack) == (event.kind == EventKind::Deliver);
@@ -219,7 +228,7 @@ pub(super) fn current_proposal(world: &World, mon: MonId) -> Option<EventId> {
     world.timer_origin(mon, Timer::Election).filter(|_| world.monitor(mon).elector.electing_me())
 }
 
-/// Returns what the sending, loss or delivery of a message means for a vote. `None` if a later event decides that.
+/// Returns what the sending, loss or delivery of a message means for a vote. `None` if it changes nothing.
 fn result_of(event: &Event, kind: Kind, world: &World) -> Option<VoteResult> {
     let obstruction = match event.loss {
         None if event.kind == EventKind::Deliver => return delivery_result(event, kind, world),
@@ -244,7 +253,7 @@ fn delivery_result(event: &Event, kind: Kind, world: &World) -> Option<VoteResul
             Gate3 if event.state == State::Probing => VoteResult::Probing,
             Gate3 => VoteResult::Synchronizing,
             Dispatch1 => VoteResult::HadExited,
-            Dispatch2 | Dispatch3 | Dispatch5 | Dispatch6 | B2Strategy => VoteResult::OtherMonmap,
+            Dispatch2 | Dispatch3 | Dispatch5 | Dispatch6 | B2Strategy | AProp0 => VoteResult::OtherMonmap,
             Propose2 | B3Con | B3Release | Hack4 | Hack5 | B5Con | B5Mon => VoteResult::MissingFeature,
             Propose5a | APrefix2a | AConn4a | AConn7b2 => VoteResult::CalledElection(event.epoch),
             Propose5b | APrefix2b | AConn4b => VoteResult::NewerEpoch(event.epoch),
@@ -256,13 +265,14 @@ fn delivery_result(event: &Event, kind: Kind, world: &World) -> Option<VoteResul
     if result.is_some() || kind == Kind::Ack {
         return result;
     }
-    // The proposal was valid, so the peer compared the candidates.
+    // The proposal was valid, so the peer compared the candidates. If it acks, the ack replaces this result.
     Some(match (acked_candidate(world, event.mon?), advantage(event, world)) {
         _ if !world.process(event.mon?).up => VoteResult::WasDown,
-        (acked, _) if acked == event.peer => return None,
         (_, Advantage::Eligibility) => VoteResult::Disallowed,
-        (Some(other), _) => VoteResult::VotedFor(other),
-        (None, advantage) => VoteResult::Outranks(advantage),
+        (Some(other), _) if Some(other) != event.peer => VoteResult::VotedFor(other),
+        // A proposal carries the sender's rank in its own monmap.
+        (_, Advantage::Rank) if world.seat_of(event.mon?) > world.seat_of(event.peer?) => VoteResult::OtherMonmap,
+        (_, advantage) => VoteResult::Outranks(advantage),
     })
 }
 

@@ -213,7 +213,7 @@ impl Names<'_> {
         sentences
     }
 
-    fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> Said {
+    pub(super) fn explain_penalty(&self, penalty: Penalty, mons: MonSet) -> Said {
         let message = match penalty {
             Penalty::Cut(ends) => Phrase::EndScoreCut.with("ends", self.mons(ends)),
             Penalty::BothWereCut => Phrase::EndScoreBothWereCut.into(),

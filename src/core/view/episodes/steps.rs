@@ -34,6 +34,7 @@ impl Names<'_> {
                 Remark::RaisedEpoch
                     | Remark::MissedEpoch(_)
                     | Remark::SteppedDown(_)
+                    | Remark::LowerScore(..)
                     | Remark::Rival(_)
                     | Remark::SlowerRival(..)
                     | Remark::ScoreDisagreement
@@ -137,6 +138,9 @@ impl Names<'_> {
                 self.with_other(Phrase::DetailSlowProposal, to).with("peer", self.mon(from))
             }
             Remark::ScoresChanged(mons) => Phrase::DetailScoresChanged.with("mons", self.mons(mons)),
+            Remark::LowerScore(voter, penalty) => self
+                .with_other(Phrase::DetailLowerScore, voter)
+                .with("reason", self.explain_penalty(penalty, MonSet::from_iter([voter]))),
             Remark::WasPaused => Phrase::DetailWasPaused.into(),
             Remark::InMinority => Phrase::DetailInMinority.into(),
             Remark::OldMonmap => Phrase::DetailOldMonmap.into(),

@@ -71,6 +71,9 @@ impl Names<'_> {
                 Outranks(Advantage::Score) if round.voters().len() > 1 => Phrase::VoteOwnScores,
                 VoteResult::IgnoredByScore if round.voters().len() > 1 => Phrase::VoteOnlyPeonsIgnore,
                 VoteResult::Exited => Phrase::VoteExitedAnswersProbes,
+                VoteResult::VotedFor(other) if round.uses_scores && round.voters().contains(other) => {
+                    Phrase::VoteOwnScores
+                }
                 _ => continue,
             };
             sentences.retain(|sentence| sentence != self.lang.say(rule));
