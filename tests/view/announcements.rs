@@ -117,7 +117,9 @@ fn stepping_announces_the_time_and_the_event() {
     }
     let transcript = announced.join("\n");
     for line in [
-        "19.319 seconds. mon.e received no lease for 10 s, so it started probing for other monitors.",
+        "19.319 seconds. mon.e: no lease for 10 s.",
+        "19.341 seconds. mon.b received no lease for 10 s, so it started probing for other monitors. mon.c, mon.d and \
+         mon.e had just done the same.",
         "19.467 seconds. mon.c: propose 5 from b, acked.",
         "19.494 seconds. mon.b: ack 5 from e, 2 of 3 votes.",
         "24.438 seconds. mon.b had 4 of 5 votes when its timer fired, so it declared victory in epoch 6.",
