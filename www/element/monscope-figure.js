@@ -144,18 +144,25 @@ let linkCache;
 /** @type {MutationObserver} */
 let linkObserver;
 
+/** Parses a URL without throwing. An SVG link has no URL properties of its own. @param {string} href */
+const parseUrl = (href) => Object.assign(document.createElement("a"), { href });
+
+/** A folder and its index are the same page. @param {{ pathname: string }} url */
+const pagePath = ({ pathname }) => pathname.replace(/\/index\.html$/, "/");
+
 /** The figure that each link controls, with the links in document order. */
 function linkTargets() {
-  const path = location.pathname;
+  const path = pagePath(location);
   if (linkCache?.path === path) return linkCache.targets;
   linkCache = { path, targets: new Map() };
   const figures = allFigures().filter(({ id }) => id);
   let positions;
-  for (const link of /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(LINK))) {
-    const { hash, pathname } = link;
+  for (const link of document.querySelectorAll(LINK)) {
+    const href = link.getAttribute("href");
+    const url = parseUrl(href);
     // Some site generators expand "#id" to a full URL.
-    if (!link.getAttribute("href").startsWith("#") && pathname !== path) continue;
-    const named = figures.filter(({ id }) => hash === `#${id}` || hash === `#${encodeURI(id)}`);
+    if (!href.startsWith("#") && pagePath(url) !== path) continue;
+    const named = figures.filter(({ id }) => url.hash === `#${id}` || url.hash === `#${encodeURI(id)}`);
     const figure = named.length > 1 ? nearestFigure(link, named, (positions ??= indexElements())) : named[0];
     if (figure) linkCache.targets.set(link, figure);
   }
@@ -225,7 +232,7 @@ function reveal(figure, link) {
  */
 function pageUrl(text) {
   if (!text) return undefined;
-  const { href, protocol } = Object.assign(document.createElement("a"), { href: text });
+  const { href, protocol } = parseUrl(text);
   if (["http:", "https:", location.protocol].includes(protocol)) return href.split("#")[0];
   throw Object.assign(new Error("page: expected an HTTP or HTTPS URL"), { path: "page" });
 }
@@ -243,9 +250,9 @@ class MonFigure extends Base {
   });
   /** The attributes and the text that the figure was started with. */
   #source = "";
-  /** The links that were clicked before the figure was ready. @type {HTMLAnchorElement[]} */
+  /** The links that were clicked before the figure was ready. @type {Element[]} */
   #queue = [];
-  /** @type {HTMLAnchorElement | undefined} */
+  /** @type {Element | undefined} */
   #highlighted;
 
   constructor() {
@@ -323,7 +330,7 @@ class MonFigure extends Base {
     return this.#queue.splice(0);
   }
 
-  /** @param {HTMLAnchorElement} link */
+  /** @param {Element} link */
   #follow(link) {
     this.#lifecycle.start();
     const { app, hasFailed } = this.#lifecycle.session;
@@ -348,7 +355,7 @@ class MonFigure extends Base {
   /** @param {Event} event */
   static onLinkEvent(event) {
     const link = event.target instanceof Element && event.target.closest(LINK);
-    if (!(link instanceof HTMLAnchorElement)) return;
+    if (!(link instanceof HTMLAnchorElement || link instanceof SVGAElement)) return;
     // A script can add a link and click it before the observer reports it.
     MonFigure.onMutations(linkObserver.takeRecords());
     const figure = linkTargets().get(link);
