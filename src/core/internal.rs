@@ -22,7 +22,7 @@ pub use crate::figure::layout::figure_layout;
 pub use crate::figure::links::{LinkAttributes, ProseLink, badge_colors};
 pub use crate::figure::spec::{FigureSpec, FigureView};
 pub use crate::input::anonymize::format_name_mapping;
-pub use crate::input::document::{Document, mask_secret_keys, parse_scenario_only};
+pub use crate::input::document::{Document, mask_secret_keys};
 pub use crate::input::logs::{LoggedRole, is_log, logged_roles};
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::prose::is_lone_sentence;

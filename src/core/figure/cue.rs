@@ -30,7 +30,9 @@ impl Cue {
     pub fn new(spec: &FigureSpec, links: &[LinkAttributes], index: usize, current: &Player) -> Result<Self, DocError> {
         let link = links[index].parse(&spec.scenario)?;
         let replacement = starting_player(spec, &link, &links[..index], current);
-        let restore = replacement.as_ref().map(|player| (player.as_made(), player.now()));
+        let restore = replacement.as_ref().map(|player| {
+            (if player.by_hand() == 0 { spec.scenario.clone() } else { player.single_run_document() }, player.now())
+        });
         Ok(Self { restore, ..play(spec, &link, &mut replacement.unwrap_or_else(|| current.clone()))? })
     }
 }

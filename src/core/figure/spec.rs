@@ -9,10 +9,12 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::player::lead_in::LeadIn;
 use crate::player::phases::{PhaseKind, Phases};
+use crate::scenario::format::read::read_single_run;
 use crate::scenario::format::text::statement_keyword;
+use crate::scenario::gallery::{self, Entry};
 use crate::scenario::links::page_options::{PageOptions, parse_choice, parse_flag};
-use crate::scenario::syntax::{self, quoted};
-use crate::scenario::{Action, By, DocError, Place, Scenario, gallery, limits};
+use crate::scenario::syntax::{self, Node, Value, quoted};
+use crate::scenario::{Action, By, DocError, Place, Scenario, limits, parse_with};
 use crate::text::{Phrase, Said};
 
 /// Maximum simulation steps in one seek. The limit is needed because seeking blocks the web page that embeds the
@@ -43,6 +45,8 @@ pub struct FigureSpec {
     pub has_steps: bool,
     pub view: FigureView,
     pub actions: Vec<Action>,
+    /// The name of the built-in scenario, unless the author has written one.
+    pub(super) built_in: Option<&'static str>,
     /// Whether a link or button requests a monmap change.
     pub(super) offers_commands: bool,
     /// The latest time that a link plays to, which may be after `to`.
@@ -65,7 +69,8 @@ impl FigureSpec {
         if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| get_attribute(name).is_some()) {
             return Err(attribute_error(name, Phrase::FigureForeignAttribute));
         }
-        let mut scenario = load_scenario(text, &options)?;
+        let built_in = options.scenario.filter(|_| text.trim().is_empty());
+        let mut scenario = load_scenario(text, built_in.and_then(gallery::find), &options)?;
         let buttons = get_attribute("actions").unwrap_or_default();
         let mut offers_commands = false;
         for actions in links.iter().filter_map(|link| link.actions.as_ref()).chain([&buttons]) {
@@ -105,10 +110,17 @@ impl FigureSpec {
             },
             actions: parse_actions("actions", &buttons, &scenario)?,
             has_steps,
+            built_in,
             offers_commands,
             last_link_time: links.iter().filter_map(|link| parse_time("", link.play.as_ref()?.trim()).ok()).max(),
             scenario,
         })
+    }
+
+    /// Returns the built-in scenario, unless a link or button has added a monitor to it.
+    pub fn unchanged_built_in(&self) -> Option<&'static Entry> {
+        let entry = gallery::find(self.built_in?)?;
+        (parse_with(entry.text, read_figure_scenario).ok()?.monitors == self.scenario.monitors).then_some(entry)
     }
 
     pub const fn code(&self) -> Option<&CodeSpec> {
@@ -123,20 +135,25 @@ impl FigureSpec {
     }
 }
 
-fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError> {
-    let mut scenario = match options.scenario.and_then(gallery::find) {
-        Some(entry) if text.trim().is_empty() => entry.scenario(),
+/// Reads a scenario, and refuses the parts that only `<mon-scope>` can show.
+fn read_figure_scenario(value: &Value) -> Result<Scenario, DocError> {
+    let scenario = read_single_run(value)?;
+    for (field, message) in [("ask", Phrase::FigureQuestions), ("compare", Phrase::FigureComparison)] {
+        if let Some(place) = Node::root(value).get(field).and_then(|list| Some(list.items_or_self().next()?.value.at)) {
+            return Err(DocError::new(place, message));
+        }
+    }
+    Ok(scenario)
+}
+
+fn load_scenario(text: &str, built_in: Option<&Entry>, options: &PageOptions) -> Result<Scenario, DocError> {
+    let mut scenario = match built_in {
+        Some(entry) => parse_with(entry.text, read_figure_scenario).map_err(|error| error.at(Place::NOWHERE))?,
         None if text.trim().is_empty() => return Err(attribute_error("", Phrase::FigureNoScenario)),
-        _ => parse_scenario_only(text).map_err(|error| {
+        None => parse_scenario_only(text, read_figure_scenario).map_err(|error| {
             if is_ceph_output(text) { attribute_error("", Phrase::FigureCephOutput) } else { error }
         })?,
     };
-    if !scenario.asks.is_empty() {
-        return Err(DocError::new(find_keyword("ask", text), Phrase::FigureQuestions));
-    }
-    if !scenario.compare.is_empty() {
-        return Err(DocError::new(find_keyword("compare", text), Phrase::FigureComparison));
-    }
     scenario.seed = options.seed.unwrap_or(scenario.seed);
     // A shared scenario may include actions that a user applied during playback. Treat them as scripted, and drop the
     // notes and expectations from that point on, which may no longer be true.
@@ -153,17 +170,9 @@ fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError
 fn is_ceph_output(text: &str) -> bool {
     const MARKERS: [&str; 9] =
         ["\"mons\"", "\"quorum", "HEALTH_", " mons at ", "daemons, quorum", ":6789", ":3300", "log_channel", "[INF]"];
-    let is_scenario = text.contains("\"monscope\"") || find_keyword("monitors", text) != Place::NOWHERE;
+    let is_scenario =
+        text.contains("\"monscope\"") || text.lines().any(|line| statement_keyword(line) == Some("monitors"));
     !is_scenario && MARKERS.iter().any(|marker| text.contains(marker))
-}
-
-/// Returns the position of the first `keyword` that starts a line.
-fn find_keyword(keyword: &str, text: &str) -> Place {
-    let numbered_line = (1..).zip(text.lines()).find(|(_, line)| statement_keyword(line) == Some(keyword));
-    numbered_line.map_or(Place::NOWHERE, |(line, text)| Place {
-        line,
-        column: text.chars().take_while(|c| c.is_whitespace()).count() as u32 + 1,
-    })
 }
 
 /// The time of the last action or note.

@@ -4,6 +4,7 @@ use super::decode::{encoding, keys, strip_colors, whitespace};
 use super::prose;
 use super::status::import::{self, hint};
 use super::status::{self, FILE_MAX, Outputs, refusal, surroundings};
+use crate::scenario::format::read::{Reader, read_scenario};
 use crate::scenario::syntax::{Cursor, Value, json};
 use crate::scenario::{self, DocError, Place, Scenario, format, limits};
 use crate::text::Phrase;
@@ -35,7 +36,7 @@ impl Document {
 /// # Errors
 /// Fails if the document is empty, too large or invalid.
 pub fn read(document: &str) -> Result<Scenario, DocError> {
-    parse_scenario_only(document).or_else(|scenario_error| {
+    parse_scenario_only(document, read_scenario).or_else(|scenario_error| {
         if is_scenario(document) {
             return Err(scenario_error);
         }
@@ -47,9 +48,9 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
 }
 
 /// Parses a scenario, but not Ceph output. Secret keys are masked in any error message that quotes the text.
-pub fn parse_scenario_only(document: &str) -> Result<Scenario, DocError> {
-    scenario::parse(document)
-        .map_err(|error| mask_secret_keys(document).and_then(|masked| scenario::parse(&masked).err()).unwrap_or(error))
+pub fn parse_scenario_only(document: &str, read: Reader) -> Result<Scenario, DocError> {
+    let parse = |text: &str| scenario::parse_with(text, read);
+    parse(document).map_err(|error| mask_secret_keys(document).and_then(|masked| parse(&masked).err()).unwrap_or(error))
 }
 
 /// Returns the document with its secret keys masked, or `None` if it has none.

@@ -132,18 +132,24 @@ impl Player {
 
     /// Returns a scenario that replays this run, including the actions passed to [`Self::apply`].
     pub fn document(&self) -> Scenario {
-        let mut document = Scenario {
-            script: self.timeline.entries.to_vec(),
-            every: Vec::new(),
-            lesson: self.scenario.lesson.without_answer_scripts(),
-            engine: Some(ENGINE),
-            ..self.scenario.clone()
-        };
+        let mut document =
+            Scenario { lesson: self.scenario.lesson.without_answer_scripts(), ..self.single_run_document() };
         if let Some(at) = self.takeover_time() {
             document.truncate_story(at);
         }
         document.drop_invalid_comparison();
         document
+    }
+
+    /// Like [`Self::document`], for a run that has no questions, comparison or story on hold.
+    #[doc(hidden)]
+    pub fn single_run_document(&self) -> Scenario {
+        Scenario {
+            script: self.timeline.entries.to_vec(),
+            every: Vec::new(),
+            engine: Some(ENGINE),
+            ..self.scenario.clone()
+        }
     }
 }
 

@@ -64,8 +64,12 @@ fn detect_text_format(document: &str) -> Result<Option<&str>, DocError> {
 
 /// Parses a scenario in monscope's own text or JSON format.
 pub fn parse(document: &str) -> Result<Scenario, DocError> {
+    parse_with(document, format::read::read_scenario)
+}
+
+pub(crate) fn parse_with(document: &str, read: format::read::Reader) -> Result<Scenario, DocError> {
     if let Some(text) = detect_text_format(document)? {
-        return format::read::read_scenario(&format::text::parse(text)?).map_err(DocError::without_path);
+        return read(&format::text::parse(text)?).map_err(DocError::without_path);
     }
     let mut cursor = Cursor::new(document.trim_start_matches('\u{feff}'));
     let value = syntax::json::parse_value(&mut cursor)?;
@@ -73,15 +77,19 @@ pub fn parse(document: &str) -> Result<Scenario, DocError> {
     if cursor.peek().is_some() {
         return Err(DocError::expected(cursor.position, Phrase::DocAfterEnd, Phrase::DocItsEnd));
     }
-    parse_value(&value)
+    read(check_version(&value)?)
 }
 
 /// Converts a parsed JSON document to a scenario. The `monscope` version field is required.
 pub(crate) fn parse_value(value: &Value) -> Result<Scenario, DocError> {
+    format::read::read_scenario(check_version(value)?)
+}
+
+fn check_version(value: &Value) -> Result<&Value, DocError> {
     if Node::root(value).get("monscope").is_none() {
         return Err(DocError::new(value.at, Phrase::DocNoVersion).with_path("monscope".to_owned()));
     }
-    format::read::read_scenario(value)
+    Ok(value)
 }
 
 /// Returns the first line that is neither blank nor a comment.

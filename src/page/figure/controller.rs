@@ -308,7 +308,7 @@ impl Controller {
         result.map_err(|reason| DocError::new(Place::NOWHERE, reason))
     }
 
-    fn is_unmodified(&self) -> bool {
+    pub fn is_unmodified(&self) -> bool {
         self.run.with_player(Player::by_hand) == 0
     }
 
@@ -323,8 +323,6 @@ impl Controller {
     }
 
     fn open_at(&self, at: Time) {
-        // Disable the run's looping, because `on_run_change` loops the figure.
-        self.run.set_loop_range(None);
         self.seek(at);
         if let Some((code, listings)) = self.spec.code().zip(self.listings).filter(|_| at == self.spec.from) {
             self.select(self.run.with_player(|player| code.latest_call(listings, player)));

@@ -86,8 +86,11 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
 
     let title = Some(controller.spec.scenario.title_in(lang)).filter(|title| !title.is_empty());
     let full_page_link = page_url.clone().map(|url| {
-        let run = run.clone();
-        page_link(url, Phrase::FigureOpen, lang, move || PageOptions { autoplay: Some(false), ..run.link_options() })
+        let controller = controller.clone();
+        page_link(url, Phrase::FigureOpen, lang, move || {
+            let entry = controller.spec.unchanged_built_in().filter(|_| controller.is_unmodified());
+            PageOptions { autoplay: Some(false), ..controller.run.link_options_for(entry) }
+        })
     });
     html! {
         <div class="scheme" {ontransitionend}>

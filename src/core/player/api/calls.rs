@@ -131,6 +131,12 @@ impl Player {
     /// # Errors
     /// Fails without changing the run if an action is invalid.
     pub fn answer(&mut self, call: Call) -> Result<Answer, DocError> {
+        self.answer_with(call, &Self::document)
+    }
+
+    /// Like [`Self::answer`], but `document` answers [`Call::Scenario`].
+    #[doc(hidden)]
+    pub fn answer_with(&mut self, call: Call, document: &dyn Fn(&Self) -> Scenario) -> Result<Answer, DocError> {
         Ok(match call {
             Call::Step => {
                 let event = self.step().and_then(|id| self.event(id));
@@ -171,7 +177,7 @@ impl Player {
                 Answer::Events(self.event_views(&events), has_more)
             }
             Call::Snapshot => Answer::Snapshot(Box::new(self.snapshot())),
-            Call::Scenario => Answer::Scenario(self.document().to_value()),
+            Call::Scenario => Answer::Scenario(document(self).to_value()),
         })
     }
 

@@ -111,6 +111,7 @@ impl RunState {
                     new_player,
                     self.playback.clone(),
                     ComparisonRole::Second(self.weak_self.clone()),
+                    self.features,
                 ),
             };
             let recording = comparison.real_run().map(|real_run| Recording::of_real_run(real_run, player.scenario()));

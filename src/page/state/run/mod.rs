@@ -5,6 +5,7 @@
 
 mod comparison;
 mod episodes;
+mod features;
 mod phases;
 mod playback;
 mod practice;
@@ -24,6 +25,7 @@ use monscope_core::internal::{Phases, Practice};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
 use monscope_core::player::{Clock, Player};
+use monscope_core::scenario::gallery::Entry;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::{Action, BadAction, DocError, Overlay, Scenario};
 use monscope_core::sim::EventId;
@@ -32,6 +34,7 @@ use monscope_core::view::{Recording, Scene, Source};
 
 use crate::page::browser::prefers_reduced_motion;
 use comparison::ComparisonRole;
+use features::{AppFeatures, Features, FigureFeatures};
 use playback::{Frame, Playback, PlaybackTarget, reschedule_frames};
 use refresh_rate::DueUpdate;
 pub use subscription::{Subscription, UpdateRate, use_run, use_run_at};
@@ -70,8 +73,7 @@ pub struct Revision {
 struct RunState {
     weak_self: Weak<Self>,
     role: ComparisonRole,
-    /// Rebuilds the second run. A no-op in a run created by `without_comparison`.
-    comparison_updater: Cell<fn(&Self)>,
+    features: &'static dyn Features,
     player: RefCell<Player>,
     /// The run's phases, computed on first use.
     phases: RefCell<Option<Phases>>,
@@ -122,22 +124,35 @@ impl Drop for PauseGuard {
 impl RunHandle {
     /// Creates a run that is paused at the start of the scenario.
     pub fn new(scenario: Scenario) -> Self {
-        let run = Self::without_comparison(scenario);
-        run.0.comparison_updater.set(RunState::update_comparison);
+        let run = Self::with_features(scenario, &AppFeatures { compares: true });
         run.0.update_comparison();
         run
     }
 
-    /// Like [`Self::new`], but never creates a second run, so that the figure's wasm omits the comparison code.
+    /// Like [`Self::new`], but never creates a second run.
     pub fn without_comparison(scenario: Scenario) -> Self {
-        Self::with_role(new_player(scenario), Rc::default(), ComparisonRole::First(Box::default()))
+        Self::with_features(scenario, &AppFeatures { compares: false })
     }
 
-    fn with_role(player: Player, playback: Rc<Playback>, role: ComparisonRole) -> Self {
+    /// Like [`Self::new`], but without stories, loops and comparisons.
+    pub fn for_figure(scenario: Scenario) -> Self {
+        Self::with_features(scenario, &FigureFeatures)
+    }
+
+    fn with_features(scenario: Scenario, features: &'static dyn Features) -> Self {
+        Self::with_role(new_player(scenario), Rc::default(), ComparisonRole::First(Box::default()), features)
+    }
+
+    fn with_role(
+        player: Player,
+        playback: Rc<Playback>,
+        role: ComparisonRole,
+        features: &'static dyn Features,
+    ) -> Self {
         Self(Rc::new_cyclic(|this| RunState {
             weak_self: this.clone(),
             role,
-            comparison_updater: Cell::new(|_| {}),
+            features,
             loop_range: Cell::new(first_scenario_loop(player.scenario())),
             player: RefCell::new(player),
             phases: RefCell::new(None),
@@ -234,12 +249,18 @@ impl RunHandle {
 
     /// The options of a link to this moment. An unchanged built-in scenario is linked by name.
     pub fn link_options(&self) -> PageOptions {
+        self.link_options_for(self.with_player(|player| {
+            player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays)
+        }))
+    }
+
+    /// Like [`Self::link_options`], if the caller knows which built-in scenario the run plays.
+    pub fn link_options_for(&self, entry: Option<&Entry>) -> PageOptions {
         self.with_player(|player| {
-            let entry = player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays);
             let (seed, (at, events)) = (player.scenario().seed, player.moment());
             let has_started = player.world().last_event() > 0;
             PageOptions {
-                text: entry.is_none().then(|| player.document().to_text()),
+                text: entry.is_none().then(|| self.0.features.document(player).to_text()),
                 scenario: entry.map(|entry| entry.slug),
                 seed: entry.filter(|entry| entry.seed() != seed).map(|_| seed),
                 at: has_started.then_some(at),
@@ -256,7 +277,7 @@ impl RunHandle {
         self.0.playback.is_playing.set(is_playing);
         self.0.playback.step_stop_time.take();
         if !self.is_recorded() {
-            self.0.on_story_playback(is_playing);
+            self.0.features.on_playback(&self.0, is_playing);
         } else if is_playing && self.with_source(|source| source.now() >= source.end()) {
             self.0.with_source_mut(|source| source.seek(Time::ZERO));
         }
@@ -324,7 +345,7 @@ impl RunHandle {
             // API calls do not stop at questions.
             player.ask_from(Time(u64::MAX));
         }
-        let answer = player.answer(call);
+        let answer = player.answer_with(call, &|player| self.0.features.document(player));
         if !is_query {
             let now = player.now();
             player.ask_from(now);
@@ -385,7 +406,7 @@ impl RunHandle {
         *self.player_mut() = new_player(scenario);
         self.0.src.take();
         self.0.practice.take();
-        self.0.on_story_loaded();
+        self.0.features.on_load(&self.0);
     }
 }
 
@@ -435,8 +456,7 @@ impl RunState {
         if let Some(first) = self.first() {
             return first.follow_second(self.with_source(|source| source.now()));
         }
-        self.comparison_updater.get()(self);
-        self.align_second();
+        self.features.on_command(self);
         self.update_revision(|revision| revision.commands += 1);
         self.for_each_run(Self::update_log);
         self.for_each_run(Self::update_explained_event);
@@ -467,7 +487,7 @@ impl RunState {
         self.drawn_version.set(self.version());
         self.update_revision(|revision| revision.redraws += 1);
         if !self.is_recorded() {
-            self.sync_story();
+            self.features.on_redraw(self);
         }
         // Notify the timeline first: painting it resolves fonts, which would flush DOM changes made by other
         // subscribers.
@@ -526,14 +546,7 @@ impl PlaybackTarget for RunState {
         let (stop_time, speedup) = match self.playback.stop_time.get().or(self.playback.step_stop_time.get()) {
             _ if is_recorded => (None, None),
             Some(stop_time) => (Some(stop_time), self.prepare_stop(stop_time).then_some(1)),
-            None => {
-                let story_stop_time = self.next_story_stop();
-                let recording_end = self
-                    .real_run_end()
-                    .filter(|_| story_stop_time.is_none())
-                    .inspect(|end| _ = self.prepare_stop(*end));
-                (story_stop_time.or(recording_end), story_stop_time.and_then(|_| self.story_speedup(is_stepped)))
-            }
+            None => self.features.next_stop(self, is_stepped),
         };
         let start_version = self.player.borrow().version();
         let has_moved = {
@@ -548,7 +561,7 @@ impl PlaybackTarget for RunState {
         let (now, is_stopped) = self.with_source(|source| (source.now(), source.is_stopped()));
         // A breakpoint stays hit until the next event, and must not stop playback again when it resumes.
         let is_stopped = is_stopped && (is_recorded || self.player.borrow().version() != start_version);
-        let loop_range = if is_recorded { self.replay_loop_range.get() } else { self.active_loop() };
+        let loop_range = if is_recorded { self.replay_loop_range.get() } else { self.features.active_loop(self) };
         let loop_start = loop_range.filter(|(_, to)| now >= *to).map(|(from, _)| from);
         // A recording stops at its end, unless a loop ends there too.
         if stop_time.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {

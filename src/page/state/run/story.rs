@@ -93,8 +93,7 @@ impl StoryHandle<'_> {
 
     /// Skips the questions before `from`. Call this before seeking to a time that a URL names.
     pub fn skip_questions_before(&self, from: Time) {
-        drop(self.run.player_mut());
-        self.run.0.with_lesson_mut(|lesson, player| lesson.skip_to(player, from));
+        self.run.0.features.skip_questions_before(self.run, from);
     }
 
     /// Restores the answers and the task of a [`Lesson::bookmark`]. Call this right after loading the scenario.
@@ -147,7 +146,7 @@ impl StoryHandle<'_> {
 
     /// Returns to the story where the user left it. Undo brings their run back.
     pub fn return_to_story(&self) {
-        self.send(Command::Return);
+        self.run.0.features.return_to_story(self.run);
     }
 
     pub fn send(&self, command: Command) {
@@ -194,7 +193,7 @@ impl RunHandle {
 }
 
 impl RunState {
-    fn with_lesson<T>(&self, read: impl FnOnce(&Lesson, &Player) -> T) -> T {
+    pub(super) fn with_lesson<T>(&self, read: impl FnOnce(&Lesson, &Player) -> T) -> T {
         let player = self.player.borrow();
         if let Some(lesson) = &*self.story.lesson.borrow() {
             return read(lesson, &player);
@@ -202,7 +201,7 @@ impl RunState {
         read(&Lesson::new(player.scenario()), &player)
     }
 
-    fn with_lesson_mut<T>(&self, change: impl FnOnce(&mut Lesson, &mut Player) -> T) -> T {
+    pub(super) fn with_lesson_mut<T>(&self, change: impl FnOnce(&mut Lesson, &mut Player) -> T) -> T {
         let (mut lesson, mut player) = (self.story.lesson.borrow_mut(), self.player.borrow_mut());
         change(lesson.get_or_insert_with(|| Lesson::new(player.scenario())), &mut player)
     }
@@ -284,7 +283,7 @@ impl RunState {
 
     fn is_question_open(&self) -> bool {
         self.practice.borrow().is_some()
-            || self.has_questions() && matches!(self.with_lesson(Lesson::phase), Phase::Question(_))
+            || self.has_questions() && matches!(self.features.story_phase(self), Phase::Question(_))
     }
 
     /// Whether the page shows a story, even one that the user has left.
@@ -295,7 +294,7 @@ impl RunState {
     fn is_story_followed(&self) -> bool {
         self.practice.borrow().is_none()
             && self.has_story()
-            && !matches!(self.with_lesson(Lesson::phase), Phase::Left | Phase::Task(..))
+            && !matches!(self.features.story_phase(self), Phase::Left | Phase::Task(..))
     }
 
     fn pause_at_notes_after(&self) -> Option<Time> {

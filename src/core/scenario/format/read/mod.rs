@@ -17,7 +17,21 @@ use crate::scenario::{
 };
 use crate::text::Phrase;
 
+pub type Reader = fn(&Value) -> Result<Scenario, DocError>;
+
 pub fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
+    let (doc, mut scenario) = (Node::root(value), read_single_run(value)?);
+    let mons_by_rank = scenario.by_rank();
+    let mons = MonResolver::new(&scenario.monitors, &mons_by_rank);
+    (scenario.asks, scenario.lesson.questions) = lesson::split_specs(lesson::read_questions(&doc, &mons, &scenario)?);
+    if let Some(node) = doc.get("compare") {
+        read_comparison(&node, &mut scenario)?;
+    }
+    Ok(scenario)
+}
+
+/// Reads everything except the questions and the comparison, whose code a figure does not download.
+pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
     let doc = Node::root(value);
     doc.check_fields(Phrase::DocScenarioField, &super::text::top_level_field_names())?;
     if let Some(node) = doc.get("monscope")
@@ -110,7 +124,6 @@ pub fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
     }
     (scenario.notes, scenario.lesson.notes) = lesson::split_specs(lesson::read_notes(&doc)?);
     scenario.expects = read_list(&doc, "expect", |node| read_expectation(node, &mons))?;
-    (scenario.asks, scenario.lesson.questions) = lesson::split_specs(lesson::read_questions(&doc, &mons, &scenario)?);
     scenario.loops = read_list(&doc, "loop", |node| {
         node.check_fields(Phrase::DocLoopField, &["from_ms", "to_ms"])?;
         let (from, to) = (read_time(node, "from_ms")?, read_time(node, "to_ms")?);
@@ -122,9 +135,6 @@ pub fn read_scenario(value: &Value) -> Result<Scenario, DocError> {
     scenario.origin = doc.get("imported").map(|node| read_origin(&node, &mons)).transpose()?.unwrap_or_default();
     if let Some(node) = doc.get("as_now") {
         set_out_of_quorum_start_state(node.bool()?, &mut scenario);
-    }
-    if let Some(node) = doc.get("compare") {
-        read_comparison(&node, &mut scenario)?;
     }
     Ok(scenario)
 }
