@@ -51,7 +51,7 @@ impl Lanes {
     pub fn new(sequence: &Sequence, left: f32, right: f32) -> Self {
         let max_lanes = ((right - left) / MIN_LANE_SPACING) as usize + 1;
         let mut monitors: Vec<_> = (0..sequence.participants.len()).map(|index| MonId(index as u8)).collect();
-        monitors.sort_by_key(|monitor| sequence.participants[monitor.index()].rank.unwrap_or(u8::MAX));
+        monitors.sort_by_cached_key(|monitor| sequence.participants[monitor.index()].rank.map_or(u64::MAX, u64::from));
         let (candidates, voters) = candidates_and_voters(sequence);
         let candidates = &candidates[..candidates.len().min(max_lanes.saturating_sub(SHARED_LANE_COUNT))];
         let is_always_down =

@@ -181,7 +181,7 @@ impl<'a> ArrowPainter<'a> {
         fallback_xs.retain(|start_x| {
             *start_x + inset >= left && start_x + width <= right + inset && message.kind != Kind::Ack
         });
-        fallback_xs.sort_by_key(|start_x| (start_x - sender_x).abs() as i32);
+        fallback_xs.sort_by_cached_key(|start_x| (start_x - sender_x).abs() as u64);
         let start_x = std::iter::once(preferred_x).chain(fallback_xs).find(is_unobstructed).unwrap_or(preferred_x);
         let start_x = start_x.min(self.x_bounds.1 - width).max(self.x_bounds.0);
         if icon_width > 0.0 {

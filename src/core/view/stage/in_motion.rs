@@ -217,7 +217,7 @@ impl Moving {
         let mut emphasized_indices: Vec<_> =
             (0..self.marks.len()).filter(|index| self.marks[*index].emphasis == Emphasis::Strong).collect();
         // Acks are rarer than proposals, so their labels take precedence.
-        emphasized_indices.sort_by_key(|index| self.marks[*index].kind == Kind::Propose);
+        emphasized_indices.sort_by_cached_key(|index| u64::from(self.marks[*index].kind == Kind::Propose));
         for index in emphasized_indices {
             let message = self.marks[index];
             let Some(label) = message.label else { continue };

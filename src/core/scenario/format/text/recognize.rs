@@ -383,7 +383,7 @@ fn split_words(text: &str) -> Vec<String> {
         if word.starts_with('"') {
             "\"\"".to_owned()
         } else {
-            word.trim_matches(['(', ')', '`', ':', '!', '?']).to_lowercase()
+            word.trim_matches(['(', ')', '`', ':', '!', '?']).to_ascii_lowercase()
         }
     };
     words.iter().map(simplify).filter(|word| !word.is_empty()).collect()

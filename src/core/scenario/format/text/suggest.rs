@@ -24,7 +24,7 @@ pub(super) fn standard_words(line: &mut Line<'_>) -> impl Iterator<Item = String
             line.fork().parse_time(Phrase::DocTime).ok().filter(|time| is_short && !time.source_text().ends_with(" d"));
         if let Some(time) = time.and_then(|_| line.parse_time(Phrase::DocTime).ok()) {
             return Some(
-                plain_chars(time.source_text()).filter(|c| !c.is_whitespace()).collect::<String>().to_lowercase(),
+                plain_chars(time.source_text()).filter(|c| !c.is_whitespace()).collect::<String>().to_ascii_lowercase(),
             );
         }
         if line.cursor.rest.starts_with('#') {
@@ -128,7 +128,7 @@ fn find_suggestion(words: &[String]) -> Option<(Phrase, String)> {
     // Drop only words that cannot reverse the action, unlike those in `do not kill a` or `undo cut a - b`.
     let is_lead_in = |word: &&String| {
         const LEAD_INS: [&str; 11] = ["at", "then", "and", "now", "next", "step", "please", "在", ">", "+", "•"];
-        word.contains(|c: char| c.is_ascii_digit()) || LEAD_INS.contains(&word.to_lowercase().as_str())
+        word.contains(|c: char| c.is_ascii_digit()) || LEAD_INS.contains(&word.to_ascii_lowercase().as_str())
     };
     let action_index = words.iter().take_while(is_lead_in).count();
     if starts_with_action_name(&words[action_index..]) {
@@ -177,7 +177,7 @@ pub(super) fn starts_with_action_name(words: &[String]) -> bool {
 }
 
 pub(crate) fn begins_with_action(line: &str) -> bool {
-    starts_with_action_name(&line.split_whitespace().take(2).map(str::to_lowercase).collect::<Vec<_>>())
+    starts_with_action_name(&line.split_whitespace().take(2).map(str::to_ascii_lowercase).collect::<Vec<_>>())
 }
 
 pub(super) fn intended_action_name(word: &str) -> Option<&'static str> {
