@@ -149,11 +149,14 @@ test("a countdown changes its text without replacing its element", () =>
     assert.match(await countdown.textContent(), /^lease timeout 8\.\d s$/);
   }));
 
-test("an outdated leader and the tiebreaker are labeled", () =>
+test("an outdated leader, a rival and the tiebreaker are labeled", () =>
   withPage({}, async (page) => {
     await page.open(`?t=40s&autoplay=0&s=${encodeURIComponent("monitors 3\nat 10s pause a")}`);
     await page.region.getByRole("button", { name: /^mon\.a, .*, outdated/ }).waitFor();
     await stageText(page, "outdated leader").waitFor();
+    await page.open(`?t=27.34s&autoplay=0&s=${encodeURIComponent("monitors 3\nlatency 40ms\nat 10s cut a - b")}`);
+    await page.region.getByRole("button", { name: /^mon\.a, .*, rival/ }).waitFor();
+    await stageText(page, "rival leader").waitFor();
     await page.open("?scenario=two-sites&t=19s&autoplay=0");
     await page.region.getByRole("button", { name: /^mon\.e, .*site dc3, tiebreaker/ }).waitFor();
   }));

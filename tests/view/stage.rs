@@ -321,7 +321,7 @@ fn in_a_storm_only_the_working_leader_is_solid() {
         let Some(leader) = scene.leader else { continue };
         for disc in StagePicture::new(&scene, &layout, Lang::En).discs {
             assert_eq!(disc.shapes[0].pen.fill == "leader-soft", disc.id == leader, "{:?}", scene.now);
-            rival_count += usize::from(disc.name.contains("outdated"));
+            rival_count += usize::from(disc.name.contains("rival"));
         }
     }
     assert!(rival_count > 0);

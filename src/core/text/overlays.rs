@@ -31,10 +31,13 @@ phrases! {
     MemberDisallowed = "disallowed as leader",
     LabelOutdated = "outdated leader",
     OutdatedInName = ", outdated",
+    LabelRival = "rival leader",
+    RivalInName = ", rival",
 
     // For narrow labels.
     MemberDisallowedTerse = "disallowed",
     TinyOutdated = "outdated",
+    TinyRival = "rival",
     ClockOffsetTerse = "{=fault}{offset}{/}",
     LeaseExpiredTerse = "{=fault}expired{/}",
     LeaseTimedOutTerse = "{=fault}timed out{/}",

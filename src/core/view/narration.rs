@@ -17,6 +17,7 @@ impl Scene {
             mon.timer = None;
         }
         self.annotations.outdated_leaders.clear();
+        self.annotations.rival_leaders.clear();
         // Hide messages sent at this instant, because they show the reaction that the question asks about.
         let now = self.now;
         self.flights.retain(|flight| flight.sent < now);

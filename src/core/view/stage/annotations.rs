@@ -12,6 +12,8 @@ pub struct Annotations {
     /// The members of the newest monmap that have a site or may not lead.
     pub members: Vec<MemberAnnotation>,
     pub(in crate::view) outdated_leaders: Vec<MonId>,
+    /// The winners whose voters are already following another leader of the same epoch.
+    pub(in crate::view) rival_leaders: Vec<MonId>,
     pub(in crate::view) renewals: Vec<LeaseRenewal>,
 }
 
@@ -27,16 +29,18 @@ pub struct MemberAnnotation {
 impl Annotations {
     pub(super) fn from_player(player: &Player) -> Self {
         let world = player.world();
-        let outdated_leaders = world.monitors().iter().filter(|monitor| is_outdated_leader(world, monitor));
-        Self {
-            members: annotate_members(world),
-            outdated_leaders: outdated_leaders.map(|monitor| monitor.id).collect(),
-            renewals: recent_renewals(player),
-        }
+        let leaders = world.monitors().iter().filter(|monitor| has_lost_majority(world, monitor, true));
+        let is_outdated = |id: &MonId| has_lost_majority(world, world.monitor(*id), false);
+        let (outdated_leaders, rival_leaders) = leaders.map(|monitor| monitor.id).partition(is_outdated);
+        Self { members: annotate_members(world), outdated_leaders, rival_leaders, renewals: recent_renewals(player) }
     }
 
     pub(super) fn is_outdated(&self, mon: MonId) -> bool {
         self.outdated_leaders.contains(&mon)
+    }
+
+    pub(super) fn is_rival(&self, mon: MonId) -> bool {
+        self.rival_leaders.contains(&mon)
     }
 
     pub(super) fn has_sites(&self) -> bool {
@@ -90,13 +94,16 @@ fn annotate_members(world: &World) -> Vec<MemberAnnotation> {
     annotations.filter(|member| member.site.is_some() || member.is_tiebreaker || member.is_disallowed).collect()
 }
 
-/// Whether a leader has lost its majority to a later epoch or another leader. A voter that has not received the victory
-/// yet is in an earlier epoch, so it still counts for the winner.
-fn is_outdated_leader(world: &World, leader: &Monitor) -> bool {
+/// Whether a leader has lost its majority to a later epoch or, with `counts_rivals`, to another leader. A voter that
+/// has not received the victory yet is in an earlier epoch, so it still counts for the winner.
+fn has_lost_majority(world: &World, leader: &Monitor, counts_rivals: bool) -> bool {
     let epoch = leader.elector.epoch();
     let has_left = |member: &Monitor| {
         member.elector.epoch() > epoch
-            || member.elector.epoch() == epoch && member.state.in_quorum() && member.leader != leader.leader
+            || counts_rivals
+                && member.elector.epoch() == epoch
+                && member.state.in_quorum()
+                && member.leader != leader.leader
     };
     let members = world.members(&leader.monmap);
     let remaining = members.filter(|(rank, mon)| leader.quorum.contains(*rank) && !has_left(world.monitor(*mon)));

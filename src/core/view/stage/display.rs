@@ -277,6 +277,8 @@ impl StagePainter<'_> {
         }
         if self.scene.annotations.is_outdated(mon.id) {
             phrases.push(Phrase::OutdatedInName);
+        } else if self.scene.annotations.is_rival(mon.id) {
+            phrases.push(Phrase::RivalInName);
         }
         if mon.paused {
             phrases.push(Phrase::PageMonitorPaused);
@@ -308,8 +310,9 @@ impl StagePainter<'_> {
 fn monitor_shapes(mon: &MonScene, (x, y): Point, scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let (style, radius, is_small) = (Look::from_monitor(mon), layout.disc, layout.small());
     let is_outdated = scene.annotations.is_outdated(mon.id);
+    let lacks_majority = is_outdated || scene.annotations.is_rival(mon.id);
     let (pen, text_color) =
-        if is_outdated { (OUTDATED_LEADER_PEN, "leader-ink") } else { (style.pen(is_small), style.hues()[1]) };
+        if lacks_majority { (OUTDATED_LEADER_PEN, "leader-ink") } else { (style.pen(is_small), style.hues()[1]) };
     let mut shapes = vec![Shape::circle(pen, (x, y), radius)];
     if style == Look::Synchronizing {
         let radius = tenths(radius);

@@ -298,10 +298,13 @@ fn shows_epoch(mon: &MonScene) -> bool {
 }
 
 fn label_state_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
-    if !context.scene.annotations.is_outdated(mon.id) || mon.state != Some(StateName::Leader) {
-        return state_only_line(mon, detail, context.lang);
-    }
-    let phrase = if detail == Detail::Tiny { Phrase::TinyOutdated } else { Phrase::LabelOutdated };
+    let annotations = &context.scene.annotations;
+    let (full, tiny) = match mon.state {
+        Some(StateName::Leader) if annotations.is_outdated(mon.id) => (Phrase::LabelOutdated, Phrase::TinyOutdated),
+        Some(StateName::Leader) if annotations.is_rival(mon.id) => (Phrase::LabelRival, Phrase::TinyRival),
+        _ => return state_only_line(mon, detail, context.lang),
+    };
+    let phrase = if detail == Detail::Tiny { tiny } else { full };
     Phrase::LabelStateAlone.with("state", context.lang.say(phrase)).toned_line(Tone::Fault, context.lang)
 }
 
