@@ -300,7 +300,7 @@ phrases! {
     CaptionLeadingAlone = "{=strong}{mon}{/} is the only monitor, so it leads without an election.",
     CaptionBlocked = "No leader has a working quorum, so map updates are blocked.",
     CaptionMinority = "This side has {count} of the {needed} monitors that a quorum needs.",
-    CaptionNoMajority = "A quorum needs {needed} of {total} monitors, but {count} can vote.",
+    CaptionNoMajority = "A quorum needs {needed} of {total} monitors, but only {count} can vote.",
     CaptionNoReachableMajority = "No monitor can collect the {needed} votes that a leader needs.",
     CaptionNoEligibleLeader = "No monitor that can reach a majority may lead.",
     CaptionWastedVotes = "Votes keep going to {=strong}{mon}{/}, which cannot collect a majority.",
