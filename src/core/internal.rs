@@ -46,6 +46,7 @@ pub use crate::player::episodes::votes::{Advantage, Obstruction, Round, Vote, Vo
 pub use crate::player::episodes::{Episode, Episodes, MonSet};
 pub use crate::player::lead_in::LeadIn;
 pub use crate::player::phases::clock::PhaseClock;
+pub use crate::player::phases::time_lapse::TimeLapse;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
 pub use crate::scenario::format::text::outline::TokenRole;
 pub use crate::scenario::format::usage::{action_usages, condition_usages};

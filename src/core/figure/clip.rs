@@ -4,6 +4,7 @@ use super::ending::Ending;
 use super::spec::{FigureSpec, last_scripted_time};
 use crate::mon::{Span, Time};
 use crate::player::Player;
+use crate::player::phases::time_lapse::TimeLapse;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::By;
 use crate::sim::{Event, EventKind};
@@ -16,8 +17,8 @@ const MAX_SEGMENTS: usize = 96;
 /// Maximum number of events to simulate while dividing a clip into phases.
 const MAX_EVENTS: u32 = 200_000;
 
-/// How far to advance the simulation at a time during a phase whose end is not yet known.
-const OPEN_ENDED_PHASE_STEP: Span = Span::from_secs(60);
+/// The longest that a link or button plays, including the pauses for notes.
+const MAX_PLAYBACK_MS: u32 = 19_000;
 
 /// Minimum playback duration used to size a segment in the scrubber, so that a short phase has room for its label.
 const MIN_WEIGHT_US: u64 = 1_400_000;
@@ -44,8 +45,12 @@ impl ClipSegment {
 }
 
 /// The time range that a figure plays, as one or more consecutive segments.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Clip(Vec<ClipSegment>);
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Clip {
+    segments: Vec<ClipSegment>,
+    /// How many of the run's user actions are the author's steps, which the notes describe.
+    pub(super) step_action_count: usize,
+}
 
 impl Clip {
     /// Creates a clip of the time range in `spec`. If the reader has applied an action, the clip instead runs from the
@@ -54,13 +59,13 @@ impl Clip {
         let (start, ending) = bounds(spec, player);
         let Some((kind, concluded_at)) = ending.steady_phase else { return Self::from_range(player, start, ending.at) };
         // Monitors outside a quorum keep probing and proposing, but the scrubber should end on the outcome.
-        let Self(mut segments) = Self::from_range(player, start, concluded_at);
+        let mut segments = Self::from_range(player, start, concluded_at).segments;
         if let Some(last) = segments.pop() {
             let start = if last.kind == Some(kind) { last.start } else { concluded_at };
             segments.extend((last.start < start).then_some(last));
             segments.push(ClipSegment { kind: Some(kind), start, end: ending.at, ..last });
         }
-        Self(segments)
+        Self { segments, ..Self::default() }
     }
 
     /// Like [`Self::new`], but extended to include `at`.
@@ -86,7 +91,7 @@ impl Clip {
 
     /// Returns a clip with the same end and another start.
     pub fn starting_at(&self, player: &Player, start: Time) -> Self {
-        Self::from_range(player, start, self.end())
+        Self { step_action_count: self.step_action_count, ..Self::from_range(player, start, self.end()) }
     }
 
     fn from_range(player: &Player, start: Time, until: Time) -> Self {
@@ -94,24 +99,17 @@ impl Clip {
         player.seek(start);
         let mut phases = Phases::new(&player);
         let event_limit = player.world().last_event().saturating_add(MAX_EVENTS);
-        let mut clip = Self(Vec::new());
-        while clip.0.len() < MAX_SEGMENTS && player.world().last_event() < event_limit {
+        let mut clip = Self::default();
+        while clip.segments.len() < MAX_SEGMENTS && player.world().last_event() < event_limit {
             phases.update(&player);
             let phase_index = phases.current_index(&player);
-            let (phase, now) = (phases.all()[phase_index], player.now());
-            // If the phase's end is unknown, stop no later than the next action. In a large cluster, `Phases` may not
-            // have simulated far enough ahead to see that action.
-            let action_times = player.script().iter().map(|entry| entry.at).filter(|at| *at > now);
-            let end = phase.end.unwrap_or_else(|| action_times.fold(now + OPEN_ENDED_PHASE_STEP, Time::min));
+            let (phase, now, end) = (phases.all()[phase_index], player.now(), phases.known_end(&player));
             let starts_round = phases.round_indices(phase_index).start == phase_index;
             clip.push_segment(Some(phase), now, end, starts_round);
             if end > until {
                 break;
             }
-            match phase.end {
-                Some(_) => phases.seek_next(&mut player),
-                None => player.advance_to(end),
-            }
+            phases.seek_within(&mut player, end);
         }
         if clip.end() < until {
             clip.push_segment(None, clip.end(), until, true);
@@ -121,48 +119,50 @@ impl Clip {
 
     fn push_segment(&mut self, phase: Option<Phase>, start: Time, end: Time, starts_round: bool) {
         let (kind, phase_start) = phase.map_or((None, start), |phase| (Some(phase.kind), phase.start));
-        match self.0.last_mut() {
+        match self.segments.last_mut() {
             Some(last_segment) if last_segment.kind == kind && kind.is_some_and(PhaseKind::is_steady) => {
                 last_segment.end = end
             }
             last_segment => {
                 let round_index =
                     last_segment.map_or(0, |last_segment| last_segment.round_index + usize::from(starts_round));
-                self.0.push(ClipSegment { kind, start, end, phase_start, round_index });
+                self.segments.push(ClipSegment { kind, start, end, phase_start, round_index });
             }
         }
     }
 
     fn ending_at(mut self, end: Time) -> Self {
         let last_index = self.index_at(end);
-        self.0.truncate(last_index + 1);
-        self.0[last_index].end = end.max(self.0[last_index].start);
+        self.segments.truncate(last_index + 1);
+        self.segments[last_index].end = end.max(self.segments[last_index].start);
         self
     }
 
     pub fn segments(&self) -> &[ClipSegment] {
-        &self.0
+        &self.segments
     }
 
     pub fn start(&self) -> Time {
-        self.0.first().map_or(Time::ZERO, |segment| segment.start)
+        self.segments.first().map_or(Time::ZERO, |segment| segment.start)
     }
 
     pub fn end(&self) -> Time {
-        self.0.last().map_or(Time::ZERO, |segment| segment.end)
+        self.segments.last().map_or(Time::ZERO, |segment| segment.end)
     }
 
     /// The index of the segment that contains `at`, or of the nearest one.
     pub fn index_at(&self, at: Time) -> usize {
-        self.0.partition_point(|segment| segment.start <= at).saturating_sub(1)
+        self.segments.partition_point(|segment| segment.start <= at).saturating_sub(1)
     }
 
     /// Returns the first segment of this kind, preferring election rounds that produced a leader.
     fn find_phase(&self, kind: PhaseKind) -> Option<ClipSegment> {
         let has_victory = |round_index| {
-            self.0.iter().any(|segment| segment.round_index == round_index && segment.kind == Some(PhaseKind::Victory))
+            self.segments
+                .iter()
+                .any(|segment| segment.round_index == round_index && segment.kind == Some(PhaseKind::Victory))
         };
-        self.0
+        self.segments
             .iter()
             .filter(|segment| segment.kind == Some(kind))
             .min_by_key(|segment| !has_victory(segment.round_index))
@@ -173,7 +173,7 @@ impl Clip {
     /// still visible. A phase whose result appears only at its end, such as a timeout or the last vote, is played in
     /// full.
     fn final_frame_time(&self, segment: ClipSegment) -> Time {
-        match (segment.kind, self.0[self.index_at(segment.end)].kind) {
+        match (segment.kind, self.segments[self.index_at(segment.end)].kind) {
             (Some(PhaseKind::Detect | PhaseKind::Commit), _) | (Some(PhaseKind::Vote), Some(PhaseKind::Wait)) => {
                 segment.end
             }
@@ -188,14 +188,14 @@ impl Clip {
             at if at <= segment.start => 0.0,
             at => at.since(segment.start).0 as f64 / segment.end.since(segment.start).0 as f64,
         };
-        self.0.iter().map(|segment| fraction_played(segment) * segment.weight() as f64).sum::<f64>()
+        self.segments.iter().map(|segment| fraction_played(segment) * segment.weight() as f64).sum::<f64>()
             / self.total_weight()
     }
 
     /// Returns the simulated time at a scrubber position from 0 to 1.
     pub fn time_at(&self, position: f64) -> Time {
         let mut remaining_weight = position.max(0.0) * self.total_weight();
-        for segment in &self.0 {
+        for segment in &self.segments {
             let weight = segment.weight() as f64;
             if remaining_weight < weight {
                 return segment.start
@@ -207,7 +207,7 @@ impl Clip {
     }
 
     fn total_weight(&self) -> f64 {
-        self.0.iter().map(ClipSegment::weight).sum::<u64>() as f64
+        self.segments.iter().map(ClipSegment::weight).sum::<u64>() as f64
     }
 
     /// Returns the author's current note, or else the caption of the current episode.
@@ -224,23 +224,53 @@ impl Clip {
         caption
     }
 
-    /// Returns the author's note to show now. A note is hidden once its phase ends or the reader acts.
+    /// Returns the times of the notes that describe this run. After the reader's own action, they may be false.
+    pub fn note_times(&self, player: &Player) -> Vec<Time> {
+        if player.by_hand() == self.step_action_count { player.steps().collect() } else { Vec::new() }
+    }
+
+    /// Returns how long playback pauses for the current note.
+    pub fn reading_time_ms(&self, player: &Player, lang: Lang) -> u32 {
+        self.note(player, lang).map_or(0, reading_time_ms)
+    }
+
+    /// Plans the pace of a link or button, from the position of `player` to `stop`.
+    pub fn time_lapse(&self, player: &Player, stop: Time, lang: Lang) -> TimeLapse {
+        let (mut stops, mut limit_ms) = (Vec::new(), MAX_PLAYBACK_MS);
+        for (index, at) in self.note_times(player).into_iter().enumerate() {
+            if player.now() < at && at < stop {
+                stops.push(at);
+                limit_ms = limit_ms.saturating_sub(reading_time_ms(player.scenario().note_in(index, lang)));
+            }
+        }
+        stops.push(stop);
+        TimeLapse::new(player, &stops, u64::from(limit_ms) * 1_000)
+    }
+
+    /// Returns the author's note to show now. A note is hidden once its phase ends, or a link or button acts.
     pub fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
-        let note_index = player.step_told().filter(|_| player.by_hand() == 0)?;
-        let (note_time, segment_index) = (player.scenario().notes[note_index].at, self.index_at(player.now()));
+        let note_index = player.step_told()?;
+        let (note_time, segment_index) = (*self.note_times(player).get(note_index)?, self.index_at(player.now()));
+        if player.script().iter().any(|entry| entry.by == By::User && (note_time..=player.now()).contains(&entry.at)) {
+            return None;
+        }
         // Also show the first note in the opening segment: an introduction is often timed during startup, which the
         // figure skips.
         let is_before_first_action =
             || player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now());
-        let is_current = note_time >= self.0[segment_index].phase_start
+        let is_current = note_time >= self.segments[segment_index].phase_start
             || note_index == 0 && segment_index == 0 && is_before_first_action();
         // The phases follow one side of a partition, but the other side may detect it first.
         let is_reaction =
             |mark: &Event| mark.kind == EventKind::State && note_time < mark.at && mark.at <= player.now();
-        let is_detected =
-            self.0[segment_index].kind == Some(PhaseKind::Detect) && player.known_marks().iter().any(is_reaction);
+        let is_detected = self.segments[segment_index].kind == Some(PhaseKind::Detect)
+            && player.known_marks().iter().any(is_reaction);
         (is_current && !is_detected).then(|| player.scenario().note_in(note_index, lang))
     }
+}
+
+fn reading_time_ms(text: &str) -> u32 {
+    note::reading_ms(text) * 2 / 3
 }
 
 fn bounds(spec: &FigureSpec, player: &Player) -> (Time, Ending) {

@@ -85,7 +85,7 @@ pub(super) fn play(spec: &FigureSpec, link: &ProseLink, run: &mut Player) -> Res
         player.apply(action.clone()).map_err(|reason| attribute_error("data-do", reason))?;
     }
     let now = player.now();
-    let (start, stop, phase, clip) = match link.play {
+    let (start, stop, phase, mut clip) = match link.play {
         None => {
             let clip = Clip::new(spec, player);
             (now, if link.actions.is_empty() { now } else { clip.end() }, None, clip)
@@ -106,6 +106,10 @@ pub(super) fn play(spec: &FigureSpec, link: &ProseLink, run: &mut Player) -> Res
             (segment.start, stop, Some(segment), clip)
         }
     };
+    // The notes of a built-in scenario were not written for these steps.
+    if spec.has_steps && spec.built_in.is_none() {
+        clip.step_action_count = player.by_hand();
+    }
     player.seek(stop);
     let failures = link.claims.iter().filter_map(|claim| claim.check(player).err());
     let false_claims = failures.map(|message| attribute_error("data-expect", message)).collect();

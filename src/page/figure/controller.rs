@@ -4,14 +4,13 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Clip, Cue, FigureSpec, LinkAttributes, Listings};
+use monscope_core::internal::{Clip, Cue, FigureSpec, LinkAttributes, Listings, TimeLapse};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
 use monscope_core::scenario::{Action, DocError, Place, Scenario};
 use monscope_core::sim::{Event, EventId};
 use monscope_core::text::Lang;
-use monscope_core::view::note::reading_ms;
 use yew::Callback;
 
 use crate::page::browser::prefers_reduced_motion;
@@ -314,7 +313,7 @@ impl Controller {
 
     fn reading_time_ms(&self) -> u32 {
         let clip = self.clip();
-        self.run.with_player(|player| clip.note(player, self.lang).map_or(0, |note| reading_ms(note) * 2 / 3))
+        self.run.with_player(|player| clip.reading_time_ms(player, self.lang))
     }
 
     fn load(&self, scenario: Scenario, at: Time) {
@@ -340,7 +339,17 @@ impl Controller {
         let _never_fails = self.run.handle_call(Call::Seek(at));
     }
 
+    fn end_of(&self, playback: Playback) -> Time {
+        self.cue().filter(|_| playback != Playback::Clip).map_or_else(|| self.clip().end(), |cue| cue.stop)
+    }
+
     fn start(&self, playback: Playback) {
+        let (clip, end) = (self.clip(), self.end_of(playback));
+        self.run.set_time_lapse(match playback {
+            // The whole scenario may have many elections that its author wants to show.
+            Playback::Clip if self.is_unmodified() => TimeLapse::default(),
+            _ => self.run.with_player(|player| clip.time_lapse(player, end, self.lang)),
+        });
         self.playback.set(Some(playback));
         self.resume();
     }
@@ -365,9 +374,9 @@ impl Controller {
     fn on_run_change(&self) {
         let Some(playback) = self.playback.get().filter(|_| self.auto_pause_ms().is_none()) else { return };
         let cue = self.cue().filter(|_| playback != Playback::Clip);
-        let (now, end) = (self.run.now(), cue.as_ref().map_or_else(|| self.clip().end(), |cue| cue.stop));
+        let (now, end, clip) = (self.run.now(), self.end_of(playback), self.clip());
         let is_unmodified = self.is_unmodified();
-        let mut note_times = self.spec.scenario.notes.iter().map(|note| note.at).filter(|_| is_unmodified);
+        let mut note_times = self.run.with_player(|player| clip.note_times(player)).into_iter();
         if self.run.is_playing() {
             return self.run.stop_at(note_times.find(|at| *at > now).map_or(end, |at| at.min(end)));
         }

@@ -153,16 +153,17 @@ fn callback<E>(controller: &Rc<Controller>, handler: impl Fn(&Controller, E) + '
 fn Clock(ControllerProps { controller }: &ControllerProps) -> Html {
     let (time_text, is_fast_forward) = use_controller(controller, |controller| {
         let run = &controller.run;
-        let is_fast_forward = run.phases(|phases, player| {
-            let phase = phases.all()[phases.current_index(player)];
-            if phases.is_idle(player) {
-                return run.clock().hurries;
-            }
-            phase
-                .end
-                .zip(phases.screen_time_us(player))
-                .is_some_and(|(end, screen_us)| end.since(phase.start).0 > screen_us)
-        });
+        let is_fast_forward = run.is_in_time_lapse()
+            || run.phases(|phases, player| {
+                let phase = phases.all()[phases.current_index(player)];
+                if phases.is_idle(player) {
+                    return run.clock().hurries;
+                }
+                phase
+                    .end
+                    .zip(phases.screen_time_us(player))
+                    .is_some_and(|(end, screen_us)| end.since(phase.start).0 > screen_us)
+            });
         (run.with_source(|source| source.clock_text(controller.lang)), is_fast_forward && run.is_playing())
     });
     html! {

@@ -1,5 +1,6 @@
 //! Playback that gives each phase a fixed time on screen, however long it lasts in the simulation.
 
+use super::time_lapse::TimeLapse;
 use super::{Phase, PhaseKind, Phases};
 use crate::mon::{Span, Time};
 use crate::player::Player;
@@ -16,7 +17,13 @@ const MIN_WAIT_SCREEN_US: u64 = 400_000;
 const MAX_COMMIT_SERIES_GAP: Span = Span::from_secs(1);
 
 /// The speedup of steady phases (Quorum and Blocked) when fast-forwarding to a story's next note.
-const FAST_FORWARD_FACTOR: u64 = 5;
+pub(super) const FAST_FORWARD_FACTOR: u64 = 5;
+
+/// How long playback runs in real time before a steady phase ends or a stop is reached.
+const REAL_TIME_LEAD_IN: Span = Span::from_secs(2);
+
+/// How far to advance at a time during a phase whose end is not yet known.
+const OPEN_ENDED_PHASE_STEP: Span = Span::from_secs(60);
 
 /// The interval between frames when the user prefers reduced motion.
 const FRAME_DURATION_US: u64 = 1_000_000;
@@ -48,7 +55,7 @@ impl PlaybackRate {
     }
 }
 
-fn mul_div(value: u64, numerator: u64, denominator: u64) -> u64 {
+pub(super) fn mul_div(value: u64, numerator: u64, denominator: u64) -> u64 {
     (u128::from(value) * u128::from(numerator) / u128::from(denominator.max(1))).try_into().unwrap_or(u64::MAX)
 }
 
@@ -87,6 +94,32 @@ impl Phases {
         }
     }
 
+    /// Returns the time until which the current phase may be fast-forwarded, if playback stops at `stop`.
+    pub fn fast_forward_end(&self, player: &Player, stop: Time) -> Time {
+        let end = match self.episodes.is_settled(player) {
+            true => self.episodes.next_stop(player),
+            false => self.all()[self.current_index(player)].end,
+        };
+        Time(end.map_or(stop, |end| end.min(stop)).0.saturating_sub(REAL_TIME_LEAD_IN.0))
+    }
+
+    /// Returns the end of the current phase or, if that is unknown, a time at which to look again. That is no later
+    /// than the next action, which the lookahead of a large cluster may not have reached.
+    pub(crate) fn known_end(&self, player: &Player) -> Time {
+        let action_times = player.script().iter().map(|entry| entry.at).filter(|at| *at > player.now());
+        let end = self.all()[self.current_index(player)].end;
+        end.unwrap_or_else(|| action_times.fold(player.now() + OPEN_ENDED_PHASE_STEP, Time::min))
+    }
+
+    /// Moves `player` forward within the current phase. At its end, the next phase begins, even one without duration.
+    pub(crate) fn seek_within(&self, player: &mut Player, at: Time) {
+        if self.all()[self.current_index(player)].end == Some(at) {
+            self.seek_next(player)
+        } else {
+            player.advance_to(at)
+        }
+    }
+
     /// Moves `player` to the start of the next phase. Does nothing if no later phase is known.
     pub fn seek_next(&self, player: &mut Player) {
         if let Some(phase) = self.all().get(self.current_index(player) + 1) {
@@ -120,6 +153,8 @@ pub type PhasedRun<'a> = (&'a mut Player, &'a mut Phases);
 pub struct PhaseClock {
     /// Whether to fast-forward steady phases instead of playing them in real time.
     pub fast_forward: bool,
+    /// Overrides the pace of a single run in some periods.
+    pub time_lapse: TimeLapse,
     /// The screen time in microseconds that the previous call did not use, and the `first_event` of the phase that was
     /// playing. The time carries over only within the same phase.
     unused_screen_time: (u64, u32),
@@ -173,6 +208,10 @@ impl PhaseClock {
         phases.update(player);
         phases.work_slice(player);
         for _ in 0..max_phases {
+            if let Some(until) = self.time_lapse.advance(player.now(), remaining_us) {
+                play_to(player, until, None, &mut step_budget);
+                return;
+            }
             phases.update(player);
             let index = phases.current_index(player);
             let (phase, next_phase) = (phases.all()[index], phases.all().get(index + 1).copied());

@@ -7,6 +7,7 @@ mod burst;
 pub(crate) mod clock;
 pub(crate) mod finding_mark;
 pub(super) mod reader;
+pub(crate) mod time_lapse;
 
 use std::ops::Range;
 

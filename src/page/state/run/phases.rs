@@ -1,19 +1,23 @@
 //! Playback and seeking by election phase.
 
-use monscope_core::internal::{PhaseSegment, Phases};
-use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::internal::{PhaseSegment, Phases, TimeLapse};
+use monscope_core::mon::{MonId, Time};
 use monscope_core::player::{Clock, Player};
 
 use super::{RunHandle, RunState};
-
-/// How long playback runs in real time before a steady phase ends or a stop is reached. Earlier idle time is
-/// fast-forwarded.
-const REAL_TIME_LEAD_IN: Span = Span::from_secs(2);
 
 impl RunHandle {
     /// Makes playback pause at `at`.
     pub fn stop_at(&self, at: Time) {
         self.0.playback.stop_time.set(Some(at));
+    }
+
+    pub fn set_time_lapse(&self, time_lapse: TimeLapse) {
+        self.0.playback.phase_clock.borrow_mut().time_lapse = time_lapse;
+    }
+
+    pub fn is_in_time_lapse(&self) -> bool {
+        self.0.playback.phase_clock.borrow().time_lapse.contains(self.now())
     }
 
     /// Reads the phases of the simulation, brought up to date with the player.
@@ -67,10 +71,7 @@ impl RunState {
     pub(super) fn prepare_stop(&self, stop_time: Time) -> bool {
         self.with_phases_mut(|player, phases| {
             player.pause_at(Some(stop_time));
-            let phase_end = phases.all()[phases.current_index(player)].end;
-            let phase_end =
-                if phases.episodes.is_settled(player) { phases.episodes.next_stop(player) } else { phase_end };
-            player.now() + REAL_TIME_LEAD_IN < phase_end.map_or(stop_time, |end| end.min(stop_time))
+            player.now() < phases.fast_forward_end(player, stop_time)
         })
     }
 

@@ -1,0 +1,147 @@
+//! Shortens a long playback by speeding up its idle time and its middle election rounds.
+
+use super::clock::{FAST_FORWARD_FACTOR, mul_div};
+use super::{PhaseKind, Phases};
+use crate::mon::{Span, Time};
+use crate::player::Player;
+
+/// The screen time of one idle period, however long it is.
+const MAX_IDLE_US: u64 = 4_000_000;
+/// The screen time of the deciding round. An ordinary election takes less, so it keeps its pace.
+const MAX_ROUND_US: u64 = 12_000_000;
+/// The screen time that everything else shares, even if that exceeds the limit.
+const MIN_REMAINDER_US: u64 = 3_000_000;
+
+// Planning blocks the page. Anything beyond these limits is treated as idle time.
+const MAX_PHASES: usize = 1_000;
+const MAX_EVENTS: u32 = 200_000;
+/// Each action starts an episode, whose analysis is slow.
+const MAX_ANALYZED_ACTIONS: usize = 32;
+
+/// A period that plays at one rate.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Period {
+    start: Time,
+    end: Time,
+    screen_us: u64,
+    /// The number of the round, or `None` for idle time.
+    round: Option<u32>,
+    kind: PhaseKind,
+}
+
+/// The periods that play faster than usual, in order. The default has none.
+#[derive(Clone, Debug, Default)]
+pub struct TimeLapse(Vec<Period>);
+
+impl TimeLapse {
+    /// Plans a playback from the position of `player` that takes about `limit_us` at most. It pauses at each of the
+    /// `stops`, and ends at the last.
+    pub fn new(player: &Player, stops: &[Time], limit_us: u64) -> Self {
+        let usual_periods = list_periods(player, stops);
+        if total_us(&usual_periods, &|_| true) <= limit_us {
+            return Self::default();
+        }
+        let mut periods = usual_periods.clone();
+        for period in periods.iter_mut().filter(|period| period.round.is_none()) {
+            period.screen_us = period.screen_us.min(MAX_IDLE_US);
+        }
+        let (first, deciding) = (periods.iter().find_map(|period| period.round), deciding_round(&periods));
+        let is_deciding = |period: &Period| period.round.is_some() && period.round == deciding;
+        let is_first = |period: &Period| period.round == first && first != deciding;
+        let is_other = |period: &Period| !is_deciding(period) && !is_first(period);
+
+        let remainder_us = limit_us.saturating_sub(fit(&mut periods, &is_deciding, MAX_ROUND_US)).max(MIN_REMAINDER_US);
+        let reserved_us = total_us(&periods, &is_other).min(remainder_us / 2);
+        let first_us = fit(&mut periods, &is_first, remainder_us - reserved_us);
+        fit(&mut periods, &is_other, remainder_us - first_us);
+        Self(periods.into_iter().zip(usual_periods).filter(|(new, usual)| new != usual).map(|(new, _)| new).collect())
+    }
+
+    pub fn contains(&self, at: Time) -> bool {
+        self.advance(at, 0).is_some()
+    }
+
+    /// Returns the time that playback reaches from `now` in `screen_us`, or `None` if `now` plays at the usual pace.
+    pub(super) fn advance(&self, now: Time, mut screen_us: u64) -> Option<Time> {
+        let mut reached = None;
+        for period in self.0.iter().skip_while(|period| period.end <= now) {
+            let at = reached.unwrap_or(now);
+            if period.start > at {
+                break;
+            }
+            let duration_us = period.end.since(period.start).0;
+            let needed_us = mul_div(period.end.since(at).0, period.screen_us, duration_us);
+            if screen_us < needed_us {
+                // Round up, so that even the shortest phase ends.
+                return Some(at + Span(mul_div(screen_us, duration_us, period.screen_us) + 1));
+            }
+            (reached, screen_us) = (Some(period.end), screen_us - needed_us);
+        }
+        reached
+    }
+}
+
+/// Returns the last round with a vote and a victory, or else the last one that comes closest.
+fn deciding_round(periods: &[Period]) -> Option<u32> {
+    let has_phase = |round, kind| periods.iter().any(|period| period.round == Some(round) && period.kind == kind);
+    let rounds = periods.iter().filter_map(|period| period.round);
+    rounds.max_by_key(|round| (has_phase(*round, PhaseKind::Victory), has_phase(*round, PhaseKind::Vote)))
+}
+
+fn total_us(periods: &[Period], is_selected: &dyn Fn(&Period) -> bool) -> u64 {
+    periods.iter().filter(|period| is_selected(period)).map(|period| period.screen_us).sum()
+}
+
+/// Shortens the selected periods evenly to `limit_us`, and returns their new total.
+fn fit(periods: &mut [Period], is_selected: &dyn Fn(&Period) -> bool, limit_us: u64) -> u64 {
+    let total_us = total_us(periods, is_selected);
+    for period in periods.iter_mut().filter(|period| total_us > limit_us && is_selected(period)) {
+        period.screen_us = mul_div(period.screen_us, limit_us, total_us);
+    }
+    total_us.min(limit_us)
+}
+
+/// Divides the playback into periods with their usual screen time.
+fn list_periods(player: &Player, stops: &[Time]) -> Vec<Period> {
+    let (mut phases, mut player, mut periods) = (Phases::new(player), player.clone(), Vec::<Period>::new());
+    let event_limit = player.world.last_event().saturating_add(MAX_EVENTS);
+    let action_limit = player.applied_action_count() + MAX_ANALYZED_ACTIONS;
+    for count in 0.. {
+        let start = player.now();
+        let Some(&stop) = stops.iter().find(|stop| **stop > start) else { break };
+        phases.update(&player);
+        if player.applied_action_count() < action_limit {
+            phases.episodes.complete(&player, 0);
+        }
+        let is_over_limit = count == MAX_PHASES || player.world.last_event() > event_limit;
+        let period = match stops.last().filter(|_| is_over_limit) {
+            // The usual time is unknown, so assume that it is too long.
+            Some(&end) => Period { start, end, screen_us: u32::MAX.into(), round: None, kind: PhaseKind::Quorum },
+            None => current_period(&phases, &player, stop),
+        };
+        match periods.last_mut().filter(|last| last.round.or(period.round).is_none()) {
+            Some(idle) => (idle.end, idle.screen_us) = (period.end, idle.screen_us + period.screen_us),
+            None => periods.push(period),
+        }
+        if is_over_limit {
+            break;
+        }
+        phases.seek_within(&mut player, period.end);
+    }
+    periods
+}
+
+fn current_period(phases: &Phases, player: &Player, stop: Time) -> Period {
+    let (phase, start) = (phases.all()[phases.current_index(player)], player.now());
+    let (phase_end, phase_us) = (phases.known_end(player), phases.screen_time_us(player));
+    let end = phase_end.min(stop);
+    let screen_us = match phase_us {
+        Some(phase_us) if phase_end == phase.start => phase_us,
+        Some(phase_us) => mul_div(phase_us, end.since(start).0, phase_end.since(phase.start).0),
+        None => {
+            let slow_from = phases.fast_forward_end(player, stop).max(start).min(end);
+            slow_from.since(start).0 / FAST_FORWARD_FACTOR + end.since(slow_from).0
+        }
+    };
+    Period { start, end, screen_us, round: phase_us.map(|_| phase.round), kind: phase.kind }
+}
