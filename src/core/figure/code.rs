@@ -11,7 +11,7 @@ use crate::text::{Lang, Phrase};
 use crate::view::code::{CodeFunction, DecisionCode, Listings};
 
 /// Limits the search for a function, because each decision has to be simulated again.
-const MAX_SEARCHED_DECISIONS: usize = 64;
+const MAX_SEARCHED_DECISIONS: usize = 512;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CodeSpec {
@@ -41,6 +41,11 @@ impl CodeSpec {
         self.function
             .iter()
             .try_for_each(|name| parse_choice("function", Phrase::FigureFunction, name, &names).map(drop))
+    }
+
+    /// Returns whether the monitor has called the function since `start`, an earlier position of the run.
+    pub(super) fn is_called_since(&self, listings: &Listings, start: &Player, player: &Player) -> bool {
+        self.latest_call(listings, player).is_some_and(|call| call.get() > start.world().last_event())
     }
 
     /// Returns the monitor's latest decision that called the function.

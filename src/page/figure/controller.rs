@@ -39,7 +39,7 @@ pub struct Controller {
     pub lang: Lang,
     /// Only a code figure has listings.
     pub listings: Option<&'static Listings>,
-    /// The decision that a code figure opened on or stepped to.
+    /// The decision that a code figure opened on, stopped on or stepped to.
     selection: Cell<Option<Followed>>,
     weak_self: Weak<Self>,
     /// The cached clip (the range that the figure plays), and the version that it was built for. It has no version
@@ -323,7 +323,13 @@ impl Controller {
 
     fn open_at(&self, at: Time) {
         self.seek(at);
-        if let Some((code, listings)) = self.spec.code().zip(self.listings).filter(|_| at == self.spec.from) {
+        if at == self.spec.from {
+            self.select_latest_call();
+        }
+    }
+
+    fn select_latest_call(&self) {
+        if let Some((code, listings)) = self.spec.code().zip(self.listings) {
             self.select(self.run.with_player(|player| code.latest_call(listings, player)));
         }
     }
@@ -389,6 +395,9 @@ impl Controller {
         }
         if let Some(cue) = cue.as_ref().filter(|_| self.spec.has_steps) {
             cue.false_claims.iter().for_each(|error| self.on_error.emit(error.clone()));
+        }
+        if cue.is_some() || is_unmodified {
+            self.select_latest_call();
         }
         let repeat = match playback {
             Playback::Clip if is_unmodified => Self::repeat_clip,
