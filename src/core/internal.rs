@@ -21,6 +21,7 @@ pub use crate::figure::cue::Cue;
 pub use crate::figure::layout::figure_layout;
 pub use crate::figure::links::{LinkAttributes, ProseLink, badge_colors};
 pub use crate::figure::spec::{FigureSpec, FigureView};
+pub use crate::figure::subject::Subject;
 pub use crate::input::anonymize::format_name_mapping;
 pub use crate::input::document::{Document, mask_secret_keys};
 pub use crate::input::logs::{LoggedRole, is_log, logged_roles};

@@ -69,7 +69,7 @@ const linkStyles = sheetsOf(`
   }
   ${LINK}[data-state=down]::before { border-style: dashed; }
   ${LINK}[data-state=probing]::before { border-style: dotted; }
-  @media print { ${LINK}[data-mon]::before { background: none; color: inherit; } }
+  @media print { ${LINK}[data-mon]::before { border: 2px solid #888; background: none; color: inherit; } }
 `);
 
 const loadStyle = styleLoader(SHEET, room);

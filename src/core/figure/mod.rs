@@ -10,5 +10,6 @@ mod ending;
 pub(crate) mod layout;
 pub(crate) mod links;
 pub(crate) mod spec;
+pub(crate) mod subject;
 #[cfg(test)]
 mod tests;

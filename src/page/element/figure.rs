@@ -59,7 +59,7 @@ impl MountedFigure {
         if let Some((code, listings)) = spec.code().zip(listings) {
             code.check_function(listings, spec.scenario.edition).map_err(to_problem)?;
         }
-        let run = RunHandle::for_figure(spec.scenario.clone());
+        let run = RunHandle::for_figure(spec.new_player());
         let events = ElementEvents::new(host.clone(), &run, lang);
         let controller =
             Controller::new(run, spec, listings, lang, Callback::from(move |error| events.report_errors(&[error])));

@@ -8,10 +8,10 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::Controller;
+use super::{Controller, use_controller};
 use crate::page::browser::use_element;
 use crate::page::code::{DecisionButtons, DecisionView, about_monitor};
-use crate::page::state::{UpdateRate, use_run_at};
+use crate::page::state::{RunHandle, UpdateRate, use_run_at};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CodeProps {
@@ -31,16 +31,29 @@ pub(super) fn Code(CodeProps { controller, code, listings }: &CodeProps) -> Html
         }
     });
     use_element(&pane, event, |pane: Element| reveal_deciding_line(&pane));
+    // Printing does not wait for yew, so the printed listing is rendered in advance.
+    let subject_id = use_controller(controller, |it| it.printed_subject().map(|it| it.player.moment()));
+    let function = code.function.clone().map(AttrValue::from);
+    let printed_listing = use_memo(subject_id, |_| {
+        let player = controller.printed_subject()?.player.clone();
+        let event = code.latest_call(listings, &player).or_else(|| player.latest_decision(mon));
+        Some(html! {
+            <div class="printed-code">
+                <DecisionView run={RunHandle::for_figure(player)} {mon} {event} {lang} listings={*listings}
+                    function={function.clone()} />
+            </div>
+        })
+    });
     let controller = controller.clone();
     let on_step = move |decision| controller.step_to(&decision);
     html! {
-        <div class="figure-code" part="code">
+        <div class={classes!("figure-code", printed_listing.is_some().then_some("prints-subject"))} part="code">
             <div class="code-tools"><DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} /></div>
             <div class="code-pane" ref={pane} tabindex="0" role="group" aria-label={lang.say(Phrase::CodeTitle)}>
                 if !is_up { <p class="dim">{ about_monitor(Phrase::CodeDown, run, mon, lang) }</p> }
-                <DecisionView run={run.clone()} {mon} {event} {lang} listings={*listings}
-                    function={code.function.clone().map(AttrValue::from)} />
+                <DecisionView run={run.clone()} {mon} {event} {lang} listings={*listings} {function} />
             </div>
+            { (*printed_listing).clone() }
         </div>
     }
 }

@@ -1,10 +1,10 @@
 //! Controls a figure's playback in response to its buttons and to links in the host page.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::{Clip, Cue, FigureSpec, LinkAttributes, Listings, TimeLapse};
+use monscope_core::internal::{Clip, Cue, FigureSpec, LinkAttributes, Listings, Subject, TimeLapse};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::calls::Call;
@@ -50,6 +50,8 @@ pub struct Controller {
     awaits_autoplay: Cell<bool>,
     /// The links that control playback, in document order.
     links: RefCell<Vec<LinkAttributes>>,
+    /// Found on first use, and again after the links have changed.
+    subject: RefCell<OnceCell<Option<Rc<Subject>>>>,
     /// The index of the link that was followed last.
     link_index: Cell<Option<usize>>,
     /// What that link plays, and the version of the run that it produced.
@@ -90,6 +92,7 @@ impl Controller {
             playback: Cell::new(None),
             awaits_autoplay: Cell::new(spec.autoplay && !prefers_reduced_motion()),
             links: RefCell::default(),
+            subject: RefCell::default(),
             link_index: Cell::new(None),
             cue: RefCell::new(None),
             auto_pause: RefCell::new(None),
@@ -146,7 +149,22 @@ impl Controller {
         if self.link_index.get().is_some_and(|index| previous_links.get(..=index) != links.get(..=index)) {
             self.link_index.take();
         }
-        previous_links != links
+        let has_changed = previous_links != links;
+        if has_changed {
+            self.subject.take();
+            self.run.refresh();
+        }
+        has_changed
+    }
+
+    /// Returns the moment to print instead of the current one, unless the reader or a script has chosen that.
+    pub fn printed_subject(&self) -> Option<Rc<Subject>> {
+        let is_at_start = self.run.now() == self.spec.from && self.is_unmodified();
+        if self.has_reader_acted() || !is_at_start && !self.spec.autoplay {
+            return None;
+        }
+        let find = || Subject::find(&self.spec, &self.links.borrow(), self.listings).map(Rc::new);
+        self.subject.borrow().get_or_init(find).clone()
     }
 
     pub fn is_playing(&self) -> bool {

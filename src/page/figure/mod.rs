@@ -16,7 +16,6 @@ use monscope_core::text::Phrase;
 use web_sys::{Element, window};
 use yew::prelude::*;
 
-use super::browser::print::fill_while_printing;
 use super::browser::{VisibilityObserver, icon, use_element};
 use super::sequence::{ColumnHighlight, SequenceDiagram};
 use super::stage::canvas::read_palette;
@@ -27,6 +26,7 @@ use caption::Caption;
 use code::Code;
 pub use controller::Controller;
 pub use links::ProseLinks;
+use print::{Part, Printed};
 use scrubber::Scrubber;
 
 #[derive(PartialEq, Properties)]
@@ -63,11 +63,6 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
             })
         }
     });
-    let printed_view = use_node_ref();
-    use_element(&printed_view, (), {
-        let controller = controller.clone();
-        move |view: Element| fill_while_printing(view, move |view| print::render_images(&controller, view))
-    });
 
     // Render again when the host page's theme changes. There is no DOM event for a color change, so the style sheet
     // adds a color transition, which fires `transitionend`.
@@ -97,14 +92,16 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
             <figure class="monscope" ref={root} lang={lang.tag()} data-theme={color_scheme(container)}
                 aria-label={title.unwrap_or(lang.say(Phrase::FigureLabel)).to_owned()}>
                 <div class="stage" part="stage">
+                    <Printed {controller} part={Part::Clock} />
                     <Clock {controller} />
-                    <div class="printed-view" ref={printed_view}></div>
+                    <Printed {controller} part={Part::View} />
                     if let Some(ring) = ring {
                         <div class="ring">{ Html::VRef(ring.element().clone().into()) }</div>
                     } else {
                         <SequenceDiagram run={run.clone()} {lang} highlight={column.clone()} />
                     }
                 </div>
+                <Printed {controller} part={Part::Caption} />
                 <Caption {controller} />
                 <Playback {controller} />
                 if !controller.spec.actions.is_empty() {

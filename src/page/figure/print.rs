@@ -1,12 +1,18 @@
-//! The image that replaces a figure's view on paper. The live view cannot follow the paper's width and colors.
+//! What replaces a figure's live parts on paper. The live view cannot follow the paper's width and colors.
 
-use monscope_core::internal::{FigureView, SequenceLayout, SequenceOptions, figure_layout};
-use monscope_core::view::{Moving, Room, Scene, StagePicture};
+use std::rc::Rc;
+
+use monscope_core::internal::{
+    FigureView, Phases, Sequence, SequenceLayout, SequenceOptions, SequenceRounds, escape_xml, figure_layout,
+};
+use monscope_core::player::Player;
+use monscope_core::view::{Moving, Room, Scene, Source, StagePicture};
 use web_sys::Element;
+use yew::prelude::*;
 
 use super::Controller;
-use crate::page::browser::print::scalable_svg;
-use crate::page::sequence::current_sequence;
+use crate::page::browser::print::{fill_while_printing, scalable_svg};
+use crate::page::browser::use_element;
 use crate::page::stage::canvas::{measure_text_scale, read_palette};
 
 /// Each column width as (CSS class, image width), in pixels. Scripts cannot measure the paper, so both images are
@@ -14,22 +20,60 @@ use crate::page::stage::canvas::{measure_text_scale, read_palette};
 const COLUMNS: [(&str, f32); 2] = [("for-narrow", 380.0), ("for-wide", 640.0)];
 const CLUSTER_HEIGHT: f32 = 330.0;
 
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Part {
+    Clock,
+    View,
+    Caption,
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct PrintedProps {
+    pub controller: Rc<Controller>,
+    pub part: Part,
+}
+
+/// Is printed instead of the next element, unless it is empty.
+#[component]
+pub(super) fn Printed(PrintedProps { controller, part }: &PrintedProps) -> Html {
+    let (node, controller, part) = (use_node_ref(), controller.clone(), *part);
+    use_element(&node, (), move |it: Element| fill_while_printing(it, move |it| render(&controller, part, it)));
+    html! { <div class={classes!("printed", (part == Part::View).then_some("printed-view"))} ref={node}></div> }
+}
+
+fn render(controller: &Controller, part: Part, container: &Element) -> String {
+    let lang = controller.lang;
+    let images = |phases: &Phases, player: &Player| render_images(controller, phases, player, container);
+    let Some(subject) = controller.printed_subject() else {
+        return if part == Part::View { controller.run.phases(images) } else { String::new() };
+    };
+    let player = &subject.player;
+    match part {
+        Part::Clock => format!(r#"<b class="figure-clock">{}</b>"#, escape_xml(&player.clock_text(lang))),
+        Part::View => images(&Phases::analyzed(player), player),
+        Part::Caption => {
+            let text = escape_xml(&subject.clip.caption(player, &Phases::analyzed(player), lang).text());
+            format!(r#"<div class="caption" part="caption"><p role="note">{text}</p></div>"#)
+        }
+    }
+}
+
 /// Returns the markup for the current moment, in the font of `container`. It is empty if there is nothing to draw.
-pub(super) fn render_images(controller: &Controller, container: &Element) -> String {
-    let (run, lang) = (&controller.run, controller.lang);
+fn render_images(controller: &Controller, phases: &Phases, player: &Player, container: &Element) -> String {
+    let lang = controller.lang;
     let text_scale = read_palette(container).map_or(1.0, |palette| measure_text_scale(&palette.font));
     let render_image = |(class, width)| match controller.spec.view {
         FigureView::Cluster | FigureView::Code(_) => {
-            let scene = Scene { now: run.now(), ..(*run.scene()).clone() };
+            let scene = Scene { focus: phases.focus(player), ..player.scene() };
             let room = Room { width, height: CLUSTER_HEIGHT, text: text_scale, clear: Vec::new() };
             let (layout, mut moving) = (figure_layout(&room, &scene, lang), Moving::default());
             moving.update(&scene, &layout, scene.now, false);
-            let provenance = run.with_source(|source| source.provenance());
-            let shapes = StagePicture::with_provenance(&scene, &provenance, &layout, lang).shapes(&moving);
+            let shapes = StagePicture::with_provenance(&scene, &player.provenance(), &layout, lang).shapes(&moving);
             Some(scalable_svg(class, &shapes, (layout.width, layout.height)))
         }
         FigureView::Sequence => {
-            let sequence = Some(current_sequence(run)).filter(|sequence| !sequence.is_empty())?;
+            let sequence = Some(Sequence::new(player, phases, &SequenceRounds::current(phases, player)))
+                .filter(|sequence| !sequence.is_empty())?;
             let options = SequenceOptions { width, text_scale, lang, is_touch: false, expanded_rows: None };
             let mut layout = SequenceLayout::new(&sequence, &options);
             layout.body.append(&mut layout.header);

@@ -124,23 +124,23 @@ impl Drop for PauseGuard {
 impl RunHandle {
     /// Creates a run that is paused at the start of the scenario.
     pub fn new(scenario: Scenario) -> Self {
-        let run = Self::with_features(scenario, &AppFeatures { compares: true });
+        let run = Self::with_features(new_player(scenario), &AppFeatures { compares: true });
         run.0.update_comparison();
         run
     }
 
     /// Like [`Self::new`], but never creates a second run.
     pub fn without_comparison(scenario: Scenario) -> Self {
-        Self::with_features(scenario, &AppFeatures { compares: false })
+        Self::with_features(new_player(scenario), &AppFeatures { compares: false })
     }
 
-    /// Like [`Self::new`], but without stories, loops and comparisons.
-    pub fn for_figure(scenario: Scenario) -> Self {
-        Self::with_features(scenario, &FigureFeatures)
+    /// Creates a run without stories, loops and comparisons.
+    pub fn for_figure(player: Player) -> Self {
+        Self::with_features(player, &FigureFeatures)
     }
 
-    fn with_features(scenario: Scenario, features: &'static dyn Features) -> Self {
-        Self::with_role(new_player(scenario), Rc::default(), ComparisonRole::First(Box::default()), features)
+    fn with_features(player: Player, features: &'static dyn Features) -> Self {
+        Self::with_role(player, Rc::default(), ComparisonRole::First(Box::default()), features)
     }
 
     fn with_role(
