@@ -4,5 +4,6 @@ pub mod attributes;
 pub mod events;
 pub mod exports;
 pub mod figure;
-pub mod root;
+pub mod input;
+mod root;
 pub mod startup;

@@ -3,11 +3,14 @@
 
 use std::cell::{Cell, RefCell};
 
+use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 use yew::{AppHandle, Renderer};
+
+use super::input::contain_input;
 
 thread_local! {
     static POOL: RefCell<Vec<Root>> = const { RefCell::new(Vec::new()) };
@@ -18,6 +21,7 @@ thread_local! {
 pub struct Root {
     element: HtmlElement,
     app: AppHandle<Tree>,
+    _listeners: [EventListener; 5],
 }
 
 #[derive(Clone, Default, PartialEq, Properties)]
@@ -48,6 +52,7 @@ impl Root {
             element.set_class_name("root");
             Self {
                 app: Renderer::<Tree>::with_root_and_props(element.clone(), props).render(),
+                _listeners: contain_input(&element),
                 element: element.unchecked_into(),
             }
         };

@@ -85,7 +85,5 @@ fn on_key(controller: &Controller, event: KeyboardEvent) {
         _ => return,
     };
     event.prevent_default();
-    // Hide the event from documentation sites and slide decks, which use the arrow keys to turn the page.
-    event.stop_propagation();
     controller.pause_at(target_time);
 }

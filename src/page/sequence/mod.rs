@@ -116,7 +116,6 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
-                event.stop_propagation();
                 activate.emit(());
             }
         });
