@@ -220,6 +220,11 @@ export class Poster {
     const film = this.#film;
     const left = this.#until < Infinity ? between(this.#clock, 1, 0, this.#until) - film.getCurrentTime() * 1000 : 1e9;
     if (rests || left <= 0) return film.pauseAnimations();
+    // No event reports that a hidden slide has appeared.
+    if (this.#host.checkVisibility?.({ checkOpacity: true, checkVisibilityCSS: true }) === false) {
+      this.#timer = setTimeout(() => this.#rest(false), 250);
+      return;
+    }
     film.unpauseAnimations();
     if (this.#until < Infinity) this.#timer = setTimeout(() => film.pauseAnimations(), left);
   }
@@ -227,6 +232,7 @@ export class Poster {
   /** Stops the film. Gives the instant of the run that it has come to, in milliseconds; undefined where none plays. */
   stop() {
     this.#sight.disconnect();
+    clearTimeout(this.#timer);
     this.#view.setAttribute("inert", "");
     this.#view.setAttribute("aria-hidden", "true");
     this.#film?.pauseAnimations();

@@ -1,9 +1,11 @@
 //! DOM helpers. Observers and event listeners disconnect when dropped.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions};
-use js_sys::{Array, Reflect};
+use gloo_timers::callback::Interval;
+use js_sys::{Array, Function, Object, Reflect};
 use monscope_core::view::draw::svg::tenths;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -12,6 +14,9 @@ use web_sys::{
     ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window, window,
 };
 use yew::prelude::*;
+
+/// How often an element in the viewport is tested for styles that hide it. No event reports a change of those.
+const STYLE_POLL_MS: u32 = 250;
 
 pub struct SizeObserver {
     observer: ResizeObserver,
@@ -40,14 +45,20 @@ pub struct VisibilityObserver {
 }
 
 impl VisibilityObserver {
-    /// Calls `callback` with the new visibility whenever `element` enters or leaves the viewport.
+    /// Calls `callback` once initially, and then whenever `element` comes into view or goes out of view.
     pub fn new(element: &Element, callback: impl Fn(bool) + 'static) -> Option<Self> {
-        let closure = Closure::new(move |entries: Array| {
-            let latest_entry =
-                entries.iter().last().and_then(|entry| entry.dyn_into::<IntersectionObserverEntry>().ok());
-            if let Some(entry) = latest_entry {
-                callback(entry.is_intersecting());
+        let (observed_element, last_report, poll) = (element.clone(), Cell::new(None), Cell::new(None));
+        let report = Rc::new(move |is_in_viewport: bool| {
+            let is_visible = is_in_viewport && !is_hidden_by_style(&observed_element);
+            if last_report.replace(Some(is_visible)) != Some(is_visible) {
+                callback(is_visible);
             }
+        });
+        let closure = Closure::new(move |entries: Array| {
+            let is_in_viewport = entries.at(-1).unchecked_into::<IntersectionObserverEntry>().is_intersecting();
+            report(is_in_viewport);
+            let report = report.clone();
+            poll.set(is_in_viewport.then(|| Interval::new(STYLE_POLL_MS, move || report(true))));
         });
         let observer = IntersectionObserver::new(closure.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
@@ -59,6 +70,17 @@ impl Drop for VisibilityObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }
+}
+
+/// Whether `element` or an ancestor is invisible or transparent, like the next slide of a deck. It is `false` in
+/// browsers without `checkVisibility`.
+fn is_hidden_by_style(element: &Element) -> bool {
+    let options = Object::new();
+    for name in ["checkOpacity", "checkVisibilityCSS"] {
+        let _ = Reflect::set(&options, &name.into(), &JsValue::TRUE);
+    }
+    let check = Reflect::get(element, &"checkVisibility".into()).and_then(JsCast::dyn_into::<Function>);
+    check.and_then(|check| check.call1(element, &options)).is_ok_and(|is_visible| is_visible.is_falsy())
 }
 
 /// Adds listeners directly to `element`, and removes them when the result is dropped. Use this instead of yew's

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::{StoryPosition, content};
 use crate::page::browser::{SizeObserver, prefers_reduced_motion, scroll_into_view, to_js, use_element};
-use crate::page::state::PageHandle;
+use crate::page::state::{PageHandle, RunHandle, use_run};
 use crate::page::widgets::focus;
 
 /// Maximum time to play toward a lesson's next step before skipping to it, because the wait could take minutes.
@@ -30,10 +30,13 @@ pub(super) fn use_playback(page: &PageHandle, position: &StoryPosition) {
         None if is_lesson => Some(Command::GoTo(0)),
         _ => (!position.is_advancing && has_loop()).then_some(Command::Loop),
     };
+    let is_visible = use_run(&page.run, RunHandle::is_visible);
     let delay_ms = match (is_lesson, position.is_advancing) {
         _ if !has_next_step => None,
         (true, true) => Some(MAX_STEP_PLAYBACK_MS),
-        (false, false) if page.auto_advance => Some(reading_ms(&content::note_text(page).unwrap_or_default())),
+        (false, false) if page.auto_advance && is_visible => {
+            Some(reading_ms(&content::note_text(page).unwrap_or_default()))
+        }
         _ => None,
     };
     let (run, load_count) = (page.run.clone(), page.run.revision().loads);

@@ -298,7 +298,12 @@ impl RunHandle {
     /// Records whether the page is on screen. Playback is suspended while it is not.
     pub fn set_visible(&self, is_visible: bool) {
         self.0.playback.is_off_screen.set(!is_visible);
+        self.0.notify(UpdateRate::Text);
         reschedule_frames(&self.0);
+    }
+
+    pub fn is_visible(&self) -> bool {
+        !self.0.playback.is_off_screen.get()
     }
 
     /// Adds a breakpoint that pauses when `condition` becomes true. Accepts `expect` syntax, or a form like
