@@ -339,8 +339,6 @@ class MonFigure extends Base {
       this.#queue.push(link);
       link.setAttribute("aria-busy", "true");
     }
-    // A badge already shows its monitor's state in the text.
-    if (link.matches("[data-do], [data-play], [data-reset]")) reveal(this, link);
   }
 
   /** @param {MutationRecord[]} records */
@@ -370,9 +368,13 @@ class MonFigure extends Base {
       event.preventDefault();
       // A site's router would scroll the text out of view.
       event.stopPropagation();
+      // A deck clicks links while a slide is still moving in, and scrolling would displace all its slides.
+      const isDeck = !event.isTrusted && link.closest(".reveal > .slides");
       // Safari does not focus a link that is tapped, and the highlight lasts as long as the focus.
-      link.focus({ preventScroll: true });
+      if (!isDeck) link.focus({ preventScroll: true });
       figure.#follow(link);
+      // A badge already shows its monitor's state in the text.
+      if (!isDeck && link.matches("[data-do], [data-play], [data-reset]")) reveal(figure, link);
     }
     const hasLeft = event.type === "focusout" || (event.type === "pointerout" && link !== document.activeElement);
     figure.#highlighted = hasLeft ? undefined : link;

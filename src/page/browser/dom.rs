@@ -162,9 +162,12 @@ pub fn set_position(element: &HtmlElement, x: f32, y: f32) {
     let _ = element.style().set_property("top", &format_px(y));
 }
 
-/// Returns the element's CSS zoom, or 1 if the browser lacks `currentCSSZoom`. In that case, zoomed canvases are
-/// slightly blurry.
-pub fn css_zoom(element: &Element) -> f32 {
-    let zoom = Reflect::get(element, &"currentCSSZoom".into()).ok();
-    zoom.and_then(|zoom| zoom.as_f64()).unwrap_or(1.0) as f32
+/// Returns the factor by which CSS zoom and transforms enlarge `element`. A deck scales its slides to the screen.
+pub fn rendered_scale(element: &Element) -> f32 {
+    let (rendered_width, width) = (
+        element.get_bounding_client_rect().width() as f32,
+        element.dyn_ref().map_or(0, HtmlElement::offset_width) as f32,
+    );
+    // The layout width is rounded.
+    if width == 0.0 || (rendered_width - width).abs() <= 1.0 { 1.0 } else { rendered_width / width }
 }

@@ -9,7 +9,7 @@ pub mod print;
 pub mod scripts;
 
 pub use dom::{
-    SizeObserver, VisibilityObserver, css_zoom, has_coarse_pointer, listen, now_ms, prefers_reduced_motion,
+    SizeObserver, VisibilityObserver, has_coarse_pointer, listen, now_ms, prefers_reduced_motion, rendered_scale,
     scroll_into_view, set_position, use_element, write_to_clipboard,
 };
 pub use fetch::fetch_text;

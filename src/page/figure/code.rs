@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Controller, use_controller};
-use crate::page::browser::use_element;
+use crate::page::browser::{rendered_scale, use_element};
 use crate::page::code::{DecisionButtons, DecisionView, about_monitor};
 use crate::page::state::{RunHandle, UpdateRate, use_run_at};
 
@@ -64,6 +64,7 @@ fn reveal_deciding_line(pane: &Element) -> Option<()> {
     let listing = [".pseudocode", ".listing"].into_iter().find_map(|selector| pane.query_selector(selector).ok()?)?;
     let lines = listing.query_selector_all("[aria-current] > :first-child").ok()?;
     let line: Element = lines.item(lines.length().checked_sub(1)?)?.unchecked_into();
-    pane.set_scroll_top((line.get_bounding_client_rect().bottom() - pane.get_bounding_client_rect().bottom()) as i32);
+    let overflow = line.get_bounding_client_rect().bottom() - pane.get_bounding_client_rect().bottom();
+    pane.set_scroll_top((overflow as f32 / rendered_scale(pane)) as i32);
     Some(())
 }

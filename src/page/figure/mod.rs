@@ -56,7 +56,7 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
         move |root: Element| {
             VisibilityObserver::new(&root, move |is_visible| {
                 controller.set_visible(is_visible);
-                // A figure in a hidden tab or a closed `<details>` misses changes of the theme.
+                // A figure in a hidden tab or a closed `<details>` misses changes of the theme and the scale.
                 if is_visible {
                     rerender.force_update();
                 }
@@ -74,6 +74,7 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
     use_effect({
         let (root, ring, links) = (root.clone(), ring.clone(), links.clone());
         move || {
+            ring.iter().for_each(Ring::update_size);
             ring.iter().for_each(Ring::reload_palette);
             root.cast().and_then(|root| read_palette(&root)).into_iter().for_each(|palette| links.set_palette(palette));
         }

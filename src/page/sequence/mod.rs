@@ -13,7 +13,7 @@ use monscope_core::view::draw::svg::{element, tenths};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::browser::{SizeObserver, has_coarse_pointer, use_element};
+use super::browser::{SizeObserver, has_coarse_pointer, rendered_scale, use_element};
 use super::stage::canvas::{measure_text_scale, read_palette};
 use super::state::{RunHandle, use_run};
 pub use highlight::ColumnHighlight;
@@ -176,7 +176,8 @@ fn reveal_current_row(scroller: &Element) -> Option<()> {
     let (header, viewport) = (scroller.first_element_child()?, scroller.get_bounding_client_rect());
     let (top, bottom) = (header.get_bounding_client_rect().bottom().max(viewport.top()), viewport.bottom());
     if row.top() < top || row.bottom() > bottom {
-        scroller.scroll_by_with_x_and_y(0.0, (row.top() + row.bottom() - top - bottom) / 2.0);
+        let distance = (row.top() + row.bottom() - top - bottom) / 2.0;
+        scroller.scroll_by_with_x_and_y(0.0, distance / f64::from(rendered_scale(scroller)));
     }
     Some(())
 }

@@ -12,7 +12,7 @@ use monscope_core::view::wording::Lang;
 use web_sys::Element;
 
 use super::marker::{Marker, set_extent, set_length};
-use crate::page::browser::{css_zoom, set_position};
+use crate::page::browser::{rendered_scale, set_position};
 use crate::page::stage::canvas::{Canvas, measure_text_scale, read_palette};
 use crate::page::state::RunHandle;
 
@@ -146,7 +146,7 @@ impl TimelineRenderer {
         };
         for canvas in [&mut self.elements.lanes, &mut self.elements.minimap] {
             canvas.set_palette(&palette);
-            canvas.zoom = css_zoom(element);
+            canvas.zoom = rendered_scale(element);
         }
         self.text_scale = measure_text_scale(&palette.font);
         self.invalidate();

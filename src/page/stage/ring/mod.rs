@@ -23,7 +23,7 @@ use yew::Callback;
 
 use super::canvas::{Canvas, measure_text_scale, read_palette};
 use super::shape_group::{append_svg, set_attr};
-use crate::page::browser::{SizeObserver, css_zoom, prefers_reduced_motion};
+use crate::page::browser::{SizeObserver, prefers_reduced_motion, rendered_scale};
 use crate::page::state::{RunHandle, Subscription, UpdateRate};
 use links::LinkLayer;
 use monitor::{ClickAction, MonitorElement, MonitorFlags};
@@ -234,7 +234,7 @@ impl RingInner {
                 || stage.client_width() > element.client_width()
                 || headline.is_some_and(|headline| headline.get_bounding_client_rect().bottom() <= top + 1.0)
         });
-        let metrics = (size, is_clear_of_headline, css_zoom(element));
+        let metrics = (size, is_clear_of_headline, rendered_scale(element));
         let previous_zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, metrics.2);
         let previous_metrics =
             (self.size.replace(size), self.is_clear_of_headline.replace(is_clear_of_headline), previous_zoom);
