@@ -112,3 +112,43 @@ test("only a code figure downloads the listings, and it reports what prevents it
     await expectError("function", "deferr", "did you mean `defer`?");
     await expectError("mon", "z", "mon: `z` is not a monitor");
   }));
+
+test("a long step pauses on its note, and stops on the named function within 20 seconds", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await open(page, `<a href="#f" data-do="kill a" data-play="10m">Fail over</a>
+      <mon-figure id="f" steps from="10s" view="code" mon="c" function="defer">
+      <pre>${SCENARIO}\nnote 15s "My words."</pre></mon-figure>`);
+    await page.ready();
+    await page.page.getByRole("link", { name: "Fail over" }).click();
+    await page.advance(1_500, 100);
+    assert.deepEqual([await timeOf(page), await page.page.getByRole("note").textContent()], [15_000, "My words."]);
+    await page.advance(18_500, 100);
+    assert.equal(await timeOf(page), 600_000);
+    await page.expectVisible(listing(page, "Elector::defer"));
+    assert.match(await page.page.getByRole("group", { name: "Code" }).innerText(), /propose 5\s+from mon\.b/);
+    page.assertNoComplaints();
+  }));
+
+test("an untouched figure prints its step, and a figure that the reader has moved prints what it shows", () =>
+  withPage({}, async (page) => {
+    const figure = figureWith('steps from="10s" view="code" mon="b" function="victory"');
+    await open(page, `<a href="#f" data-do="kill a">Fail over</a>${figure}`);
+    const print = async () => {
+      await button(page, "Play").waitFor();
+      await page.settle();
+      await page.page.emulateMedia({ media: "print" });
+      await page.page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+      const text = await page.page.getByRole("figure").innerText();
+      await page.page.evaluate(() => dispatchEvent(new Event("afterprint")));
+      await page.page.emulateMedia({ media: "screen" });
+      return text;
+    };
+    const untouched = await print();
+    assert.match(untouched, /^2\d\.\d+\ss.*down.*mon\.b is leading.*Elector::victory/s);
+    assert.doesNotMatch(untouched, /mon\.a is leading/);
+    assert.equal(await timeOf(page), 10_000);
+    await page.page.getByRole("slider").press("End");
+    const moved = await print();
+    assert.match(moved, /^16\.000\ss.*mon\.a is leading/s);
+    assert.doesNotMatch(moved, /mon\.b is leading|Elector::victory/);
+  }));

@@ -1,5 +1,7 @@
 //! Tests of figure attributes, clips and prose links.
 
+mod playback;
+
 use super::actions::action_label;
 use super::check::{FigureReport, FindingKind, check_figure};
 use super::clip::Clip;
