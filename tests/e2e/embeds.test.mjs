@@ -1,4 +1,5 @@
 // Other people's pages, as `make examples` built them with their own tools: every cluster in them elects its leader.
+// Every site is served only under a sub-path, as on GitHub Pages, so a URL that assumes the root of the host fails.
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
@@ -7,6 +8,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
 import { expectFailover } from "./failover-figure.mjs";
 import { harness } from "./harness.mjs";
+import { SITE_BASE } from "./server.mjs";
 import { printedUrl } from "./wait.mjs";
 
 const withPage = harness();
@@ -84,10 +86,10 @@ async function expectShades(page, hasDark = true, hasLight = true) {
   }
 }
 
-/** Opens a site that was made for the root of a host. */
+/** Opens a site under `SITE_BASE`, on its own host. */
 async function openSite(page, name) {
   page.origin = page.origin.replace("127.0.0.1", `${name}.localhost`);
-  await page.page.goto(page.origin);
+  await page.page.goto(page.origin + SITE_BASE);
 }
 
 describe("embeds", () => {
@@ -167,7 +169,7 @@ describe("embeds", () => {
             wanted,
           );
         await expectTitle("A peon of three dies");
-        if (site === "hugo") await page.page.goto(`${page.origin}/new/`);
+        if (site === "hugo") await page.page.goto(`${page.origin}${SITE_BASE}new/`);
         else await page.page.getByRole("link", { name: "A new cluster" }).first().click();
         await expectTitle("Four monitors found a cluster");
         await play();
@@ -175,6 +177,14 @@ describe("embeds", () => {
         page.assertNoComplaints();
       }));
   }
+
+  test("a site's files are not served outside its base path", () =>
+    withPage({}, async (page) => {
+      await openSite(page, "vitepress");
+      const fetchStatus = (path) => page.page.evaluate(async (url) => (await fetch(url)).status, path);
+      assert.equal(await fetchStatus(`${SITE_BASE}new.html`), 200);
+      assert.equal(await fetchStatus("/new.html"), 404);
+    }));
 
   test("typographic quotes and empty lines in a fenced block do no harm", () =>
     withPage({}, async (page) => {
@@ -210,10 +220,10 @@ describe("embeds", () => {
   ]) {
     test(`Vite's own server, with which pages are written, needs no setting for it (${folder}/${path})`, () =>
       withPage({}, async (page) => {
-        const words = ["node_modules/vite/bin/vite.js", "--host", "127.0.0.1"];
+        const words = ["node_modules/vite/bin/vite.js", "--host", "127.0.0.1", "--base", SITE_BASE];
         const vite = spawn(process.execPath, words, { cwd: `${sites}${folder}` });
         try {
-          await page.page.goto((await printedUrl(vite)) + path);
+          await page.page.goto(new URL(SITE_BASE + path, await printedUrl(vite)).href);
           await page.region.first().waitFor();
           const { height } = await page.page.locator("mon-scope").first().boundingBox();
           assert.ok(height < 500, "it has its style");
@@ -236,9 +246,9 @@ describe("embeds", () => {
       assertBuilt("jupyter");
       const cwd = `${sites}jupyter`;
       const words = "lab --no-browser --allow-root --ip=127.0.0.1 --port=0 --IdentityProvider.token=it".split(" ");
-      const lab = spawn("venv/bin/jupyter", words, { cwd });
+      const lab = spawn("venv/bin/jupyter", [...words, `--ServerApp.base_url=${SITE_BASE}`], { cwd });
       try {
-        const address = await printedUrl(lab, [lab.stdout, lab.stderr]);
+        const address = new URL(SITE_BASE, await printedUrl(lab, [lab.stdout, lab.stderr]));
         await page.page.goto(`${address}lab/tree/index.ipynb?token=it`);
         await page.page.getByText("| Idle").waitFor();
         await page.page.locator(".jp-Cell").last().click();

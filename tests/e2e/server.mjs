@@ -31,6 +31,9 @@ const TYPES = {
   ".wasm": "application/wasm",
 };
 
+/** The base path in the configuration of the example sites that need one. */
+export const SITE_BASE = "/project/";
+
 export const POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 const POLICY_OF_TOOLS = "default-src 'self' 'unsafe-inline' 'wasm-unsafe-eval' data:";
 
@@ -45,11 +48,15 @@ async function find(pathname) {
   return undefined;
 }
 
-/** The path that is asked for. Sites can have a host of their own: /embed/mkdocs/ is all of mkdocs.localhost. */
+/**
+ * Returns the path to look up in `FOLDERS`. A site can have its own host: hugo.localhost/project/ is /embed/hugo/.
+ * That host serves nothing outside `SITE_BASE`, so a URL that omits the base path fails.
+ */
 function pathOf({ url, headers }) {
   const { pathname } = new URL(url, "http://localhost");
   const [, site] = /^(\w+)\.localhost:/.exec(headers.host) ?? [];
-  return site ? `/embed/${site}${pathname}` : pathname;
+  if (!site) return pathname;
+  return pathname.startsWith(SITE_BASE) ? pathname.replace(SITE_BASE, `/embed/${site}/`) : `/outside-base${pathname}`;
 }
 
 async function answer(request, response) {

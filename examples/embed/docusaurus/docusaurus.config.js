@@ -1,8 +1,8 @@
 export default {
   title: "Monitors",
   url: "https://docs.example.org",
-  baseUrl: "/",
+  baseUrl: "/project/",
+  scripts: [{ src: "/project/monscope-0.1.0/monscope-blocks.js", type: "module" }],
   presets: [["classic", { docs: { routeBasePath: "/" }, blog: false }]],
   themeConfig: { colorMode: { respectPrefersColorScheme: true } },
-  scripts: [{ src: "/monscope-0.1.0/monscope-blocks.js", type: "module" }],
 };

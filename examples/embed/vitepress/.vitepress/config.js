@@ -1,5 +1,6 @@
 export default {
   title: "Monitors",
-  head: [["script", { type: "module", src: "/monscope-0.1.0/monscope-blocks.js" }]],
+  base: "/project/",
+  head: [["script", { type: "module", src: "/project/monscope-0.1.0/monscope-blocks.js" }]],
   themeConfig: { sidebar: [{ text: "A new cluster", link: "/new" }] },
 };
