@@ -30,7 +30,7 @@ fn monitors_after(action: &str, scenario: &Scenario) -> Result<Vec<MonSpec>, Doc
     read::extend_monitors(&text::parse_for(&statement(action), scenario)?, &scenario.monitors)
 }
 
-fn statement(action: &str) -> String {
+pub(super) fn statement(action: &str) -> String {
     ["at 0s ", action].concat()
 }
 

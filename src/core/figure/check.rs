@@ -3,7 +3,8 @@
 use super::claim::Claim;
 use super::cue::{play, starting_player};
 use super::links::LinkAttributes;
-use super::spec::{FigureSpec, attribute_error};
+use super::mistakes::{check_controls, check_script};
+use super::spec::{FigureSpec, attribute_error, without_secrets};
 use crate::input::source_errors::{source_errors, syntax_tree};
 use crate::mon::Time;
 use crate::player::phases::Phases;
@@ -72,6 +73,8 @@ pub fn check_figure(
         }
     };
     (report.findings, report.start) = (check_scenario(text, &spec.scenario), spec.from);
+    let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
+    check_controls(&spec, &buttons, links, &mut report.findings);
     let mut player = spec.new_player();
     report.findings.extend(check_code(&spec, get_attribute, &player));
     // Without `steps`, a link plays the reader's run, in which a button may have caused the phase.
@@ -144,6 +147,8 @@ pub fn check_scenario(text: &str, scenario: &Scenario) -> Vec<Finding> {
     let mut findings = Vec::from_iter(check_line_breaks(text));
     findings.extend(mistakes.map(|message| Finding::mistake(Place::NOWHERE, message)));
     findings.extend(tree.iter().flat_map(ambiguous_numbers).map(|(place, message)| Finding::warning(place, message)));
+    let ignored_disallow = tree.as_ref().and_then(|_| check_script(scenario));
+    findings.extend(ignored_disallow.map(|message| Finding::warning(Place::NOWHERE, message)));
 
     let mut player = Player::new(scenario.clone());
     // An expectation gets its result only after its time has passed.

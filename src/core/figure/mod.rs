@@ -9,6 +9,7 @@ pub(crate) mod cue;
 mod ending;
 pub(crate) mod layout;
 pub(crate) mod links;
+mod mistakes;
 pub(crate) mod spec;
 pub(crate) mod subject;
 #[cfg(test)]

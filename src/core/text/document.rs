@@ -162,6 +162,8 @@ phrases! {
     MistakeBranch = "Branch `{id}` exists only in `edition {edition}`, so no monitor in this scenario can take it.",
     MistakeMetBeforeFault = "`{expect}` was already met before the first fault, and is false at {at} s. To test the \
         state after the fault, use `expect at`.",
+    MistakeClassic = "Disallowing mon.{name} has no effect under the `classic` strategy. Add `strategy disallow` to \
+        the scenario.",
     MistakeNoEffect = "The action `{action}` has no effect: {reason}.",
     MistakeDown = "mon.{name} is down at that time; `restart` starts it",
     MistakePaused = "mon.{name} is paused at that time",

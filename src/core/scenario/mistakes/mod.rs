@@ -9,6 +9,7 @@ use super::syntax::Value;
 use super::{Condition, Origin, Scenario};
 use crate::text::{Phrase, Said};
 pub use joined_lines::has_joined_lines;
+pub(crate) use names::check_references;
 pub(crate) use numbers::ambiguous_numbers;
 
 /// Returns every warning about `scenario`, which was read from `tree`.
@@ -24,7 +25,7 @@ pub(crate) fn probable_mistakes(scenario: &Scenario, tree: &Value) -> Vec<Said> 
     if scenario.origin == Origin::Written {
         warnings.extend(names::check_members(scenario, tree));
     }
-    warnings.extend(names::check_references(scenario, tree));
+    warnings.extend(check_references(scenario, tree));
     warnings.extend(actions::check(scenario));
     warnings.extend(check_branches(scenario));
     warnings.dedup();

@@ -60,7 +60,7 @@ fn is_range(word: &str) -> bool {
 }
 
 /// Checks the monitors that the other lines refer to.
-pub(super) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<Said> {
+pub(crate) fn check_references(scenario: &Scenario, tree: &Value) -> Vec<Said> {
     let (mut references, mut seen) = (Vec::new(), BTreeSet::new());
     collect_references(tree, false, &mut references);
     let check = |value: &Value| match &value.data {
