@@ -77,7 +77,7 @@ class Sites(Documentation):
 
     def write_markdown(self, example: str, folder: str) -> None:
         shutil.copytree(REPOSITORY / "examples/embed" / example, self.root, dirs_exist_ok=True)
-        (self.root / folder).mkdir(exist_ok=True)
+        shutil.copytree(REPOSITORY / "target/dist/monscope-0.1.0", self.root / folder / "monscope-0.1.0")
         for name, page in PAGES.items():
             (self.root / folder / f"{name}.md").write_text(page.markdown(name))
 

@@ -4,7 +4,7 @@ import "./monscope-figure.js";
 import { readText } from "./telling.js";
 
 const OPTIONS = "id scenario src from to loop autoplay steps view mon function seed theme lang actions page".split(" ");
-const OPTION_LINE = new RegExp(`^\\s*:(${OPTIONS.join("|")}):(.*)\n?`);
+const OPTION_LINE = new RegExp(`^\\s*:(name|${OPTIONS.join("|")}):(.*)\n?`);
 const MAX_PRINT_DELAY_MS = 20_000;
 
 /**
@@ -40,9 +40,11 @@ function optionsOf(mark, known) {
 function convert({ language, tag, options, url, fill = (element, text) => element.append(text) }) {
   // Docusaurus says so while React still compares the page with what it would have made.
   if (document.documentElement.dataset.hasHydrated === "false") return;
+  // Tools put the language on the code, on an ancestor, or (MkDocs, reveal.js) in a bare class.
+  const bare = `pre.${language}, code.${language}, code[class^="${language},"]`;
+  const marks = `[class*=language-${language}], [data-language^=${language}], ${bare}`;
   for (const code of document.querySelectorAll("pre > code")) {
-    // Tools put the language on the code, on an ancestor, or (MkDocs) in a bare class.
-    const mark = code.closest(`[class*=language-${language}], [data-language^=${language}], pre.${language}`);
+    const mark = code.closest(marks);
     // A block inside an element is that element's scenario.
     if (!(mark instanceof HTMLElement) || code.closest("mon-figure, mon-scope")) continue;
     const cluster = document.createElement(tag);
@@ -52,6 +54,10 @@ function convert({ language, tag, options, url, fill = (element, text) => elemen
       // A figure with steps waits for its links, unless the block itself asks for autoplay.
       if (name === "autoplay" && cluster.hasAttribute("steps")) continue;
       if (options.includes(name) && !cluster.hasAttribute(name)) cluster.setAttribute(name, value);
+    }
+    // In reveal.js, these make the block a fragment, or stretch it.
+    for (const { name, value } of code.closest(".reveal > .slides pre")?.attributes ?? []) {
+      if (name === "class" || name === "data-fragment-index") cluster.setAttribute(name, value);
     }
     // Some tools add a frame with a copy button.
     const frame = code.closest(`div[class*=language-${language}], .expressive-code`);
@@ -84,7 +90,8 @@ export function convertBlocks(kind) {
 function fill(figure, block) {
   let text = block;
   for (let match; (match = OPTION_LINE.exec(text)); text = text.slice(match[0].length)) {
-    figure.setAttribute(match[1], match[2].trim());
+    // `:name:` is the usual option in Sphinx.
+    figure.setAttribute(match[1] === "name" ? "id" : match[1], match[2].trim());
   }
   figure.textContent = text;
 }

@@ -11,7 +11,14 @@ use html5ever::{Attribute, ParseOpts, QualName};
 pub(super) type Node<'a> = NodeRef<'a, NodeData>;
 
 pub(super) enum NodeData {
-    Element { name: QualName, attributes: Vec<Attribute>, line: u64, has_duplicate_attributes: bool },
+    Element {
+        name: QualName,
+        attributes: Vec<Attribute>,
+        line: u64,
+        has_duplicate_attributes: bool,
+        /// Whether the start tag ends with `/>`, which does not close an HTML element.
+        is_left_open: bool,
+    },
     Text(StrTendril),
     Other,
 }
@@ -38,6 +45,12 @@ impl NodeData {
 
     pub fn has_attribute(&self, name: &str) -> bool {
         self.attribute(name).is_some()
+    }
+
+    /// Whether this is an SVG link that has `xlink:href` instead of `href`.
+    pub fn has_only_xlink(&self) -> bool {
+        let Self::Element { attributes, .. } = self else { return false };
+        self.has_attribute("href") && !attributes.iter().any(|it| &*it.name.local == "href" && it.name.ns.is_empty())
     }
 
     pub fn has_class(&self, name: &str) -> bool {
@@ -118,6 +131,7 @@ impl TreeSink for Sink {
             attributes,
             line: self.line.get(),
             has_duplicate_attributes: flags.had_duplicate_attributes,
+            is_left_open: false,
         })
     }
 
@@ -173,9 +187,16 @@ impl TreeSink for Sink {
         self.line.set(line);
     }
 
+    fn parse_error(&self, message: Cow<'static, str>) {
+        if message == "Unacknowledged self-closing tag"
+            && let Some(NodeData::Element { is_left_open, .. }) = self.tree.borrow_mut().values_mut().next_back()
+        {
+            *is_left_open = true;
+        }
+    }
+
     // These affect no figure.
     fn add_attrs_if_missing(&self, _: &NodeId, _: Vec<Attribute>) {}
     fn append_doctype_to_document(&self, _: StrTendril, _: StrTendril, _: StrTendril) {}
-    fn parse_error(&self, _: Cow<'static, str>) {}
     fn set_quirks_mode(&self, _: QuirksMode) {}
 }

@@ -1,4 +1,4 @@
-//! Reads fenced code blocks as `figure-blocks.js`, `figure-blocks.js` and `monscope-blocks.js` in `www/element` do.
+//! Reads fenced code blocks as `figure-blocks.js` and `monscope-blocks.js` in `www/element` do.
 
 use std::collections::BTreeMap;
 
@@ -66,11 +66,13 @@ impl BlockKind {
         node.attribute("class").is_some_and(|classes| classes.contains(&format!("language-{}", self.language)))
     }
 
-    /// Tools put the language on the code, on an ancestor, or (MkDocs) in a bare class.
+    /// Tools put the language on the code, on an ancestor, or (MkDocs, reveal.js) in a bare class.
     fn is_mark(&self, node: &NodeData) -> bool {
+        let has_options = |class: &str| class.split_once(',').is_some_and(|(language, _)| language == self.language);
         self.has_language_class(node)
             || node.attribute("data-language").is_some_and(|language| language.starts_with(self.language))
-            || (node.tag() == "pre" && node.has_class(self.language))
+            || (matches!(node.tag(), "pre" | "code") && node.has_class(self.language))
+            || (node.tag() == "code" && node.attribute("class").is_some_and(has_options))
     }
 
     fn is_frame(&self, node: &NodeData) -> bool {
@@ -116,6 +118,7 @@ impl Block<'_> {
         // An unknown option stays in the text, where the figure reports it.
         while self.kind.tag == FIGURE_BLOCK.tag
             && let Some((name, after_name)) = rest.trim_start().strip_prefix(':').and_then(|line| line.split_once(':'))
+            && let name = if name == "name" { "id" } else { name }
             && self.kind.has_option(name)
         {
             let value;

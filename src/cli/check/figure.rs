@@ -6,6 +6,7 @@ use monscope_core::internal::{Finding, FindingKind, LinkAttributes, check_figure
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::text::Lang;
 
+use super::content;
 use super::dom::{Node, NodeData};
 use super::fences::{FIGURE_BLOCK, SCOPE_BLOCK};
 use super::links::link_text;
@@ -38,7 +39,12 @@ fn read_scenario(figure: &Figure, resolver: &Resolver, problems: &mut Vec<Proble
     };
     let bytes = resolver.read_src(src, problems)?;
     // A byte order mark selects UTF-16.
-    let text = UTF_8.decode(&bytes).0;
+    let (text, _, has_errors) = UTF_8.decode(&bytes);
+    if has_errors {
+        let message =
+            format!("`{}` is not valid UTF-8, so readers see `\u{fffd}` for some characters", urls::display(src));
+        problems.push(Problem::new(ProblemKind::Warning, message).in_attribute("src").help("save the file as UTF-8"));
+    }
     // An empty file must not select the default scenario.
     Ok(if text.is_empty() { "#".to_owned() } else { text.into_owned() })
 }
@@ -103,7 +109,10 @@ fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Pro
             Problem::new(ProblemKind::ProbableMistake, "an attribute is repeated, and only its first value is used")
                 .help("separate actions or claims with `;`")
         });
-        problems.extend(typos.chain(duplicate).map(|problem| Problem { link: Some(index), ..problem }));
+        let xlink = link.value().has_only_xlink().then(|| {
+            Problem::new(ProblemKind::Warning, "a link with `xlink:href` does not control a figure").help("use `href`")
+        });
+        problems.extend(typos.chain(duplicate).chain(xlink).map(|problem| Problem { link: Some(index), ..problem }));
     }
     let page = figure.attribute("page").filter(|_| figure.is_mon_figure()).and_then(|page| resolver.resolve(page));
     if page.is_some_and(|url| !matches!(url.scheme(), "http" | "https")) {
@@ -113,15 +122,25 @@ fn check_markup(figure: &Figure, links: &[Node], resolver: &Resolver) -> Vec<Pro
         let message = "the element is in a paragraph, which ends at <pre>, so the scenario is outside the element";
         problems.push(Problem::new(ProblemKind::ProbableMistake, message).help("wrap the element in a <div>"));
     }
+    // In XHTML, `/>` does close an element, so the browser's tree differs from ours.
+    problems.extend(content::check(figure).filter(|_| !resolver.is_xhtml()));
     problems
 }
 
 /// Browsers ignore a misspelled attribute, so a claim in it would never be tested.
 pub(super) fn find_typo(name: &str, known: &[&str]) -> Option<Problem> {
     let is_similar = |known: &str| known.len() > 2 && strsim::osa_distance(name, known) == 1;
-    let intended = known.iter().find(|known| is_similar(known) || known.strip_prefix("data-") == Some(name))?;
+    let closest = known.iter().find(|known| is_similar(known) || known.strip_prefix("data-") == Some(name));
+    let intended = closest.or_else(|| known.iter().find(|known| is_variant(name, known)))?;
+    let kind = if closest.is_some() { ProblemKind::ProbableMistake } else { ProblemKind::Warning };
     let message = format!("the attribute `{name}` has no effect; did you mean `{intended}`?");
-    (!known.contains(&name)).then(|| Problem::new(ProblemKind::ProbableMistake, message))
+    (!known.contains(&name)).then(|| Problem::new(kind, message))
+}
+
+/// Whether `name` extends or resembles `known`. Short names are exempt: `data-id` and `data-domain` are not `data-do`.
+fn is_variant(name: &str, known: &str) -> bool {
+    let length = known.trim_start_matches("data-").len();
+    (length > 2 && name.starts_with(known)) || (length > 5 && strsim::osa_distance(name, known) == 2)
 }
 
 /// Markdown tools wrap unknown elements in `<p>`.

@@ -43,6 +43,10 @@ impl PageFile {
         self.root.as_ref().is_some_and(|root| root.join(path).metadata().is_ok_and(|metadata| !metadata.is_dir()))
     }
 
+    pub fn site_has_folder(&self, path: &Path) -> bool {
+        self.confine(path).is_ok_and(|path| path.is_dir())
+    }
+
     /// Resolves symbolic links, and fails if they lead out of the site.
     fn confine(&self, path: &Path) -> io::Result<PathBuf> {
         let root = self.root.as_ref().ok_or(io::ErrorKind::NotFound)?;

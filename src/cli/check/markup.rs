@@ -29,6 +29,10 @@ impl Figure<'_> {
         self.attributes.get(name).map(String::as_str)
     }
 
+    pub fn is_block(&self) -> bool {
+        self.position.node.value().tag() != self.tag
+    }
+
     pub fn is_mon_figure(&self) -> bool {
         self.tag == "mon-figure"
     }

@@ -1,14 +1,18 @@
 //! `monscope check`: runs the figures and links in built HTML pages, with the same core code as the browser.
 
+mod content;
 mod dom;
+mod features;
 mod fences;
 mod figure;
 mod folder;
+mod imports;
 mod links;
 mod markup;
 mod page;
 mod print;
 mod results;
+mod scripts;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -58,7 +62,6 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let mut pages: Vec<PageResult> = files.par_iter().map(|file| page::check(file, lang)).collect();
     drop(progress);
     pages.extend(skipped);
-    pages.retain(|page| !page.figures.is_empty() || !page.problems.is_empty());
     match args.format {
         Format::Text => print::print_text(&pages, files.len())?,
         Format::Json => print::print_json(&pages)?,

@@ -10,14 +10,16 @@ use monscope_core::text::Lang;
 use super::folder::PageFile;
 use super::markup::{CONTROL_ATTRIBUTES, Markup};
 use super::results::{PageResult, Problem, ProblemKind};
-use super::urls::Resolver;
-use super::{dom, figure, links};
+use super::urls::{Asset, Resolver};
+use super::{dom, figure, links, scripts};
 
 /// Browsers look for the encoding's name in this many bytes.
 const CHARSET_PREFIX_BYTES: usize = 1_024;
 
 static MARKERS: LazyLock<AhoCorasick> = LazyLock::new(|| {
-    let words = ["mon-figure", "mon-scope", "monscope", "<iframe", "data-expect"].into_iter().chain(CONTROL_ATTRIBUTES);
+    let words = ["mon-figure", "mon-scope", "monscope", "<iframe", "data-expect", "data-markdown"]
+        .into_iter()
+        .chain(CONTROL_ATTRIBUTES);
     AhoCorasick::builder().ascii_case_insensitive(true).build(words).expect("the patterns are short")
 });
 
@@ -81,5 +83,27 @@ fn check_html(html: &str, file: &PageFile, lang: Lang) -> PageResult {
     }
     let figures = markup.figures.iter().zip(links_by_figure);
     let figures = figures.map(|(figure, links)| figure::check(figure, &links, &resolver, lang)).collect();
-    PageResult { file: file.label.clone(), figures, problems }
+    let mut page = PageResult { file: file.label.clone(), figures, problems, unchecked_reason: None };
+    // Standard input is often a fragment of a page.
+    if file.root.is_some() && !markup.figures.is_empty() {
+        scripts::check(tree.root(), &markup.figures, &resolver, &mut page);
+    }
+    if tree.root().descendants().any(|node| has_markdown_figure(node, &resolver)) {
+        page.unchecked_reason = Some("it has Markdown that only the browser converts");
+    }
+    page
+}
+
+/// reveal.js converts the text of an element with `data-markdown`, or the file that this attribute names.
+fn has_markdown_figure(node: dom::Node, resolver: &Resolver) -> bool {
+    let markdown = match node.value().attribute("data-markdown") {
+        None => return false,
+        Some("") => Some(dom::text_content(node)),
+        Some(href) => match resolver.find_asset(href, resolver.base()) {
+            Asset::File { url, .. } => resolver.read_asset(&url),
+            Asset::Unknown => None,
+            Asset::Missing(_) => return false,
+        },
+    };
+    markdown.is_none_or(|text| may_have_figures(&text))
 }

@@ -67,7 +67,18 @@ fn summary(pages: &[PageResult], page_count: usize) -> String {
         (ProblemKind::Unchecked, "unchecked item"),
     ];
     let counts = nouns.into_iter().map(|(kind, noun)| (results::count(pages, kind), noun));
-    let problems: Vec<_> = counts.filter(|(count, _)| *count > 0).map(|(count, noun)| counted(count, noun)).collect();
+    let mut problems: Vec<_> =
+        counts.filter(|(count, _)| *count > 0).map(|(count, noun)| counted(count, noun)).collect();
+    let mut unchecked = pages.iter().filter_map(|page| Some((&page.file, page.unchecked_reason?)));
+    if let Some((file, reason)) = unchecked.next() {
+        let count = unchecked.count() + 1;
+        let lead_in = if count > 1 { "such as " } else { "" };
+        problems.push(masked(&format!(
+            "{} ({lead_in}{}: {reason})",
+            counted(count, "unchecked page"),
+            output::escape(file)
+        )));
+    }
     format!(
         "Found {} and {} in {}: {}.",
         counted(figures().count(), "figure"),
@@ -78,7 +89,7 @@ fn summary(pages: &[PageResult], page_count: usize) -> String {
 }
 
 pub(super) fn warn_if_no_figure(pages: &[PageResult], page_count: usize) {
-    if pages.iter().all(|page| page.figures.is_empty()) {
+    if pages.iter().all(|page| page.figures.is_empty() && page.unchecked_reason.is_none()) {
         output::warn(format!("no figures found in {}", counted(page_count, "HTML page")));
         output::help("build the site first, and specify its output folder, such as `site`, `book` or `_build/html`");
     }
@@ -93,26 +104,30 @@ fn masked(text: &str) -> String {
 }
 
 pub(super) fn print_json(pages: &[PageResult]) -> Result<()> {
-    pages.iter().try_for_each(|page| {
+    pages.iter().filter(|page| !page.figures.is_empty() || !page.problems.is_empty()).try_for_each(|page| {
         print_problems(page, |problem| problem.kind == ProblemKind::Warning);
         let figures: Value = page.figures.iter().map(figure_json).collect();
-        let findings: Value = page.problems.iter().map(|(line, problem)| problem_json(problem, *line)).collect();
-        output::print_line(json!({ "file": page.file, "figures": figures, "findings": findings }).to_string())
+        let (warnings, findings) = split_warnings(page.problems.iter().map(|(line, problem)| (*line, problem)));
+        let line = json!({ "file": page.file, "figures": figures, "findings": findings, "warnings": warnings });
+        output::print_line(line.to_string())
     })
 }
 
+/// Returns the warnings and the findings.
+fn split_warnings<'a>(problems: impl Iterator<Item = (Option<u64>, &'a Problem)>) -> (Vec<Value>, Vec<Value>) {
+    problems.map(|(line, problem)| problem_json(problem, line)).partition(|problem| problem["kind"] == "warning")
+}
+
 fn figure_json(figure: &FigureResult) -> Value {
-    let to_json = |problem: &Problem| problem_json(problem, problem.scenario_line.map(u64::from));
-    let (warnings, findings): (Vec<_>, Vec<_>) =
-        figure.problems.iter().partition(|problem| problem.kind == ProblemKind::Warning);
+    let (warnings, findings) = split_warnings(figure.problems.iter().map(|it| (it.scenario_line.map(u64::from), it)));
     json!({
         "element": figure.tag,
         "id": figure.id.as_deref().map(masked),
         "line": figure.line,
         "start_ms": figure.start.map(|start| start.0 as f64 / 1_000.0),
         "links": figure.links.iter().map(link_json).collect::<Value>(),
-        "findings": findings.into_iter().map(to_json).collect::<Value>(),
-        "warnings": warnings.into_iter().map(to_json).collect::<Value>(),
+        "findings": findings,
+        "warnings": warnings,
     })
 }
 

@@ -8,11 +8,13 @@ pub(super) struct PageResult {
     pub figures: Vec<FigureResult>,
     /// The problems that belong to no figure, each with its line in the page, if it has one.
     pub problems: Vec<(Option<u64>, Problem)>,
+    /// Why the page may not work even without problems. This is not a finding, because most such pages do work.
+    pub unchecked_reason: Option<&'static str>,
 }
 
 impl PageResult {
     pub fn unchecked(file: String, reason: String) -> Self {
-        Self { file, figures: Vec::new(), problems: vec![(None, Problem::new(ProblemKind::Unchecked, reason))] }
+        Self { file, problems: vec![(None, Problem::new(ProblemKind::Unchecked, reason))], ..Self::default() }
     }
 }
 
@@ -41,6 +43,7 @@ pub(super) enum ProblemKind {
     Unchecked,
 }
 
+#[derive(Clone)]
 pub(super) struct Problem {
     pub kind: ProblemKind,
     /// An index into the figure's links.

@@ -5,7 +5,7 @@ use ego_tree::iter::Edge;
 use super::dom::{Node, NodeData};
 
 /// The children of an element that are for readers without scripts.
-const FALLBACK_TAGS: [&str; 8] = ["a", "figure", "img", "nav", "noscript", "picture", "svg", "template"];
+pub(super) const FALLBACK_TAGS: [&str; 8] = ["a", "figure", "img", "nav", "noscript", "picture", "svg", "template"];
 /// The controls that documentation themes add to code blocks.
 const CONTROL_TAGS: [&str; 2] = ["button", "nav"];
 const BLOCK_TAGS: [&str; 13] =
@@ -20,8 +20,12 @@ pub(super) fn inline_text(element: Node) -> String {
     };
     match element.descendants().find(|node| is_json(node.value())) {
         Some(script) => read_text(script.children()),
-        None => read_text(element.children().filter(|child| !FALLBACK_TAGS.contains(&child.value().tag()))),
+        None => without_fallback(element),
     }
+}
+
+pub(super) fn without_fallback(element: Node) -> String {
+    read_text(element.children().filter(|child| !FALLBACK_TAGS.contains(&child.value().tag())))
 }
 
 /// The text of some nodes, with the line breaks that their markup implies.

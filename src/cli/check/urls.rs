@@ -2,7 +2,8 @@
 
 use std::path::{Component, Path, PathBuf};
 
-use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, percent_encode};
+use monscope_core::internal::EMBED_FOLDER;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, percent_encode};
 use url::Url;
 
 use super::dom::Node;
@@ -12,11 +13,22 @@ use super::results::{Problem, ProblemKind};
 /// Placeholders for the site's unknown URL. The folder reveals a relative URL that leaves the site.
 const SITE_HOST: &str = "site.invalid";
 const SITE_FOLDER: &str = "/.site/";
+const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_');
 
 pub(super) enum LinkTarget {
     ThisPage,
     OtherPage,
     Missing,
+}
+
+/// Where the URL of a script, or of a file that a script fetches, leads.
+pub(super) enum Asset {
+    /// `is_assumed` is true if the URL is right only under a site path that nothing else in the page confirms.
+    File { url: Url, is_assumed: bool },
+    /// On another host, or outside the folder.
+    Unknown,
+    /// The problem is only a warning if the host may have the file outside the site.
+    Missing(Problem),
 }
 
 pub(super) struct Resolver<'a> {
@@ -26,13 +38,13 @@ pub(super) struct Resolver<'a> {
     /// The paths of the page's base, canonical URL, scripts and style sheets, which show where the site is published.
     known_paths: Vec<String>,
     canonical: Option<Url>,
+    /// The page's scripts and style sheets that have an absolute path.
+    absolute_assets: Vec<Url>,
 }
 
 impl<'a> Resolver<'a> {
     pub fn new(file: &'a PageFile, document: Node) -> Self {
-        let segments = file.path.iter().map(|name| percent_encode(name.as_encoded_bytes(), NON_ALPHANUMERIC));
-        let path = segments.map(String::from_iter).collect::<Vec<_>>().join("/");
-        let page = Url::parse(&format!("https://{SITE_HOST}{SITE_FOLDER}{path}")).expect("the path is encoded");
+        let page = site_url(&file.path);
         let elements = |tag| document.descendants().map(|node| node.value()).filter(move |node| node.tag() == tag);
         let base_href = elements("base").find_map(|base| base.attribute("href")).unwrap_or_default();
         let base = page.join(base_href).unwrap_or(page);
@@ -42,7 +54,21 @@ impl<'a> Resolver<'a> {
         let assets = assets.filter_map(|node| base.join(node.attribute("href").or(node.attribute("src"))?).ok());
         let known_urls = assets.filter(is_local).chain([base.clone()]).chain(canonical.clone());
         let known_paths = known_urls.map(|url| url.path().to_owned()).collect();
-        Self { file, base, has_absolute_base: is_root_relative(base_href), known_paths, canonical }
+        let sheets =
+            elements("link").filter(|link| link.attribute("rel").is_some_and(|rel| rel.contains("stylesheet")));
+        let hrefs =
+            sheets.chain(elements("script")).filter_map(|node| node.attribute("href").or(node.attribute("src")));
+        let absolute_assets = hrefs.filter(|href| is_root_relative(href)).filter_map(|href| base.join(href).ok());
+        let absolute_assets = absolute_assets.filter(is_local).collect();
+        Self { file, base, has_absolute_base: is_root_relative(base_href), known_paths, canonical, absolute_assets }
+    }
+
+    pub const fn base(&self) -> &Url {
+        &self.base
+    }
+
+    pub fn is_xhtml(&self) -> bool {
+        self.file.path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("xhtml"))
     }
 
     pub fn resolve(&self, href: &str) -> Option<Url> {
@@ -100,6 +126,74 @@ impl<'a> Resolver<'a> {
             .map_err(|error| problem(ProblemKind::Unchecked, &format!("cannot be read: {error}")))
     }
 
+    /// `base` is the page's base, or the URL of an earlier [`Asset::File`].
+    pub fn find_asset(&self, href: &str, base: &Url) -> Asset {
+        let Ok(url) = base.join(href) else { return Asset::Unknown };
+        let missing = |kind, text: &str, advice: &str| {
+            Asset::Missing(Problem::new(kind, format!("`{}` {text}", display(href))).help(advice))
+        };
+        if url.scheme() == "file" {
+            return missing(
+                ProblemKind::Invalid,
+                "is a local file, which a web page cannot load",
+                "use a relative URL",
+            );
+        }
+        let is_relative = url.path().starts_with(SITE_FOLDER);
+        if !is_local(&url) || self.leaves_site(href, &url) || !(is_relative || self.file.is_whole_site) {
+            return Asset::Unknown;
+        }
+        let prefixes = if is_relative { vec![SITE_FOLDER] } else { self.prefixes_in_use(&url) };
+        let Some((prefix, path)) = self.locate(&url) else {
+            let in_site = prefixes.iter().find_map(|prefix| url.path().strip_prefix(prefix));
+            let path = decode(in_site.unwrap_or(&url.path()[1..]));
+            // A server can have only the compressed file.
+            if ["gz", "br"].iter().any(|extension| self.served_file(&format!("{path}.{extension}")).is_some()) {
+                return Asset::Unknown;
+            }
+            let usual_path = format!("{EMBED_FOLDER}/{}", file_name(&path));
+            let copy = [&path, &usual_path].into_iter().find_map(|path| self.find_above(path));
+            let kind = if in_site.is_some() || copy.is_some() { ProblemKind::Invalid } else { ProblemKind::Warning };
+            let advice = copy.filter(|_| *base == self.base).map_or_else(
+                || "check the URL, and that the build copies the whole folder that `monscope embed` wrote".to_owned(),
+                |href| format!("did you mean `{href}`?"),
+            );
+            return missing(kind, &format!("was not found: the site has no file `{path}`"), &advice);
+        };
+        // A site also works at URLs other than its canonical one.
+        let (expected, kind) = match prefixes.first() {
+            _ if prefixes.contains(&prefix) => (Some(prefix), ProblemKind::Invalid),
+            Some(other) => (Some(*other), ProblemKind::Invalid),
+            None => (self.published_prefix(), ProblemKind::Warning),
+        };
+        match expected.filter(|expected| *expected != prefix) {
+            Some(expected) => missing(
+                kind,
+                &format!("does not lead to the site's file, because the page places the site at `{expected}`"),
+                &format!("did you mean `{expected}{}`?", &url.path()[prefix.len()..]),
+            ),
+            None => Asset::File { url: site_url(&path), is_assumed: expected.is_none() && prefix != "/" },
+        }
+    }
+
+    pub fn read_asset(&self, url: &Url) -> Option<String> {
+        let bytes = self.file.read_in_site(&self.locate(url)?.1).ok()?;
+        Some(String::from_utf8_lossy(&bytes).into_owned())
+    }
+
+    /// The paths at which the page's base and assets expect the site. Files next to `asset` would repeat its mistake.
+    fn prefixes_in_use(&self, asset: &Url) -> Vec<&str> {
+        let others = self.absolute_assets.iter().filter(|other| other.join(".") != asset.join("."));
+        let mut prefixes: Vec<&str> = others.filter_map(|other| Some(self.locate(other)?.0)).collect();
+        if self.has_absolute_base {
+            let folder = self.base.path().trim_end_matches(|c| c != '/');
+            let mut splits = folder.match_indices('/').map(|(index, _)| folder.split_at(index + 1));
+            let split = splits.find(|(_, rest)| self.file.site_has_folder(Path::new(&decode(rest))));
+            prefixes.extend(split.map(|(prefix, _)| prefix));
+        }
+        prefixes
+    }
+
     fn leaves_site(&self, href: &str, url: &Url) -> bool {
         is_local(url) && !url.path().starts_with(SITE_FOLDER) && !is_root_relative(href) && !self.has_absolute_base
     }
@@ -126,7 +220,7 @@ impl<'a> Resolver<'a> {
     }
 
     /// Looks for the file in the folders above the page, because directory URLs move `page.md` to `page/index.html`.
-    fn advice_for_missing(&self, path: &str) -> String {
+    fn find_above(&self, path: &str) -> Option<String> {
         let suffixes = || [path].into_iter().chain(path.match_indices('/').map(|(index, _)| &path[index + 1..]));
         let levels = 0..self.file.path.iter().count();
         let mut candidates = levels.flat_map(|level| suffixes().map(move |suffix| "../".repeat(level) + suffix));
@@ -134,7 +228,11 @@ impl<'a> Resolver<'a> {
             let url = self.resolve(src).filter(|url| url.path().starts_with(SITE_FOLDER));
             url.is_some_and(|url| self.locate(&url).is_some())
         };
-        match candidates.find(exists) {
+        candidates.find(exists)
+    }
+
+    fn advice_for_missing(&self, path: &str) -> String {
+        match self.find_above(path) {
             Some(src) => format!("did you mean `{src}`? The URL is relative to the built page, not to its source file"),
             None if self.file.path == Path::new("print.html") => {
                 "mdBook's print page does not adjust `src`; put the scenario in the block with `{{#include FILE}}`"
@@ -143,6 +241,12 @@ impl<'a> Resolver<'a> {
             None => "the URL is relative to the built page; check that the build copies the file into the site".into(),
         }
     }
+}
+
+fn site_url(path: &Path) -> Url {
+    let segments = path.iter().map(|name| percent_encode(name.as_encoded_bytes(), ENCODED));
+    let path = segments.map(String::from_iter).collect::<Vec<_>>().join("/");
+    Url::parse(&format!("https://{SITE_HOST}{SITE_FOLDER}{path}")).expect("the path is encoded")
 }
 
 fn is_local(url: &Url) -> bool {
@@ -155,6 +259,10 @@ fn is_root_relative(href: &str) -> bool {
 
 pub(super) fn decode(text: &str) -> String {
     percent_decode_str(text).decode_utf8_lossy().into_owned()
+}
+
+pub(super) fn file_name(href: &str) -> &str {
+    href.split(['?', '#']).next().and_then(|path| path.rsplit('/').next()).unwrap_or_default().trim()
 }
 
 /// A URL for messages, without the parts that can contain credentials.

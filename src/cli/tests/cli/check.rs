@@ -1,4 +1,5 @@
-//! Tests of `monscope check`. `tests/sphinx/test_sites.py` runs it on the output of real site generators.
+//! Tests of `monscope check`. `tests/sphinx/test_sites.py` runs it on the output of real site generators, and
+//! `tests/e2e/check.test.mjs` compares its results about scripts with Chromium.
 
 use std::fs;
 
@@ -8,6 +9,7 @@ use tempfile::TempDir;
 use crate::{Output, capture, monscope};
 
 const FIGURE: &str = "<mon-figure id=f steps><pre>monitors 3</pre></mon-figure>\n";
+const SCRIPT: &str = "<script type=module src=monscope-blocks.js></script>";
 const CANONICAL_LINK: &str = "<link rel=canonical href=https://example.org/docs/guide/>";
 
 /// A temporary folder with a site in `site/`.
@@ -26,8 +28,13 @@ impl Project {
         self
     }
 
+    /// Writes a page that loads stand-ins for monscope's scripts, whatever its base is.
     fn write_page(&self, html: impl AsRef<[u8]>) -> &Self {
-        self.write("site/guide/index.html", html)
+        for folder in ["site", "site/guide"] {
+            self.write(&format!("{folder}/monscope-blocks.js"), r#"import "./monscope-figure.js"; "mon-scope""#)
+                .write(&format!("{folder}/monscope-figure.js"), r#"define("mon-figure"); define("mon-scope")"#);
+        }
+        self.write("site/guide/index.html", [SCRIPT.as_bytes(), html.as_ref()].concat())
     }
 
     /// Runs `monscope check`, and asserts its exit status and that its output contains each `expected` text.
@@ -173,7 +180,7 @@ fn figures_in_inert_markup_and_in_the_bundled_manual_are_skipped() {
 #[test]
 fn pages_are_decoded_and_their_text_is_printed_safely() {
     let (project, start) = (Project::new(), format!("{FIGURE}<a href=#f data-mon=a>"));
-    project.write_page(encode_utf16(&format!("{start}选举"))).check("site", 0, &["\"选举\""]);
+    project.write("site/guide/index.html", encode_utf16(&format!("{start}选举"))).check("site", 0, &["\"选举\""]);
     project.write_page([b"<meta charset='latin1'>", start.as_bytes(), b"caf\xe9"].concat()).check(
         "site",
         0,
@@ -188,4 +195,58 @@ fn pages_are_decoded_and_their_text_is_printed_safely() {
             "{stderr}"
         );
     }
+}
+
+#[test]
+fn ignored_content_and_suspect_actions_are_warnings_without_findings() {
+    let link = |attributes: &str| format!("{FIGURE}<a href=#f {attributes}>Go</a>");
+    let modern = |lines: &str, links: &[&str]| {
+        let links: Vec<_> = links.iter().map(|attributes| format!("<a href=#f {attributes}>Go</a>")).collect();
+        format!("<mon-figure id=f steps>edition modern\nmonitors 3\n{lines}</mon-figure>{}", links.concat())
+    };
+    let (classic, set_strategy) = (Some("under the `classic` strategy"), "data-do='set_strategy disallow'");
+    let project = Project::new();
+    project.write("site/latin.txt", b"monitors 3\nnote 1s \"Z\xfcrich\"").write("site/three.txt", "monitors 3");
+    for (html, warning) in [
+        ("<mon-figure scenario=leader-dies>at 5s kill b</mon-figure>".into(), Some("`scenario` sets")),
+        ("<mon-scope src=../three.txt><p>The article".into(), Some("`src` sets")),
+        ("<mon-scope src=../three.txt scenario=leader-dies></mon-scope>".into(), Some("`scenario` is ignored")),
+        (
+            "<mon-scope>seed 2<script type=application/json>{\"monscope\":1,\"monitors\":3}</script>".into(),
+            Some("JSON"),
+        ),
+        ("<mon-figure scenario=leader-dies><img><figure>No scripts</figure></mon-figure>".into(), None),
+        ("<div><mon-figure scenario='leader-dies' /></div><p>The article".into(), None),
+        ("<mon-figure src=../latin.txt></mon-figure>".into(), Some("not valid UTF-8")),
+        ("<mon-figure actions='kill a; boot A'>monitors 3</mon-figure>".into(), Some("not mon.a")),
+        (link("data-do='boot all'"), Some("`all` is read as the name")),
+        (link("data-do='boot d' data-id=1 data-domain=x data-toggle=tip"), None),
+        (link("data-do='kill a' data-expected='leader c'"), Some("did you mean `data-expect`?")),
+        (link("data-do='kill a' data-except='leader c'"), Some("did you mean `data-expect`?")),
+        (link("data-monitor=a"), Some("did you mean `data-mon`?")),
+        (format!("{FIGURE}<svg><a xlink:href=#f data-mon=a></a></svg>"), Some("`xlink:href`")),
+        (modern("at 9s disallow a", &[]), classic),
+        (modern("disallowed a", &[]), classic),
+        (modern("", &["data-do='disallow a'", set_strategy]), classic),
+        (modern("", &[set_strategy, "data-reset data-do='disallow a'"]), classic),
+        (modern("", &[set_strategy, "data-do='disallow a'"]), None),
+        (modern("disallowed a", &[set_strategy]), None),
+        (modern("strategy disallow", &["data-do='disallow a'"]), None),
+    ] {
+        let output = project.write_page(&html).check("site --format json", 0, warning.as_slice());
+        let page: Value = serde_json::from_str(&output.stdout).expect("one line");
+        let count =
+            |field: &str| [&page, &page["figures"][0]].iter().filter_map(|it| it[field].as_array()).flatten().count();
+        assert_eq!((count("findings"), count("warnings")), (0, warning.iter().count()), "{html}\n{page}");
+    }
+}
+
+#[test]
+fn unchecked_pages_appear_only_in_the_summary() {
+    let project = Project::new();
+    project.write("site/a.html", FIGURE).write("site/deck.html", "<section data-markdown=deck.md></section>");
+    project.write("site/deck.md", "```mon-figure\nmonitors 3\n```");
+    assert_eq!(project.check("site", 0, &["in 2 pages: 2 unchecked pages (such as site/a.html"]).stderr, "");
+    let Output { stdout, stderr, .. } = project.check("site --format json", 0, &[]);
+    assert!(stdout.lines().count() == 1 && !stdout.contains("kind") && stderr.is_empty(), "{stdout}{stderr}");
 }

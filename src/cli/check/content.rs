@@ -1,0 +1,42 @@
+//! Reports the content that an element ignores.
+
+use super::dom::{Node, NodeData};
+use super::markup::Figure;
+use super::results::{Problem, ProblemKind};
+use super::text;
+
+pub(super) fn check(figure: &Figure) -> Option<Problem> {
+    let (node, tag) = (figure.position.node, figure.tag);
+    let source = ["src", "scenario"].into_iter().find(|name| figure.attribute(name).is_some());
+    let warning = |message: &str, advice| Some(Problem::new(ProblemKind::Warning, message).help(advice));
+    if matches!(node.value(), NodeData::Element { is_left_open: true, .. }) && node.children().any(is_article_content) {
+        let message = "HTML ignores the slash in `/>`, so the content after the element is inside it, and is hidden";
+        return Some(Problem::new(ProblemKind::Invalid, message).help(format!("close the element with </{tag}>")));
+    }
+    if node.descendants().skip(1).any(|child| matches!(child.value().tag(), "mon-figure" | "mon-scope")) {
+        return warning("the element contains another figure, which is hidden", format!("add the missing </{tag}>"));
+    }
+    if let Some(source) = source.filter(|_| !figure.text.is_empty()) {
+        let advice = if figure.is_block() {
+            format!("remove either the text or `:{source}:`")
+        } else {
+            format!("remove the text or `{source}`, or add a missing </{tag}>; wrap fallback text in <figure>")
+        };
+        return warning(&format!("the text in the element is ignored, because `{source}` sets the scenario"), advice);
+    }
+    if source == Some("src") && figure.attribute("scenario").is_some() {
+        return warning("`scenario` is ignored, because `src` sets the scenario", "remove one of them".into());
+    }
+    if !figure.is_block() && text::without_fallback(node).trim().len() > text::inline_text(node).trim().len() {
+        let advice = "remove the text; wrap fallback text in <figure>".into();
+        return warning("the text in the element is ignored, because its JSON sets the scenario", advice);
+    }
+    None
+}
+
+/// Whether a node is unlikely to be a scenario or a fallback.
+fn is_article_content(node: Node) -> bool {
+    let tag = node.value().tag();
+    let is_own = matches!(tag, "" | "pre" | "script" | "style") || text::FALLBACK_TAGS.contains(&tag);
+    tag.starts_with("mon-") || (!is_own && !text::without_fallback(node).trim().is_empty())
+}

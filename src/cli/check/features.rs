@@ -1,0 +1,109 @@
+//! The features that a figure needs, and the files of monscope that provide them.
+
+use super::markup::Figure;
+use super::urls::file_name;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Feature {
+    FigureBlocks,
+    ScopeBlocks,
+    Figure,
+    CodeView,
+    Scope,
+}
+
+impl Feature {
+    pub const SCRIPTS: [&str; 4] =
+        ["monscope-figure.js", "monscope-element.js", "monscope-blocks.js", "figure-blocks.js"];
+    const ALL: [Self; 5] = [Self::FigureBlocks, Self::ScopeBlocks, Self::Figure, Self::CodeView, Self::Scope];
+
+    pub fn needed_by(figure: &Figure) -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().filter(|feature| feature.tag() == figure.tag).filter(|feature| match feature {
+            Self::FigureBlocks | Self::ScopeBlocks => figure.is_block(),
+            Self::CodeView => figure.attribute("view") == Some("code"),
+            Self::Figure | Self::Scope => true,
+        })
+    }
+
+    /// The features that a URL or package name suggests, for a script that cannot be read.
+    pub fn suggested_by(href: &str) -> &'static [Self] {
+        match file_name(href) {
+            "monscope-figure.js" => &[Self::Figure, Self::CodeView],
+            "figure-blocks.js" => &[Self::FigureBlocks, Self::Figure, Self::CodeView],
+            "monscope-element.js" => &[Self::Scope],
+            _ if ["monscope", "mon-figure", "mon-scope"].iter().any(|word| href.contains(word)) => &Self::ALL,
+            _ => &[],
+        }
+    }
+
+    /// The features of a script without its imports, or `None` if it is not monscope's. The name is not enough, because
+    /// `monscope-blocks.js` differs between folders and releases.
+    pub fn provided_by(name: &str, code: &str) -> Option<Vec<Self>> {
+        let (converts_blocks, call) = match name {
+            "monscope-figure.js" | "monscope-element.js" => (false, "define("),
+            "monscope-blocks.js" | "figure-blocks.js" => (true, ""),
+            "monscope.js" if code.contains("\"./monscope-page.js\"") => return Some(Vec::new()),
+            _ => return None,
+        };
+        let mut features = Self::ALL.to_vec();
+        features
+            .retain(|it| it.is_for_blocks() == converts_blocks && code.contains(&format!("{call}\"{}\"", it.tag())));
+        (!features.is_empty()).then_some(features)
+    }
+
+    /// Whether another script appears to implement the feature, as a bundle does.
+    pub fn appears_in(self, code: &str) -> bool {
+        let calls: &[_] = if self.is_for_blocks() {
+            &["createElement", "innerHTML", "outerHTML"]
+        } else {
+            &["customElements.define"]
+        };
+        code.contains(self.tag()) && calls.iter().any(|call| code.contains(call))
+    }
+
+    /// The files next to the script without which an element cannot start.
+    pub const fn files(self) -> &'static [&'static str] {
+        match self {
+            Self::Figure => &[
+                "monscope-figure-app_bg.wasm",
+                "monscope-figure-app.js",
+                "figure.sheet.txt",
+                "cluster.js",
+                "painter.js",
+                "site.js",
+            ],
+            Self::Scope => &[
+                "monscope-page_bg.wasm",
+                "monscope-page.js",
+                "monscope.sheet.txt",
+                "tools.sheet.txt",
+                "cluster.js",
+                "apart.js",
+            ],
+            Self::CodeView => &["listings.txt"],
+            Self::FigureBlocks | Self::ScopeBlocks => &[],
+        }
+    }
+
+    /// What a script does to provide the feature, and which script does it.
+    pub const fn description(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Figure | Self::CodeView => ("define <mon-figure>", "load `monscope-figure.js`"),
+            Self::FigureBlocks => ("convert `mon-figure` blocks", "load `monscope-blocks.js`"),
+            Self::Scope => {
+                ("define <mon-scope>", "load `monscope-element.js`, from `monscope embed` without `--figures`")
+            }
+            Self::ScopeBlocks => {
+                ("convert `monscope` blocks", "load `monscope-blocks.js`, from `monscope embed` without `--figures`")
+            }
+        }
+    }
+
+    pub const fn is_for_blocks(self) -> bool {
+        matches!(self, Self::FigureBlocks | Self::ScopeBlocks)
+    }
+
+    const fn tag(self) -> &'static str {
+        if matches!(self, Self::Scope | Self::ScopeBlocks) { "mon-scope" } else { "mon-figure" }
+    }
+}

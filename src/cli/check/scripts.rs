@@ -1,0 +1,301 @@
+//! Checks that a page loads the elements that it uses. `tests/e2e/check.test.mjs` compares the results with Chromium.
+//!
+//! No script is run, so a problem is an error only if no other script of the page could make up for it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use url::Url;
+
+use super::dom::{Node, NodeData, text_content};
+use super::features::Feature;
+use super::imports::{ImportMap, QUOTES, is_bare, split_imports};
+use super::markup::Figure;
+use super::results::{PageResult, Problem, ProblemKind};
+use super::urls::{self, Asset, Resolver, file_name};
+
+/// Limits the recursion through imports.
+const MAX_SCRIPTS: usize = 200;
+const UNCHECKED_REASON: &str = "cannot tell whether its figures load";
+
+#[derive(Clone)]
+enum Status {
+    Loaded,
+    Unknown,
+    Failed(Problem),
+}
+
+/// One script and its static imports, which run only if all of them load.
+#[derive(Default)]
+struct Graph {
+    line: u64,
+    features: Vec<(Feature, Status)>,
+    failure: Option<Problem>,
+    has_own_script: bool,
+    is_location_assumed: bool,
+    visited: BTreeSet<Url>,
+}
+
+impl Graph {
+    fn add_unread(&mut self, href: &str, failure: Option<Problem>) {
+        let features = Feature::suggested_by(href);
+        self.features.extend(features.iter().map(|feature| (*feature, Status::Unknown)));
+        self.has_own_script |= !features.is_empty();
+        self.failure = self.failure.take().or(failure);
+    }
+
+    fn statuses(&self, feature: Feature) -> impl Iterator<Item = Status> {
+        self.features.iter().filter(move |(it, _)| *it == feature).map(|(_, status)| match (&self.failure, status) {
+            (Some(problem), _) => Status::Failed(problem.clone()),
+            (None, Status::Loaded) if self.is_location_assumed => Status::Unknown,
+            (None, status) => status.clone(),
+        })
+    }
+}
+
+/// Whether the scripts that are not monscope's provide a feature.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Chance {
+    None,
+    /// Some of them cannot be read.
+    Possible,
+    Likely,
+}
+
+struct Scripts<'a> {
+    resolver: &'a Resolver<'a>,
+    import_map: ImportMap,
+    graphs: Vec<Graph>,
+    /// The code that is not monscope's, with the URL against which it resolves imports.
+    other_code: Vec<(Url, String)>,
+    has_unread_code: bool,
+}
+
+pub(super) fn check(document: Node, figures: &[Figure], resolver: &Resolver, page: &mut PageResult) {
+    let scripts = Scripts::read(document, resolver);
+    let needs: BTreeSet<Feature> = figures.iter().flat_map(Feature::needed_by).collect();
+    let statuses: BTreeMap<_, _> = needs.into_iter().map(|feature| (feature, scripts.status(feature))).collect();
+    // A figure's later problems would have the same cause.
+    let first_lacking = |figure| Feature::needed_by(figure).find(|it| !matches!(statuses[it].1, Status::Loaded));
+    let has_working_figure = figures.iter().any(|figure| first_lacking(figure).is_none());
+    for (figure, feature) in figures.iter().filter_map(|figure| Some((figure, first_lacking(figure)?))) {
+        let (line, Status::Failed(mut problem)) = statuses[&feature].clone() else {
+            page.unchecked_reason = Some(UNCHECKED_REASON);
+            continue;
+        };
+        if scripts.may_be_listing(figure, feature, has_working_figure) {
+            problem.kind = ProblemKind::Warning;
+        }
+        if problem.kind == ProblemKind::Warning {
+            page.unchecked_reason = Some(UNCHECKED_REASON);
+        }
+        if page.problems.iter().all(|(_, other)| other.message != problem.message || other.kind != problem.kind) {
+            page.problems.push((line, problem));
+        }
+    }
+    page.problems.extend(document.descendants().filter_map(check_policy));
+}
+
+fn check_policy(node: Node) -> Option<(Option<u64>, Problem)> {
+    let meta = node.value();
+    meta.attribute("http-equiv").filter(|name| name.eq_ignore_ascii_case("content-security-policy"))?;
+    node.parent().filter(|parent| parent.value().tag() == "head")?;
+    let policy = meta.attribute("content")?.to_lowercase();
+    let directive = |name| policy.split(';').find(|directive| directive.split_whitespace().next() == Some(name));
+    let sources = directive("script-src").or_else(|| directive("default-src"))?;
+    let problem = invalid("the content security policy blocks WebAssembly", "add 'wasm-unsafe-eval' to `script-src`");
+    (!sources.contains("unsafe-eval'")).then_some((Some(meta.line()), problem))
+}
+
+fn invalid(message: &str, advice: &str) -> Problem {
+    Problem::new(ProblemKind::Invalid, message).help(advice)
+}
+
+fn not_a_module() -> Problem {
+    invalid("the script does not run, because it is not loaded as a module", "set type=\"module\" on the <script>")
+}
+
+impl<'a> Scripts<'a> {
+    fn read(document: Node, resolver: &'a Resolver) -> Self {
+        // Notebooks load monscope in an event handler, and frameworks name their scripts in attributes.
+        let is_code = |element: &NodeData, name: &str, value: &str| {
+            name.starts_with("on")
+                || (is_script_url(value) && name != "href" && (element.tag(), name) != ("script", "src"))
+        };
+        let other_code = document.descendants().map(|node| node.value()).flat_map(|element| {
+            let attributes = element.attributes().filter(move |(name, value)| is_code(element, name, value));
+            attributes.map(|(_, value)| (resolver.base().clone(), value.to_owned()))
+        });
+        let (import_map, other_code) = (ImportMap::default(), other_code.collect());
+        let mut scripts = Self { resolver, import_map, graphs: Vec::new(), other_code, has_unread_code: false };
+        let mut elements: Vec<Node> = document.descendants().filter(|node| node.value().tag() == "script").collect();
+        // An inline script sees only the import maps above it, but a download can outlast the parser.
+        elements.sort_by_key(|script| script.value().has_attribute("src"));
+        elements.iter().for_each(|script| scripts.add_element(*script, elements.len() > 1));
+        scripts
+    }
+
+    fn add_element(&mut self, node: Node, has_other_scripts: bool) {
+        let (script, base) = (node.value(), self.resolver.base());
+        let kind = script.attribute("type").unwrap_or_default().trim().to_lowercase();
+        let is_classic = kind.is_empty() || kind.ends_with("script");
+        let mut graph = Graph { line: script.line(), ..Graph::default() };
+        match script.attribute("src") {
+            _ if kind == "importmap" => self.import_map.add(&text_content(node), base),
+            src if is_classic && script.has_attribute("nomodule") => {
+                graph.add_unread(src.unwrap_or_default(), Some(not_a_module()));
+            }
+            // Consent managers and polyfills run scripts with a type of their own.
+            Some(src) if !is_classic && kind != "module" => {
+                graph.add_unread(src, (!has_other_scripts).then(not_a_module));
+                self.has_unread_code |= has_other_scripts;
+            }
+            None if !is_classic && kind != "module" => self.other_code.push((base.clone(), text_content(node))),
+            Some(src) => self.add_file(src, base, is_classic, &mut graph),
+            None => self.add_code(&text_content(node), base, is_classic, &mut graph),
+        }
+        self.graphs.push(graph);
+    }
+
+    fn add_file(&mut self, href: &str, base: &Url, is_classic: bool, graph: &mut Graph) {
+        let failure = match self.resolver.find_asset(href, base) {
+            Asset::File { url, .. } if graph.visited.contains(&url) => return,
+            Asset::File { url, is_assumed } => match self.resolver.read_asset(&url) {
+                // Servers disagree about the type of `.jsx` files.
+                Some(code) if graph.visited.len() < MAX_SCRIPTS && !file_name(href).ends_with(".jsx") => {
+                    graph.visited.insert(url.clone());
+                    graph.is_location_assumed |= is_assumed;
+                    return self.add_code(&code, &url, is_classic, graph);
+                }
+                _ => None,
+            },
+            Asset::Unknown => None,
+            Asset::Missing(problem) => Some(problem),
+        };
+        let is_own = Feature::SCRIPTS.contains(&file_name(href));
+        self.has_unread_code |= !is_own && failure.as_ref().is_none_or(|problem| problem.kind != ProblemKind::Invalid);
+        graph.add_unread(href, (is_own && is_classic).then(not_a_module).or(failure));
+    }
+
+    fn add_code(&mut self, code: &str, url: &Url, is_classic: bool, graph: &mut Graph) {
+        let (imports, rest) = split_imports(code);
+        let features = Feature::provided_by(file_name(url.path()), code);
+        let is_module = imports.iter().any(|it| it.is_static) || (features.is_some() && code.contains("import.meta"));
+        if is_classic && is_module {
+            graph.failure = Some(not_a_module());
+        }
+        let other_count = self.other_code.len();
+        for import in imports {
+            if import.is_static {
+                self.add_import(import.specifier, url, graph);
+            } else {
+                let Graph { line, is_location_assumed, .. } = *graph;
+                let mut separate =
+                    Graph { line, is_location_assumed, visited: graph.visited.clone(), ..Graph::default() };
+                self.add_import(import.specifier, url, &mut separate);
+                self.graphs.push(separate);
+            }
+        }
+        let Some(features) = features else { return self.other_code.push((url.clone(), rest.to_owned())) };
+        // The imports of monscope's scripts are monscope's too.
+        self.other_code.truncate(other_count);
+        graph.has_own_script = true;
+        graph.features.extend(features.into_iter().map(|feature| (feature, self.check_files(feature, code, url))));
+    }
+
+    fn add_import(&mut self, specifier: &str, importer: &Url, graph: &mut Graph) {
+        let mapped = self.import_map.lookup(specifier, importer);
+        let (href, base) = mapped.as_deref().map_or((specifier, importer), |href| (href, self.resolver.base()));
+        if self.import_map.has_scopes {
+            self.has_unread_code = true;
+            graph.add_unread(href, None);
+        } else if is_bare(href) {
+            let message = format!("a browser cannot import `{}`, which is not a URL", urls::display(href));
+            let advice = "start a relative URL with `./`; a package name needs a bundler or an import map";
+            graph.add_unread(href, Some(invalid(&message, advice)));
+        } else {
+            self.add_file(href, base, false, graph);
+        }
+    }
+
+    fn check_files(&self, feature: Feature, code: &str, script: &Url) -> Status {
+        // Other releases need other files.
+        let is_used = |name: &&&str| ["", "./"].iter().any(|folder| code.contains(&format!("\"{folder}{name}\"")));
+        for name in feature.files().iter().filter(is_used) {
+            if let Asset::Missing(problem) = self.resolver.find_asset(name, script) {
+                return Status::Failed(problem);
+            }
+        }
+        Status::Loaded
+    }
+
+    /// Whether a block may be meant to stay text, because the page loads monscope for something else.
+    fn may_be_listing(&self, figure: &Figure, lacking: Feature, has_working_figure: bool) -> bool {
+        let is_requested = |feature| self.graphs.iter().any(|graph| graph.statuses(feature).next().is_some());
+        let is_unrelated =
+            !figure.is_mon_figure() && !is_requested(Feature::FigureBlocks) && !is_requested(Feature::Scope);
+        let has_other_use = has_working_figure || is_unrelated;
+        lacking.is_for_blocks() && !is_requested(lacking) && figure.attribute("id").is_none() && has_other_use
+    }
+
+    /// Returns the best result of all scripts, with the line of that script.
+    fn status(&self, feature: Feature) -> (Option<u64>, Status) {
+        let Some(own) = self.graphs.iter().find(|graph| graph.has_own_script) else { return (None, Status::Unknown) };
+        let statuses = self.graphs.iter().flat_map(|graph| graph.statuses(feature).map(|status| (graph.line, status)));
+        let best = statuses.min_by_key(|(_, status)| match status {
+            Status::Loaded => 0,
+            Status::Unknown => 1,
+            Status::Failed(problem) => 2 + u8::from(problem.kind == ProblemKind::Invalid),
+        });
+        let (line, failure) = match best {
+            Some((line, Status::Failed(problem))) => (line, Some(problem)),
+            Some((line, status)) => return (Some(line), status),
+            None => (own.line, None),
+        };
+        let chance = self.search_other_code(feature);
+        if chance == Chance::Likely && failure.is_none() {
+            return (None, Status::Unknown);
+        }
+        let (task, advice) = feature.description();
+        let problem = failure.unwrap_or_else(|| invalid(&format!("the page's monscope scripts do not {task}"), advice));
+        let kind = if chance == Chance::None { problem.kind } else { ProblemKind::Warning };
+        (Some(line), Status::Failed(Problem { kind, ..problem }))
+    }
+
+    /// Searches the other scripts, and every script that one of their strings names.
+    fn search_other_code(&self, feature: Feature) -> Chance {
+        let (mut pending, mut visited, mut is_possible) =
+            (self.other_code.clone(), BTreeSet::new(), self.has_unread_code);
+        while let Some((url, code)) = pending.pop() {
+            if feature.appears_in(&code) {
+                return Chance::Likely;
+            }
+            // These loaders compute the names of their files.
+            is_possible |= code.contains("webpackChunk") || code.contains("data-main");
+            for string in code.split(QUOTES).filter(|string| !string.contains(char::is_whitespace)) {
+                let mapped = self.import_map.lookup(string, &url);
+                let href = mapped.as_deref().unwrap_or(string);
+                let is_script = mapped.is_some() || is_script_url(href);
+                if (is_script || href.ends_with(['/', '-'])) && Feature::suggested_by(href).contains(&feature) {
+                    return Chance::Likely;
+                }
+                for base in [&url, self.resolver.base()].into_iter().filter(|_| is_script) {
+                    match self.resolver.find_asset(href, base) {
+                        Asset::File { url, .. } if visited.insert(url.clone()) => {
+                            pending.extend(self.resolver.read_asset(&url).map(|code| (url, code)));
+                        }
+                        // Themes name optional libraries on other hosts, but do not import them.
+                        Asset::Unknown => {
+                            is_possible |= QUOTES.iter().any(|it| code.contains(&format!("import({it}{string}")))
+                        }
+                        _ => {}
+                    }
+                }
+            }
+        }
+        if is_possible { Chance::Possible } else { Chance::None }
+    }
+}
+
+fn is_script_url(href: &str) -> bool {
+    [".js", ".mjs"].iter().any(|extension| file_name(href).ends_with(extension))
+}

@@ -1,0 +1,165 @@
+// `monscope check` and Chromium get the same pages, and must agree on which of them work, except on unchecked pages.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { after, before, test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { harness } from "./harness.mjs";
+
+const PROGRAM = process.env.MONSCOPE || fileURLToPath(new URL("../../target/bin/monscope", import.meta.url));
+const DIST = fileURLToPath(new URL("../../dist", import.meta.url));
+const withPage = harness();
+
+const script = (/** @type {string} */ src, type = "type=module") => `<script ${type} src="${src}"></script>`;
+const inline = (/** @type {string} */ code, type = "module") => `<script type="${type}">${code}</script>`;
+const importMap = (/** @type {object} */ imports) => inline(JSON.stringify({ imports }), "importmap");
+
+const LINK = '<a href="#f" data-do="kill a">Kill</a>';
+const FIGURE = '<mon-figure id="f" steps><pre>monitors 3</pre></mon-figure>';
+const SCOPE = '<mon-scope show="stage"><pre>monitors 3</pre></mon-scope>';
+const BLOCK = `${LINK}<pre><code class="mon-figure">:name: f\nmonitors 3</code></pre>`;
+const SCOPE_BLOCK = '<pre><code class="language-monscope">monitors 3</code></pre>';
+const LOADER = script("m/monscope-figure.js");
+const OTHER_LOADER = script("m/monscope-element.js");
+const SHEET = '<link rel="stylesheet" href="/project/style.css">';
+const FILES = {
+  "style.css": "",
+  "theme.js": 'document.querySelector("mon-figure")?.addEventListener("monscope-ready", () => {});',
+  "main.js": '// Figures\nimport "./m/monscope-figure.js";',
+  "lazy.js": 'if (document.querySelector("#f")) import("./main.js");',
+};
+
+/** Each page is `index.html` in a site at `/project/`. */
+const WORKING = {
+  "a query and nomodule on a module": script("m/monscope-figure.js?v=1#x", "type=Module nomodule") + FIGURE,
+  "a link with the page's name": LOADER + LINK.replace("#", "index.html#") + FIGURE,
+  "a link in SVG": `${LOADER}<svg><a href="#f" data-do="kill a"><text y="20">Kill</text></a></svg>${FIGURE}`,
+  "a base": `<base href="/project/m/">${script("monscope-figure.js")}${FIGURE}`,
+  "the site's path": SHEET + script("/project/m/monscope-figure.js") + FIGURE,
+  "an import map": importMap({ "lib/": "./m/" }) + inline('import "lib/monscope-figure.js"') + FIGURE,
+  "a dynamic import": inline('import("./m/monscope-figure.js")', "") + FIGURE,
+  "both elements": inline('import { Cluster } from "./m/entry.js"') + script("main.js") + FIGURE + SCOPE,
+  "both blocks": script("m/monscope-blocks.js") + BLOCK + SCOPE_BLOCK,
+  "a figures folder": `${script("figures/monscope-blocks.js")}${BLOCK}<template>${SCOPE}</template>`,
+  "a stale script beside the right one": script("old/monscope-figure.js") + script("m/figure-blocks.js") + BLOCK,
+};
+const BROKEN = {
+  "a wrong path": script("js/monscope-figure.js") + script("theme.js", "") + FIGURE,
+  "a misspelled name": script("m/monscope-figures.js") + FIGURE,
+  "a classic script": script("m/monscope-figure.js", "") + FIGURE,
+  "a classic script with an import": inline('import "./m/monscope-figure.js"', "") + FIGURE,
+  nomodule: script("m/monscope-figure.js", "nomodule") + FIGURE,
+  "a bare import": inline('import "m/monscope-figure.js"') + FIGURE,
+  "a wrong import map": importMap({ lib: "./monscope-figure.js" }) + inline('import "lib"') + FIGURE,
+  "another, missing import": inline('import "./main.js"; import "./gone.js"') + FIGURE,
+  "a wrong base": `<base href="guide/">${LOADER}${FIGURE}`,
+  "no site path": SHEET + script("/m/monscope-figure.js") + FIGURE,
+  "a block without its converter": LOADER + BLOCK,
+  "the other element's script": `${OTHER_LOADER}<template>${LOADER}</template>${FIGURE}`,
+  "entry.js for a figure": script("m/entry.js") + FIGURE,
+  "only the API": script("m/monscope.js") + SCOPE,
+  "one script for both elements": LOADER + FIGURE + SCOPE,
+  "a monscope block with a figures folder": script("figures/monscope-blocks.js") + SCOPE_BLOCK,
+  "a folder without wasm": script("no-wasm/monscope-figure.js") + FIGURE,
+  "a policy without wasm": `<meta http-equiv="Content-Security-Policy" content="script-src 'self'">${LOADER}${FIGURE}`,
+  "a self-closing tag": `${LOADER}<mon-figure scenario="leader-dies" /><h2>Next</h2>`,
+  "a misspelled link": LOADER + LINK.replace("#f", "#g") + FIGURE,
+};
+const UNCHECKED = {
+  "no script": FIGURE,
+  "another host": script("https://cdn.invalid/monscope-figure.js") + FIGURE,
+  "an unconfirmed site path": script("/project/m/monscope-figure.js") + FIGURE,
+  "a folder outside the site": SHEET + script("/shared/monscope-figure.js") + FIGURE,
+  "a bundle beside a monscope script": OTHER_LOADER + script("m/bundle.js") + FIGURE,
+  "a remote bundle beside a monscope script": OTHER_LOADER + script("https://cdn.invalid/app.js") + FIGURE,
+  "a scenario listing": LOADER + SCOPE_BLOCK,
+  "a listing beside a figure": script("figures/monscope-blocks.js") + BLOCK + SCOPE_BLOCK,
+  "a conditional import": OTHER_LOADER + script("lazy.js") + FIGURE,
+  "an import in a handler": `${OTHER_LOADER}<body onload="import('./main.js')">${FIGURE}`,
+  "reveal.js Markdown": `${LOADER}<section data-markdown><textarea data-template>${FIGURE}</textarea></section>`,
+};
+
+const site = mkdtempSync(path.join(tmpdir(), "monscope-check-"));
+
+before(() => {
+  const copy = (/** @type {string} */ name, /** @type {string} */ to) => cpSync(`${DIST}/${name}`, `${site}/${to}`);
+  for (const name of readdirSync(DIST).filter((file) => /\.(js|txt|wasm)$/.test(file))) {
+    copy(name, `m/${name}`);
+    if (!name.endsWith(".wasm")) copy(name, `no-wasm/${name}`);
+    if (!/^monscope-(element|files|page)/.test(name)) copy(name, `figures/${name}`);
+  }
+  copy("figure-blocks.js", "figures/monscope-blocks.js");
+  copy("monscope-figure.js", "m/bundle.js");
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(path.join(site, name), text);
+});
+
+after(() => rmSync(site, { recursive: true }));
+
+/**
+ * Makes `html` the site's page, and asserts the exit status and the summary of `monscope check`.
+ * @param {string} html
+ * @param {number} status
+ * @param {RegExp} summary
+ */
+function check(html, status, summary) {
+  writeFileSync(path.join(site, "index.html"), `<!doctype html><meta charset="utf-8">${html}`);
+  const result = spawnSync(PROGRAM, ["check", site], { encoding: "utf8" });
+  assert.equal(result.status, status, result.stdout + result.stderr);
+  assert.match(result.stdout, summary, result.stdout + result.stderr);
+}
+
+/** Runs in the page: whether every figure starts, hides no heading, and responds to its links. */
+async function isWorking() {
+  const all = (/** @type {string} */ selector) => /** @type {any[]} */ ([...document.querySelectorAll(selector)]);
+  const figures = all("mon-figure, mon-scope");
+  if (all(":not(:defined), pre > code").length) return false;
+  while (!figures.every((figure) => figure.cluster)) {
+    if (figures.some((figure) => figure.shadowRoot.querySelector(".failure"))) return false;
+    await new Promise(requestAnimationFrame);
+  }
+  // A figure cancels the clicks that it handles.
+  const isHandled = (/** @type {Element} */ link) => !link.dispatchEvent(new MouseEvent("click", { cancelable: true }));
+  return all("h2").every((heading) => heading.checkVisibility()) && all("[data-do]").every(isHandled);
+}
+
+/** @param {boolean} expected */
+const assertInChromium = (expected) =>
+  withPage({}, async ({ page, origin }) => {
+    await page.context().route("**/project/**", (/** @type {import("playwright-core").Route} */ route) => {
+      const name = new URL(route.request().url()).pathname.replace("/project/", "") || "index.html";
+      const file = path.join(site, name);
+      if (!existsSync(file)) return route.fulfill({ status: 404 });
+      // Intercepting a large file is slow.
+      if (name.endsWith(".wasm")) return route.continue({ url: `${origin}/docs/monscope/${path.basename(name)}` });
+      return route.fulfill({ path: file });
+    });
+    await page.goto(`${origin}/project/`);
+    // The load event waits for static imports, but not for dynamic ones.
+    if (expected) await page.waitForFunction(() => !document.querySelector(":not(:defined)"));
+    assert.equal(await page.evaluate(isWorking), expected);
+  });
+
+for (const [name, html] of Object.entries(WORKING)) {
+  test(`a page with ${name} passes, and works`, { timeout: 60_000 }, async () => {
+    check(html, 0, /: no problems\.$/m);
+    await assertInChromium(true);
+  });
+}
+
+for (const [name, html] of Object.entries(BROKEN)) {
+  test(`a page with ${name} fails, and is broken`, { timeout: 60_000 }, async () => {
+    check(html, 2, /: 1 error\.$/m);
+    await assertInChromium(false);
+  });
+}
+
+for (const [name, html] of Object.entries(UNCHECKED)) {
+  test(`a page with ${name} is unchecked`, () => check(html, 0, /1 unchecked page/));
+}
+
+test("standard input needs no script", () => {
+  const { stdout } = spawnSync(PROGRAM, ["check", "-"], { input: OTHER_LOADER + FIGURE, encoding: "utf8" });
+  assert.match(stdout, /no problems/);
+});
