@@ -189,7 +189,8 @@ class Extension(Documentation):
             self.assertIn(f"Open the simulation: {title} <", " ".join((out / "index.txt").read_text().split()))
 
     def test_the_manual_of_the_extension_works_as_it_stands(self) -> None:
-        manual = (Path(__file__).parents[2] / "www/sphinx/README.md").read_text()
+        pages = ("www/sphinx/README.md", "docs/sphinx.md")
+        manual = "".join((Path(__file__).parents[2] / page).read_text() for page in pages)
         found = re.findall(r"^```(\w+)\n(.*?)^```$", manual, re.MULTILINE | re.DOTALL)
         blocks = {kind: "\n".join(text for other, text in found if other == kind) for kind, _ in found}
         (self.root / "conf.py").write_text(blocks["python"])

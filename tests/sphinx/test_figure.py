@@ -51,6 +51,16 @@ class Figures(FigureDocumentation):
         ):
             self.assertIn(part, html)
 
+    def test_id_is_a_synonym_of_name(self) -> None:
+        self.write("index", EXAMPLE.replace(":name:", ":id:"))
+        html = self.html()
+        self.assertIn('id="failover" steps="">', html)
+        self.assertIn('<a data-mon="b" href="#failover">', html)
+
+    def test_a_new_warning_of_the_checker_does_not_fail_a_figure_with_steps(self) -> None:
+        self.write("index", ":mon-do:`boot all`\n\n.. mon-figure::\n   :steps:\n\n   monitors 3\n")
+        self.assertIn('data-do="boot all"', self.html())
+
     def test_pages_load_only_what_they_use(self) -> None:
         on_click = '.. raw:: html\n\n   <mon-scope load="click"></mon-scope>\n\n'
         scope, figure = files.ELEMENTS["mon-scope"], files.ELEMENTS["mon-figure"]

@@ -147,6 +147,11 @@ class MonFigure(ScenarioDirective):
         warn("option", message, self.option_location(name))
 
     def read_options(self) -> None:
+        # Fenced blocks and HTML call the name `id`.
+        if "id" in self.options:
+            name = self.options.pop("id")
+            if self.options.setdefault("name", name) != name:
+                self.reject_option("id", "id: `:id:` is a synonym of `:name:`; remove one of them")
         super().read_options()
         for flag in ("loop", "autoplay", "steps"):
             if self.attributes.get(flag) in ("0", "false"):
