@@ -9,8 +9,9 @@ use fs_err as fs;
 
 use crate::listings;
 
-/// Replaces each line of the form `[![alt](image.svg)](scenario.txt)` with a `<mon-figure>` that is paused at the
-/// scenario's note. A comment `# figure: ATTRIBUTES` in the scenario adds attributes. Also expands links to `listings`.
+/// Replaces each line of the form `[![alt](image.svg)](scenario.txt)` with a `<mon-figure>` whose only step plays up to
+/// the scenario's note. A comment `# figure: ATTRIBUTES` in the scenario adds attributes, such as `from`. Also expands
+/// links to `listings`.
 pub(crate) fn expand(markdown: &str, docs_dir: &Path, listings: &str, lang: &str) -> Result<String> {
     let expand_line = |line: &str| {
         if let Some(label) = listings::parse_link(line) {
@@ -41,15 +42,20 @@ impl<'a> Figure<'a> {
     fn render(&self, time: &str, lang: &str, attributes: &str) -> String {
         let [alt, image_url, scenario_url, time] = [self.alt, self.image_url, self.scenario_url, time]
             .map(|value| value.replace('&', "&amp;").replace('"', "&quot;"));
-        let caption = if lang == "zh" { "场景文件" } else { "Scenario file" };
+        let id = scenario_url.trim_end_matches(".txt").replace('/', "-");
+        let (step_label, file_label) =
+            if lang == "zh" { ("播放这一步", "场景文件") } else { ("Play this step", "Scenario file") };
+        // The figure opens before its subject, so `autoplay` takes it there for a reader who only scrolls.
         format!(
-            r#"<figure class="scenario">
-<mon-figure src="{scenario_url}" from="{time}" lang="{lang}"{attributes}>
+            r##"<figure class="scenario">
+<mon-figure id="{id}" steps autoplay src="{scenario_url}" lang="{lang}"{attributes}>
 <img src="{image_url}" alt="{alt}" loading="lazy" width="100%">
 </mon-figure>
-<figcaption><a href="{scenario_url}">{caption}</a></figcaption>
+<figcaption>
+<a href="#{id}" data-play="{time}">{step_label}</a> · <a href="{scenario_url}">{file_label}</a>
+</figcaption>
 </figure>
-"#
+"##
         )
     }
 }
@@ -69,7 +75,8 @@ mod tests {
     #[test]
     fn only_an_image_that_links_to_a_scenario_is_a_figure() {
         let html = Figure::parse(r#"[![A "b" (c)](a.svg)](a.txt)"#).expect("a figure").render("2s", "zh", "");
-        assert!(html.contains(r#"<mon-figure src="a.txt" from="2s" lang="zh">"#), "{html}");
+        assert!(html.contains(r#"<mon-figure id="a" steps autoplay src="a.txt" lang="zh">"#), "{html}");
+        assert!(html.contains(r##"<a href="#a" data-play="2s">"##), "{html}");
         assert!(html.contains(r#"<img src="a.svg" alt="A &quot;b&quot; (c)""#), "{html}");
         for line in ["![a](a.svg)", "[a](a.txt)", "[![a](a.svg)](a.md)"] {
             assert!(Figure::parse(line).is_none(), "{line}");

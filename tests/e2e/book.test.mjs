@@ -12,10 +12,11 @@ const chapters = [...read("SUMMARY.md").matchAll(/\]\((.+)\.md\)/g)].map(([, nam
 
 const open = (page, chapter) => page.page.goto(`${page.origin}/docs/book/${chapter}.html`);
 
-/** The note of each scenario on the election page, in order. Its text begins with the id of a branch. */
+/** The note of each scenario on the election page, in order, and the branch that it describes. */
 const notes = [...read("election.md").matchAll(/\]\((election\/[\w-]+\.txt)\)$/gm)].map(([, file]) => {
   const [, seconds, en, zh] = /^note ([\d.]+)s "(.+)"\nin zh "(.+)"$/m.exec(read(file));
-  return { file, at_ms: Math.round(Number(seconds) * 1000), branch: en.split(":")[0], text: { en, zh } };
+  const [, branch] = /^expect by \S+ branch (\S+)/m.exec(read(file));
+  return { file, at_ms: Math.round(Number(seconds) * 1000), branch, text: { en, zh } };
 });
 
 /** Scrolls to an element and waits until its cluster has started. */
@@ -44,7 +45,7 @@ describe("the book", () => {
     }));
 
   for (const [lang, chapter, play] of [["en", "election", "Play"], ["zh", "election.zh", "播放"]]) {
-    test(`each figure of ${chapter}.md is a cluster that is paused just after its branch`, () =>
+    test(`each figure of ${chapter}.md plays, and stops just after its branch`, () =>
       withPage({}, async (page) => {
         await open(page, chapter);
         const elements = await page.page.locator("mon-figure").all();
@@ -65,15 +66,18 @@ describe("the book", () => {
       }));
   }
 
-  test("a figure plays, and its arrow keys do not change the chapter", () =>
+  test("Play repeats a figure's event, and its arrow keys do not change the chapter", () =>
     withPage({}, async (page) => {
       await open(page, "election");
       const element = page.page.locator("mon-figure").first();
       await start(page, element);
       const play = element.getByRole("button", { name: "Play", exact: true });
+      const hasStopped = async () => (await timeOf(element)) === notes[0].at_ms;
+      await page.until(hasStopped, "autoplay reaches the note");
       await play.press("ArrowRight");
       await play.click();
-      await page.until(async () => (await timeOf(element)) > notes[0].at_ms + 200, "time advances");
+      await page.until(async () => (await timeOf(element)) < notes[0].at_ms, "the step starts over");
+      await page.until(hasStopped, "time advances");
       assert.match(page.page.url(), /election\.html$/);
       page.assertNoComplaints();
     }));

@@ -130,11 +130,14 @@ test("Help links to the manual in the site", () =>
 
 test("the scenarios in the site's manual are live figures, in both languages", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
-    for (const [chapter, play] of [["election", "Play"], ["election.zh", "播放"]]) {
+    for (const [chapter, play, note] of [
+      ["election", "Play", "mon.a has called an election and then"],
+      ["election.zh", "播放", "mon.a 先发起选举"],
+    ]) {
       await page.page.goto(`${page.origin}/docs/monscope/manual/${chapter}.html`);
       const figure = page.page.locator("mon-figure").first();
       await figure.scrollIntoViewIfNeeded();
-      await figure.getByRole("note").filter({ hasText: /^EXIT-/ }).waitFor();
+      await figure.getByRole("note").filter({ hasText: note }).waitFor();
       await figure.getByRole("button", { name: play, exact: true }).waitFor();
       assert.equal(await page.overhang(), 0);
     }

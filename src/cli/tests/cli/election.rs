@@ -25,12 +25,19 @@ fn read_sections(lang_suffix: &str) -> Vec<(String, String)> {
     page.split("\n## ").skip(1).map(parse_section).collect()
 }
 
-/// Returns the time of a scenario's only note, and the branch id that begins the note's text.
+/// Returns the time of a scenario's only note, and the id of the branch that the scenario expects by then.
 fn parse_note(scenario: &str) -> (&str, &str) {
     let notes: Vec<_> = scenario.lines().filter_map(|line| line.strip_prefix("note ")).collect();
     assert_eq!(notes.len(), 1, "{scenario}");
-    let (time, text) = notes[0].split_once(" \"").expect("a time and a text");
-    (time, text.split_once(':').expect("the note begins with a branch").0)
+    let (time, _) = notes[0].split_once(' ').expect("a time and a text");
+    let (_, rest) = scenario.split_once(&format!("\nexpect by {time} branch ")).expect("an expected branch");
+    (time, rest.split_once(' ').expect("a branch and a monitor").0)
+}
+
+/// Returns an attribute from the scenario's `# figure:` comment.
+fn figure_attribute(scenario: &str, name: &str) -> Option<String> {
+    let comment = scenario.lines().find(|line| line.starts_with("# figure:"))?;
+    Some(comment.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0.into())
 }
 
 #[test]
@@ -46,39 +53,52 @@ fn both_languages_show_every_scenario_in_the_same_order() -> io::Result<()> {
 }
 
 #[test]
-fn each_scenario_demonstrates_a_branch_that_its_section_mentions() {
-    for (section_text, name) in LANGUAGES.into_iter().flat_map(|(_, lang_suffix)| read_sections(lang_suffix)) {
+fn each_figure_starts_before_its_branch_and_stops_after_it() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    for (_, name) in read_sections("") {
         let scenario = read_doc(&format!("{name}.txt"));
-        let (time, branch_id) = parse_note(&scenario);
-        assert!(section_text.contains(&format!("`{branch_id}`")), "{name}: the section does not mention {branch_id}");
-        for expectation in [format!("expect by {time} branch {branch_id} "), format!(" never branch {branch_id} ")] {
-            assert!(scenario.contains(&expectation), "{name}: missing `{expectation}`");
+        let (_, id) = parse_note(&scenario);
+        assert!(scenario.contains(&format!(" never branch {id} ")), "{name}: the note may be long after {id}");
+        let [from, mon] = ["from", "mon"].map(|name| figure_attribute(&scenario, name).expect(name));
+        let file = format!("{}.txt", name.replace('/', "-"));
+        fs::write(folder.path().join(&file), format!("{scenario}expect by {from} never branch {id} mon {mon}"))?;
+        run_in(folder.path(), &format!("run {file} --format text"));
+    }
+    Ok(())
+}
+
+/// The ids are not Ceph's, so they mean nothing to a reader of its source.
+#[test]
+fn the_prose_and_the_captions_have_no_branch_ids() {
+    let pages = LANGUAGES.map(|(_, lang_suffix)| format!("election{lang_suffix}.md"));
+    for path in read_sections("").into_iter().map(|(_, name)| name + ".txt").chain(pages) {
+        for line in read_doc(&path).lines().filter(|line| !line.starts_with("expect ")) {
+            let mut words = line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-');
+            assert_eq!(words.find_map(Branch::from_id), None, "{path}: {line}");
         }
-        run_in(DOCS_DIR, &format!("run {name}.txt --format text"));
     }
 }
 
 #[test]
-fn each_figure_opens_on_the_function_that_takes_its_branch() {
+fn each_figure_stops_on_a_function_that_takes_its_branch_and_that_its_section_names() {
     let listings = Listings::embedded();
-    let opens_elsewhere = |name: &String| {
+    for (section_text, name) in LANGUAGES.into_iter().flat_map(|(_, lang_suffix)| read_sections(lang_suffix)) {
         let scenario = read_doc(&format!("{name}.txt"));
         let (time, id) = parse_note(&scenario);
-        let comment = scenario.lines().find(|line| line.starts_with("# figure:")).expect("the figure's attributes");
-        let attributes = format!("{comment} from=\"{time}\"");
+        // A step stops on the same code as a figure that opens at that time.
         let get_attribute =
-            |name: &str| Some(attributes.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0.into());
+            |name: &str| if name == "from" { Some(time.into()) } else { figure_attribute(&scenario, name) };
         let spec = FigureSpec::parse(&scenario, &get_attribute, &[]).expect("a valid figure");
         let (code, player) = (spec.code().expect("a code figure"), spec.new_player());
         let event = code.latest_call(listings, &player).or(player.latest_decision(code.mon)).expect("a decision");
         let functions = DecisionCode::new(listings, &player, event, Lang::En).expect("its code").functions;
         let shown = functions
             .iter()
-            .map(|root| root.call_stack(code.function.as_deref()).and_then(|mut it| it.pop()).unwrap_or(root));
-        !shown.flat_map(|it| &it.lines).any(|line| line.is_taken && line.branches.iter().any(|it| it.id() == id))
-    };
-    let wrong: Vec<_> = read_sections("").into_iter().map(|(_, name)| name).filter(opens_elsewhere).collect();
-    assert!(wrong.is_empty(), "{wrong:?}");
+            .map(|root| root.call_stack(code.function.as_deref()).and_then(|mut it| it.pop()).unwrap_or(root))
+            .find(|it| it.lines.iter().any(|line| line.is_taken && line.branches.iter().any(|it| it.id() == id)))
+            .unwrap_or_else(|| panic!("{name}: the code does not show {id}"));
+        assert!(section_text.contains(&format!("{}`", shown.name())), "{name}: no mention of {}", shown.name());
+    }
 }
 
 #[test]
@@ -102,8 +122,7 @@ fn the_sections_are_in_the_order_of_their_topics() {
         assert_eq!(sections.len(), Topic::Strategies as usize + 1, "{lang}: one section for each topic");
         for (section_index, (_, name)) in sections.iter().enumerate() {
             let scenario = read_doc(&format!("{name}.txt"));
-            let (time, id) = parse_note(&scenario);
-            assert!(scenario.contains(&format!("expect by {time} branch {id} ")), "{name}: no `expect` for {id}");
+            let (_, id) = parse_note(&scenario);
             let topic = Topic::of(Branch::from_id(id).expect("a branch id").procedure());
             assert_eq!(topic as usize, section_index, "{lang}: {name} shows {id}, which links to {topic:?}");
         }
