@@ -50,8 +50,8 @@ pub(crate) fn write(docs_dir: &Path, site_dir: &Path, profile: Profile) -> Resul
 
 fn render_page(markdown: &str, translation: &Translation) -> Result<String> {
     let Translation { lang, stem, learn_url, learn_label } = translation;
-    let page =
-        markdown::Page { lang, root_url: "", head: "", home_url: learn_url, footer_link: (learn_url, learn_label) };
+    let footer_link = (*learn_url, *learn_label);
+    let page = markdown::Page { lang, root_url: "", head: "", home_url: learn_url, footer_link, contents_label: None };
     page.render(markdown).with_context(|| format!("cannot render docs/{stem}.md"))
 }
 

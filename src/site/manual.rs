@@ -22,8 +22,9 @@ pub(crate) fn write(docs_dir: &Path, listings: &str, site_dir: &Path, profile: P
         };
         let markdown = figures::expand(markdown, docs_dir, listings, lang)?;
         let head = r#"<link rel="stylesheet" href="../manual.css">"#;
-        let page = Page { lang, root_url: "../", head, home_url: footer_link.0, footer_link }.render(&markdown);
-        let page = page.with_context(|| format!("cannot render docs/{stem}.md"))?;
+        let contents_label = Some(if lang == "zh" { "本页内容" } else { "On this page" });
+        let page = Page { lang, root_url: "../", head, home_url: footer_link.0, footer_link, contents_label };
+        let page = page.render(&markdown).with_context(|| format!("cannot render docs/{stem}.md"))?;
         Ok(fs::write(site_dir.join(chapter_path(stem)), html::add_security_policy(page, profile)?)?)
     };
     let summary = fs::read_to_string(docs_dir.join("SUMMARY.md"))?;

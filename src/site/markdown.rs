@@ -1,7 +1,10 @@
 //! Renders a chapter of `docs/` as a page of the site.
 
 use anyhow::{Context, Result};
-use pulldown_cmark::{Alignment, Event, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{Alignment, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
+
+/// The size of Markdown from which a chapter gets a table of contents: about three screens on a laptop.
+const LONG_CHAPTER_BYTES: usize = 5_000;
 
 pub(crate) struct Page<'a> {
     pub(crate) lang: &'a str,
@@ -12,12 +15,14 @@ pub(crate) struct Page<'a> {
     pub(crate) home_url: &'a str,
     /// The URL and label of the link in the footer.
     pub(crate) footer_link: (&'a str, &'a str),
+    /// The label of a long chapter's table of contents, or `None` to omit the table.
+    pub(crate) contents_label: Option<&'a str>,
 }
 
 impl Page<'_> {
     pub(crate) fn render(&self, markdown: &str) -> Result<String> {
-        let Self { lang, root_url, head, home_url, footer_link: (url, label) } = self;
-        let body = render_body(markdown, root_url);
+        let Self { lang, root_url, head, home_url, footer_link: (url, label), contents_label } = self;
+        let body = render_body(markdown, root_url, contents_label.filter(|_| markdown.len() >= LONG_CHAPTER_BYTES));
         let heading = body.strip_prefix("<h1").and_then(|rest| rest.split_once('>')?.1.split_once("</h1>"));
         let (title, _) = heading.context("the file must begin with a `# ` heading")?;
         let figure_tags = if body.contains("<mon-figure") { figure_tags(root_url) } else { String::new() };
@@ -66,7 +71,7 @@ pub(crate) fn chapter_path(stem: &str) -> String {
     format!("{folder}{stem}.html")
 }
 
-fn render_body(markdown: &str, root_url: &str) -> String {
+fn render_body(markdown: &str, root_url: &str, contents_label: Option<&str>) -> String {
     let mut events: Vec<_> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
     let mut used_anchors = Vec::new();
     let mut rest = events.as_mut_slice();
@@ -91,30 +96,80 @@ fn render_body(markdown: &str, root_url: &str) -> String {
         }
         rest = following_events;
     }
+    let title_end = events.iter().position(|event| matches!(event, Event::End(TagEnd::Heading(_))));
+    if let Some((label, index)) = contents_label.zip(title_end) {
+        let contents = render_contents(&events, label);
+        events.insert(index + 1, Event::Html(contents.into()));
+    }
     let mut body = String::new();
     pulldown_cmark::html::push_html(&mut body, events.into_iter());
     // Make code blocks and tables focusable, so that the keyboard can scroll them.
     body.replace("<pre>", r#"<pre tabindex="0">"#).replace("<table>", r#"<table tabindex="0">"#)
 }
 
+/// Returns links to the `##` headings, or nothing if there are none.
+fn render_contents(events: &[Event<'_>], label: &str) -> String {
+    let mut items = String::new();
+    for (index, event) in events.iter().enumerate() {
+        if let Event::Start(Tag::Heading { level: HeadingLevel::H2, id: Some(id), .. }) = event {
+            items += &format!("<li><a href=\"#{id}\">");
+            pulldown_cmark::html::push_html(
+                &mut items,
+                [Event::Text(heading_text(&events[index..]).into())].into_iter(),
+            );
+            items += "</a></li>\n";
+        }
+    }
+    if items.is_empty() {
+        return items;
+    }
+    format!("<nav class=\"contents\" aria-label=\"{label}\">\n<b>{label}</b>\n<ul>\n{items}</ul>\n</nav>\n")
+}
+
 /// Returns the id that mdBook would give a heading. `events` begins with the heading's content.
 fn heading_anchor(events: &[Event<'_>]) -> String {
+    let text = heading_text(events).to_lowercase();
+    text.replace(' ', "-").replace(|c: char| !c.is_alphanumeric() && c != '-' && c != '_', "")
+}
+
+fn heading_text(events: &[Event<'_>]) -> String {
     let mut text = String::new();
     for event in events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_)))) {
         if let Event::Text(part) | Event::Code(part) = event {
             text += part;
         }
     }
-    text.to_lowercase().replace(' ', "-").replace(|c: char| !c.is_alphanumeric() && c != '-' && c != '_', "")
+    text
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    const PAGE: Page<'_> = Page {
+        lang: "en",
+        root_url: "../",
+        head: "",
+        home_url: "",
+        footer_link: ("", ""),
+        contents_label: Some("Topics"),
+    };
+
+    #[test]
+    fn only_a_long_chapter_with_sections_has_a_table_of_contents() -> Result<()> {
+        let (headings, text) = ("# A\n## `<b>`\n### C\n## [B](b.md)\n", "x".repeat(LONG_CHAPTER_BYTES));
+        let html = PAGE.render(&format!("{headings}{text}"))?;
+        let list = "<ul>\n<li><a href=\"#b\">&lt;b&gt;</a></li>\n<li><a href=\"#b-1\">B</a></li>\n</ul>";
+        assert!(html.contains("</h1>\n<nav") && html.contains(list), "{html}");
+        assert!(!PAGE.render(headings)?.contains("<nav"));
+        assert!(!PAGE.render(&format!("# A\n{text}"))?.contains("<nav"));
+        Ok(())
+    }
+
     #[test]
     fn links_to_chapters_stay_in_the_site() {
-        let body = render_body("[a](primer.zh.md#rank) [b](election.md#defer) [c](https://example.org/c.md)", "../");
+        let body =
+            render_body("[a](primer.zh.md#rank) [b](election.md#defer) [c](https://example.org/c.md)", "../", None);
         for url in ["../primer.zh.html#rank", "../manual/election.html#defer", "https://example.org/c.md"] {
             assert!(body.contains(&format!("href=\"{url}\"")), "{body}");
         }
@@ -122,15 +177,14 @@ mod tests {
 
     #[test]
     fn only_a_page_with_a_figure_loads_the_script() -> Result<()> {
-        let page = Page { lang: "en", root_url: "../", head: "", home_url: "", footer_link: ("", "") };
-        assert!(page.render("# A\n<mon-figure></mon-figure>")?.contains("src=\"../monscope-figure.js\""));
-        assert!(!page.render("# A\n`<mon-figure>`\n```html\n<mon-figure>\n```")?.contains("monscope-figure"));
+        assert!(PAGE.render("# A\n<mon-figure></mon-figure>")?.contains("src=\"../monscope-figure.js\""));
+        assert!(!PAGE.render("# A\n`<mon-figure>`\n```html\n<mon-figure>\n```")?.contains("monscope-figure"));
         Ok(())
     }
 
     #[test]
     fn headings_have_unique_anchors() {
-        let body = render_body("## Why `mon_lease`?\n## Why mon_lease", "");
+        let body = render_body("## Why `mon_lease`?\n## Why mon_lease", "", None);
         assert!(body.contains("id=\"why-mon_lease\"") && body.contains("id=\"why-mon_lease-1\""), "{body}");
     }
 }
