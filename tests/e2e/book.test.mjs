@@ -86,7 +86,7 @@ describe("the book", () => {
     test(`the links of the article control its figures in ${chapter}.html`, () =>
       withPage({}, async (page) => {
         await open(page, chapter);
-        assert.equal(await page.page.locator("mon-figure").count(), 9);
+        assert.equal(await page.page.locator("mon-figure").count(), 11);
         const element = page.page.locator("mon-figure#rank");
         await start(page, element);
         await page.page.locator('a[href="#rank"][data-do="restart a"]').click();

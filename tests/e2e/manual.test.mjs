@@ -105,3 +105,33 @@ describe("the manual", () => {
       }));
   }
 });
+
+describe("the served articles", () => {
+  for (const viewport of [{ width: 1366, height: 657 }, { width: 360, height: 640 }]) {
+    test(`the primer's first screen has a whole live figure at ${viewport.width} px`, () =>
+      withPage({ viewport }, async (page) => {
+        for (const name of ["primer", "primer.zh"]) {
+          await page.page.goto(`${page.origin}/docs/monscope/${name}.html`);
+          const figure = page.page.locator("mon-figure").first();
+          await figure.getByRole("slider").waitFor();
+          const { y, height } = await figure.boundingBox();
+          assert.ok(y + height <= viewport.height, `${name}: the figure ends at ${y + height} px`);
+        }
+        page.assertNoComplaints();
+      }));
+
+    test(`a long chapter opens with compact links to its sections at ${viewport.width} px`, () =>
+      withPage({ viewport }, async (page) => {
+        for (const [chapter, name] of [["election", "On this page"], ["election.zh", "本页内容"]]) {
+          await page.page.goto(`${page.origin}/docs/monscope/manual/${chapter}.html`);
+          const contents = page.page.getByRole("navigation", { name });
+          const [links, headings] = [contents.getByRole("link"), page.page.locator("main > h2")];
+          assert.deepEqual(await links.allTextContents(), await headings.allTextContents());
+          const box = await contents.boundingBox();
+          assert.ok(box.y < 200 && box.height < viewport.height / 2, JSON.stringify(box));
+          await links.last().click();
+          assert.ok(Math.abs((await headings.last().boundingBox()).y) < 2, "the section is at the top");
+        }
+      }));
+  }
+});

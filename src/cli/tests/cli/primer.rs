@@ -9,7 +9,7 @@
 use std::path::Path;
 use std::{fs, io};
 
-use monscope_core::internal::{LinkAttributes, check_figure};
+use monscope_core::internal::{Cue, FigureSpec, LinkAttributes, check_figure};
 use monscope_core::text::Lang;
 
 use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
@@ -119,11 +119,46 @@ fn the_timing_and_the_branches_are_as_described_in_every_edition() {
         let Section { markdown, id, claims, .. } = &section;
         let actions: Vec<_> =
             claims.lines().filter_map(|line| Some(line.strip_prefix("at ")?.split_once(' ')?.1)).collect();
-        assert!(attribute_values(markdown, "data-do").starts_with(&actions), "{id}: the claims test other actions");
+        let linked: Vec<_> = attribute_values(markdown, "data-do").into_iter().flat_map(|it| it.split("; ")).collect();
+        assert!(linked.starts_with(&actions), "{id}: the claims test other actions");
         for edition in section.editions() {
             assert_no_findings(&section.scenario_with(&format!("{edition}{claims}")), &|_| None, &[]);
         }
     }
+}
+
+#[test]
+fn no_step_rewinds_unless_it_resets_the_figure() {
+    for Section { markdown, scenario, .. } in read_sections("") {
+        assert_no_rewind(&markdown, &scenario);
+    }
+}
+
+#[test]
+fn the_example_in_the_readme_never_rewinds_and_ends_on_a_settled_cluster() {
+    for (_, lang_suffix) in LANGUAGES {
+        let readme = read_doc(&format!("../README{lang_suffix}.md"));
+        let between = |start: &str, end: &str| Some(readme.split_once(start)?.1.split_once(end)?.0);
+        let (html, scenario) = between("```html", "```").zip(between("<pre>", "</pre>")).expect("an example");
+        let last_step = assert_no_rewind(html, scenario);
+        assert_eq!(last_step.stop, last_step.clip.end(), "an appended action would start in mid-election");
+    }
+}
+
+/// Asserts that each step's claims hold, and that it starts no earlier than the previous one stops. Returns the last.
+fn assert_no_rewind(html: &str, scenario: &str) -> Cue {
+    let tags: Vec<_> = find_tags(html, "a").into_iter().filter(|tag| LinkAttributes::read(tag).is_step()).collect();
+    let links: Vec<_> = tags.iter().map(|tag| LinkAttributes::read(tag)).collect();
+    let spec = FigureSpec::parse(scenario, &find_tags(html, "mon-figure")[0], &links).expect("a valid figure");
+    let mut previous: Option<Cue> = None;
+    for (index, tag) in tags.iter().enumerate() {
+        let cue = Cue::new(&spec, &links, index, &spec.new_player()).expect("a valid step");
+        let earliest = previous.filter(|_| tag("data-reset").is_none()).map_or(spec.from, |step| step.stop);
+        assert!(cue.start >= earliest, "{:?} rewinds from {earliest:?} to {:?}", links[index], cue.start);
+        assert_eq!(cue.false_claims, []);
+        previous = Some(cue);
+    }
+    previous.expect("a step")
 }
 
 fn assert_no_findings(text: &str, figure: &dyn Fn(&str) -> Option<String>, links: &[LinkAttributes]) {
