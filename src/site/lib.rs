@@ -14,6 +14,7 @@ mod manual;
 mod markdown;
 mod minify;
 mod sections;
+mod stamp;
 
 use std::path::{Path, PathBuf};
 
@@ -63,5 +64,5 @@ pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> 
     fs::copy(site.join("monscope.css"), site.join("monscope.sheet.txt"))?;
     fs::rename(site.join("tools.css"), site.join("tools.sheet.txt"))?;
     fs::rename(site.join("figure.css"), site.join("figure.sheet.txt"))?;
-    Ok(())
+    stamp::run(site)
 }

@@ -7,9 +7,10 @@ use anyhow::{Context, Result, ensure};
 
 use crate::files::list_files;
 
-const ELEMENT_SCRIPTS: [&str; 2] = ["monscope-element.js", "monscope-figure.js"];
+const BUNDLES: [&str; 4] = ["failure.js", "figure-blocks.js", "monscope-element.js", "monscope-figure.js"];
 
-/// The scripts that the custom elements import statically. Bundling them saves a round trip before the first paint.
+/// The scripts that the bundles import statically. Bundling them saves a round trip before the first paint, and a
+/// cached copy from another build cannot prevent a bundle from running.
 const BUNDLED_IMPORTS: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
 
 pub(crate) fn run(site_dir: &Path) -> Result<()> {
@@ -18,13 +19,14 @@ pub(crate) fn run(site_dir: &Path) -> Result<()> {
     }
     let names = list_files(site_dir)?.into_iter().map(|(name, _)| name);
     let other_assets: Vec<_> = names
-        .filter(|name| !ELEMENT_SCRIPTS.contains(&name.as_str()) && (name.ends_with(".js") || name.ends_with(".css")))
+        .filter(|name| !BUNDLES.contains(&name.as_str()) && (name.ends_with(".js") || name.ends_with(".css")))
         .collect();
-    let unbundled_assets = other_assets.iter().filter(|name| !BUNDLED_IMPORTS.contains(&name.as_str()));
+    let unbundled_assets =
+        other_assets.iter().map(String::as_str).chain(BUNDLES).filter(|name| !BUNDLED_IMPORTS.contains(name));
     let external_args = unbundled_assets.map(|name| format!("--external:./{name}"));
     run_esbuild(
         site_dir,
-        ELEMENT_SCRIPTS.into_iter().chain(["--bundle", "--format=esm"]).map(String::from).chain(external_args),
+        BUNDLES.into_iter().chain(["--bundle", "--format=esm"]).map(String::from).chain(external_args),
     )?;
     run_esbuild(site_dir, other_assets)
 }

@@ -5,6 +5,10 @@ interface Window {
   [name: string]: any;
 }
 
+/** src/site/stamp.rs declares these in the scripts. */
+declare const MONSCOPE_BUILD: string;
+declare const MONSCOPE_FILES: string[];
+
 declare const axe: typeof import("axe-core");
 
 declare module "*/monscope-page.js";

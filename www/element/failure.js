@@ -8,7 +8,36 @@ const WORDS = {
   wasm: "monscope needs WebAssembly, which is unavailable or disabled in this browser.",
   policy: "this page's content security policy blocks WebAssembly. Add 'wasm-unsafe-eval' to its script-src.",
   start: "monscope could not start:",
+  updated: "monscope has been updated. Reload the page to use the new version.",
 };
+
+/** @param {URL} url */
+async function refreshFile(url) {
+  // Skip large files that are not cached. This works only for the page's own origin, and not in WebKit.
+  if (/\.(wasm|txt)$/.test(url.pathname) && url.origin === location.origin) {
+    const cached = await fetch(url, { cache: "only-if-cached", mode: "same-origin" });
+    if (!cached.ok) return;
+    await cached.arrayBuffer();
+  }
+  // A new stamp does not change a file's size, so a server that has fixed dates would report it as unchanged.
+  const response = await fetch(url, { cache: url.pathname.endsWith(".wasm") ? "no-cache" : "reload" });
+  // The cache keeps only complete responses.
+  await response.arrayBuffer();
+}
+
+/** @type {Promise<unknown> | undefined} */
+let refreshing;
+
+/** Replaces the cached files of this folder, once for all elements. An ordinary reload would keep using them. */
+export function refreshCache() {
+  // Relative to an asset, because webpack replaces `import.meta.url` with a path on the author's disk.
+  const folder = new URL(".", new URL("words.zh.txt", import.meta.url));
+  const files = MONSCOPE_FILES.map((name) => folder + name);
+  // A script's URL may have a query, and then it has its own cache entry.
+  const scripts = [...(globalThis.document?.scripts ?? [])].map(({ src }) => src);
+  const urls = new Set([...files, ...scripts.filter((src) => files.includes(src.split("?")[0]))]);
+  return (refreshing ??= Promise.allSettled([...urls].map((url) => refreshFile(new URL(url)))));
+}
 
 /** Has the browser all that the page is made of, but the wasm? */
 function isTooOld() {
@@ -20,11 +49,12 @@ function isTooOld() {
   }
 }
 
-/** @param {HTMLElement} element @param {Error} error */
-async function reasonFor(element, error) {
+/** @param {HTMLElement} element @param {Error} error @param {boolean} isMixed */
+async function reasonFor(element, error, isMixed) {
   const words = { ...WORDS, ...(await translations(element)) };
   if (isTooOld()) return words.old;
   if (!window.WebAssembly) return words.wasm;
+  if (isMixed) return words.updated;
   // The browser's own message recommends 'unsafe-eval', which also allows eval().
   const isBlocked = /^(Compile|Eval)Error$/.test(error.name) && /unsafe-eval|\bCSP\b/.test(error.message);
   return `${words.start} ${isBlocked ? words.policy : error.message}`;
@@ -65,17 +95,21 @@ const fallbacks = (element) =>
   [...element.children].filter((it) => it.matches("a, figure, img, picture, svg")).map((it) => it.cloneNode(true));
 
 /**
- * Shows the error and dispatches `monscope-error`.
+ * Shows the error and dispatches `monscope-error`. The loaders of other builds call this too, so keep its parameters.
  * @param {HTMLElement} element
  * @param {Error & { path?: string, line?: number, column?: number }} error
- * @param {import("./loader.js").Session} session
+ * @param {import("./loader.js").Session} [session]
  * @param {URL} [gallery] a figure has none
+ * @param {string} [build] that of the caller, unless it has found files of different builds
  */
-export async function explain(element, error, session, gallery) {
+export async function explain(element, error, session, gallery, build) {
   const { path = "", line = null, column = null } = error;
   const root = element.shadowRoot;
-  const message = await reasonFor(element, error);
-  if (session.isOver) return;
+  const isMixed = build !== MONSCOPE_BUILD;
+  // A reload would interrupt this, so ask for it afterwards.
+  if (isMixed) await refreshCache();
+  const message = await reasonFor(element, error, isMixed);
+  if (session?.isOver) return;
   const view = make("div", "", { class: "failure", tabindex: "0" });
   view.append(make("p", message, { role: "alert" }));
   // The film of the same run needs no wasm.

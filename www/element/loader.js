@@ -1,5 +1,6 @@
 // Loading and lifecycle code that <mon-scope> and <mon-figure> share.
-import { fetchText, loadCatalog, tell } from "./telling.js";
+// A named import would fail before any code runs if the cached module lacks that name.
+import * as telling from "./telling.js";
 
 /**
  * Servers import the elements too, and have no DOM.
@@ -63,7 +64,7 @@ export const HOST_STYLE = `
 export function styleLoader(url, room) {
   return once(async () => {
     const older = CSS.supports("color", "light-dark(red, red)") ? undefined : await import("./older.js");
-    const [sheet, text] = [new CSSStyleSheet(), await fetchText(url)];
+    const [sheet, text] = [new CSSStyleSheet(), await telling.fetchText(url)];
     sheet.replaceSync(older ? older.spell(text) : text);
     return (/** @type {HTMLElement} */ element, earlierSheets = room) => {
       const sheets = [...earlierSheets, sheet];
@@ -84,6 +85,22 @@ export async function loadWasm(url, bindings) {
   await module.default({ module_or_path: response });
   return module;
 }
+
+/**
+ * Whether files of different builds caused an error; see src/site/stamp.rs. Only its message survives a worker.
+ * @param {Error} error
+ */
+const isMismatch = (error) => /monscope: mixed builds|_bg\.js\b/.test(error.message);
+
+/** The cached failure.js may not know all files that it has to refresh. */
+const refreshFailureScript = once(async () => {
+  // Relative to an asset, because a bundler would copy the script.
+  const url = new URL("failure.js", new URL("words.zh.txt", import.meta.url));
+  await (await fetch(url, { cache: "reload" })).arrayBuffer();
+});
+
+/** @type {Set<Lifecycle>} */
+const mounted = new Set();
 
 /**
  * One run of an element, from its start until it is removed.
@@ -149,7 +166,7 @@ export class Lifecycle {
     try {
       if (!CSS.supports("container-type", "size")) throw new Error("container queries are not supported");
       await this.#hooks.start(session);
-      if (!session.isOver) tell(this.#host, "ready", {});
+      if (!session.isOver) telling.tell(this.#host, "ready", {});
     } catch (error) {
       await this.#fail(session, error);
     }
@@ -162,13 +179,28 @@ export class Lifecycle {
 
   /** Fetches what `mount` needs, besides the wasm. */
   async prepare() {
-    [this.#api] = await Promise.all([import("./cluster.js"), loadCatalog(this.#host)]);
+    [this.#api] = await Promise.all([import("./cluster.js"), telling.loadCatalog(this.#host)]);
   }
 
   /** @param {() => any} create calls the wasm, and returns an object with the methods `run` and `unmount` */
   mount(create) {
+    if (telling.hasMixedTexts) throw new Error("monscope: mixed builds");
     this.session.app = this.#api.attempt(create);
     this.session.cluster = this.#api.borrow(this.session.app.run());
+    mounted.add(this);
+  }
+
+  /**
+   * Rethrows the error of a file that loads on demand. If it is from another build, the running elements fail.
+   * @param {Error} error
+   * @returns {never}
+   */
+  static failOnMismatch(error) {
+    for (const lifecycle of isMismatch(error) ? mounted : []) {
+      lifecycle.#stop();
+      lifecycle.#fail((lifecycle.session = { isOver: false }), error);
+    }
+    throw error;
   }
 
   /**
@@ -177,13 +209,15 @@ export class Lifecycle {
    */
   async #fail(session, error) {
     session.hasFailed = true;
+    const build = isMismatch(error) ? undefined : MONSCOPE_BUILD;
+    if (!build) await refreshFailureScript().catch(() => {});
     const [applyStyle, failure] = await Promise.all([
       this.#hooks.loadStyle().catch(() => undefined),
       import("./failure.js").catch(() => undefined),
     ]);
     if (session.isOver) return;
     applyStyle?.(this.#host);
-    if (failure) await failure.explain(this.#host, error, session, this.#hooks.gallery);
+    if (failure) await failure.explain(this.#host, error, session, this.#hooks.gallery, build);
     else this.#host.shadowRoot.textContent = error.message;
   }
 
@@ -193,6 +227,7 @@ export class Lifecycle {
     if (!session) return;
     this.session = undefined;
     session.isOver = true;
+    mounted.delete(this);
     session.app?.unmount();
     if (session.cluster) this.#api.release(session.cluster);
     this.#hooks.stop();

@@ -18,9 +18,12 @@ let ready;
 export default function init() {
   ready ??= start({ module_or_path: fromFile() ?? WASM })
     .then(() => enableClusters(createRun))
-    .catch((error) => {
+    .catch(async (error) => {
       ready = undefined;
-      throw error;
+      // The wasm links only with its own bindings; see src/site/stamp.rs.
+      if (!/_bg\.js\b/.test(error.message)) throw error;
+      await (await import("./failure.js")).refreshCache?.();
+      throw new Error("monscope has been updated. Reload the page to use the new version.", { cause: error });
     });
   return ready;
 }

@@ -7,13 +7,19 @@ const CONTROLS = "button, nav";
 /** Block elements, and the elements in which highlighters wrap each line. */
 const LINES = "p, div, pre, li, tr, blockquote, section, h1, h2, h3, h4, h5, h6, .line, .token-line";
 
-/** @param {string | URL} url */
+/** Whether one of monscope's own texts came from another build. It is still good enough to show the failure. */
+export let hasMixedTexts = false;
+
+/** @param {string | URL} url a `URL` for monscope's own texts, which src/site/stamp.rs must stamp */
 export async function fetchText(url) {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url}: ${response.status} ${response.statusText}`);
   const bytes = new Uint8Array(await response.arrayBuffer());
   // Windows tools save UTF-16 with a byte order mark, whose first byte never occurs in UTF-8.
-  return new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]]).decode(bytes);
+  const text = new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]]).decode(bytes);
+  // Some servers respond with their home page if a file is missing.
+  if (url instanceof URL && !text.includes(MONSCOPE_BUILD) && !/^\s*</.test(text)) hasMixedTexts = true;
+  return text;
 }
 
 /**

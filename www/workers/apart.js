@@ -77,9 +77,9 @@ function startThread(rest) {
   return new Promise((settled) => {
     try {
       worker = new Worker(new URL("painter-worker.js", import.meta.url), { type: "module" });
-      // It says so when it is there.
-      worker.onmessage = () => {
-        isThere = true;
+      // It says so when it is there. One from another build may not understand the page.
+      worker.onmessage = ({ data: build }) => {
+        isThere = build === MONSCOPE_BUILD;
         settled();
       };
       worker.onerror = settled;

@@ -63,5 +63,5 @@ if (!globalThis.document) {
     }
     jobs.delete(id);
   };
-  postMessage({ isReady: true });
+  postMessage({ isReady: true, build: MONSCOPE_BUILD });
 }

@@ -28,7 +28,15 @@ function receive({ id, progress, result, error }) {
 function start() {
   return new Promise((resolve) => {
     const worker = new Worker(new URL("files-worker.js", import.meta.url), { type: "module" });
-    worker.onmessage = ({ data }) => (data.isReady ? resolve(worker) : receive(data));
+    worker.onmessage = ({ data }) => {
+      if (!data.isReady) receive(data);
+      else if (data.build === MONSCOPE_BUILD) resolve(worker);
+      else {
+        // `run` then imports the same script, which reports the mismatch.
+        worker.terminate();
+        resolve(undefined);
+      }
+    };
     // The script did not load, or the wasm has crashed. The next job starts a new worker.
     worker.onerror = ({ message }) => {
       worker.terminate();

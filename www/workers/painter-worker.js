@@ -9,4 +9,4 @@ onmessage = ({ data: [id, method, ...data] }) => {
   if (method === "end") painters.delete(id);
 };
 
-postMessage("ready");
+postMessage(MONSCOPE_BUILD);
