@@ -13,11 +13,18 @@ const FLAGS = [
 
 export const FULL_BROWSER = process.env.CHROMIUM || "/usr/bin/chromium";
 
-export function launch(executablePath = process.env.HEADLESS_SHELL || FULL_BROWSER) {
-  return chromium.launch({
-    executablePath,
-    // Root, as in containers, can't have Chromium's sandbox; the pages are our own.
-    chromiumSandbox: false,
-    args: FLAGS,
-  });
-}
+const OPTIONS = {
+  executablePath: process.env.HEADLESS_SHELL || FULL_BROWSER,
+  // Root, as in containers, can't have Chromium's sandbox; the pages are our own.
+  chromiumSandbox: false,
+  args: FLAGS,
+};
+
+export const launch = (executablePath = OPTIONS.executablePath) => chromium.launch({ ...OPTIONS, executablePath });
+
+/**
+ * A context with a temporary profile. Other contexts have their HTTP cache in memory, where a large wasm does not fit.
+ * @param {import("playwright-core").BrowserContextOptions} options
+ */
+export const launchWithDiskCache = (options) =>
+  chromium.launchPersistentContext("", { ...OPTIONS, ...options, args: [...FLAGS, "--disk-cache-size=500000000"] });

@@ -20,7 +20,7 @@ const FOLDERS = {
   "/embed/": path.resolve(here, "../../target/embed"),
 };
 
-const TYPES = {
+export const TYPES = {
   ".css": "text/css; charset=utf-8",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
