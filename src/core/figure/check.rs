@@ -1,10 +1,12 @@
 //! Checks a figure and its links without a browser, as a reader who follows the links in order would see them.
 
-use super::claim::Claim;
+use super::claim::{Claim, seconds};
+use super::clip::Clip;
 use super::cue::{play, starting_player};
 use super::links::LinkAttributes;
 use super::mistakes::{check_controls, check_script};
 use super::spec::{FigureSpec, attribute_error, without_secrets};
+use super::subject::link_ends;
 use crate::input::source_errors::{source_errors, syntax_tree};
 use crate::mon::Time;
 use crate::player::phases::Phases;
@@ -76,7 +78,8 @@ pub fn check_figure(
     let buttons = get_attribute("actions").map(without_secrets).unwrap_or_default();
     check_controls(&spec, &buttons, links, &mut report.findings);
     let mut player = spec.new_player();
-    report.findings.extend(check_code(&spec, get_attribute, &player));
+    report.findings.extend(check_code(&spec, get_attribute, links, &player));
+    report.findings.extend(check_notes(&spec, links, &player));
     // Without `steps`, a link plays the reader's run, in which a button may have caused the phase.
     let follows_buttons = !spec.has_steps && !spec.actions.is_empty();
     for index in 0..links.len() {
@@ -93,7 +96,12 @@ pub fn check_figure(
 }
 
 /// Checks `mon` and `function`. `player` is at the figure's start.
-fn check_code(spec: &FigureSpec, get_attribute: &dyn Fn(&str) -> Option<String>, player: &Player) -> Option<Finding> {
+fn check_code(
+    spec: &FigureSpec,
+    get_attribute: &dyn Fn(&str) -> Option<String>,
+    links: &[LinkAttributes],
+    player: &Player,
+) -> Option<Finding> {
     let finding = |kind, error| Finding { link: None, kind, error };
     let Some(code) = spec.code() else {
         let name = ["mon", "function"].into_iter().find(|name| get_attribute(name).is_some())?;
@@ -102,9 +110,30 @@ fn check_code(spec: &FigureSpec, get_attribute: &dyn Fn(&str) -> Option<String>,
     if let Err(error) = code.check_function(Listings::embedded(), spec.scenario.edition) {
         return Some(finding(FindingKind::Invalid, error));
     }
-    // A step may lead to the call.
-    (code.function.is_some() && !spec.has_steps && code.latest_call(Listings::embedded(), player).is_none())
-        .then(|| finding(FindingKind::ProbableMistake, attribute_error("function", Phrase::FigureNoCall)))
+    code.function.as_ref()?;
+    let mut ends = link_ends(spec, links).map(|end| end.player).peekable();
+    let has_call = |end: Player| code.is_called_since(Listings::embedded(), player, &end);
+    if spec.has_steps && ends.peek().is_some() {
+        let error = attribute_error("function", Phrase::FigureNoStepCall);
+        return (!ends.any(has_call)).then(|| finding(FindingKind::Warning, error));
+    }
+    let mut clip_end = player.clone();
+    clip_end.seek(Clip::new(spec, player).end());
+    let is_shown = code.latest_call(Listings::embedded(), player).is_some() || ends.chain([clip_end]).any(has_call);
+    let kind = if spec.has_steps { FindingKind::Warning } else { FindingKind::ProbableMistake };
+    (!is_shown).then(|| finding(kind, attribute_error("function", Phrase::FigureNoCall)))
+}
+
+/// Warns about a note that can only describe the action of a link, but that no link shows.
+fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], player: &Player) -> Option<Finding> {
+    let has_own_actions = player.script().iter().any(|entry| entry.at > Time::ZERO);
+    if spec.built_in.is_some() || has_own_actions || links.iter().all(|link| link.actions.is_none()) {
+        return None;
+    }
+    let note_at = player.steps().last().filter(|at| *at > spec.from)?;
+    let phrase = if spec.has_steps { Phrase::FigureNoteAfterSteps } else { Phrase::FigureNoteNeedsSteps };
+    let is_shown = spec.has_steps && link_ends(spec, links).any(|end| end.player.now() >= note_at);
+    (!is_shown).then(|| Finding::warning(Place::NOWHERE, phrase.with("time", seconds(note_at.since(Time::ZERO)))))
 }
 
 /// Follows a link, and returns its final caption.

@@ -104,8 +104,33 @@ fn paper_shows_the_first_result_that_is_not_a_healthy_cluster() {
     assert_eq!(leader("monitors 3", STEPS, &[&[("data-reset", "")], commit, KILL_A, kill_b]), Some(Some(1)));
     assert_eq!(leader("monitors 3", STEPS, &[commit]), Some(Some(0)));
     assert_eq!(leader("monitors 3", &[("from", "10s")], &[]), None);
+    assert_eq!(
+        leader("monitors 3\nnote 50s \"Stuck.\"", STEPS, &[KILL_A, kill_b, &[("data-play", "50s")]]),
+        Some(None)
+    );
     let repaired = "monitors 3\nat 10s kill a\nat 60s restart a";
     assert_eq!(leader(repaired, &[], &[]), Some(Some(1)));
     assert_eq!(leader(repaired, &[("from", "12s")], &[]), None, "it opens on the fault");
     assert_eq!(leader(repaired, &[("view", "code"), ("function", "defer")], &[]), None, "it opens on a call");
+}
+
+#[test]
+fn the_checker_warns_about_a_function_or_note_that_no_step_shows() {
+    let code = |mon, function| [STEPS, &[("view", "code"), ("mon", mon), ("function", function)]].concat();
+    for (note, attributes, expected) in [
+        ("", code("c", "defer"), None),
+        ("", code("b", "victory"), None),
+        ("", code("c", "handle_nak"), Some("in any step")),
+        // mon.b defers only during the startup.
+        ("", code("b", "defer"), Some("in any step")),
+        ("note 15s \"Wait.\"", STEPS.to_vec(), None),
+        ("note 50s \"Done.\"", STEPS.to_vec(), Some("every step stops before the note at 50")),
+        ("note 15s \"Wait.\"", vec![("from", "10s")], Some("add `steps`")),
+    ] {
+        let findings = check(&format!("monitors 3\n{note}"), &attributes, &[KILL_A]).findings;
+        assert_eq!(findings.len(), usize::from(expected.is_some()), "{attributes:?}: {findings:?}");
+        for (finding, text) in findings.iter().zip(expected) {
+            assert!(finding.kind == FindingKind::Warning && finding.error.text(Lang::En).contains(text), "{finding:?}");
+        }
+    }
 }
