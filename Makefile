@@ -54,7 +54,7 @@ test-all: setup-test-all tests/e2e/node_modules/.complete ## also run the linter
 	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
-test-long: setup release try test-released-rust test-optimized test-browsers test-classroom
+test-long: setup release try test-released-rust test-optimized examples test-browsers test-classroom
 test-long: bench-smoke test-exhaustive ## test the optimized page, the packages and other browsers; run slow searches
 
 test-exhaustive:
@@ -169,7 +169,7 @@ test-optimized: tests/e2e/node_modules/.complete ## check the download size and 
 	$(env) $(page_tests) $(optimized_page) ./experiments-native.test.mjs
 
 test-browsers: setup tests/e2e/node_modules/.complete
-test-browsers: ## test the page in Chromium, Firefox and WebKit; needs `make build`
+test-browsers: ## test the page in Chromium, Firefox and WebKit; needs `make examples`
 	$(env) cd tests/e2e && node --test --test-reporter=spec browsers/*.test.mjs
 
 test-ceph: ## test the lab, diagnosis and guides on real monitors (SUITE=forky: the lab on that Ceph); needs sudo

@@ -202,16 +202,6 @@ describe("embeds", () => {
       page.assertNoComplaints();
     }));
 
-  test("a cluster runs on a slide of reveal.js", () =>
-    withPage({ clock: "real" }, async (page) => {
-      await page.page.goto(`${page.origin}/embed/slides/`);
-      await page.page.locator(".reveal.ready").waitFor();
-      await page.page.keyboard.press("ArrowRight");
-      await expectRuns(page, 1);
-      await expectShades(page, true, false);
-      page.assertNoComplaints();
-    }));
-
   for (const [folder, path] of [
     ["bundlers", ""],
     ["frameworks", "react.html"],

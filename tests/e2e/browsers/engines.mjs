@@ -3,7 +3,7 @@
 import { spawn } from "node:child_process";
 import { createServer } from "node:net";
 import puppeteer from "puppeteer-core";
-import { Builder, Button, Capabilities, Origin } from "selenium-webdriver";
+import { Builder, Button, Capabilities, Key, Origin } from "selenium-webdriver";
 import { TIMEOUT_MS, until } from "../wait.mjs";
 
 const SIZE = { width: 1280, height: 860 };
@@ -35,6 +35,11 @@ class Visitor {
 
   click(x, y) {
     return this.page.mouse.click(Math.round(x), Math.round(y));
+  }
+
+  /** @param {"PageDown" | "PageUp"} key */
+  press(key) {
+    return this.page.keyboard.press(key);
   }
 
   async wheel(x, y, by) {
@@ -123,6 +128,11 @@ class WebKitVisitor {
   click(x, y) {
     const at = { x: Math.round(x), y: Math.round(y), origin: Origin.VIEWPORT };
     return this.driver.actions().move(at).press(Button.LEFT).release(Button.LEFT).perform();
+  }
+
+  /** @param {"PageDown" | "PageUp"} key */
+  press(key) {
+    return this.driver.actions().sendKeys({ PageDown: Key.PAGE_DOWN, PageUp: Key.PAGE_UP }[key]).perform();
   }
 
   wheel(x, y, by) {
