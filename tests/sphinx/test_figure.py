@@ -12,7 +12,7 @@ from sphinx_monscope import directive, files
 from test_extension import PATH_WITH_CLI, Documentation
 
 EXAMPLE = (Path(__file__).parents[2] / "examples/embed/sphinx/figure.rst").read_text()
-SENTENCE = "Kill the leader, and watch mon.b collect\nthe votes."
+SENTENCE = "Kill the leader, and watch mon.b lead\nfor a minute."
 BUILT_IN = "\n.. mon-figure:: leader-dies\n"
 EPUB: dict[str, Any] = {"version": "1", "epub_copyright": "Example"}
 
@@ -45,7 +45,7 @@ class Figures(FigureDocumentation):
         for part in (
             '<a data-do="kill a" data-expect="leader b" href="#failover">Kill the leader</a>',
             '<a data-mon="b" href="#failover">mon.b</a>',
-            '<a data-play="vote" href="#failover">the votes</a>',
+            '<a data-play="85s" href="#failover">for a minute</a>',
             'actions="kill b; restart a; partition a b | c d e" class="monscope" from="10s" id="failover" steps="">',
             'monitors 5\nnote 1s &quot;&lt;/pre&gt;&lt;b&gt;&quot;</pre><img src="_images/',
         ):
