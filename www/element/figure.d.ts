@@ -14,7 +14,7 @@ export type { Action, Cluster, ClusterEvent, SavedScenario, Scenario, Snapshot }
  * | `steps` | flag: the links are steps, and each always starts from the state in which the previous one stops |
  * | `actions` | one button for each action: `kill b; restart a` |
  * | `view` | `cluster`, `sequence` or `code` |
- * | `mon`, `function` | for the code view: the monitor to follow, and the function to open on, such as `defer` |
+ * | `mon`, `function` | for the code view: the monitor to follow, and the function to show, such as `defer` |
  * | `page` | the URL of the full page, for the link *Open in monscope*; an empty value hides the link |
  * | `seed`, `theme`, `lang` | as for `<mon-scope>` |
  *
