@@ -135,6 +135,8 @@ for (const stale of [/^files\.js/, /monscope-files/, /files_bg/]) {
     upgrade();
     await page.reload();
     await expectEvents("ready", RELOAD);
+    await page.getByText("reload the page").first().waitFor();
+    assert.ok(await page.evaluate(() => document.querySelector("mon-scope").cluster), "the user's run is still open");
     await page.reload();
     await report.waitFor();
     await expectEvents("ready");

@@ -60,6 +60,14 @@ async function reasonFor(element, error, isMixed) {
   return `${words.start} ${isBlocked ? words.policy : error.message}`;
 }
 
+/** Refreshes the cache, and dispatches `monscope-error` without stopping the elements. @param {Error} error */
+export async function requestReload(error) {
+  await refreshCache();
+  for (const element of document.querySelectorAll("mon-scope")) {
+    tell(element, "error", { message: await reasonFor(element, error, true), path: "", line: null, column: null });
+  }
+}
+
 /** The text of a built-in scenario; empty if it can't be had. */
 async function builtIn(name, gallery) {
   const texts = await fetch(gallery)

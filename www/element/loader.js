@@ -99,9 +99,6 @@ const refreshFailureScript = once(async () => {
   await (await fetch(url, { cache: "reload" })).arrayBuffer();
 });
 
-/** @type {Set<Lifecycle>} */
-const mounted = new Set();
-
 /**
  * One run of an element, from its start until it is removed.
  * @typedef {{ isOver: boolean, hasFailed?: boolean, app?: any, cluster?: import("./cluster.js").Cluster }} Session
@@ -187,18 +184,18 @@ export class Lifecycle {
     if (telling.hasMixedTexts) throw new Error("monscope: mixed builds");
     this.session.app = this.#api.attempt(create);
     this.session.cluster = this.#api.borrow(this.session.app.run());
-    mounted.add(this);
   }
 
   /**
-   * Rethrows the error of a file that loads on demand. If it is from another build, the running elements fail.
+   * Rethrows the error of a job, after refreshing the cache if the worker is from another build. The elements keep
+   * running, because they may hold unsaved work.
    * @param {Error} error
-   * @returns {never}
+   * @returns {Promise<never>}
    */
-  static failOnMismatch(error) {
-    for (const lifecycle of isMismatch(error) ? mounted : []) {
-      lifecycle.#stop();
-      lifecycle.#fail((lifecycle.session = { isOver: false }), error);
+  static async reportMismatch(error) {
+    if (isMismatch(error)) {
+      await refreshFailureScript();
+      await (await import("./failure.js")).requestReload(error);
     }
     throw error;
   }
@@ -227,7 +224,6 @@ export class Lifecycle {
     if (!session) return;
     this.session = undefined;
     session.isOver = true;
-    mounted.delete(this);
     session.app?.unmount();
     if (session.cluster) this.#api.release(session.cluster);
     this.#hooks.stop();

@@ -51,7 +51,7 @@ const loadApp = once(async () => {
     catalog: catalogOf,
     painter,
     /** @param {Parameters<typeof import("./files.js").run>} job */
-    run: (...job) => import("./files.js").then(({ run }) => run(...job)).catch(Lifecycle.failOnMismatch),
+    run: (...job) => import("./files.js").then(({ run }) => run(...job)).catch(Lifecycle.reportMismatch),
   };
   return { mount, kit, applyToolsStyle };
 });

@@ -80,6 +80,7 @@ function startThread(rest) {
       // It says so when it is there. One from another build may not understand the page.
       worker.onmessage = ({ data: build }) => {
         isThere = build === MONSCOPE_BUILD;
+        if (!isThere) worker.terminate();
         settled();
       };
       worker.onerror = settled;

@@ -18,7 +18,7 @@ phrases! {
     SweepCanceled = "Canceled after {done} of {total} runs. The results are partial.",
     ExperimentCanceledEarly = "Canceled before the first result.",
     ExperimentNoWorker = "The experiment could not be run, because its code failed to load or crashed. Check your \
-        connection and try again.",
+        connection and try again, or reload the page.",
     ExperimentAbout = "Results for: {title}",
     ExperimentAboutPartial = "Partial results for: {title}",
     SweepTitle = "Sweep",

@@ -37,8 +37,8 @@ phrases! {
     CaseUnreadable = "Cannot read {file}. If it is a folder, open it and drag its files onto the page. If the file has \
         changed, open it again.",
     CaseOneScenario = "You selected {count} files, but only the first scenario was opened.",
-    CaseNoWorker = "The diagnosis engine failed to load or run. Check your connection and try again, or use `monscope \
-        why`.",
+    CaseNoWorker = "The diagnosis engine failed to load or run. Check your connection and try again, reload the page, \
+        or use `monscope why`.",
     CaseNoServer = "Cannot load the files from the local server. Check that `monscope` is still running.",
     CaseUnsaved = "This evidence will be lost if you reload the page. Either the evidence exceeds 2 MB, or your \
         browser has blocked storage.",
