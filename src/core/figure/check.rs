@@ -6,7 +6,7 @@ use super::cue::{play, starting_player};
 use super::links::LinkAttributes;
 use super::mistakes::{check_controls, check_script};
 use super::spec::{FigureSpec, attribute_error, without_secrets};
-use super::subject::link_ends;
+use super::subject::{Subject, link_ends};
 use crate::input::source_errors::{source_errors, syntax_tree};
 use crate::mon::Time;
 use crate::player::phases::Phases;
@@ -111,7 +111,7 @@ fn check_code(
         return Some(finding(FindingKind::Invalid, error));
     }
     code.function.as_ref()?;
-    let mut ends = link_ends(spec, links).map(|end| end.player).peekable();
+    let mut ends = link_ends(spec, links).map(|(_, end)| end.player).peekable();
     let has_call = |end: Player| code.is_called_since(Listings::embedded(), player, &end);
     if spec.has_steps && ends.peek().is_some() {
         let error = attribute_error("function", Phrase::FigureNoStepCall);
@@ -124,16 +124,19 @@ fn check_code(
     (!is_shown).then(|| finding(kind, attribute_error("function", Phrase::FigureNoCall)))
 }
 
-/// Warns about a note that can only describe the action of a link, but that no link shows.
+/// Warns about the first note that no link shows, in a figure whose events all come from its links.
 fn check_notes(spec: &FigureSpec, links: &[LinkAttributes], player: &Player) -> Option<Finding> {
-    let has_own_actions = player.script().iter().any(|entry| entry.at > Time::ZERO);
-    if spec.built_in.is_some() || has_own_actions || links.iter().all(|link| link.actions.is_none()) {
+    let mut hidden = Vec::from_iter(player.steps().filter(|at| *at > spec.from && spec.built_in.is_none()));
+    let has_own_actions = player.script().iter().any(|entry| entry.at >= spec.from && entry.at > Time::ZERO);
+    if hidden.is_empty() || has_own_actions || links.iter().all(|link| link.actions.is_none()) {
         return None;
     }
-    let note_at = player.steps().last().filter(|at| *at > spec.from)?;
-    let phrase = if spec.has_steps { Phrase::FigureNoteAfterSteps } else { Phrase::FigureNoteNeedsSteps };
-    let is_shown = spec.has_steps && link_ends(spec, links).any(|end| end.player.now() >= note_at);
-    (!is_shown).then(|| Finding::warning(Place::NOWHERE, phrase.with("time", seconds(note_at.since(Time::ZERO)))))
+    for (start, Subject { player, clip }) in link_ends(spec, links) {
+        let times = clip.note_times(&player);
+        hidden.retain(|at| !times.contains(at) || !(start..=player.now()).contains(at));
+    }
+    let phrase = if spec.has_steps { Phrase::FigureNoteSkipped } else { Phrase::FigureNoteNeedsSteps };
+    Some(Finding::warning(Place::NOWHERE, phrase.with("time", seconds(hidden.first()?.since(Time::ZERO)))))
 }
 
 /// Follows a link, and returns its final caption.

@@ -106,10 +106,8 @@ pub(super) fn play(spec: &FigureSpec, link: &ProseLink, run: &mut Player) -> Res
             (segment.start, stop, Some(segment), clip)
         }
     };
-    // The notes of a built-in scenario were not written for these steps.
-    if spec.has_steps && spec.built_in.is_none() {
-        clip.step_action_count = player.by_hand();
-    }
+    let applied = player.script().iter().filter(|entry| entry.by == By::User);
+    clip.step_action_count = applied.zip(&spec.narrated_actions).take_while(|(entry, it)| entry.action == **it).count();
     player.seek(stop);
     let failures = link.claims.iter().filter_map(|claim| claim.check(player).err());
     let false_claims = failures.map(|message| attribute_error("data-expect", message)).collect();

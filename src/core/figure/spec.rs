@@ -47,6 +47,8 @@ pub struct FigureSpec {
     pub actions: Vec<Action>,
     /// The name of the built-in scenario, unless the author has written one.
     pub(super) built_in: Option<&'static str>,
+    /// The actions of the steps that the notes describe.
+    pub(super) narrated_actions: Vec<Action>,
     /// Whether a link or button requests a monmap change.
     pub(super) offers_commands: bool,
     /// The latest time that a link plays to, which may be after `to`.
@@ -96,6 +98,8 @@ impl FigureSpec {
         let mut player = Player::new(scenario.clone());
         check_reachable("from", from, &mut player)?;
         check_reachable("to", to.unwrap_or(last_scripted_time(&player)), &mut player)?;
+        // The notes of a built-in scenario were not written for these steps.
+        let has_own_notes = built_in.is_none() && !scenario.notes.is_empty();
         let parse_view =
             |value: String| parse_choice("view", Phrase::FigureView, &value, &["cluster", "sequence", "code"]);
         Ok(Self {
@@ -111,6 +115,7 @@ impl FigureSpec {
             actions: parse_actions("actions", &buttons, &scenario)?,
             has_steps,
             built_in,
+            narrated_actions: if has_steps && has_own_notes { main_actions(links, &scenario) } else { Vec::new() },
             offers_commands,
             last_link_time: links.iter().filter_map(|link| parse_time("", link.play.as_ref()?.trim()).ok()).max(),
             scenario,
@@ -133,6 +138,18 @@ impl FigureSpec {
         player.seek(self.from);
         player
     }
+}
+
+/// Returns the actions of the steps before the first alternative.
+fn main_actions(links: &[LinkAttributes], scenario: &Scenario) -> Vec<Action> {
+    let mut actions = Vec::new();
+    for link in links.iter().filter_map(|link| link.parse(scenario).ok()) {
+        if link.resets && !actions.is_empty() {
+            break;
+        }
+        actions.extend(link.actions);
+    }
+    actions
 }
 
 /// Reads a scenario, and refuses the parts that only `<mon-scope>` can show.

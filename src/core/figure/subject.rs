@@ -34,11 +34,17 @@ impl Subject {
             None => !is_healthy(player),
         };
         // A note is the author's own choice of an important moment.
+        let seeks_note = code.is_none() && start.steps().any(|at| at > spec.from);
         let has_new_note = |Self { player, clip }: &Self| {
-            code.is_none() && player.step_told() > start.step_told() && clip.note(player, Lang::En).is_some()
+            player.step_told() > start.step_told() && clip.note(player, Lang::En).is_some()
         };
-        let best_link_end = link_ends(spec, links).min_by_key(|end| (!has_new_note(end), !shows_subject(end)));
-        best_link_end.or_else(|| {
+        let ends = || link_ends(spec, links).map(|(_, end)| end);
+        let noted_end = if seeks_note { ends().find(has_new_note) } else { None };
+        let best_end = noted_end.or_else(|| ends().find(shows_subject));
+        if opens_on_subject {
+            return best_end;
+        }
+        best_end.or_else(|| ends().next()).or_else(|| {
             let mut subject = Self { clip: Clip::new(spec, &start), player: start.clone() };
             // A scenario may end by repairing its fault, so go back to the last state that lasted.
             let segments = subject.clip.segments().iter().filter(|it| it.kind.is_some_and(|kind| kind.is_steady()));
@@ -53,8 +59,8 @@ impl Subject {
     }
 }
 
-/// Follows the valid links in order, and yields the end of each that leaves the figure's start.
-pub(super) fn link_ends(spec: &FigureSpec, links: &[LinkAttributes]) -> impl Iterator<Item = Subject> {
+/// Follows the valid links in order, and yields the start time and the end of each that leaves the figure's start.
+pub(super) fn link_ends(spec: &FigureSpec, links: &[LinkAttributes]) -> impl Iterator<Item = (Time, Subject)> {
     let mut player = spec.new_player();
     links.iter().filter(|link| link.is_step()).filter_map(move |link| {
         let link = link.parse(&spec.scenario).ok()?;
@@ -62,7 +68,8 @@ pub(super) fn link_ends(spec: &FigureSpec, links: &[LinkAttributes]) -> impl Ite
             player = spec.new_player();
         }
         let cue = play(spec, &link, &mut player).ok()?;
-        (cue.stop != spec.from || !cue.actions.is_empty()).then(|| Subject { player: player.clone(), clip: cue.clip })
+        (cue.stop != spec.from || !cue.actions.is_empty())
+            .then(|| (cue.start, Subject { player: player.clone(), clip: cue.clip }))
     })
 }
 

@@ -159,8 +159,11 @@ impl Controller {
 
     /// Returns the moment to print instead of the current one, unless the reader or a script has chosen that.
     pub fn printed_subject(&self) -> Option<Rc<Subject>> {
-        let is_at_start = self.run.now() == self.spec.from && self.is_unmodified();
-        if self.has_reader_acted() || !is_at_start && !self.spec.autoplay {
+        let is_untouched = match self.spec.autoplay {
+            true => self.is_unmodified() || self.cue().is_some(),
+            false => self.is_unmodified() && self.run.now() == self.spec.from,
+        };
+        if self.has_reader_acted() || !is_untouched {
             return None;
         }
         let find = || Subject::find(&self.spec, &self.links.borrow(), self.listings).map(Rc::new);

@@ -80,6 +80,11 @@ fn steps_show_the_notes_that_follow_their_actions() {
     assert_eq!(note(text, STEPS, "11s"), None, "that note describes the cluster before the step");
     assert_eq!(note(text, &[("from", "10s")], "16s"), None, "without steps, the reader chooses the time");
     assert_eq!(note("", &[("steps", ""), ("from", "5s"), ("scenario", "leader-dies")], "12s"), None);
+
+    let alternative: Attributes<'_> = &[("data-reset", ""), ("data-do", "kill c"), ("data-play", "16s")];
+    let first: Attributes<'_> = &[("data-reset", ""), ("data-do", "kill a"), ("data-play", "16s")];
+    let captions = check(text, STEPS, &[first, alternative]).captions;
+    assert_eq!(Vec::from_iter(captions.iter().flatten().map(|caption| caption == "My words.")), [true, false]);
 }
 
 #[test]
@@ -108,6 +113,11 @@ fn paper_shows_the_first_result_that_is_not_a_healthy_cluster() {
         leader("monitors 3\nnote 50s \"Stuck.\"", STEPS, &[KILL_A, kill_b, &[("data-play", "50s")]]),
         Some(None)
     );
+    assert_eq!(
+        leader("monitors 3\nat 1s kill a", STEPS, &[&[("data-do", "restart a")]]),
+        None,
+        "only a repair follows"
+    );
     let repaired = "monitors 3\nat 10s kill a\nat 60s restart a";
     assert_eq!(leader(repaired, &[], &[]), Some(Some(1)));
     assert_eq!(leader(repaired, &[("from", "12s")], &[]), None, "it opens on the fault");
@@ -124,7 +134,7 @@ fn the_checker_warns_about_a_function_or_note_that_no_step_shows() {
         // mon.b defers only during the startup.
         ("", code("b", "defer"), Some("in any step")),
         ("note 15s \"Wait.\"", STEPS.to_vec(), None),
-        ("note 50s \"Done.\"", STEPS.to_vec(), Some("every step stops before the note at 50")),
+        ("note 50s \"Done.\"", STEPS.to_vec(), Some("no step shows the note at 50")),
         ("note 15s \"Wait.\"", vec![("from", "10s")], Some("add `steps`")),
     ] {
         let findings = check(&format!("monitors 3\n{note}"), &attributes, &[KILL_A]).findings;
