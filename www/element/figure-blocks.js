@@ -41,7 +41,9 @@ function convert({ language, tag, options, url, fill = (element, text) => elemen
   // Docusaurus says so while React still compares the page with what it would have made.
   if (document.documentElement.dataset.hasHydrated === "false") return;
   // Tools put the language on the code, on an ancestor, or (MkDocs, reveal.js) in a bare class.
-  const bare = `pre.${language}, code.${language}, code[class^="${language},"]`;
+  // Outside a deck, `<code class="monscope">` may be a listing of commands.
+  const bareCode = language === "monscope" ? ".reveal code" : "code";
+  const bare = `pre.${language}, ${bareCode}.${language}, ${bareCode}[class^="${language},"]`;
   const marks = `[class*=language-${language}], [data-language^=${language}], ${bare}`;
   for (const code of document.querySelectorAll("pre > code")) {
     const mark = code.closest(marks);

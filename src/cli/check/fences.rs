@@ -48,7 +48,7 @@ pub(super) fn find_blocks(document: Node) -> BTreeMap<NodeId, Block> {
     let blocks = codes.filter_map(|code| {
         let pre = code.parent().filter(|parent| parent.value().tag() == "pre")?;
         kinds.iter().find_map(|(kind, defaults)| {
-            let mark = closest(code, |node| kind.is_mark(node))?;
+            let mark = [code].into_iter().chain(code.ancestors()).find(|node| kind.is_mark(*node))?;
             let options = kind.own_options(mark.value());
             let frame = closest(code, |node| kind.is_frame(node));
             Some((frame.unwrap_or(pre).id(), Block { kind, code, options, defaults: defaults.clone() }))
@@ -67,12 +67,17 @@ impl BlockKind {
     }
 
     /// Tools put the language on the code, on an ancestor, or (MkDocs, reveal.js) in a bare class.
-    fn is_mark(&self, node: &NodeData) -> bool {
+    fn is_mark(&self, node: Node) -> bool {
+        let element = node.value();
         let has_options = |class: &str| class.split_once(',').is_some_and(|(language, _)| language == self.language);
-        self.has_language_class(node)
-            || node.attribute("data-language").is_some_and(|language| language.starts_with(self.language))
-            || (matches!(node.tag(), "pre" | "code") && node.has_class(self.language))
-            || (node.tag() == "code" && node.attribute("class").is_some_and(has_options))
+        let is_bare_code = element.tag() == "code"
+            && (element.has_class(self.language) || element.attribute("class").is_some_and(has_options));
+        // Outside a deck, `<code class="monscope">` may be a listing of commands.
+        let is_in_deck = || node.ancestors().any(|ancestor| ancestor.value().has_class("reveal"));
+        self.has_language_class(element)
+            || element.attribute("data-language").is_some_and(|language| language.starts_with(self.language))
+            || (element.tag() == "pre" && element.has_class(self.language))
+            || (is_bare_code && (self.tag == FIGURE_BLOCK.tag || is_in_deck()))
     }
 
     fn is_frame(&self, node: &NodeData) -> bool {
