@@ -15,6 +15,7 @@ const withPage = harness();
 const script = (/** @type {string} */ src, type = "type=module") => `<script ${type} src="${src}"></script>`;
 const inline = (/** @type {string} */ code, type = "module") => `<script type="${type}">${code}</script>`;
 const importMap = (/** @type {object} */ imports) => inline(JSON.stringify({ imports }), "importmap");
+const policy = (/** @type {string} */ text) => `<meta http-equiv="Content-Security-Policy" content="${text}">`;
 
 const LINK = '<a href="#f" data-do="kill a">Kill</a>';
 const FIGURE = '<mon-figure id="f" steps><pre>monitors 3</pre></mon-figure>';
@@ -24,10 +25,12 @@ const SCOPE_BLOCK = '<pre><code class="language-monscope">monitors 3</code></pre
 const LOADER = script("m/monscope-figure.js");
 const OTHER_LOADER = script("m/monscope-element.js");
 const SHEET = '<link rel="stylesheet" href="/project/style.css">';
+const POLICY = policy("default-src 'self'; script-src 'self' 'wasm-unsafe-eval'");
 const FILES = {
   "style.css": "",
   "theme.js": 'document.querySelector("mon-figure")?.addEventListener("monscope-ready", () => {});',
   "main.js": '// Figures\nimport "./m/monscope-figure.js";',
+  "lfs/monscope-figure-app_bg.wasm": "version https://git-lfs.github.com/spec/v1",
   "lazy.js": 'if (document.querySelector("#f")) import("./main.js");',
 };
 
@@ -40,6 +43,7 @@ const WORKING = {
   "the site's path": SHEET + script("/project/m/monscope-figure.js") + FIGURE,
   "an import map": importMap({ "lib/": "./m/" }) + inline('import "lib/monscope-figure.js"') + FIGURE,
   "a dynamic import": inline('import("./m/monscope-figure.js")', "") + FIGURE,
+  "a policy that allows wasm": POLICY + LOADER + FIGURE,
   "both elements": inline('import { Cluster } from "./m/entry.js"') + script("main.js") + FIGURE + SCOPE,
   "both blocks": script("m/monscope-blocks.js") + BLOCK + SCOPE_BLOCK,
   "a figures folder": `${script("figures/monscope-blocks.js")}${BLOCK}<template>${SCOPE}</template>`,
@@ -54,8 +58,10 @@ const BROKEN = {
   "a bare import": inline('import "m/monscope-figure.js"') + FIGURE,
   "a wrong import map": importMap({ lib: "./monscope-figure.js" }) + inline('import "lib"') + FIGURE,
   "another, missing import": inline('import "./main.js"; import "./gone.js"') + FIGURE,
+  "a dynamic import after a missing one": inline('import "./gone.js"; import("./main.js")') + FIGURE,
   "a wrong base": `<base href="guide/">${LOADER}${FIGURE}`,
   "no site path": SHEET + script("/m/monscope-figure.js") + FIGURE,
+  "no site path, unlike its theme": script("/project/theme.js") + script("/m/monscope-figure.js") + FIGURE,
   "a block without its converter": LOADER + BLOCK,
   "the other element's script": `${OTHER_LOADER}<template>${LOADER}</template>${FIGURE}`,
   "entry.js for a figure": script("m/entry.js") + FIGURE,
@@ -63,7 +69,7 @@ const BROKEN = {
   "one script for both elements": LOADER + FIGURE + SCOPE,
   "a monscope block with a figures folder": script("figures/monscope-blocks.js") + SCOPE_BLOCK,
   "a folder without wasm": script("no-wasm/monscope-figure.js") + FIGURE,
-  "a policy without wasm": `<meta http-equiv="Content-Security-Policy" content="script-src 'self'">${LOADER}${FIGURE}`,
+  "a policy without wasm": policy("script-src 'self'") + LOADER + FIGURE,
   "a self-closing tag": `${LOADER}<mon-figure scenario="leader-dies" /><h2>Next</h2>`,
   "a misspelled link": LOADER + LINK.replace("#f", "#g") + FIGURE,
 };
@@ -71,6 +77,16 @@ const UNCHECKED = {
   "no script": FIGURE,
   "another host": script("https://cdn.invalid/monscope-figure.js") + FIGURE,
   "an unconfirmed site path": script("/project/m/monscope-figure.js") + FIGURE,
+  "an unconfirmed root path": script("/m/monscope-figure.js") + FIGURE,
+  "a parent site's style sheet": SHEET.replace("/project", "") + script("/project/m/monscope-figure.js") + FIGURE,
+  "a base in another site": `<base href="/latest/">${script("/m/monscope-figure.js")}${FIGURE}`,
+  "a base above the folder": `<base href="/">${script("shared/monscope-figure.js")}${FIGURE}`,
+  "a policy and no script": policy("script-src 'self'") + SCOPE_BLOCK,
+  "a policy without fetches": policy("default-src 'none'; script-src 'self' 'wasm-unsafe-eval'") + LOADER + FIGURE,
+  "a policy and an inline import": POLICY + inline('import "./main.js"') + FIGURE,
+  "an integrity hash": script("m/monscope-figure.js", "type=module integrity=sha256-AAAA") + FIGURE,
+  "await in a classic script": inline('await import("./main.js")', "") + FIGURE,
+  "a Git LFS pointer": script("lfs/monscope-figure.js") + FIGURE,
   "a folder outside the site": SHEET + script("/shared/monscope-figure.js") + FIGURE,
   "a bundle beside a monscope script": OTHER_LOADER + script("m/bundle.js") + FIGURE,
   "a remote bundle beside a monscope script": OTHER_LOADER + script("https://cdn.invalid/app.js") + FIGURE,
@@ -87,7 +103,7 @@ before(() => {
   const copy = (/** @type {string} */ name, /** @type {string} */ to) => cpSync(`${DIST}/${name}`, `${site}/${to}`);
   for (const name of readdirSync(DIST).filter((file) => /\.(js|txt|wasm)$/.test(file))) {
     copy(name, `m/${name}`);
-    if (!name.endsWith(".wasm")) copy(name, `no-wasm/${name}`);
+    if (!name.endsWith(".wasm")) for (const folder of ["no-wasm", "lfs"]) copy(name, `${folder}/${name}`);
     if (!/^monscope-(element|files|page)/.test(name)) copy(name, `figures/${name}`);
   }
   copy("figure-blocks.js", "figures/monscope-blocks.js");

@@ -57,6 +57,15 @@ pub(super) fn find_blocks(document: Node) -> BTreeMap<NodeId, Block> {
     blocks.collect()
 }
 
+/// Whether a block has `:name:` or a bare class on its code, which the scripts of older folders do not read.
+pub(super) fn has_recent_syntax(block: Node) -> bool {
+    block.descendants().filter(|node| node.value().tag() == "code").any(|code| {
+        let mut classes = code.value().attribute("class").unwrap_or_default().split([' ', ',']);
+        classes.any(|class| [FIGURE_BLOCK.language, SCOPE_BLOCK.language].contains(&class))
+            || text::read_text(code.children()).contains(":name:")
+    })
+}
+
 impl BlockKind {
     fn has_option(&self, name: &str) -> bool {
         self.options.split(' ').any(|option| option == name)

@@ -43,6 +43,10 @@ impl PageFile {
         self.root.as_ref().is_some_and(|root| root.join(path).metadata().is_ok_and(|metadata| !metadata.is_dir()))
     }
 
+    pub fn size_in_site(&self, path: &Path) -> io::Result<u64> {
+        Ok(self.confine(path)?.metadata()?.len())
+    }
+
     pub fn site_has_folder(&self, path: &Path) -> bool {
         self.confine(path).is_ok_and(|path| path.is_dir())
     }

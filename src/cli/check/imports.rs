@@ -35,7 +35,6 @@ fn skip_comments(mut code: &str) -> &str {
 }
 
 fn read_import(code: &str) -> Option<(Import<'_>, &str)> {
-    let code = code.strip_prefix("await ").unwrap_or(code);
     let (clause, rest) = code.strip_prefix("import").or_else(|| code.strip_prefix("export"))?.split_once(QUOTES)?;
     let (specifier, rest) = rest.split_once(QUOTES).filter(|(specifier, _)| !specifier.contains(['$', '\\']))?;
     let clause = clause.trim();

@@ -8,6 +8,7 @@ use url::Url;
 
 use super::dom::{Node, NodeData, text_content};
 use super::features::Feature;
+use super::fences::has_recent_syntax;
 use super::imports::{ImportMap, QUOTES, is_bare, split_imports};
 use super::markup::Figure;
 use super::results::{PageResult, Problem, ProblemKind};
@@ -15,6 +16,8 @@ use super::urls::{self, Asset, Resolver, file_name};
 
 /// Limits the recursion through imports.
 const MAX_SCRIPTS: usize = 200;
+/// A Git LFS pointer is smaller than this.
+const MIN_WASM_BYTES: u64 = 1_024;
 const UNCHECKED_REASON: &str = "cannot tell whether its figures load";
 
 #[derive(Clone)]
@@ -31,7 +34,8 @@ struct Graph {
     features: Vec<(Feature, Status)>,
     failure: Option<Problem>,
     has_own_script: bool,
-    is_location_assumed: bool,
+    /// Whether loading depends on an unconfirmed site path, or on an `integrity` hash.
+    is_uncertain: bool,
     visited: BTreeSet<Url>,
 }
 
@@ -46,7 +50,7 @@ impl Graph {
     fn statuses(&self, feature: Feature) -> impl Iterator<Item = Status> {
         self.features.iter().filter(move |(it, _)| *it == feature).map(|(_, status)| match (&self.failure, status) {
             (Some(problem), _) => Status::Failed(problem.clone()),
-            (None, Status::Loaded) if self.is_location_assumed => Status::Unknown,
+            (None, Status::Loaded) if self.is_uncertain => Status::Unknown,
             (None, status) => status.clone(),
         })
     }
@@ -68,6 +72,7 @@ struct Scripts<'a> {
     /// The code that is not monscope's, with the URL against which it resolves imports.
     other_code: Vec<(Url, String)>,
     has_unread_code: bool,
+    reads_recent_syntax: bool,
 }
 
 pub(super) fn check(document: Node, figures: &[Figure], resolver: &Resolver, page: &mut PageResult) {
@@ -92,18 +97,34 @@ pub(super) fn check(document: Node, figures: &[Figure], resolver: &Resolver, pag
             page.problems.push((line, problem));
         }
     }
-    page.problems.extend(document.descendants().filter_map(check_policy));
+    let mut blocks = figures.iter().filter(|figure| figure.is_block() && first_lacking(figure).is_none());
+    if !scripts.reads_recent_syntax && blocks.any(|block| has_recent_syntax(block.position.node)) {
+        page.unchecked_reason = Some("its blocks may need a newer folder from `monscope embed`");
+    }
+    if has_working_figure {
+        let head = document.descendants().filter(|node| node.value().tag() == "head");
+        head.flat_map(|head| head.children()).for_each(|node| check_policy(node.value(), document, page));
+    }
 }
 
-fn check_policy(node: Node) -> Option<(Option<u64>, Problem)> {
-    let meta = node.value();
-    meta.attribute("http-equiv").filter(|name| name.eq_ignore_ascii_case("content-security-policy"))?;
-    node.parent().filter(|parent| parent.value().tag() == "head")?;
-    let policy = meta.attribute("content")?.to_lowercase();
+fn check_policy(meta: &NodeData, document: Node, page: &mut PageResult) {
+    if !meta.attribute("http-equiv").is_some_and(|name| name.eq_ignore_ascii_case("content-security-policy")) {
+        return;
+    }
+    let policy = meta.attribute("content").unwrap_or_default().to_lowercase();
     let directive = |name| policy.split(';').find(|directive| directive.split_whitespace().next() == Some(name));
-    let sources = directive("script-src").or_else(|| directive("default-src"))?;
-    let problem = invalid("the content security policy blocks WebAssembly", "add 'wasm-unsafe-eval' to `script-src`");
-    (!sources.contains("unsafe-eval'")).then_some((Some(meta.line()), problem))
+    let [sources, connections] =
+        ["script-src", "connect-src"].map(|name| directive(name).or_else(|| directive("default-src")));
+    let may_block_site = |sources: &str| !sources.contains("'self'") || sources.contains("'strict-dynamic'");
+    let is_inline_import = |node: Node| node.value().tag() == "script" && text_content(node).contains("import");
+    if sources.is_some_and(|sources| !sources.contains("unsafe-eval'")) {
+        let advice = "add 'wasm-unsafe-eval' to `script-src`";
+        page.problems.push((Some(meta.line()), invalid("the content security policy blocks WebAssembly", advice)));
+    } else if sources.into_iter().chain(connections).any(may_block_site)
+        || (sources.is_some() && document.descendants().any(is_inline_import))
+    {
+        page.unchecked_reason = Some("its content security policy may block monscope");
+    }
 }
 
 fn invalid(message: &str, advice: &str) -> Problem {
@@ -126,7 +147,14 @@ impl<'a> Scripts<'a> {
             attributes.map(|(_, value)| (resolver.base().clone(), value.to_owned()))
         });
         let (import_map, other_code) = (ImportMap::default(), other_code.collect());
-        let mut scripts = Self { resolver, import_map, graphs: Vec::new(), other_code, has_unread_code: false };
+        let mut scripts = Self {
+            resolver,
+            import_map,
+            graphs: Vec::new(),
+            other_code,
+            has_unread_code: false,
+            reads_recent_syntax: false,
+        };
         let mut elements: Vec<Node> = document.descendants().filter(|node| node.value().tag() == "script").collect();
         // An inline script sees only the import maps above it, but a download can outlast the parser.
         elements.sort_by_key(|script| script.value().has_attribute("src"));
@@ -138,7 +166,8 @@ impl<'a> Scripts<'a> {
         let (script, base) = (node.value(), self.resolver.base());
         let kind = script.attribute("type").unwrap_or_default().trim().to_lowercase();
         let is_classic = kind.is_empty() || kind.ends_with("script");
-        let mut graph = Graph { line: script.line(), ..Graph::default() };
+        let mut graph =
+            Graph { line: script.line(), is_uncertain: script.has_attribute("integrity"), ..Graph::default() };
         match script.attribute("src") {
             _ if kind == "importmap" => self.import_map.add(&text_content(node), base),
             src if is_classic && script.has_attribute("nomodule") => {
@@ -163,7 +192,7 @@ impl<'a> Scripts<'a> {
                 // Servers disagree about the type of `.jsx` files.
                 Some(code) if graph.visited.len() < MAX_SCRIPTS && !file_name(href).ends_with(".jsx") => {
                     graph.visited.insert(url.clone());
-                    graph.is_location_assumed |= is_assumed;
+                    graph.is_uncertain |= is_assumed;
                     return self.add_code(&code, &url, is_classic, graph);
                 }
                 _ => None,
@@ -188,9 +217,9 @@ impl<'a> Scripts<'a> {
             if import.is_static {
                 self.add_import(import.specifier, url, graph);
             } else {
-                let Graph { line, is_location_assumed, .. } = *graph;
-                let mut separate =
-                    Graph { line, is_location_assumed, visited: graph.visited.clone(), ..Graph::default() };
+                let Graph { line, is_uncertain, .. } = *graph;
+                let (visited, failure) = (graph.visited.clone(), graph.failure.clone());
+                let mut separate = Graph { line, is_uncertain, visited, failure, ..Graph::default() };
                 self.add_import(import.specifier, url, &mut separate);
                 self.graphs.push(separate);
             }
@@ -199,6 +228,8 @@ impl<'a> Scripts<'a> {
         // The imports of monscope's scripts are monscope's too.
         self.other_code.truncate(other_count);
         graph.has_own_script = true;
+        // Support for reveal.js and for `:name:` was added in the same release.
+        self.reads_recent_syntax |= features.contains(&Feature::FigureBlocks) && code.contains(".reveal");
         graph.features.extend(features.into_iter().map(|feature| (feature, self.check_files(feature, code, url))));
     }
 
@@ -221,8 +252,14 @@ impl<'a> Scripts<'a> {
         // Other releases need other files.
         let is_used = |name: &&&str| ["", "./"].iter().any(|folder| code.contains(&format!("\"{folder}{name}\"")));
         for name in feature.files().iter().filter(is_used) {
-            if let Asset::Missing(problem) = self.resolver.find_asset(name, script) {
-                return Status::Failed(problem);
+            let is_stub = |url: &Url| self.resolver.asset_size(url).is_some_and(|size| size < MIN_WASM_BYTES);
+            match self.resolver.find_asset(name, script) {
+                Asset::Missing(problem) => return Status::Failed(problem),
+                Asset::File { url, .. } if name.ends_with(".wasm") && is_stub(&url) => {
+                    let problem = Problem::new(ProblemKind::Warning, format!("`{name}` is incomplete"));
+                    return Status::Failed(problem.help("if it is a Git LFS pointer, publish the file itself"));
+                }
+                _ => {}
             }
         }
         Status::Loaded

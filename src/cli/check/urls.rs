@@ -7,6 +7,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, percent_e
 use url::Url;
 
 use super::dom::Node;
+use super::features::Feature;
 use super::folder::PageFile;
 use super::results::{Problem, ProblemKind};
 
@@ -38,7 +39,7 @@ pub(super) struct Resolver<'a> {
     /// The paths of the page's base, canonical URL, scripts and style sheets, which show where the site is published.
     known_paths: Vec<String>,
     canonical: Option<Url>,
-    /// The page's scripts and style sheets that have an absolute path.
+    /// The page's scripts and style sheets that have an absolute path, except monscope's own scripts.
     absolute_assets: Vec<Url>,
 }
 
@@ -59,7 +60,8 @@ impl<'a> Resolver<'a> {
         let hrefs =
             sheets.chain(elements("script")).filter_map(|node| node.attribute("href").or(node.attribute("src")));
         let absolute_assets = hrefs.filter(|href| is_root_relative(href)).filter_map(|href| base.join(href).ok());
-        let absolute_assets = absolute_assets.filter(is_local).collect();
+        let absolute_assets =
+            absolute_assets.filter(|url| is_local(url) && !Feature::SCRIPTS.contains(&file_name(url.path()))).collect();
         Self { file, base, has_absolute_base: is_root_relative(base_href), known_paths, canonical, absolute_assets }
     }
 
@@ -153,27 +155,29 @@ impl<'a> Resolver<'a> {
             }
             let usual_path = format!("{EMBED_FOLDER}/{}", file_name(&path));
             let copy = [&path, &usual_path].into_iter().find_map(|path| self.find_above(path));
-            let kind = if in_site.is_some() || copy.is_some() { ProblemKind::Invalid } else { ProblemKind::Warning };
+            let kind = if in_site.is_some() { ProblemKind::Invalid } else { ProblemKind::Warning };
             let advice = copy.filter(|_| *base == self.base).map_or_else(
                 || "check the URL, and that the build copies the whole folder that `monscope embed` wrote".to_owned(),
                 |href| format!("did you mean `{href}`?"),
             );
             return missing(kind, &format!("was not found: the site has no file `{path}`"), &advice);
         };
-        // A site also works at URLs other than its canonical one.
-        let (expected, kind) = match prefixes.first() {
-            _ if prefixes.contains(&prefix) => (Some(prefix), ProblemKind::Invalid),
-            Some(other) => (Some(*other), ProblemKind::Invalid),
-            None => (self.published_prefix(), ProblemKind::Warning),
+        let is_confirmed = prefixes.contains(&prefix) || self.base_prefix() == Some(prefix);
+        let expected = prefixes.first().copied().or_else(|| self.base_prefix()).or_else(|| self.published_prefix());
+        let Some(expected) = expected.filter(|expected| !is_confirmed && *expected != prefix) else {
+            return Asset::File { url: site_url(&path), is_assumed: expected.is_none() };
         };
-        match expected.filter(|expected| *expected != prefix) {
-            Some(expected) => missing(
-                kind,
-                &format!("does not lead to the site's file, because the page places the site at `{expected}`"),
-                &format!("did you mean `{expected}{}`?", &url.path()[prefix.len()..]),
-            ),
-            None => Asset::File { url: site_url(&path), is_assumed: expected.is_none() && prefix != "/" },
-        }
+        // The base and the canonical URL can name another copy of the site, and a sub-site can use its parent's assets.
+        let lacks_site_path = !prefixes.is_empty() && expected.starts_with(prefix);
+        missing(
+            if lacks_site_path { ProblemKind::Invalid } else { ProblemKind::Warning },
+            &format!("does not lead to the site's file, because the page places the site at `{expected}`"),
+            &format!("did you mean `{expected}{}`?", &url.path()[prefix.len()..]),
+        )
+    }
+
+    pub fn asset_size(&self, url: &Url) -> Option<u64> {
+        self.file.size_in_site(&self.locate(url)?.1).ok()
     }
 
     pub fn read_asset(&self, url: &Url) -> Option<String> {
@@ -181,17 +185,17 @@ impl<'a> Resolver<'a> {
         Some(String::from_utf8_lossy(&bytes).into_owned())
     }
 
-    /// The paths at which the page's base and assets expect the site. Files next to `asset` would repeat its mistake.
+    /// The paths at which the page's assets expect the site. Files next to `asset` would repeat its mistake.
     fn prefixes_in_use(&self, asset: &Url) -> Vec<&str> {
         let others = self.absolute_assets.iter().filter(|other| other.join(".") != asset.join("."));
-        let mut prefixes: Vec<&str> = others.filter_map(|other| Some(self.locate(other)?.0)).collect();
-        if self.has_absolute_base {
-            let folder = self.base.path().trim_end_matches(|c| c != '/');
-            let mut splits = folder.match_indices('/').map(|(index, _)| folder.split_at(index + 1));
-            let split = splits.find(|(_, rest)| self.file.site_has_folder(Path::new(&decode(rest))));
-            prefixes.extend(split.map(|(prefix, _)| prefix));
-        }
-        prefixes
+        others.filter_map(|other| Some(self.locate(other)?.0)).collect()
+    }
+
+    /// The path at which an absolute `<base>` expects the site.
+    fn base_prefix(&self) -> Option<&str> {
+        let folder = self.has_absolute_base.then(|| self.base.path().trim_end_matches(|c| c != '/'))?;
+        let mut splits = folder.match_indices('/').map(|(index, _)| folder.split_at(index + 1));
+        splits.find(|(_, rest)| self.file.site_has_folder(Path::new(&decode(rest)))).map(|(prefix, _)| prefix)
     }
 
     fn leaves_site(&self, href: &str, url: &Url) -> bool {

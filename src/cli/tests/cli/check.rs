@@ -250,3 +250,17 @@ fn unchecked_pages_appear_only_in_the_summary() {
     let Output { stdout, stderr, .. } = project.check("site --format json", 0, &[]);
     assert!(stdout.lines().count() == 1 && !stdout.contains("kind") && stderr.is_empty(), "{stdout}{stderr}");
 }
+
+#[test]
+fn blocks_that_an_older_folder_cannot_read_are_unchecked() {
+    let project = Project::new();
+    for (code, summary) in [
+        ("<code class=language-mon-figure>:id: f", "no problems"),
+        ("<code class=language-mon-figure>:name: f", "may need a newer folder"),
+        ("<code class=mon-figure>", "may need a newer folder"),
+    ] {
+        project.write_page(format!("<pre>{code}\nmonitors 3</code></pre>"));
+        project.write("site/guide/monscope-blocks.js", r#"import "./monscope-figure.js"; "mon-figure""#);
+        project.check("site", 0, &[summary]);
+    }
+}
