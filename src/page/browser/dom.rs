@@ -15,7 +15,7 @@ use web_sys::{
 };
 use yew::prelude::*;
 
-/// How often an element in the viewport is tested for styles that hide it. No event reports a change of those.
+/// How often a hidden element in the viewport is tested. No event reports a change of its styles.
 const STYLE_POLL_MS: u32 = 250;
 
 pub struct SizeObserver {
@@ -45,20 +45,23 @@ pub struct VisibilityObserver {
 }
 
 impl VisibilityObserver {
-    /// Calls `callback` once initially, and then whenever `element` comes into view or goes out of view.
+    /// Calls `callback` with the new visibility whenever `element` enters or leaves the viewport. If a style is hiding
+    /// it when it enters, it becomes visible once that ends. A visible element needs no timer.
     pub fn new(element: &Element, callback: impl Fn(bool) + 'static) -> Option<Self> {
-        let (observed_element, last_report, poll) = (element.clone(), Cell::new(None), Cell::new(None));
-        let report = Rc::new(move |is_in_viewport: bool| {
-            let is_visible = is_in_viewport && !is_hidden_by_style(&observed_element);
-            if last_report.replace(Some(is_visible)) != Some(is_visible) {
-                callback(is_visible);
-            }
-        });
+        let (observed_element, callback) = (element.clone(), Rc::new(callback));
+        let poll = Rc::new(Cell::new(None::<Interval>));
         let closure = Closure::new(move |entries: Array| {
             let is_in_viewport = entries.at(-1).unchecked_into::<IntersectionObserverEntry>().is_intersecting();
-            report(is_in_viewport);
-            let report = report.clone();
-            poll.set(is_in_viewport.then(|| Interval::new(STYLE_POLL_MS, move || report(true))));
+            let is_hidden = is_in_viewport && is_hidden_by_style(&observed_element);
+            callback(is_in_viewport && !is_hidden);
+            let (element, callback, weak_poll) = (observed_element.clone(), callback.clone(), Rc::downgrade(&poll));
+            let report_if_shown = move || {
+                if let Some(poll) = weak_poll.upgrade().filter(|_| !is_hidden_by_style(&element)) {
+                    callback(true);
+                    poll.set(None);
+                }
+            };
+            poll.set(is_hidden.then(|| Interval::new(STYLE_POLL_MS, report_if_shown)));
         });
         let observer = IntersectionObserver::new(closure.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
