@@ -48,6 +48,10 @@ impl VisibilityObserver {
     /// Calls `callback` with the new visibility whenever `element` enters or leaves the viewport. If a style is hiding
     /// it when it enters, it becomes visible once that ends. A visible element needs no timer.
     pub fn new(element: &Element, callback: impl Fn(bool) + 'static) -> Option<Self> {
+        // The observer's first report can arrive after a frame has been played.
+        if is_hidden_by_style(element) {
+            callback(false);
+        }
         let (observed_element, callback) = (element.clone(), Rc::new(callback));
         let poll = Rc::new(Cell::new(None::<Interval>));
         let closure = Closure::new(move |entries: Array| {
