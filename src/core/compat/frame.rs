@@ -44,7 +44,7 @@ pub mod geometry {
     }
 
     pub fn length(x: f32, y: f32) -> f32 {
-        x.hypot(y)
+        crate::view::vector::vector_length(x, y)
     }
 
     pub fn within(value: f32, min: f32, max: f32) -> f32 {

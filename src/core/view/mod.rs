@@ -35,6 +35,7 @@ pub mod stage;
 pub mod still;
 pub(crate) mod thumbnail;
 pub mod timeline;
+pub(crate) mod vector;
 pub mod verdict;
 pub mod why;
 pub mod wording;

@@ -1,6 +1,7 @@
 //! Positions a link's menu near the clicked point, without covering the link.
 
 use crate::view::Rect;
+use crate::view::vector::vector_length;
 
 /// The clearance around a link's center line, in pixels.
 const LINK_CLEARANCE_PX: f32 = 6.0;
@@ -36,7 +37,7 @@ pub fn beside_link(bounds: Rect, size: Point, anchor: Point, gap: f32, link_ends
 
 /// Returns how much of a link and its two monitors a menu covers, in pixels along the link.
 fn covered_length(menu_rect: Rect, (a, b): (Point, Point)) -> f32 {
-    let length = f32::hypot(b.0 - a.0, b.1 - a.1);
+    let length = vector_length(b.0 - a.0, b.1 - a.1);
     let step_count = (length / 4.0).max(1.0) as u16;
     let is_covered = |(x, y): Point, clearance: f32| {
         x > menu_rect.left - clearance

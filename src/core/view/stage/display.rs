@@ -15,6 +15,7 @@ use crate::mon::{MonId, Rank};
 use crate::scenario::StateName;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Pen, Point, Shape, Type, glyph};
+use crate::view::vector::vector_length;
 use crate::view::wording::{Lang, Line, Phrase};
 
 /// The static shapes of the cluster view, grouped into layers from back to front.
@@ -218,7 +219,7 @@ impl StagePainter<'_> {
         }
         let (tail, tip) = self.layout.way(mon.id, target.id, 0.0, 3.0)?;
         let (dx, dy) = (tip.0 - tail.0, tip.1 - tail.1);
-        let distance = f32::hypot(dx, dy).max(1.0);
+        let distance = vector_length(dx, dy).max(1.0);
         let (unit_x, unit_y) = (dx / distance, dy / distance);
         let shaft_end = (tip.0 - unit_x * 7.0, tip.1 - unit_y * 7.0);
         let shaft_pen = match is_ack {

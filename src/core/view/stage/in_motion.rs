@@ -13,6 +13,7 @@ use crate::mon::{Kind, MonId, Time};
 use crate::view::draw::glyph::{self, shows_epoch};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
+use crate::view::vector::vector_length;
 use crate::view::wording::{Line, Tone};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -276,7 +277,7 @@ impl Moving {
 
     /// Returns the message nearest to a point, if it is within `tolerance` pixels.
     pub fn hit(&self, x: f32, y: f32, tolerance: f32) -> Option<&FlyingMessage> {
-        let distance_to = |message: &FlyingMessage| f32::hypot(message.x - x, message.y - y);
+        let distance_to = |message: &FlyingMessage| vector_length(message.x - x, message.y - y);
         let nearest = self.marks.iter().min_by(|a, b| distance_to(a).total_cmp(&distance_to(b)))?;
         (distance_to(nearest) <= tolerance).then_some(nearest)
     }
@@ -389,7 +390,7 @@ fn place_message(
     let (start, end) = layout.way(flight.from, flight.to, lane_offset, padding)?;
     let (path_start, path_end) = layout.way(flight.from, flight.to, lane_offset, 4.0)?;
     let (dx, dy) = (end.0 - start.0, end.1 - start.1);
-    let distance = f32::hypot(dx, dy).max(1.0);
+    let distance = vector_length(dx, dy).max(1.0);
     let (x, y) = (start.0 + dx * progress, start.1 + dy * progress);
     let is_emphasized = emphasis == Emphasis::Strong;
     let has_epoch_label =

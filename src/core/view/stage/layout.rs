@@ -11,6 +11,7 @@ use super::scene::{MonScene, Scene};
 use super::sites::SiteShapes;
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point};
+use crate::view::vector::vector_length;
 use crate::view::wording::Lang;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -288,7 +289,7 @@ impl Layout {
     pub fn way(&self, from: MonId, to: MonId, side_offset: f32, padding: f32) -> Option<(Point, Point)> {
         let (a, b) = (self.spot(from)?, self.spot(to)?);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
-        let length = f32::hypot(dx, dy);
+        let length = vector_length(dx, dy);
         if length < 1.0 {
             return None;
         }

@@ -7,6 +7,7 @@ use crate::mon::{Branch, Kind, MonId, Span, Time};
 use crate::player::Player;
 use crate::sim::EventKind;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
+use crate::view::vector::vector_length;
 use crate::view::wording::Line;
 
 /// How long a pulse lasts, in simulated time. Reduced motion shows one picture per second, so it also shows each pulse.
@@ -70,7 +71,7 @@ pub(in crate::view) fn lease_pulses(
         let leader = scene.mon(renewal.leader)?;
         let is_first_peon =
             leader.quorum.iter().find(|rank| Some(*rank) != leader.rank) == scene.mon(renewal.peon)?.rank;
-        let has_room = f32::hypot(to.0 - from.0, to.1 - from.1) >= MIN_LABELED_LENGTH;
+        let has_room = vector_length(to.0 - from.0, to.1 - from.1) >= MIN_LABELED_LENGTH;
         Some(LeasePulse {
             path: (from, to),
             width: if layout.spots.len() > 9 { 2.0 } else { 4.0 },

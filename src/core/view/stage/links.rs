@@ -9,6 +9,7 @@ use super::scene::Scene;
 use crate::mon::{Kind, MonId};
 use crate::scenario::StateName;
 use crate::view::draw::{Pen, Point, Shape, glyph};
+use crate::view::vector::vector_length;
 use crate::view::wording::Phrase;
 
 pub(super) const INTACT_LINK_PEN: Pen = Pen::line("link", 1.25);
@@ -176,7 +177,7 @@ impl Layout {
         let point_at = |fraction: f32| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
         let (mid_x, mid_y) = point_at(0.5);
         let (center, radius) = self.ring_of(a);
-        let distance = f32::hypot(mid_x - center.0, mid_y - center.1);
+        let distance = vector_length(mid_x - center.0, mid_y - center.1);
         let crosses_ring_center = self.spots.len() > 2 && distance < radius * 0.1;
         Some(point_at(if crosses_ring_center { 0.36 } else { 0.5 }))
     }
@@ -186,7 +187,7 @@ impl Layout {
     pub(super) fn queue_position(&self, (a, b): (MonId, MonId), bounds: Rect, scene: &Scene) -> Option<Point> {
         let (icon, radius, (center, _)) = (self.link_icon_position(a, b)?, self.cut_icon_radius(), self.ring_of(a));
         let (from, to) = (self.spot(a)?, self.spot(b)?);
-        let length = f32::hypot(to.x - from.x, to.y - from.y);
+        let length = vector_length(to.x - from.x, to.y - from.y);
         let normal = ((from.y - to.y) / length, (to.x - from.x) / length);
         let half_width = (bounds.right - bounds.left) / 2.0;
         let distance = radius + 3.0 + normal.0.abs() * half_width + normal.1.abs() * bounds.bottom;

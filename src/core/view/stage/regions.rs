@@ -6,6 +6,7 @@ use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Form, Pen, Point, Shape};
+use crate::view::vector::vector_length;
 
 const QUORUM_FILL: Pen = Pen::fill("leader").opacity(0.13);
 const GROUP_OUTLINE: Pen = Pen::line("fault", 1.25).dashed(2.0, 4.0);
@@ -56,7 +57,7 @@ pub(super) fn hull_shape(members: &[MonId], layout: &Layout, padding: f32, pen: 
     let padded_edge = |index: usize| {
         let (a, b) = (spots[index % count], spots[(index + 1) % count]);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
-        let scale = padding / f32::hypot(dx, dy).max(1.0);
+        let scale = padding / vector_length(dx, dy).max(1.0);
         let (offset_x, offset_y) = (dy * scale, -dx * scale);
         ((a.x + offset_x, a.y + offset_y), (b.x + offset_x, b.y + offset_y))
     };

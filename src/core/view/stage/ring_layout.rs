@@ -5,6 +5,7 @@ use super::layout::{Layout, Place, Rect, Room, Spot};
 use super::sites::SiteShapes;
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, unit_vector};
+use crate::view::vector::vector_length;
 
 /// Returns the combinations of label detail and monitor radius to try, best first.
 pub(super) fn layout_candidates(monitor_count: usize) -> impl Iterator<Item = (Detail, f32)> {
@@ -363,7 +364,7 @@ fn place_radially(spot: &Spot, node_radius: f32) -> Place {
 /// Shifts a line segment sideways by `distance` pixels, to the side that `outward` points to.
 fn shift_outward(a: Point, b: Point, outward: Point, distance: f32) -> (Point, Point) {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-    let length = f32::hypot(dx, dy).max(1.0);
+    let length = vector_length(dx, dy).max(1.0);
     let (mut normal_x, mut normal_y) = (-dy / length, dx / length);
     if normal_x * outward.0 + normal_y * outward.1 < 0.0 {
         (normal_x, normal_y) = (-normal_x, -normal_y);

@@ -11,6 +11,7 @@ use super::scene::Scene;
 use crate::mon::MonId;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type, unit_vector};
+use crate::view::vector::vector_length;
 use crate::view::wording::{Lang, Line, Phrase};
 
 const FONT_SIZE: f32 = 12.0;
@@ -145,5 +146,5 @@ fn pairs(layout: &Layout) -> impl Iterator<Item = (&Spot, &Spot)> {
 }
 
 fn distance(spot: &Spot, (x, y): Point) -> f32 {
-    f32::hypot(spot.x - x, spot.y - y)
+    vector_length(spot.x - x, spot.y - y)
 }

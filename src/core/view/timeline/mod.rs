@@ -30,6 +30,7 @@ use super::draw::Point;
 use super::wording::Lang;
 use crate::mon::{MonId, Time};
 use crate::sim::EventId;
+use crate::view::vector::vector_length;
 use scale::SUB;
 
 /// The size and level of detail of a timeline.
@@ -285,5 +286,5 @@ fn distance_to_segment(point: Point, a: Point, b: Point) -> f32 {
     } else {
         0.0
     };
-    f32::hypot(a.0 + dx * fraction - point.0, a.1 + dy * fraction - point.1)
+    vector_length(a.0 + dx * fraction - point.0, a.1 + dy * fraction - point.1)
 }
