@@ -119,6 +119,7 @@ fn content_type(path: &str) -> &'static str {
         Some("js") => "text/javascript; charset=utf-8",
         Some("json") => MIME_JSON,
         Some("md" | "txt") => MIME_TEXT,
+        Some("png") => "image/png",
         Some("svg") => "image/svg+xml",
         Some("wasm") => "application/wasm",
         _ => MIME_BINARY,
