@@ -47,7 +47,8 @@ fn exists(path: &str) -> bool {
 }
 
 fn pages() -> Vec<Page> {
-    let readmes = ["CONTRIBUTING.md", "README.md", "README.zh.md", "www/README.md", "www/sphinx/README.md"];
+    let readmes =
+        ["CONTRIBUTING.md", "README.md", "README.zh.md", "src/README.md", "www/README.md", "www/sphinx/README.md"];
     let mut paths: Vec<String> = readmes.map(str::to_owned).into();
     collect_pages("docs", &mut paths);
     collect_pages("examples/embed", &mut paths);
