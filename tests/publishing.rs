@@ -1,4 +1,4 @@
-//! Checks that the license notices and the workflows agree with the manifests.
+//! Checks that the license notices, the package descriptions and the workflows are ready for publishing.
 #![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeSet;
@@ -33,4 +33,17 @@ fn the_notices_list_every_crate_in_the_wasm_and_the_cli() {
 fn the_weekly_workflow_checks_the_minimum_rust_version() {
     let job = concat!("{ target: check, rust: \"", env!("CARGO_PKG_RUST_VERSION"), "\" }");
     assert!(include_str!("../.github/workflows/weekly.yml").contains(job), "weekly.yml has no job {job}");
+}
+
+#[test]
+fn the_readmes_for_registries_have_no_relative_links_or_placeholders() {
+    assert_eq!(env!("CARGO_PKG_README").replace('\\', "/"), "src/README.md");
+    for readme in
+        [include_str!("../src/README.md"), include_str!("../www/README.md"), include_str!("../www/sphinx/README.md")]
+    {
+        for line in readme.lines() {
+            let has_relative_link = line.split("](").skip(1).any(|target| !target.starts_with("https://"));
+            assert!(!has_relative_link && !line.contains("<URL"), "{line}");
+        }
+    }
 }

@@ -34,9 +34,9 @@ ELEMENTS = {
 }
 
 MISSING = (
-    "sphinx_monscope needs the `monscope` CLI, which is not on PATH. Install it with "
-    "`cargo install --git <URL of monscope's repository> monscope`, or set monscope_url in conf.py to the URL of a "
-    "published monscope folder."
+    "sphinx_monscope needs the `monscope` CLI, which is not on PATH. Unpack it from a release, or run "
+    "`cargo install --locked --path src/app monscope` in a checkout of monscope. Alternatively, set monscope_url in "
+    "conf.py to the URL of a published monscope folder."
 )
 
 
