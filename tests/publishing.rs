@@ -47,3 +47,12 @@ fn the_readmes_for_registries_have_no_relative_links_or_placeholders() {
         }
     }
 }
+
+#[test]
+fn the_jobs_that_publish_wait_for_the_tests() {
+    for workflow in [include_str!("../.github/workflows/pages.yml"), include_str!("../.github/workflows/release.yml")] {
+        assert!(workflow.contains("\n  test:\n    uses: ./.github/workflows/ci.yml\n"), "{workflow}");
+        let publishing_jobs: Vec<_> = workflow.split("\n\n").filter(|job| job.contains(": write")).collect();
+        assert!(matches!(publishing_jobs[..], [job] if job.contains("needs: [test, build]")), "{publishing_jobs:?}");
+    }
+}

@@ -1,9 +1,9 @@
 name: CI
 
 on:
-  push:
-    branches: [main]
   pull_request:
+  # `pages.yml` calls this workflow for `main`, and `release.yml` for tags.
+  workflow_call:
 
 permissions:
   contents: read

@@ -12,6 +12,9 @@ concurrency:
   group: pages
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -28,13 +31,13 @@ jobs:
           path: ~/.cache/monscope/tools
           key: pages-tools-${{ hashFiles('.ci/versions') }}
       - run: make build
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
   # A separate job, so that the build and its dependencies get no write access.
   deploy:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
