@@ -28,7 +28,10 @@ jobs:
       - uses: actions/upload-artifact@v6
         with:
           name: release
-          path: target/release-*/*
+          # `cargo publish` cannot upload `.crate` files, so they are of no use as attachments.
+          path: |
+            target/release-*/*
+            !target/release-*/*.crate
           if-no-files-found: error
 
   # A separate job, so that the build and its dependencies get no write access.

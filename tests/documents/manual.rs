@@ -196,7 +196,7 @@ fn check_command(location: &str, line: &str) {
             assert!(read_file("Makefile").contains(&rule), "{location}: {line}");
         }
         ["cargo", "build" | "run" | "test" | "bench", ..] => check_cargo_command(location, &words),
-        ["cargo", "doc" | "install"] => {}
+        ["cargo", "doc" | "install"] | ["cargo", "publish", "--workspace"] => {}
         ["cargo", "add", package, ..] | ["cargo", "doc", "--package", package, ..] => {
             assert!(read_file("src/core/Cargo.toml").contains(&format!("name = \"{package}\"")), "{location}: {line}");
         }
