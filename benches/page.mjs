@@ -14,7 +14,7 @@ import { measureEditor } from "./editor.mjs";
 import { measureExperiments } from "./experiments.mjs";
 import { measureLongLogs } from "./long-logs.mjs";
 import { measureSize } from "./size.mjs";
-import { measureEmbeds, measureStartup } from "./startup.mjs";
+import { CONNECTIONS, measureEmbeds, measureStartup } from "./startup.mjs";
 
 const { values: asked } = parseArgs({
   options: {
@@ -110,11 +110,14 @@ async function steady(browser, origin, where, slower, { seconds, warmUpMs }) {
 const server = await serve();
 const browser = await launch(FULL_BROWSER);
 const { runs } = settings;
+const { slow, ordinary } = CONNECTIONS;
 /** @type {Record<string, (name: string) => Promise<void>>} */
 const measurements = {
   size: () => measureSize(browser, server.origin),
-  "slow line": (name) => measureStartup(browser, name, { runs, slowLine: true, peer: asked.peer }),
-  embeds: () => measureEmbeds(browser, { runs, slowLine: !asked.smoke }),
+  "slow line": (name) => measureStartup(browser, name, { runs, connection: slow, peer: asked.peer }),
+  "ordinary line": (name) => measureStartup(browser, name, { runs, connection: ordinary, peer: asked.peer }),
+  "embeds, slow line": (name) => measureEmbeds(browser, name, { runs, connection: slow }),
+  "embeds, ordinary line": (name) => measureEmbeds(browser, name, { runs, connection: ordinary }),
   chapter: () => measureChapter(browser, settings.scrollMs),
   "long logs": () => measureLongLogs(browser, settings.logMegabytes),
   experiments: () => measureExperiments(browser, server.origin, settings),

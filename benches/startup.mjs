@@ -1,4 +1,4 @@
-// The first seconds of a visit, locally or on a slow mobile line (1.6 Mbit/s, 150 ms): part of `make bench-page`. A
+// The first seconds of a visit, locally or on an emulated connection: part of `make bench-page`. A
 // copy of another page can be measured on the same line, for comparison:
 //
 //   make bench-page PEER=~/raftscope
@@ -6,12 +6,16 @@ import { createReadStream } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import path from "node:path";
-import { createGzip } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import { serve } from "../tests/e2e/server.mjs";
 
-/** @typedef {{ runs: number, slowLine?: boolean, cpuSlowdown?: number, peer?: string }} Options */
+/** @typedef {{ runs: number, connection?: typeof CONNECTIONS.slow, cpuSlowdown?: number, peer?: string }} Options */
 
-const LINE = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 };
+/** Latency in milliseconds, and throughput in bytes per second: 1.6 and 20 Mbit/s. */
+export const CONNECTIONS = {
+  slow: { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 },
+  ordinary: { offline: false, latency: 30, downloadThroughput: 2_500_000, uploadThroughput: 2_500_000 },
+};
 
 /** Three roads to the same story. */
 const ROADS = {
@@ -80,12 +84,12 @@ function watch() {
  * @param {boolean} answers whether a click is to be answered
  * @param {Options} options
  */
-async function visit(browser, address, answers, { slowLine, cpuSlowdown = 1 }) {
+async function visit(browser, address, answers, { connection, cpuSlowdown = 1 }) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   const cdp = await context.newCDPSession(page);
   await cdp.send("Network.enable");
-  if (slowLine) await cdp.send("Network.emulateNetworkConditions", LINE);
+  if (connection) await cdp.send("Network.emulateNetworkConditions", connection);
   await cdp.send("Emulation.setCPUThrottlingRate", { rate: cpuSlowdown });
   await page.addInitScript(watch);
   await page.goto(address, { waitUntil: "commit" });
@@ -112,12 +116,15 @@ async function visit(browser, address, answers, { slowLine, cpuSlowdown = 1 }) {
  * @param {string} origin where the files are
  */
 async function compressing(origin) {
+  // Compressing the wasm for each visit would distort the times on a fast connection.
+  /** @type {Map<string, Buffer>} */
+  const compressed = new Map();
   const server = createServer(async (request, response) => {
     const { status, headers, body } = await fetch(origin + request.url);
     response.writeHead(status, { ...Object.fromEntries(headers), "content-encoding": "gzip" });
-    const zip = createGzip({ level: 9 });
-    zip.pipe(response);
-    zip.end(Buffer.from(await new Response(body).arrayBuffer()));
+    const contents = await new Response(body).arrayBuffer();
+    if (!compressed.has(request.url)) compressed.set(request.url, gzipSync(contents, { level: 9 }));
+    response.end(compressed.get(request.url));
   });
   return listening(server);
 }
@@ -150,12 +157,12 @@ const median = (numbers) => [...numbers].sort((a, b) => a - b)[numbers.length >>
  * @param {Options} options `peer` is the folder of another page
  */
 export async function measureStartup(browser, title, options) {
-  const { runs, slowLine, peer } = options;
+  const { runs, connection, peer } = options;
   const ours = await serve();
-  // Without a slow line, compressing on the fly would dominate the times.
-  const servers = slowLine ? [ours, await compressing(ours.origin)] : [ours];
+  const servers = connection ? [ours, await compressing(ours.origin)] : [ours];
   const { origin } = servers.at(-1);
-  const roads = Object.entries(ROADS).slice(0, slowLine ? undefined : 1).map(([name, road]) => [name, origin + road]);
+  const roads = Object.entries(ROADS).slice(0, connection ? undefined : 1)
+    .map(([name, road]) => [name, origin + road]);
   if (peer) {
     const folder = await serveFolder(peer);
     servers.push(folder, await compressing(folder.origin));
@@ -169,7 +176,7 @@ export async function measureStartup(browser, title, options) {
     console.log(`${title}: ${name}`, {
       "something to see, ms": Math.round(middle("painted")),
       "moving, ms": Math.round(middle("moves")),
-      ...(slowLine && { "kB until then": Math.round(middle("bytes") / 100) / 10 }),
+      ...(connection && { "kB until then": Math.round(middle("bytes") / 100) / 10 }),
       ...(isOurs && { "a click is answered, ms": Math.round(middle("answers")) }),
       "layout shift": Math.round(middle("shift") * 1_000) / 1_000,
     });
@@ -181,9 +188,10 @@ export async function measureStartup(browser, title, options) {
  * Reports the download and the time until each element has handled a click: a monitor's menu is open in
  * `<mon-scope>`, and a link has killed the leader in `<mon-figure>`.
  * @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser
+ * @param {string} title
  * @param {Options} options
  */
-export async function measureEmbeds(browser, options) {
+export async function measureEmbeds(browser, title, options) {
   const files = await serve();
   const server = await compressing(files.origin);
   try {
@@ -192,7 +200,7 @@ export async function measureEmbeds(browser, options) {
       const visits = [];
       for (let run = 0; run < options.runs; run += 1) visits.push(await visit(browser, url, true, options));
       const medianOf = (/** @type {string} */ key) => median(visits.map((visited) => visited[key]));
-      console.log(`embeds: ${name}`, {
+      console.log(`${title}: ${name}`, {
         "first handled click, ms": Math.round(medianOf("answers")),
         "kB (gzip) until then": Math.round(medianOf("bytesUntilAnswer") / 100) / 10,
         "layout shift": Math.round(medianOf("shift") * 1_000) / 1_000,
