@@ -6,6 +6,9 @@ use std::path::Path;
 use monscope_core::scenario::gallery;
 use monscope_core::text::glossary::TERMS;
 
+/// The heading of the section that is not generated.
+const MONSCOPE_TERMS: &str = "\n## Terms of monscope\n";
+
 fn render_glossary() -> String {
     let mut page = String::from(
         "# Glossary\n\n\
@@ -23,7 +26,9 @@ fn render_glossary() -> String {
 #[test]
 fn the_manual_has_the_same_definitions_as_the_page() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/glossary.md");
-    let expected = render_glossary();
+    let manual = fs::read_to_string(&path).expect("a readable glossary");
+    let (_, own_terms) = manual.split_once(MONSCOPE_TERMS).expect("the section with monscope's terms");
+    let expected = render_glossary() + MONSCOPE_TERMS + own_terms;
     if std::env::var_os("UPDATE").is_some() {
         fs::write(&path, &expected).expect("the page can be written");
     }
