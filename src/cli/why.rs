@@ -21,7 +21,7 @@ Examples:
 
 Run `monscope why` without arguments for a script that collects the input.
 
-Exit status: 0 if the input shows a quorum, 1 if it does not, 2 if a file cannot be opened or no input is usable.";
+Exit status: 0 if the input shows a stable quorum, 1 if not, 2 if it is unreadable, unusable or from two clusters.";
 
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP)]
