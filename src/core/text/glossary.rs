@@ -102,12 +102,13 @@ terms! {
          monmap acks it. Otherwise, the candidate waits for the timeout and wins if it has a majority.",
     epoch "Epoch" ["epoch", "epochs"] "cold-start":
         "A number that identifies an election round. It is an odd number during an election, and an even number once a \
-         leader is elected. The epoch never decreases, but it can skip values; votes from older epochs do not count.",
+         leader is elected, unless the cluster has only one monitor. The epoch never decreases, but it can skip \
+         values; votes from older epochs do not count.",
     leader "Leader" ["leader", "leaders"] "leader-dies":
         "The monitor that won the election and coordinates the quorum. Every map update goes through the leader.",
     lease "Lease" ["lease", "leases"] "leader-dies":
         "Permission from the leader for a peon to serve reads. A lease lasts 5 s and is renewed every 3 s. After 10 s \
-         without a renewal, the lease timeout fires and triggers an election.",
+         without a renewal, the lease timeout fires, and the peon bootstraps.",
     lease_timeout "Lease timeout" ["lease timeout"] "leader-dies":
         "The timer that a peon uses to detect the loss of its leader. It fires 10 s after the last lease arrived, \
          about 5 s after that lease expired. The peon then bootstraps, which leads to an election if a majority is \
@@ -157,7 +158,7 @@ terms! {
          before it can join an election. If the missing versions have been trimmed, the monitor copies the entire \
          store.",
     victory "Victory" ["victory", "victories"] "two-victories":
-        "The message that a candidate sends to announce that it has won the election. The monitors that receive the \
+        "The message that a candidate sends to announce that it has won the election. The monitors that accept the \
          message become the winner's peons.",
 }
 
