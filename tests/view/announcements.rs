@@ -160,3 +160,16 @@ fn a_note_is_announced_in_the_language_of_the_page() {
         assert!(announcement.ends_with(note), "{announcement}");
     }
 }
+
+#[test]
+fn the_notes_of_a_story_on_hold_are_not_announced() {
+    for is_on_hold in [false, true] {
+        let mut listener = Listener::new("monitors 5\nat 12s kill a\nnote 13s \"The leader has crashed.\"");
+        listener.play(5);
+        if is_on_hold {
+            listener.player.take_over(Action::Kill(vec![MonId(4)])).expect("a valid action");
+        }
+        let announced = listener.play(15).join(" ");
+        assert_eq!(announced.contains("The leader has crashed."), !is_on_hold, "{announced}");
+    }
+}

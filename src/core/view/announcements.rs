@@ -54,7 +54,9 @@ impl Announcer {
     /// Announces the current scenario note, unless it has already been announced.
     fn announce_note(&mut self, player: &Player, lang: Lang) -> Option<String> {
         let scenario = player.scenario();
-        let index = scenario.notes.iter().rposition(|note| note.at <= player.now());
+        // The notes of a story that is on hold describe events that no longer happen.
+        let is_on_hold = player.takeover_time().is_some();
+        let index = scenario.notes.iter().rposition(|note| note.at <= player.now()).filter(|_| !is_on_hold);
         let time = index.map(|index| scenario.notes[index].at);
         let is_new = std::mem::replace(&mut self.last_note_time, time) != time;
         index.filter(|_| is_new).map(|index| super::note::line(scenario.note_in(index, lang)).text())
