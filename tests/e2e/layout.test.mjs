@@ -230,3 +230,13 @@ test("on a phone held sideways and on a tablet, Sandbox's controls are on the sc
     });
   }
 });
+
+test("no corner of the playback state is clipped", () =>
+  withPage({ viewport: { width: 1366, height: 657 } }, async (page) => {
+    await page.open("?mode=sandbox&autoplay=0");
+    const isCornerDrawn = await page.region.getByText("paused", { exact: true }).evaluate((label) => {
+      const { right, bottom } = label.getBoundingClientRect();
+      return label.getRootNode().elementFromPoint(right - 1, bottom - 1) === label;
+    });
+    assert.ok(isCornerDrawn);
+  }));
