@@ -148,3 +148,12 @@ test("a draft that will not outlive its tab says so", () =>
     await page.button("New draft").click();
     await notice.waitFor({ state: "detached" });
   }));
+
+test("a new draft takes the keyboard focus", () =>
+  withPage({}, async (page) => {
+    await page.open(EDITOR);
+    await page.button("New draft").click();
+    await expectText(page, "");
+    await page.page.keyboard.insertText("monitors 7");
+    await expectText(page, "monitors 7");
+  }));

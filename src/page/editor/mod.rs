@@ -64,7 +64,7 @@ pub fn EditorPanel() -> Html {
     html! {
         <div class="editor">
             <div class="editor-bar">
-                { draft_picker(page) }
+                { draft_picker(page, field.clone()) }
                 <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
                     onclick={move |_| shows_help.set(!is_help_open)}>{ page.lang.say(Phrase::EditorSyntax) }</button>
                 <>{ caret_time.map(|at| go_to_button(page, at)) }</>
@@ -89,7 +89,7 @@ fn go_to_button(page: &PageHandle, at: Time) -> Html {
 }
 
 /// Renders the controls that open a new or saved draft.
-fn draft_picker(page: &PageHandle) -> Html {
+fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
     let lang = page.lang;
     let options = page.editor.map_other_drafts(|draft, is_refused| {
         let phrase = if is_refused { Phrase::EditorDraftNotStored } else { Phrase::EditorDraftName };
@@ -104,10 +104,14 @@ fn draft_picker(page: &PageHandle) -> Html {
         select.set_selected_index(0);
         chosen_draft.iter().for_each(|draft| page.open_draft(Some(draft)));
     });
+    let on_new = page.callback(move |page, _| {
+        page.open_draft(None);
+        // With the focus on the button, pasted text would open as a new run instead.
+        field.select(&(0..0));
+    });
     html! {
         <>
-            <button type="button" onclick={page.callback(|page, _| page.open_draft(None))}>
-                { lang.say(Phrase::EditorNew) }</button>
+            <button type="button" onclick={on_new}>{ lang.say(Phrase::EditorNew) }</button>
             if !options.is_empty() {
                 <select aria-label={lang.say(Phrase::EditorDrafts)} {onchange}>
                     <option selected=true>{ lang.say(Phrase::EditorDrafts) }</option>
