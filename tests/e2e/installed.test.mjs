@@ -60,6 +60,11 @@ for (const name of ["monscope-page_bg.wasm", "monscope-files_bg.wasm", "monscope
   });
 }
 
+test("the manual's screenshots are served as images", async () => {
+  const response = await fetch(`${url}manual/user-interface/partition.png`, { method: "HEAD" });
+  assert.equal(response.headers.get("content-type"), "image/png");
+});
+
 test("every file in dist/ is served", async () => {
   const entries = readdirSync(DIST, { encoding: "utf8", recursive: true });
   const names = entries.filter((name) => statSync(path.join(DIST, name)).isFile());
