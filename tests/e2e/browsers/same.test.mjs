@@ -132,7 +132,12 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
         };
       };
       await until(async () => (await page.ask(lookAtFigure)).monitors.length === 5, "the figure is drawn");
-      const { x, y } = await page.ask(() => document.querySelector("[data-play]").getBoundingClientRect().toJSON());
+      const { x, y } = await page.ask(() => {
+        // The documented snippet has no link that stops during the election.
+        const link = document.querySelector("[data-do]");
+        link.insertAdjacentHTML("afterend", ' <a href="#failover" data-play="vote">the votes</a>');
+        return link.nextElementSibling.getBoundingClientRect().toJSON();
+      });
       await page.click(x + 20, y + 8);
       await until(async () => /^Vote, /.test((await page.ask(lookAtFigure)).position), "the votes are in");
       const figure = await page.ask(lookAtFigure);
