@@ -12,7 +12,7 @@ jobs:
   test:
     name: make ${{ matrix.target }} (Rust ${{ matrix.rust }})
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:
