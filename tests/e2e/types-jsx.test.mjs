@@ -28,28 +28,39 @@ function compile(source, { hasReact }) {
   }
 }
 
-test("a React project needs no declaration of its own", () =>
-  compile(`export const figure = <div><mon-figure from="10s" steps /></div>;`, { hasReact: true }));
-
-test("inline callbacks get the types of their parameters", () =>
+test("a React project needs no declaration of its own, and its callbacks and components keep their types", () =>
   compile(
-    `import type { ComponentProps } from "react";
+    `import type { ComponentProps, JSX } from "react";
+    export const plain = <div><mon-figure from="10s" steps /></div>;
+    export const loose = <mon-figure steps="true" style={{ "--monscope-leader": "red" }} />;
     export const from: ComponentProps<"mon-figure">["from"] = "10s";
-    export const figure = <mon-figure ref={(it) => void it?.cluster} onClick={(event) => event.clientX} />;`,
+    export const figure = <mon-figure ref={(it) => void it?.cluster} onClick={(event) => event.clientX} />;
+
+    export const Box = ({ as: Tag }: { as: keyof JSX.IntrinsicElements }) => <Tag className="box" />;
+    export interface Props extends ComponentProps<"mon-figure"> { caption: string }
+    const Figure = (props: Omit<ComponentProps<"mon-figure">, "src">) => <mon-figure {...props} />;
+    export const wrapped = <Figure onClick={(event) => event.clientX} />;`,
     { hasReact: true },
   ));
 
-test("a React project can declare the element itself", () =>
-  compile(
-    `import type { HTMLAttributes } from "react";
-    declare module "react" {
-      namespace JSX {
-        interface IntrinsicElements { "mon-figure": HTMLAttributes<HTMLElement> & { from?: string } }
+for (const props of [
+  "HTMLAttributes<HTMLElement>",
+  "DetailedHTMLProps<HTMLAttributes<MonFigureElement>, MonFigureElement>",
+  "{ style?: string; ref?: unknown }",
+]) {
+  test(`a React project can declare the element itself, with ${props}`, () =>
+    compile(
+      `import type { MonFigureElement } from "monscope/figure";
+      import type { DetailedHTMLProps, HTMLAttributes } from "react";
+      declare module "react" {
+        namespace JSX {
+          interface IntrinsicElements { "mon-figure": ${props} & { from?: string } }
+        }
       }
-    }
-    export const figure = <mon-figure from="10s" />;`,
-    { hasReact: true },
-  ));
+      export const figure = <mon-figure from="10s" />;`,
+      { hasReact: true },
+    ));
+}
 
 test("a project without React keeps its global JSX namespace", () =>
   compile(

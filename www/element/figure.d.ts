@@ -50,12 +50,15 @@ export interface MonFigureAttributes {
   theme?: "auto" | "light" | "dark";
 }
 
-/** React's props for any element. They are taken from `<div>`, because an import would fail without React. */
-type ReactProps<Elements> = Elements extends { div: infer Props } ? Omit<Props, "ref"> : unknown;
+/** React's props for any element. They are taken from `<figure>`, because an import would fail without React. */
+type ReactProps<Elements> = Elements extends { figure: infer Props } ? Omit<Props, "ref"> : unknown;
 
-interface ReactFigureProps extends MonFigureAttributes {
-  class?: string;
-  ref?: { readonly current: HTMLElement | null } | ((element: MonFigureElement | null) => void) | null;
+/** Accepts any value, except for event handlers, whose types give inline callbacks their parameter types. */
+type LooseProps<Props> = { [Name in keyof Props]?: Name extends `on${string}` ? Props[Name] : any };
+
+interface ReactFigureProps extends LooseProps<MonFigureAttributes> {
+  class?: any;
+  ref?: ((element: MonFigureElement | null) => void) | {} | null | undefined;
 }
 
 declare global {
@@ -64,10 +67,10 @@ declare global {
   }
 }
 
-// A project can override the tag with its own declaration, because the tag is inherited and its type accepts any props.
-// Unlike `any`, the union still gives inline callbacks their parameter types.
+// A project can override the tag with its own declaration, because the tag is inherited and its props are loose.
+// A union or an index signature here would break `Omit`, and a union also breaks components that accept any tag.
 interface FigureTags<Elements> {
-  "mon-figure": (ReactProps<Elements> & ReactFigureProps) | Record<string, any>;
+  "mon-figure": LooseProps<ReactProps<Elements>> & ReactFigureProps;
 }
 
 declare module "react" {
