@@ -50,6 +50,14 @@ $(for package in "${missing[@]}"; do describe_package "$package"; done | sed 's/
   . .ci/env
 }
 
+check_headless_shell() {
+  # Only the goals that test in a browser need ChromeDriver.
+  if needs chromedriver && [ -z "$HEADLESS_SHELL" ]; then
+    say "warning: Chromium's headless shell is missing, so the browser tests will be much slower." \
+      "Install Debian's chromium-headless-shell, or set HEADLESS_SHELL to the path of chrome-headless-shell." >&2
+  fi
+}
+
 lists_are_new=
 
 # apt_install WHY PACKAGE…

@@ -7,6 +7,7 @@ use machine::Machine;
 
 /// What `make test-all` needs, apart from Rust and a browser.
 const TEST_TOOLS: &str = "node npm python3 trunk wasm-bindgen wasm-bindgen-test-runner esbuild";
+const SHELL_WARNING: &str = "warning: Chromium's headless shell is missing";
 const DEBIAN_SYSROOT: &str = ".cache/monscope/rust-debian-1.96";
 
 fn debian_12() -> Machine {
@@ -107,11 +108,12 @@ fn macos_uses_chrome_from_applications_and_needs_a_newer_python() {
 }
 
 #[test]
-fn an_installed_browser_makes_the_headless_shell_unnecessary() {
+fn a_missing_headless_shell_is_only_a_warning() {
     for machine in [ubuntu(), Machine::linux("debian", "12")] {
         let machine = machine.with_rustup().with_tools(TEST_TOOLS).with_tools("google-chrome chromedriver");
-        machine.run(".ci/setup test-all");
+        assert!(machine.run(".ci/setup test-all").contains(SHELL_WARNING));
         machine.assert_system_untouched();
+        assert_eq!(machine.with_tools("chromium-headless-shell").run(".ci/setup test-all"), "");
     }
 }
 
@@ -120,7 +122,8 @@ fn an_unavailable_headless_shell_is_requested_only_once() {
     let machine = ubuntu().with_rustup().with_tools(TEST_TOOLS);
     machine.run("UNAVAILABLE_PACKAGE=chromium-headless-shell .ci/setup test-all");
     assert_eq!(requested_packages(&machine), "chromium chromium-driver chromium-headless-shell");
-    assert_eq!(machine.run(".ci/setup test-all"), "");
+    assert!(machine.run(".ci/setup test-all").contains(SHELL_WARNING));
+    machine.assert_system_untouched();
 }
 
 #[test]
