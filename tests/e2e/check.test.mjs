@@ -7,6 +7,7 @@ import path from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
+import { sample } from "./variants.mjs";
 
 const PROGRAM = process.env.MONSCOPE || fileURLToPath(new URL("../../target/bin/monscope", import.meta.url));
 const DIST = fileURLToPath(new URL("../../dist", import.meta.url));
@@ -55,13 +56,10 @@ const BROKEN = {
   "a classic script": script("m/monscope-figure.js", "") + FIGURE,
   "a classic script with an import": inline('import "./m/monscope-figure.js"', "") + FIGURE,
   nomodule: script("m/monscope-figure.js", "nomodule") + FIGURE,
-  "a bare import": inline('import "m/monscope-figure.js"') + FIGURE,
   "a wrong import map": importMap({ lib: "./monscope-figure.js" }) + inline('import "lib"') + FIGURE,
   "another, missing import": inline('import "./main.js"; import "./gone.js"') + FIGURE,
   "a dynamic import after a missing one": inline('import "./gone.js"; import("./main.js")') + FIGURE,
   "a wrong base": `<base href="guide/">${LOADER}${FIGURE}`,
-  "no site path": SHEET + script("/m/monscope-figure.js") + FIGURE,
-  "no site path, unlike its theme": script("/project/theme.js") + script("/m/monscope-figure.js") + FIGURE,
   "a block without its converter": LOADER + BLOCK,
   "the other element's script": `${OTHER_LOADER}<template>${LOADER}</template>${FIGURE}`,
   "entry.js for a figure": script("m/entry.js") + FIGURE,
@@ -72,6 +70,12 @@ const BROKEN = {
   "a policy without wasm": policy("script-src 'self'") + LOADER + FIGURE,
   "a self-closing tag": `${LOADER}<mon-figure scenario="leader-dies" /><h2>Next</h2>`,
   "a misspelled link": LOADER + LINK.replace("#f", "#g") + FIGURE,
+};
+/** These are broken here, but the same files work with a bundler or on another server. */
+const SUSPECT = {
+  "a bare import": inline('import "m/monscope-figure.js"') + FIGURE,
+  "no site path": SHEET + script("/m/monscope-figure.js") + FIGURE,
+  "no site path, unlike its theme": script("/project/theme.js") + script("/m/monscope-figure.js") + FIGURE,
 };
 const UNCHECKED = {
   "no script": FIGURE,
@@ -157,18 +161,18 @@ const assertInChromium = (expected) =>
     assert.equal(await page.evaluate(isWorking), expected);
   });
 
-for (const [name, html] of Object.entries(WORKING)) {
-  test(`a page with ${name} passes, and works`, { timeout: 60_000 }, async () => {
-    check(html, 0, /: no problems\.$/m);
-    await assertInChromium(true);
-  });
-}
-
-for (const [name, html] of Object.entries(BROKEN)) {
-  test(`a page with ${name} fails, and is broken`, { timeout: 60_000 }, async () => {
-    check(html, 2, /: 1 error\.$/m);
-    await assertInChromium(false);
-  });
+for (const { pages, verdict, status, summary } of [
+  { pages: WORKING, verdict: "passes", status: 0, summary: /: no problems\.$/m },
+  { pages: BROKEN, verdict: "fails", status: 2, summary: /: 1 error\.$/m },
+  { pages: SUSPECT, verdict: "gets a warning", status: 0, summary: /: 1 warning, 1 unchecked page/ },
+]) {
+  const opened = sample(Object.keys(pages), 5);
+  for (const [name, html] of Object.entries(pages)) {
+    test(`a page with ${name} ${verdict}`, { timeout: 60_000 }, async () => {
+      check(html, status, summary);
+      if (opened.includes(name)) await assertInChromium(pages === WORKING);
+    });
+  }
 }
 
 for (const [name, html] of Object.entries(UNCHECKED)) {

@@ -3,9 +3,11 @@
 use std::fs;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 
 use monscope_core::internal::FILE_MAX;
 
+use super::features::Feature;
 use super::results::PageResult;
 use crate::error::{Error, Result};
 use crate::{input, output};
@@ -23,6 +25,8 @@ pub(super) struct PageFile {
     pub path: PathBuf,
     /// False if the user specified a file, whose folder may be only a part of its site.
     pub is_whole_site: bool,
+    /// Shared by the pages of a site, so that its folder is searched at most once.
+    has_monscope: Arc<OnceLock<bool>>,
 }
 
 impl PageFile {
@@ -51,12 +55,22 @@ impl PageFile {
         self.confine(path).is_ok_and(|path| path.is_dir())
     }
 
+    pub fn site_has_monscope(&self) -> bool {
+        *self.has_monscope.get_or_init(|| self.root.as_deref().is_some_and(contains_monscope))
+    }
+
     /// Resolves symbolic links, and fails if they lead out of the site.
     fn confine(&self, path: &Path) -> io::Result<PathBuf> {
         let root = self.root.as_ref().ok_or(io::ErrorKind::NotFound)?;
         let path = root.join(path).canonicalize()?;
         if path.starts_with(root) { Ok(path) } else { Err(io::Error::other("it leads outside the site's folder")) }
     }
+}
+
+fn contains_monscope(folder: &Path) -> bool {
+    let children = || fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+    Feature::SCRIPTS.iter().any(|name| folder.join(name).exists())
+        || (!folder.is_symlink() && children().any(|child| child.is_dir() && contains_monscope(&child)))
 }
 
 fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
@@ -76,7 +90,7 @@ pub(super) fn find_pages(path: &Path, skipped: &mut Vec<PageResult>) -> Result<V
     }
     let canonical = path.canonicalize().map_err(|error| Error::cannot_read(path, error))?;
     if canonical.is_dir() {
-        let site = PageFile { label, root: Some(canonical), path: PathBuf::new(), is_whole_site: true };
+        let site = PageFile { label, root: Some(canonical), is_whole_site: true, ..PageFile::default() };
         let mut pages = Vec::new();
         collect_pages(&site, &mut pages, skipped).map_err(|error| Error::cannot_read(path, error))?;
         return Ok(pages);
@@ -86,7 +100,7 @@ pub(super) fn find_pages(path: &Path, skipped: &mut Vec<PageResult>) -> Result<V
             .help("build your site, and specify its output folder; to check a scenario file, use `monscope run`"));
     }
     let (root, name) = (canonical.parent().map(Path::to_owned), canonical.file_name().unwrap_or_default());
-    Ok(vec![PageFile { label, root, path: name.into(), is_whole_site: false }])
+    Ok(vec![PageFile { label, root, path: name.into(), ..PageFile::default() }])
 }
 
 fn is_html(path: &Path) -> bool {

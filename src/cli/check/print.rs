@@ -104,13 +104,19 @@ fn masked(text: &str) -> String {
 }
 
 pub(super) fn print_json(pages: &[PageResult]) -> Result<()> {
-    pages.iter().filter(|page| !page.figures.is_empty() || !page.problems.is_empty()).try_for_each(|page| {
+    for page @ PageResult { file, figures, problems, unchecked_reason } in pages {
+        if figures.is_empty() && problems.is_empty() && unchecked_reason.is_none() {
+            continue;
+        }
         print_problems(page, |problem| problem.kind == ProblemKind::Warning);
-        let figures: Value = page.figures.iter().map(figure_json).collect();
-        let (warnings, findings) = split_warnings(page.problems.iter().map(|(line, problem)| (*line, problem)));
-        let line = json!({ "file": page.file, "figures": figures, "findings": findings, "warnings": warnings });
-        output::print_line(line.to_string())
-    })
+        let figures: Value = figures.iter().map(figure_json).collect();
+        let (warnings, findings) = split_warnings(problems.iter().map(|(line, problem)| (*line, problem)));
+        let line = json!({
+            "file": file, "figures": figures, "findings": findings, "warnings": warnings, "unchecked": unchecked_reason,
+        });
+        output::print_line(line.to_string())?;
+    }
+    Ok(())
 }
 
 /// Returns the warnings and the findings.

@@ -1,6 +1,7 @@
 //! Checks that a page loads the elements that it uses. `tests/e2e/check.test.mjs` compares the results with Chromium.
 //!
-//! No script is run, so a problem is an error only if no other script of the page could make up for it.
+//! A problem is an error only if the files prove it. It is a warning if a build step, the server or another script
+//! could make up for it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,15 +57,6 @@ impl Graph {
     }
 }
 
-/// Whether the scripts that are not monscope's provide a feature.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Chance {
-    None,
-    /// Some of them cannot be read.
-    Possible,
-    Likely,
-}
-
 struct Scripts<'a> {
     resolver: &'a Resolver<'a>,
     import_map: ImportMap,
@@ -87,10 +79,8 @@ pub(super) fn check(document: Node, figures: &[Figure], resolver: &Resolver, pag
             page.unchecked_reason = Some(UNCHECKED_REASON);
             continue;
         };
-        if scripts.may_be_listing(figure, feature, has_working_figure) {
+        if problem.kind == ProblemKind::Warning || scripts.may_be_listing(figure, feature, has_working_figure) {
             problem.kind = ProblemKind::Warning;
-        }
-        if problem.kind == ProblemKind::Warning {
             page.unchecked_reason = Some(UNCHECKED_REASON);
         }
         if page.problems.iter().all(|(_, other)| other.message != problem.message || other.kind != problem.kind) {
@@ -146,12 +136,11 @@ impl<'a> Scripts<'a> {
             let attributes = element.attributes().filter(move |(name, value)| is_code(element, name, value));
             attributes.map(|(_, value)| (resolver.base().clone(), value.to_owned()))
         });
-        let (import_map, other_code) = (ImportMap::default(), other_code.collect());
         let mut scripts = Self {
             resolver,
-            import_map,
+            import_map: ImportMap::default(),
             graphs: Vec::new(),
-            other_code,
+            other_code: other_code.collect(),
             has_unread_code: false,
             reads_recent_syntax: false,
         };
@@ -236,16 +225,15 @@ impl<'a> Scripts<'a> {
     fn add_import(&mut self, specifier: &str, importer: &Url, graph: &mut Graph) {
         let mapped = self.import_map.lookup(specifier, importer);
         let (href, base) = mapped.as_deref().map_or((specifier, importer), |href| (href, self.resolver.base()));
-        if self.import_map.has_scopes {
-            self.has_unread_code = true;
-            graph.add_unread(href, None);
-        } else if is_bare(href) {
-            let message = format!("a browser cannot import `{}`, which is not a URL", urls::display(href));
-            let advice = "start a relative URL with `./`; a package name needs a bundler or an import map";
-            graph.add_unread(href, Some(invalid(&message, advice)));
-        } else {
-            self.add_file(href, base, false, graph);
+        if !self.import_map.has_scopes && !is_bare(href) {
+            return self.add_file(href, base, false, graph);
         }
+        // A scope or a bundler can resolve the name to any script.
+        self.has_unread_code = true;
+        let message = format!("a browser cannot import `{}`, which is not a URL", urls::display(href));
+        let problem = Problem::new(ProblemKind::Warning, message)
+            .help("if a bundler resolves it, check the built site; otherwise, start it with `./` or add an import map");
+        graph.add_unread(href, (!self.import_map.has_scopes).then_some(problem));
     }
 
     fn check_files(&self, feature: Feature, code: &str, script: &Url) -> Status {
@@ -283,53 +271,46 @@ impl<'a> Scripts<'a> {
             Status::Unknown => 1,
             Status::Failed(problem) => 2 + u8::from(problem.kind == ProblemKind::Invalid),
         });
-        let (line, failure) = match best {
-            Some((line, Status::Failed(problem))) => (line, Some(problem)),
-            Some((line, status)) => return (Some(line), status),
-            None => (own.line, None),
-        };
-        let chance = self.search_other_code(feature);
-        if chance == Chance::Likely && failure.is_none() {
-            return (None, Status::Unknown);
-        }
         let (task, advice) = feature.description();
-        let problem = failure.unwrap_or_else(|| invalid(&format!("the page's monscope scripts do not {task}"), advice));
-        let kind = if chance == Chance::None { problem.kind } else { ProblemKind::Warning };
+        let (line, problem) = match best {
+            Some((line, Status::Failed(problem))) => (line, problem),
+            Some((line, status)) => return (Some(line), status),
+            None => (own.line, invalid(&format!("the page's monscope scripts do not {task}"), advice)),
+        };
+        let is_proven = !self.has_unread_code && !self.other_code_may_provide(feature);
+        let kind = if is_proven { problem.kind } else { ProblemKind::Warning };
         (Some(line), Status::Failed(Problem { kind, ..problem }))
     }
 
     /// Searches the other scripts, and every script that one of their strings names.
-    fn search_other_code(&self, feature: Feature) -> Chance {
-        let (mut pending, mut visited, mut is_possible) =
-            (self.other_code.clone(), BTreeSet::new(), self.has_unread_code);
+    fn other_code_may_provide(&self, feature: Feature) -> bool {
+        let (mut pending, mut visited) = (self.other_code.clone(), BTreeSet::new());
         while let Some((url, code)) = pending.pop() {
-            if feature.appears_in(&code) {
-                return Chance::Likely;
+            // webpack and RequireJS compute the names of their files.
+            if feature.appears_in(&code) || code.contains("webpackChunk") || code.contains("data-main") {
+                return true;
             }
-            // These loaders compute the names of their files.
-            is_possible |= code.contains("webpackChunk") || code.contains("data-main");
             for string in code.split(QUOTES).filter(|string| !string.contains(char::is_whitespace)) {
                 let mapped = self.import_map.lookup(string, &url);
                 let href = mapped.as_deref().unwrap_or(string);
                 let is_script = mapped.is_some() || is_script_url(href);
                 if (is_script || href.ends_with(['/', '-'])) && Feature::suggested_by(href).contains(&feature) {
-                    return Chance::Likely;
+                    return true;
                 }
+                let is_imported = || QUOTES.iter().any(|quote| code.contains(&format!("import({quote}{string}")));
                 for base in [&url, self.resolver.base()].into_iter().filter(|_| is_script) {
                     match self.resolver.find_asset(href, base) {
                         Asset::File { url, .. } if visited.insert(url.clone()) => {
                             pending.extend(self.resolver.read_asset(&url).map(|code| (url, code)));
                         }
                         // Themes name optional libraries on other hosts, but do not import them.
-                        Asset::Unknown => {
-                            is_possible |= QUOTES.iter().any(|it| code.contains(&format!("import({it}{string}")))
-                        }
+                        Asset::Unknown if is_imported() => return true,
                         _ => {}
                     }
                 }
             }
         }
-        if is_possible { Chance::Possible } else { Chance::None }
+        false
     }
 }
 

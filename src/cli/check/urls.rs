@@ -14,6 +14,8 @@ use super::results::{Problem, ProblemKind};
 /// Placeholders for the site's unknown URL. The folder reveals a relative URL that leaves the site.
 const SITE_HOST: &str = "site.invalid";
 const SITE_FOLDER: &str = "/.site/";
+/// A URL with one of these still has a template's placeholder, such as `{{ base }}`.
+const TEMPLATE_CHARACTERS: [char; 3] = ['{', '<', '%'];
 const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_');
 
 pub(super) enum LinkTarget {
@@ -28,7 +30,7 @@ pub(super) enum Asset {
     File { url: Url, is_assumed: bool },
     /// On another host, or outside the folder.
     Unknown,
-    /// The problem is only a warning if the host may have the file outside the site.
+    /// The problem is only a warning if a build step or the server may supply the file.
     Missing(Problem),
 }
 
@@ -89,7 +91,7 @@ impl<'a> Resolver<'a> {
         if self.leaves_site(href, &url) {
             return LinkTarget::OtherPage;
         }
-        let site_prefix = self.published_prefix().filter(|_| !url.path().starts_with(SITE_FOLDER));
+        let site_prefix = self.published_prefix().filter(|_| !is_relative(&url));
         match self.locate(&url).filter(|(prefix, _)| site_prefix.is_none_or(|known| known == *prefix)) {
             Some((_, path)) if path == self.file.path => LinkTarget::ThisPage,
             None if is_local(&url) && self.file.is_whole_site => LinkTarget::Missing,
@@ -106,7 +108,7 @@ impl<'a> Resolver<'a> {
         let Some(url) = self.resolve(src).filter(is_local) else {
             return Err(problem(ProblemKind::Unchecked, "is not a file in the site, and is not downloaded"));
         };
-        let is_relative = url.path().starts_with(SITE_FOLDER);
+        let is_relative = is_relative(&url);
         let is_known = |prefix: &str| self.known_paths.iter().any(|path| path.starts_with(prefix));
         let found = self.locate(&url).filter(|(prefix, _)| is_known(prefix));
         let lacks_root = self.file.root.is_none() || (!self.file.is_whole_site && !is_relative && found.is_none());
@@ -115,7 +117,7 @@ impl<'a> Resolver<'a> {
                 .help("specify the folder of the whole site"));
         }
         let Some((prefix, path)) = found else {
-            let path = decode(url.path().strip_prefix(SITE_FOLDER).unwrap_or(url.path()));
+            let path = path_in_site(&url);
             return Err(problem(ProblemKind::Invalid, &format!("was not found: the site has no file `{path}`"))
                 .help(self.advice_for_missing(&path)));
         };
@@ -135,45 +137,36 @@ impl<'a> Resolver<'a> {
             Asset::Missing(Problem::new(kind, format!("`{}` {text}", display(href))).help(advice))
         };
         if url.scheme() == "file" {
-            return missing(
-                ProblemKind::Invalid,
-                "is a local file, which a web page cannot load",
-                "use a relative URL",
-            );
+            return missing(ProblemKind::Invalid, "is a local file, which a page cannot load", "use a relative URL");
         }
-        let is_relative = url.path().starts_with(SITE_FOLDER);
-        if !is_local(&url) || self.leaves_site(href, &url) || !(is_relative || self.file.is_whole_site) {
+        if !is_local(&url) || self.leaves_site(href, &url) || !(is_relative(&url) || self.file.is_whole_site) {
             return Asset::Unknown;
         }
-        let prefixes = if is_relative { vec![SITE_FOLDER] } else { self.prefixes_in_use(&url) };
         let Some((prefix, path)) = self.locate(&url) else {
-            let in_site = prefixes.iter().find_map(|prefix| url.path().strip_prefix(prefix));
-            let path = decode(in_site.unwrap_or(&url.path()[1..]));
+            let path = path_in_site(&url);
             // A server can have only the compressed file.
             if ["gz", "br"].iter().any(|extension| self.served_file(&format!("{path}.{extension}")).is_some()) {
                 return Asset::Unknown;
             }
+            let is_proven = is_relative(&url) && !path.contains(TEMPLATE_CHARACTERS) && self.file.site_has_monscope();
             let usual_path = format!("{EMBED_FOLDER}/{}", file_name(&path));
             let copy = [&path, &usual_path].into_iter().find_map(|path| self.find_above(path));
-            let kind = if in_site.is_some() { ProblemKind::Invalid } else { ProblemKind::Warning };
-            let advice = copy.filter(|_| *base == self.base).map_or_else(
-                || "check the URL, and that the build copies the whole folder that `monscope embed` wrote".to_owned(),
+            let advice = copy.filter(|_| is_proven && *base == self.base).map_or_else(
+                || "check the URL, and that the published site has the whole folder from `monscope embed`".to_owned(),
                 |href| format!("did you mean `{href}`?"),
             );
+            let kind = if is_proven { ProblemKind::Invalid } else { ProblemKind::Warning };
             return missing(kind, &format!("was not found: the site has no file `{path}`"), &advice);
         };
-        let is_confirmed = prefixes.contains(&prefix) || self.base_prefix() == Some(prefix);
-        let expected = prefixes.first().copied().or_else(|| self.base_prefix()).or_else(|| self.published_prefix());
-        let Some(expected) = expected.filter(|expected| !is_confirmed && *expected != prefix) else {
-            return Asset::File { url: site_url(&path), is_assumed: expected.is_none() };
-        };
-        // The base and the canonical URL can name another copy of the site, and a sub-site can use its parent's assets.
-        let lacks_site_path = !prefixes.is_empty() && expected.starts_with(prefix);
-        missing(
-            if lacks_site_path { ProblemKind::Invalid } else { ProblemKind::Warning },
-            &format!("does not lead to the site's file, because the page places the site at `{expected}`"),
-            &format!("did you mean `{expected}{}`?", &url.path()[prefix.len()..]),
-        )
+        let prefixes = if is_relative(&url) { vec![SITE_FOLDER] } else { self.expected_prefixes(&url) };
+        match prefixes.first() {
+            Some(expected) if !prefixes.contains(&prefix) => missing(
+                ProblemKind::Warning,
+                &format!("may not load, because the page's other URLs place the site at `{expected}`"),
+                &format!("if the site is published there, use `{expected}{}`", &url.path()[prefix.len()..]),
+            ),
+            _ => Asset::File { url: site_url(&path), is_assumed: prefixes.is_empty() },
+        }
     }
 
     pub fn asset_size(&self, url: &Url) -> Option<u64> {
@@ -185,10 +178,11 @@ impl<'a> Resolver<'a> {
         Some(String::from_utf8_lossy(&bytes).into_owned())
     }
 
-    /// The paths at which the page's assets expect the site. Files next to `asset` would repeat its mistake.
-    fn prefixes_in_use(&self, asset: &Url) -> Vec<&str> {
+    /// The paths at which the page expects the site. Files next to `asset` would repeat its mistake.
+    fn expected_prefixes(&self, asset: &Url) -> Vec<&str> {
         let others = self.absolute_assets.iter().filter(|other| other.join(".") != asset.join("."));
-        others.filter_map(|other| Some(self.locate(other)?.0)).collect()
+        let in_use: Vec<_> = others.filter_map(|other| Some(self.locate(other)?.0)).chain(self.base_prefix()).collect();
+        if in_use.is_empty() { Vec::from_iter(self.published_prefix()) } else { in_use }
     }
 
     /// The path at which an absolute `<base>` expects the site.
@@ -199,7 +193,7 @@ impl<'a> Resolver<'a> {
     }
 
     fn leaves_site(&self, href: &str, url: &Url) -> bool {
-        is_local(url) && !url.path().starts_with(SITE_FOLDER) && !is_root_relative(href) && !self.has_absolute_base
+        is_local(url) && !is_relative(url) && !is_root_relative(href) && !self.has_absolute_base
     }
 
     /// The path at which the site is published, such as `/docs/`, if the page has a canonical URL.
@@ -228,11 +222,7 @@ impl<'a> Resolver<'a> {
         let suffixes = || [path].into_iter().chain(path.match_indices('/').map(|(index, _)| &path[index + 1..]));
         let levels = 0..self.file.path.iter().count();
         let mut candidates = levels.flat_map(|level| suffixes().map(move |suffix| "../".repeat(level) + suffix));
-        let exists = |src: &String| {
-            let url = self.resolve(src).filter(|url| url.path().starts_with(SITE_FOLDER));
-            url.is_some_and(|url| self.locate(&url).is_some())
-        };
-        candidates.find(exists)
+        candidates.find(|src| self.resolve(src).is_some_and(|url| is_relative(&url) && self.locate(&url).is_some()))
     }
 
     fn advice_for_missing(&self, path: &str) -> String {
@@ -255,6 +245,14 @@ fn site_url(path: &Path) -> Url {
 
 fn is_local(url: &Url) -> bool {
     url.host_str() == Some(SITE_HOST)
+}
+
+fn is_relative(url: &Url) -> bool {
+    url.path().starts_with(SITE_FOLDER)
+}
+
+fn path_in_site(url: &Url) -> String {
+    decode(url.path().strip_prefix(SITE_FOLDER).unwrap_or(url.path()))
 }
 
 fn is_root_relative(href: &str) -> bool {

@@ -242,13 +242,45 @@ fn ignored_content_and_suspect_actions_are_warnings_without_findings() {
 }
 
 #[test]
-fn unchecked_pages_appear_only_in_the_summary() {
+fn unchecked_pages_are_marked_without_a_finding() {
     let project = Project::new();
     project.write("site/a.html", FIGURE).write("site/deck.html", "<section data-markdown=deck.md></section>");
     project.write("site/deck.md", "```mon-figure\nmonitors 3\n```");
     assert_eq!(project.check("site", 0, &["in 2 pages: 2 unchecked pages (such as site/a.html"]).stderr, "");
-    let Output { stdout, stderr, .. } = project.check("site --format json", 0, &[]);
-    assert!(stdout.lines().count() == 1 && !stdout.contains("kind") && stderr.is_empty(), "{stdout}{stderr}");
+    let Output { stdout, stderr, .. } = project.write_page(FIGURE).check("site --format json", 0, &[]);
+    assert!(!stdout.contains("kind") && stderr.is_empty(), "{stdout}{stderr}");
+    let pages = stdout.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON"));
+    assert_eq!(pages.map(|page| page["unchecked"].is_string()).collect::<Vec<_>>(), [true, true, false]);
+}
+
+#[test]
+fn a_script_problem_is_an_error_only_if_the_files_prove_it() {
+    let module = |folder: &str| format!("<script type=module src='{folder}/monscope-figure.js'></script>");
+    let sheet = |folder: &str| format!("<link rel=stylesheet href={folder}/s.css>");
+    let inline = |code: &str| format!("<script type=module>{code}</script>");
+    // The exit status without and with a copy of monscope in the site.
+    for (head, statuses) in [
+        (module("wrong"), [0, 2]),
+        (sheet("") + &module("/mapped"), [0, 0]),
+        (sheet("/v123") + &module("/lib/m"), [0, 0]),
+        (format!("<base href=/>{}{}", sheet(""), module("mapped")), [0, 0]),
+        (module("{{ site.baseurl }}/lib/m"), [0, 0]),
+        (module("%PUBLIC_URL%/lib/m"), [0, 0]),
+        (inline("import 'monscope/figure'"), [0, 0]),
+        (inline("import './App'; import 'monscope/figure'"), [0, 0]),
+        (module("/lib/m").replace("type=module", ""), [2, 2]),
+        (module("lib/m").replace("figure", "element"), [2, 2]),
+    ] {
+        let project = Project::new();
+        project.write("site/s.css", "").write("site/index.html", head + FIGURE);
+        let check = |status| {
+            project.check("site", status, &[if status == 0 { ": 1 warning, 1 unchecked page" } else { ": 1 error." }]);
+            project.check("site/index.html", status, &[]);
+        };
+        check(statuses[0]);
+        project.write("site/lib/m/monscope-figure.js", r#"define("mon-figure"); import.meta"#);
+        check(statuses[1]);
+    }
 }
 
 #[test]
