@@ -91,7 +91,9 @@ pub(super) fn check(document: Node, figures: &[Figure], resolver: &Resolver, pag
     if !scripts.reads_recent_syntax && blocks.any(|block| has_recent_syntax(block.position.node)) {
         page.unchecked_reason = Some("its blocks may need a newer folder from `monscope embed`");
     }
-    if has_working_figure {
+    // A policy also blocks a script that the build or the server supplies.
+    let is_suspect = |status| matches!(status, Status::Failed(problem) if problem.kind == ProblemKind::Warning);
+    if has_working_figure || statuses.keys().flat_map(|it| scripts.statuses(*it)).any(|(_, it)| is_suspect(it)) {
         let head = document.descendants().filter(|node| node.value().tag() == "head");
         head.flat_map(|head| head.children()).for_each(|node| check_policy(node.value(), document, page));
     }
@@ -255,18 +257,21 @@ impl<'a> Scripts<'a> {
 
     /// Whether a block may be meant to stay text, because the page loads monscope for something else.
     fn may_be_listing(&self, figure: &Figure, lacking: Feature, has_working_figure: bool) -> bool {
-        let is_requested = |feature| self.graphs.iter().any(|graph| graph.statuses(feature).next().is_some());
+        let is_requested = |feature| self.statuses(feature).next().is_some();
         let is_unrelated =
             !figure.is_mon_figure() && !is_requested(Feature::FigureBlocks) && !is_requested(Feature::Scope);
         let has_other_use = has_working_figure || is_unrelated;
         lacking.is_for_blocks() && !is_requested(lacking) && figure.attribute("id").is_none() && has_other_use
     }
 
+    fn statuses(&self, feature: Feature) -> impl Iterator<Item = (u64, Status)> {
+        self.graphs.iter().flat_map(move |graph| graph.statuses(feature).map(|status| (graph.line, status)))
+    }
+
     /// Returns the best result of all scripts, with the line of that script.
     fn status(&self, feature: Feature) -> (Option<u64>, Status) {
         let Some(own) = self.graphs.iter().find(|graph| graph.has_own_script) else { return (None, Status::Unknown) };
-        let statuses = self.graphs.iter().flat_map(|graph| graph.statuses(feature).map(|status| (graph.line, status)));
-        let best = statuses.min_by_key(|(_, status)| match status {
+        let best = self.statuses(feature).min_by_key(|(_, status)| match status {
             Status::Loaded => 0,
             Status::Unknown => 1,
             Status::Failed(problem) => 2 + u8::from(problem.kind == ProblemKind::Invalid),
@@ -275,6 +280,7 @@ impl<'a> Scripts<'a> {
         let (line, problem) = match best {
             Some((line, Status::Failed(problem))) => (line, problem),
             Some((line, status)) => return (Some(line), status),
+            None if self.other_code_may_provide(feature) => return (None, Status::Unknown),
             None => (own.line, invalid(&format!("the page's monscope scripts do not {task}"), advice)),
         };
         let is_proven = !self.has_unread_code && !self.other_code_may_provide(feature);

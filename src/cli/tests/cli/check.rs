@@ -284,6 +284,19 @@ fn a_script_problem_is_an_error_only_if_the_files_prove_it() {
 }
 
 #[test]
+fn a_blocking_policy_is_an_error_before_the_folder_is_copied() {
+    let policy = r#"<meta http-equiv=content-security-policy content="script-src 'self'">"#;
+    Project::new().write("site/a.html", [policy, SCRIPT, FIGURE].concat()).check("site", 2, &["blocks WebAssembly"]);
+}
+
+#[test]
+fn a_script_that_is_loaded_lazily_gets_no_warning() {
+    let loader = "<script>onload = () => import('./figure-blocks.js')</script>";
+    let page = format!("{loader}<pre><code class=language-mon-figure>monitors 3</code></pre>");
+    Project::new().write_page(page).check("site", 0, &[": 1 unchecked page"]);
+}
+
+#[test]
 fn blocks_that_an_older_folder_cannot_read_are_unchecked() {
     let project = Project::new();
     for (code, summary) in [
