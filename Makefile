@@ -7,7 +7,8 @@ endif
 .PHONY: help run serve test setup build build-quick dist release try examples fmt lint lint-installer doc test-all \
 	test-long test-wasm test-api test-sphinx test-released test-page test-page-long test-optimized test-browsers \
 	test-ceph examples-all branches bench test-released-rust test-released-sets test-exhaustive bench-page \
-	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices test-classroom
+	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices test-classroom \
+	test-variants
 
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 # Cargo would try to join the job server of a parallel make, which is closed to it.
@@ -29,6 +30,8 @@ quick_page := $(patsubst %,./%.test.mjs,address cluster code compare drafts edit
 	keyboard layout lesson navigation page practice story troubleshoot why)
 optimized_page := ./installed.test.mjs ./weight.test.mjs
 long_page = $(filter-out $(quick_page) $(optimized_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
+sampled_page = $(shell cd tests/e2e && grep -l variants.mjs ./*.test.mjs)
+sphinx_tests = $(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx
 page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=spec
 
 help: ## list the targets
@@ -54,7 +57,7 @@ test-all: setup-test-all tests/e2e/node_modules/.complete ## also run the linter
 	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
-test-long: setup release try test-released-rust test-optimized examples test-browsers test-classroom
+test-long: setup release try test-released-rust test-optimized test-variants test-browsers test-classroom
 test-long: bench-smoke test-exhaustive ## test the optimized page, the packages and other browsers; run slow searches
 
 test-exhaustive:
@@ -100,14 +103,15 @@ try: ## install and test the packages from `make release` in an empty folder
 	.ci/try
 
 test-sphinx: ## test the Sphinx extension, and `monscope check` on built sites; needs `make examples`
-	$(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx
+	$(sphinx_tests)
 
-examples: setup-docs dist ## build the example sites in examples/embed
+examples: setup-docs dist ## build the main example sites in examples/embed
 	.ci/examples
 
+examples-all: export MONSCOPE_ALL_EXAMPLES := 1
 examples-all: setup-docs dist ## build and test all example sites, including the slow ones
-	.ci/examples all
-	$(env) export MONSCOPE_ALL_EXAMPLES=1 && $(page_tests) ./embeds.test.mjs
+	.ci/examples
+	$(env) $(page_tests) ./embeds.test.mjs
 
 check: setup-run ## check that the CLI and the page compile with the installed Rust version
 	$(env) cargo check --locked --package monscope --features dev-targets
@@ -162,8 +166,15 @@ test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in 
 test-page-long: tests/e2e/node_modules/.complete ## run the remaining end-to-end tests; needs `make examples book`
 	$(env) $(page_tests) $(long_page)
 
+test-variants test-classroom examples-all: export MONSCOPE_ALL_VARIANTS := 1
+
+test-variants: book ## run the sampled browser tests in full, with more bundlers, frameworks and site generators
+	.ci/examples
+	$(sphinx_tests) -p test_sites.py
+	$(env) $(page_tests) $(filter-out ./classroom.test.mjs,$(sampled_page))
+
 test-classroom: tests/e2e/node_modules/.complete ## check that every story and lesson fits every screen; needs a page
-	$(env) export MONSCOPE_ALL_SCREENS=1 && $(page_tests) ./classroom.test.mjs
+	$(env) $(page_tests) ./classroom.test.mjs
 
 test-optimized: tests/e2e/node_modules/.complete ## check the download size and the packaged CLI; needs `make release`
 	$(env) $(page_tests) $(optimized_page) ./experiments-native.test.mjs

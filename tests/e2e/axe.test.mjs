@@ -1,10 +1,11 @@
-// axe-core finds nothing, whatever is open, at three sizes and in both themes.
+// axe-core finds nothing, whatever is open, in both themes. Each state gets a sample of the three sizes.
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
 import { openOverlays } from "./states/overlays.mjs";
+import { sample } from "./variants.mjs";
 
 const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 const SIZES = [
@@ -42,11 +43,11 @@ test("axe-core finds nothing wrong with anything that can be open", (t) =>
   withPage({ reducedMotion: "reduce" }, async (page) => {
     // Put there by the browser itself, as an extension would be: the page's policy stays in force.
     await page.page.addInitScript({ path: AXE });
-    for (const state of STATES) {
+    for (const [index, state] of STATES.entries()) {
       await t.test(state.name, async () => {
         await page.page.setViewportSize(SIZES[0]);
         await bringInto(page, state);
-        for (const size of SIZES) {
+        for (const size of sample(SIZES, SIZES.length, index)) {
           await page.page.setViewportSize(size);
           await inColours(page, "light");
           const where = `${size.width} × ${size.height}`;

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { harness } from "./harness.mjs";
+import { sample } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -50,7 +51,7 @@ describe("the book", () => {
         await open(page, chapter);
         const elements = await page.page.locator("mon-figure").all();
         assert.equal(elements.length, read(`${chapter}.md`).split("\n## ").length - 1);
-        for (const [index, { file, at_ms, branch, text }] of notes.entries()) {
+        for (const [index, { file, at_ms, branch, text }] of sample([...notes.entries()], 5, lang === "en" ? 0 : 2)) {
           const element = elements[index];
           await start(page, element);
           await element.getByRole("note").filter({ hasText: text[lang] }).waitFor();
@@ -82,7 +83,7 @@ describe("the book", () => {
       page.assertNoComplaints();
     }));
 
-  for (const chapter of ["index", "primer", "primer.zh"]) {
+  for (const chapter of sample(["index", "primer", "primer.zh"], 2)) {
     test(`the links of the article control its figures in ${chapter}.html`, () =>
       withPage({}, async (page) => {
         await open(page, chapter);

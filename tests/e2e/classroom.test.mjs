@@ -1,11 +1,12 @@
 // Walks the stories, the lessons and "Be a monitor", and fails on text or controls that are clipped or covered.
-// By default, each screen gets a different sample. MONSCOPE_ALL_SCREENS=1 walks everything on every screen, and
+// By default, each screen gets one of them, and `make test-classroom` walks all of them on every screen.
 // MONSCOPE_SHOTS=FOLDER saves a screenshot of each step.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { crowded, outOfSight } from "./legibility.mjs";
+import { sample } from "./variants.mjs";
 
 const withPage = harness();
 const SCREENS = [
@@ -24,6 +25,9 @@ const source = (path) => new URL(`../../${path}`, import.meta.url);
 const LESSONS = readFileSync(source("www/course/lessons.txt"), "utf8").trim().split("\n");
 const STORIES = readdirSync(source("src/core/scenario/gallery")).flatMap((file) => file.match(/.*(?=\.txt$)/) ?? []);
 const EXERCISE = "be-a-monitor";
+const ENTRIES = [EXERCISE, ...LESSONS, ...STORIES];
+/** Spreads the screens' samples over the whole list. */
+const STRIDE = Math.floor(ENTRIES.length / SETUPS.length);
 
 /** Returns, for each question of a lesson, the index of the wrong answer that has the longest explanation. */
 function wrongAnswers(lesson) {
@@ -82,11 +86,10 @@ async function findProblems(page, { isSmall = false, minFontPx = 0 }) {
 
 for (const [setupIndex, setup] of SETUPS.entries()) {
   const { name, lang, width, height, hasTouch = false } = setup;
-  const isSampled = (_, index) => process.env.MONSCOPE_ALL_SCREENS || index % SETUPS.length === setupIndex;
   test(`the stories and lessons fit the ${name} (${lang})`, () =>
     withPage({ viewport: { width, height }, hasTouch, clock: "manual" }, async (page) => {
       const problems = [];
-      for (const entry of [...LESSONS, EXERCISE, ...STORIES].filter(isSampled)) {
+      for (const entry of sample(ENTRIES, ENTRIES.length, setupIndex * STRIDE)) {
         await walk(page, entry, setup, async (step) => {
           // Let the presenter's key hints disappear.
           if (step === 1 && setup.presents) await page.advance(4_000, 4_000);

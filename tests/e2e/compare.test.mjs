@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { openExperiment } from "./states/experiments.mjs";
 import { lessonOf } from "./states/lesson.mjs";
+import { SLOW_VARIANT } from "./variants.mjs";
 
 const withPage = harness();
 const at = (ms, text) => `?t=${ms}&autoplay=0&s=${encodeURIComponent(text)}`;
@@ -44,7 +45,7 @@ test("a compared setting that has no effect is pointed out", () =>
     page.assertNoComplaints();
   }));
 
-test("nothing is claimed about a run after a limit has stopped it", () =>
+test("nothing is claimed about a run after a limit has stopped it", SLOW_VARIANT, () =>
   withPage({}, async (page) => {
     await page.open(at(2_000_000, "monitors 15\ncompare at 10s pause 0 1 2 3 4 5 6\ncompare at 10s kill 7"));
     await page.expectVerdict(/stopped at .*Later times cannot be compared/);
@@ -135,7 +136,7 @@ test("a monitor that only the second run has can be selected and partitioned", (
     page.assertNoComplaints();
   }));
 
-test("the second run catches up after a fault late in a long run", () =>
+test("the second run catches up after a fault late in a long run", SLOW_VARIANT, () =>
   withPage({}, async (page) => {
     await page.open(at(3_600_000, "monitors 5\ncompare edition modern"));
     const position = () => timeline(page, "Pacific").getAttribute("aria-valuenow");

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { LESSON, lessonOf } from "./states/lesson.mjs";
+import { sample } from "./variants.mjs";
 import { until } from "./wait.mjs";
 
 const withPage = harness();
@@ -260,7 +261,7 @@ for (const { lang, viewport } of [
 ]) {
   test(`every lesson goes from its first note to its last sentence (${lang}, ${viewport.width} wide)`, () =>
     withPage({ clock: "manual", viewport }, async (page) => {
-      for (const lesson of LESSONS) {
+      for (const lesson of sample(LESSONS, 8, lang === "en" ? 0 : 4)) {
         await page.open(`?src=course/${lesson}/lesson.${lang}.txt&speed=100&lang=${lang}`);
         await page.page.locator(".story .question, .story .note").first().waitFor();
         const end = page.page.getByText(/^(Key point|要点)$/);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SLOW_VARIANT } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -369,7 +370,7 @@ test("where the page itself paints, an element that goes leaves the others as th
     page.assertNoComplaints();
   }));
 
-test("two hundred elements come and go, and leave nothing", () =>
+test("two hundred elements come and go, and leave nothing", SLOW_VARIANT, () =>
   withPage({}, async (page) => {
     await page.page.addInitScript(() => {
       // The memory of the wasm, whatever the build calls it.

@@ -9,6 +9,7 @@ import { isDeepStrictEqual } from "node:util";
 import { expectFailover } from "./failover-figure.mjs";
 import { harness } from "./harness.mjs";
 import { SITE_BASE } from "./server.mjs";
+import { SLOW_VARIANT } from "./variants.mjs";
 import { printedUrl } from "./wait.mjs";
 
 const withPage = harness();
@@ -29,9 +30,10 @@ async function expectLeaders(page, count) {
 const made = fileURLToPath(new URL("../../target/embed/", import.meta.url));
 const sites = fileURLToPath(new URL("../../target/sites/", import.meta.url));
 
-/** Returns the reason to skip a site's tests, or false if the site was built or should have been. */
+/** Returns the reason to skip a site's tests, or false if the site should have been built. */
 function skipReason(site) {
-  if (existsSync(made + site) || !["docusaurus", "hugo", "jupyter", "starlight"].includes(site)) return false;
+  if (["html", "sphinx", "sphinx-linked", "mdbook", "vite"].includes(site)) return false;
+  if (!["docusaurus", "hugo", "jupyter", "starlight"].includes(site)) return SLOW_VARIANT.skip;
   if (!process.env.MONSCOPE_ALL_EXAMPLES) return "only `make examples-all` builds this site";
   return site === "hugo" && spawnSync("hugo", ["version"]).error ? "Hugo is not installed" : false;
 }
@@ -115,7 +117,7 @@ describe("embeds", () => {
   }
 
   for (const bundler of ["esbuild", "rollup", "webpack"]) {
-    test(`the same page made with ${bundler} runs, too`, () =>
+    test(`the same page made with ${bundler} runs, too`, SLOW_VARIANT, () =>
       withPage({}, async (page) => {
         await page.page.goto(`${page.origin}/embed/${bundler}/`);
         await expectRuns(page, 2);
@@ -125,7 +127,7 @@ describe("embeds", () => {
   }
 
   for (const framework of ["React", "Svelte", "Vue"]) {
-    test(`${framework} gives the element its text, and hears of its events`, () =>
+    test(`${framework} gives the element its text, and hears of its events`, SLOW_VARIANT, () =>
       withPage({ clock: "real" }, async (page) => {
         await page.page.goto(`${page.origin}/embed/frameworks/${framework.toLowerCase()}.html`);
         await expectRuns(page, 1);
@@ -178,7 +180,7 @@ describe("embeds", () => {
       }));
   }
 
-  test("a site's files are not served outside its base path", () =>
+  test("a site's files are not served outside its base path", SLOW_VARIANT, () =>
     withPage({}, async (page) => {
       await openSite(page, "vitepress");
       const fetchStatus = (path) => page.page.evaluate(async (url) => (await fetch(url)).status, path);
@@ -208,7 +210,7 @@ describe("embeds", () => {
     ["frameworks", "svelte.html"],
     ["frameworks", "vue.html"],
   ]) {
-    test(`Vite's own server, with which pages are written, needs no setting for it (${folder}/${path})`, () =>
+    test(`Vite's development server needs no setting for it (${folder}/${path})`, SLOW_VARIANT, () =>
       withPage({}, async (page) => {
         const words = ["node_modules/vite/bin/vite.js", "--host", "127.0.0.1", "--base", SITE_BASE];
         const vite = spawn(process.execPath, words, { cwd: `${sites}${folder}` });
@@ -295,7 +297,8 @@ describe("embeds", () => {
 
 // `make examples` builds these sites outside the checkout, with a copy of the CLI.
 for (const site of ["html", "sphinx", "sphinx-linked", "mdbook", "vite", "webpack"]) {
-  test(`a figure from embed --figures works, and links to the full page only if configured (${site})`, () =>
+  const skip = skipReason(site);
+  test(`a figure from embed --figures works, and links to the full page only if configured (${site})`, { skip }, () =>
     withPage({ clock: "manual" }, async (page) => {
       const loaded = page.watchRequests();
       await page.page.goto(`${page.origin}/embed/figures/${site}/`);
@@ -311,7 +314,7 @@ for (const site of ["html", "sphinx", "sphinx-linked", "mdbook", "vite", "webpac
 }
 
 for (const site of ["sphinx", "vite", "webpack"]) {
-  test(`the reference dialog finds its text (${site})`, () =>
+  test(`the reference dialog finds its text (${site})`, { skip: skipReason(site) }, () =>
     withPage({}, async (page) => {
       await page.page.goto(`${page.origin}/embed/${site}/`);
       await page.page.evaluate(() => {

@@ -7,6 +7,7 @@ import {
 } from "./states/experiments.mjs";
 import { LESSON } from "./states/lesson.mjs";
 import { monStat, simulateCluster } from "./states/troubleshoot.mjs";
+import { SLOW_VARIANT, sample } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -72,7 +73,7 @@ test("a sweep of a healthy cluster adds a fault, and its results replace the clu
     page.assertNoComplaints();
   }));
 
-test("the lease preset shows faster failover and needless elections", () =>
+test("the lease preset shows faster failover and needless elections", SLOW_VARIANT, () =>
   withPage({}, async (page) => {
     await page.open(SANDBOX);
     const sheet = await openExperiment(page, "Sweep");
@@ -124,7 +125,7 @@ test("a sweep reports an overridden setting, and that it measures one run of a c
     page.assertNoComplaints();
   }));
 
-test("every setting has valid example values, and implied settings are mentioned", () =>
+test("every setting has valid example values, and implied settings are mentioned", SLOW_VARIANT, () =>
   withPage({}, async (page) => {
     await page.open(urlOf(CRASH));
     const sheet = await openExperiment(page, "Sweep");
@@ -141,7 +142,7 @@ test("every setting has valid example values, and implied settings are mentioned
     page.assertNoComplaints();
   }));
 
-for (const monitors of [3, 5]) {
+for (const monitors of sample([3, 5], 2)) {
   test(`each preset goal is found on ${monitors} monitors, and opens paused where it holds`, () =>
     withPage({}, async (page) => {
       await page.open(urlOf(`monitors ${monitors}`));

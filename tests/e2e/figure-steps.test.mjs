@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { sample } from "./variants.mjs";
 
 const withPage = harness();
 const OPTIONS = { reducedMotion: "reduce" };
@@ -54,7 +55,7 @@ test("each link of the primer ends in the same state, in random orders with butt
     const pick = (items) => items[random(items.length)];
     const ids = await page.page.locator("mon-figure[steps]").evaluateAll((figures) => figures.map(({ id }) => id));
     assert.equal(ids.length, 11);
-    for (const id of ids) {
+    for (const id of sample(ids, 6)) {
       const { figure, button, steps, current, play } = findFigure(page.page, id);
       await figure.scrollIntoViewIfNeeded();
       const links = await steps.all();

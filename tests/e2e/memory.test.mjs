@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SLOW_VARIANT } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -16,7 +17,7 @@ for (const [name, monitors, lines] of [
   ["31 that elect again and again", 31, elects],
   ["nine that ping each other", 9, pings],
 ]) {
-  test(`an hour of ${name}`, (context) =>
+  test(`an hour of ${name}`, SLOW_VARIANT, (context) =>
     withPage({}, async (page) => {
       await page.page.addInitScript(() => {
         for (const how of ["instantiate", "instantiateStreaming"]) {

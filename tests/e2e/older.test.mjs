@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
+import { sample } from "./variants.mjs";
 import { stableImage } from "./wait.mjs";
 
 const withPage = harness();
@@ -67,7 +68,7 @@ const WAYS = [
   { name: "a telephone", colorScheme: "light", viewport: { width: 360, height: 740 } },
 ];
 
-for (const { name, search = ELECTING, enter = (page) => page.open(search), ...options } of WAYS) {
+for (const { name, search = ELECTING, enter = (page) => page.open(search), ...options } of sample(WAYS, 4, 2)) {
   test(`without what style sheets learnt since, the page looks the same: ${name}`, () =>
     withPage({ ...options, reducedMotion: "reduce" }, async (page) => {
       // Who paints, and when, makes a difference at the edges of shapes.

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { crowded } from "./legibility.mjs";
 import { openLogs } from "./states.mjs";
+import { sample } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -52,7 +53,7 @@ const STORY = "?scenario=leader-dies&notes=wait&t=22500";
 /** What the settings button says of the run is said in the settings, too. */
 const ACTS = /^(Kill|Restart|Pause|Cut link|Partition|Quorum exit|Heal all|Share|Embed|Present|Stop when|Help|Theme)/;
 
-for (const [width, height] of SIZES) {
+for (const [width, height] of sample(SIZES, 4)) {
   test(`at ${width}×${height} everything has its room`, () =>
     withPage({ viewport: { width, height }, hasTouch: width < 900 }, async (page) => {
       const check = async (when) => assert.deepEqual(await page.region.evaluate(crowded), [], when);
@@ -83,7 +84,7 @@ for (const [width, height] of SIZES) {
 test("every control has its room while it says more", () =>
   withPage({ clock: "manual" }, async (page) => {
     const check = async (when) => assert.deepEqual(await page.region.evaluate(crowded), [], when);
-    for (const [width, height] of [[820, 1180], [1180, 820], [1280, 860], [360, 740]]) {
+    for (const [width, height] of sample([[820, 1180], [1180, 820], [1280, 860], [360, 740]], 3)) {
       await page.page.setViewportSize({ width, height });
       await page.open(PAUSED);
       await page.monitor("a").press("k");
@@ -134,7 +135,7 @@ const EMBEDS = [
   { show: "stage,transport,timeline", notes: "wait" },
 ];
 
-for (const attributes of EMBEDS) {
+for (const attributes of sample(EMBEDS, 4)) {
   test(`the timeline is labelled in a 700 px column with ${JSON.stringify(attributes)}`, () =>
     withPage({}, async (page) => {
       await embed(page, 700, attributes);
@@ -151,7 +152,7 @@ for (const attributes of EMBEDS) {
     }));
 }
 
-for (const width of [360, 700, 1100]) {
+for (const width of sample([360, 700, 1100], 3)) {
   test(`a timeline without other parts fills an element that is ${width} px wide`, () =>
     withPage({ hasTouch: width < 700 }, async (page) => {
       for (const scenario of ["leader-dies", "exit-vs-kill"]) {

@@ -5,6 +5,7 @@ import os from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { SLOW_VARIANT } from "./variants.mjs";
 
 const withPage = harness();
 
@@ -150,7 +151,7 @@ test("a folder, a file that is too long, and several at once are named", async (
   }
 });
 
-test("the trace of a long run is written while the page goes on, or given up", () =>
+test("the trace of a long run is written while the page goes on, or given up", SLOW_VARIANT, () =>
   withPage({ clock: "manual" }, async (page) => {
     const run = CLUSTER.replace("5", "9");
     await page.open(`?t=3600000&autoplay=0${hash(run)}`);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
+import { sample } from "./variants.mjs";
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true, reducedMotion: "reduce" };
 
@@ -43,7 +44,7 @@ function outOfReach([part, elsewhere]) {
 
 test("a thumb reaches whatever is open, and nothing scrolls sideways", (t) =>
   withPage(PHONE, async (page) => {
-    for (const state of STATES) {
+    for (const state of sample(STATES, 5)) {
       await t.test(state.name, async () => {
         await bringInto(page, state);
         // What was explained before stays for a moment.

@@ -8,6 +8,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { launchWithDiskCache } from "./browser.mjs";
 import { POLICY, TYPES } from "./server.mjs";
+import { sample } from "./variants.mjs";
 import { TIMEOUT_MS } from "./wait.mjs";
 
 const DIST = new URL("../../dist/", import.meta.url);
@@ -97,7 +98,7 @@ const CASES = [
   ["/site/index.html", /\.wasm/],
 ];
 
-for (const [url, stale, message = RELOAD] of CASES) {
+for (const [url, stale, message = RELOAD] of sample(CASES, 3, 2)) {
   test(`${url} with a stale ${stale} asks for a reload, which works`, async (context) => {
     const { page, requests, expectEvents, upgrade } = await startSite(context, stale);
     await page.goto(url);
@@ -126,7 +127,7 @@ test("one element also refreshes the cached files of the other", async (context)
   await expectEvents("ready");
 });
 
-for (const stale of [/^files\.js/, /monscope-files/, /files_bg/]) {
+for (const stale of sample([/^files\.js/, /monscope-files/, /files_bg/], 3)) {
   test(`a running page reports a stale ${stale} when it starts the worker`, async (context) => {
     const { page, expectEvents, upgrade } = await startSite(context, stale);
     const report = page.getByRole("heading", { name: /^No quorum/ }).first();

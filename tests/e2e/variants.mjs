@@ -1,5 +1,5 @@
 // `.ci/run` tests a fixed sample of the variants of a behavior, such as screen sizes or site generators.
-// `make test-variants` runs each file that imports this module with all of them.
+// `make test-long` runs each file that imports this module with all of them.
 
 const HAS_ALL_VARIANTS = Boolean(process.env.MONSCOPE_ALL_VARIANTS);
 

@@ -7,7 +7,7 @@ import subprocess
 import textwrap
 from pathlib import Path
 from typing import NamedTuple
-from unittest import mock
+from unittest import mock, skipUnless
 
 from test_extension import Documentation
 
@@ -94,6 +94,7 @@ class Sites(Documentation):
             site = self.build("html", suppress_warnings=["monscope.unchecked"])
         self.check(site, ".html")
 
+    @skipUnless(os.environ.get("MONSCOPE_ALL_VARIANTS"), "runs in `make test-variants`")
     def test_mkdocs_material(self) -> None:
         self.write_markdown("mkdocs", "docs")
         (self.root / "docs/two.txt").write_text("monitors 2\n")
