@@ -8,7 +8,7 @@ endif
 	test-long test-wasm test-api test-sphinx test-released test-page test-page-long test-optimized test-browsers \
 	test-ceph examples-all branches bench test-released-rust test-released-sets test-exhaustive bench-page \
 	bench-smoke lint-native lint-web lint-shell shots book figures links clean check notices test-classroom \
-	test-variants
+	test-variants test-core lint-sources lint-format lint-js lint-python lint-collection-scripts
 
 # Puts the pinned tools on the PATH. Every recipe that needs them starts with this.
 # Cargo would try to join the job server of a parallel make, which is closed to it.
@@ -45,15 +45,19 @@ serve: setup-serve ## install missing tools, then serve the page with live reloa
 	@$(env) trunk serve
 
 test: setup-test ## run the native Rust tests; needs only Rust
-	$(env) $(cargo_test) --quiet
+	$(env) $(cargo_test) -- --quiet
 	@echo 'All native Rust tests passed.'
 	@echo '`make test-all` runs the seeded tests with all their cases, and adds the linters, the documentation checks,'
 	@echo 'and the wasm and browser tests. It needs Node.js, Python and Chromium.'
 
+# The name of `make test` in 74ba0a94 and earlier releases.
+test-core: test
+
 # The compiler often uses only one core, so native and wasm steps run side by side.
 test-all: setup-test-all tests/e2e/node_modules/.complete ## also run the linters, and the wasm and main browser tests
+	@$(MAKE) --no-print-directory PARALLEL=1 -j2 lint-sources
 	@MONSCOPE_TEST_PERCENT=100 $(MAKE) --no-print-directory PARALLEL=1 -j2 \
-		lint $(if $(SKIP_NATIVE_TESTS),,test) links doc test-api build-quick
+		lint-native lint-web test doc test-api build-quick
 	@$(MAKE) --no-print-directory test-wasm test-page
 	@echo 'All tests passed.'
 
@@ -120,24 +124,38 @@ check: setup-run ## check that the CLI and the page compile with the installed R
 fmt: ## format the Rust code
 	$(env) cargo fmt --all
 
-lint: lint-native lint-web ## check formatting, lints and types in Rust, JavaScript and Python
+lint: lint-sources lint-native lint-web ## check formatting, lints and types in Rust, JavaScript and Python
 
 lint-native:
-	$(env) cargo fmt --all --check
 	$(env) cargo clippy --locked --all-targets --no-default-features -- -D warnings
 
 # `--no-deps` skips the core, which `lint-native` checks.
-lint-web: tests/e2e/node_modules/.complete
+lint-web:
 	$(env) cargo clippy --locked --no-deps --profile wasm-quick $(wasm) --lib --bins --test web -- -D warnings
+
+lint-sources: lint-js lint-format links lint-python ## run only the checks that need no build
+
+# `make test` also runs `tests/tidy.rs`, but Cargo compiles the whole project first.
+lint-format:
+	$(env) cargo fmt --all --check
+	@mkdir -p target
+	$(env) CARGO_MANIFEST_DIR="$$PWD" rustc --edition 2024 --test tests/tidy.rs -o target/tidy && target/tidy --quiet
+
+lint-js: tests/e2e/node_modules/.complete
 	$(env) node tests/e2e/node_modules/eslint/bin/eslint.js --config tests/e2e/eslint.config.mjs \
 		--no-error-on-unmatched-pattern $(scripts)
 	$(env) node tests/e2e/node_modules/typescript/bin/tsc --project tests/e2e
+
+lint-python:
 	$(env) "$$SPHINX_PYTHON" -m ruff check --quiet --cache-dir target/ruff --line-length 120 --target-version py39 \
 		--select E,F,W,I,N,B,C4,PTH,RET,RUF,SIM,UP $(python)
 	$(env) MYPYPATH=www/sphinx "$$SPHINX_PYTHON" -m mypy --strict --no-error-summary --cache-dir target/mypy $(python)
 
-lint-shell: ## run ShellCheck on the shell files and the collection scripts; needs `make setup-ci dist`
+lint-shell: ## run ShellCheck on the shell files; needs `make setup-ci`
 	.ci/lint-shell
+
+lint-collection-scripts:
+	.ci/lint-collection-scripts
 
 lint-installer: ## lint the build script that compiles the page for `cargo install`
 	$(env) cargo clippy --locked --no-deps --package monscope --all-targets -- -D warnings

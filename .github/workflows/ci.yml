@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 150
     # `.ci/setup` installs Debian 12 packages. Rust is pinned, because each release adds Clippy lints.
     container:
       image: rust:1.95-bookworm

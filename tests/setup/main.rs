@@ -198,5 +198,21 @@ fn ci_checks_the_node_version_first_and_then_runs_all_cases() {
         assert_eq!((machine.calls("make").len(), machine.calls("rustup").len()), (1, 0));
     }
     let output = machine.run("NODE_VERSION=20.16.0 .ci/run");
-    assert!(output.contains("testing 100 percent") && output.contains("make test-all\n"), "{output}");
+    assert!(output.contains("testing 100 percent") && output.contains("make test-page-long\n"), "{output}");
+    assert!(machine.calls("make")[1].contains(" lint-sources") && !output.contains("To resume"), "{output}");
+}
+
+#[test]
+fn ci_stops_at_a_failed_step_and_resumes_there() {
+    let machine = Machine::macos().with_tools("make");
+    machine.assert_fails("FAILING_TARGET=test-page .ci/run released", &["To resume, run: .ci/run page\n"]);
+    assert_eq!(machine.calls("make").len(), 2);
+    machine.run(".ci/run page");
+    let calls = machine.calls("make");
+    assert!(
+        calls.len() == 2 && calls[0].ends_with(" test-page") && calls[0].contains("--assume-old=dist"),
+        "{calls:?}"
+    );
+    machine.assert_fails(".ci/run pgae", &["no step 'pgae'", "page-long"]);
+    assert!(machine.calls("make").is_empty());
 }
