@@ -12,7 +12,7 @@ jobs:
   test:
     name: make ${{ matrix.target }} (Rust ${{ matrix.rust }})
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
@@ -48,7 +48,7 @@ jobs:
 
   # The README's two commands, as a new user runs them.
   first-run:
-    name: First run on ${{ matrix.container || matrix.os }}
+    name: First run on ${{ matrix.container || matrix.os }} (${{ matrix.serve }})
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
     timeout-minutes: 90
@@ -58,7 +58,8 @@ jobs:
         include:
           - { os: ubuntu-latest, serve: make run, test: make test }
           - { os: macos-latest, serve: make run, test: make test }
-          - { os: windows-latest, serve: trunk serve, test: cargo test }
+          - { os: windows-latest, trunk: pinned, serve: trunk serve, test: cargo test }
+          - { os: ubuntu-latest, trunk: newest, serve: trunk serve }
           - { os: ubuntu-latest, container: "debian:12", road: debian, serve: make run, test: make test }
     defaults:
       run:
@@ -71,12 +72,19 @@ jobs:
           persist-credentials: false
       - if: matrix.container
         run: apt-get update && apt-get install -y --no-install-recommends curl make
-      - run: ${{ matrix.test }}
-      - if: ${{ !cancelled() && runner.os == 'Windows' }}
+      - if: matrix.test
+        run: ${{ matrix.test }}
+      - if: ${{ !cancelled() && matrix.trunk == 'pinned' }}
         run: |
           . .ci/versions
           rustup target add wasm32-unknown-unknown
           cargo install --locked "trunk@$TRUNK_VERSION"
+      # The newest Trunk can require the newest Rust.
+      - if: matrix.trunk == 'newest'
+        run: |
+          rustup update --no-self-update stable
+          rustup target add wasm32-unknown-unknown
+          cargo install --locked trunk
       - name: Run ${{ matrix.serve }}, and fetch the page's wasm
         if: ${{ !cancelled() }}
         timeout-minutes: 30
