@@ -73,7 +73,7 @@ test("a sweep of a healthy cluster adds a fault, and its results replace the clu
     page.assertNoComplaints();
   }));
 
-test("the lease preset shows faster failover and needless elections", SLOW_VARIANT, () =>
+test("the lease preset shows faster failover and needless elections", () =>
   withPage({}, async (page) => {
     await page.open(SANDBOX);
     const sheet = await openExperiment(page, "Sweep");
