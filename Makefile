@@ -50,7 +50,7 @@ test: setup-test ## run the native Rust tests; needs only Rust
 	@echo '`make test-all` runs the seeded tests with all their cases, and adds the linters, the documentation checks,'
 	@echo 'and the wasm and browser tests. It needs Node.js, Python and Chromium.'
 
-# The name of `make test` in 74ba0a94 and earlier releases.
+# A released alias.
 test-core: test
 
 # The compiler often uses only one core, so native and wasm steps run side by side.
