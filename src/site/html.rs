@@ -5,7 +5,8 @@ use anyhow::{Result, ensure};
 use crate::Profile;
 
 const CHARSET_TAG: &str = r#"<meta charset="utf-8">"#;
-const SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
+/// From disk, the modules have `blob:` URLs.
+const SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval' blob:; style-src 'self'";
 
 /// Removes the lines of Trunk's `<link data-trunk>` directives, and adds the content security policy in a release
 /// build.

@@ -13,6 +13,7 @@ mod listings;
 mod manual;
 mod markdown;
 mod minify;
+mod pack;
 mod sections;
 mod stamp;
 
@@ -25,6 +26,7 @@ pub use assets::add_package_files;
 pub use book::write_book_sources;
 pub use course::localize_lesson;
 pub use files::{copy_dir, list_files};
+pub use pack::{Pack, write_packs};
 pub use sections::convert_sections;
 
 /// The source directories of the page and core packages. Both are needed because they are nested only in a checkout.
@@ -64,5 +66,6 @@ pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> 
     fs::copy(site.join("monscope.css"), site.join("monscope.sheet.txt"))?;
     fs::rename(site.join("tools.css"), site.join("tools.sheet.txt"))?;
     fs::rename(site.join("figure.css"), site.join("figure.sheet.txt"))?;
-    stamp::run(site)
+    stamp::run(site)?;
+    pack::check_imports(site)
 }

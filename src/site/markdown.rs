@@ -56,6 +56,7 @@ impl Page<'_> {
 fn figure_tags(root_url: &str) -> String {
     format!(
         r#"<link rel="preload" as="fetch" crossorigin href="{root_url}monscope-figure-app_bg.wasm">
+    <script defer src="{root_url}monscope-offline.js"></script>
     <script type="module" blocking="render" src="{root_url}monscope-figure.js"></script>"#
     )
 }

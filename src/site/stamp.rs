@@ -13,10 +13,11 @@ use anyhow::{Context, Result, ensure};
 use fs_err as fs;
 
 use crate::files::list_files;
+use crate::pack::LOADER;
 
 /// These scripts work with any build. Some are not modules, and the exports of others are public.
-const UNSTAMPED_SCRIPTS: [&str; 7] =
-    ["entry.js", "figure-blocks.js", "monscope-blocks.js", "monscope.js", "needs.js", "page.js", "site.js"];
+const UNSTAMPED_SCRIPTS: [&str; 8] =
+    ["entry.js", "figure-blocks.js", "monscope-blocks.js", "monscope.js", "needs.js", "page.js", "site.js", LOADER];
 
 /// Reports a mismatch, so every build must be able to import it. It also declares `MONSCOPE_FILES`.
 const RECOVERY_SCRIPT: &str = "failure.js";

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
-use monscope_site::{Profile, Sources, assemble};
+use monscope_site::{Profile, Sources, assemble, write_packs};
 
 fn main() -> Result<()> {
     let required_var =
@@ -17,6 +17,7 @@ fn main() -> Result<()> {
     let profile = if is_full_site { Profile::Release } else { Profile::Debug };
     assemble(&Sources::new(&source_dir, source_dir.join("src/core")), &site_dir, profile)?;
     if profile == Profile::Release {
+        write_packs(&site_dir)?;
         write_previews(&source_dir, &site_dir)?;
     }
     Ok(())

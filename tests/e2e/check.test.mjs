@@ -25,6 +25,7 @@ const BLOCK = `${LINK}<pre><code class="mon-figure">:name: f\nmonitors 3</code><
 const SCOPE_BLOCK = '<pre><code class="language-monscope">monitors 3</code></pre>';
 const LOADER = script("m/monscope-figure.js");
 const OTHER_LOADER = script("m/monscope-element.js");
+const OFFLINE = script("m/monscope-offline.js", "");
 const SHEET = '<link rel="stylesheet" href="/project/style.css">';
 const POLICY = policy("default-src 'self'; script-src 'self' 'wasm-unsafe-eval'");
 const FILES = {
@@ -37,6 +38,7 @@ const FILES = {
 
 /** Each page is `index.html` in a site at `/project/`. */
 const WORKING = {
+  "the offline loader": LOADER + OFFLINE + FIGURE,
   "a query and nomodule on a module": script("m/monscope-figure.js?v=1#x", "type=Module nomodule") + FIGURE,
   "a link with the page's name": LOADER + LINK.replace("#", "index.html#") + FIGURE,
   "a link in SVG": `${LOADER}<svg><a href="#f" data-do="kill a"><text y="20">Kill</text></a></svg>${FIGURE}`,
@@ -51,6 +53,8 @@ const WORKING = {
   "a stale script beside the right one": script("old/monscope-figure.js") + script("m/figure-blocks.js") + BLOCK,
 };
 const BROKEN = {
+  "only the offline loader": OFFLINE + FIGURE,
+  "a wrong path beside the offline loader": script("js/monscope-figure.js") + OFFLINE + FIGURE,
   "a wrong path": script("js/monscope-figure.js") + script("theme.js", "") + FIGURE,
   "a misspelled name": script("m/monscope-figures.js") + FIGURE,
   "a classic script": script("m/monscope-figure.js", "") + FIGURE,

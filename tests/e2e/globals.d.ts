@@ -9,6 +9,11 @@ interface Window {
 declare const MONSCOPE_BUILD: string;
 declare const MONSCOPE_FILES: string[];
 
+/** monscope-offline.js defines this in a page that has no server. */
+declare var monscopeOffline:
+  | { packs: object; isSingleFile: boolean; fetch(url: string | URL): Promise<Response>; load(name: string): unknown }
+  | undefined;
+
 declare const axe: typeof import("axe-core");
 
 declare module "*/monscope-page.js";

@@ -136,7 +136,7 @@ for (const flags of [["--figures"], ["--figures", "--sphinx"]]) {
     assert.equal(status, 0, stderr);
     const site = path.join(stdout.trim(), flags.includes("--sphinx") ? "dist" : "");
     const files = await readdir(site, { recursive: true });
-    assert.ok(files.length < 20, files.join(" "));
+    assert.ok(files.length <= 21, files.join(" "));
   });
 }
 

@@ -124,8 +124,8 @@ class Extension(Documentation):
         self.assertIn('<img src="_images/leader-dies.svg" alt="The leader dies" width="100%"', built_in)
         self.assertTrue((out / "_images/leader-dies.svg").exists())
         for figure in (built_in, own):
-            self.assertIn("needs JavaScript and a web server", figure)
-        self.assertIn("Web 服务器", (self.build("html", language="zh_CN") / "index.html").read_text())
+            self.assertIn("needs JavaScript", figure)
+        self.assertIn("需要 JavaScript", (self.build("html", language="zh_CN") / "index.html").read_text())
 
     def test_a_picture_of_ones_own_is_seen_until_the_cluster_is_there(self) -> None:
         (self.root / "my own.svg").write_text('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>')

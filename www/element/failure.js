@@ -1,6 +1,6 @@
 // What an element shows when it can't start: what went wrong, the scenario's title and text, and the author's own links
 // and pictures. The wasm, which has all other sentences, may be what is missing.
-import { figureText, tell, textOf, titleOf, translations } from "./telling.js";
+import { fetchText, figureText, tell, textOf, titleOf, translations } from "./telling.js";
 
 const WORDS = {
   // `needs.js` says the same where this file can't be read.
@@ -55,6 +55,7 @@ async function reasonFor(element, error, isMixed) {
   if (isTooOld()) return words.old;
   if (!window.WebAssembly) return words.wasm;
   if (isMixed) return words.updated;
+  if (error.name === "DiskError") return `${words.start} ${words["disk"] ?? error.message}`;
   // The browser's own message recommends 'unsafe-eval', which also allows eval().
   const isBlocked = /^(Compile|Eval)Error$/.test(error.name) && /unsafe-eval|\bCSP\b/.test(error.message);
   return `${words.start} ${isBlocked ? words.policy : error.message}`;
@@ -70,9 +71,7 @@ export async function requestReload(error) {
 
 /** The text of a built-in scenario; empty if it can't be had. */
 async function builtIn(name, gallery) {
-  const texts = await fetch(gallery)
-    .then((response) => (response.ok ? response.text() : ""))
-    .catch(() => "");
+  const texts = await fetchText(gallery.href).catch(() => "");
   // Each stands below a line that names it.
   const parts = texts.split(/^==== (\S+)\n/m);
   return parts[parts.indexOf(name) + 1] ?? "";

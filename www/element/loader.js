@@ -81,7 +81,7 @@ export function styleLoader(url, room) {
  * @param {Promise<any>} bindings
  */
 export async function loadWasm(url, bindings) {
-  const [response, module] = await Promise.all([fetch(url), bindings]);
+  const [response, module] = await Promise.all([telling.fetchAsset(url), bindings]);
   await module.default({ module_or_path: response });
   return module;
 }

@@ -129,7 +129,8 @@ class MonScope extends Base {
   connectedCallback() {
     this.shadowRoot.prepend(this.#spacer);
     this.#restoreScrollOffsets();
-    if (this.hasAttribute("from-address")) this.#lifecycle.start();
+    // Without a server, paper.js could not fetch a preview to print for an element that has not started.
+    if (this.hasAttribute("from-address") || window.monscopeOffline) this.#lifecycle.start();
     else this.#lifecycle.connect();
   }
 

@@ -126,7 +126,8 @@ export class Poster {
 
   /** Fetches the film, if there is one, and the author has no picture of their own. */
   async fetch() {
-    if (this.#host.hasAttribute("poster")) return;
+    // Previews are not packed, because there is no download to wait for.
+    if (this.#host.hasAttribute("poster") || window.monscopeOffline) return;
     const { slug } = this.#wishes;
     if (!slug || !/^[\w-]+$/.test(slug)) return;
     // Written like this, tools that pack pages find the films.

@@ -10,9 +10,16 @@ const LINES = "p, div, pre, li, tr, blockquote, section, h1, h2, h3, h4, h5, h6,
 /** Whether one of monscope's own texts came from another build. It is still good enough to show the failure. */
 export let hasMixedTexts = false;
 
+/**
+ * Like `fetch`, but without a server it reads the packed scripts; see monscope-offline.js.
+ * @param {string | URL} url
+ * @returns {Promise<Response>}
+ */
+export const fetchAsset = (url) => (globalThis.monscopeOffline ?? globalThis).fetch(url);
+
 /** @param {string | URL} url a `URL` for monscope's own texts, which src/site/stamp.rs must stamp */
 export async function fetchText(url) {
-  const response = await fetch(url);
+  const response = await fetchAsset(url);
   if (!response.ok) throw new Error(`${url}: ${response.status} ${response.statusText}`);
   const bytes = new Uint8Array(await response.arrayBuffer());
   // Windows tools save UTF-16 with a byte order mark, whose first byte never occurs in UTF-8.

@@ -1,18 +1,18 @@
 // Speaks up on the standalone page where nobody else can: in browsers that can't read its other scripts, and where they
-// are withheld, as modules are from files and sandboxes. That is why it is no module, and written in the JavaScript of
-// 2009.
+// are withheld, as modules are from sandboxes. That is why it is no module, and written in the JavaScript of 2009.
 (function () {
   var OLD = "This browser is too old: monscope needs Chrome 105, Firefox 110 or Safari 16.4.";
   var MISSING = "monscope could not start: its scripts failed to load.";
-  var FILE = "monscope could not start: the page must be loaded from a web server, not from a file.";
   var SANDBOX = "monscope could not start: the sandbox of this frame lacks allow-same-origin.";
+
+  // The loader must run before the modules, which some browsers do load from disk. A server gets no request for it.
+  if (location.protocol === "file:") document.write('<script src="monscope-offline.js"></script>');
 
   /** @returns {string} */
   function reason() {
     var isNew = "noModule" in HTMLScriptElement.prototype && window.CSS && CSS.supports("container-type", "size");
     if (!isNew) return OLD;
-    if (location.protocol === "file:") return FILE;
-    return window.origin === "null" ? SANDBOX : MISSING;
+    return window.origin === "null" && location.protocol !== "file:" ? SANDBOX : MISSING;
   }
 
   /**
@@ -31,7 +31,7 @@
   }
 
   window.addEventListener("load", function () {
-    if (window.customElements && customElements.get("mon-scope")) return;
+    if (window.monscopeOffline || (window.customElements && customElements.get("mon-scope"))) return;
     // The scenario of the address, or the first one.
     var asked = /[?&#]scenario=([\w-]+)/.exec(location.href);
     var name = asked ? asked[1] : "leader-dies";

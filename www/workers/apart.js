@@ -66,7 +66,7 @@ export async function paintHere() {
 export async function paintApart(rest, paintsSlowly) {
   isFrugal = paintsSlowly;
   const canBeApart = !isFrugal && !hasFonts() && HTMLCanvasElement.prototype.transferControlToOffscreen;
-  await (canBeApart ? startThread(rest) : paintHere());
+  await (canBeApart && !window.monscopeOffline ? startThread(rest) : paintHere());
   await rest;
   // The page's fonts may have come by now.
   if (!isThere || hasFonts()) await paintHere();

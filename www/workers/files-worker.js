@@ -1,13 +1,16 @@
 // Loads the worker's wasm and runs its jobs. files.js starts this module as a worker, or imports it if it cannot.
 import init, { run } from "./monscope-files.js";
 import { Painter } from "./painter.js";
+import * as telling from "./telling.js";
+
+const WASM = new URL("monscope-files_bg.wasm", import.meta.url);
 
 /** @type {Promise<unknown> | undefined} */
 let loading;
 
 /** Concurrent jobs must share one instance. A failure is forgotten, so that the next job tries again. */
 function load() {
-  loading ??= init().catch((/** @type {unknown} */ error) => {
+  loading ??= init({ module_or_path: telling.fetchAsset(WASM) }).catch((/** @type {unknown} */ error) => {
     loading = undefined;
     throw error;
   });

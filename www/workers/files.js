@@ -56,8 +56,8 @@ function start() {
  * @returns {Promise<Uint8Array>}
  */
 export async function run(request, files, progress, signal) {
-  // A script from another origin may not start a worker.
-  starting ??= start().catch(() => undefined);
+  // A script from another origin may not start a worker, and a worker cannot read the packed scripts.
+  if (!window.monscopeOffline) starting ??= start().catch(() => undefined);
   const worker = await starting;
   if (!worker) return (await import("./files-worker.js")).runJob(request, files, progress, signal);
   const id = (lastId += 1);

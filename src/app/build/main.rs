@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use fs_err as fs;
-use monscope_site::{Sources, add_package_files, copy_dir, list_files};
+use monscope_site::{Pack, Sources, add_package_files, copy_dir, list_files};
 
 fn main() -> Result<()> {
     println!("cargo::rerun-if-env-changed=MONSCOPE_PAGE");
@@ -66,7 +66,10 @@ fn build(_: &Sources, _: &Path, _: &Path) -> Result<String> {
 fn embedded_site_expression(sources: &Sources, site_dir: &Path, is_optimized: bool) -> Result<String> {
     rerun_if_changed(&sources.page.join("www"));
     add_package_files(sources, site_dir)?;
-    let site_table = file_table_expression(list_files(site_dir)?);
+    let mut site_files = list_files(site_dir)?;
+    // The CLI renders the packs on demand.
+    site_files.retain(|(name, _)| Pack::from_file_name(name).is_none());
+    let site_table = file_table_expression(site_files);
     let mut sphinx_files = list_files(&sources.page.join("www/sphinx/sphinx_monscope"))?;
     // Embed only the top-level Python files, because a checkout may also contain `dist` and `__pycache__`.
     sphinx_files.retain(|(name, _)| name.ends_with(".py") && !name.contains('/'));

@@ -19,6 +19,8 @@ use super::urls::{self, Asset, Resolver, file_name};
 const MAX_SCRIPTS: usize = 200;
 /// A Git LFS pointer is smaller than this.
 const MIN_WASM_BYTES: u64 = 1_024;
+/// Does nothing over HTTP, although it names the scripts of both elements.
+const OFFLINE_LOADER: &str = "monscope-offline.js";
 const UNCHECKED_REASON: &str = "cannot tell whether its figures load";
 
 #[derive(Clone)]
@@ -161,6 +163,7 @@ impl<'a> Scripts<'a> {
             Graph { line: script.line(), is_uncertain: script.has_attribute("integrity"), ..Graph::default() };
         match script.attribute("src") {
             _ if kind == "importmap" => self.import_map.add(&text_content(node), base),
+            Some(src) if file_name(src) == OFFLINE_LOADER => graph.has_own_script = true,
             src if is_classic && script.has_attribute("nomodule") => {
                 graph.add_unread(src.unwrap_or_default(), Some(not_a_module()));
             }
@@ -321,5 +324,5 @@ impl<'a> Scripts<'a> {
 }
 
 fn is_script_url(href: &str) -> bool {
-    [".js", ".mjs"].iter().any(|extension| file_name(href).ends_with(extension))
+    file_name(href) != OFFLINE_LOADER && [".js", ".mjs"].iter().any(|extension| file_name(href).ends_with(extension))
 }

@@ -6,38 +6,56 @@ use std::path::Path;
 use monscope_core::internal::EMBED_FOLDER;
 use monscope_core::scenario::links::embed::Host;
 use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_site::Pack;
 
 use super::previews::{self, Preview};
 use super::{Site, figures};
-use crate::error::Result;
+use crate::error::{Error, Result};
 use crate::output;
+
+/// The part of the site to write.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Layout {
+    Full,
+    /// Only `<mon-figure>`, for Sphinx.
+    FigureElement,
+    /// `<mon-figure>` with its adapters, as an npm package.
+    FigurePackage,
+}
 
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
     let folder = parent_dir.join(EMBED_FOLDER);
-    write_site(&folder, site, figures_only)?;
-    if figures_only {
-        figures::write_package_files(&folder, site)?;
-    }
+    write_site(&folder, site, if figures_only { Layout::FigurePackage } else { Layout::Full })?;
     output::print_line(folder.to_string_lossy())?;
-    output::note("publish this folder next to your pages, and add this to one of them:");
+    if !figures_only {
+        output::note("to use monscope, open index.html in this folder; it needs no web server");
+    }
+    output::note("to embed a figure, add this to a page next to the folder:");
     let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
     let snippet = Host::Html.figure_snippet(&format!("{EMBED_FOLDER}/"), &options, !figures_only);
     let _ = writeln!(io::stderr(), "\n{snippet}");
     if !figures_only {
         output::note("to embed the full application, use <mon-scope>; see README.txt in the folder");
     }
-    print_web_server_advice();
+    print_hosting_advice();
     Ok(())
 }
 
-pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Result<()> {
-    let files = site.files()?;
-    if figures_only {
-        figures::write_element_files(folder, site)?;
+pub(super) fn write_site(folder: &Path, site: Site, layout: Layout) -> Result<()> {
+    let (files, packs) = if layout == Layout::Full {
+        (site.files()?.iter().map(|&(name, contents)| (name, contents.into())).collect(), &Pack::ALL[..])
     } else {
-        for (name, contents) in files {
-            output::write_file(&folder.join(name), contents)?;
-        }
+        figures::check_folder(folder)?;
+        (figures::files(site, layout)?, &[Pack::Figure][..])
+    };
+    for (name, contents) in &files {
+        output::write_file(&folder.join(name), contents)?;
+    }
+    for pack in packs {
+        let script = pack.render(&files).map_err(|error| Error::new(error.to_string()))?;
+        output::write_file(&folder.join(pack.file_name()), script)?;
+    }
+    if layout == Layout::Full {
         let missing_previews = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
         previews::write(folder, &missing_previews.collect::<Vec<_>>())?;
     }
@@ -48,8 +66,7 @@ pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Resul
     Ok(())
 }
 
-pub(super) fn print_web_server_advice() {
-    output::note("your pages need a web server; if opened from disk, they cannot start the simulator");
-    output::help("to preview them, run `python3 -m http.server --bind 127.0.0.1` in their folder");
+pub(super) fn print_hosting_advice() {
+    output::note("your pages work when they are opened from disk, and on any web server");
     output::help("when you publish them, enable gzip or Brotli compression for .wasm files");
 }

@@ -11,8 +11,10 @@ use hyper::body::{Bytes, Incoming};
 use hyper::header::{self, HeaderValue};
 use hyper::http::uri::Authority;
 use hyper::{Method, Request, StatusCode};
+use monscope_site::Pack;
 use percent_encoding::percent_decode_str;
 use tokio::io::AsyncReadExt;
+use tokio::task::spawn_blocking;
 
 use super::EmbeddedFiles;
 use super::previews::Preview;
@@ -68,10 +70,16 @@ impl Routes {
         if let Some((_, contents)) = self.site_files.iter().find(|(name, _)| *name == path) {
             return Some(ok_response(content_type(path), full_body(*contents)));
         }
-        let preview = Preview::all().find(|preview| preview.path() == path)?;
-        Some(match tokio::task::spawn_blocking(move || preview.render()).await {
-            Ok(Ok(contents)) => ok_response(content_type(path), full_body(contents)),
-            _ => error_response(StatusCode::INTERNAL_SERVER_ERROR, "cannot draw this preview"),
+        let site_files = self.site_files;
+        let rendering = if let Some(pack) = Pack::from_file_name(path) {
+            spawn_blocking(move || pack.render(site_files).ok())
+        } else {
+            let preview = Preview::all().find(|preview| preview.path() == path)?;
+            spawn_blocking(move || preview.render().ok())
+        };
+        Some(match rendering.await {
+            Ok(Some(contents)) => ok_response(content_type(path), full_body(contents)),
+            _ => error_response(StatusCode::INTERNAL_SERVER_ERROR, "cannot generate this file"),
         })
     }
 

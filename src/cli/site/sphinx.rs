@@ -3,7 +3,8 @@
 use std::io::{self, Write};
 use std::path::{self, Path};
 
-use super::{Site, embed};
+use super::Site;
+use super::embed::{self, Layout};
 use crate::error::Result;
 use crate::output;
 
@@ -11,7 +12,11 @@ const PACKAGE_NAME: &str = "sphinx_monscope";
 
 pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Result<()> {
     let package_dir = parent_dir.join(PACKAGE_NAME);
-    embed::write_site(&package_dir.join("dist"), site, figures_only)?;
+    embed::write_site(
+        &package_dir.join("dist"),
+        site,
+        if figures_only { Layout::FigureElement } else { Layout::Full },
+    )?;
     for (name, contents) in site.sphinx_extension {
         output::write_file(&package_dir.join(name), contents)?;
     }
@@ -28,7 +33,7 @@ pub(crate) fn execute(parent_dir: &Path, site: Site, figures_only: bool) -> Resu
          sys.path.insert(0, os.path.abspath({import_path}))\n\
          extensions = [\"{PACKAGE_NAME}\"]  # or add it to your list\n"
     );
-    embed::print_web_server_advice();
+    embed::print_hosting_advice();
     Ok(())
 }
 

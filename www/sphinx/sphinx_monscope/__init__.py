@@ -38,6 +38,9 @@ def load_elements(app: Sphinx, _page: str, _template: str, context: dict[str, An
         if not uses:
             continue
         folder = page.assets_address(app.config)
+        if files.has_offline_loader(app.config):
+            # Deferred scripts run in order, so it precedes the modules. Sphinx adds it only once.
+            app.add_js_file(folder + files.OFFLINE_LOADER, loading_method="defer")
         # Without `blocking`, the fallback picture would flash before the element is defined.
         app.add_js_file(folder + script, type="module", blocking="render")
         if all(re.search(r"""\sload=["']?click\b""", use) for use in uses):

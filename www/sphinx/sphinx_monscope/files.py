@@ -33,6 +33,9 @@ ELEMENTS = {
     "mon-figure": ("monscope-figure.js", "monscope-figure-app_bg.wasm"),
 }
 
+#: Starts the elements in a page that is opened from disk.
+OFFLINE_LOADER = "monscope-offline.js"
+
 MISSING = (
     "sphinx_monscope needs the `monscope` CLI, which is not on PATH. Unpack it from a release, or run "
     "`cargo install --locked --path src/app monscope` in a checkout of monscope. Alternatively, set monscope_url in "
@@ -48,6 +51,11 @@ def folder(config: Config) -> Path | None:
 def has_element(config: Config, tag: str) -> bool:
     """A folder written with ``--figures`` lacks ``<mon-scope>``. A published folder cannot be checked."""
     return bool(config.monscope_url) or Path(config[SETTING], ELEMENTS[tag][0]).exists()
+
+
+def has_offline_loader(config: Config) -> bool:
+    """A published folder is not on the reader's disk, and an older CLI does not write the loader."""
+    return not config.monscope_url and Path(config[SETTING], OFFLINE_LOADER).exists()
 
 
 def version(config: Config) -> str:

@@ -18,9 +18,9 @@ if TYPE_CHECKING:
     from sphinx.config import Config
 
 #: Shown in place of the element if its script does not run.
-NEEDS_SERVER = {
-    "en": "The interactive version needs JavaScript and a web server. It cannot start in a page opened from disk.",
-    "zh": "交互版本需要 JavaScript 和 Web 服务器。直接从磁盘打开页面时无法启动。",
+NEEDS_SCRIPT = {
+    "en": "The interactive version needs JavaScript, and monscope's scripts have not loaded.",
+    "zh": "交互版本需要 JavaScript。monscope 的脚本尚未加载。",
 }
 
 NEEDS_PICTURE = "this figure has no picture; install the `monscope` CLI, or set :image:"
@@ -92,7 +92,7 @@ def image_tag(writer: Any, image: nodes.image) -> str:
 def fallback(writer: Any, image: nodes.image | None) -> str:
     """What the element shows until it is defined. It never reads a ``<figure>`` as scenario text."""
     picture = "" if image is None else image_tag(writer, image)
-    caption = NEEDS_SERVER.get(writer.config.language[:2], NEEDS_SERVER["en"])
+    caption = NEEDS_SCRIPT.get(writer.config.language[:2], NEEDS_SCRIPT["en"])
     return f"<figure>{picture}<figcaption>{caption}</figcaption></figure>"
 
 

@@ -15,8 +15,10 @@ fn sphinx_writes_the_extension_and_prints_conf_py_setup() {
     let expected = format!("docs/_ext{MAIN_SEPARATOR}sphinx_monscope\n");
     assert_eq!((output.status, output.stdout), (0, expected), "{}", output.stderr);
     assert!(output.stderr.contains("\nsys.path.insert(0, os.path.abspath(\"_ext\"))\n"), "{}", output.stderr);
-    assert!(output.stderr.contains("need a web server"), "{}", output.stderr);
-    for name in ["__init__.py", ".gitignore", "dist/index.html", "dist/stills/leader-dies.svg"] {
+    assert!(output.stderr.contains("opened from disk"), "{}", output.stderr);
+    for name in
+        ["__init__.py", ".gitignore", "dist/index.html", "dist/monscope-offline-app.js", "dist/stills/leader-dies.svg"]
+    {
         assert!(project.path().join("docs/_ext/sphinx_monscope").join(name).is_file(), "{name}");
     }
 }
@@ -30,7 +32,9 @@ fn a_figures_folder_is_a_small_package_without_the_application() {
 
     let folder = project.path().join(output.stdout.trim());
     let read_file = |name: &str| fs::read_to_string(folder.join(name)).expect("the file was written");
-    assert!(fs::read_dir(&folder).expect("the folder was written").count() < 20);
+    assert!(fs::read_dir(&folder).expect("the folder was written").count() <= 21);
+    assert!(read_file("monscope-offline-figure.js").contains("\"monscope-blocks.js\":"));
+    assert!(!folder.join("monscope-offline-app.js").exists());
     assert!(!folder.join("index.html").exists() && !folder.join("stills").exists());
     assert_eq!(read_file("site.js"), "export const hasPage = false;\n");
     assert_eq!(read_file("monscope-blocks.js"), "// figures");

@@ -36,12 +36,14 @@ mod tests {
         let expected_html = "<link rel=\"preload\" as=\"fetch\" crossorigin \
                     href=\"monscope-0.1.0/monscope-page_bg.wasm\">\n\
                     <script type=\"module\" blocking=\"render\" src=\"monscope-0.1.0/monscope-element.js\"></script>\n\
+                    <script src=\"monscope-0.1.0/monscope-offline.js\"></script>\n\
                     <mon-scope scenario=\"leader-dies\" autoplay>\n  \
                     <img src=\"monscope-0.1.0/stills/leader-dies.svg\" alt=\"The leader dies\" \
                     width=\"100%\" loading=\"lazy\">\n\
                     </mon-scope>\n";
         let render = |host| snippet(host, "monscope-0.1.0/", "index.html#t=5&embed", &options);
         assert_eq!(render(Host::Html), expected_html);
+        assert!(!snippet(Host::Html, "https://example.org/", "", &options).contains("offline"));
         assert_eq!(render(Host::Sphinx), ".. monscope:: leader-dies\n   :autoplay:\n");
         assert_eq!(render(Host::MdBook), "<mon-scope scenario=\"leader-dies\" autoplay></mon-scope>\n");
         let expected_iframe = "<iframe src=\"index.html#t=5&amp;embed\" title=\"monscope\" width=\"100%\" \

@@ -84,11 +84,15 @@ impl Snippet<'_> {
             // Set the width with an attribute, because a strict Content Security Policy blocks inline styles.
             format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
         });
+        // Only a relative URL can refer to a folder on the reader's disk.
+        let is_relative = !folder.starts_with('/') && !folder.contains("://");
+        let offline_html = is_relative.then(|| format!("<script src=\"{folder}monscope-offline.js\"></script>\n"));
         // Make the script block rendering, because otherwise the content below the element would shift when the script
         // loads.
         format!(
             "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{folder}{wasm_file}\">\n\
-             <script type=\"module\" blocking=\"render\" src=\"{folder}{script_file}\"></script>\n{}",
+             <script type=\"module\" blocking=\"render\" src=\"{folder}{script_file}\"></script>\n{}{}",
+            offline_html.unwrap_or_default(),
             self.render_element(&fallback_html.unwrap_or_default())
         )
     }

@@ -1,0 +1,132 @@
+// Starts monscope without a server: in a page that is opened from disk, and inline in an exported web page. Browsers
+// refuse to fetch files from disk, but run classic scripts, so this one reads the scripts that src/site/pack.rs writes.
+(() => {
+  const loader = /** @type {HTMLScriptElement | null} */ (document.currentScript);
+  /** The scenario of an exported web page; see src/page/dialogs/export/web_page.rs. */
+  const content = document.getElementById("monscope-content");
+  if (window.monscopeOffline || !(content || loader?.src.startsWith("file:"))) return;
+
+  /** An exported web page has no folder, so any base will do. */
+  const folder = content ? "file:///" : new URL(".", loader.src).href;
+  const PACKS = content ? ["app"] : ["figure", "app"];
+  const ELEMENTS = { "mon-scope": "monscope-element.js", "mon-figure": "monscope-figure.js" };
+  const ENTRIES = ["page.js", "monscope-blocks.js", "figure-blocks.js", ...Object.values(ELEMENTS)];
+  const PACKED_IMPORT = /"packed:([^"]+)"/g;
+
+  /** Each pack's files by name, deflated and in Base64. @type {Record<string, Record<string, string>>} */
+  const packs = {};
+  /** The URLs by which the page names its modules, since a query can have options. @type {Map<string, string>} */
+  const entryUrls = new Map();
+
+  /**
+   * @template T
+   * @param {(name: string) => T} compute
+   * @returns {(name: string) => T}
+   */
+  function memoize(compute) {
+    const results = new Map();
+    return (name) => results.get(name) ?? results.set(name, compute(name)).get(name);
+  }
+
+  /** Resolves to the pack's files, or to `undefined` if it is missing, as the application is after `--figures`. */
+  const loadPack = memoize(async (name) => {
+    if (content) return packs[name];
+    const script = Object.assign(document.createElement("script"), { src: `${folder}monscope-offline-${name}.js` });
+    await new Promise((resolve) => {
+      script.onload = script.onerror = resolve;
+      document.head.append(script);
+    });
+    return packs[name];
+  });
+
+  /** @param {string} name */
+  async function readFile(name) {
+    for (const pack of PACKS) {
+      const files = await loadPack(pack);
+      if (!files) continue;
+      // An export needs the pack itself, but a page cannot read the text of a script on disk.
+      if (name === `monscope-offline-${pack}.js`) {
+        return new Response(`monscopeOffline.packs.${pack}=${JSON.stringify(files)};\n`);
+      }
+      if (!Object.hasOwn(files, name)) continue;
+      const binary = atob(files[name]);
+      const bytes = new Uint8Array(binary.length);
+      for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
+      // eslint-disable-next-line compat/compat -- `start` checks that it exists.
+      const body = new Response(bytes).body.pipeThrough(new DecompressionStream("deflate-raw"));
+      return new Response(body, { headers: name.endsWith(".wasm") ? { "content-type": "application/wasm" } : {} });
+    }
+    if (!/\.(js|wasm|sheet\.txt)$/.test(name)) return undefined;
+    if (content) throw new Error("this file is incomplete. Download or export it again.");
+    const missing = PACKS.find((pack) => !packs[pack]) ?? "app";
+    throw new Error(`monscope-offline-${missing}.js is missing or incomplete. Run \`monscope embed\` to write it.`);
+  }
+
+  /** @param {string | URL} url */
+  async function fetchFile(url) {
+    if (url === new URLSearchParams(content?.dataset.start).get("src")) {
+      return new Response(decodeURIComponent(content.textContent));
+    }
+    const { href, protocol } = new URL(url, content ? folder : document.baseURI);
+    if (!content && protocol !== "file:") return fetch(url);
+    const response = href.startsWith(folder) && (await readFile(href.slice(folder.length).split(/[?#]/)[0]));
+    if (response) return response;
+    if (content) throw new Error(`an exported web page cannot load ${url}. Remove \`src\` from its URL.`);
+    const message = `a browser cannot read ${url} from disk. Put the scenario's text inside the element instead.`;
+    throw Object.assign(new Error(message), { name: "DiskError", path: "src" });
+  }
+
+  /** Returns a `blob:` URL of a module, in which its static imports are such URLs too. */
+  const linkModule = memoize(async (name) => {
+    let source = await (await readFile(name)).text();
+    for (const [specifier, dependency] of source.matchAll(PACKED_IMPORT)) {
+      source = source.replace(specifier, JSON.stringify(await linkModule(dependency)));
+    }
+    const header = `import.meta.url=${JSON.stringify(entryUrls.get(name) ?? folder + name)};`;
+    return URL.createObjectURL(new Blob([header, source], { type: "text/javascript" }));
+  });
+
+  /** @param {string} name */
+  const importModule = async (name) => import(await linkModule(name));
+
+  /** Gives an exported web page the URL of its scenario, unless the reader has gone on to something else. */
+  function openContent() {
+    const params = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`);
+    if (["s", "src", "scenario", "mode", "practice"].some((name) => params.has(name))) return;
+    const defaults = content.dataset.start.split("&").filter((pair) => !params.has(pair.split("=")[0]));
+    const [page, ...fragment] = location.href.split("#");
+    history.replaceState(null, "", `${page}#${[...defaults, ...fragment].join("&")}`);
+  }
+
+  async function start() {
+    if (!window.DecompressionStream) throw new Error("this page needs Chrome 105, Firefox 113 or Safari 16.4.");
+    // Some browsers have run the page's modules themselves, and need only the files that those fetch.
+    if (Object.keys(ELEMENTS).some((tag) => customElements.get(tag))) return;
+    if (content) {
+      openContent();
+      entryUrls.set("page.js", folder);
+    }
+    for (const { src } of document.scripts) {
+      const name = ENTRIES.find((entry) => folder + entry === src.split("?")[0]);
+      if (name) entryUrls.set(name, src);
+    }
+    // The page may import an element from a script of its own.
+    const used = Object.entries(ELEMENTS).flatMap(([tag, name]) => (document.querySelector(tag) ? [name] : []));
+    for (const name of [...entryUrls.keys(), ...used]) await importModule(name);
+  }
+
+  /** @param {Error} error */
+  function showError(error) {
+    const alert = document.createElement("p");
+    alert.setAttribute("role", "alert");
+    alert.textContent = `monscope could not start: ${error.message}`;
+    document.querySelector(":is(mon-scope, mon-figure):not(:defined)")?.before(alert);
+    console.error(alert.textContent);
+  }
+
+  window.monscopeOffline = { packs, isSingleFile: Boolean(content), fetch: fetchFile, load: importModule };
+  if (content) document.documentElement.classList.add("scripted");
+  const run = () => start().catch(showError);
+  if (document.readyState === "loading" || loader.defer) document.addEventListener("DOMContentLoaded", run);
+  else run();
+})();
