@@ -44,7 +44,18 @@ const PAGE_DEPENDENCIES: DependencyRules = &[
     ("navigation", &["browser", "state", "story", "troubleshoot"]),
     (
         "dialogs",
-        &["browser", "navigation", "panels", "sequence", "stage", "state", "timeline", "troubleshoot", "widgets"],
+        &[
+            "browser",
+            "navigation",
+            "panels",
+            "sequence",
+            "stage",
+            "state",
+            "story",
+            "timeline",
+            "troubleshoot",
+            "widgets",
+        ],
     ),
 ];
 
@@ -264,8 +275,9 @@ fn the_page_has_no_inline_styles_or_script_urls() {
     let inline = [concat!("sty", "le="), concat!("<sty", "le"), concat!("sty", "le:="), concat!("javascript", ":")];
     let mut errors = Vec::new();
     for file in files() {
-        // The core exports standalone images, which must embed their styles.
+        // Exported images and web pages stand alone, so they must embed their styles.
         let is_page = !file.path.starts_with("src/core/")
+            && !file.path.ends_with("export/web_page.html")
             && ["src/", "www/", "index.html"].iter().any(|start| file.path.starts_with(start));
         for (number, line) in file.lines().filter(|_| is_page) {
             for word in inline {

@@ -23,6 +23,14 @@ phrases! {
 
     // Export.
     ExportTitle = "Export",
+    ExportWebPage = "Web page",
+    ExportWebPageDebug = "Web page (needs trunk serve --release)",
+    ExportWebPageBusy = "Preparing the web page…",
+    ExportWebPageFailed = "The web page was not saved, because this file could not be loaded: {error}",
+    ExportWebPageAbout = "This file is an interactive simulation of a Ceph monitor election, made with monscope. To \
+        run it, save it on your computer, and open it in a recent browser with JavaScript enabled. It needs no \
+        network connection.",
+    ExportWebPageLicenses = "Licenses",
     ExportSvg = "Image (SVG)",
     ExportPng = "Image (PNG)",
     ExportMoving = "Animation of the run (SVG)",

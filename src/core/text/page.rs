@@ -269,7 +269,7 @@ phrases! {
     ShareLink = "Link to this moment",
     ShareWhat = "This link opens the simulation at {time} s, including all of your actions.",
     ShareLocal = "This link works only on this computer, while monscope is running.",
-    ShareLocalHint = "To share a run with others, export its scenario.",
+    ShareLocalHint = "To share a run with others, export it as a web page.",
     ShareCopy = "Copy",
     ShareNameless = "Replace all names, addresses and sites",
     ShareNamelessRemoves = "This also removes any title, notes, questions and lab recording.",

@@ -40,6 +40,8 @@ phrases! {
     CaseNoWorker = "The diagnosis engine failed to load or run. Check your connection and try again, reload the page, \
         or use `monscope why`.",
     CaseNoServer = "Cannot load the files from the local server. Check that `monscope` is still running.",
+    CaseUnsavedOnDisk = "For privacy, a page that is opened from disk stores no data from a real cluster. That data \
+        will be lost if you reload the page or switch the language.",
     CaseUnsaved = "This evidence will be lost if you reload the page. Either the evidence exceeds 2 MB, or your \
         browser has blocked storage.",
     CaseLost = "The evidence was too large to save, so it was lost when the page was reloaded. Open the files again.",

@@ -49,12 +49,6 @@ pub fn asset_url(file: &str) -> String {
     KIT.with_borrow(|kit| kit.as_ref().map(|kit| kit.address(file))).unwrap_or_default()
 }
 
-/// Returns the URL of the directory that contains the page's assets, or `None` if a bundler has renamed them.
-pub fn asset_base_url() -> Option<String> {
-    const KNOWN_ASSET: &str = "monscope.sheet.txt";
-    asset_url(KNOWN_ASSET).strip_suffix(KNOWN_ASSET).map(str::to_owned)
-}
-
 /// Returns the translation catalog for `host`'s language, if it has been fetched.
 pub fn translation_catalog(host: &HtmlElement) -> Option<String> {
     KIT.with_borrow(|kit| kit.as_ref()?.catalog(host))

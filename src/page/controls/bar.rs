@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use monscope_core::scenario::gallery;
 use monscope_core::view::still::{facts, title};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen_futures::spawn_local;
@@ -67,8 +66,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
         let label = Phrase::NavLastRun.with("title", title(&saved_run.scenario, lang)).text(lang);
         (label, page.callback(move |page, _: MouseEvent| navigation::restore_saved_run(page, &saved_run, "")))
     });
-    let go_home =
-        page.callback(|page, ()| gallery::find(gallery::FIRST).into_iter().for_each(|entry| page.open_built_in(entry)));
+    let go_home = page.callback(|page, ()| navigation::go_home(page));
     let brand = html! { <>{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></> };
     html! {
         <header class="bar" part="bar">

@@ -6,7 +6,7 @@ use monscope_core::view::wording::{Lang, Phrase};
 use yew::prelude::*;
 
 use crate::page::browser::icon;
-use crate::page::browser::scripts::asset_base_url;
+use crate::page::browser::site;
 use crate::page::panels::PANELS;
 use crate::page::state::PageHandle;
 use crate::page::widgets::Modal;
@@ -38,8 +38,8 @@ pub fn view(page: &PageHandle) -> Html {
     let shortcuts = SHORTCUTS.into_iter().chain(panel_shortcuts);
     let children = html! {
         <div class="help" tabindex="0">
-            // Link to the manual only if it is deployed. Bundlers leave it out.
-            if let Some(folder) = asset_base_url() {
+            // Link to the manual only if it is deployed. A bundle and an exported web page leave it out.
+            if let Some(folder) = site::folder_url() {
                 <p>
                     <a class="button line" href={folder + "manual/index.html"} target="_blank" rel="noopener">
                         { lang.say(Phrase::HelpManual) }{ icon::OPEN.view() }

@@ -4,7 +4,7 @@ use monscope_core::internal::{action_usages, condition_usages};
 use monscope_core::text::{Lang, Phrase};
 use yew::prelude::*;
 
-use crate::page::browser::scripts::asset_base_url;
+use crate::page::browser::site;
 use crate::page::widgets::with_code;
 
 const EXAMPLES: [(&str, Phrase); 10] = [
@@ -45,7 +45,7 @@ pub(super) fn SyntaxHelp(&HelpProps { lang }: &HelpProps) -> Html {
             { render_usages(Phrase::EditorHelpActions, action_usages()) }
             <p>{ with_code(lang.say(Phrase::EditorHelpLegend)) }</p>
             { render_usages(Phrase::EditorHelpConditions, condition_usages()) }
-            if let Some(folder) = asset_base_url() {
+            if let Some(folder) = site::folder_url() {
                 <a class="button text-button" href={folder + "manual/scenarios.html"} target="_blank" rel="noopener">
                     { lang.say(Phrase::HelpManual) }</a>
             }

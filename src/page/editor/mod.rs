@@ -16,7 +16,7 @@ use monscope_core::view::wording::{Phrase, thousandths};
 use web_sys::{HtmlSelectElement, window};
 use yew::prelude::*;
 
-use crate::page::browser::scripts::asset_base_url;
+use crate::page::browser::site;
 use crate::page::state::{Change, Dialog, PageHandle, UpdateRate, use_page, use_run, use_run_at};
 use field::EditorField;
 use text_box::TextBox;
@@ -123,10 +123,7 @@ fn draft_picker(page: &PageHandle, field: Rc<EditorField>) -> Html {
 }
 
 fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
-    let has_steps = page.with_draft(|draft| {
-        draft.analysis().scenario.as_ref().map(|scenario| scenario.notes.len() > 1 || !scenario.asks.is_empty())
-    });
-    let (can_run, has_steps) = (has_steps.flatten().is_some(), has_steps.flatten() == Some(true));
+    let can_run = page.with_draft(|draft| draft.analysis().scenario.is_some()) == Some(true);
     let (field, field_for_focus) = (field.clone(), field.clone());
     let on_add_note = page.callback(move |page, _| {
         page.run.set_playing(false);
@@ -149,12 +146,12 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
     html! {
         <div class="editor-bar">
             { render_button("line", Phrase::EditorAddNote, on_add_note) }
-            if has_steps {
+            if page.draft_has_steps() {
                 { render_button("line", Phrase::EditorTry, page.callback(|page, _| page.preview_draft())) }
             }
             <button type="button" disabled={!can_delete} onclick={on_delete}>
                 { page.lang.say(Phrase::EditorDelete) }</button>
-            if asset_base_url().is_some() {
+            if site::can_embed() {
                 { render_button("solid end", Phrase::EditorCopyEmbed,
                     page.on_click(Change::Dialog(Dialog::CopyEmbed))) }
             }

@@ -19,7 +19,9 @@ use super::entry_state::{EntryState, top_level_history};
 use super::saved_run::SavedRun;
 use super::url::{Params, query_and_fragment};
 use super::{Mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
+use crate::page::browser::site;
 use crate::page::state::{EDITOR_TAB, PageHandle, View, sandbox_scenario};
+use crate::page::troubleshoot::is_real_cluster;
 
 /// Identifies a page from the user's point of view. A change of route adds a history entry.
 #[derive(PartialEq)]
@@ -74,6 +76,7 @@ impl HistoryEntry {
     fn new(page: &PageHandle, index: u32, url_scenario: Option<Scenario>) -> Self {
         let saved_run = SavedRun {
             is_changed: false,
+            is_storable: false,
             url: String::new(),
             position: PageOptions::default(),
             view: page.view,
@@ -110,6 +113,9 @@ impl HistoryEntry {
             self.saved_run.is_changed = self.url_scenario.as_ref() != Some(&self.saved_run.scenario);
         }
         self.is_private = self.route.mode == Mode::Troubleshoot || page.editor.is_private();
+        // The Learn list also saves the run that it hides.
+        self.saved_run.is_storable =
+            !(site::is_on_disk() && (self.is_private || is_real_cluster(page, &self.saved_run.scenario)));
         let (at, events) = run.target_moment();
         self.saved_run.src = run.src().map(|src| src.to_string());
         self.saved_run.simulation_label = page.case.simulation_label(run.revision().loads).map(str::to_owned);
@@ -182,7 +188,8 @@ impl HistoryEntry {
     fn save(&self) {
         self.saved_run.save_entry(self.index);
         // Keep private runs out of local storage, so that data from a real cluster does not outlive the tab.
-        if self.saved_run.is_changed && self.route.view == View::Run && !self.is_private {
+        // An exported web page has no front page that would offer the run.
+        if self.saved_run.is_changed && self.route.view == View::Run && !self.is_private && !site::is_single_file() {
             self.saved_run.save_last_changed();
         }
     }

@@ -9,13 +9,13 @@ use monscope_core::internal::Practice;
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::view::case::Symptom;
 use monscope_core::view::wording::Phrase;
 use web_sys::window;
 
-use super::browser::prefers_reduced_motion;
+use super::browser::{prefers_reduced_motion, site};
 use super::state::case::{CaseChange, CaseState, Submission, SubmissionCause};
 use super::state::{Change, EDITOR_TAB, PageHandle, SANDBOX_START, View, sandbox_scenario};
 use super::{story, troubleshoot};
@@ -117,6 +117,16 @@ pub fn shown_example(page: &PageHandle) -> Option<Symptom> {
     page.case.example().filter(|_| page.view == View::Troubleshoot)
 }
 
+/// Opens the first story or, in an exported web page, that file's own lesson or run.
+pub fn go_home(page: &PageHandle) {
+    if site::is_single_file() {
+        // A URL without a fragment loads the page again, which discards the user's actions.
+        let _ = window().map(|window| window.location().assign(&format!("?lang={}", page.lang.tag())));
+    } else if let Some(entry) = gallery::find(gallery::FIRST) {
+        page.open_built_in(entry);
+    }
+}
+
 /// Reopens the user's draft or latest sandbox run, or starts a new sandbox run if there is neither.
 fn open_sandbox(page: &PageHandle) {
     page.run.show_recording(None);
@@ -187,8 +197,10 @@ fn with_step(params: Params, page: &PageHandle) -> Params {
 /// Reloads the page in another language. `link` is the fragment of a link to the current moment.
 pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
     let presentation_params = Params::current().presentation_only();
+    // A link would lose the actions of the answers that are not chosen yet.
+    let keeps_src = page.run.story().has_questions() && page.run.with_player(Player::by_hand) == 0;
     let translated_src = match page.run.src() {
-        Some(src) => story::translated_src(&src, lang_tag).await,
+        Some(src) => story::translated_src(&src, lang_tag).await.or_else(|| keeps_src.then(|| src.to_string())),
         None => None,
     };
     let params = match (Mode::from_page(&page), page.view, translated_src) {
@@ -198,6 +210,8 @@ pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
             Params::current()
         }
         (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
+        // On disk, the case is not stored, but an exported cluster can be read again.
+        _ if site::is_on_disk() && Params::current().get("src").is_some() => Params::current(),
         // Write only the mode to the URL, to keep evidence private. The case is restored from session storage.
         _ => with_mode(presentation_params, &page),
     };

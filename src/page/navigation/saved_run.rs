@@ -4,7 +4,10 @@
 //! the position, as the fragment of a link; and the scenario. If storage is unavailable or full, the page opens the run
 //! that its URL names. A story that is on hold is stored with the position, as a second scenario.
 
+use std::cell::RefCell;
+
 use js_sys::Reflect;
+use monscope_core::internal::stable_hash;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{Scenario, parse};
 use monscope_core::view::case::cluster_key;
@@ -12,6 +15,7 @@ use web_sys::{Storage, window};
 
 use super::Mode;
 use super::url::{Params, query_and_fragment};
+use crate::page::browser::site;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{RunHandle, View};
 
@@ -22,10 +26,17 @@ const LAST_CHANGED_RUN_KEY: &str = "monscope-last";
 /// Number of storage keys for history entries. Browsers keep about 50 entries per tab, so older keys can be reused.
 const MAX_HISTORY_ENTRIES: u32 = 64;
 
+thread_local! {
+    /// The history entries that must not be stored, by index. Back still needs them.
+    static UNSTORED_ENTRIES: RefCell<Vec<(u32, SavedRun)>> = const { RefCell::new(Vec::new()) };
+}
+
 #[derive(Clone, PartialEq)]
 pub struct SavedRun {
     /// Whether the run differs from the one that `url` opens.
     pub(super) is_changed: bool,
+    /// False for a real cluster in a page on disk, whose storage other local files can read.
+    pub(super) is_storable: bool,
     pub(super) url: String,
     pub(super) position: PageOptions,
     pub(super) view: View,
@@ -45,6 +56,7 @@ impl SavedRun {
         let params = Params::parse(&format!("#{position}"));
         Some(Self {
             is_changed: changed_flag == "+",
+            is_storable: true,
             url: url.to_owned(),
             position: read_url("", position).0,
             view: super::view_from_params(&params),
@@ -125,11 +137,17 @@ impl SavedRun {
     }
 
     pub(super) fn load_entry(entry_index: u32) -> Option<Self> {
-        Self::load(session_storage(), &entry_key(entry_index))
+        UNSTORED_ENTRIES
+            .with_borrow(|entries| entries.iter().find(|(index, _)| *index == entry_index).map(|(_, run)| run.clone()))
+            .or_else(|| Self::load(session_storage(), &entry_key(entry_index)))
             .filter(|saved_run| Some(&saved_run.url) == query_and_fragment().as_ref())
     }
 
     pub(super) fn save_entry(&self, entry_index: u32) {
+        UNSTORED_ENTRIES.with_borrow_mut(|entries| {
+            entries.retain(|(index, _)| *index != entry_index);
+            entries.extend((!self.is_storable).then(|| (entry_index, self.clone())));
+        });
         store_or_remove(session_storage(), &entry_key(entry_index), Some(self));
     }
 
@@ -146,7 +164,7 @@ impl SavedRun {
     }
 
     fn load(storage: Option<Storage>, key: &str) -> Option<Self> {
-        Self::parse(&storage?.get_item(key).ok()??)
+        Self::parse(&storage?.get_item(&scoped_key(key)).ok()??)
     }
 
     fn matches_reloaded_page(&self) -> bool {
@@ -164,6 +182,12 @@ fn entry_key(entry_index: u32) -> String {
     format!("{UNLOADED_RUN_KEY}-{}", entry_index % MAX_HISTORY_ENTRIES)
 }
 
+/// Gives each local or exported file its own keys, because the same parameters open other content in each of them.
+fn scoped_key(key: &str) -> String {
+    let is_shared = site::is_on_disk() || site::is_single_file();
+    if is_shared { format!("{key}@{}", stable_hash(&site::document_url())) } else { key.to_owned() }
+}
+
 /// Returns the session storage, except in a frame, because all frames of a tab would share it.
 fn session_storage() -> Option<Storage> {
     window()?.session_storage().ok()?.filter(|_| super::is_top_level())
@@ -171,8 +195,9 @@ fn session_storage() -> Option<Storage> {
 
 fn store_or_remove(storage: Option<Storage>, key: &str, run: Option<&SavedRun>) {
     let Some(storage) = storage else { return };
+    let key = &scoped_key(key);
     // Also remove the stored run if writing fails, so that an outdated run is never restored.
-    if run.is_none_or(|run| storage.set_item(key, &run.to_text()).is_err()) {
+    if run.is_none_or(|run| !run.is_storable || storage.set_item(key, &run.to_text()).is_err()) {
         let _ = storage.remove_item(key);
     }
 }

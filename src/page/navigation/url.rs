@@ -3,6 +3,8 @@
 use js_sys::{decode_uri_component, encode_uri_component};
 use web_sys::window;
 
+use crate::page::browser::site;
+
 /// Parameters that control the page's appearance. They are kept when the user opens another run or mode.
 const PRESENTATION_PARAMS: [&str; 6] = ["lang", "theme", "show", "embed", "present", "speed"];
 
@@ -65,8 +67,7 @@ impl Params {
 
     /// The URL of this page with these parameters.
     pub fn url(&self) -> String {
-        let href = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-        [href.split(['?', '#']).next().unwrap_or_default(), &self.text()].concat()
+        site::document_url() + &self.text()
     }
 }
 

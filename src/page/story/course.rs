@@ -8,8 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Url, window};
 use yew::prelude::*;
 
-use crate::page::browser::fetch_text;
-use crate::page::browser::scripts::asset_base_url;
+use crate::page::browser::{fetch_text, site};
 use crate::page::state::PageHandle;
 use crate::page::widgets::use_loaded;
 
@@ -59,16 +58,24 @@ fn absolute_url(url: &str) -> Option<String> {
 
 /// The built-in course, as a path without a lesson name. It is relative to the document where possible.
 pub(super) fn built_in_path(lang: Lang) -> Option<LessonPath> {
-    let (folder, document_folder) = (asset_base_url()?, absolute_url("./").unwrap_or_default());
+    let (folder, document_folder) = (site::asset_prefix()?, absolute_url("./").unwrap_or_default());
     let course = format!("{}course/", folder.strip_prefix(&document_folder).unwrap_or(&folder));
     Some(LessonPath { course, name: String::new(), language: lang.tag().to_owned() })
 }
 
+/// The path of the open lesson in the page's own folder, if it belongs to the built-in course.
+pub fn built_in_src(page: &PageHandle) -> Option<String> {
+    let (lesson, course) = (current_lesson(page)?, built_in_path(page.lang)?.course);
+    (absolute_url(&lesson.course) == absolute_url(&course))
+        .then(|| LessonPath { course: "course/".to_owned(), ..lesson }.url())
+}
+
 /// The URL of the standalone page with this lesson.
 pub(super) fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
-    let (folder, src) = (asset_base_url()?, absolute_url(&lesson.url())?);
+    let folder = site::asset_prefix()?;
+    let src = if site::is_single_file() { lesson.url() } else { absolute_url(&lesson.url())? };
     let src = String::from(js_sys::encode_uri_component(src.strip_prefix(&folder).unwrap_or(&src)));
-    Some(format!("{folder}index.html#src={}&lang={}", src.replace("%2F", "/"), lang.tag()))
+    Some(format!("{}#src={}&lang={}", site::app_url()?, src.replace("%2F", "/"), lang.tag()))
 }
 
 /// The lessons of the course that `path` belongs to.

@@ -20,8 +20,8 @@ use yew::prelude::*;
 
 use crate::page::panels;
 use crate::page::state::{Change, PageHandle, Tool, View, use_page, use_run};
-pub use course::translated_src;
 use course::{CoursePosition, use_placement};
+pub use course::{built_in_src, translated_src};
 pub use list::Course;
 pub use practice::PracticeView;
 

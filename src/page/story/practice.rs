@@ -10,7 +10,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{click_guard, content, effects, storage};
-use crate::page::browser::scripts::asset_base_url;
+use crate::page::browser::site;
 use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::code::{DecisionView, Listing, variable_table};
 use crate::page::stage::svg;
@@ -87,8 +87,9 @@ fn render_footer(page: &PageHandle, practice: &Practice, is_answered: bool) -> H
         Some(_) if page.is_presenting => (command(Phrase::QuestionReveal, PracticeCommand::Reveal), None),
         Some(_) => (None, command(Phrase::QuestionSkip, PracticeCommand::Reveal)),
         None => {
-            let on_share = page.on_single_click(|page| page.dispatch(Change::Dialog(Dialog::Share)));
-            let share = asset_base_url().map(|_| (Phrase::PracticeShare, on_share));
+            let dialog = || if site::is_on_disk() { Dialog::Export } else { Dialog::Share };
+            let on_share = page.on_single_click(move |page| page.dispatch(Change::Dialog(dialog())));
+            let share = site::app_url().map(|_| (Phrase::PracticeShare, on_share));
             (Some((Phrase::TaskRetry, page.on_single_click(retry))), share)
         }
     };

@@ -5,6 +5,7 @@ use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::intake::{collect_files, open_files, open_text};
+use crate::page::browser::site;
 use crate::page::browser::use_element;
 use crate::page::state::case::{CaseChange, OpenCase, Submission, SubmissionCause};
 use crate::page::state::{Change, PageHandle, use_page};
@@ -77,8 +78,10 @@ pub(super) fn render_section(page: &PageHandle, open_case: &OpenCase) -> Html {
                 <ul>{ for files.map(|(index, file)| file_row(page, &evidence.files, index, file)) }</ul>
             }
             <p class="dim">{ page.lang.say(hint) }</p>
-            if open_case.is_unsaved {
+            if open_case.is_unsaved && !site::is_on_disk() {
                 <p class="dim">{ page.lang.say(Phrase::CaseUnsaved) }</p>
+            } else if open_case.is_unsaved && page.case.example().is_none() && !open_case.evidence.is_automatic() {
+                <p class="dim">{ page.lang.say(Phrase::CaseUnsavedOnDisk) }</p>
             }
             <EvidenceForm rows={3} />
         </div>

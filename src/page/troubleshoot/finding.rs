@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::parts::render_steps;
-use crate::page::browser::{scripts, scroll_into_view};
+use crate::page::browser::{scroll_into_view, site};
 use crate::page::stage::svg::provenance_mark;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
@@ -80,14 +80,14 @@ fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
 /// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
 /// if a bundler has renamed the page's files.
 fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
-    let (folder, lang_tag) = (scripts::asset_base_url()?, lang.tag());
+    let (app_url, lang_tag) = (site::app_url()?, lang.tag());
     let lesson = LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: lang_tag.to_owned() };
     let render_link = |name: &str, value: &str, label: Phrase| {
-        let href = format!("{folder}index.html#{name}={value}&lang={lang_tag}");
+        let href = format!("{app_url}#{name}={value}&lang={lang_tag}");
         html! { <a {href} target="_blank" rel="noopener">{ lang.say(label) }</a> }
     };
     Some(html! {
-        <p>
+        <p class={site::is_on_disk().then_some("local-links")}>
             { render_link("scenario", &format!("{}&notes=wait", links.story), Phrase::CaseWatchStory) }
             { " · " }
             { render_link("src", &lesson.url(), Phrase::CaseTakeLesson) }

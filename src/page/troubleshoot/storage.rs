@@ -13,6 +13,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, FilePropertyBag, Storage, window};
 
+use crate::page::browser::site;
 use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
 use crate::page::state::{Change, PageHandle};
 
@@ -114,9 +115,9 @@ fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
     postcard::from_bytes(&bytes).ok()
 }
 
-/// Returns the session storage, or `None` in a frame, because all frames in a tab would share it.
+/// Returns the session storage, except in a frame or on disk, where other frames or local files would share it.
 fn storage() -> Option<Storage> {
     let window = window()?;
     let is_top_level = JsValue::from(window.top().ok()??) == JsValue::from(window.clone());
-    window.session_storage().ok()?.filter(|_| is_top_level)
+    window.session_storage().ok()?.filter(|_| is_top_level && !site::is_on_disk())
 }

@@ -34,6 +34,10 @@ pub trait DraftStorage {
     fn remove(&self, area: StorageArea, key: &str);
     /// Returns an id that no tab has used.
     fn new_id(&self) -> u64;
+    /// Whether drafts with data from a real cluster may be stored at all.
+    fn accepts_private(&self) -> bool {
+        true
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -92,7 +96,11 @@ impl SavedDraft {
     }
 
     fn write(&mut self, storage: &impl DraftStorage) {
-        self.is_stored = storage.set(self.content.area(), &self.key(), &self.to_json());
+        self.is_stored = self.write_copy(storage, self.content.area(), &self.key());
+    }
+
+    fn write_copy(&self, storage: &impl DraftStorage, area: StorageArea, key: &str) -> bool {
+        (!self.content.is_private || storage.accepts_private()) && storage.set(area, key, &self.to_json())
     }
 
     /// Whether another tab has stored a different text under this draft's id.
@@ -232,7 +240,7 @@ impl<S: DraftStorage> DraftStore<S> {
             // The last version that fitted keeps the id, because other tabs can open and change it.
             draft.id = self.storage.new_id();
         }
-        if !self.storage.set(StorageArea::Session, TAB_KEY, &draft.to_json()) {
+        if !draft.write_copy(&self.storage, StorageArea::Session, TAB_KEY) {
             self.storage.remove(StorageArea::Session, TAB_KEY);
         }
     }

@@ -4,6 +4,7 @@ mod animation;
 mod file;
 mod print;
 mod trace;
+mod web_page;
 
 use monscope_core::internal::{Draft, SequenceLayout, SequenceOptions, picture_with_phases};
 use monscope_core::view::draw::{Palette, svg};
@@ -20,6 +21,7 @@ use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 pub use print::PrintSheet;
 use trace::ExportOutcome;
+pub use web_page::save_web_page;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ExportAction {
@@ -64,7 +66,8 @@ pub fn buttons(run: &RunHandle, ui: &UiHandle) -> Html {
     let is_available = |(action, _): &&(ExportAction, Phrase)| {
         !run.is_recorded() || matches!(action, ExportAction::Svg | ExportAction::Png)
     };
-    EXPORTS.iter().filter(is_available).map(render_item).collect()
+    let web_page_button = web_page::button(&PageHandle::new(run, ui));
+    [web_page_button].into_iter().chain(EXPORTS.iter().filter(is_available).map(render_item)).collect()
 }
 
 /// Runs an export, and reports its outcome in a notification if necessary.

@@ -9,10 +9,10 @@ use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
 use super::{
-    ShareProps, anonymize_button, base_url, folder_url, has_questions, is_local_url, select_on_focus, share_options,
+    ShareProps, anonymize_button, base_url, has_questions, is_local_url, select_on_focus, share_options,
     use_copy_button, use_link,
 };
-use crate::page::browser::{listen, use_element};
+use crate::page::browser::{listen, site, use_element};
 use crate::page::state::{Dialog, PageHandle, View, use_page, use_run};
 use crate::page::widgets::{Modal, copyable_command, toggle_group};
 
@@ -104,10 +104,11 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
         autoplay: Some(options.autoplay.is_some()),
         ..(*options).clone()
     });
-    let is_local = is_local_url(&folder_url());
+    let folder_url = site::folder_url().unwrap_or_default();
+    let is_local = is_local_url(&folder_url);
     let (assets_url, page_url) = match is_local {
         true => (format!("{EMBED_FOLDER}/"), format!("{EMBED_FOLDER}/index.html")),
-        false => (folder_url(), base_url(props.standalone)),
+        false => (folder_url.clone(), base_url(props.standalone)),
     };
     let link = use_link(&iframe_options, &page_url);
     let host = use_state(Host::default);
@@ -140,7 +141,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
                 { toggle_group(&host_choices, *host, &on_choose_host) }
                 if supports_figure {
                     { toggle_group(&element_choices, is_figure, &on_choose_element) }
-                    <script type="module" src={folder_url() + "monscope-figure.js"}></script>
+                    <script type="module" src={folder_url + "monscope-figure.js"}></script>
                 }
             </div>
             { render_instructions(*host, is_figure, is_local, lang) }

@@ -8,11 +8,11 @@ use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::Line;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Url, window};
+use web_sys::Url;
 use yew::prelude::*;
 
 use super::{compress, has_questions};
-use crate::page::browser::scripts;
+use crate::page::browser::site;
 use crate::page::navigation::Params;
 use crate::page::panels;
 use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
@@ -28,7 +28,7 @@ pub fn fragment(page: &PageHandle) -> String {
 }
 
 /// During Practice, returns the options that follow [`PRACTICE_PREFIX`] in a link to its first question.
-pub(super) fn practice_options(page: &PageHandle) -> Option<PageOptions> {
+pub fn practice_options(page: &PageHandle) -> Option<PageOptions> {
     page.run.practice(|practice, player| match practice.exercise_seed {
         Some(seed) => PageOptions { seed: Some(seed), theme: page.theme, ..PageOptions::default() },
         None => PageOptions {
@@ -44,11 +44,11 @@ pub(super) fn practice_options(page: &PageHandle) -> Option<PageOptions> {
 /// Returns the URL of the standalone page with `fragment` appended, or `None` if that page is not deployed.
 pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
     let separator = if fragment.is_empty() { "" } else { "#" };
-    (standalone || has_standalone_page()).then(|| [&base_url(standalone), separator, fragment].concat())
+    (standalone || site::app_url().is_some()).then(|| [&base_url(standalone), separator, fragment].concat())
 }
 
 /// Returns the options for a link to the current moment. An unchanged built-in scenario is linked by name.
-pub(super) fn share_options(page: &PageHandle) -> PageOptions {
+pub fn share_options(page: &PageHandle) -> PageOptions {
     let mut options = page.run.link_options();
     if let Some(text) = page.with_draft(Draft::valid_text) {
         (options.text, options.scenario, options.seed) = (Some(text), None, None);
@@ -100,27 +100,9 @@ pub fn apply_selection(options: &PageOptions, run: &RunHandle, ui: &mut UiState)
     });
 }
 
-/// Whether the standalone page is deployed with the element's assets. Renamed assets indicate a bundled build, which
-/// omits that page.
-pub(super) fn has_standalone_page() -> bool {
-    scripts::asset_base_url().is_some()
-}
-
-/// Returns the URL of the folder that contains the page's files.
-pub(super) fn folder_url() -> String {
-    scripts::asset_base_url().unwrap_or_default()
-}
-
 /// Returns the URL of the standalone page, without query or fragment.
 pub(super) fn base_url(standalone: bool) -> String {
-    let current_url = window().and_then(|window| window.location().href().ok());
-    match current_url.filter(|_| standalone) {
-        Some(url) => {
-            let path_end = url.find(['?', '#']).unwrap_or(url.len());
-            url[..path_end].to_owned()
-        }
-        None => folder_url() + "index.html",
-    }
+    if standalone { site::document_url() } else { site::app_url().unwrap_or_default() }
 }
 
 /// Whether an absolute URL works only on this computer.
@@ -140,7 +122,7 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
         None if has_questions(page) => return None,
         None => format!("#{}", options.to_fragment(None)),
     };
-    (standalone || has_standalone_page()).then(|| base_url(standalone) + &fragment)
+    page_url(standalone, "").filter(|_| !site::is_on_disk()).map(|url| url + &fragment)
 }
 
 /// Returns a link with these options. The scenario text in the link is uncompressed at first. The component renders

@@ -12,12 +12,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use self::link::{
-    PRACTICE_PREFIX, base_url, folder_url, has_standalone_page, practice_options, share_options, use_link,
-};
-pub use self::link::{apply_selection, fragment, is_local_url, page_url, short_link};
+use self::link::{PRACTICE_PREFIX, base_url, use_link};
+pub use self::link::{apply_selection, fragment, is_local_url, page_url, practice_options, share_options, short_link};
 use super::export;
-use crate::page::browser::{icon, use_element};
+use crate::page::browser::{icon, site, use_element};
 use crate::page::navigation::{self, Params};
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
@@ -26,24 +24,22 @@ use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
 
 pub use embed::EmbedDialog;
 
-/// The Share menu: Link, Embed and Export.
+/// The Share menu: Link, Embed and Export. On disk, Web page replaces the first two.
 pub fn menu(page: &PageHandle) -> Html {
     let lang = page.lang;
     let render_item = |label: Phrase, change: Change| menu_item(lang.say(label), page.on_click(change));
     let is_troubleshooting = page.view == View::Troubleshoot;
     let has_run = !is_troubleshooting || page.case.has_cluster();
-    // A real cluster has an equivalent scenario only if it was imported from status output.
-    let has_scenario = !is_troubleshooting || is_imported_from_ceph(page) && troubleshoot::run_belongs_to_case(page);
-    let has_link = has_standalone_page() && (has_scenario || !has_run || page.case.example().is_some());
+    let share_label = if site::is_on_disk() { Phrase::ExportWebPage } else { Phrase::ShareLinkItem };
     html! {
         <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
-                if has_link {
-                    { render_item(Phrase::ShareLinkItem, Change::Dialog(Dialog::Share)) }
+                if can_share(page) {
+                    { menu_item(lang.say(share_label), page.callback(|page, _| share_run(page))) }
                 } else if is_troubleshooting {
                     <span class="reason">{ lang.say(Phrase::ShareNoLink) }</span>
                 }
-                if has_standalone_page() && has_scenario && has_run {
+                if site::can_embed() && has_scenario(page) && has_run {
                     { render_item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
                 }
                 if has_run {
@@ -51,6 +47,37 @@ pub fn menu(page: &PageHandle) -> Html {
                 }
             }
         </MenuButton>
+    }
+}
+
+/// A real cluster has an equivalent scenario only if it was imported from status output.
+fn has_scenario(page: &PageHandle) -> bool {
+    page.view != View::Troubleshoot || is_imported_from_ceph(page) && troubleshoot::run_belongs_to_case(page)
+}
+
+fn shows_real_cluster(page: &PageHandle) -> bool {
+    page.view == View::Troubleshoot && page.case.has_cluster() && page.case.example().is_none()
+}
+
+/// Whether a link or a web page can reproduce the view. A bundle has neither the standalone page nor its packed script.
+pub fn can_share(page: &PageHandle) -> bool {
+    site::app_url().is_some() && (has_scenario(page) || !shows_real_cluster(page))
+}
+
+/// Returns the URL parameters of a view that needs no scenario, such as the Learn list.
+pub fn mode_params(page: &PageHandle) -> Option<Params> {
+    (page.view != View::Run && !shows_real_cluster(page)).then(|| navigation::with_mode(Params::default(), page))
+}
+
+/// Shows a link to the run. On disk, where a link would be a local path, saves a web page instead.
+fn share_run(page: &PageHandle) {
+    if !site::is_on_disk() {
+        page.dispatch(Change::Dialog(Dialog::Share));
+    } else if is_imported_from_ceph(page) && page.view == View::Run {
+        // This dialog offers to anonymize the cluster first.
+        page.dispatch(Change::Dialog(Dialog::Export));
+    } else {
+        export::save_web_page(page);
     }
 }
 
@@ -69,14 +96,9 @@ pub fn export_dialog(page: &PageHandle) -> Html {
 
 /// Renders a link that opens the current moment on the standalone page. Shown only if the top bar is hidden.
 pub fn standalone_link(page: &PageHandle) -> Html {
-    if page.parts.has_top_bar() || !has_standalone_page() {
-        return Html::default();
-    }
+    let Some(url) = site::app_url().filter(|_| !page.parts.has_top_bar()) else { return Html::default() };
     let (lang, page) = (page.lang, page.clone());
-    page_link(folder_url() + "index.html", Phrase::ShareOpen, lang, move || PageOptions {
-        show: None,
-        ..share_options(&page)
-    })
+    page_link(url, Phrase::ShareOpen, lang, move || PageOptions { show: None, ..share_options(&page) })
 }
 
 /// Whether the scenario contains quiz questions.
@@ -171,9 +193,8 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let load_count = page.run.revision().loads;
-    let is_real_cluster = page.view == View::Troubleshoot && page.case.has_cluster() && page.case.example().is_none();
-    let mode_fragment =
-        (page.view != View::Run && !is_real_cluster).then(|| navigation::with_mode(Params::default(), page).text());
+    let is_real_cluster = shows_real_cluster(page);
+    let mode_fragment = mode_params(page).map(|params| params.text());
     let options = use_memo(load_count, |_| match share_options(page) {
         PageOptions { text, theme, .. } if is_real_cluster => PageOptions { text, theme, ..PageOptions::default() },
         options => practice_options(page).unwrap_or(options),

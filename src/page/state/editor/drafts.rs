@@ -5,6 +5,8 @@ use monscope_core::internal::{DraftStorage, StorageArea, stable_hash};
 use monscope_core::scenario::Scenario;
 use web_sys::{Storage, window};
 
+use crate::page::browser::site;
+
 #[derive(Default)]
 pub(super) struct BrowserStorage {
     /// False for an embedded element, which must not use its host page's storage.
@@ -38,6 +40,10 @@ impl DraftStorage for BrowserStorage {
 
     fn new_id(&self) -> u64 {
         (Math::random() * Number::MAX_SAFE_INTEGER) as u64
+    }
+
+    fn accepts_private(&self) -> bool {
+        !site::is_on_disk()
     }
 }
 

@@ -15,7 +15,7 @@ use monscope_core::text::Phrase;
 use monscope_core::view::still::title;
 
 use super::{Change, PageHandle};
-use crate::page::browser::now_ms;
+use crate::page::browser::{now_ms, site};
 use drafts::{BrowserStorage, fingerprint};
 
 /// The id of the editor's panel.
@@ -113,10 +113,14 @@ impl EditorHandle {
     pub fn storage_warning(&self) -> Option<Phrase> {
         let (store, session) = (self.0.drafts.borrow(), self.0.session.borrow());
         let session = session.as_ref().filter(|_| store.storage().is_enabled)?;
+        let is_private = session.is_private || session.draft.analysis().is_sensitive;
+        if is_private && site::is_on_disk() {
+            return Some(Phrase::CaseUnsavedOnDisk);
+        }
         if session.is_saved && store.current().is_some_and(|draft| !draft.is_stored) {
             return Some(Phrase::EditorNotSaved);
         }
-        (session.is_private || session.draft.analysis().is_sensitive).then_some(Phrase::EditorTabOnly)
+        is_private.then_some(Phrase::EditorTabOnly)
     }
 
     /// Whether the open draft contains data from a real cluster, and so may be saved only in session storage.
@@ -157,6 +161,12 @@ impl PageHandle {
 
     pub fn is_editing(&self) -> bool {
         self.with_draft(|_| ()).is_some()
+    }
+
+    /// Whether the open draft is a story or a lesson.
+    pub fn draft_has_steps(&self) -> bool {
+        let has_steps = |scenario: &Scenario| scenario.notes.len() > 1 || !scenario.asks.is_empty();
+        self.with_draft(|draft| draft.analysis().scenario.iter().any(has_steps)) == Some(true)
     }
 
     /// Handles an edit. The update is deferred until a pause in typing if it would be slow.

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::thumbnail::Thumbnail;
 use crate::page::browser::icon;
-use crate::page::browser::scripts::asset_base_url;
+use crate::page::browser::site;
 use crate::page::state::PageHandle;
 use crate::page::story::course;
 use crate::page::widgets::link;
@@ -77,9 +77,9 @@ pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
     }
 }
 
-/// Returns the articles that match the search, with their URLs. A site built with a bundler has none.
+/// Returns the articles that match the search, with their URLs. A bundle or an exported web page has none.
 pub(super) fn find_articles(page: &PageHandle) -> Vec<(Article, String)> {
-    let with_url = |article: Article| Some((article, asset_base_url()? + &article.path(page.lang)));
+    let with_url = |article: Article| Some((article, site::folder_url()? + &article.path(page.lang)));
     Article::search(&page.query, page.lang).into_iter().filter_map(with_url).collect()
 }
 

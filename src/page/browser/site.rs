@@ -1,0 +1,52 @@
+//! Where the page's files are: in a folder on a server or on disk, in a bundle, or inside one exported web page.
+
+use js_sys::{Reflect, global};
+use wasm_bindgen::JsValue;
+use web_sys::window;
+
+use super::scripts::asset_url;
+
+/// Returns the object of `www/element/monscope-offline.js`, which exists only if that script provides the files.
+pub(super) fn offline_loader() -> Option<JsValue> {
+    Reflect::get(&global(), &"monscopeOffline".into()).ok().filter(JsValue::is_object)
+}
+
+/// Whether this is an exported web page, which has no manual and no files to embed.
+pub fn is_single_file() -> bool {
+    offline_loader().is_some_and(|loader| Reflect::get(&loader, &"isSingleFile".into()) == Ok(JsValue::TRUE))
+}
+
+/// Whether the application's URL is a local path, which is private and of no use to other people.
+pub fn is_on_disk() -> bool {
+    offline_loader().is_some() && app_url().is_some_and(|url| !url.starts_with("http"))
+}
+
+/// Returns the prefix with which the page's files can be fetched, or `None` if a bundler has renamed them.
+pub fn asset_prefix() -> Option<String> {
+    const KNOWN_ASSET: &str = "monscope.sheet.txt";
+    if is_single_file() {
+        return Some(String::new());
+    }
+    asset_url(KNOWN_ASSET).strip_suffix(KNOWN_ASSET).map(str::to_owned)
+}
+
+/// Returns the URL of the folder with the manual and the elements' scripts, if there is one.
+pub fn folder_url() -> Option<String> {
+    asset_prefix().filter(|_| !is_single_file())
+}
+
+/// Whether the elements' scripts are on a server, from which the Embed dialog loads its preview.
+pub fn can_embed() -> bool {
+    folder_url().is_some() && !is_on_disk()
+}
+
+/// Returns the URL of the standalone page. A bundle has none.
+pub fn app_url() -> Option<String> {
+    if is_single_file() { Some(document_url()) } else { Some(folder_url()? + "index.html") }
+}
+
+/// Returns the URL of the current document, without query or fragment.
+pub fn document_url() -> String {
+    let href = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+    href.split(['?', '#']).next().unwrap_or_default().to_owned()
+}
