@@ -15,6 +15,7 @@ import { measureExperiments } from "./experiments.mjs";
 import { measureLongLogs } from "./long-logs.mjs";
 import { measureSize } from "./size.mjs";
 import { CONNECTIONS, measureEmbeds, measureStartup } from "./startup.mjs";
+import { measureWebPage } from "./web-page.mjs";
 
 const { values: asked } = parseArgs({
   options: {
@@ -118,6 +119,7 @@ const measurements = {
   "ordinary line": (name) => measureStartup(browser, name, { runs, connection: ordinary, peer: asked.peer }),
   "embeds, slow line": (name) => measureEmbeds(browser, name, { runs, connection: slow }),
   "embeds, ordinary line": (name) => measureEmbeds(browser, name, { runs, connection: ordinary }),
+  "web page": () => measureWebPage(browser, server.origin, runs),
   chapter: () => measureChapter(browser, settings.scrollMs),
   "long logs": () => measureLongLogs(browser, settings.logMegabytes),
   experiments: () => measureExperiments(browser, server.origin, settings),

@@ -9,7 +9,7 @@ function lookAtSlide() {
   const [title, figure] = [slide.querySelector("h1, h2").textContent, slide.querySelector("mon-figure")];
   if (!figure) return { title, fits: true };
   const step = slide.querySelector("[aria-current=step]:not([data-active])");
-  const caption = figure.shadowRoot.querySelector("[role=note]")?.textContent;
+  const caption = figure.shadowRoot?.querySelector("[role=note]")?.textContent;
   if (!step || !caption || !figure.shadowRoot.querySelector("[aria-label=Play]")) return null;
   const frame = slide.parentElement.getBoundingClientRect();
   const fits = [step, figure.shadowRoot.querySelector("[part=time]")].every((element) => {

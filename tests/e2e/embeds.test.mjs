@@ -147,6 +147,16 @@ describe("embeds", () => {
     assert.equal(sheets.length, 1, "that of the page itself");
   });
 
+  test("a bundle has no packed script, and does not offer a web page", () =>
+    withPage({}, async (page) => {
+      assert.deepEqual(readdirSync(`${made}vite/assets`).filter((name) => name.includes("offline")), []);
+      await page.page.goto(`${page.origin}/embed/vite/`);
+      await page.page.evaluate(() => (document.body.innerHTML = "<mon-scope></mon-scope>"));
+      await (await page.ready()).share("Export");
+      await page.button("Image (SVG)").waitFor();
+      assert.equal(await page.button("Web page").count(), 0);
+    }));
+
   // `make examples-all` has those that take minutes to install.
   for (const [site, name] of [
     ["mkdocs", "MkDocs"],
@@ -254,8 +264,9 @@ describe("embeds", () => {
 
   for (const [name, folder] of [["the README's lines", "html"], ["Sphinx", "sphinx"]]) {
     for (const width of [320, 680]) {
-      test(`opened from disk, a page with ${name} shows a picture that fits ${width} px`, () =>
+      test(`on disk without the loader, a page with ${name} shows a picture that fits ${width} px`, () =>
         withPage({ viewport: { width, height: 740 } }, async (page) => {
+          await page.page.route(/monscope-offline\.js/, (route) => route.abort());
           await page.page.goto(pathToFileURL(`${made}${folder}/index.html`).href);
           const picture = page.page.getByRole("img", { name: "The leader dies" });
           await picture.scrollIntoViewIfNeeded();
@@ -276,14 +287,15 @@ describe("embeds", () => {
       }
     }));
 
-  test("a Sphinx page asks for a web server only when it is opened from disk", () =>
+  test("a Sphinx page runs from disk, and shows its fallback only if the scripts do not load", () =>
     withPage({}, async (page) => {
-      const captions = page.page.getByText("needs JavaScript and a web server").filter({ visible: true });
+      const captions = page.page.getByText("needs JavaScript").filter({ visible: true });
       await page.page.goto(pathToFileURL(`${made}sphinx/index.html`).href);
-      assert.equal(await captions.count(), 2);
-      await page.page.goto(`${page.origin}/embed/sphinx/`);
       await expectRuns(page, 2);
       assert.equal(await captions.count(), 0);
+      await page.page.route(/monscope-offline\.js/, (route) => route.abort());
+      await page.page.reload();
+      assert.equal(await captions.count(), 2);
     }));
 
   test("the lines of the README work when pasted", () =>

@@ -6,6 +6,7 @@ import { readFileSync, readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { download as saveWebPage, openFile } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 import { POLICY } from "./server.mjs";
 import { printedUrl } from "./wait.mjs";
@@ -44,12 +45,19 @@ test("a cluster elects a leader, and a diagnosis opens", () =>
     page.assertNoComplaints();
   }));
 
+test("the page exports a web page that runs from disk", () =>
+  withPage({}, async (page) => {
+    await page.page.goto(`${url}?scenario=leader-dies&t=30000&autoplay=0`);
+    await openFile(page, (await saveWebPage(await page.ready())).url);
+    await page.expectVerdict("mon.b leads");
+  }));
+
 test("the page has its content security policy", () =>
   withPage({ javaScriptEnabled: false }, async ({ page }) => {
     await page.goto(url);
     const policy = page.locator("head > meta[http-equiv=Content-Security-Policy i]");
     assert.equal(await policy.count(), 1);
-    assert.equal(await policy.getAttribute("content"), POLICY);
+    assert.equal(await policy.getAttribute("content"), POLICY.replace("eval'", "eval' blob:"));
   }));
 
 for (const name of ["monscope-page_bg.wasm", "monscope-files_bg.wasm", "monscope-figure-app_bg.wasm"]) {

@@ -5,10 +5,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { ROOT, fileUrl } from "./disk.mjs";
 import { harness } from "./harness.mjs";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const MANUAL = readFileSync(path.join(ROOT, "docs/embedding.md"), "utf8");
 const withPage = harness();
 
@@ -57,11 +56,15 @@ test("a deck passes the check, and plays forward and back", (context) =>
     cpSync(path.join(ROOT, "target/embed/slides/reveal"), reveal, { recursive: true });
     monscope("embed", "--figures", ".");
     assert.match(monscope("check", "index.html"), /no problems/);
-    await host.page.goto(`${host.origin}/reader/index.html`);
-    await expectLeader(host, "a");
-    for (const [key, leader] of [["PageDown", "b"], ["PageUp", "a"]]) {
-      await host.page.keyboard.press(key);
-      await expectLeader(host, leader);
-    }
+    const play = async (url) => {
+      await host.page.goto(url);
+      await expectLeader(host, "a");
+      for (const [key, leader] of [["PageDown", "b"], ["PageUp", "a"]]) {
+        await host.page.keyboard.press(key);
+        await expectLeader(host, leader);
+      }
+    };
+    await play(`${host.origin}/reader/index.html`);
     host.assertNoComplaints();
+    await play(fileUrl(folder, "index.html"));
   }));

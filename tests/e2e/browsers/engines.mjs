@@ -147,9 +147,13 @@ const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--di
 
 const { CHROMIUM, FIREFOX, WEBKIT } = process.env;
 
+/** Puppeteer would let local files read each other, which a user's Firefox does not. */
+const extraPrefsFirefox = { "security.fileuri.strict_origin_policy": true };
+const FIREFOX_OPTIONS = { browser: "firefox", executablePath: FIREFOX, extraPrefsFirefox };
+
 /** Each with its program; without one, it isn't on this computer. */
 export const ENGINES = {
   Chromium: { program: CHROMIUM, start: () => Visitor.start({ executablePath: CHROMIUM, args: FLAGS }) },
-  Firefox: { program: FIREFOX, start: () => Visitor.start({ browser: "firefox", executablePath: FIREFOX }) },
+  Firefox: { program: FIREFOX, start: () => Visitor.start(FIREFOX_OPTIONS) },
   WebKit: { program: WEBKIT, start: () => WebKitVisitor.start(WEBKIT) },
 };
