@@ -7,6 +7,9 @@ use super::Site;
 use super::embed::Layout;
 use crate::error::{Error, Result};
 
+/// A file's name and contents.
+type File = (&'static str, Cow<'static, [u8]>);
+
 /// The files that `<mon-figure>` needs, plus the notices, which include monscope's own license. `site.js` is not
 /// listed, because it is generated.
 const ELEMENT_FILES: [&str; 14] = [
@@ -37,8 +40,7 @@ pub(super) fn check_folder(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns the name and contents of each file.
-pub(super) fn files(site: Site, layout: Layout) -> Result<Vec<(&'static str, Cow<'static, [u8]>)>> {
+pub(super) fn files(site: Site, layout: Layout) -> Result<Vec<File>> {
     let mut files = vec![("site.js", b"export const hasPage = false;\n".into())];
     for name in ELEMENT_FILES {
         files.push((name, site.file(name)?.into()));
