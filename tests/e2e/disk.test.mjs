@@ -80,7 +80,7 @@ test("an author's own src file and a missing pack are explained", () =>
     const elements = '<mon-figure src="own.txt"></mon-figure><mon-scope src="m/own.txt" lang="zh"></mon-scope>';
     const folder = createSite(moduleTag("monscope-blocks.js") + LOADER + elements);
     await page.goto(fileUrl(folder, "index.html"));
-    await page.getByRole("alert").getByText("cannot read own.txt from disk. Put the scenario's text inside").waitFor();
+    await page.getByRole("alert").getByText("cannot read the src file from disk. Put the scenario's text").waitFor();
     await page.getByRole("alert").getByText("无法从磁盘读取").waitFor();
     rmSync(path.join(folder, "m/monscope-offline-app.js"));
     await page.goto(fileUrl(folder, "m/index.html"));

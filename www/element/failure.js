@@ -7,6 +7,7 @@ const WORDS = {
   old: "This browser is too old: monscope needs Chrome 105, Firefox 110 or Safari 16.4.",
   wasm: "monscope needs WebAssembly, which is unavailable or disabled in this browser.",
   policy: "this page's content security policy blocks WebAssembly. Add 'wasm-unsafe-eval' to its script-src.",
+  disk: "a browser cannot read the src file from disk. Put the scenario's text inside the element instead.",
   start: "monscope could not start:",
   updated: "monscope has been updated. Reload the page to use the new version.",
 };
@@ -55,7 +56,7 @@ async function reasonFor(element, error, isMixed) {
   if (isTooOld()) return words.old;
   if (!window.WebAssembly) return words.wasm;
   if (isMixed) return words.updated;
-  if (error.name === "DiskError") return `${words.start} ${words["disk"] ?? error.message}`;
+  if (error.name === "DiskError") return `${words.start} ${words.disk}`;
   // The browser's own message recommends 'unsafe-eval', which also allows eval().
   const isBlocked = /^(Compile|Eval)Error$/.test(error.name) && /unsafe-eval|\bCSP\b/.test(error.message);
   return `${words.start} ${isBlocked ? words.policy : error.message}`;
