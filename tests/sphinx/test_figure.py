@@ -64,11 +64,12 @@ class Figures(FigureDocumentation):
     def test_pages_load_only_what_they_use(self) -> None:
         on_click = '.. raw:: html\n\n   <mon-scope load="click"></mon-scope>\n\n'
         scope, figure = files.ELEMENTS["mon-scope"], files.ELEMENTS["mon-figure"]
+        loader = ("monscope-offline.js",)
         pages = {
             "index": ("``<mon-figure>``", ()),
-            "deep/figure": (BUILT_IN, figure),
-            "click": (on_click, scope[:1]),
-            "both": (f"{on_click}.. monscope:: leader-dies\n{BUILT_IN}", scope + figure),
+            "deep/figure": (BUILT_IN, loader + figure),
+            "click": (on_click, loader + scope[:1]),
+            "both": (f"{on_click}.. monscope:: leader-dies\n{BUILT_IN}", loader + scope + figure),
         }
         for name, (text, _) in pages.items():
             self.write(name, f":orphan:\n\n{text}")
@@ -80,6 +81,7 @@ class Figures(FigureDocumentation):
             self.assertTrue(all((page.parent / url).exists() for url in urls), urls)
         html = (self.build("html", monscope_url="https://example.org/m") / "deep/figure.html").read_text()
         self.assertIn(f'<link rel="preload" as="fetch" crossorigin href="https://example.org/m/{figure[1]}">', html)
+        self.assertNotIn("monscope-offline", html)
 
     def test_warnings_name_the_line(self) -> None:
         (self.root / "own.txt").write_text("monitors 3\nat 1s kill y\n")
