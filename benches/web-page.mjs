@@ -3,6 +3,21 @@ import { statSync } from "node:fs";
 import { LESSON, download } from "../tests/e2e/disk.mjs";
 import { MonscopePage } from "../tests/e2e/monscope-page.mjs";
 
+/** Clicks Share as soon as it exists, and waits for its menu. Runs in the page, to leave out Playwright's polling. */
+function timeFirstClick() {
+  window.clickHandled = new Promise((resolve) => {
+    /** @type {HTMLElement | undefined} */
+    let button;
+    const poll = () => {
+      const root = document.querySelector("mon-scope")?.shadowRoot;
+      if (!button) (button = root?.querySelector("[aria-label=Share]"))?.click();
+      if (root?.querySelector("[role=menuitem]")) resolve(performance.now());
+      else requestAnimationFrame(poll);
+    };
+    poll();
+  });
+}
+
 /**
  * @param {Parameters<typeof MonscopePage.create>[0]} browser
  * @param {string} origin
@@ -18,11 +33,9 @@ export async function measureWebPage(browser, origin, runs) {
     const times = [];
     for (let run = 0; run < runs; run++) {
       const page = await browser.newPage();
+      await page.addInitScript(timeFirstClick);
       await page.goto(target, { waitUntil: "commit" });
-      await page.waitForFunction(() => document.querySelector("mon-scope")?.cluster);
-      await page.getByRole("link", { name: "Learn", exact: true }).click();
-      await page.getByRole("region", { name: "Learn" }).waitFor();
-      times.push(await page.evaluate(() => Math.round(performance.now())));
+      times.push(Math.round(await page.evaluate(() => window.clickHandled)));
       await page.close();
     }
     console.log(`${name}, ms until a click is handled:`, times.sort((a, b) => a - b)[Math.floor(runs / 2)]);
