@@ -199,7 +199,7 @@ test("texts can be copied, and the menu goes by keyboard", () =>
     await keys.press("End");
     await keys.press("Enter");
     await focused(page.button("Close"));
-    for (let i = 0; i < 8; i++) await keys.press("Tab");
+    for (let i = 0; i < 9; i++) await keys.press("Tab");
     await focused(page.button("Copy the scenario"));
     await keys.press("Enter");
     await page.region.getByRole("status").filter({ hasText: "Copied." }).waitFor();
