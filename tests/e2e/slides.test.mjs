@@ -109,3 +109,25 @@ test("`r-stretch` fits each view on its slide", () =>
       }
     }
   }));
+
+test("every figure of the talk fits its sheet in the PDF", () =>
+  withPage({}, async (host) => {
+    const { page, origin } = host;
+    await page.goto(`${origin}/embed/slides/?print-pdf`);
+    // The deck hides all but the first slide from screen readers.
+    const figures = page.locator(".pdf-page figure");
+    await host.until(async () => (await figures.count()) === 6, "the figures have started");
+    await page.emulateMedia({ media: "print" });
+    await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    for (const sheet of await page.locator(".pdf-page:has(mon-figure)").all()) {
+      const [frame, figure] = [await sheet.boundingBox(), await sheet.locator("figure").boundingBox()];
+      assert.ok(figure.height > 300 && figure.y + figure.height <= frame.y + frame.height, await sheet.innerText());
+    }
+  }));
+
+test("a block in the element with which Marp replaces `pre` becomes a figure", () =>
+  withPage({}, async (host) => {
+    const block = `<marp-pre><code class="language-mon-figure">:from: 10s\n${SCENARIO}</code></marp-pre>`;
+    await openDeck(host, `<section>${block}</section>`, 1);
+    assert.deepEqual(await times(host), [10_000]);
+  }));

@@ -45,7 +45,7 @@ function convert({ language, tag, options, url, fill = (element, text) => elemen
   const bareCode = language === "monscope" ? ".reveal code" : "code";
   const bare = `pre.${language}, ${bareCode}.${language}, ${bareCode}[class^="${language},"]`;
   const marks = `[class*=language-${language}], [data-language^=${language}], ${bare}`;
-  for (const code of document.querySelectorAll("pre > code")) {
+  for (const code of document.querySelectorAll(":is(pre, marp-pre) > code")) {
     const mark = code.closest(marks);
     // A block inside an element is that element's scenario.
     if (!(mark instanceof HTMLElement) || code.closest("mon-figure, mon-scope")) continue;
