@@ -194,10 +194,9 @@ fn long_names_are_shortened_only_if_they_stay_unique() {
 
 #[test]
 fn a_probing_monitor_says_how_many_peers_it_needs() {
-    for (killed, start) in [("a b c", "needs 1 more peer · retry in "), ("a b c d", "needs 2 more peers · retry in ")]
-    {
+    for (killed, label) in [("a b c", "needs 1 more peer"), ("a b c d", "needs 2 more peers")] {
         let texts = texts(&gather(&player(&format!("monitors 5\nat 10s kill {killed}"), 30_500)));
-        assert!(texts.iter().any(|text| text.starts_with(start)), "{texts:?}");
+        assert!(texts.iter().any(|text| text == label), "{texts:?}");
     }
 }
 

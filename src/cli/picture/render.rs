@@ -22,7 +22,8 @@ const DEFAULT_IMAGE_SIZE: (f32, f32) = (864.0, 564.0);
 const MIN_SCALED_HEIGHT: f32 = 280.0;
 const DEFAULT_ANIMATION_WIDTH: u16 = 680;
 const DEFAULT_SEQUENCE_WIDTH: u16 = 700;
-const PREVIEW_WIDTH: u16 = 760;
+/// Close to the proportions of the page's stage, so that the monitors move little when the cluster replaces a preview.
+const PREVIEW_SIZE: (u16, f32) = (760, 480.0);
 
 /// The maximum number of keyframes in an animation. Bounds memory use, because the position of every timer and message
 /// is stored at every step.
@@ -198,7 +199,8 @@ impl<'a> Renderer<'a> {
         let (width, height) = match (self.args.width, self.args.size) {
             (Some(width), _) => (width, None),
             (None, Some((width, height))) => (width, Some(height.into())),
-            (None, None) => (if for_page { PREVIEW_WIDTH } else { DEFAULT_ANIMATION_WIDTH }, None),
+            (None, None) if for_page => (PREVIEW_SIZE.0, Some(PREVIEW_SIZE.1)),
+            (None, None) => (DEFAULT_ANIMATION_WIDTH, None),
         };
         let width = width.into();
         Shot {

@@ -376,9 +376,7 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
         StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,
         StateName::Peon if time_left.is_some() && is_full_detail => Phrase::LabelLease,
         StateName::Peon if time_left.is_some() && detail == Detail::Short => Phrase::ShortLease,
-        StateName::Probing if detail != Detail::Tiny => {
-            return probing_line(mon, time_left.filter(|_| is_full_detail), context);
-        }
+        StateName::Probing if detail != Detail::Tiny => return probing_line(mon, context),
         StateName::Electing if !mon.participating => Phrase::LabelNoPart,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny && context.all() > 5 => Phrase::TinyVotes,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny => return Line::default(),
@@ -400,17 +398,11 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
 }
 
 /// Says how many more monitors must answer a probe before this one can call an election.
-fn probing_line(mon: &MonScene, time_left: Option<&str>, context: Around<'_>) -> Line {
-    let status = match context.need().saturating_sub(mon.outside_quorum) {
-        0 => return Line::default(),
-        1 => Phrase::LabelNeedsPeer.into(),
-        count => Phrase::LabelNeedsPeers.with("count", count as u64),
-    };
-    match time_left {
-        Some(left) => {
-            Phrase::LabelRetry.with("status", status.text(context.lang)).with("left", left).line(context.lang)
-        }
-        None => status.line(context.lang),
+fn probing_line(mon: &MonScene, context: Around<'_>) -> Line {
+    match context.need().saturating_sub(mon.outside_quorum) {
+        0 => Line::default(),
+        1 => context.lang.plain(Phrase::LabelNeedsPeer),
+        count => Phrase::LabelNeedsPeers.with("count", count as u64).line(context.lang),
     }
 }
 
