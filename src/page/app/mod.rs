@@ -13,7 +13,7 @@ use monscope_core::view::wording::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::browser::{VisibilityObserver, icon, prefers_reduced_motion, scroll_into_view, use_element};
+use super::browser::{SizeObserver, VisibilityObserver, icon, prefers_reduced_motion, scroll_into_view, use_element};
 use super::controls::bar::TopBar;
 use super::controls::presenter::PresenterHelp;
 use super::controls::toolbar::Toolbar;
@@ -27,7 +27,7 @@ use super::experiments::Experiments;
 use super::navigation::{SavedRun, mode_name, use_history};
 use super::panels::reference::ReferenceDialog;
 use super::panels::settings::SettingsView;
-use super::panels::{self, Panels, WidthClass, use_width_class};
+use super::panels::{self, Panels};
 use super::stage::announcements::LiveRegion;
 use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, verdict};
@@ -37,6 +37,9 @@ use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool
 use super::story::{self, Course, PracticeView, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
+
+/// Must match the style sheet.
+const MAX_PHONE_WIDTH_PX: i32 = 639;
 
 /// The state that the page starts with.
 pub struct InitialState {
@@ -173,7 +176,7 @@ pub fn App(props: &AppProps) -> Html {
     // Scroll only on the standalone page. An embedded element that starts with one of these panels open would otherwise
     // scroll its host page.
     use_scroll_on_open(&root, ".body", standalone && (panels::shows_tall_panel(&page) || shows_editor));
-    let width_class = use_width_class(&root);
+    let is_phone = use_is_phone(&root);
     let initial_load_count = *use_memo((), |()| load_count);
     let last_run = initial.last_run.clone().filter(|_| load_count == initial_load_count && in_story);
 
@@ -198,8 +201,8 @@ pub fn App(props: &AppProps) -> Html {
     let mut caption = (is_run_view && second_page.is_none() && !story.is_followed() && !in_practice)
         .then(|| html! { <PhaseSentence run={run.clone()} lang={page.lang} /> });
     // On a phone, the tools would otherwise separate the caption from the cluster.
-    let stage_caption = caption
-        .take_if(|_| width_class == WidthClass::Phone && shown_parts.has_all() && !in_story && !page.is_presenting);
+    let stage_caption =
+        caption.take_if(|_| is_phone && shown_parts.has_all() && !story.is_task_open() && !page.is_presenting);
     let story_state = match story.is_followed() || story.is_task_open() {
         _ if in_practice => "practice",
         true => "told",
@@ -276,7 +279,7 @@ pub fn App(props: &AppProps) -> Html {
             }
             // The panels come after the playback controls, so that Tab reaches Pause before their many links.
             if shows_panels {
-                { with_page_context(&inspected_page, html! { <Panels {in_story} {width_class} /> }) }
+                { with_page_context(&inspected_page, html! { <Panels {in_story} /> }) }
             }
             // Keep this permanent element after the panels. Yew panics if it inserts them before an empty component
             // while it removes what follows that component, such as a menu.
@@ -355,6 +358,17 @@ fn use_scroll_on_open(root: &NodeRef, selector: &'static str, is_open: bool) {
     use_element(root, is_open, move |root: Element| {
         root.query_selector(selector).ok().flatten().iter().filter(|_| is_open).for_each(scroll_into_view);
     });
+}
+
+#[hook]
+fn use_is_phone(root: &NodeRef) -> bool {
+    let is_phone = use_state_eq(|| false);
+    let setter = is_phone.setter();
+    use_element(root, (), move |root: Element| {
+        let observed = root.clone();
+        SizeObserver::new(&observed, move || setter.set(root.client_width() <= MAX_PHONE_WIDTH_PX))
+    });
+    *is_phone
 }
 
 /// Starts playback, and suspends it while the page is off screen.

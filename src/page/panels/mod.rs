@@ -1,4 +1,4 @@
-//! The tabbed panels beside or below the stage. A wide page shows Why next to a second panel.
+//! The tabbed panels beside or below the stage.
 //!
 //! Each panel's module defines a [`PanelEntry`]. Tabs, shortcuts, help and URLs are all derived from [`PANELS`].
 
@@ -18,16 +18,11 @@ pub mod why;
 
 use monscope_core::scenario::links::page_options::{PANELS as URL_PANELS, Panel};
 use monscope_core::view::wording::Phrase;
-use web_sys::Element;
 use yew::prelude::*;
 
-use super::browser::{SizeObserver, icon, use_element};
+use super::browser::icon;
 use super::state::{Change, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_list_key};
-
-/// Minimum page width at which two panels are shown side by side. Must match the style sheet.
-const MIN_WIDE_WIDTH_PX: i32 = 1600;
-const MAX_PHONE_WIDTH_PX: i32 = 639;
 
 pub struct PanelEntry {
     /// Identifies the panel in the DOM and, where supported, in the `panel` and `show` URL parameters.
@@ -58,75 +53,16 @@ pub fn available_panels(page: &PageHandle) -> impl Iterator<Item = &'static Pane
 pub struct PanelsProps {
     /// Whether a story is shown, which collapses the panel until the user opens a tab.
     pub in_story: bool,
-    pub width_class: WidthClass,
-}
-
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub enum WidthClass {
-    Phone,
-    #[default]
-    Medium,
-    Wide,
 }
 
 #[component]
-pub fn Panels(props: &PanelsProps) -> Html {
+pub fn Panels(&PanelsProps { in_story }: &PanelsProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
-    let width_class = props.width_class;
-
-    let mut panels: Vec<&PanelEntry> = available_panels(page).collect();
-    let Some(first_panel) = panels.first().copied() else {
+    let panels: Vec<&PanelEntry> = available_panels(page).collect();
+    let Some(open_panel) = panels.iter().find(|panel| panel.id == page.tab).or(panels.first()) else {
         return Html::default();
     };
-    let open_panel = panels.iter().find(|panel| panel.id == page.tab).copied();
-    if width_class == WidthClass::Wide && !props.in_story && panels.len() > 1 && first_panel.id == why::PANEL.id {
-        panels.remove(0);
-        let second_panel = open_panel.filter(|open_panel| open_panel.id != first_panel.id);
-        let log_panel = panels.iter().find(|panel| panel.id == log::PANEL.id);
-        let second_panel = second_panel.or(log_panel.copied()).unwrap_or(panels[0]);
-        return html! {
-            <aside class="two">
-                <div class="side">{ tab_group(page, &[first_panel], first_panel, false) }</div>
-                <div class="side">{ tab_group(page, &panels, second_panel, false) }</div>
-            </aside>
-        };
-    }
-    html! { <aside>{ tab_group(page, &panels, open_panel.unwrap_or(first_panel), props.in_story) }</aside> }
-}
-
-/// Whether the panel beside a story is open. Otherwise only its tabs are shown.
-pub fn is_expanded(page: &PageHandle) -> bool {
-    available_panels(page).any(|panel| panel.id == page.tab)
-        || page.selected_event.is_some()
-        || !page.parts.has(Panel::Why)
-}
-
-/// Whether the open panel needs most of a phone's screen.
-pub fn shows_tall_panel(page: &PageHandle) -> bool {
-    [sequence::PANEL.id, code::PANEL.id].contains(&page.tab)
-}
-
-/// Returns the page's width class, and rerenders when it changes.
-#[hook]
-pub fn use_width_class(root: &NodeRef) -> WidthClass {
-    let width_class = use_state_eq(WidthClass::default);
-    let setter = width_class.setter();
-    use_element(root, (), move |page_root: Element| {
-        let observed_root = page_root.clone();
-        SizeObserver::new(&page_root, move || {
-            setter.set(match observed_root.client_width() {
-                ..=MAX_PHONE_WIDTH_PX => WidthClass::Phone,
-                MIN_WIDE_WIDTH_PX.. => WidthClass::Wide,
-                _ => WidthClass::Medium,
-            });
-        })
-    });
-    *width_class
-}
-
-/// Renders a row of tabs and the open panel.
-fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry, in_story: bool) -> Html {
     let is_collapsible = in_story && (page.run.story().is_followed() || page.run.story().is_task_open());
     let is_closed = is_collapsible && !is_expanded(page);
     let render_tab = |&&PanelEntry { id, title, shortcut_key, .. }: &&PanelEntry| {
@@ -140,7 +76,7 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
         }
     };
     html! {
-        <>
+        <aside>
             <div class={classes!("tabs", is_closed.then_some("closed"))} part="tabs">
                 <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)}
                     onkeydown={Callback::from(on_tab_list_key)}>
@@ -163,8 +99,20 @@ fn tab_group(page: &PageHandle, panels: &[&PanelEntry], open_panel: &PanelEntry,
                     <key={u32::from(page.run.is_second())}>{ (open_panel.view)(page) }</>
                 }
             </div>
-        </>
+        </aside>
     }
+}
+
+/// Whether the panel beside a story is open. Otherwise only its tabs are shown.
+pub fn is_expanded(page: &PageHandle) -> bool {
+    available_panels(page).any(|panel| panel.id == page.tab)
+        || page.selected_event.is_some()
+        || !page.parts.has(Panel::Why)
+}
+
+/// Whether the open panel needs most of a phone's screen.
+pub fn shows_tall_panel(page: &PageHandle) -> bool {
+    [sequence::PANEL.id, code::PANEL.id].contains(&page.tab)
 }
 
 /// Renders a selector for which of two compared runs the panel describes. Beside a story or a recording, renders only
