@@ -7,6 +7,7 @@ mod oracle;
 mod properties;
 mod random;
 mod votes;
+mod wording;
 
 use monscope_core::internal::{ChipKind, Episodes, Outcome, PhaseBar, PhaseClock, Phases, SegmentKind, StepKind};
 use monscope_core::mon::{Kind, MonId, Span, State, Time};

@@ -186,7 +186,7 @@ const namesOf = async (rows) => (await rows.evaluateAll((all) => all.map((row) =
 test("Why and the API account for every vote, and a row leads to its code", () =>
   withPage({}, async (page) => {
     await open(page, RESTART, 46);
-    const rows = why(page).getByRole("group", { name: "Votes" }).last().getByRole("button");
+    const rows = why(page).getByRole("group", { name: "Votes" }).getByRole("button");
     await rows.first().waitFor();
     assert.deepEqual(await namesOf(rows), VOTES_FOR_A);
     const { votes } = (await episodes(page)).at(-1).steps.at(-1);
@@ -196,9 +196,9 @@ test("Why and the API account for every vote, and a row leads to its code", () =
     const events = await page.page.evaluate(() => document.querySelector("mon-scope").cluster.events());
     assert.equal(events.find(({ id }) => id === votes[1].event).kind, "drop");
 
-    await why(page).getByRole("button", { name: /^mon\.a and mon\.b ignored the proposal/ }).click();
+    await rows.first().click();
     await why(page).getByText("Show the code").click();
-    await page.region.getByRole("tabpanel", { name: "Code" }).getByText("handle_propose").first().waitFor();
+    await page.region.getByRole("tabpanel", { name: "Code" }).getByText("handle_ack").first().waitFor();
     page.assertNoComplaints();
   }));
 

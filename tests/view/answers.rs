@@ -39,7 +39,7 @@ fn the_summary_is_the_latest_step_or_the_conclusion() {
     assert_eq!(summary("leader-dies", 11_000)[0], "mon.a leads, because it has the lowest rank.");
     let [step, action] = summary("leader-dies", 22_000);
     assert!(
-        step.starts_with("mon.b counted 4 of 5 votes.") && action == "The scenario killed mon.a.",
+        step.starts_with("With 4 of 5 votes, mon.b waited") && action == "The scenario killed mon.a.",
         "{step} {action}"
     );
     assert_eq!(

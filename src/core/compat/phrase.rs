@@ -26,6 +26,8 @@ retired_phrases! {
     EndCutLowersScores = "A cut link lowers the scores of both of its ends, and this leader can reach both.",
     EndOnlyVoters = "Only {mons} can vote.",
     EndWastedVote = "{mon} votes for {other}, which does not win. It is then left out, and calls a new election.",
+    DetailWasLeader = "Until this election, {mon} had been acting as leader.",
+    LabelRetry = "{status} · retry in {left}",
     TermShow = "Show me",
     HelpLeader = "The leader is drawn as a filled circle with a crown. Thick arrows connect the leader to its peons, \
         and a gold pulse shows each lease renewal. An outdated leader is hollow, and its crown is crossed out.",

@@ -224,6 +224,12 @@ impl Clip {
         caption
     }
 
+    /// Like [`Self::caption`], for the periods that a [`TimeLapse`] hurries through.
+    pub fn hurried_caption(&self, player: &Player, phases: &Phases, lang: Lang) -> Line {
+        let held = phases.held_caption(player, lang).filter(|_| self.note(player, lang).is_none());
+        held.unwrap_or_else(|| self.caption(player, phases, lang))
+    }
+
     /// Returns the times of the notes that describe this run. After the reader's own action, they may be false.
     pub fn note_times(&self, player: &Player) -> Vec<Time> {
         if player.by_hand() == self.step_action_count { player.steps().collect() } else { Vec::new() }

@@ -54,99 +54,95 @@ phrases! {
     InForceMore = "Further faults: {n}.",
 
     ReactionNoEffect = "The action “{action}” had no effect.",
-    ReactionUndetected = "No monitor reacted at first: a monitor acts on a fault only when a timeout fires.",
-    ReactionLeaseTimeout = "{=strong}{mon}{/} received no lease for {span}, so it started probing for other \
-        monitors.",
-    ReactionLeaseAckTimeout = "After {span}, {=strong}{mon}{/} was still waiting for {mons} to ack its lease, so it \
-        stopped leading and started probing.",
-    ReactionPaxosTimeout = "After {span}, {=strong}{mon}{/} was still waiting for {mons} to answer a Paxos message, so \
-        it stopped leading and started probing.",
+    ReactionUndetected = "No monitor reacts until a timeout reveals the fault.",
+    ReactionLeaseTimeout = "{=strong}{mon}{/} received no lease for {span}, so it started probing.",
+    ReactionLeaseAckTimeout = "After {span}, {=strong}{mon}{/} still lacked a lease ack from {mons}, so it stepped \
+        down to probe.",
+    ReactionPaxosTimeout = "After {span}, {=strong}{mon}{/} still lacked a reply from {mons} about map updates \
+        (Paxos), so it stepped down to probe.",
     ReactionSyncTimeout = "{=strong}{mon}{/} received no sync data for {span}, so it started probing again.",
     ReactionEarlyTimeout = "The clock of {=strong}{mon}{/} jumped forward, so a timeout fired early and it started \
         probing.",
     ReactionLateTimeout = "The clock of {=strong}{mon}{/} had jumped back, so a timeout fired late. It then started \
         probing.",
-    ReactionStarted = "{=strong}{mon}{/} started, and sent probes to find the other monitors.",
+    ReactionStarted = "{=strong}{mon}{/} started, and probed its peers.",
     ReactionNewMonmap = "{=strong}{mon}{/} adopted a new monmap, so it started probing again.",
     ReactionSynchronized = "{=strong}{mon}{/} finished synchronizing, and started probing again.",
     ReactionProbed = "{=strong}{mon}{/} started probing for other monitors.",
-    ReactionProbedAgain = "{=strong}{mon}{/} was still probing when its probe timer fired, so it sent new probes.",
+    ReactionProbedAgain = "{=strong}{mon}{/}'s probe timer fired, so it sent new probes.",
     ReactionNeverJoined = "The election timer of {=strong}{mon}{/} fired without a victory. It had not been in a \
         quorum yet, so it went back to probing.",
     ReactionMissedVictory = "A Paxos message from {peer} reached {=strong}{mon}{/} without the victory that should \
         precede it, so {mon} went back to probing.",
     ReactionPaxosGap = "Recovery showed that one monitor was too far behind in Paxos, so {=strong}{mon}{/} went back \
         to probing.",
-    ReactionFoundOwnQuorum = "{peer} had not timed out when it answered the probe, so it still reported a quorum. \
-        Rejoining takes an election, so {=strong}{mon}{/} proposed itself in epoch {epoch}.",
-    ReactionFoundTooFew = "{=strong}{mon}{/} had found only {count} of the {needed} monitors that an election needs, \
-        including itself.",
-    ReactionExit = "{=strong}{mon}{/} called one last election, in epoch {epoch}, and then stopped participating.",
-    ReactionEnter = "{=strong}{mon}{/} called an election in epoch {epoch} to enter the quorum.",
-    ReactionFoundMajority = "{=strong}{mon}{/} found a majority with its probes, so it proposed itself in epoch \
-        {epoch}.",
-    ReactionFoundQuorum = "{peer} replied that it was in a quorum. Joining one takes an election, so {=strong}{mon}{/} \
+    ReactionFoundOwnQuorum = "{peer}, not yet timed out, still reported a quorum. To rejoin, {=strong}{mon}{/} \
         proposed itself in epoch {epoch}.",
-    ReactionLowerRank = "{=strong}{mon}{/} has a lower rank than {peer}, so it answered {peer}'s proposal with its \
-        own, in epoch {epoch}.",
-    ReactionBetterCandidate = "{=strong}{mon}{/} had {advantage}, so it answered {peer}'s proposal with its own, in \
-        epoch {epoch}.",
+    ReactionFoundTooFew = "An election needs {needed} monitors, but {=strong}{mon}{/} found only {count}, including \
+        itself.",
+    ReactionExit = "{=strong}{mon}{/} called one last election, in epoch {epoch}, and stopped participating.",
+    ReactionEnter = "{=strong}{mon}{/} called an election in epoch {epoch} to enter the quorum.",
+    ReactionFoundMajority = "{=strong}{mon}{/}'s probes found a majority, so it proposed itself in epoch {epoch}.",
+    ReactionFoundQuorum = "{peer} reported a quorum. Joining takes an election, so {=strong}{mon}{/} proposed itself \
+        in epoch {epoch}.",
+    ReactionLowerRank = "Having a lower rank, {=strong}{mon}{/} answered {peer}'s proposal with its own, in epoch \
+        {epoch}.",
+    ReactionBetterCandidate = "Having {advantage}, {=strong}{mon}{/} answered {peer}'s proposal with its own, in epoch \
+        {epoch}.",
     ReactionOnlyEligible = "According to the monmap of {=strong}{mon}{/}, {peer} may not lead, so {mon} answered its \
         proposal with its own, in epoch {epoch}.",
     ReactionNewerAck = "{peer} acked {=strong}{mon}{/} in a newer epoch. {mon} caught up, and proposed again in epoch \
         {epoch}.",
     ReactionChangedScores = "{=strong}{mon}{/} had already voted, but the scores now favored {peer}. A second vote \
         could elect two leaders, so it started over in epoch {epoch}.",
-    ReactionOutsider = "{=strong}{mon}{/} was already in epoch {older}. {peer}'s proposal had an older epoch, but came \
-        from outside the quorum, so {mon} called an election in epoch {epoch} to admit it.",
-    ReactionDelayed = "A proposal that {peer} had sent earlier reached {=strong}{mon}{/} only now.",
-    ReactionAckedLate = "The proposal that {peer} had sent in epoch {epoch} reached {=strong}{mon}{/} only now. {mon} \
-        acked it, but that round was already over.",
+    ReactionOutsider = "That proposal was behind epoch {older}, but came from outside the quorum, so {=strong}{mon}{/} \
+        called an election in epoch {epoch} to admit it.",
+    ReactionOtherOutsider = "{peer}'s proposal was behind epoch {older}, but came from outside the quorum, so \
+        {=strong}{mon}{/} called an election in epoch {epoch} to admit it.",
+    ReactionDelayed = "{peer}'s delayed proposal reached {=strong}{mon}{/} only now.",
+    ReactionAckedLate = "{peer}'s proposal for epoch {epoch} reached {=strong}{mon}{/} only now. {mon} acked it, but \
+        that round was over.",
     ReactionDelayedFromAhead = "An old proposal from {peer} reached {=strong}{mon}{/} only now. Meanwhile, failed \
-        rounds had raised the epoch of {peer} to {epoch}, past the quorum's {older}.",
-    ReactionNoVictoryFrom = "{=strong}{mon}{/} had acked {other}, but still had no leader when its timer fired, so it \
-        started over in epoch {epoch}.",
-    ReactionNoVictory = "{=strong}{mon}{/} still had no leader when its timer fired, so it started over in epoch \
-        {epoch}.",
-    ReactionNoMajority = "The round that {=strong}{mon}{/} began at {at} timed out with {count} of the {needed} votes \
-        needed, so it started over in epoch {epoch}.",
+        rounds had raised {peer}'s epoch to {epoch}, past the quorum's {older}.",
+    ReactionNoVictoryFrom = "{=strong}{mon}{/} had acked {other}, but timed out without a leader, and started over in \
+        epoch {epoch}.",
+    ReactionNoVictory = "{=strong}{mon}{/} timed out without a leader, and started over in epoch {epoch}.",
+    ReactionNoMajority = "{=strong}{mon}{/}'s round from {at} timed out with {count} of the {needed} votes needed, so \
+        it started over in epoch {epoch}.",
+    ReactionRoundTimedOut = "{=strong}{mon}{/}'s round timed out, so it started over in epoch {epoch}.",
     ReactionUnexpectedVictory = "The victory of {peer} was not for the round that {=strong}{mon}{/} was in, so {mon} \
         called a new election in epoch {epoch}.",
     ReactionWeakerWinner = "{=strong}{mon}{/} had a higher score than {peer}, so it rejected that victory, and called \
         a new election in epoch {epoch}.",
     ReactionProposed = "{=strong}{mon}{/} proposed itself as leader in epoch {epoch}.",
-    ReactionAckedByRank = "{mons} acked {=strong}{mon}{/}, because a vote goes to the lowest rank.",
-    ReactionAckedByAllowedRank = "{mons} acked {=strong}{mon}{/}, because a vote goes to the lowest rank that may \
-        lead.",
-    ReactionAckedByScore = "{mons} acked {=strong}{mon}{/}, because a vote goes to the best connection score, then the \
-        lowest rank.",
+    ReactionAcked = "{mons} acked {=strong}{mon}{/}.",
+    ReactionAckedByRank = "Votes go to the lowest rank.",
+    ReactionAckedByAllowedRank = "Votes go to the lowest rank that may lead.",
+    ReactionAckedByScore = "Votes go to the best connection score, then the lowest rank.",
     ReactionAckedInVain = "{mons} acked {=strong}{mon}{/}, which ignores acks after its exit.",
     ReactionAckBlocked = "{mons} acked {=strong}{mon}{/}, but the network blocked acks from {blocked}.",
-    ReactionAwaitingVotes = "{=strong}{mon}{/} counted {count} of {total} votes. Only a unanimous vote wins at once, \
-        so it waited up to {span} for {mons}.",
-    ReactionStillAwaitingVotes = "{=strong}{mon}{/} had {count} of {total} votes in the round that it began at {at}. \
-        Without {mons}, it had to wait for its {span} timer.",
+    ReactionAwaitingVotes = "With {count} of {total} votes, {=strong}{mon}{/} waited up to {span} for {mons}.",
+    ReactionStillAwaitingVotes = "{=strong}{mon}{/}'s round from {at} had {count} of {total} votes. Without {mons}, it \
+        had to wait for its {span} timer.",
     ReactionAwaitingTimer = "No ack can complete the round of {=strong}{mon}{/}, so only its {span} timer can.",
-    ReactionStillTooFewVotes = "{=strong}{mon}{/} had only {count} of the {needed} votes that it needed in the round \
-        that it began at {at}, in epoch {epoch}.",
-    ReactionOneFailedRound = "Another round failed: {=strong}{mon}{/} had {count} of the {needed} votes that it \
-        needed.",
+    ReactionStillTooFewVotes = "{=strong}{mon}{/}'s round from {at} (epoch {epoch}) had only {count} of the {needed} \
+        votes needed.",
+    ReactionOneFailedRound = "Another round failed: {=strong}{mon}{/} had {count} of the {needed} votes needed.",
     ReactionOneWonRound = "{=strong}{mon}{/} won another round, with {count} of {total} votes.",
     ReactionFailedRounds = "By then, {n} other rounds had failed. In the last, {=strong}{mon}{/} had {count} of the \
-        {needed} votes that it needed.",
+        {needed} votes needed.",
     ReactionMixedRounds = "By then, {n} other rounds had ended, of which {mons} won {victories}. In the last, \
         {=strong}{mon}{/} had {count} of {total} votes.",
     ReactionWonAloneOnTimer = "No peer could ack, so {=strong}{mon}{/} waited for its timer. Its own vote was a \
         majority, so it declared victory in epoch {epoch}.",
-    ReactionTooFewVotes = "{=strong}{mon}{/} had only {count} of the {needed} votes that it needed.",
+    ReactionTooFewVotes = "{=strong}{mon}{/} had only {count} of the {needed} votes needed.",
     ReactionWonAlone = "{=strong}{mon}{/} is the only monitor in its monmap, so it needed no votes.",
-    ReactionWonUnanimously = "{=strong}{mon}{/} had every vote, so it declared victory at once, in epoch {epoch}.",
-    ReactionWon = "{=strong}{mon}{/} had {count} of {total} votes when its timer fired, so it declared victory in \
-        epoch {epoch}.",
-    ReactionWonToo = "{=strong}{mon}{/} declared victory in epoch {epoch}, which {other} had already won. Each had \
-        counted a majority, because a monitor can ack a second, better candidate.",
-    ReactionWonLate = "{=strong}{mon}{/} declared victory in epoch {epoch}, but it was outdated: a voter was already \
-        in epoch {newer}.",
+    ReactionWonUnanimously = "With every vote, {=strong}{mon}{/} declared victory at once, in epoch {epoch}.",
+    ReactionWon = "At its timeout, {=strong}{mon}{/} declared victory in epoch {epoch}, with {count} of {total} votes.",
+    ReactionWonAfterWait = "At its timeout, {=strong}{mon}{/} declared victory in epoch {epoch}.",
+    ReactionWonToo = "{=strong}{mon}{/} also won epoch {epoch}. Both it and {other} had a majority, because voters can \
+        ack a second, better candidate.",
+    ReactionWonLate = "{=strong}{mon}{/} won epoch {epoch} too late: a voter was already in epoch {newer}.",
     ReactionSynchronize = "{=strong}{mon}{/} was too far behind to vote, so it started synchronizing from {peer}.",
     ReactionAskToJoin = "{=strong}{mon}{/} had no matching monmap entry, so it asked the quorum for one.",
     ReactionExitAfterNak = "{=strong}{mon}{/} lacks a required feature. {peer} sent it a nak, so it shut down.",
@@ -183,23 +179,25 @@ phrases! {
     RefusalNoStretch = "stretch mode is not enabled",
     RefusalDataSite = "a tiebreaker cannot share its location with other monitors",
 
-    DetailLikewise = "{mons} had just done the same.",
+    DetailLikewise = "So did {mons}.",
     DetailProposedAt = "{mon} had proposed at {at}, in epoch {epoch}.",
-    DetailAnsweredAt = "As the better candidate, {mon} had answered a proposal from {other} with its own at {at}, in \
-        epoch {epoch}.",
+    DetailAnsweredAt = "As the better candidate, {mon} had answered {other}'s proposal with its own at {at}, in epoch \
+        {epoch}.",
     DetailLossy = "The link between {mon} and {peer} was losing messages at random.",
-    DetailNewMonmap = "After every new monmap, the monitors probe again and hold an election.",
+    DetailNewMonmap = "Every new monmap triggers probes and an election.",
     DetailRival = "{mon} and {other} were rivals: each could win without the other.",
-    DetailLeftQuorum = "By then, {mons} had left its quorum.",
+    DetailLeftQuorum = "{mons} had left its quorum.",
     DetailWasPaused = "Its timer had expired while it was paused.",
-    DetailInMinority = "Its side of the partition has no majority, so any election there fails.",
-    DetailSteppedDown = "The previous leader, {other}, had stepped down for this election.",
-    DetailSlowerRival = "{other} had also counted a majority, because {mons} had acked both, but its timer was due \
-        later.",
+    DetailInMinority = "Its partition has no majority, so elections there fail.",
+    DetailSteppedDown = "{other} had stepped down as leader.",
+    DetailSlowerRival = "{mons} had also acked {other}, which had a majority but a later timer.",
+    DetailLostVoter = "{mons} had voted before the fault, and its vote still counts. Map updates now need its reply.",
+    DetailLostVoters = "{mons} had voted before the fault, and their votes still count. Map updates now need their \
+        replies.",
     DetailAbandonedRound = "That ended its round without a victory.",
-    DetailScoreDisagreement = "Before that, several monitors had proposed in turn, raising the epoch each time: each \
-        uses its own copy of the scores, and the copies were changing as new reports arrived.",
-    DetailLaterRounds = "Since then, further rounds had raised the epoch of {other} to {epoch}.",
+    DetailScoreDisagreement = "Several monitors had proposed in turn, raising the epoch, because their copies of the \
+        scores kept changing.",
+    DetailLaterRounds = "Later rounds had raised {other}'s epoch to {epoch}.",
     DetailDelayedAck = "The last ack, from {other}, had been held up until now.",
     DetailSlowProposal = "The proposal of {peer} had been delayed, and reached {other} only now.",
     DetailMarkedDown = "The site of {other} was still marked down, so it could vote but not lead.",
@@ -210,13 +208,11 @@ phrases! {
     DetailScoresChanged = "{mons} had turned {mon} down before, but now compared the current scores, which favored \
         it.",
     DetailLowerScore = "{other} had acked {mon} on score: {reason}",
-    DetailInFailedRound = "In the failed round (epoch {epoch}), {reasons}",
-    DetailOutrankedEarlier = "{other} had answered a proposal from {peer} in the same way, which also raised the \
-        epoch.",
+    DetailInFailedRound = "In epoch {epoch}, {reasons}",
+    DetailOutrankedEarlier = "{other} had raised the epoch by challenging {peer}.",
     DetailOldMonmap = "{mon} had missed a change of the monmap.",
-    DetailWasLeader = "Until this election, {mon} had been acting as leader.",
-    DetailRaisedEpoch = "Earlier proposals, not listed here, account for the jump in the epoch.",
-    DetailMissedEpoch = "{mon} had not caught up with epoch {epoch}.",
+    DetailRaisedEpoch = "{mons} had already proposed, raising the epoch to {epoch}.",
+    DetailMissedEpoch = "{mon} had missed epoch {epoch}.",
     DetailDown = "{peer} was down.",
     DetailPaused = "{peer} was paused.",
     DetailExited = "{peer} had exited, and was ignoring acks.",
@@ -224,9 +220,9 @@ phrases! {
     DetailFollows = "{peer} had since voted for {other}.",
     DetailProbing = "{peer} had gone back to probing.",
     DetailSlow = "A message between {mon} and {peer} was late: {reason}.",
-    DetailEarlierProbe = "It had already been probing, and the reply from {peer} got through only now.",
+    DetailEarlierProbe = "{peer}'s probe reply had only now got through.",
     DetailCandidate = "{peer} was collecting votes in epoch {epoch}.",
-    DetailWonWithout = "{peer} had won without the vote of {mon}.",
+    DetailWonWithout = "{peer} had won without {mon}'s vote.",
     DetailVictoryMissing = "{peer} had won, but the network had delayed or lost its victory message.",
     DetailWonEarlier = "The victory of {peer} in epoch {epoch} had arrived, but {mon} dropped it, because another \
         proposal had already taken it to a later epoch.",
@@ -236,8 +232,9 @@ phrases! {
     VotesTitle = "Votes for {mon} in epoch {epoch}",
     VotesRoundOver = "This round has ended.",
     VoteSentence = "{mons} {result}.",
-    VoteProposedOnce = "A candidate proposes only once per round.",
-    VoteOwnScores = "Each monitor uses its own copy of the scores, and the copies can differ.",
+    VoteUnanimous = "Only a unanimous vote wins at once.",
+    VoteProposedOnce = "Candidates propose only once per round.",
+    VoteOwnScores = "The monitors' copies of the scores can differ.",
     VoteCounted = "voted for {mon}",
     VoteDownOne = "was down",
     VoteDown = "were down",
@@ -246,15 +243,16 @@ phrases! {
     VoteExited = "had exited the quorum",
     VoteWasDown = "missed the proposal at {at} while down",
     VoteHadExited = "had exited the quorum when the proposal arrived, and dropped it",
-    VoteProbing = "had not finished probing, and so dropped the proposal",
+    VoteProbingOne = "was probing by then, and dropped the proposal",
+    VoteProbing = "were probing by then, and dropped the proposal",
     VoteSynchronizing = "had not finished synchronizing, and so dropped the proposal",
     VoteNoProposal = "had not received the proposal: {reason}",
     VoteNoAck = "had sent an ack, but {reason}",
     VoteAckIgnored = "had sent an ack, but {mon} had left the election, and dropped it",
     VoteNewerEpoch = "ignored the proposal as too old: earlier rounds had raised the epoch to {epoch}",
     VoteCalledElection = "answered by calling a new election, in epoch {epoch}",
-    VoteOutranks = "had {advantage}, and so did not ack",
-    VoteForOther = "had already acked {other} as the better candidate",
+    VoteOutranks = "had {advantage}, and did not ack",
+    VoteForOther = "had already acked {other}, a better candidate",
     VoteDisallowed = "had a monmap that did not allow {mon} to lead",
     VoteIgnoredByScore = "ignored the proposal while in quorum, because the scores from the last election did not \
         justify a new leader",
@@ -306,6 +304,7 @@ phrases! {
     CaptionWastedVotes = "Votes keep going to {=strong}{mon}{/}, which cannot collect a majority.",
     CaptionRivals = "{=strong}{mons}{/} keep winning rival elections.",
     CaptionOutsider = "{=strong}{mon}{/} keeps being left out, and calling new elections.",
+    CaptionFastForward = "Fast-forwarding through repeated elections.",
 
     EndOnlyMonitor = "{mon} leads, because it is the only monitor.",
     EndExitedAlone = "Exiting the quorum only makes it ignore election messages, and its own vote is a majority.",
@@ -338,15 +337,14 @@ phrases! {
     EndStalledLink = "The link between {mons} works again, but its retransmissions have backed off, so messages are \
         still waiting. The outcome can change when they arrive.",
     EndBriefFault = "The fault ended before a timeout fired, but an update needs every member of the quorum.",
-    EndCutBetweenPeons = "A cut between peons does not affect this quorum, because only the leader sends leases and \
-        updates.",
+    EndCutBetweenPeons = "A cut between peons does not affect this quorum: only the leader sends leases and updates.",
     EndEarlyLeases = "Leases expire early on {mons} because of clock skew, which delays client commands there.",
     EndBlocked = "Map updates were blocked for {span}.",
     EndRecurring = "The scenario keeps repeating its actions.",
-    EndBlockedEarlier = "Map updates were blocked for {span} in total, counting from {at}.",
+    EndBlockedEarlier = "Map updates were blocked for {span}, counting from {at}.",
     EndDisallowed = "{mons} may not lead.",
     EndTooOld = "{mons} cannot join without a required feature.",
-    EndUnreachable = "{mons} cannot exchange messages with the leader, and so cannot join.",
+    EndUnreachable = "{mons} cannot join without a link to the leader.",
     EndFiltered = "{mons} cannot join, because a filter drops messages on the link to the leader.",
     EndSlow = "{mons} did not join, because a round trip to the leader can outlast the election timeout.",
     EndLossy = "{mons} did not join, and the link to the leader is losing messages.",
@@ -358,8 +356,8 @@ phrases! {
     EndNoReachableMajority = "A leader needs {needed} of {total} votes, but over the working links no monitor can \
         collect more than {count}.",
     EndNoEligibleLeader = "Only {mons} can reach a majority, but the monmap does not allow {mons} to lead.",
-    EndWastedVotes = "The votes of {mons} keep going to {mon}, which cannot exchange messages with a majority. No \
-        other candidate gets enough.",
+    EndWastedVotes = "The votes of {mons} keep going to {mon}, which cannot reach enough monitors that can vote. No \
+        other candidate gets a majority.",
     EndStuckProbing = "{mons} cannot reach enough monitors to finish probing, and a probing monitor does not vote.",
     EndFilteredUpdates = "{mon} keeps its peons, but every update needs those messages.",
     EndNoWinner = "No election produces a working leader.",

@@ -25,6 +25,7 @@ phrases! {
     AnswerRangeShort = "{from}–{to} s",
     AnswerNoLeader = "none of them",
     AnswerSeparator = ", ",
+    AnswerLettered = "{letter}, {answer}",
     VerdictCorrect = "Correct: {answer}.",
     VerdictIncorrect = "You chose: {answer}. Correct answer: {right}.",
     VerdictRevealed = "Answer: {right}.",

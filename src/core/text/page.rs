@@ -76,9 +76,9 @@ phrases! {
     StoryShort = "In short:",
     #[deprecated]
     StoryNext = "Try next",
-    StoryLeft = "You now control the simulation, so the story is on hold.",
-    StoryComparisonOnHold = "The second run is hidden, because it differs only later in the story.",
-    StoryChanged = "This run differs from the story, so the notes are hidden. Any scripted actions still run.",
+    StoryLeft = "The story is on hold.",
+    StoryComparisonOnHold = "Its two runs have not diverged, so one is hidden.",
+    StoryChanged = "This run differs from the story. Scripted actions still run.",
     StoryReturn = "Return to the story",
     TermOpenStory = "Open story: {title}",
 

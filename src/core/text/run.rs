@@ -58,7 +58,6 @@ phrases! {
     LabelLease = "lease timeout {left}",
     LabelNeedsPeer = "needs 1 more peer",
     LabelNeedsPeers = "needs {count} more peers",
-    LabelRetry = "{status} · retry in {left}",
     LabelCopies = "copying the store",
     LabelPaused = "paused",
 

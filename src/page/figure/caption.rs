@@ -1,5 +1,6 @@
 //! The caption of a figure: the scenario's current note, or the caption of the current episode.
 
+use monscope_core::internal::Clip;
 use monscope_core::view::wording::Line;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -11,7 +12,8 @@ use crate::page::widgets::with_code;
 
 fn caption_line(controller: &Controller) -> Line {
     let clip = controller.clip();
-    controller.run.phases(|phases, player| clip.caption(player, phases, controller.lang))
+    let caption = if controller.run.is_hurried() { Clip::hurried_caption } else { Clip::caption };
+    controller.run.phases(|phases, player| caption(&clip, player, phases, controller.lang))
 }
 
 #[component]

@@ -147,7 +147,7 @@ fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
                 <span class="dim">{ page.lang.span_left(Span(at.0)) }</span>{ " " }
                 <span>{ svg::line(&step.text) }</span>
             </button>
-            if step.votes.iter().any(|row| !row.result.is_visible()) {
+            if is_latest && step.votes.iter().any(|row| !row.result.is_visible()) {
                 <div role="group" aria-label={page.lang.say(Phrase::VotesLabel)}>
                     { vote_buttons(page, &step.votes, false) }
                 </div>

@@ -26,7 +26,7 @@ pub struct PhaseProps {
 pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let lang = *lang;
     let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| {
-        run.phases(|phases, player| phases.caption(player, lang))
+        run.phases(|phases, player| phases.caption_beside_why(player, lang))
     });
     html! {
         <div class="phase-sentence" role="note" aria-label={lang.say(Phrase::PhasesSentence)}>

@@ -241,7 +241,15 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             world.monitor(voter).rank < world.monitor(step.mon).rank
                 && sent_by(voter, Kind::Ack).any(|it| it.peer == Some(step.mon))
         }
-        Remark::RaisedEpoch => step.epoch > 3,
+        Remark::RaisedEpoch(mons, epoch) => {
+            let latest = |mon| sent_by(mon, Kind::Propose).map(|it| it.message_epoch).find(|it| *it < step.epoch);
+            mons.iter().all(|mon| latest(mon).is_some()) && mons.iter().filter_map(latest).max() == Some(epoch)
+        }
+        Remark::LostVoters(mons) => mons.iter().all(|mon| {
+            let is_cut = world.wire().cuts().any(|cut| cut == (mon, step.mon) || cut == (step.mon, mon));
+            (is_cut || !world.process(mon).up || world.process(mon).paused_by.is_some())
+                && sent_by(mon, Kind::Ack).any(|it| (it.peer, it.message_epoch + 1) == (Some(step.mon), step.epoch))
+        }),
         Remark::EarlierProbe(peer) => sent_by(peer, Kind::ProbeReply).any(|it| it.peer == Some(step.mon)),
         Remark::ProposedAt(at, epoch, weaker) => events_of(step.mon)
             .any(|it| weaker.is_none_or(|mon| it.peer == Some(mon)) && (it.at, it.epoch) == (at, epoch)),

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::figure::subject::Subject;
+use crate::player::phases::PhaseKind;
 use crate::player::phases::clock::PhaseClock;
 use crate::player::phases::time_lapse::TimeLapse;
 use crate::view::code::Listings;
@@ -15,25 +16,35 @@ fn parse(text: &str, attributes: Attributes<'_>, links: &[Attributes<'_>]) -> (F
     (FigureSpec::parse(text, &|name| find_attribute(attributes, name), &links).expect("a valid figure"), links)
 }
 
-/// Plays the last step as the page does. Returns its duration, and that of its longest Vote phase, in milliseconds.
-fn time_step(text: &str, links: &[Attributes<'_>], is_limited: bool) -> (u64, u64) {
+/// Plays the last step as the page does. Returns the phase and the caption of each frame.
+fn play_step(text: &str, links: &[Attributes<'_>], is_limited: bool) -> Vec<(PhaseKind, String)> {
     let (spec, links) = parse(text, STEPS, links);
     let mut player = spec.new_player();
     let cue = click(&spec, &links, links.len() - 1, &mut player).expect("a valid step");
     let final_moment = (player.now(), player.world().last_event());
     player.seek(cue.start);
-    let (mut clock, mut phases, mut kinds) = (PhaseClock::default(), Phases::new(&player), Vec::new());
+    let (mut clock, mut phases, mut frames) = (PhaseClock::default(), Phases::new(&player), Vec::new());
     clock.time_lapse = if is_limited { cue.clip.time_lapse(&player, cue.stop, Lang::En) } else { TimeLapse::default() };
     while player.now() < cue.stop {
         player.pause_at(Some(cue.stop));
         phases.update(&player);
-        kinds.push(phases.all()[phases.current_index(&player)].kind);
+        let caption = if clock.time_lapse.is_hurried(player.now()) { Clip::hurried_caption } else { Clip::caption };
+        frames.push((
+            phases.all()[phases.current_index(&player)].kind,
+            caption(&cue.clip, &player, &phases, Lang::En).text(),
+        ));
         clock.fast_forward = player.now() < phases.fast_forward_end(&player, cue.stop);
         clock.play(FRAME_MS * 1_000, 1_000, (&mut player, &mut phases), None);
     }
     assert_eq!((player.now(), player.world().last_event()), final_moment);
-    let vote_frames = kinds.split(|kind| *kind != Vote).map(<[_]>::len).max().unwrap_or(0);
-    (kinds.len() as u64 * FRAME_MS, vote_frames as u64 * FRAME_MS)
+    frames
+}
+
+/// Returns the duration of the last step, and that of its longest Vote phase, in milliseconds.
+fn time_step(text: &str, links: &[Attributes<'_>], is_limited: bool) -> (u64, u64) {
+    let frames = play_step(text, links, is_limited);
+    let vote_frames = frames.split(|(kind, _)| *kind != Vote).map(<[_]>::len).max().unwrap_or(0);
+    (frames.len() as u64 * FRAME_MS, vote_frames as u64 * FRAME_MS)
 }
 
 #[test]
@@ -54,6 +65,16 @@ fn a_long_step_takes_at_most_twenty_seconds_and_shows_its_deciding_vote() {
         assert!((3_000..=20_000).contains(&duration_ms), "{text} {links:?}: {duration_ms}");
         assert!(!has_election || vote_ms >= 2_300, "{text} {links:?}: {vote_ms}");
     }
+}
+
+#[test]
+fn compressed_rounds_share_one_caption() {
+    let text = "monitors 3\nedition modern\nstrategy connectivity\ndisallowed c";
+    let frames = play_step(text, &[&[("data-do", "cut a - b")]], true);
+    let captions: Vec<_> =
+        frames.chunk_by(|a, b| a.1 == b.1).map(|it| (&it[0].1, it.len() as u64 * FRAME_MS)).collect();
+    assert!(captions.len() < 15 && captions.iter().filter(|(_, ms)| *ms <= 300).count() <= 3, "{captions:#?}");
+    assert!(captions.iter().any(|(text, ms)| text.contains("repeated elections") && *ms >= 2_000), "{captions:#?}");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::MonSet;
 use super::narrative::MIN_NOTABLE_DELAY;
-use super::step::{ProbeReason, ProposalReason, Remark, Step, StepKind};
+use super::step::{PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind};
 use super::votes::{Advantage, Round, VoteResult};
 
 /// Returns whether, in the omitted causes of a step, a monitor changed its mind or outranked its own successor.
@@ -21,6 +21,19 @@ fn follows_score_disagreement(steps: &[Step], index: usize) -> bool {
             false
         }
     })
+}
+
+/// Names the monitors whose proposals took the epoch from `listed_epoch` to that of the last step.
+fn explain_epoch(steps: &[Step], listed_epoch: u32) -> Option<Remark> {
+    let skipped = listed_epoch + 1..steps.last()?.epoch;
+    // A round that began before the episode has no step for its proposal.
+    let rounds = steps.iter().filter_map(|step| match step.kind {
+        StepKind::Proposed(ProposalReason::Outranks(_)) => step.peer.zip(step.epoch.checked_sub(2)),
+        _ => step.round.as_ref().map(|round| (round.candidate, round.epoch)),
+    });
+    let proposals = steps.iter().filter(|step| step.kind.is_proposal()).map(|step| (step.mon, step.epoch));
+    let omitted = proposals.chain(rounds).filter(|(_, epoch)| skipped.contains(epoch));
+    Some(Remark::RaisedEpoch(omitted.clone().map(|(mon, _)| mon).collect(), omitted.map(|(_, epoch)| epoch).max()?))
 }
 
 /// Adds a remark wherever omitted steps would leave a gap.
@@ -43,7 +56,8 @@ pub(super) fn add_context(steps: &mut [Step]) {
                 let is_alike = |other: &&Step| {
                     other.kind == kind && other.mon != mon && other.at <= at && at.since(other.at) < MIN_NOTABLE_DELAY
                 };
-                let mons: MonSet = steps.iter().filter(is_alike).map(|other| other.mon).collect();
+                let alike = steps.iter().filter(is_alike).rev().take_while(|it| !it.is_listed || it.event > event);
+                let mons: MonSet = alike.map(|other| other.mon).collect();
                 (!mons.is_empty()).then_some(Remark::Likewise(mons))
             }
             (StepKind::Proposed(_), ..) if follows_score_disagreement(steps, index) => Some(Remark::ScoreDisagreement),
@@ -59,7 +73,9 @@ pub(super) fn add_context(steps: &mut [Step]) {
             }),
             (StepKind::Proposed(ProposalReason::Outsider), ..) => None,
             (StepKind::Proposed(_), _, Some(highest)) if epoch < highest => Some(Remark::MissedEpoch(highest)),
-            (StepKind::Proposed(_), _, Some(highest)) if epoch > highest + 2 => Some(Remark::RaisedEpoch),
+            (StepKind::Proposed(_), _, Some(highest)) if epoch > highest + 2 => {
+                explain_epoch(&steps[..=index], highest)
+            }
             _ => None,
         };
         let is_new = new_round.is_some();
@@ -83,7 +99,11 @@ pub(super) fn add_context(steps: &mut [Step]) {
 /// Compares each listed step with the earlier ones, to point out changed votes and to omit what has been said.
 pub(super) fn compare_with_earlier_steps(steps: &mut [Step]) {
     let (mut remarks, mut rounds): (Vec<Remark>, Vec<Round>) = Default::default();
+    let victories: Vec<_> = steps.iter().filter(|it| it.kind.is_victory()).map(|it| (it.mon, it.event)).collect();
     for step in steps.iter_mut().filter(|step| step.is_listed) {
+        if matches!(step.kind, StepKind::Acked { is_ignored: true, .. }) {
+            remarks.push(Remark::Peer(step.mon, PeerStatus::Exited));
+        }
         if let Some(round) = &step.round {
             let outscores = |result| {
                 matches!(
@@ -97,8 +117,13 @@ pub(super) fn compare_with_earlier_steps(steps: &mut [Step]) {
             );
             step.remarks.extend((!converts.is_empty()).then_some(Remark::ScoresChanged(converts)));
         }
-        step.remarks.retain(|remark| {
-            matches!(remark, Remark::OutrankedEarlier(..) | Remark::Peer(..)) || !remarks.contains(remark)
+        step.remarks.retain(|remark| match *remark {
+            Remark::SteppedDown(leader) if leader == step.mon => false,
+            Remark::SteppedDown(leader) if victories.iter().any(|it| it.0 == leader && it.1 > step.event) => false,
+            // These can be true again of another monitor or round.
+            Remark::OutrankedEarlier(..) => true,
+            Remark::Peer(_, status) if status != PeerStatus::Exited => true,
+            _ => !remarks.contains(remark),
         });
         // A fold is replaced by the next one, and its text with it.
         remarks.extend(step.remarks.iter().filter(|_| !step.kind.is_fold()));

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use super::MonSet;
 use super::narrative::MIN_NOTABLE_DELAY;
 use super::reasons::{Trigger, decision, victory_step};
 use super::scores::voter_penalty;
@@ -28,6 +29,10 @@ pub(super) struct Observer {
     deposed_leader: Option<MonId>,
     /// The epoch of the quorum that existed when the episode began, until the next victory.
     initial_quorum_epoch: Option<u32>,
+    /// The latest quorum that a monitor was in when the episode began.
+    initial_quorum: MonSet,
+    /// The monitors that the actions were applied to.
+    targets: MonSet,
 }
 
 impl Observer {
@@ -42,6 +47,8 @@ impl Observer {
             origins: Vec::new(),
             deposed_leader: None,
             initial_quorum_epoch: None,
+            initial_quorum: MonSet::EMPTY,
+            targets: MonSet::EMPTY,
         }
     }
 
@@ -52,6 +59,9 @@ impl Observer {
         let (old_leader, was_in_burst) = (run.world.leader(), self.classifier.is_in_burst());
         if run.world.last_event() < self.first_event {
             self.initial_quorum_epoch = old_leader.map(|leader| run.world.monitor(leader).elector.epoch());
+            let members = run.world.monitors().iter().filter(|monitor| monitor.state.in_quorum());
+            let latest = members.max_by_key(|monitor| monitor.elector.epoch());
+            self.initial_quorum = latest.map_or(MonSet::EMPTY, |it| run.world.resolve_ranks(it, it.quorum));
         }
         let trigger = Trigger::peek(&run.world, &self.voters).unwrap_or_default();
         run.step_without_history();
@@ -69,6 +79,9 @@ impl Observer {
             return;
         }
 
+        if let (EventKind::User, Some(mon)) = (first.kind, first.mon) {
+            self.targets.insert(mon);
+        }
         let first_new_index = self.steps.len();
         if first.kind == EventKind::User
             && !events.iter().any(|it| (it.kind, it.message) == (EventKind::Send, Some(Kind::Propose)))
@@ -91,7 +104,8 @@ impl Observer {
             self.origins.extend(cause.map(|index| (event.id, index)));
         }
         let has_news = self.steps.len() > first_new_index
-            || first.message.is_some_and(is_non_periodic) && first.mon.is_some_and(|it| is_on_main_side(world, it));
+            || first.message.is_some_and(is_non_periodic)
+                && first.mon.is_some_and(|it| self.is_on_main_side(world, it));
         let may_start_wait =
             self.classifier.idle_kind().map_or(has_news, |kind| kind == PhaseKind::Wait && (has_news || was_in_burst));
         let last = Event { id: self.steps[first_new_index..].last().map_or(first.id, |step| step.event), ..*first };
@@ -99,7 +113,7 @@ impl Observer {
             Some(leader) if old_leader != Some(leader) => {
                 self.add_state(&last, world.monitor(leader), StepKind::Recovering, None)
             }
-            _ if may_start_wait && is_quiet(world) => self.add_waits(&last, run),
+            _ if may_start_wait && self.is_quiet(world) => self.add_waits(&last, run),
             _ => {}
         }
     }
@@ -198,7 +212,7 @@ impl Observer {
             }
             StepKind::Decided(_) => {}
             // The rounds on the smaller side of a partition would interleave with those that can succeed.
-            _ if !is_on_main_side(world, mon) => {
+            _ if !self.is_on_main_side(world, mon) => {
                 let has_stepped_down = was_leader && event.state != State::Leader;
                 (has_stepped_down || matches!(event.kind, EventKind::Boot | EventKind::Command)).then_some(())?;
                 step.remarks.push(Remark::InMinority);
@@ -234,12 +248,13 @@ impl Observer {
     /// Records what the monitors are waiting for while the network is quiet.
     fn add_waits(&mut self, event: &Event, run: &Player) {
         let world = &run.world;
+        let main_side: MonSet = world.by_addr().filter(|mon| self.is_on_main_side(world, *mon)).collect();
         let in_state = |state| {
             world.monitors().iter().filter(move |monitor| {
                 monitor.state == state
                     && monitor.elector.participating()
                     && world.is_running(monitor.id)
-                    && is_on_main_side(world, monitor.id)
+                    && main_side.contains(monitor.id)
             })
         };
         let candidates = || in_state(State::Electing).filter(|monitor| monitor.elector.electing_me());
@@ -284,25 +299,35 @@ impl Observer {
             }
         }
     }
-}
 
-/// Returns whether no message is about to arrive, and no vote in flight can still be counted.
-fn is_quiet(world: &World) -> bool {
-    !world.wire().flying().any(|flight| {
-        let (kind, sender) = (flight.message.body.kind(), flight.message.from);
-        let candidate = world.monitor(if kind == Kind::Ack { flight.to } else { sender });
-        let timer = candidate.armed(Timer::Election).filter(|_| matches!(kind, Kind::Propose | Kind::Ack));
-        let deadline = timer.map_or(world.now() + MIN_NOTABLE_DELAY, |timer| timer.at);
-        is_non_periodic(kind)
-            && flight.due <= Some(deadline)
-            && world.is_running(flight.to)
-            && is_on_main_side(world, sender)
-    })
-}
+    /// Returns whether no message is about to arrive, and no vote in flight can still be counted.
+    fn is_quiet(&self, world: &World) -> bool {
+        !world.wire().flying().any(|flight| {
+            let (kind, sender) = (flight.message.body.kind(), flight.message.from);
+            let candidate = world.monitor(if kind == Kind::Ack { flight.to } else { sender });
+            let timer = candidate.armed(Timer::Election).filter(|_| matches!(kind, Kind::Propose | Kind::Ack));
+            let deadline = timer.map_or(world.now() + MIN_NOTABLE_DELAY, |timer| timer.at);
+            is_non_periodic(kind)
+                && flight.due <= Some(deadline)
+                && world.is_running(flight.to)
+                && self.is_on_main_side(world, sender)
+        })
+    }
 
-/// Returns false only if another side of a partition has a majority.
-fn is_on_main_side(world: &World, mon: MonId) -> bool {
-    let side = followed_side(world, None);
-    let running_count = side.iter().filter(|mon| world.is_running(**mon)).count();
-    side.contains(&mon) || running_count < world.monitor(mon).monmap.majority()
+    /// Returns whether a monitor is on the side of a partition that the episode is about: the side with a majority, the
+    /// one that had the quorum, or else the one on which the actions took place.
+    fn is_on_main_side(&self, world: &World, mon: MonId) -> bool {
+        let (side, quorum) = (followed_side(world, None), self.initial_quorum);
+        let has_majority =
+            side.iter().filter(|mon| world.is_running(**mon)).count() >= world.monitor(mon).monmap.majority();
+        let is_cut_off = |mon, group: MonSet| {
+            !group.is_empty() && group.iter().all(|peer| world.wire().link(mon, peer).cut_by.is_some())
+        };
+        let mut outsiders = world.by_addr().filter(|it| !quorum.contains(*it) && world.is_running(*it));
+        match has_majority {
+            _ if is_cut_off(mon, quorum) && outsiders.all(|it| is_cut_off(it, quorum)) => false,
+            true => side.contains(&mon),
+            false => side.is_empty() || !quorum.is_empty() || !is_cut_off(mon, self.targets),
+        }
+    }
 }

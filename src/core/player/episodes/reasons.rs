@@ -128,7 +128,10 @@ impl Trigger {
     pub fn remarks(self, kind: StepKind, event: &Event, world: &World) -> Vec<Remark> {
         let monitor = world.monitor(event.mon.unwrap_or_default());
         let mut remarks = Vec::from_iter(self.silence_remark(event, world));
-        if kind.is_victory() {
+        if let StepKind::Won { quorum, .. } = kind {
+            let is_lost = |voter: &MonId| !world.is_running(*voter) || world.has_cut_between(monitor.id, *voter);
+            let lost: MonSet = quorum.iter().filter(|voter| *voter != monitor.id).filter(is_lost).collect();
+            remarks.extend((!lost.is_empty()).then_some(Remark::LostVoters(lost)));
             let has_majority = |other: &&Monitor| {
                 let is_competing = world.is_running(other.id) && other.elector.epoch() == event.epoch_before;
                 is_competing && other.elector.electing_me() && other.elector.voters().len() >= other.monmap.majority()

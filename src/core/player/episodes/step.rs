@@ -1,5 +1,7 @@
 //! The facts of one step of an episode.
 
+use std::mem::discriminant;
+
 use super::MonSet;
 use super::scores::Penalty;
 use super::votes::{Advantage, Obstruction, Round};
@@ -152,7 +154,10 @@ pub enum Remark {
     SteppedDown(MonId),
     /// The first monitor's proposal was itself the answer to that of the second, a weaker candidate.
     OutrankedEarlier(MonId, MonId),
-    RaisedEpoch,
+    /// The omitted proposals of these monitors reached this epoch.
+    RaisedEpoch(MonSet, u32),
+    /// These monitors voted for the winner, and have since stopped or been cut off from it.
+    LostVoters(MonSet),
     /// Why this voter scored itself below the candidate.
     LowerScore(MonId, Penalty),
     /// The monitor judged by a monmap that has been replaced.
@@ -259,6 +264,11 @@ impl StepKind {
 
     pub(super) const fn is_probe(self) -> bool {
         self.is_timeout() || matches!(self, Self::Probed(_))
+    }
+
+    /// Returns whether both are the same part of an election, whatever their reasons.
+    pub(crate) fn resembles(self, other: Self) -> bool {
+        discriminant(&self) == discriminant(&other) || self.is_probe() && other.is_probe()
     }
 
     pub(super) const fn is_proposal(self) -> bool {

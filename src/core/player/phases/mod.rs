@@ -316,5 +316,9 @@ pub(super) fn followed_side(world: &World, followed_mon: Option<MonId>) -> &[Mon
         return &[];
     }
     // Reversed so that the first side wins ties: `max_by_key` returns the last maximum.
-    sides.iter().rev().max_by_key(|side| (is_followed(side), count_running(side))).map_or(&[], Vec::as_slice)
+    sides
+        .iter()
+        .rev()
+        .max_by_key(|side| (is_followed(side), count_running(side), side.len()))
+        .map_or(&[], Vec::as_slice)
 }

@@ -27,6 +27,8 @@ struct Period {
     /// The number of the round, or `None` for idle time.
     round: Option<u32>,
     kind: PhaseKind,
+    /// Whether it has less than half of its usual screen time.
+    is_hurried: bool,
 }
 
 /// The periods that play faster than usual, in order. The default has none.
@@ -59,6 +61,11 @@ impl TimeLapse {
 
     pub fn contains(&self, at: Time) -> bool {
         self.advance(at, 0).is_some()
+    }
+
+    /// Returns whether the phases at this time pass too quickly for their captions.
+    pub fn is_hurried(&self, at: Time) -> bool {
+        self.0.iter().any(|period| period.is_hurried && (period.start..period.end).contains(&at))
     }
 
     /// Returns the time that playback reaches from `now` in `screen_us`, or `None` if `now` plays at the usual pace.
@@ -97,6 +104,7 @@ fn fit(periods: &mut [Period], is_selected: &dyn Fn(&Period) -> bool, limit_us: 
     let total_us = total_us(periods, is_selected);
     for period in periods.iter_mut().filter(|period| total_us > limit_us && is_selected(period)) {
         period.screen_us = mul_div(period.screen_us, limit_us, total_us);
+        period.is_hurried = limit_us < total_us / 2;
     }
     total_us.min(limit_us)
 }
@@ -116,7 +124,14 @@ fn list_periods(player: &Player, stops: &[Time]) -> Vec<Period> {
         let is_over_limit = count == MAX_PHASES || player.world.last_event() > event_limit;
         let period = match stops.last().filter(|_| is_over_limit) {
             // The usual time is unknown, so assume that it is too long.
-            Some(&end) => Period { start, end, screen_us: u32::MAX.into(), round: None, kind: PhaseKind::Quorum },
+            Some(&end) => Period {
+                start,
+                end,
+                screen_us: u32::MAX.into(),
+                round: None,
+                kind: PhaseKind::Quorum,
+                is_hurried: false,
+            },
             None => current_period(&phases, &player, stop),
         };
         match periods.last_mut().filter(|last| last.round.or(period.round).is_none()) {
@@ -143,5 +158,5 @@ fn current_period(phases: &Phases, player: &Player, stop: Time) -> Period {
             slow_from.since(start).0 / FAST_FORWARD_FACTOR + end.since(slow_from).0
         }
     };
-    Period { start, end, screen_us, round: phase_us.map(|_| phase.round), kind: phase.kind }
+    Period { start, end, screen_us, round: phase_us.map(|_| phase.round), kind: phase.kind, is_hurried: false }
 }

@@ -1,5 +1,6 @@
 //! The text of episodes. The headline, captions, Why, announcements, exports and the CLI all render it.
 
+mod caption;
 mod conclusion;
 mod faults;
 pub(crate) mod row;
@@ -16,7 +17,6 @@ use crate::player::Player;
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::votes::VoteResult;
 use crate::player::episodes::{Episode, Episodes, MonSet};
-use crate::player::phases::Phases;
 use crate::sim::EventId;
 pub use conclusion::ConclusionText;
 pub(super) use faults::describe_faults;
@@ -48,11 +48,11 @@ pub struct StepText {
 
 impl Episode<'_> {
     pub fn text(&self, player: &Player, lang: Lang) -> EpisodeText {
-        let names = Names { player, lang };
+        let (names, mut recap) = (Names { player, lang }, steps::Recap::default());
         let steps = self.steps().map(|step| {
             let round = step.round.as_ref().filter(|_| step.explains_votes);
             let votes = round.map(|round| round.rows(player, lang)).unwrap_or_default();
-            let text = names.step_sentences(step, &votes).line(lang);
+            let text = names.step_sentences(step, &votes, &mut recap).line(lang);
             StepText { event: step.event, at: step.at, moment: self.moment_of(step), text, votes }
         });
         EpisodeText {
@@ -144,32 +144,6 @@ impl Episodes {
             }
         };
         self.begun(player).map(to_view).collect()
-    }
-}
-
-impl Phases {
-    /// Says in about ten words what the cluster view shows.
-    pub fn caption(&self, player: &Player, lang: Lang) -> Line {
-        let (names, world) = (Names { player, lang }, player.world());
-        let Some(episode) = self.episodes.current(player) else { return lang.plain(Phrase::AnswerNotStarted) };
-        if let Some((count, needed)) = self.followed_minority(world) {
-            return Phrase::CaptionMinority.with("count", count as u64).with("needed", needed as u64).line(lang);
-        }
-        let step = episode
-            .all_steps
-            .iter()
-            .rfind(|step| step.has_caption)
-            .filter(|_| !(episode.is_periodic && self.episodes.is_settled(player)));
-        let caption = match (episode.conclusion, step, world.serving().map(|leader| world.monitor(leader))) {
-            (Some(conclusion), ..) => names.conclusion_caption(conclusion),
-            (_, None, _) => return Line::plain(sentence(&names.episode_title(&episode), lang)),
-            (_, Some(step), _) if step.is_current(world) && !self.episodes.is_settled(player) => {
-                names.step_caption(step)
-            }
-            (.., Some(leader)) => names.leader_caption(leader.id, leader.quorum.len(), leader.monmap.len()),
-            (.., None) => Phrase::CaptionBlocked.into(),
-        };
-        caption.line(lang)
     }
 }
 

@@ -14,11 +14,39 @@ use crate::view::wording::{Phrase, Said};
 /// How long after a proposal a step can still describe the wait as beginning.
 const MAX_NEW_ROUND_AGE: Span = Span::from_secs(1);
 
+/// What the earlier steps of an episode have said.
+#[derive(Default)]
+pub(super) struct Recap {
+    /// The monitor whose delayed proposal the previous step was about.
+    proposer: Option<MonId>,
+    facts: Vec<(Option<MonId>, String)>,
+}
+
+impl Recap {
+    /// Returns a lasting fact about a candidate, or a rule, unless it has already been stated.
+    pub fn state_once(&mut self, candidate: Option<MonId>, sentence: &str) -> Option<String> {
+        let fact = (candidate, sentence.to_owned());
+        (!self.facts.contains(&fact)).then(|| {
+            self.facts.push(fact);
+            sentence.to_owned()
+        })
+    }
+}
+
 impl Names<'_> {
-    /// Returns the step's own sentence, followed by the remarks and the reasons for missing votes.
-    pub(super) fn step_sentences(&self, step: &Step, votes: &[VoteRow]) -> Said {
-        let sentence = self.fill_step(phrases(step).0, step);
-        let reasons = step.round.iter().map(|round| match self.explain_missing_votes(round, votes) {
+    /// Returns the step's own sentence, followed by its rule, the remarks and the reasons for missing votes.
+    pub(super) fn step_sentences(&self, step: &Step, votes: &[VoteRow], recap: &mut Recap) -> Said {
+        let are_votes_known = step.round.is_some() && !step.explains_votes;
+        let phrase = match phrases(step).0 {
+            Phrase::ReactionOutsider if recap.proposer != step.peer => Phrase::ReactionOtherOutsider,
+            Phrase::ReactionWon if are_votes_known => Phrase::ReactionWonAfterWait,
+            Phrase::ReactionNoMajority if are_votes_known => Phrase::ReactionRoundTimedOut,
+            phrase => phrase,
+        };
+        recap.proposer = step.peer.filter(|_| matches!(step.kind, StepKind::DelayedProposal { .. }));
+        let sentence = self.fill_step(phrase, step);
+        let rule = rule_phrase(phrase, step.kind).and_then(|rule| recap.state_once(None, self.lang.say(rule)));
+        let reasons = step.round.iter().map(|round| match self.explain_missing_votes(round, votes, recap) {
             reasons if reasons.is_empty() || !matches!(step.kind, StepKind::Proposed(_) | StepKind::Probed(_)) => {
                 reasons
             }
@@ -31,7 +59,8 @@ impl Names<'_> {
         let is_general = |remark: &Remark| {
             matches!(
                 remark,
-                Remark::RaisedEpoch
+                Remark::RaisedEpoch(..)
+                    | Remark::LostVoters(_)
                     | Remark::MissedEpoch(_)
                     | Remark::SteppedDown(_)
                     | Remark::LowerScore(..)
@@ -42,9 +71,10 @@ impl Names<'_> {
         };
         let remarks = |general| {
             let remarks = step.remarks.iter().filter(move |remark| is_general(remark) == general);
-            remarks.map(|remark| self.remark(*remark, step.mon).with("mon", self.mon(step.mon)).text(self.lang))
+            remarks.map(|remark| self.remark(*remark).with("mon", self.mon(step.mon)).text(self.lang))
         };
-        let details = join_sentences(&remarks(false).chain(reasons).chain(remarks(true)).collect::<Vec<_>>());
+        let details = rule.into_iter().chain(remarks(false)).chain(reasons).chain(remarks(true));
+        let details = join_sentences(&details.collect::<Vec<_>>());
         if details.is_empty() {
             sentence
         } else {
@@ -119,7 +149,7 @@ impl Names<'_> {
         if mons.is_empty() { self.lang.owned(Phrase::EpisodeSomePeon) } else { self.mons(mons) }
     }
 
-    fn remark(&self, remark: Remark, subject: MonId) -> Said {
+    fn remark(&self, remark: Remark) -> Said {
         match remark {
             Remark::Likewise(mons) => Phrase::DetailLikewise.with("mons", self.mons(mons)),
             Remark::SlowerRival(other, voters) => {
@@ -144,12 +174,15 @@ impl Names<'_> {
             Remark::WasPaused => Phrase::DetailWasPaused.into(),
             Remark::InMinority => Phrase::DetailInMinority.into(),
             Remark::OldMonmap => Phrase::DetailOldMonmap.into(),
-            Remark::SteppedDown(leader) if leader == subject => Phrase::DetailWasLeader.into(),
             Remark::SteppedDown(leader) => self.with_other(Phrase::DetailSteppedDown, leader),
             Remark::OutrankedEarlier(other, peer) => {
                 self.with_other(Phrase::DetailOutrankedEarlier, other).with("peer", self.mon(peer))
             }
-            Remark::RaisedEpoch => Phrase::DetailRaisedEpoch.into(),
+            Remark::RaisedEpoch(mons, epoch) => {
+                Phrase::DetailRaisedEpoch.with("mons", self.mons(mons)).with("epoch", u64::from(epoch))
+            }
+            Remark::LostVoters(mons) if mons.len() == 1 => Phrase::DetailLostVoter.with("mons", self.mons(mons)),
+            Remark::LostVoters(mons) => Phrase::DetailLostVoters.with("mons", self.mons(mons)),
             Remark::ProposedAt(at, epoch, weaker) => weaker
                 .map_or_else(
                     || Phrase::DetailProposedAt.into(),
@@ -200,11 +233,8 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
         StepKind::Proposed(reason) => (proposal_phrase(reason), Phrase::CaptionProposed),
         StepKind::Acked { is_ignored: true, .. } => (Phrase::ReactionAckedInVain, Phrase::CaptionAckedInVain),
         StepKind::Acked { blocked, .. } if !blocked.is_empty() => both(Phrase::ReactionAckBlocked),
-        StepKind::Acked { strategy, .. } => match strategy {
-            Strategy::Classic => (Phrase::ReactionAckedByRank, Phrase::CaptionAcked),
-            Strategy::Disallow => (Phrase::ReactionAckedByAllowedRank, Phrase::CaptionAckedByRule),
-            Strategy::Connectivity => (Phrase::ReactionAckedByScore, Phrase::CaptionAckedByRule),
-        },
+        StepKind::Acked { strategy: Strategy::Classic, .. } => (Phrase::ReactionAcked, Phrase::CaptionAcked),
+        StepKind::Acked { .. } => (Phrase::ReactionAcked, Phrase::CaptionAckedByRule),
         StepKind::AckedLate => (Phrase::ReactionAckedLate, Phrase::CaptionDelayed),
         StepKind::DelayedProposal { quorum_epoch: None } => (Phrase::ReactionDelayed, Phrase::CaptionDelayed),
         StepKind::DelayedProposal { .. } => (Phrase::ReactionDelayedFromAhead, Phrase::CaptionDelayed),
@@ -239,6 +269,19 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
         StepKind::Committing => both(Phrase::CaptionCommitting),
         StepKind::Decided(Decision::Abort(_)) => (Phrase::ReactionAssertion, Phrase::ReactionAbort),
         StepKind::Decided(decision) => both(decision_phrase(decision)),
+    }
+}
+
+/// Returns the election rule behind a step's sentence.
+fn rule_phrase(sentence: Phrase, kind: StepKind) -> Option<Phrase> {
+    match (sentence, kind) {
+        (Phrase::ReactionAcked, StepKind::Acked { strategy, .. }) => Some(match strategy {
+            Strategy::Classic => Phrase::ReactionAckedByRank,
+            Strategy::Disallow => Phrase::ReactionAckedByAllowedRank,
+            Strategy::Connectivity => Phrase::ReactionAckedByScore,
+        }),
+        (Phrase::ReactionAwaitingVotes, _) => Some(Phrase::VoteUnanimous),
+        _ => None,
     }
 }
 

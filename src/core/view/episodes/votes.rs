@@ -1,6 +1,7 @@
 //! Describes what became of each vote in a round.
 
 use super::join_sentences;
+use super::steps::Recap;
 use crate::mon::{Kind, MonId, Span};
 use crate::player::Player;
 use crate::player::episodes::MonSet;
@@ -58,14 +59,17 @@ impl Round {
 
 impl Names<'_> {
     /// Says why votes are missing. Absent monitors are mentioned only if they alone prevent a majority.
-    pub(super) fn explain_missing_votes(&self, round: &Round, rows: &[VoteRow]) -> String {
+    pub(super) fn explain_missing_votes(&self, round: &Round, rows: &[VoteRow], recap: &mut Recap) -> String {
         use VoteResult::{HadExited, Outranks, Probing, Synchronizing, WasDown};
         let is_hopeless = round.mons_where(&|result| !result.is_absence()).len() < round.majority();
         let missing =
             rows.iter().filter(|row| row.result != VoteResult::Counted && (is_hopeless || !row.result.is_absence()));
         let mut sentences = Vec::new();
         for row in missing {
-            sentences.push(row.sentence.clone());
+            sentences.extend(match row.result {
+                VoteResult::Undelivered(_, Obstruction::Cut) => recap.state_once(Some(round.candidate), &row.sentence),
+                _ => Some(row.sentence.clone()),
+            });
             let rule = match row.result {
                 WasDown | HadExited | Probing | Synchronizing => Phrase::VoteProposedOnce,
                 Outranks(Advantage::Score) if round.voters().len() > 1 => Phrase::VoteOwnScores,
@@ -76,8 +80,7 @@ impl Names<'_> {
                 }
                 _ => continue,
             };
-            sentences.retain(|sentence| sentence != self.lang.say(rule));
-            sentences.push(self.lang.owned(rule));
+            sentences.extend(recap.state_once(None, self.lang.say(rule)));
         }
         join_sentences(&sentences)
     }
@@ -91,7 +94,7 @@ impl Names<'_> {
             VoteResult::Exited => Phrase::VoteExited,
             VoteResult::WasDown => Phrase::VoteWasDown,
             VoteResult::HadExited => Phrase::VoteHadExited,
-            VoteResult::Probing => Phrase::VoteProbing,
+            VoteResult::Probing => by_count(Phrase::VoteProbingOne, Phrase::VoteProbing),
             VoteResult::Synchronizing => Phrase::VoteSynchronizing,
             VoteResult::Undelivered(kind, obstruction) => {
                 let phrase = if kind == Kind::Ack { Phrase::VoteNoAck } else { Phrase::VoteNoProposal };

@@ -16,6 +16,10 @@ impl RunHandle {
         self.0.playback.phase_clock.borrow_mut().time_lapse = time_lapse;
     }
 
+    pub fn is_hurried(&self) -> bool {
+        self.is_playing() && self.0.playback.phase_clock.borrow().time_lapse.is_hurried(self.now())
+    }
+
     pub fn is_in_time_lapse(&self) -> bool {
         self.0.playback.phase_clock.borrow().time_lapse.contains(self.now())
     }

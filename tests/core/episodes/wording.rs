@@ -1,0 +1,84 @@
+//! What the explanation of a common fault must say, and must not repeat, with any seed.
+
+use monscope_core::internal::{Episodes, Phases, StepKind};
+use monscope_core::text::Lang;
+
+use super::play_until;
+
+/// Returns the text of the last episode, for each of several seeds.
+fn last_episodes(actions: &str) -> impl Iterator<Item = String> {
+    (0..20).map(move |seed| {
+        let player = play_until(&format!("monitors 5; seed {seed}; {actions}"), 150);
+        let text = Episodes::new(&player).current(&player).expect("an episode").text(&player, Lang::En);
+        text.steps.iter().map(|step| step.text.text() + "\n").collect::<String>() + &text.latest(Lang::En)
+    })
+}
+
+#[test]
+fn a_vote_still_counts_after_its_voter_is_lost() {
+    for (fault, voters) in [("kill d", "mon.d"), ("cut a - d", "mon.d"), ("partition a b | c d e", "mon.c and mon.d")] {
+        for text in last_episodes(&format!("at 10s kill e; at 24s {fault}")) {
+            assert_eq!(text.matches(&format!(". {voters} had voted before the fault")).count(), 1, "{text}");
+        }
+    }
+    assert!(last_episodes("at 10s kill a").all(|text| !text.contains("before the fault")));
+}
+
+#[test]
+fn the_rounds_of_an_old_minority_do_not_explain_a_lost_quorum() {
+    for fault in ["kill c", "kill d", "pause c", "partition c | a b d e"] {
+        for text in last_episodes(&format!("at 10s partition a b | c d e; at 40s {fault}")) {
+            let mut steps = text.lines().filter(|line| !line.starts_with("No monitor reacts"));
+            assert!(steps.next().is_some_and(|step| step.contains("lease")), "{fault}: {text}");
+        }
+    }
+    for text in last_episodes("at 10s partition a b | c d e; at 40s kill c; at 70s kill d") {
+        assert!(!text.contains("mon.a's round"), "{text}");
+    }
+}
+
+#[test]
+fn an_episode_states_each_fact_once() {
+    for (actions, fact, count) in [
+        ("at 10s quorum exit a", "ignor", 1),
+        ("at 10s cut a -> b", "unanimous", 1),
+        ("at 10s cut a - e", "mon.e had not received the proposal", 1),
+        ("at 10s kill c; at 35s restart c", "as leader", 0),
+        ("at 10s kill a; at 35s restart a", "mon.b had stepped down as leader", 1),
+        ("at 10s quorum exit d; at 10s quorum exit e; at 30s cut a - c", "enough monitors that can vote", 1),
+    ] {
+        last_episodes(actions).for_each(|text| assert_eq!(text.matches(fact).count(), count, "{actions}: {text}"));
+    }
+}
+
+#[test]
+fn a_jump_in_the_epoch_names_the_proposals_that_caused_it() {
+    let player = play_until("monitors 5; seed 42; latency 20ms..60ms; at 5s quorum exit a", 20);
+    let text = super::transcript(&player, &mut Episodes::default(), Lang::En);
+    assert!(text.contains("epoch 9. mon.b, mon.c and mon.e had already proposed, raising the epoch to 7."), "{text}");
+}
+
+#[test]
+fn the_caption_names_the_same_monitor_as_the_latest_step() {
+    for (seed, action) in (0..60).zip(["kill a", "quorum exit a", "restart a"].iter().cycle()) {
+        let mut player = play_until(&format!("monitors 5; seed {seed}; latency 20ms..60ms; at 10s {action}"), 10);
+        let (phases, mut count) = (Phases::analyzed(&player), 0);
+        while !phases.episodes.is_settled(&player) {
+            player.step();
+            let caption = phases.caption_beside_why(&player, Lang::En).text();
+            let Some(step) = phases.episodes.current(&player).and_then(|it| it.steps().last()) else { continue };
+            let words = match step.kind {
+                StepKind::TimedOut { .. } => "has timed out",
+                StepKind::Proposed(_) => "has proposed",
+                StepKind::Acked { .. } => "Acks go",
+                _ => continue,
+            };
+            if caption.contains(words) {
+                let name = &player.scenario().monitors[step.mon.index()].name;
+                assert!(caption.contains(&format!("mon.{name}")), "{seed}, {action}: {caption} {step:?}");
+                count += 1;
+            }
+        }
+        assert!(count > 0);
+    }
+}
