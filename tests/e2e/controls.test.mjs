@@ -129,7 +129,7 @@ test("the first screen says what Ceph is, and defines a monitor", () =>
   withPage({}, async (page) => {
     await page.open();
     await page.region.getByRole("region", { name: "Story" }).getByText("Ceph is a storage system.").waitFor();
-    await page.button(/^Ceph monitors: A daemon/).waitFor();
+    assert.match(await page.button("Ceph monitors").getAttribute("aria-description"), /^A daemon/);
   }));
 
 test("playback resumes after a breakpoint", () =>

@@ -224,7 +224,7 @@ test("a definition that closes leaves its sentence in view", () =>
     const scrollTop = () => why.evaluate((panel) => panel.firstElementChild.scrollTop);
     const restingTop = await scrollTop();
     const isScrolled = async () => (await scrollTop()) > restingTop;
-    await why.getByRole("button", { name: /^rank:/ }).focus();
+    await why.getByRole("button", { name: /^rank$/ }).focus();
     await page.until(isScrolled, "the panel scrolls to the definition");
     await page.button("Pause the run").focus();
     await page.until(async () => !(await isScrolled()), "the panel is back where it was");

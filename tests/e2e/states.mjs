@@ -148,7 +148,7 @@ export const STATES = [
     name: "a word that is explained",
     part: ".story",
     search: "?scenario=leader-dies&notes=wait&t=5000",
-    enter: (page) => page.region.getByRole("button", { name: /^leader: / }).first().focus(),
+    enter: (page) => page.region.getByRole("button", { name: /^leader$/ }).first().focus(),
   },
   
   { name: "the keys", part: "dialog", enter: (page) => page.pressInBar("Help") },

@@ -220,8 +220,32 @@ test("a word explains itself, and shows what it means", () =>
     await page.open(STORY);
     const { story } = storyOf(page);
     await page.steps.fill("2");
-    await story.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
+    const term = story.getByRole("button", { name: "rank", exact: true });
+    assert.match(await term.getAttribute("aria-description"), /^A monitor's position/);
+    await term.focus();
     await story.getByRole("tooltip").getByText("starting from 0").waitFor();
+    await term.press("Tab");
+    assert.equal(await story.locator(":focus").innerText(), "leader");
+  }));
+
+test("only the column announces a note, and a phone explains the user's own action below the cluster", () =>
+  withPage({ viewport: { width: 360, height: 640 }, hasTouch: true, clock: "manual" }, async (page) => {
+    await page.open();
+    const { story } = storyOf(page);
+    const announcement = page.region.getByRole("status").last();
+    for (const [time, note] of [[5_000, "Ceph is a storage system"], [6_000, "the lowest number"]]) {
+      await page.until(async () => (await page.now()) === time, "the story has paused");
+      await page.expectVisible(story.getByText(note));
+      assert.equal(await announcement.textContent(), "");
+      await page.page.keyboard.press("ArrowRight");
+    }
+    await (await page.tool("Quorum exit")).tap();
+    await page.monitor("a").tap();
+    const caption = page.region.getByRole("note").filter({ hasText: "has exited and ignores them" });
+    await page.expectVisible(caption);
+    assert.match(await announcement.textContent(), /mon\.a/);
+    const [text, banner] = [await caption.boundingBox(), await story.boundingBox()];
+    assert.ok(text.y > 0 && text.y < banner.y && banner.height <= 60 && banner.y + banner.height <= 640);
   }));
 
 test("presenting leaves ring and note, in large", () =>

@@ -36,7 +36,7 @@ test("Why says who leads and why, what happened last, because of what, and links
     const why = panel(page, "Why");
     const answer = await why.locator(".answer").innerText();
     assert.match(answer, /mon\.b leads, because it has the lowest rank in the quorum\./);
-    await why.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
+    await why.getByRole("button", { name: "rank", exact: true }).focus();
     await why.getByRole("tooltip").filter({ hasText: "starting from 0" }).waitFor();
     await page.eventDetails();
     await why.getByRole("heading", { name: "mon.e received victory 6 from mon.b" }).waitFor();
@@ -138,11 +138,13 @@ test("the log is read by keyboard: up, Enter, and Why says it", () =>
     page.assertNoComplaints();
   }));
 
-test("two panels stand side by side where there is room", () =>
+test("a wide page shows one panel, which is Why unless the URL names another", () =>
   withPage({ viewport: { width: 1920, height: 1080 } }, async (page) => {
-    await page.open(LEADER_DIES);
-    await panel(page, "Why").waitFor();
-    await panel(page, "Log").waitFor();
+    for (const [search, name] of [["", "Why"], ["&panel=log", "Log"]]) {
+      await page.open(`?mode=sandbox${search}`);
+      await panel(page, name).waitFor();
+      assert.equal(await page.region.getByRole("tabpanel").count(), 1);
+    }
     page.assertNoComplaints();
   }));
 
@@ -278,5 +280,5 @@ test("during playback, Why names the new leader in the same frame as the headlin
     for (let frame = 0; frame < 300 && !(await page.verdict.innerText()).includes("mon.b leads"); frame++) {
       await page.advance(32);
     }
-    assert.match(await why.innerText(), /mon\.b had 4 of 5 votes when its timer fired, so it declared victory/);
+    assert.match(await why.innerText(), /At its timeout, mon\.b declared victory/);
   }));

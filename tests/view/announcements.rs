@@ -101,14 +101,24 @@ fn losing_the_majority_is_announced_once() {
 }
 
 #[test]
+fn a_further_action_does_not_repeat_the_latest_step() {
+    let mut listener = Listener::new(FIVE_MONITORS);
+    listener.play(12);
+    let announced = [0, 1].map(|mon| {
+        listener.act(Action::Kill(vec![MonId(mon)]));
+        listener.announce_position()
+    });
+    assert_eq!(announced.concat().matches("No monitor reacts").count(), 1, "{announced:?}");
+}
+
+#[test]
 fn stepping_announces_the_time_and_the_event() {
     let mut listener = Listener::new(FIVE_MONITORS);
     listener.play(12);
     listener.act(Action::Kill(vec![MonId(0)]));
     assert_eq!(
         listener.announce_position(),
-        "12.000 seconds. You killed mon.a. No monitor reacted at first: a monitor acts on a fault only when a timeout \
-         fires."
+        "12.000 seconds. You killed mon.a. No monitor reacts until a timeout reveals the fault."
     );
     let mut announced = Vec::new();
     while announced.last().is_none_or(|last: &String| !last.starts_with("24.489")) {
@@ -118,11 +128,10 @@ fn stepping_announces_the_time_and_the_event() {
     let transcript = announced.join("\n");
     for line in [
         "19.319 seconds. mon.e: no lease for 10 s.",
-        "19.341 seconds. mon.b received no lease for 10 s, so it started probing for other monitors. mon.c, mon.d and \
-         mon.e had just done the same.",
+        "19.341 seconds. mon.b received no lease for 10 s, so it started probing. So did mon.c, mon.d and mon.e.",
         "19.467 seconds. mon.c: propose 5 from b, acked.",
         "19.494 seconds. mon.b: ack 5 from e, 2 of 3 votes.",
-        "24.438 seconds. mon.b had 4 of 5 votes when its timer fired, so it declared victory in epoch 6.",
+        "24.438 seconds. At its timeout, mon.b declared victory in epoch 6.",
         "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6.",
     ] {
         assert!(announced.iter().any(|text| text == line), "expected {line} in:\n{transcript}");

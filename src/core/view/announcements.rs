@@ -17,6 +17,8 @@ use crate::sim::{Event, EventKind};
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Announcer {
+    /// Whether to leave the notes to another live region.
+    pub omits_notes: bool,
     /// The first event and the title of the most recently announced episode.
     episode: (u32, String),
     /// Its number of steps, and whether it had concluded.
@@ -33,10 +35,14 @@ impl Announcer {
             let text = episode.text(player, lang);
             if (self.episode.0, &self.episode.1) != (episode.first_event, &text.title) {
                 sentences.push(sentence(&text.title, lang));
-                (self.episode, self.progress) = ((episode.first_event, text.title.clone()), (0, false));
+                // A further action changes the title, but does not make the steps new.
+                if self.episode.0 != episode.first_event {
+                    self.progress = (0, false);
+                }
+                self.episode = (episode.first_event, text.title.clone());
             }
             let progress = (text.steps.len(), text.conclusion.is_some());
-            if std::mem::replace(&mut self.progress, progress) != progress {
+            if std::mem::replace(&mut self.progress, progress) != progress && progress != (0, false) {
                 sentences.push(text.latest(lang));
             }
         }
@@ -59,7 +65,9 @@ impl Announcer {
         let index = scenario.notes.iter().rposition(|note| note.at <= player.now()).filter(|_| !is_on_hold);
         let time = index.map(|index| scenario.notes[index].at);
         let is_new = std::mem::replace(&mut self.last_note_time, time) != time;
-        index.filter(|_| is_new).map(|index| super::note::line(scenario.note_in(index, lang)).text())
+        index
+            .filter(|_| is_new && !self.omits_notes)
+            .map(|index| super::note::line(scenario.note_in(index, lang)).text())
     }
 }
 

@@ -1,7 +1,9 @@
 //! A live region for screen readers. It announces elections during playback, and each event when the user steps.
 
 use monscope_core::internal::Announcer;
+use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
+use monscope_core::player::Player;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -42,7 +44,8 @@ impl AnnouncerState {
             self.text = run.with_source(|source| source.verdict(&scene, ui.lang)).headline.text();
             return;
         }
-        let now = now_ms();
+        let (now, story) = (now_ms(), run.story());
+        self.announcer.omits_notes = story.is_shown();
         let text = run.phases(|phases, player| {
             if is_playing {
                 let is_due = has_history_changed || now - self.last_announced_ms >= MIN_ANNOUNCEMENT_INTERVAL_MS;
@@ -56,7 +59,14 @@ impl AnnouncerState {
                 self.announcer.announce_progress(player, &phases.episodes, ui.lang)
             }
         });
-        if let Some(text) = text {
+        // A story's note stays in the column while it plays toward the next one. A lesson's note does not.
+        let plays_note = |lesson: &Lesson, player: &Player| {
+            lesson.is_looping() || is_playing && player.scenario().asks.is_empty() && lesson.is_between_steps(player)
+        };
+        if story.is_followed() && (story.step_time() == Some(run.now()) || story.with_lesson(plays_note)) {
+            // The column is a live region too.
+            self.text.clear();
+        } else if let Some(text) = text {
             (self.text, self.last_announced_ms) = (text, now);
         }
     }

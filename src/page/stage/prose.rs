@@ -114,7 +114,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     let example_button = gallery::find(term.scenario).map(|entry| {
         let open_example = page.callback(move |page, _: MouseEvent| page.open_built_in(entry));
         html! {
-            <button type="button" class="quiet" onclick={open_example}>
+            <button type="button" class="quiet" tabindex="-1" onclick={open_example}>
                 { Phrase::TermOpenStory.with("title", page.lang.told(entry.headline())).text(page.lang) }</button>
         }
     });
@@ -122,9 +122,9 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     html! {
         <span class="term" onmouseover={on_open.reform(|_| ())} onfocusin={on_open.reform(|_| ())}>
             // A `button` element would let a following comma wrap onto the next line.
-            <span role="button" tabindex="0" aria-label={format!("{word}: {definition}")}>{ word.clone() }</span>
+            <span role="button" tabindex="0" aria-description={definition}>{ word.clone() }</span>
             if *open_term == Some(*term) {
-                <span class="meaning" role="tooltip" ref={tooltip} ontransitionend={on_hidden}>
+                <span class="meaning" role="tooltip" aria-live="off" ref={tooltip} ontransitionend={on_hidden}>
                     <b>{ term.title(page.lang) }</b>{ " " }{ definition }{ " " }{ example_button }
                 </span>
             }
