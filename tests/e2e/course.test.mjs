@@ -89,10 +89,13 @@ test("in front of a class, a question waits until its answer is revealed", () =>
     await page.page.keyboard.press("PageDown");
     await story.getByText("Step 2 of 8").waitFor();
     assert.doesNotMatch(await story.innerText(), /show of hands/);
+    const cluster = page.region.getByRole("group", { name: "The cluster" });
+    const box = await cluster.boundingBox();
     await button("Reveal").click();
-    await story.getByText("Answer: in 7 to 10 s.").waitFor();
+    await story.getByText("Answer: B, in 7 to 10 s.").waitFor();
+    assert.deepEqual(await cluster.boundingBox(), box);
     await story.getByText("Why not the other answers?").click();
-    await story.getByText("Why not “in 20 to 30 s”? A lease").waitFor();
+    await story.getByText("Why not “C, in 20 to 30 s”? A lease").waitFor();
     await page.page.keyboard.press("PageDown");
     await button("Reveal").click();
     await story.getByText("Why not the other answers?").click();
@@ -100,11 +103,16 @@ test("in front of a class, a question waits until its answer is revealed", () =>
     assert.equal(await story.getByText("is running and has a lower").count(), 1);
   }));
 
-test("the last slide of a presentation leads to the next lesson", () =>
+test("a remote stops at the last step, and only the button opens the next lesson", () =>
   withPage({}, async (page) => {
     await page.open(`${LESSON}&present=1&t=81000&autoplay=0`);
     await lessonOf(page).button("Next: The probing state").waitFor();
     await page.page.keyboard.press("PageDown");
+    await page.ready();
+    await page.page.keyboard.press("PageUp");
+    await lessonOf(page).story.getByText("Step 7 of 8").waitFor();
+    await page.page.keyboard.press("PageDown");
+    await lessonOf(page).button("Next: The probing state").click();
     await lessonOf(page).heading("When will mon.a call an election?").waitFor();
   }));
 

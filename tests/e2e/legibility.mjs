@@ -83,7 +83,9 @@ export function outOfSight(page, isSmall) {
     while (texts.nextNode()) {
       const range = document.createRange();
       range.selectNodeContents(texts.currentNode);
-      if (!isShown(texts.currentNode.parentElement)) continue;
+      const { parentElement } = texts.currentNode;
+      // The list of missed rules has up to ten entries, so it scrolls after the first.
+      if (!isShown(parentElement) || parentElement.closest(".missed > li + li")) continue;
       for (const line of range.getClientRects()) check(box, line, `text: ${range}`);
     }
   }

@@ -122,7 +122,7 @@ test("a task can be skipped ahead to its goal, and then explains the result", ()
     await page.monitor("a").click();
     await button("Skip ahead").click();
     await story.getByText(/The goal was reached 11\.\d+\ss after you told mon.a to leave/).waitFor();
-    await story.getByText(/mon\.b (leads, because|had \d of \d votes)/).waitFor();
+    await story.getByText(/mon\.b (leads, because|declared victory)/).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -204,6 +204,25 @@ test("an action from a monitor's menu puts a lesson on hold, and Return keeps it
     page.assertNoComplaints();
   }));
 
+test("each verdict of a quiz follows its own question", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const quiz = 'monitors 3\nask 5s "Is a first?" "Yes"* "No"\nask 6s "Is b first?" "Yes" "No"*';
+    for (const [ending, search, choice, texts] of [
+      ["", "", "Yes", ["Is a first? Correct: Yes.", "Is b first? You chose: Yes. Correct answer: No."]],
+      ['\nnote 7s "Done."', "&present=1", "Reveal", ["Is a first? Answer: A, Yes.", "Is b first? Answer: B, No."]],
+    ]) {
+      await page.open(`?s=${encodeURIComponent(quiz + ending)}${search}`);
+      const { story, button, heading } = lessonOf(page);
+      await button("Continue").press("Enter");
+      for (const question of ["Is a first?", "Is b first?"]) {
+        await page.expectVisible(heading(question));
+        await button(choice).press("Enter");
+      }
+      const hasText = async (text) => (await story.innerText()).replace(/\s+/g, " ").includes(text);
+      for (const text of texts) await page.until(() => hasText(text), text);
+    }
+  }));
+
 test("a lesson on hold says why its second run is hidden, and only then", () =>
   withPage({}, async (page) => {
     for (const [time, count] of [[10_000, 1], [24_500, 0]]) {
@@ -211,7 +230,7 @@ test("a lesson on hold says why its second run is hidden, and only then", () =>
       const { story } = lessonOf(page);
       await page.monitor("d").first().press("k");
       await story.getByText("the story is on hold").waitFor();
-      assert.equal(await story.getByText("The second run is hidden").count(), count);
+      assert.equal(await story.getByText("Its two runs have not diverged, so one is hidden").count(), count);
     }
     page.assertNoComplaints();
   }));

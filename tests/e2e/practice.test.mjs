@@ -40,7 +40,7 @@ test("Be a monitor works by keyboard, reports its answers, and can be repeated a
     assert.deepEqual(Object.keys(details[9]), ["at_ms", "question", "answer", "right"]);
     const score = heading(`${details.filter(({ right }) => right).length} of 10 correct`);
     await score.waitFor();
-    await practice.getByText("Rules that you missed").click();
+    await practice.getByRole("heading", { name: "Rules that you missed" }).waitFor();
     assert.equal(await practice.getByRole("listitem").count(), details.filter(({ right }) => !right).length);
 
     await button("Try again").dblclick();

@@ -52,7 +52,7 @@ fn count_words(text: &str) -> usize {
 }
 
 fn explanation(practice: &Practice, player: &Player, lang: Lang) -> String {
-    practice.verdict(player, lang).expect("an answered question").explanations.concat()
+    practice.verdict(player, false, lang).expect("an answered question").explanations.concat()
 }
 
 fn assert_feedback_is_one_short_reason(practice: &Practice, player: &Player) {
@@ -74,7 +74,9 @@ fn complete(practice: &mut Practice, player: &mut Player, is_right: bool) -> Vec
     let mut asked = Vec::new();
     while let Some((event, question)) = practice.decision().zip(practice.question(player, Lang::En)) {
         assert_eq!(player.world().last_event() + 1, event.id.get());
-        assert!(practice.holds(player) && practice.verdict(player, Lang::En).is_none() && question.rules.is_some());
+        assert!(
+            practice.holds(player) && practice.verdict(player, false, Lang::En).is_none() && question.rules.is_some()
+        );
         assert_only_own_knowledge_is_drawn(practice, player, &event);
         let count = question.choices.len();
         let right: Vec<_> = (0..count).filter(|index| describes(&question.choices[*index], player, &event)).collect();
@@ -323,7 +325,7 @@ fn a_format_1_bookmark_of_another_run_keeps_its_questions() {
 fn back_and_continue_revisit_each_screen_without_changing_the_score() {
     let (mut practice, mut player) = start_exercise(1);
     let screen = |practice: &Practice, player: &Player| {
-        (practice.question(player, Lang::En), practice.verdict(player, Lang::En), player.moment())
+        (practice.question(player, Lang::En), practice.verdict(player, false, Lang::En), player.moment())
     };
     assert!(!practice.can_go_back());
     let mut screens = Vec::new();
@@ -336,7 +338,7 @@ fn back_and_continue_revisit_each_screen_without_changing_the_score() {
         let is_revealed = screens.len() != 1;
         let command = if is_revealed { Reveal } else { Answer(choose(&question, None)) };
         let report = practice.handle(command, &mut player).expect("a report");
-        let summary = practice.verdict(&player, Lang::En).expect("feedback").summary;
+        let summary = practice.verdict(&player, false, Lang::En).expect("feedback").summary;
         assert_eq!([report.answer.is_none(), !report.right, summary.starts_with("Answer: ")], [is_revealed; 3]);
         screens.push(screen(&practice, &player));
         practice.handle(Continue, &mut player);

@@ -48,6 +48,12 @@ pub fn answer_labels(scenario: &Scenario, ask_index: usize, lang: Lang) -> Vec<A
     question.answers.iter().enumerate().map(|(index, answer)| build_label(index, &answer.text)).collect()
 }
 
+/// Prefixes an answer with the letter of the choice at `index`, by which a class votes.
+pub(crate) fn with_letter(index: Option<usize>, answer: &str, lang: Lang) -> String {
+    let Some(letter) = index.and_then(|index| ('A'..='Z').nth(index)) else { return answer.to_owned() };
+    Phrase::AnswerLettered.with("letter", letter.to_string()).with("answer", answer).text(lang)
+}
+
 /// Finds a monitor by its starting rank or its name.
 fn find_monitor(scenario: &Scenario, text: &str) -> Option<MonId> {
     let mon_with_rank = text.parse::<usize>().ok().and_then(|rank| scenario.by_rank().get(rank).copied());
@@ -75,7 +81,16 @@ pub struct Verdict {
 
 impl Verdict {
     pub fn new(scenario: &Scenario, ask_index: usize, chosen_answer: Option<usize>, lang: Lang) -> Self {
-        let labels = answer_labels(scenario, ask_index, lang);
+        Self::with_labels(&answer_labels(scenario, ask_index, lang), scenario, ask_index, chosen_answer, lang)
+    }
+
+    fn with_labels(
+        labels: &[AnswerLabel],
+        scenario: &Scenario,
+        ask_index: usize,
+        chosen_answer: Option<usize>,
+        lang: Lang,
+    ) -> Self {
         let join_labels_with = |separator: Phrase, is_included: &dyn Fn(usize) -> bool| {
             let included_labels = labels.iter().enumerate().filter(|(index, _)| is_included(*index));
             included_labels.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(separator))
@@ -122,14 +137,19 @@ impl Verdict {
         scenario: &Scenario,
         ask_index: usize,
         chosen: Option<usize>,
+        has_letters: bool,
         lang: Lang,
     ) -> (Self, Vec<String>) {
         let answer = chosen.or_else(|| scenario.asks[ask_index].answers.iter().position(|answer| answer.right));
         let explanation = answer.and_then(|answer| scenario.because_in(ask_index, answer, lang));
-        let mut others = Self::new(scenario, ask_index, None, lang).explanations;
+        let mut labels = answer_labels(scenario, ask_index, lang);
+        for (index, label) in labels.iter_mut().enumerate() {
+            label.text = with_letter(has_letters.then_some(index), &label.text, lang);
+        }
+        let mut others = Self::with_labels(&labels, scenario, ask_index, None, lang).explanations;
         others.retain(|other| explanation.is_none_or(|text| !other.ends_with(text)));
         let explanations = explanation.map(str::to_owned).into_iter().collect();
-        (Self { explanations, ..Self::new(scenario, ask_index, chosen, lang) }, others)
+        (Self { explanations, ..Self::with_labels(&labels, scenario, ask_index, chosen, lang) }, others)
     }
 }
 

@@ -18,6 +18,7 @@ mod tests;
 
 use std::collections::BTreeMap;
 
+pub(crate) use answers::with_letter;
 pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels};
 pub use course::{LessonPath, lesson_names};
 pub use progress::Progress;

@@ -483,7 +483,7 @@ fn a_step_with_an_answer_and_a_question_has_two_screens() {
 
 #[test]
 fn a_verdict_separates_the_chosen_explanation_from_the_others() {
-    let (verdict, others) = Verdict::with_others(&read(QUIZ_LESSON).expect("a lesson"), 0, Some(2), Lang::En);
+    let (verdict, others) = Verdict::with_others(&read(QUIZ_LESSON).expect("a lesson"), 0, Some(2), false, Lang::En);
     assert_eq!(verdict.explanations, ["Its rank is higher."]);
     assert_eq!(others, ["Why not “mon.a”? It is down."]);
 }

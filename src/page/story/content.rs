@@ -7,7 +7,7 @@ use monscope_core::scenario::gallery::{self, Entry};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::{StoryPosition, command_callback};
+use super::{StoryPosition, built_in_src, command_callback};
 use crate::page::browser::scroll_into_view;
 use crate::page::phases::PhaseSentence;
 use crate::page::stage::prose;
@@ -67,7 +67,11 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
     // Mark the note as past while playing toward the next step, because it may no longer be true.
     let is_past = position.is_advancing && position.step_index > Some(0);
     let answers = &position.screen.answers;
-    let (verdicts, other_explanations) = render_verdicts(page, answers);
+    let (verdicts, other_explanations) = match answers[..] {
+        // The notes of the built-in lessons name their subject, and leave no room for the question.
+        [only] if built_in_src(page).is_some() => render_verdict(page, only),
+        _ => (answers.iter().map(|index| question_with_verdict(page, *index, false)).collect(), Html::default()),
+    };
     html! {
         <>
             if position.is_at_end() && answers.is_empty() && !tasks(page).is_empty() {
@@ -117,10 +121,7 @@ fn heading_tag(page: &PageHandle) -> &'static str {
 
 fn question_heading(page: &PageHandle, ask_index: usize) -> Html {
     let text = page.run.with_player(|player| player.scenario().question_in(ask_index, page.lang).to_owned());
-    // Without the label, the heading's accessible name would include the definitions of its glossary terms.
-    html! {
-        <@{heading_tag(page)} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@>
-    }
+    html! { <@{heading_tag(page)} class="question" tabindex="-1">{ prose::view(page, &text) }</@> }
 }
 
 fn render_question(page: &PageHandle, ask_index: usize, is_open: bool) -> Html {
@@ -169,9 +170,9 @@ fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_ind
     let due_questions = page.run.story().with_lesson(Lesson::due_questions);
     if !due_questions.is_empty() {
         // No note follows, so the verdict is shown at once.
-        let (verdicts, other_explanations) = render_verdicts(page, &due_questions);
-        let links = final_step_links(page, position);
-        return html! { <>{ question_heading(page, ask_index) }{ verdicts }{ other_explanations }{ links }</> };
+        // The latest comes first, so that a long quiz does not push it out of view.
+        let verdicts = due_questions.iter().rev().map(|index| question_with_verdict(page, *index, *index == ask_index));
+        return html! { <><>{ for verdicts }</>{ final_step_links(page, position) }</> };
     }
     if !position.is_advancing && !position.is_in_transition {
         return render_question(page, ask_index, false);
@@ -186,20 +187,28 @@ fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_ind
     html! { <><p>{ with_code(&status.text(page.lang)) }</p>{ render_transition(page) }</> }
 }
 
-/// Returns the feedback on these questions, and the folded explanations of the answers that were not chosen.
-fn render_verdicts(page: &PageHandle, questions: &[usize]) -> (Html, Html) {
-    let (verdicts, others): (Vec<Verdict>, Vec<Vec<String>>) = page.run.story().with_lesson(|lesson, player| {
-        let verdict_for =
-            |&index: &usize| Verdict::with_others(player.scenario(), index, lesson.chosen(index), page.lang);
-        questions.iter().map(verdict_for).unzip()
+fn question_with_verdict(page: &PageHandle, ask_index: usize, is_current: bool) -> Html {
+    let text = page.run.with_player(|player| with_code(player.scenario().question_in(ask_index, page.lang)));
+    let question = if is_current {
+        question_heading(page, ask_index)
+    } else {
+        html! { <p>{ text }</p> }
+    };
+    let (verdict, other_explanations) = render_verdict(page, ask_index);
+    html! { <>{ question }{ verdict }{ other_explanations }</> }
+}
+
+/// Returns the feedback on a question, and the folded explanations of the answers that were not chosen.
+fn render_verdict(page: &PageHandle, ask_index: usize) -> (Html, Html) {
+    let (verdict, others) = page.run.story().with_lesson(|lesson, player| {
+        Verdict::with_others(player.scenario(), ask_index, lesson.chosen(ask_index), page.is_presenting, page.lang)
     });
-    let others = others.concat();
     let other_explanations = html! {
         if !others.is_empty() {
-            <key={questions[0]}>{ folded(page, Phrase::VerdictOthers, paragraphs(page, &others)) }</>
+            <key={ask_index}>{ folded(page, Phrase::VerdictOthers, paragraphs(page, &others)) }</>
         }
     };
-    (verdicts.iter().map(|verdict| verdict_box(page, verdict)).collect(), other_explanations)
+    (verdict_box(page, &verdict), other_explanations)
 }
 
 pub(super) fn verdict_box(page: &PageHandle, verdict: &Verdict) -> Html {

@@ -90,7 +90,10 @@ pub fn Story() -> Html {
     html! {
         <section {class} part="story" aria-label={page.lang.say(Phrase::StoryTitle)} ref={section_ref}>
             { render_header(page, &position, placement.as_ref()) }
-            <div class="story-text" aria-live="polite" ref={text_ref}>{ content::view(page, &position) }</div>
+            <div class="story-text" aria-live="polite" ref={text_ref}>
+                // Without the key, a screen reader would get only the words that differ from the previous step.
+                <key={position.step_index.unwrap_or(0)}>{ content::view(page, &position) }</>
+            </div>
             { footer::view(page, &position, placement.as_ref()) }
         </section>
     }
@@ -190,7 +193,7 @@ pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
 
 /// Whether the text column is showing choices that the learner has not answered.
 pub fn is_asking(page: &PageHandle) -> bool {
-    let in_practice = page.run.practice(|practice, player| practice.verdict(player, page.lang).is_none());
+    let in_practice = page.run.practice(|practice, _| !practice.is_answered());
     in_practice.unwrap_or_else(|| matches!(page.run.story().with_lesson(Lesson::screen_phase), Phase::Question(_)))
 }
 
@@ -201,12 +204,6 @@ pub fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
         _ if page.run.is_practicing() => practice::turn_step(page, source, direction),
         _ if !story.is_followed() && !story.is_task_open() => panels::why::turn_step(page, direction),
         Direction::Back => send_command(page, Command::Back),
-        Direction::Forward if page.is_presenting && StoryPosition::from_page(page).is_at_end() => {
-            match content::related_stories(page).first() {
-                Some(entry) => page.open_built_in(entry),
-                None => course::open_next(page),
-            }
-        }
         Direction::Forward => send_command(page, Command::Next),
     }
 }

@@ -33,7 +33,7 @@ pub fn PracticeView() -> Html {
         }
     });
     let render = |practice: &Practice, player: &Player| {
-        let (question, verdict) = (practice.question(player, lang), practice.verdict(player, lang));
+        let (question, verdict) = (practice.question(player, lang), practice.verdict(player, page.is_presenting, lang));
         let on_stop = match question.is_some() && practice.has_answers() {
             true => command_callback(page, PracticeCommand::Finish),
             false => page.on_single_click(|page| page.run.close_practice()),
@@ -136,14 +136,14 @@ fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) 
     let render_rule = |[question, answer, rule]: &[String; 3]| {
         html! { <li class="outcome-box"><p>{ question }</p><b>{ answer }</b><p>{ with_code(rule) }</p></li> }
     };
-    let list = html! { <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul> };
     html! {
         <>
             <h1 class="question" tabindex="-1">{ score }</h1>
             if missed_rules.is_empty() {
                 <p>{ page.lang.say(Phrase::PracticeNoneMissed) }</p>
             } else {
-                { content::folded(page, Phrase::PracticeMissed, list) }
+                <h2 class="story-label">{ page.lang.say(Phrase::PracticeMissed) }</h2>
+                <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul>
             }
         </>
     }
@@ -160,9 +160,9 @@ fn command_callback(page: &PageHandle, command: PracticeCommand) -> Callback<Mou
 }
 
 pub(super) fn turn_step(page: &PageHandle, source: &Element, direction: Direction) {
-    let command = page.run.practice(|practice, player| match direction {
+    let command = page.run.practice(|practice, _| match direction {
         Direction::Back => PracticeCommand::Back,
-        Direction::Forward if practice.verdict(player, page.lang).is_some() => PracticeCommand::Continue,
+        Direction::Forward if practice.is_answered() => PracticeCommand::Continue,
         Direction::Forward => PracticeCommand::Reveal,
     });
     command.into_iter().for_each(|command| send(page, source, command));

@@ -31,7 +31,7 @@ export const STATES = [
     async enter(page) {
       await practiceOf(page).button("Only call an election").click();
       await practiceOf(page).button("Stop practicing").click();
-      await practiceOf(page).practice.getByText("Rules that you missed").click();
+      await practiceOf(page).practice.getByText("Rules that you missed").waitFor();
     },
   },
 ];

@@ -12,7 +12,7 @@ mod search;
 
 pub use question::PracticeQuestion;
 
-use crate::lesson::{AnswerReport, Verdict};
+use crate::lesson::{AnswerReport, Verdict, with_letter};
 use crate::mon::{MonId, Time};
 use crate::player::Player;
 use crate::scenario::Scenario;
@@ -260,10 +260,17 @@ impl Practice {
         Some(PracticeQuestion::new(self.shown()?, player, lang))
     }
 
+    pub fn is_answered(&self) -> bool {
+        self.shown().is_some_and(|question| question.is_answered)
+    }
+
     /// Returns the feedback on the current question, if it has been answered.
-    pub fn verdict(&self, player: &Player, lang: Lang) -> Option<Verdict> {
+    pub fn verdict(&self, player: &Player, has_letters: bool, lang: Lang) -> Option<Verdict> {
         let question = self.shown().filter(|question| question.is_answered)?;
-        let label = |choice: Choice| choice.label(&question.decision.event, player, lang);
+        let label = |choice: Choice| {
+            let index = question.choices.iter().position(|it| *it == choice).filter(|_| has_letters);
+            with_letter(index, &choice.label(&question.decision.event, player, lang), lang)
+        };
         let phrase = match question.chosen {
             None => Phrase::VerdictRevealed,
             Some(_) if question.is_right() => Phrase::VerdictCorrect,
