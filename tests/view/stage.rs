@@ -4,6 +4,7 @@ use monscope_core::internal::PartitionControls;
 use monscope_core::mon::{Kind, MonId};
 use monscope_core::scenario::gallery;
 use monscope_core::view::draw::{Form, glyph};
+use monscope_core::view::stage::label::{Around, Detail, extent};
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{Layout, Moving, Rect, Room, Scene, Shape, Source, StagePicture, gather, log, still};
 use monscope_core::{Player, Time, parse_scenario};
@@ -357,4 +358,13 @@ fn labels_with_a_site_or_role_stay_beside_their_monitors_in_a_narrow_figure() {
             }
         }
     }
+}
+
+#[test]
+fn a_monitor_that_has_not_joined_does_not_shrink_the_room_for_a_label() {
+    let [usual, with_newcomer] = ["monitors 3", "monitors 3\nat 60s boot d"].map(|text| {
+        let scene = gather(&player(text, 10_000));
+        extent(MonId(0), Detail::Full, Around { scene: &scene, usual_epoch: 4, lang: Lang::Zh }, 0.9)
+    });
+    assert_eq!(usual, with_newcomer);
 }

@@ -474,7 +474,7 @@ fn worst_case_samples(id: MonId, context: Around<'_>) -> Vec<(MonScene, StateNam
         return Vec::new();
     };
     let ranks: Vec<Rank> = context.scene.monitors.iter().filter_map(|monitor| monitor.rank).collect();
-    let longest_named_mon = context.scene.monitors.iter().max_by_key(|monitor| monitor.name.len());
+    let longest_named_mon = context.scene.monitors.iter().max_by_key(|it| (it.rank.is_some(), it.name.len()));
     let states = [
         StateName::Down,
         StateName::Probing,
