@@ -6,6 +6,7 @@ mod clock_skew;
 mod experiments;
 mod long;
 mod network;
+mod packet_loss;
 mod playback;
 mod properties;
 mod releases;

@@ -64,7 +64,9 @@ impl World {
             }
             Action::Heal(link) => self.heal(*link),
             Action::Latency { link, range } => self.wire.set_latency(*link, *range),
-            Action::Loss { link, share: loss_rate } => self.wire.set_loss(*link, *loss_rate, event),
+            Action::Loss { link, share: loss_rate } => {
+                self.wire.change_loss(self.now, *link, *loss_rate, event, &mut self.queue)
+            }
             Action::Message { message, deed: operation } => {
                 self.checker.distrust_sessions();
                 let tamper_request = Order { message: *message, deed: *operation, by: event };

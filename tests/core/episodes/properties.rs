@@ -12,14 +12,10 @@ use monscope_test_support::cases::scaled;
 use super::{blame, causes, conclusions, oracle, random, votes};
 use crate::soak::faults;
 
-/// In this run, a retransmission delay outlasts both the loss that caused it and the forecast. The storm then ends.
-const LATE_RETRANSMISSION_SEED: u64 = 450;
 /// In this run, reordered messages spoil most elections, so the repair takes longer than 400 s.
 const SLOW_REPAIR_SEED: u64 = 322;
 /// In this run, slow links allow an occasional victory, but the forecast ends before the next one.
 const RARE_VICTORY_SEED: u64 = 1_605;
-/// In this run, a messenger session stays stalled after its total loss stops, so removing the only fault does not help.
-const STALLED_SESSION_SEED: u64 = 1_729;
 
 #[derive(Default)]
 struct Tally {
@@ -83,9 +79,7 @@ impl Tally {
         }
         self.count("blamed faults", conclusion.blame.established().len());
         self.count("inconclusive blame", (conclusion.blame.established() != conclusion.blame.faults).into());
-        if player.scenario().seed == STALLED_SESSION_SEED {
-            assert!(conclusion.blame.faults.len() == 1 && !blame::is_blame_true(&conclusion, &player), "{name}");
-        } else if !blame::is_blame_true(&conclusion, &player) {
+        if !blame::is_blame_true(&conclusion, &player) {
             self.failures.push(format!("false {:?}: {name}", conclusion.blame));
         }
         if !causes::is_conclusion_true(&conclusion, &player) {
@@ -94,7 +88,7 @@ impl Tally {
         while !phases.episodes.search_repair_slice(&player) {}
         if !conclusion.is_provisional {
             let actual = oracle::long_run_outcome(&player, Span::ZERO);
-            if random::LATE_RACES.contains(&name) || player.scenario().seed == LATE_RETRANSMISSION_SEED {
+            if random::LATE_RACES.contains(&name) {
                 assert_eq!(actual, Outcome::Undecided, "{name}");
                 let mut later = player.clone();
                 later.advance_to(player.now() + oracle::long_run_duration(&player));
@@ -161,7 +155,8 @@ fn check_random_runs(seeds: impl Iterator<Item = u64>, min_per_outcome: u32) {
 
 #[test]
 fn random_runs_are_explained_truthfully() {
-    check_random_runs((0..scaled(120).into()).chain([LATE_RETRANSMISSION_SEED, STALLED_SESSION_SEED]), scaled(6));
+    // The two extra runs have total packet loss on a messenger session.
+    check_random_runs((0..scaled(120).into()).chain([450, 1_729]), scaled(6));
 }
 
 #[test]

@@ -6,7 +6,6 @@ use super::forecast::Forecast;
 use super::search::{FaultSearch, Goal};
 use super::slice_budget;
 use crate::player::Player;
-use crate::sim::Session;
 
 /// The number of slices of work for which the search may delay an episode's analysis.
 const MAX_SLICES: usize = 24;
@@ -43,11 +42,7 @@ pub(super) struct BlameSearch {
 impl BlameSearch {
     pub fn new(run: &Player, is_random: bool) -> Self {
         let faults = run.world.faults();
-        let mut search = FaultSearch::new(run.clone(), Goal::Cause, faults.clone(), Vec::new());
-        // Retransmissions can outlast both the loss and the trial, so a failed trial would not clear the loss.
-        search.trial.take_if(|_| {
-            matches!(faults[..], [Fault::Loss { .. }]) && run.world.wire().session() == Session::Messenger
-        });
+        let search = FaultSearch::new(run.clone(), Goal::Cause, faults.clone(), Vec::new());
         let steps_left = MAX_SLICES * slice_budget(run);
         Self { search, faults, confirmed_count: 0, trial: None, steps_left, is_random }
     }

@@ -9,7 +9,8 @@
 //! An endpoint's backoff doubles after each failure, and resets only when its own attempt is accepted.
 
 use super::Wire;
-use super::messenger::{ConnectAttempt, MAX_CONSECUTIVE_LOSSES, SessionState};
+use super::messenger::{ConnectAttempt, SessionState};
+use super::packet_loss::MAX_CONSECUTIVE_LOSSES;
 use super::retries::{MAX_BACKOFF, next_backoff, packet_latency, sample_retransmit_timeout};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Due, How, Queue};
@@ -53,7 +54,7 @@ impl Wire {
         let token = self.next_token;
         self.next_token = token.wrapping_add(1);
         self.endpoint_mut(from, to).connect_attempt =
-            Some(ConnectAttempt { due_at: attempt_at, token, seq, is_blocked: false });
+            Some(ConnectAttempt { due_at: attempt_at, token, seq, is_blocked: false, retry_period: None });
         queue.push(attempt_at, Due::Call { from, to, token });
     }
 
@@ -90,8 +91,7 @@ impl Wire {
                     let endpoint = &mut self.messenger.endpoints[link_index];
                     endpoint.is_half_open = false;
                     endpoint.retry_schedule = None;
-                    let reply_at = now + self.sample_handshake_time(from, to);
-                    self.schedule_connect(reply_at, from, to, seq, queue);
+                    self.start_handshake(now, from, to, seq, queue);
                 }
             },
             ConnectOutcome::PacketsDropped => self.retry_connect(now, from, to, queue),
@@ -193,13 +193,28 @@ impl Wire {
         }
     }
 
-    /// Returns a random duration for a handshake, including the timeouts for any lost packets.
-    fn sample_handshake_time(&mut self, from: MonId, to: MonId) -> Span {
+    /// Replaces a handshake that is waiting for a lost packet with a new attempt at its next retry.
+    pub(super) fn restart_delayed_handshake(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
+        let attempt = self.endpoint_mut(from, to).connect_attempt;
+        let Some((mut retry_at, last_retry_at)) = attempt.and_then(|attempt| attempt.retry_period) else { return };
+        let mut delay = CONNECT_TIMEOUT;
+        while retry_at < now {
+            retry_at += delay;
+            // As during a cut, the messenger's maximum backoff limits the wait.
+            delay = next_backoff(delay);
+        }
+        if retry_at < last_retry_at {
+            self.schedule_connect(retry_at, from, to, None, queue);
+        }
+    }
+
+    /// Schedules the end of a handshake, after a random time that includes the timeouts for any lost packets.
+    fn start_handshake(&mut self, now: Time, from: MonId, to: MonId, seq: Option<u32>, queue: &mut Queue) {
         let link_indices = [self.link_index(from, to), self.link_index(to, from)];
         let latencies = [self.latency_of(from, to), self.latency_of(to, from)];
         let loss_rates = link_indices.map(|link_index| self.links[link_index].loss);
         let rng = &mut self.messenger.link_rngs[link_indices[0]];
-        let mut handshake_time = Span::ZERO;
+        let (mut reply_at, mut retry_period) = (now, None);
         for round_trip in 0..HANDSHAKE_ROUND_TRIPS {
             let mut retry_timeout =
                 if round_trip == 0 { CONNECT_TIMEOUT } else { sample_retransmit_timeout(latencies[0], rng) };
@@ -207,14 +222,18 @@ impl Wire {
                 if loss_rates.iter().filter(|loss| rng.hits(**loss)).count() == 0 {
                     break;
                 }
-                handshake_time = handshake_time + retry_timeout;
+                reply_at += retry_timeout;
+                retry_period = Some((now, reply_at));
                 retry_timeout = Span(retry_timeout.0 * 2);
             }
             for latency in latencies {
                 let (min, max) = packet_latency(latency);
-                handshake_time = handshake_time + rng.span(min, max);
+                reply_at += rng.span(min, max);
             }
         }
-        handshake_time
+        self.schedule_connect(reply_at, from, to, seq, queue);
+        if let Some(attempt) = &mut self.endpoint_mut(from, to).connect_attempt {
+            attempt.retry_period = retry_period;
+        }
     }
 }

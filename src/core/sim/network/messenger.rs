@@ -12,9 +12,6 @@ use super::{End, LostAtOnce, Wire};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Chance, How, Loss, Network, Purpose, Queue, Session};
 
-/// The maximum number of consecutive random packet losses.
-pub(super) const MAX_CONSECUTIVE_LOSSES: u32 = 10;
-
 /// The state that both endpoints of a session share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum SessionState {
@@ -54,6 +51,8 @@ pub(super) struct ConnectAttempt {
     pub(super) seq: Option<u32>,
     /// Whether the attempt is due, but waiting for a paused process to resume.
     pub(super) is_blocked: bool,
+    /// The start of the handshake and its last retransmission, if it loses any packets.
+    pub(super) retry_period: Option<(Time, Time)>,
 }
 
 /// The network's view of a monitor process.
@@ -206,30 +205,6 @@ impl Wire {
             None => self.links[forward_link].held_slots.push_back(slot),
         }
         None
-    }
-
-    /// Transmits a message at `departs_at`, or later if random packet loss forces retransmissions.
-    fn transmit_with_retries(&mut self, departs_at: Time, slot: u32, queue: &mut Queue) {
-        let Some(flight) = &self.flights[slot as usize] else {
-            return;
-        };
-        let (from, to) = (flight.message.from, flight.to);
-        let link_index = self.link_index(from, to);
-        let loss_rate = self.links[link_index].loss;
-        let latency = self.latency_of(from, to);
-        let rng = &mut self.messenger.link_rngs[link_index];
-        let mut departs_at = departs_at;
-        if rng.hits(loss_rate) {
-            let mut retries = RetrySchedule::new(departs_at, sample_retransmit_timeout(latency, rng));
-            for _ in 0..MAX_CONSECUTIVE_LOSSES {
-                if !rng.hits(loss_rate) {
-                    break;
-                }
-                retries.back_off();
-            }
-            departs_at = retries.advance_to(departs_at);
-        }
-        self.transmit(departs_at, slot, queue);
     }
 
     /// Updates a session after its link is cut. `How::Reset` closes the connection; `How::Drop` leaves it open but

@@ -6,6 +6,7 @@
 //!
 //! * `messenger`: adds the timing of real sessions: retransmission, backoff and stale sessions.
 //! * `connect`: connection setup for messenger sessions; `retries`: their retry schedules.
+//! * `packet_loss`: random loss in messenger sessions.
 //! * `lossy`: independent messages, without sessions.
 //! * `settings`: the network options of a scenario.
 //! * `tamper`: actions on a single message.
@@ -13,6 +14,7 @@
 mod connect;
 mod lossy;
 mod messenger;
+mod packet_loss;
 mod retries;
 mod settings;
 mod tamper;
@@ -24,6 +26,7 @@ use crate::mon::{Kind, MonId, Span, Time};
 use crate::sim::{Address, Chance, Due, EventId, Loss, Purpose, Queue};
 use lossy::LossyModel;
 use messenger::MessengerModel;
+use packet_loss::LostPacket;
 
 pub use messenger::LinkState;
 pub use settings::{How, Network, Session, Share};
@@ -50,6 +53,9 @@ pub struct Flight {
     pub due: Option<Time>,
     /// The extra delay from `delay` actions, applied when the held message is released.
     extra_delay: Span,
+    /// The latency plus any `delay` actions, without the wait for earlier messages.
+    transit_time: Span,
+    lost_packet: Option<LostPacket>,
     /// Identifies the queue entry for the arrival, so that outdated entries can be ignored.
     arrival_token: u32,
 }
@@ -250,6 +256,8 @@ impl Wire {
             from_way: 0,
             due: None,
             extra_delay: Span::ZERO,
+            transit_time: Span::ZERO,
+            lost_packet: None,
             arrival_token: 0,
         });
         let immediate_loss = match self.session {
@@ -309,7 +317,8 @@ impl Wire {
         let link_index = flight.message.from.index() * self.monitor_count + flight.to.index();
         let link = &mut self.links[link_index];
         let (min, max) = link.latency.unwrap_or(default_latency);
-        let mut arrives_at = departs_at + self.latency_rngs[link_index].span(min, max) + flight.extra_delay;
+        flight.transit_time = self.latency_rngs[link_index].span(min, max) + flight.extra_delay;
+        let mut arrives_at = departs_at + flight.transit_time;
         if self.session == Session::Lossy {
             // Add at least 1 µs, so that simulated time advances even with zero latency.
             arrives_at = arrives_at.max(departs_at + Span(1));
@@ -467,6 +476,7 @@ impl Wire {
         self.selected_links_mut(ends).for_each(|link| link.latency = ends.map(|_| range));
     }
 
+    /// Sets the loss rate for messages that are sent from now on.
     pub fn set_loss(&mut self, ends: Option<Ends>, loss_rate: Share, cause: EventId) {
         for link in self.selected_links_mut(ends) {
             link.loss = loss_rate;

@@ -74,7 +74,11 @@ impl Wire {
                 let flight = self.flights[slot as usize].as_mut()?;
                 flight.extra_delay = flight.extra_delay + extra_delay;
             }
-            (Deed::Delay(extra_delay), Some(arrives_at)) => self.postpone(slot, arrives_at + extra_delay, queue),
+            (Deed::Delay(extra_delay), Some(arrives_at)) => {
+                let flight = self.flights[slot as usize].as_mut()?;
+                flight.transit_time = flight.transit_time + extra_delay;
+                self.postpone(slot, arrives_at + extra_delay, queue);
+            }
             (Deed::Duplicate, None) => {
                 let duplicate_slot = self.insert_flight(flight.clone());
                 let held_slots = self.held_queue_mut(slot)?;

@@ -1,0 +1,101 @@
+//! Random packet loss in messenger sessions, which delays messages and handshakes.
+//!
+//! The outcome of every retry is sampled when a packet is first sent. If the loss rate drops, the retries that are
+//! still in the future are sampled again.
+
+use super::retries::{RetrySchedule, sample_retransmit_timeout};
+use super::{Ends, Session, Share, Wire, all_links};
+use crate::mon::{MonId, Span, Time};
+use crate::sim::{Chance, EventId, Queue};
+
+/// The maximum number of consecutive random packet losses.
+pub(super) const MAX_CONSECUTIVE_LOSSES: u32 = 10;
+
+/// The failed first transmission of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct LostPacket {
+    sent_at: Time,
+    retransmit_timeout: Span,
+    /// The rate with which the retries were sampled.
+    loss_rate: Share,
+}
+
+impl LostPacket {
+    /// Returns the first attempt from `now` on that succeeds at `loss_rate`. The one at `succeeds_at` is known to.
+    fn resample(&mut self, now: Time, succeeds_at: Time, loss_rate: Share, rng: &mut Chance) -> Time {
+        let old_rate = self.loss_rate;
+        self.loss_rate = old_rate.min(loss_rate);
+        let mut retries = RetrySchedule::new(self.sent_at, self.retransmit_timeout);
+        let mut attempt_at = if self.sent_at < now { retries.advance_to(now) } else { self.sent_at };
+        // These attempts all failed at the old rate, so the ratio of the rates is the chance that each still fails.
+        while attempt_at < succeeds_at && rng.below(old_rate.0.into()) < loss_rate.0.into() {
+            attempt_at = retries.advance_to(attempt_at + Span(1));
+        }
+        attempt_at.min(succeeds_at)
+    }
+}
+
+impl Wire {
+    /// Transmits a message at `departs_at`, or later if random packet loss forces retransmissions.
+    pub(super) fn transmit_with_retries(&mut self, mut departs_at: Time, slot: u32, queue: &mut Queue) {
+        let Some((from, to)) = self.in_slot(slot).map(|flight| (flight.message.from, flight.to)) else { return };
+        let (link_index, latency) = (self.link_index(from, to), self.latency_of(from, to));
+        let loss_rate = self.links[link_index].loss;
+        let rng = &mut self.messenger.link_rngs[link_index];
+        let mut lost_packet = None;
+        if rng.hits(loss_rate) {
+            let retransmit_timeout = sample_retransmit_timeout(latency, rng);
+            lost_packet = Some(LostPacket { sent_at: departs_at, retransmit_timeout, loss_rate });
+            let mut retries = RetrySchedule::new(departs_at, retransmit_timeout);
+            for _ in (0..MAX_CONSECUTIVE_LOSSES).take_while(|_| rng.hits(loss_rate)) {
+                retries.back_off();
+            }
+            departs_at = retries.advance_to(departs_at);
+        }
+        if let Some(flight) = &mut self.flights[slot as usize] {
+            flight.lost_packet = lost_packet;
+        }
+        self.transmit(departs_at, slot, queue);
+    }
+
+    /// Like [`Self::set_loss`], but also applies a lower rate to the messages and handshakes that are waiting.
+    pub(crate) fn change_loss(
+        &mut self,
+        now: Time,
+        ends: Option<Ends>,
+        loss_rate: Share,
+        cause: EventId,
+        queue: &mut Queue,
+    ) {
+        let old_rates: Vec<Share> = self.links.iter().map(|link| link.loss).collect();
+        self.set_loss(ends, loss_rate, cause);
+        for ((from, to), old_rate) in all_links(self.monitor_count).zip(old_rates) {
+            if self.session == Session::Messenger && self.link(from, to).loss < old_rate {
+                self.reschedule_messages(now, from, to, queue);
+                self.restart_delayed_handshake(now, from, to, queue);
+            }
+        }
+    }
+
+    /// Moves up the arrival of a link's lost messages, and of those that are queued behind them.
+    fn reschedule_messages(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
+        let link_index = self.link_index(from, to);
+        let loss_rate = self.links[link_index].loss;
+        let (mut first_retry_at, mut last_arrival_time) = (None, now);
+        for slot in self.slots_between(from, to) {
+            let Some(flight) = self.flights[slot as usize].as_mut().filter(|flight| flight.due > Some(now)) else {
+                continue;
+            };
+            if let Some(packet) = flight.lost_packet.as_mut().filter(|_| flight.left > now) {
+                flight.left = packet.resample(now, flight.left, loss_rate, &mut self.messenger.link_rngs[link_index]);
+                // As after a cut, the retry of the oldest packet also delivers the later ones.
+                if loss_rate == Share::NONE {
+                    flight.left = flight.left.min(*first_retry_at.get_or_insert(flight.left));
+                }
+            }
+            last_arrival_time = (flight.left + flight.transit_time).max(last_arrival_time + Span(1));
+            self.schedule_arrival(slot, last_arrival_time, queue);
+        }
+        self.links[link_index].last_arrival_time = last_arrival_time;
+    }
+}
