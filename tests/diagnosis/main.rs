@@ -10,6 +10,7 @@ mod collect;
 mod errors;
 mod faults;
 mod history;
+mod later_output;
 mod links;
 mod marks;
 mod mixed;

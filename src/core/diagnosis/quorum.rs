@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_check_cleared, latest};
-use crate::input::cluster::{QuorumClaim, StatusClaims, is_stray_solo_monmap};
+use crate::input::cluster::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims, is_stray_solo_monmap};
 use crate::input::logs::Instant;
 use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Period};
 use crate::input::timeline::ClusterChange;
@@ -20,8 +20,7 @@ const MIN_STORM_DURATION_US: i64 = 15 * SECOND_US;
 pub(super) const MIN_STABLE_QUORUM_AGE_SECS: u64 = 45;
 /// The rise of the epoch in two elections, which are normal after a start.
 const MAX_NORMAL_EPOCH_RISE: u64 = 4;
-/// How long after an election health checks can still report the previous quorum.
-const MAX_HEALTH_LAG_US: i64 = 60 * SECOND_US;
+const MAX_HEALTH_LAG_US: i64 = MAX_HEALTH_LAG_SECS as i64 * SECOND_US;
 /// The minimum time without a quorum that is reported as an outage. A shorter gap may be an ordinary election.
 const MIN_OUTAGE_US: i64 = 9 * SECOND_US;
 /// A logged state is considered current if it is within this long of the end of the logs.

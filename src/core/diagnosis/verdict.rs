@@ -46,6 +46,18 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>
     };
     let text = join_sentences(headline.clone(), detail.clone());
     let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
+    // A health summary does not name every monitor, so an import would start from the status above it.
+    let is_health_summary = quorum.is_some_and(|quorum| {
+        let is_earlier_status = |status: &Observation| {
+            status.is_status()
+                && status.monmap().is_some()
+                && quorum.observation.is_after(status)
+                && !status.is_health_output()
+        };
+        quorum.observation.is_health_output()
+            && quorum.observation.monmap().is_none()
+            && cluster.observations.iter().any(is_earlier_status)
+    });
     QuorumSummary {
         state: cluster.verdict.state,
         text: text.text(options.lang),
@@ -56,7 +68,9 @@ pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>
         detail: detail.map(|detail| detail.text(options.lang)),
         tolerance,
         has_conflict: conflict.is_some(),
-        is_status_in_doubt: cluster.verdict.is_status_outdated || cluster.verdict.rival_quorum.is_some(),
+        is_status_in_doubt: cluster.verdict.is_status_outdated
+            || cluster.verdict.rival_quorum.is_some()
+            || is_health_summary,
     }
 }
 

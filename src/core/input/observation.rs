@@ -159,6 +159,11 @@ impl Monmap {
     pub fn member(&self, name: &str) -> Option<&Member> {
         self.members.iter().find(|member| member.name == name)
     }
+
+    pub fn has_same_members(&self, other: &Self) -> bool {
+        self.members.len() == other.members.len()
+            && self.members.iter().all(|member| other.member(&member.name).is_some())
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,5 +5,5 @@ mod quorum;
 mod scenario;
 
 pub(crate) use monmap::{choose_monmap, is_stray_solo_monmap, is_unrelated};
-pub(crate) use quorum::{QuorumClaim, StatusClaims};
+pub(crate) use quorum::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims};
 pub(super) use scenario::derive_scenario;

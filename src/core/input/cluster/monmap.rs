@@ -1,5 +1,6 @@
 //! Chooses the cluster's current monmap when the input contains several.
 
+use super::{QuorumClaim, StatusClaims};
 use crate::input::observation::{Fact, Member, Monmap, Observation};
 
 /// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
@@ -70,7 +71,7 @@ pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
             (monmap.fsid.is_none() || monmap.fsid.as_ref() == fsid) && !is_stray_solo_monmap(monmap, observations)
         })
     };
-    let newest_candidate = candidates().max_by_key(|(observation, monmap)| {
+    let (newest_source, newest) = candidates().max_by_key(|(observation, monmap)| {
         (
             monmap.epoch,
             observation.period.is_none(),
@@ -78,17 +79,19 @@ pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
             monmap.is_in_rank_order,
         )
     })?;
-    // Prefer the members in `ceph status` to a monmap from a log or an out-of-quorum monitor. That command prints no
-    // monmap epoch, but its output is more recent.
-    let differs_from_newest = |monmap: &Monmap| {
-        monmap.members.len() != newest_candidate.1.members.len()
-            || monmap.members.iter().any(|member| newest_candidate.1.member(&member.name).is_none())
-    };
+    // `ceph status` prints no monmap epoch. It is still more recent than a quorum above it in the same file, and than a
+    // monmap from a log or an out-of-quorum monitor.
+    let replaces_newest = |monmap: &&Monmap| monmap.epoch.is_none() && !monmap.has_same_members(newest);
     let is_quorum_status =
         |observation: &Observation| matches!(observation.fact, Fact::Quorum(_)) && observation.period.is_none();
-    let mut statuses_without_epoch =
-        candidates().filter(|(observation, monmap)| is_quorum_status(observation) && monmap.epoch.is_none());
-    let newer_status = statuses_without_epoch
-        .rfind(|(_, monmap)| !is_quorum_status(newest_candidate.0) && differs_from_newest(monmap));
-    Some(newer_status.unwrap_or(newest_candidate).1)
+    let replacement = match QuorumClaim::from_observation(newest_source).filter(|_| is_quorum_status(newest_source)) {
+        Some(claim) => {
+            let later_claims = StatusClaims { observations, monmap: Some(newest) }.later_than(&claim);
+            later_claims.iter().rev().find_map(|claim| claim.observation.monmap()).filter(replaces_newest)
+        }
+        None => {
+            candidates().filter(|(source, _)| is_quorum_status(source)).map(|(_, monmap)| monmap).rfind(replaces_newest)
+        }
+    };
+    replacement.or(Some(newest))
 }

@@ -3,6 +3,9 @@
 use super::is_stray_solo_monmap;
 use crate::input::observation::{Election, Fact, Monmap, Observation, Quorum};
 
+/// How long after an election health checks can still report the previous quorum.
+pub(crate) const MAX_HEALTH_LAG_SECS: u64 = 60;
+
 /// A quorum as reported by one command output or log line. It may be outdated.
 #[derive(Clone)]
 pub(crate) struct QuorumClaim<'a> {
@@ -35,6 +38,13 @@ impl<'a> QuorumClaim<'a> {
 
     pub fn has_same_members(&self, other: &Self) -> bool {
         self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
+    }
+
+    /// Whether the claims disagree about the members of the quorum or of the monmap.
+    fn differs_from(&self, other: &Self) -> bool {
+        !self.has_same_members(other)
+            || self.size.zip(other.size).is_some_and(|(a, b)| a != b)
+            || self.observation.monmap().zip(other.observation.monmap()).is_some_and(|(a, b)| !a.has_same_members(b))
     }
 
     /// Whether the input establishes that this claim is more recent than `other`.
@@ -96,11 +106,46 @@ impl<'a> StatusClaims<'a> {
             (!claim.members.is_empty(), !claim.is_from_health(), claim.epoch, source.file, source.line)
         })?;
         // Later output in the same file takes precedence, even if it prints no epoch.
-        let later_claims = self.iter().filter(|claim| {
-            !claim.members.is_empty() && !claim.is_from_health() && claim.observation.is_after(best.observation)
-        });
-        let last = later_claims.max_by_key(|claim| claim.observation.source.line);
-        last.filter(|last| last.epoch.is_none() && !last.has_same_members(&best)).or(Some(best))
+        let later_claims = self.later_than(&best);
+        let last = later_claims.last().filter(|last| last.epoch.is_none() && last.differs_from(&best));
+        // Health output repeats its quorum on several lines, so use the most detailed one.
+        let repetitions = later_claims.iter().rev().take_while(|claim| last.is_some_and(|it| !it.differs_from(claim)));
+        let detailed = repetitions.min_by_key(|claim| (claim.is_from_health(), claim.observation.monmap().is_none()));
+        Some(detailed.cloned().unwrap_or(best))
+    }
+
+    /// Returns the claims that follow `earlier` in its file and can replace it, in order.
+    pub(super) fn later_than(self, earlier: &QuorumClaim<'a>) -> Vec<QuorumClaim<'a>> {
+        let mut claims: Vec<_> = self
+            .iter()
+            .filter(|claim| !claim.members.is_empty() && claim.observation.is_after(earlier.observation))
+            .collect();
+        claims.sort_by_cached_key(|claim| claim.observation.source.line);
+        let status = claims.iter().rfind(|claim| !claim.is_from_health()).unwrap_or(earlier).clone();
+        claims.retain(|claim| !claim.is_from_health() || self.is_health_current(claim, &status));
+        claims
+    }
+
+    /// Whether health output replaces `status`. It must report a monitor as down, so that it gives no all-clear.
+    fn is_health_current(self, health: &QuorumClaim<'_>, status: &QuorumClaim<'_>) -> bool {
+        // In JSON, the overall health can follow the checks of the same output.
+        let is_later_output = |line: &Observation| {
+            line.is_health_output()
+                && line.is_after(health.observation)
+                && (line.has_health("HEALTH_OK") || line.source.text.starts_with("HEALTH_"))
+        };
+        let is_earlier_copy = |claim: QuorumClaim<'_>| {
+            claim.is_from_health() && claim.has_same_members(health) && status.observation.is_after(claim.observation)
+        };
+        // Soon after an election, a check can still describe the previous quorum.
+        let may_be_stale = || {
+            status.age_secs <= Some(MAX_HEALTH_LAG_SECS)
+                && (health.members.len() > status.members.len() || self.iter().any(is_earlier_copy))
+        };
+        health.observation.is_after(status.observation)
+            && health.size > Some(health.members.len())
+            && !self.observations.iter().any(is_later_output)
+            && !may_be_stale()
     }
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
