@@ -3,6 +3,7 @@
 use monscope_core::diagnosis::{Method, QuorumState, Report};
 use monscope_core::input::{Instant, Window};
 
+use super::page::build_case;
 use super::{commands, diagnose_files, faults_in, load, pasted, read_in_window};
 
 fn to_json(report: &Report) -> String {
@@ -110,12 +111,44 @@ fn the_installation_is_detected() {
     for (prompt, method, command) in [
         ("# ceph -s", Method::Packages, "systemctl status ceph-mon@c"),
         ("[ceph: root@a /]# ceph -s", Method::Cephadm, "systemctl status ceph-FSID@mon.c"),
-        ("$ kubectl -n storage exec tools -- ceph -s", Method::Rook, "kubectl -n storage get pods -l mon=c"),
+        ("$ kubectl -n storage exec rook-ceph-tools -- ceph -s", Method::Rook, "kubectl -n storage get pods -l mon=c"),
         ("$ oc rsh -n openshift-storage tools ceph -s", Method::Rook, "kubectl -n openshift-storage get pods -l mon=c"),
         ("$ sudo microceph.ceph -s", Method::MicroCeph, "snap services microceph.mon"),
         ("root@pve1:~# pveceph status", Method::Proxmox, "systemctl status ceph-mon@c"),
     ] {
         let report = diagnose_files(&pasted(&[prompt, status].concat()));
         assert!(report.install == method && commands(&report).contains(&command), "{prompt}: {:?}", commands(&report));
+    }
+}
+
+#[test]
+fn an_assumed_year_is_noted_even_if_no_line_is_an_event() {
+    let page = build_case(&load("cases-5/03-unit-lines-without-a-year.txt")).named;
+    assert!(page.report(Method::Packages).markdown.contains("Some timestamps have no year, so 2026 is assumed."));
+}
+
+#[test]
+fn kubectl_alone_does_not_select_rook() {
+    let files = load("cases-5/04-kubernetes-without-rook.txt");
+    assert_eq!(super::read(&files).evidence.install.namespace.as_deref(), Some("storage"), "for `--install rook`");
+    let report = diagnose_files(&files);
+    assert_eq!(report.install, Method::Packages);
+    assert!(commands(&report).contains(&"systemctl status ceph-mon@holm2"));
+}
+
+#[test]
+fn an_ignored_mon_addr_option_is_a_note_that_explains_no_failure() {
+    let warning = "2026-03-02T10:00:00.200+0000 7f1c2a7fc640 -1 WARNING: 'mon addr' config option \
+        v1:192.0.2.99:6789/0 does not match monmap file\n         continuing with monmap configuration\n";
+    for (status, faults) in [
+        ("", ""),
+        ("mon: 3 daemons, quorum a,b,c (age 2h)", ""),
+        ("mon: 3 daemons, quorum a,c (age 2h), out of quorum: b", "absent b"),
+    ] {
+        let report = diagnose_files(&[("ceph-mon.b.log".into(), warning.into()), ("status".into(), status.into())]);
+        assert_eq!(faults_in(&report).join("; "), faults);
+        let note = report.findings.last().expect("a finding");
+        assert!(note.cause == "address_changed" && note.monitors == ["b"], "{note:?}");
+        assert!(!commands(&report).contains(&"ip addr"));
     }
 }

@@ -43,7 +43,7 @@ fn a_crafted_file_name_or_namespace_does_not_reach_a_command() {
         ("mon_status.$(HELLO).txt".to_owned(), Vec::new()),
         (
             "paste".to_owned(),
-            b"$ kubectl -n x;HELLO exec tools\nmon: 2 daemons, quorum a (age 1m), out of quorum: b".to_vec(),
+            b"$ kubectl -n x;HELLO exec rook-ceph-tools\nmon: 2 daemons, quorum a (age 1m), out of quorum: b".to_vec(),
         ),
     ];
     let report = diagnose_files(&files);

@@ -33,7 +33,7 @@ impl Input {
 
     /// Returns notes on how the logs' timestamps were interpreted, and which time range was analyzed.
     pub fn assumptions(&self) -> impl Iterator<Item = &Said> {
-        self.run.assumptions()
+        self.run.assumptions().filter(|_| !self.run.is_empty())
     }
 }
 

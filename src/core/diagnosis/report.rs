@@ -236,7 +236,10 @@ impl Report {
         let may_show_names = !evidence.is_anonymized;
         scenario.into_iter().filter(|_| may_show_names).for_each(|scenario| self.predict(scenario, lang));
         let assumptions = log_run.assumptions().filter(|note| may_show_names || note.value("mons").is_none());
-        self.notes.extend(assumptions.map(|note| note.text(lang)));
+        // Lines that are not events, such as systemd's, also give a finding its time.
+        if !log_run.is_empty() || evidence.observations.iter().any(|observation| observation.period.is_some()) {
+            self.notes.extend(assumptions.map(|note| note.text(lang)));
+        }
     }
 
     /// Whether the input shows a quorum and no fault.

@@ -5,7 +5,7 @@ use crate::shell::{Install, Method};
 /// Strings that indicate each installation method. The first match wins: a Rook toolbox, for example, also shows paths
 /// that look like cephadm's.
 const MARKERS: &[(Method, &[&str])] = &[
-    (Method::Rook, &["rook-ceph", "/var/lib/rook", "op-mon:", "openshift-storage", "kubectl"]),
+    (Method::Rook, &["rook-ceph", "/var/lib/rook", "op-mon:", "openshift-storage"]),
     (Method::MicroCeph, &["microceph", "MicroCeph"]),
     (Method::Cephadm, &["cephadm", "[ceph: root@", "ceph orch", "CONTAINER ID", "\"daemon_type\"", "@mon."]),
     (Method::Proxmox, &["pveceph", "pvesh ", "/etc/pve", "root@pve", "pvestatd", "pvedaemon"]),
@@ -17,7 +17,8 @@ pub(crate) fn detect(text: &str, install: &mut Install) {
         *method == install.method || markers.iter().any(|marker| text.contains(marker))
     };
     install.method = MARKERS.iter().find(is_match).map_or(install.method, |(method, _)| *method);
-    if install.namespace.is_none() && install.method == Method::Rook {
+    // Kubernetes does not imply Rook, but the namespace is needed if the user then chooses Rook.
+    if install.namespace.is_none() && (install.method == Method::Rook || text.contains("kubectl")) {
         install.namespace = find_namespace(text).map(str::to_owned);
     }
 }

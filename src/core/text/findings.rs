@@ -124,7 +124,8 @@ phrases! {
         incompatible Ceph releases.",
     Loopback = "{mons} is listening on a loopback address such as 127.0.0.1, which other hosts cannot reach",
     AddressChanged = "{mons} is listening on {own}, but the other monitors expect it at {expected}",
-    AddressMismatch = "the address of {mons} in `ceph.conf` differs from its address in the monmap",
+    AddressMismatch = "the `mon addr` option in `ceph.conf` differed from the monmap, so {mons} used the monmap's \
+        address",
     NotInMonmap = "{mons} is running, but is no longer in the monmap",
     Joining = "{mons} has not been added to the monmap yet",
     JoiningLikely = "A new monitor joins automatically once it can reach the quorum. If it has not joined within a \

@@ -35,6 +35,7 @@ phrases! {
     StepCompareAddress = "On {host}, compare the host's addresses with the monmap, and restore the address that the \
         monmap lists:",
     StepMonHost = "On {host}, check that every name in the `mon_host` setting of `ceph.conf` resolves.",
+    StepMonAddr = "To stop this warning, make the `mon addr` option on {host} match the monmap:",
     StepMonmap = "List the monitors in the monmap:",
     StepLeaderLog = "Add the leader's log from the same period to the input.",
     StepFsid = "Make sure that this monitor does not belong to another active cluster. Then, on {host}, compare the \

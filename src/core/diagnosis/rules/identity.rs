@@ -356,18 +356,10 @@ fn detect_loopback<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
 }
 
 fn detect_address_change<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let local_ip = own_monmap(monitor).and_then(|(_, monmap)| member_ip(monmap, monitor.name));
-    match local_ip.zip(context.cluster.monmap.and_then(|monmap| member_ip(monmap, monitor.name))) {
-        Some((local_ip, expected_ip)) if local_ip != expected_ip => {
-            let detection =
-                Detection::for_monitor(monitor, Observed, status_observation(monitor).into_iter().collect())?;
-            Some(detection.with("own", local_ip.to_string()).with("expected", expected_ip.to_string()))
-        }
-        _ => Some(
-            Detection::for_monitor(monitor, Observed, monitor.current_messages(&[Message::AddressMismatch]))?
-                .with_title(Phrase::AddressMismatch),
-        ),
-    }
+    let local_ip = member_ip(own_monmap(monitor)?.1, monitor.name)?;
+    let expected_ip = member_ip(context.cluster.monmap?, monitor.name).filter(|ip| *ip != local_ip)?;
+    let detection = Detection::for_monitor(monitor, Observed, status_observation(monitor).into_iter().collect())?;
+    Some(detection.with("own", local_ip.to_string()).with("expected", expected_ip.to_string()))
 }
 
 /// Detects a former member: its own monmap lists it, but the cluster's does not.

@@ -17,14 +17,8 @@ use crate::shell::Command::{ClusterErrors, MonDump, Scrub};
 use crate::text::{Phrase, Said};
 
 /// Nonfatal errors that `detect_other_errors` reports if no other finding cites them, even if the fault has ended.
-const FAULT_MESSAGES: &[Message] = &[
-    Message::AddressMismatch,
-    Message::ForeignFsid,
-    Message::AuthFailed,
-    Message::TooOld,
-    Message::ClockSkew,
-    Message::DiskCritical,
-];
+const FAULT_MESSAGES: &[Message] =
+    &[Message::ForeignFsid, Message::AuthFailed, Message::TooOld, Message::ClockSkew, Message::DiskCritical];
 /// Messages that have many possible causes, and so are added as evidence to the finding that explains the monitor's
 /// failure.
 const SYMPTOM_MESSAGES: &[Message] = &[
@@ -63,6 +57,13 @@ pub(super) const RULES: &[Rule] = &[
         .plural_title(Phrase::CatchingUp)
         .severity(Severity::Note),
     Rule::warning(
+        Cause::AddressChanged,
+        Phrase::AddressMismatch,
+        Detector::Monitor(detect_ignored_address),
+        &[step(Phrase::StepMonAddr, &[MonDump])],
+    )
+    .severity(Severity::Note),
+    Rule::warning(
         Cause::OtherErrors,
         Phrase::OtherErrors,
         Detector::Monitor(detect_other_errors),
@@ -94,6 +95,11 @@ fn detect_store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         _ => Phrase::StoreMismatch,
     };
     vec![Detection::new(monitors, Observed, evidence).with_title(title)]
+}
+
+/// Detects a `mon addr` option that differs from the monmap. The monitor ignores it, so it explains no failure.
+fn detect_ignored_address<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    Detection::for_monitor(monitor, Observed, monitor.messages(&[Message::AddressMismatch]))
 }
 
 fn detect_other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

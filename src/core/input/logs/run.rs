@@ -138,7 +138,7 @@ impl Run {
 
     /// Returns the remarks that are not about one file, such as an assumed year or time zone.
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = &Said> {
-        self.remarks.iter().filter(|remark| !self.is_empty() && remark.value("file").is_none())
+        self.remarks.iter().filter(|remark| remark.value("file").is_none())
     }
 
     /// Returns the start of the outage that is still ongoing at the end of the logs, if any.

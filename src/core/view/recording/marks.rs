@@ -68,6 +68,7 @@ const fn mark_label(finding: &Finding) -> Phrase {
         }
         StoreMismatch => Phrase::MarkStoreMismatch,
         BindFailed | AddressMissing | AddressInUse => Phrase::MarkBindFailed,
+        AddressChanged if matches!(finding.severity, Severity::Note) => Phrase::ReportNote,
         AddressChanged | NoAddress | BadMonHost | Loopback => Phrase::MarkAddressChanged,
         TooOld | UpgradeTooFar => Phrase::MarkTooOld,
         OutOfMemory | EarlierOutOfMemory => Phrase::MarkOutOfMemory,
