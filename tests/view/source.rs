@@ -278,3 +278,21 @@ fn nothing_is_known_before_a_first_election_without_a_cause() {
     assert_eq!(headline(&replay), "Leader unknown at this time");
     assert!(replay.provenance().iter().all(|it| it.known == Known::Unknown));
 }
+
+#[test]
+fn a_killed_leader_is_not_shown_as_leader_during_the_next_election() {
+    let logs = ["ceph.log.gz", "ceph-mon.b.log.gz", "ceph-mon.c.log.gz", "ceph-mon.a.log.gz"];
+    for folder in ["faults", "faults-20.2.4"] {
+        for names in [&logs[..], &logs[..3], &logs[..1], &logs[1..2], &logs[2..3]] {
+            let files = names.iter().map(|name| (*name, load(&format!("diagnosis/{folder}/leader-killed/{name}"))));
+            let mut has_election_begun = false;
+            at_each_change(recording_from_logs(read(files)), |replay| {
+                let monitors = replay.scene().monitors;
+                has_election_begun |= monitors.iter().any(|mon| mon.state == Some(State::Electing));
+                let is_leader = monitors.iter().any(|mon| mon.name == "a" && mon.state == Some(State::Leader));
+                assert!(!(has_election_begun && is_leader), "{folder}, {names:?}");
+            });
+            assert!(has_election_begun, "{folder}, {names:?}");
+        }
+    }
+}

@@ -28,7 +28,8 @@ pub(in crate::input) fn find(
     let states_of = |(mon, (monitor, election_indexes)): (usize, (&Mon, Vec<usize>))| {
         let certainty = if monitor.log.is_some() { Sure::InLog } else { Sure::Concluded };
         let roles = infer_roles(mon, certainty, elections, &election_indexes, stalls, period);
-        overlay_downtimes(roles, &downtimes(mon, incidents, period.to))
+        let absences = absence_times(mon, elections, &election_indexes, incidents);
+        overlay_downtimes(end_roles(roles, &absences), &downtimes(mon, incidents, period.to))
     };
     merged_log.mons.iter().zip(elections_by_mon).enumerate().map(states_of).collect()
 }
@@ -55,6 +56,41 @@ fn participants(merged_log: &MergedLog, election: &Election) -> Vec<usize> {
     participant_mons.sort_unstable();
     participant_mons.dedup();
     participant_mons
+}
+
+/// Returns the times at which a monitor was lost, or its quorum began an election without it, in order.
+fn absence_times(
+    mon: usize,
+    elections: &[Election],
+    election_indexes: &[usize],
+    incidents: &[Incident],
+) -> Vec<Instant> {
+    let losses = incidents.iter().filter(|incident| incident.kind == Kind::Lost && incident.monitors.contains(&mon));
+    let mut times: Vec<Instant> = losses.map(|loss| loss.when.to).collect();
+    let mut quorum: &[usize] = &[];
+    for (index, election) in elections.iter().enumerate() {
+        // A monitor that is out of quorum can call an election without ending the quorum.
+        let ends_quorum = election.won_at.is_some() || election.called_by.iter().any(|caller| quorum.contains(caller));
+        if ends_quorum && election.won_by != Some(mon) && election_indexes.binary_search(&index).is_err() {
+            times.push(election.at);
+        }
+        quorum = election.quorum.as_deref().unwrap_or(quorum);
+    }
+    times.sort_unstable();
+    times
+}
+
+/// Ends each period as leader or peon at the first of `times` within it. The rest of that period is unknown.
+fn end_roles(states: Vec<Stretch>, times: &[Instant]) -> impl Iterator<Item = Stretch> {
+    states.into_iter().flat_map(|span| {
+        let absent_at = times.get(times.partition_point(|at| *at < span.from));
+        let end = absent_at
+            .filter(|_| matches!(span.state, State::Leader | State::Peon))
+            .map_or(span.to, |at| span.to.min(*at));
+        let parts =
+            [Stretch { to: end, ..span }, Stretch { from: end, to: span.to, state: State::Unknown, is: Sure::Unknown }];
+        parts.into_iter().filter(|part| part.from < part.to)
+    })
 }
 
 /// Returns the periods in which a monitor was not running, in order.
@@ -84,7 +120,7 @@ fn downtimes(mon: usize, incidents: &[Incident], logs_end: Instant) -> Vec<(Inst
 }
 
 /// Returns `states` with every period in `down_periods` overwritten by `State::Down`.
-fn overlay_downtimes(states: Vec<Stretch>, down_periods: &[(Instant, Instant)]) -> Vec<Stretch> {
+fn overlay_downtimes(states: impl Iterator<Item = Stretch>, down_periods: &[(Instant, Instant)]) -> Vec<Stretch> {
     let mut spans: Vec<Stretch> = Vec::new();
     let mut push_span = |span: Stretch| {
         if span.to <= span.from {
