@@ -3,6 +3,7 @@
 use monscope_core::internal::PartitionControls;
 use monscope_core::mon::{Kind, MonId};
 use monscope_core::scenario::gallery;
+use monscope_core::text::Phrase;
 use monscope_core::view::draw::{Form, glyph};
 use monscope_core::view::stage::label::{Around, Detail, extent};
 use monscope_core::view::wording::Lang;
@@ -367,4 +368,21 @@ fn a_monitor_that_has_not_joined_does_not_shrink_the_room_for_a_label() {
         extent(MonId(0), Detail::Full, Around { scene: &scene, usual_epoch: 4, lang: Lang::Zh }, 0.9)
     });
     assert_eq!(usual, with_newcomer);
+}
+
+#[test]
+fn a_restarted_monitor_has_no_epoch_in_its_name_until_it_has_read_one() {
+    let name_at = |at_ms| {
+        let scene = gather(&player("monitors 3\nlatency 50ms\nat 10s restart b", at_ms));
+        StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).discs[1].name.clone()
+    };
+    assert_eq!(name_at(10_010), "mon.b, rank 1, probing");
+    assert!(name_at(20_000).starts_with("mon.b, rank 1, peon, epoch "));
+}
+
+#[test]
+fn the_heal_buttons_and_the_recover_phase_have_different_labels() {
+    for (lang, heal) in Lang::ALL.iter().flat_map(|lang| [(lang, Phrase::HealPartition), (lang, Phrase::MenuHeal)]) {
+        assert_ne!(lang.say(heal), lang.say(Phrase::PhaseRecover));
+    }
 }

@@ -261,13 +261,14 @@ impl StagePainter<'_> {
         let lang = self.lang;
         let quorum_names = self.scene.names_of(mon.quorum);
         let acked_peer = mon.leader_acked.and_then(|rank| self.monitor_by_rank(rank));
-        let omits_epoch = mon.state == Some(StateName::Down) || mon.epoch.is_none();
+        // A monitor that has just started has not read its epoch from the store yet.
+        let omits_epoch = mon.state == Some(StateName::Down) || matches!(mon.epoch, None | Some(0));
         let mut phrases = vec![match mon.rank {
             Some(_) if !is_rank_known && omits_epoch => Phrase::PageMonitorUnrankedDown,
             Some(_) if !is_rank_known => Phrase::PageMonitorUnranked,
             Some(_) if omits_epoch => Phrase::PageMonitorDown,
             Some(_) => Phrase::PageMonitor,
-            None if mon.epoch.is_none() => Phrase::RecordedMonitorOutside,
+            None if omits_epoch => Phrase::RecordedMonitorOutside,
             None => Phrase::PageMonitorOutside,
         }];
         if mon.state == Some(StateName::Leader) && !mon.quorum.is_empty() {
