@@ -6,7 +6,7 @@
 //!
 //! The items documented here are the recommended API. Other public items are hidden: they exist for monscope's page
 //! and CLI, and for code written against earlier releases. Hidden items can change in any release, unless
-//! `docs/compatibility.md` in the repository promises them.
+//! `docs/rust-compatibility.md` in the repository promises them.
 //!
 //! # Parse a scenario
 //!

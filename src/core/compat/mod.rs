@@ -1,7 +1,7 @@
 //! Paths and signatures of earlier releases, as re-exports and thin adapters. New code must not use them.
 //!
 //! `#[deprecated]` on a module applies to the module and the items defined in it, but not to its re-exports.
-//! `tests/released/rust` checks that the old paths compile. `docs/compatibility.md` lists those that were removed.
+//! `tests/released/rust` checks that the old paths compile. `docs/rust-compatibility.md` lists those that were removed.
 #![allow(deprecated, reason = "the adapters use each other")]
 
 #[doc(hidden)]

@@ -135,8 +135,8 @@ terms! {
         "Any monitor in the quorum other than the leader. A peon serves reads of the cluster maps and forwards \
          updates to the leader.",
     phase "Phase" ["phase", "phases"] "leader-dies":
-        "A part of an election in monscope's summary: Detect, Probe, Propose, Vote, Wait, Victory or Recover. Phases \
-         are not Ceph states, and Ceph does not report them. An election can skip or repeat phases.",
+        "A part of an election in monscope's summary: Detect, Probe, Propose, Vote, Wait, Victory, Recover or Commit. \
+         Phases are not Ceph states, and Ceph does not report them. An election can skip or repeat phases.",
     probe "Probe" ["probe", "probes", "probing"] "cold-start":
         "A message that asks the other monitors whether they are running and whether a quorum exists. A monitor sends \
          probes when it starts and whenever it loses contact with its leader.",

@@ -17,6 +17,9 @@ const PRIMER: Article = Article { title: Phrase::PrimerTitle, summary: Phrase::P
 const ELECTION: Article =
     Article { title: Phrase::ManualTitle, summary: Phrase::ManualSummary, stem: "manual/election" };
 
+/// Functions that the guide names, but that have no listing or branch of their own.
+const WRAPPER_FUNCTIONS: [&str; 2] = ["Monitor::handle_command", "Elector::call_election"];
+
 impl Article {
     /// Returns the articles that match `query`. The guide to the code also matches the name of any simulated function.
     pub fn search(query: &str, lang: Lang) -> Vec<Self> {
@@ -37,5 +40,6 @@ fn is_function_name(query: &str) -> bool {
     let listings = [Edition::Luminous, Edition::Modern].map(|edition| Listings::embedded().functions(edition));
     // Paxos has branches, but no listings.
     let procedures = BRANCHES.iter().map(|branch| branch.procedure().ceph_function());
-    listings.into_iter().flatten().map(CodeFunction::name).chain(procedures).any(|name| matches_query(name, query))
+    let mut names = listings.into_iter().flatten().map(CodeFunction::name).chain(procedures).chain(WRAPPER_FUNCTIONS);
+    names.any(|name| matches_query(name, query))
 }
