@@ -42,7 +42,7 @@ fn every_expectation_is_met_with_other_seeds() {
     for entry in GALLERY {
         let mut scenario = read_story(entry.slug);
         // The extra seeds give some stories a slow election or a rare race.
-        for seed in (100..100 + u64::from(scaled(30))).chain([12, 49, 55]) {
+        for seed in (100..100 + u64::from(scaled(30))).chain([12, 49, 55, 80]) {
             scenario.seed = seed;
             assert_eq!(unmet_expectations(&scenario), [""; 0], "{} with seed {seed}", entry.slug);
         }
