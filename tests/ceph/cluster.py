@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import re
 import signal
 import socket
 import time
@@ -18,6 +19,7 @@ ADDRESSES = {"a": "10.0.0.1", "b": "10.0.0.2", "c": "10.0.0.3", "d": "10.0.0.4"}
 MONITORS = "abc"
 FSID = "3f2c1a9e-5b7d-4e60-8a41-c09d6e2b7f15"
 WAIT_SECONDS = 90
+MAX_CREATION_ATTEMPTS = 5
 
 CONFIG = Path("/etc/ceph/ceph.conf")
 ADMIN_KEYRING = Path("/etc/ceph/ceph.client.admin.keyring")
@@ -199,6 +201,11 @@ def create_cluster() -> None:
     wait_for_quorum(MONITORS)
 
 
+def has_only_one_monitor_led() -> bool:
+    logs = "".join((LOGS / f"ceph-mon.{name}.log").read_text(errors="replace") for name in MONITORS)
+    return len(set(re.findall(r"(\S+) is new leader", logs))) <= 1
+
+
 def enable_stretch_mode() -> None:
     """mon.a and mon.b are at the data sites, and mon.c is the tiebreaker."""
     run("ceph mon set election_strategy connectivity")
@@ -217,6 +224,12 @@ class ClusterTest(unittest.TestCase):
 
     def setUp(self) -> None:
         require_isolation()
-        reset_host()
         self.addCleanup(kill_all)
-        create_cluster()
+        # On a busy host, the leader can miss one of the first elections, and the diagnosis would report that.
+        for _ in range(MAX_CREATION_ATTEMPTS):
+            reset_host()
+            create_cluster()
+            if has_only_one_monitor_led():
+                return
+            kill_all()
+        self.fail("every new cluster changed its leader while it started; the host may be overloaded")
