@@ -28,12 +28,9 @@ fn later_health_output_reports_a_failure_but_never_an_all_clear() {
         (text(&[DEGRADED, &health("1/3", "a,c")]), "a,c of 3: absent b"),
         (text(&[HEALTHY, &health("1/4", "a,b,c")]), "a,b,c of 4: absent_unnamed"),
         (text(&[&three_of_five("2h"), &health("1/5", "a,b,c,d")]), "a,b,c,d of 5: absent e"),
-        // The check may date from before the election.
+        // Just after an election, a check may be stale, so only a failure is believed.
         (text(&[&three_of_five("3s"), &health("1/5", "a,b,c,d")]), "a,b,c of 5: absent d,e"),
-        (
-            text(&[&health("1/3", "a,b"), &HEALTHY.replace("6d", "2s"), &health("1/3", "a,b")]),
-            "a,b,c of 3: disagreement",
-        ),
+        (text(&[&health("1/3", "a,b"), &HEALTHY.replace("6d", "2s"), &health("1/3", "a,b")]), "a,b of 3: absent c"),
         (text(&[HEALTHY, &health("1/3", "a,b"), "HEALTH_WARN noout flag(s) set\n"]), "a,b,c of 3: disagreement"),
         (text(&[DEGRADED, HEALTH_OK]), "a,b of 3: absent c"),
         (text(&[HEALTHY, &health("1/3", "a,b"), HEALTH_OK]), "a,b,c of 3: disagreement"),

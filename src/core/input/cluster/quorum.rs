@@ -134,18 +134,12 @@ impl<'a> StatusClaims<'a> {
                 && line.is_after(health.observation)
                 && (line.has_health("HEALTH_OK") || line.source.text.starts_with("HEALTH_"))
         };
-        let is_earlier_copy = |claim: QuorumClaim<'_>| {
-            claim.is_from_health() && claim.has_same_members(health) && status.observation.is_after(claim.observation)
-        };
-        // Soon after an election, a check can still describe the previous quorum.
-        let may_be_stale = || {
-            status.age_secs <= Some(MAX_HEALTH_LAG_SECS)
-                && (health.members.len() > status.members.len() || self.iter().any(is_earlier_copy))
-        };
+        // Soon after an election, a check can still list a monitor that has failed.
+        let may_be_stale = status.age_secs <= Some(MAX_HEALTH_LAG_SECS) && health.members.len() > status.members.len();
         health.observation.is_after(status.observation)
             && health.size > Some(health.members.len())
             && !self.observations.iter().any(is_later_output)
-            && !may_be_stale()
+            && !may_be_stale
     }
 
     /// Fills in the claim's missing leader, size and age from other outputs that report the same quorum.
