@@ -73,6 +73,8 @@ impl<'a> Cluster<'a> {
                 {
                     None
                 }
+                // A health summary does not say which of the other monitors are down and which were removed.
+                Some(quorum) if !quorum.contains(monitor.name) && is_summary_after_removal(quorum, monmap) => None,
                 Some(quorum) if !monitor.name.is_empty() => Some(quorum.contains(monitor.name)),
                 _ => in_quorum_by_own_evidence(monitor, observations),
             };
@@ -192,6 +194,13 @@ impl<'a> Cluster<'a> {
     pub fn is_recent(&self, observation: &Observation, within_us: i64) -> bool {
         observation.at().zip(self.logs_end).is_none_or(|(at, end)| end.since(at) <= within_us)
     }
+}
+
+/// Whether `quorum` comes from a health summary that counts fewer monitors than `monmap` lists.
+fn is_summary_after_removal(quorum: &QuorumClaim<'_>, monmap: Option<&Monmap>) -> bool {
+    quorum.observation.is_health_output()
+        && quorum.observation.monmap().is_none()
+        && quorum.size.zip(monmap).is_some_and(|(size, monmap)| size < monmap.members.len())
 }
 
 /// Returns a conflict if the input describes two clusters, since it is unclear which one to diagnose.

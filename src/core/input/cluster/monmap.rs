@@ -42,6 +42,17 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
         && !reported_monmap.members.iter().any(|member| is_cluster_member(member) || member.name.starts_with("noname-"))
 }
 
+/// Whether `dump` is a `ceph mon dump` that follows `status` and lacks one of its monitors. `monmaptool` does not
+/// count, because it prints a file that the cluster may never have used.
+pub(crate) fn shows_removal_since(dump: &Observation, status: &Observation) -> bool {
+    let (Fact::Monmap(later), Some(earlier)) = (&dump.fact, status.monmap()) else { return false };
+    dump.source.summary == "ceph mon dump"
+        && dump.is_after(status)
+        && later.epoch > earlier.epoch
+        && (earlier.fsid.is_none() || earlier.fsid == later.fsid)
+        && earlier.members.iter().any(|member| later.member(&member.name).is_none())
+}
+
 /// Picks the cluster (by fsid) that the observations support best, and returns its newest monmap. Ties go to the most
 /// detailed monmap.
 pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
@@ -89,9 +100,10 @@ pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
             let later_claims = StatusClaims { observations, monmap: Some(newest) }.later_than(&claim);
             later_claims.iter().rev().find_map(|claim| claim.observation.monmap()).filter(replaces_newest)
         }
-        None => {
-            candidates().filter(|(source, _)| is_quorum_status(source)).map(|(_, monmap)| monmap).rfind(replaces_newest)
-        }
+        None => candidates()
+            .filter(|(source, _)| is_quorum_status(source) && !shows_removal_since(newest_source, source))
+            .map(|(_, monmap)| monmap)
+            .rfind(replaces_newest),
     };
     replacement.or(Some(newest))
 }
