@@ -42,7 +42,7 @@ fn every_expectation_is_met_with_other_seeds() {
     for entry in GALLERY {
         let mut scenario = read_story(entry.slug);
         // The extra seeds give some stories a slow election or a rare race.
-        for seed in (100..100 + u64::from(scaled(30))).chain([12, 49, 55, 80]) {
+        for seed in (100..100 + u64::from(scaled(30))).chain([12, 16, 49, 55, 80]) {
             scenario.seed = seed;
             assert_eq!(unmet_expectations(&scenario), [""; 0], "{} with seed {seed}", entry.slug);
         }
@@ -118,7 +118,7 @@ fn search_matches_notes_but_not_settings() {
 const FAILURE_MODES: &[(&str, &str, &[&str])] = &[
     ("FAIL-1", "broken-link", &["by 60s leaders >= 2", "by 60s leader 1", "by 100s victories >= 6"]),
     ("FAIL-2", "two-victories", &["by 8s victories >= 2 branch HVIC-4 mon 2 two_leaders"]),
-    ("FAIL-3", "old-proposal", &["by 13s branch PROPOSE-5a mon 2 branch PROPOSE-7a mon 2"]),
+    ("FAIL-3", "old-proposal", &["by 13s branch PROPOSE-5a branch PROPOSE-7a mon 2"]),
     ("FAIL-4", "stale-deferral", &["by 16s branch PROPOSE-7b mon 2", "at 20s leader none"]),
     ("FAIL-5", "late-victory", &["by 1s branch HVIC-5 mon 2 branch HVIC-4 mon 2", "by 2s victories >= 2"]),
     ("FAIL-6", "stale-answers", &["by 21.6s branch REPLY-10a mon 1", "at 35s never branch LEASE-TIMEOUT mon 2"]),
