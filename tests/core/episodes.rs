@@ -80,6 +80,7 @@ fn explanations_match_the_transcript() {
         "monitors 3; at 10s latency a - c 7s; at 25s latency a - c 2ms",
         "monitors 3; at 10s quorum exit c; at 11s pause a; at 18s resume a",
         "monitors 3; edition modern; session messenger; seed 271; at 10s loss a - b 0.7; at 75s loss a - b 0",
+        "monitors 3; edition modern; session messenger; at 10s loss a - b 1; at 130s loss a - b 0; at 130s kill c",
         "monitors 7; edition modern; strategy connectivity; seed 10; at 10s partition a b c | d e f g; at 60s heal",
         "monitors 3; at 10s remove a",
         "monitors 5; seed 341; at 10s kill a; at 22s restart a",
