@@ -53,7 +53,7 @@ test("a tool acts once on a double click, and never reverses its own effect", ()
     page.assertNoComplaints();
   }));
 
-test("a tool acts on the monitor that was just clicked, whose menu then offers the way back", () =>
+test("a tool acts on the monitor whose menu is open, which then offers the way back", () =>
   withPage({}, async (page) => {
     await page.open(SANDBOX);
     for (const [tool, wayBack] of [["Kill", "Restart"], ["Quorum exit", "Quorum enter"], ["Partition", "Heal all"]]) {
@@ -71,6 +71,11 @@ test("a tool acts on the monitor that was just clicked, whose menu then offers t
 
 test("a tool's key moves the focus to a monitor", () =>
   withPage({}, async (page) => {
+    await page.open(SANDBOX);
+    await page.monitor("d").click();
+    // Neither the closed menu nor the canceled tool leaves a monitor for the next key to act on.
+    for (const key of ["Escape", "k", "Escape", "k", "Escape"]) await page.page.keyboard.press(key);
+    assert.equal(await countActions(page), 0);
     await page.open(SANDBOX);
     for (const key of ["k", "r", "g", "ArrowRight", "Enter"]) await page.page.keyboard.press(key);
     await page.region.getByText("One side: mon.b.").waitFor();

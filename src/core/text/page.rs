@@ -362,7 +362,7 @@ phrases! {
     HelpFlights = "list the messages in flight and the actions that you can apply to them",
     HelpLog = "in the log: move between lines and go to the selected event",
     HelpEscape = "deselect the tool, or close a menu or dialog",
-    HelpFocused = "When a monitor has focus, K, R, P and E act on it directly.",
+    HelpFocused = "After you move to a monitor with Tab or an arrow key, K, R, P and E act on it directly.",
     HelpLanes = "On the timeline, each monitor has a row: solid for leader, thin for peon, hollow for electing and \
         dotted for probing. Shading shows when map updates are blocked.",
 

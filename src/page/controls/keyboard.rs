@@ -145,8 +145,9 @@ fn handle_letter_key(
 fn on_tool_key(page: &PageHandle, target: &Element, tool: Tool, is_keyboard_focus: bool) {
     // The previous tool's key may have placed the focus, so it does not show which monitor the user means.
     let is_switching = page.tool != Tool::Select && is_keyboard_focus;
+    let takes_one_monitor = !matches!(tool, Tool::Select | Tool::Cut | Tool::Partition);
     match monitor_at(target) {
-        Some(mon) if !is_switching && !matches!(tool, Tool::Select | Tool::Cut | Tool::Partition) => {
+        Some(mon) if !is_switching && takes_one_monitor && page.selected == Some(mon) => {
             page.apply_to_monitor(tool, mon);
         }
         focused_mon => {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::page::browser::icon;
 use crate::page::stage::svg;
 use crate::page::state::{Change, Menu, PageHandle, Tool, use_page, use_run};
-use crate::page::widgets::{arrow_key_target, focus, is_repeated_click, tooltip_text, with_shortcut};
+use crate::page::widgets::{arrow_key_target, focus, is_repeated_click, keep_focus, tooltip_text, with_shortcut};
 
 /// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
 pub const TOOLS: [(Tool, Phrase, &str); 9] = [
@@ -69,6 +69,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     // Make only one button reachable with Tab. The arrow keys move between the buttons.
     let tabbable_tool = if common_tools.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
     let on_key = |event: KeyboardEvent| focus(arrow_key_target(&event));
+    // Moving the focus would close a monitor's menu before the tool could take that monitor.
+    let onmousedown = page.menu.and_then(Menu::monitor).map(|_| Callback::from(keep_focus));
     let tool_button = |&(tool, name, key): &(Tool, Phrase, &'static str)| {
         let is_pressed = page.tool == tool;
         let onclick = page.callback(move |page, event: MouseEvent| {
@@ -80,7 +82,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             <button type="button" class={if is_pressed { "solid" } else { "line" }}
                 tabindex={if tool == tabbable_tool { "0" } else { "-1" }}
                 aria-pressed={is_pressed.to_string()} aria-keyshortcuts={key}
-                title={tooltip_text(lang, name, key, default_hint(tool))} {onclick}>
+                title={tooltip_text(lang, name, key, default_hint(tool))} {onclick} onmousedown={onmousedown.clone()}>
                 { lang.say(name) }
             </button>
         }

@@ -4,10 +4,11 @@ use std::cell::{Cell, RefCell};
 use std::ops::Range;
 
 use monscope_core::internal::{TextEdit, TextHistory};
-use web_sys::{FocusOptions, HtmlElement, HtmlTextAreaElement, InputEvent};
+use web_sys::{HtmlTextAreaElement, InputEvent};
 use yew::NodeRef;
 
 use crate::page::state::PageHandle;
+use crate::page::widgets::focus_without_scrolling;
 
 /// The input types of which an uninterrupted series is one undo step.
 const GROUPED_INPUT_TYPES: [&str; 4] =
@@ -100,10 +101,4 @@ impl EditorField {
         text_area.set_value(text);
         self.set_selection(&if is_same_draft { TextEdit::between(&old_text, text).selection } else { 0..0 });
     }
-}
-
-fn focus_without_scrolling(element: &HtmlElement) {
-    let options = FocusOptions::new();
-    options.set_prevent_scroll(true);
-    let _ = element.focus_with_options(&options);
 }

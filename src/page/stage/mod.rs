@@ -18,10 +18,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::browser::has_coarse_pointer;
 use super::state::{
     CODE_TAB, Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, View, use_page, use_run,
 };
-use super::widgets::{Tooltip, is_repeated_click, position_popup};
+use super::widgets::{Tooltip, focus_without_scrolling, is_repeated_click, position_popup};
 use partition::PartitionButtons;
 use pointer::{PointerHandler, use_pointer_handler};
 use ring::{Highlights, Ring};
@@ -125,12 +126,19 @@ fn on_click(
     let (run, ui, pointer) = (run.clone(), ui.clone(), pointer.clone());
     let (on_monitor_click, on_link_click) = (props.on_monitor_click.clone(), props.on_link_click.clone());
     Callback::from(move |event: MouseEvent| {
-        if pointer.consume_click() || ui.tool != Tool::Select && !is_context_menu && is_repeated_click(&event) {
-            return event.prevent_default();
-        }
         let Some(target) = event.target_dyn_into::<Element>() else {
             return;
         };
+        // A tool's key acts on the focused monitor, so a mouse must not leave the focus there.
+        let is_mouse = (event.detail() > 0 || event.button() == 2) && !has_coarse_pointer();
+        if let Ok(Some(root)) = target.closest(".monscope")
+            && is_mouse
+        {
+            focus_without_scrolling(root.unchecked_ref());
+        }
+        if pointer.consume_click() || ui.tool != Tool::Select && !is_context_menu && is_repeated_click(&event) {
+            return event.prevent_default();
+        }
         if run.is_recorded() {
             monitor_at(&target).filter(|_| !is_context_menu).into_iter().for_each(|mon| on_monitor_click.emit(mon));
         } else if let Some(mon) = monitor_at(&target) {

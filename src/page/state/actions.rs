@@ -25,7 +25,6 @@ impl PageHandle {
 
     /// Applies an action to the cluster, or shows an error if it is invalid.
     pub fn apply(&self, action: Action) {
-        self.dispatch(Change::ActionApplied);
         self.deselect_future_event();
         if self.is_editing() {
             self.seek_to_rounded_time();
@@ -107,13 +106,15 @@ impl PageHandle {
         true
     }
 
-    /// Activates a tool, or applies it at once to the monitor that the user has just clicked.
+    /// Activates a tool, or applies it at once to the monitor whose menu is open.
     pub fn choose_tool(&self, tool: Tool) {
-        let target = self.clicked_mon.filter(|mon| self.tool == Tool::Select && self.selected == Some(*mon));
+        let target = self.menu.and_then(Menu::monitor);
         if matches!(tool, Tool::Cut | Tool::Partition) {
             self.dispatch(Change::Tool(tool));
             self.dispatch(Change::PickAll(target.into_iter().collect()));
-        } else if !target.is_some_and(|mon| self.for_inspected_run().apply_to_monitor(tool, mon)) {
+        } else if target.is_some_and(|mon| self.for_inspected_run().apply_to_monitor(tool, mon)) {
+            self.dispatch(Change::CloseMenu);
+        } else {
             self.dispatch(Change::Tool(tool));
         }
     }

@@ -84,6 +84,13 @@ pub enum Menu {
     More,
 }
 
+impl Menu {
+    /// The monitor whose actions the menu lists.
+    pub const fn monitor(self) -> Option<MonId> {
+        if let Self::Monitor(mon) | Self::MonitorMore(mon) = self { Some(mon) } else { None }
+    }
+}
+
 #[derive(Clone, PartialEq, Eq)]
 pub enum Dialog {
     Help,
@@ -141,9 +148,6 @@ pub struct UiState {
     /// The monitors picked for the active tool: one end of a link, or one side of a partition.
     pub picked_mons: Vec<MonId>,
     pub selected: Option<MonId>,
-    /// The monitor whose menu was opened, until the next action or tool. Unlike `selected`, which the panels also set,
-    /// it shows that the user wants to act on that monitor.
-    pub clicked_mon: Option<MonId>,
     pub selected_event: Option<EventId>,
     pub jumps: Vec<Jump>,
     pub followed: Option<Followed>,
@@ -196,7 +200,6 @@ pub enum Change {
     /// Toggles whether a monitor is picked for the active tool.
     Pick(MonId),
     PickAll(Vec<MonId>),
-    ActionApplied,
     Select(Option<MonId>),
     SelectEvent(Option<EventId>),
     Jumps(Vec<Jump>),
@@ -249,11 +252,8 @@ impl Reducible for UiState {
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
         let mut ui = (*self).clone();
         match change {
-            Change::Tool(tool) => {
-                ui.tool = if ui.tool == tool { Tool::Select } else { tool };
-                ui.picked_mons.clear();
-                (ui.menu, ui.clicked_mon) = (None, None);
-            }
+            Change::Tool(tool) if [ui.tool, Tool::Select].contains(&tool) => ui.cancel_tool(),
+            Change::Tool(tool) => (ui.tool, ui.picked_mons, ui.menu) = (tool, Vec::new(), None),
             Change::Pick(mon) => match ui.picked_mons.iter().position(|picked| *picked == mon) {
                 Some(index) => {
                     ui.picked_mons.remove(index);
@@ -261,7 +261,6 @@ impl Reducible for UiState {
                 None => ui.picked_mons.push(mon),
             },
             Change::PickAll(mons) => ui.picked_mons = mons,
-            Change::ActionApplied => ui.clicked_mon = None,
             Change::Select(mon) => (ui.selected, ui.followed) = (mon, mon.map(Followed::monitor).or(ui.followed)),
             Change::Follow(followed) => ui.followed = Some(followed),
             Change::ConfirmFollowed(followed) => (ui.selected, ui.followed) = (Some(followed.mon), Some(followed)),
@@ -280,9 +279,8 @@ impl Reducible for UiState {
             Change::Experiment(experiment) => (ui.experiment, ui.shows_settings, ui.menu) = (experiment, false, None),
             Change::OpenMenu(menu) => {
                 if let Menu::Monitor(mon) = menu {
+                    ui.cancel_tool();
                     (ui.selected, ui.followed) = (Some(mon), Some(Followed::monitor(mon)));
-                    (ui.clicked_mon, ui.tool) = (Some(mon), Tool::Select);
-                    ui.picked_mons.clear();
                 }
                 ui.menu = Some(menu);
             }
@@ -311,7 +309,8 @@ impl Reducible for UiState {
             Change::SetDragging(is_dragging) => ui.is_dragging = is_dragging,
             Change::AutoAdvance(auto_advance) => ui.auto_advance = auto_advance,
             Change::Explore(is_exploring) => {
-                (ui.is_exploring, ui.tab, ui.selected_event, ui.tool) = (is_exploring, "", None, Tool::Select);
+                ui.cancel_tool();
+                (ui.is_exploring, ui.tab, ui.selected_event) = (is_exploring, "", None);
             }
             Change::ExpandWhy => ui.tab = "why",
             Change::CollapseWhy => (ui.tab, ui.selected_event) = ("", None),
@@ -327,17 +326,9 @@ impl Reducible for UiState {
             Change::ShowAllTools(is_shown) => ui.shows_all_tools = is_shown,
             Change::ShowTimeControls(is_shown) => ui.shows_time_controls = is_shown,
             Change::View(view) => {
-                ui = Self {
-                    view,
-                    menu: None,
-                    dialog: None,
-                    shows_settings: false,
-                    shows_all_tools: false,
-                    experiment: None,
-                    tool: Tool::Select,
-                    picked_mons: Vec::new(),
-                    ..ui
-                }
+                ui.cancel_tool();
+                (ui.view, ui.menu, ui.dialog, ui.experiment) = (view, None, None, None);
+                (ui.shows_settings, ui.shows_all_tools) = (false, false);
             }
             Change::Search(query) => ui.query = query,
             Change::Case(change) => ui.case.apply(change),
@@ -390,6 +381,14 @@ impl UiState {
         self.shows_settings.then_some("settings").or(self.experiment.map(|_| "experiments"))
     }
 
+    /// Also deselects the monitor that the tool's key has focused, so that the next key does not act on it.
+    fn cancel_tool(&mut self) {
+        if std::mem::take(&mut self.tool) != Tool::Select {
+            self.selected = None;
+        }
+        self.picked_mons.clear();
+    }
+
     fn close_menu(&mut self) -> bool {
         let closed_menu = self.menu.take();
         if let Some(Menu::Selection(..)) = closed_menu {
@@ -412,8 +411,7 @@ impl UiState {
         if self.shows_time_controls {
             self.shows_time_controls = false;
         } else if self.tool != Tool::Select {
-            self.tool = Tool::Select;
-            self.picked_mons.clear();
+            self.cancel_tool();
         } else if self.open_sheet_name().is_some() {
             (self.shows_settings, self.experiment) = (false, None);
         } else if self.view == View::Lessons || self.view != View::Run && !self.parts.has_top_bar() {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, HtmlElement, Node, ShadowRoot};
+use web_sys::{Element, FocusOptions, HtmlElement, Node, ShadowRoot};
 use yew::prelude::*;
 
 pub fn focus(element: Option<Element>) {
@@ -12,6 +12,12 @@ pub fn focus(element: Option<Element>) {
         // SVG elements have the same `focus` method as HTML elements.
         let _ = element.unchecked_into::<HtmlElement>().focus();
     }
+}
+
+pub fn focus_without_scrolling(element: &HtmlElement) {
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    let _ = element.focus_with_options(&options);
 }
 
 /// Returns the focused element in the shadow root that contains `node`.

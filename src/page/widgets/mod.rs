@@ -11,7 +11,9 @@ mod text;
 
 pub use buttons::{icon_button, is_repeated_click, link, page_link, select, toggle_group, tooltip_text, with_shortcut};
 pub use copy::{CopyButton, copyable_command, use_copy};
-pub use focus::{arrow_key_target, focus, keep_focus, on_tab_list_key, sibling_buttons, use_popup_focus};
+pub use focus::{
+    arrow_key_target, focus, focus_without_scrolling, keep_focus, on_tab_list_key, sibling_buttons, use_popup_focus,
+};
 pub use loaded::use_loaded;
 pub use modal::Modal;
 pub use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
