@@ -72,7 +72,7 @@ fn the_phases_can_follow_the_minority() {
     phases.follow_side_of(Some(MonId(1)));
     assert!(phases.update(&player));
     assert_eq!(phases.focus(&player).side, [MonId(0), MonId(1)]);
-    assert_eq!(phases.caption(&player, Lang::En).text(), "This side has 2 of the 3 monitors that a quorum needs.");
+    assert_eq!(phases.caption(&player, Lang::En).text(), "A quorum needs 3 monitors, but this side has only 2.");
 
     // The next partition starts with its largest side again.
     let (minority, majority) = (vec![MonId(1)], [0, 2, 3, 4].map(MonId).to_vec());

@@ -130,7 +130,7 @@ fn stepping_announces_the_time_and_the_event() {
         "19.319 seconds. mon.e: no lease for 10 s.",
         "19.341 seconds. mon.b received no lease for 10 s, so it started probing. So did mon.c, mon.d and mon.e.",
         "19.467 seconds. mon.c: propose 5 from b, acked.",
-        "19.494 seconds. mon.b: ack 5 from e, 2 of 3 votes.",
+        "19.494 seconds. mon.b: ack 5 from e, 2 votes (3 needed).",
         "24.438 seconds. At its timeout, mon.b declared victory in epoch 6.",
         "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6.",
     ] {

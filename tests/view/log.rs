@@ -45,7 +45,7 @@ fn the_log_shows_outcomes_under_every_modern_strategy() {
         (scenario.edition, scenario.strategy) = (Edition::Modern, strategy);
         scenario.rank_order = scenario.usual_rank_order();
         let lines = log_lines(&play_failover(scenario), true);
-        for outcome in [" acked ", " 2 of 3 votes ", " now a peon "] {
+        for outcome in [" acked ", " 2 votes (3 needed) ", " now a peon "] {
             let has_outcome = |line: &String| line.contains(outcome);
             assert!(lines.iter().any(has_outcome), "{strategy:?},{outcome}: {lines:#?}");
         }
@@ -64,7 +64,7 @@ fn the_essential_log_lists_a_failover_without_lease_acks() {
     assert_logged("12.000 a you: kill mon.a");
     assert_logged("no lease for 10 s");
     assert_logged("acked");
-    assert_logged("2 of 3 votes");
+    assert_logged("2 votes (3 needed)");
     assert_logged("now a peon");
     assert!(!lines.iter().any(|line| line.contains("lease ack from")));
     assert!(log_lines(&player, false).len() > lines.len());
@@ -115,8 +115,8 @@ fn the_headline_distinguishes_a_normal_startup_from_a_faulty_one() {
 
 #[test]
 fn votes_are_counted_against_the_monmap_of_their_election() {
-    let of_three = ["2 of 2 votes", "vote 3: unanimous"];
-    let of_five = ["2 of 3 votes", "3 of 3 votes", "4 votes (3 needed)", "vote 5: unanimous"];
+    let of_three = ["2 votes (2 needed)", "vote 3: unanimous"];
+    let of_five = ["2 votes (3 needed)", "3 votes (3 needed)", "4 votes (3 needed)", "vote 5: unanimous"];
     for edition in ["luminous", "modern"] {
         for (changes, before, after) in [
             ("monitors 3\nat 30s boot d\nat 50s boot e", &of_three[..], &of_five[..]),

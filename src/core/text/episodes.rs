@@ -107,8 +107,8 @@ phrases! {
     ReactionNoVictoryFrom = "{=strong}{mon}{/} had acked {other}, but timed out without a leader, and started over in \
         epoch {epoch}.",
     ReactionNoVictory = "{=strong}{mon}{/} timed out without a leader, and started over in epoch {epoch}.",
-    ReactionNoMajority = "{=strong}{mon}{/}'s round from {at} timed out with {count} of the {needed} votes needed, so \
-        it started over in epoch {epoch}.",
+    ReactionNoMajority = "{=strong}{mon}{/}'s round from {at} timed out with {count} of {total} votes ({needed} \
+        needed), so it started over in epoch {epoch}.",
     ReactionRoundTimedOut = "{=strong}{mon}{/}'s round timed out, so it started over in epoch {epoch}.",
     ReactionUnexpectedVictory = "The victory of {peer} was not for the round that {=strong}{mon}{/} was in, so {mon} \
         called a new election in epoch {epoch}.",
@@ -125,17 +125,17 @@ phrases! {
     ReactionStillAwaitingVotes = "{=strong}{mon}{/}'s round from {at} had {count} of {total} votes. Without {mons}, it \
         had to wait for its {span} timer.",
     ReactionAwaitingTimer = "No ack can complete the round of {=strong}{mon}{/}, so only its {span} timer can.",
-    ReactionStillTooFewVotes = "{=strong}{mon}{/}'s round from {at} (epoch {epoch}) had only {count} of the {needed} \
-        votes needed.",
-    ReactionOneFailedRound = "Another round failed: {=strong}{mon}{/} had {count} of the {needed} votes needed.",
+    ReactionStillTooFewVotes = "{=strong}{mon}{/}'s round from {at} (epoch {epoch}) had only {count} of {total} \
+        votes ({needed} needed).",
+    ReactionOneFailedRound = "Another round failed: {=strong}{mon}{/} had {count} of {total} votes ({needed} needed).",
     ReactionOneWonRound = "{=strong}{mon}{/} won another round, with {count} of {total} votes.",
-    ReactionFailedRounds = "By then, {n} other rounds had failed. In the last, {=strong}{mon}{/} had {count} of the \
-        {needed} votes needed.",
+    ReactionFailedRounds = "By then, {n} other rounds had failed. In the last, {=strong}{mon}{/} had {count} of \
+        {total} votes ({needed} needed).",
     ReactionMixedRounds = "By then, {n} other rounds had ended, of which {mons} won {victories}. In the last, \
         {=strong}{mon}{/} had {count} of {total} votes.",
     ReactionWonAloneOnTimer = "No peer could ack, so {=strong}{mon}{/} waited for its timer. Its own vote was a \
         majority, so it declared victory in epoch {epoch}.",
-    ReactionTooFewVotes = "{=strong}{mon}{/} had only {count} of the {needed} votes needed.",
+    ReactionTooFewVotes = "{=strong}{mon}{/} had only {count} of {total} votes ({needed} needed).",
     ReactionWonAlone = "{=strong}{mon}{/} is the only monitor in its monmap, so it needed no votes.",
     ReactionWonUnanimously = "With every vote, {=strong}{mon}{/} declared victory at once, in epoch {epoch}.",
     ReactionWon = "At its timeout, {=strong}{mon}{/} declared victory in epoch {epoch}, with {count} of {total} votes.",
@@ -287,7 +287,7 @@ phrases! {
     CaptionAckedByRule = "Acks go to {=strong}{mon}{/}, the candidate that the strategy prefers.",
     CaptionAckedInVain = "Acks go to {=strong}{mon}{/}, which has exited and ignores them.",
     CaptionAwaitingVotes = "{=strong}{mon}{/} has a majority, and is waiting for {mons}.",
-    CaptionTooFewVotes = "{=strong}{mon}{/} has {count} of the {needed} votes that it needs.",
+    CaptionTooFewVotes = "{=strong}{mon}{/} has {count} of {total} votes, but needs {needed}.",
     CaptionAwaitingVictory = "{=strong}{mon}{/} is waiting for {other} to declare victory.",
     CaptionWon = "{=strong}{mon}{/} has declared victory in epoch {epoch}.",
     CaptionWonToo = "{=strong}{mon}{/} and {other} have both declared victory in epoch {epoch}.",
@@ -297,7 +297,7 @@ phrases! {
     CaptionLeading = "{=strong}{mon}{/} is leading a quorum of {count} of the {total} monitors.",
     CaptionLeadingAlone = "{=strong}{mon}{/} is the only monitor, so it leads without an election.",
     CaptionBlocked = "No leader has a working quorum, so map updates are blocked.",
-    CaptionMinority = "This side has {count} of the {needed} monitors that a quorum needs.",
+    CaptionMinority = "A quorum needs {needed} monitors, but this side has only {count}.",
     CaptionNoMajority = "A quorum needs {needed} of {total} monitors, but only {count} can vote.",
     CaptionNoReachableMajority = "No monitor can collect the {needed} votes that a leader needs.",
     CaptionNoEligibleLeader = "No monitor that can reach a majority may lead.",

@@ -188,6 +188,7 @@ phrases! {
     LostCut = "link cut",
     LostStale = "sent before the sender or receiver restarted",
     LostByHand = "dropped manually",
+    #[deprecated(note = "its total is the majority; use `OutcomeVoteMore`")]
     OutcomeVote = "{votes} of {need} votes",
     OutcomeVoteMore = "{votes} votes ({need} needed)",
     OutcomeNotParticipating = "no election, not participating",

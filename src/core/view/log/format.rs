@@ -256,15 +256,11 @@ impl EventFormatter<'_> {
         Phrase::verbatim(self.lang.outcome_template(branch)).with("state", state).text(self.lang)
     }
 
-    /// Describes the candidate's vote count: `2 of 3 votes`.
+    /// Describes the candidate's vote count: `2 votes (3 needed)`.
     fn describe_vote_count(&self) -> String {
         let (vote_count, member_count) = self.event.vote_tally();
         let majority = member_count / 2 + 1;
-        let phrase = match vote_count {
-            count if count == member_count => Phrase::OutcomeVoteAll,
-            count if count > majority => Phrase::OutcomeVoteMore,
-            _ => Phrase::OutcomeVote,
-        };
+        let phrase = if vote_count == member_count { Phrase::OutcomeVoteAll } else { Phrase::OutcomeVoteMore };
         phrase.with("votes", u64::from(vote_count)).with("need", u64::from(majority)).text(self.lang)
     }
 }
