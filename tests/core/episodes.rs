@@ -166,6 +166,20 @@ fn the_caption_describes_a_sync() {
 }
 
 #[test]
+fn the_status_names_a_fault_unless_that_would_repeat_who_is_out_of_quorum() {
+    for (actions, seconds, status) in [
+        ("kill a b", 40, "mon.a and mon.b are out of quorum. /  / "),
+        ("quorum exit a", 40, "mon.a is out of quorum. /  / "),
+        ("kill e", 11, " / mon.e is down. / "),
+        ("kill e; at 10s cut c - d", 40, "mon.e is out of quorum. / mon.e is down. The link"),
+    ] {
+        let player = play_until(&format!("monitors 5; at 10s {actions}"), seconds);
+        let shown = oracle::screen_text(&player, &mut Phases::new(&player));
+        assert!(shown.contains(status), "{shown}");
+    }
+}
+
+#[test]
 fn text_is_stable_during_recurring_faults_and_names_persistent_faults() {
     let flap = "every 10s from 30s to 600s cut d - e then heal after 5s";
     for (fault, repetition, outcome, persistent) in [

@@ -1,8 +1,9 @@
 //! Builds the headline above the cluster view: the cluster's condition, and the faults in force.
 
-use super::scene::Scene;
+use super::scene::{MonScene, Scene};
 use crate::mon::{State, Time};
 use crate::player::episodes::conclusion::Outcome;
+use crate::player::episodes::fault::Fault;
 use crate::player::phases::PhaseKind;
 use crate::view::episodes::{describe_faults, join_sentences};
 use crate::view::verdict::{Verdict, lacks_majority, leader_headline, membership_line, verdict};
@@ -26,13 +27,20 @@ pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         // A filter can block updates without ending the quorum.
         (Outcome::NoQuorum, _) if !scene.filters.is_empty() => with_faults(verdict.headline, verdict.count),
         (Outcome::NoQuorum, _) => with_faults(Said::from(Phrase::VerdictNoQuorum).line(lang), verdict.count),
-        (Outcome::Quorum, Some(leader)) => Verdict {
-            headline: leader_headline(leader, lang),
-            count: Line::default(),
-            line: membership_line(scene, leader, lang),
-            since: faults,
-        },
-        (_, Some(_)) => Verdict { since: faults, ..verdict },
+        (outcome, Some(leader)) => {
+            let membership = membership_line(scene, leader, lang);
+            let (headline, line) = match outcome {
+                Outcome::Quorum => (leader_headline(leader, lang), membership.clone()),
+                _ => (verdict.headline, verdict.line),
+            };
+            let is_repeated = line == membership && faults_only_name_absent_monitors(scene, leader);
+            Verdict {
+                headline,
+                count: Line::default(),
+                line,
+                since: if is_repeated { Line::default() } else { faults },
+            }
+        }
         (_, None) => match election_headline(scene, lang) {
             Some(headline) => {
                 let mut outage = verdict.headline;
@@ -42,6 +50,14 @@ pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
             None => with_faults(verdict.headline, verdict.count),
         },
     }
+}
+
+/// Whether each fault is the state of a monitor that is out of quorum. Its label already shows that state.
+fn faults_only_name_absent_monitors(scene: &Scene, leader: &MonScene) -> bool {
+    let is_absent = |mon| scene.mon(mon).and_then(|mon| mon.rank).is_some_and(|rank| !leader.quorum.contains(rank));
+    let names_absent_monitor =
+        |fault: &Fault| matches!(*fault, Fault::Down(mon) | Fault::Paused(mon) | Fault::Exited(mon) if is_absent(mon));
+    !scene.focus.has_recurring_faults && scene.focus.faults.iter().all(names_absent_monitor)
 }
 
 fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
