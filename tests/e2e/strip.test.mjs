@@ -99,22 +99,46 @@ test("dragging the axis travels, and so does a drag in the lanes", () =>
     page.assertNoComplaints();
   }));
 
-test("a hover tells what is there and lets its family stand out; a click keeps it, Escape lets it go", () =>
+test("a hover highlights related events; a click selects a mark, and moves the time anywhere else", () =>
   withPage({}, async (page) => {
-    const { painted, box, mouse, keys } = await at(page, 25_000);
+    const { painted, clock, box, mouse, keys } = await at(page, 25_000);
     const plain = await painted();
     // The bar of mon.a, which leads there.
-    await mouse.move(box.x + 300, box.y + 34);
+    const y = box.y + 34;
+    await mouse.move(box.x + 300, y);
     const tip = page.region.getByText(/victory 4|election timer|propose|ack|probe/).last();
     await tip.waitFor();
     await page.until(async () => (await painted()) !== plain, "related events are highlighted");
-    await mouse.down();
-    await mouse.up();
-    await mouse.move(box.x + 300, box.y - 60);
+    // Look for the crown of mon.b, above the lanes.
+    let x = box.x + box.width;
+    await page.until(async () => {
+      await mouse.move((x -= 8), box.y + 13);
+      return page.region.locator(".strip .tip:visible").count();
+    }, "the pointer is on a mark");
+    await mouse.click(x, box.y + 13);
+    await mouse.move(x, box.y - 60);
     assert.notEqual(await painted(), plain, "selected");
+    assert.equal(await clock(), 25);
     await keys.press("Escape");
     await page.until(async () => (await painted()) === plain, "the selection is cleared");
+    await mouse.click(box.x + 300, y);
+    assert.ok((await clock()) > 12 && (await clock()) < 25);
     page.assertNoComplaints();
+  }));
+
+test("a click seeks to the phase above it, and the lanes follow the phases after a drag", () =>
+  withPage({}, async (page) => {
+    const { box, mouse } = await at(page, 5_000, "", "Phases");
+    const phases = page.region.getByRole("group", { name: "Phases" });
+    const y = box.y + box.height / 2;
+    await mouse.click(box.x + box.width - 20, y);
+    assert.ok((await page.now()) > 5_000, "a time that has not been played yet");
+    await mouse.down();
+    await mouse.move(box.x + 100, y, { steps: 2 });
+    await mouse.up();
+    const [current, playhead] = [phases.locator("[aria-current]"), page.region.locator(".playhead")];
+    const [{ x: left, width }, { x }] = [await current.boundingBox(), await playhead.boundingBox()];
+    assert.ok(left > box.x + 100 && x >= left && x <= left + width, `the playhead at ${x} is not under its phase`);
   }));
 
 test("wheel and keys look closer, elsewhere, and at all of it", () =>

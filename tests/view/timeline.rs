@@ -1,5 +1,6 @@
 //! The timeline: its data, drawing and hit testing, and its cost for long runs.
 
+use monscope_core::internal::{PhaseBar, Phases};
 use monscope_core::mon::{Kind, MonId, Span, State, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{GALLERY, find};
@@ -233,6 +234,22 @@ fn hit_testing_finds_messages_marks_and_states() {
     let state_hit = view.hit(view.x(Time(15_000_000)), heights.lane(MonId(0)));
     assert_eq!(state_hit.map(|found| event(found.event).state), Some(State::Down));
     assert_eq!(view.hit(x, heights.bottom + 30.0), None);
+}
+
+#[test]
+fn only_a_drawn_mark_or_message_can_be_clicked() {
+    for (until_s, has_messages) in [(5, false), (26, true)] {
+        let (player, facts) = play(read_built_in("leader-dies"), until_s);
+        let bar = PhaseBar::new(&player, &Phases::analyzed(&player));
+        let room = Room { width: PAGE_WIDTH, height: 92.0, ..WIDE_ROOM };
+        let view = Strip::new(&player, &facts, bar.scale(facts.folding(), room.width, player.now()), 0, room, Lang::En);
+        let points = (0..PAGE_WIDTH as u16).flat_map(|x| (0..92_u8).map(move |y| (f32::from(x), f32::from(y))));
+        let hits: Vec<_> = points.step_by(3).filter_map(|(x, y)| view.hit_mark(x, y)).collect();
+        assert_eq!(hits.iter().any(|hit| hit.message), has_messages);
+        // The phase bar replaces the marks of victories, and a monitor's state is not a mark.
+        let kinds = hits.iter().filter(|hit| !hit.message).filter_map(|hit| player.event(hit.event)).map(|it| it.kind);
+        assert!(kinds.clone().all(|kind| kind == EventKind::User), "{:?}", kinds.collect::<Vec<_>>());
+    }
 }
 
 #[test]

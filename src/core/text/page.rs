@@ -350,8 +350,8 @@ phrases! {
     HelpPresent = "presenter mode: enlarge the cluster and the narration (press B to blank the screen)",
     StoryPresent = "Present",
     HelpStrip = "When the timeline has focus, press ←/→ to step, +/− to zoom, 0 to show the whole run, Shift+←/→ to \
-        scroll, and Enter to select. Drag to move through time, Shift-drag to scroll, and Alt-drag to select a range \
-        to loop. Use the mouse wheel to zoom.",
+        scroll, and Enter to select. Click or drag to move through time, Shift-drag to scroll, and Alt-drag to select \
+        a range to loop. Use the mouse wheel to zoom.",
     HelpRestart = "back to the start",
     HelpSpeed = "slower / faster",
     HelpTools = "tools: kill, restart, pause (with Shift: resume), cut a link, partition the network, exit the quorum \

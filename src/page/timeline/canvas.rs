@@ -233,6 +233,14 @@ impl TimelineRenderer {
         }
     }
 
+    /// Returns the time that a pointer at `x` seeks to. The phase bar also shows phases that have not been played yet.
+    pub(super) fn seek_time(&self, source: &dyn Source, x: f32) -> Time {
+        match &self.phase_bar {
+            Some(bar) => bar.scale(self.data.folding(), self.width(), Time(u64::MAX)).time((x * SUB as f32) as i64),
+            None => self.layout(source).time(x),
+        }
+    }
+
     /// Whether the axis is the phase bar, which cannot be zoomed or panned.
     pub(super) const fn has_fixed_axis(&self) -> bool {
         self.phase_bar.is_some()

@@ -44,8 +44,7 @@ impl Strip<'_> {
         let (start, end) = (self.time(from_x - 8.0), self.time(to_x + 8.0));
         let is_in_range = |flight: &&Flight| flight.sent <= end && self.facts.visible_until(flight) >= start;
         for flight in self.facts.flights_in(start.min(first_tile_time), first_tile_time) {
-            let tile_index = self.scale.x(flight.sent) / SUB / TILE_WIDTH;
-            if flight.sent < first_tile_time && is_in_range(&flight) && !self.is_tile_dense(tile_index) {
+            if flight.sent < first_tile_time && is_in_range(&flight) && !self.is_dense_at(flight.sent) {
                 self.draw_message(picture, flight);
             }
         }
@@ -72,10 +71,14 @@ impl Strip<'_> {
         self.sent_between(tile_start, tile_end).len() > MAX_ARROWS_PER_TILE
     }
 
+    pub(super) fn is_dense_at(&self, at: Time) -> bool {
+        self.is_tile_dense(self.scale.x(at) / SUB / TILE_WIDTH)
+    }
+
     /// Whether the end of the timeline has too many messages for arrows. When this becomes true, the arrows already
     /// painted there must be repainted as bars.
     pub fn ends_dense(&self) -> bool {
-        self.scale.phase_axis.is_none() && self.is_tile_dense(self.scale.x(self.facts.until) / SUB / TILE_WIDTH)
+        self.scale.phase_axis.is_none() && self.is_dense_at(self.facts.until)
     }
 
     /// Returns the messages sent between two positions, given in pixels from time zero.

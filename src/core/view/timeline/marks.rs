@@ -15,7 +15,7 @@ const MAX_LABEL_WIDTH: f32 = 260.0;
 const MARK_COLUMN_WIDTH: i64 = 8;
 
 impl Strip<'_> {
-    pub(super) fn marks_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Landmark> {
+    fn marks_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Landmark> {
         let marks = self.facts.marks();
         let first_index = marks.partition_point(|mark| mark.at < from);
         marks[first_index..].iter().take_while(move |mark| mark.at <= to)
@@ -29,21 +29,27 @@ impl Strip<'_> {
         }
     }
 
-    pub(super) fn draw_marks(&self, picture: &mut Picture, from_x: f32, to_x: f32) {
-        let (start, end) = (self.time(from_x - MAX_LABEL_WIDTH), self.time(to_x + MAX_LABEL_WIDTH));
+    /// Returns the marks that are drawn in a horizontal range.
+    pub(super) fn visible_marks(&self, from_x: f32, to_x: f32) -> impl Iterator<Item = &Landmark> {
         let mut last_drawn_columns = [i64::MIN; 2];
-        for mark in self.marks_in(start, end) {
-            let (subpixel_x, x) = (self.scale.x(mark.at), self.x(mark.at));
-            let y = self.mark_y(mark);
-            // Draw one mark per column above the lanes, and one inside them. Violations are always drawn.
-            let last_column = &mut last_drawn_columns[usize::from(y > self.heights.top)];
-            let column = subpixel_x / (MARK_COLUMN_WIDTH * SUB);
-            if std::mem::replace(last_column, column) == column && mark.kind != MarkKind::Violation {
-                continue;
-            }
+        self.marks_in(self.time(from_x - MAX_LABEL_WIDTH), self.time(to_x + MAX_LABEL_WIDTH)).filter(move |mark| {
+            // Draw one mark per column above the lanes, and one inside them.
+            let last_column = &mut last_drawn_columns[usize::from(self.mark_y(mark) > self.heights.top)];
+            let column = self.scale.x(mark.at) / (MARK_COLUMN_WIDTH * SUB);
+            let is_first = std::mem::replace(last_column, column) != column;
             match mark.kind {
-                // Skip victories when the phase bar is visible, because it already shows them.
-                MarkKind::Victory if self.scale.phase_axis.is_some() => {}
+                MarkKind::Violation => true,
+                // The phase bar already shows the victories.
+                MarkKind::Victory => is_first && self.scale.phase_axis.is_none(),
+                MarkKind::Deed | MarkKind::End => is_first,
+            }
+        })
+    }
+
+    pub(super) fn draw_marks(&self, picture: &mut Picture, from_x: f32, to_x: f32) {
+        for mark in self.visible_marks(from_x, to_x) {
+            let (x, y) = (self.x(mark.at), self.mark_y(mark));
+            match mark.kind {
                 MarkKind::Victory => picture.crowns.push((x + 7.0, self.heights.top - 4.0)),
                 MarkKind::Deed if mark.mon.is_none() => {
                     let bottom = self.heights.bottom;

@@ -239,32 +239,32 @@ impl<'a> Strip<'a> {
         self.x(last_outage.map_or(idle_start, |(at, _)| idle_start.min(*at)))
     }
 
+    /// Returns the mark or message that is drawn at a point.
+    #[doc(hidden)]
+    pub fn hit_mark(&self, x: f32, y: f32) -> Option<Found> {
+        let is_near = |mark: &&Landmark| vector_length(self.x(mark.at) - x, self.mark_y(mark) - y) <= HIT_TOLERANCE;
+        if let Some(mark) = self.visible_marks(x, x).find(is_near) {
+            return Some(Found { event: mark.event, message: false });
+        }
+        let is_drawn = |flight: &&Flight| match self.scale.phase_axis {
+            _ if self.viewport.bare => false,
+            Some(axis) => axis.shows_message(flight),
+            None => !self.is_dense_at(flight.sent),
+        };
+        let flights = self.facts.flights_in(self.time(x - HIT_TOLERANCE), self.time(x + HIT_TOLERANCE));
+        let distances = flights.filter(is_drawn).flat_map(|flight| {
+            self.arrow(flight).lines().map(move |(a, b)| (distance_to_segment((x, y), a, b), flight.last))
+        });
+        let (distance, event) = distances.min_by(|a, b| a.0.total_cmp(&b.0))?;
+        (distance < HIT_TOLERANCE).then_some(Found { event, message: true })
+    }
+
     /// Returns the mark, message or monitor state at a point.
     pub fn hit(&self, x: f32, y: f32) -> Option<Found> {
-        let (from, to) = (self.time(x - HIT_TOLERANCE), self.time(x + HIT_TOLERANCE));
-        let make_hit = |event, is_message| Found { event, message: is_message };
-        let mark = self.marks_in(from, to).find(|mark| {
-            let position = (self.x(mark.at), self.mark_y(mark));
-            distance_to_segment((x, y), position, position) <= HIT_TOLERANCE
-        });
-        if let Some(mark) = mark {
-            return Some(make_hit(mark.event, false));
-        }
-        let mut nearest_arrow = (HIT_TOLERANCE, None);
-        if !self.viewport.bare {
-            let is_drawn = |flight: &&Flight| self.scale.phase_axis.is_none_or(|axis| axis.shows_message(flight));
-            for flight in self.facts.flights_in(from, to).filter(is_drawn) {
-                for (a, b) in self.arrow(flight).lines() {
-                    let distance = distance_to_segment((x, y), a, b);
-                    if distance < nearest_arrow.0 {
-                        nearest_arrow = (distance, Some(flight.last));
-                    }
-                }
-            }
-        }
-        if let Some(event) = nearest_arrow.1 {
-            return Some(make_hit(event, true));
-        }
+        self.hit_mark(x, y).or_else(|| self.hit_state(x, y))
+    }
+
+    fn hit_state(&self, x: f32, y: f32) -> Option<Found> {
         let lane_index = (y - self.heights.top) / self.heights.pitch;
         let is_within_run = x <= self.x(self.facts.until) + HIT_TOLERANCE;
         if !is_within_run || lane_index < 0.0 || lane_index >= self.facts.monitors() as f32 {
@@ -273,7 +273,7 @@ impl<'a> Strip<'a> {
         let state_changes = self.facts.lane(MonId(lane_index as u8));
         let at = self.time(x);
         let index = state_changes.partition_point(|step| step.at <= at);
-        Some(make_hit(state_changes[index.checked_sub(1)?].event, false))
+        Some(Found { event: state_changes[index.checked_sub(1)?].event, message: false })
     }
 }
 

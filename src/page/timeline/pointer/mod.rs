@@ -11,7 +11,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::view::Source;
 use monscope_core::view::log::line as log_line;
-use monscope_core::view::timeline::Found;
+use monscope_core::view::timeline::{Found, Strip};
 use monscope_core::view::why::subject;
 use monscope_core::view::wording::template::decimal;
 use monscope_core::view::wording::{Lang, Phrase, thousandths};
@@ -224,8 +224,7 @@ impl TimelineController {
             "pointermove" => self.on_pointer_move(x, y),
             "pointerup" => {
                 if let Some(Gesture::Pressed(_)) = self.gesture.get() {
-                    let hit = self.hit_test(x, y);
-                    self.select(hit);
+                    self.on_click(x, y);
                 }
                 self.end_gesture();
             }
@@ -281,25 +280,16 @@ impl TimelineController {
             return self.gesture.set(Some(Gesture::SelectingLoop(from)));
         }
         self.gesture.set(Some(Gesture::Pressed(x)));
-        let starts_scrub = self.run.with_source(|source| {
-            let renderer = self.renderer.borrow();
-            let layout = renderer.layout(source);
-            let heights = layout.heights();
-            let is_near_playhead = (layout.x(source.now()) - x).abs() < 7.0;
-            // Start scrubbing immediately where there is nothing to select.
-            !renderer.has_selectable_events() || y > heights.bottom + 2.0 || y < heights.top - 2.0 || is_near_playhead
-        });
-        if starts_scrub {
+        // Start scrubbing immediately where there is nothing to select.
+        let bottom = self.run.with_source(|source| self.renderer.borrow().layout(source).heights().bottom);
+        if !self.renderer.borrow().has_selectable_events() || y > bottom + 2.0 {
             self.scrub_to(x);
         }
     }
 
     fn on_pointer_move(&self, x: f32, y: f32) {
         match self.gesture.get() {
-            None => {
-                let hit = self.hit_test(x, y);
-                self.set_hover(hit, x, y);
-            }
+            None => self.set_hover(self.hit_test(|layout| layout.hit(x, y)), x, y),
             Some(Gesture::Pressed(press_x)) if (x - press_x).abs() < DRAG_THRESHOLD_PX => {}
             Some(Gesture::Pressed(_) | Gesture::Scrubbing(_)) => self.scrub_to(x),
             Some(Gesture::SelectingLoop(from)) => {
@@ -314,17 +304,20 @@ impl TimelineController {
     }
 
     fn time_at(&self, x: f32) -> Time {
-        let renderer = self.renderer.borrow();
-        self.run.with_source(|source| renderer.layout(source).time(x))
+        self.run.with_source(|source| self.renderer.borrow().seek_time(source, x))
     }
 
-    fn hit_test(&self, x: f32, y: f32) -> Option<Found> {
+    fn hit_test(&self, test: impl FnOnce(Strip<'_>) -> Option<Found>) -> Option<Found> {
         let renderer = self.renderer.borrow();
-        self.run.with_source(|source| renderer.layout(source).hit(x, y)).filter(|_| renderer.has_selectable_events())
+        self.run.with_source(|source| test(renderer.layout(source))).filter(|_| renderer.has_selectable_events())
     }
 
-    fn select(&self, hit: Option<Found>) {
-        let event = hit.map(|hit| hit.event);
+    /// Selects the mark or message at a point, or else moves the playhead there.
+    fn on_click(&self, x: f32, y: f32) {
+        let event = self.hit_test(|layout| layout.hit_mark(x, y)).map(|hit| hit.event);
+        if event.is_none() {
+            self.scrub_to(x);
+        }
         // A long run discards old events, so seek to a discarded event to simulate it again.
         let is_retained = |id: u32| self.run.with_player(|player| !player.known_between(id - 1, id).is_empty());
         if let Some(event) = event.filter(|event| !is_retained(event.get())) {
@@ -334,8 +327,9 @@ impl TimelineController {
     }
 
     fn end_gesture(&self) {
-        if let Some(Gesture::Scrubbing(true)) = self.gesture.take() {
-            self.run.set_playing(true);
+        // This also redraws a paused timeline, whose axis was frozen during the drag.
+        if let Some(Gesture::Scrubbing(was_playing)) = self.gesture.take() {
+            self.run.set_playing(was_playing);
         }
     }
 
