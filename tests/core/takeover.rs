@@ -6,6 +6,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{self, GALLERY};
 use monscope_core::scenario::{Action, By, Scenario, read};
 use monscope_core::view::menu::cut_off;
+use monscope_test_support::dice::Dice;
 
 use crate::course::lessons;
 
@@ -50,6 +51,23 @@ fn an_earlier_action_replaces_the_takeover() {
     player.seek(Time::from_ms(7_000));
     player.apply(kill(4)).expect("a valid action");
     assert_eq!(leader_at_35s(player), Some(MonId(1)), "`apply` must not suspend the script");
+}
+
+#[test]
+fn undo_restores_the_actions_that_an_earlier_action_discarded() {
+    for seed in 0..50 {
+        let (mut dice, mut player, mut earlier_runs) = (Dice::new(seed), Player::new(gallery::first()), Vec::new());
+        for _ in 0..=dice.below(5) {
+            player.seek(Time::from_ms(1_000 + dice.below(30_000)));
+            earlier_runs.push((player.now(), player.document(), player.takeover_time()));
+            player.take_over(kill(dice.below(5) as u8)).expect("a valid action");
+        }
+        while let Some((at, document, takeover_time)) = earlier_runs.pop() {
+            player.seek(Time::from_ms(40_000));
+            assert!(player.undo());
+            assert_eq!((player.now(), player.document(), player.takeover_time()), (at, document, takeover_time));
+        }
+    }
 }
 
 #[test]

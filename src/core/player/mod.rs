@@ -31,6 +31,8 @@ pub mod script;
 mod story;
 mod takeover;
 
+use std::sync::Arc;
+
 #[allow(deprecated, reason = "released paths")]
 pub use crate::compat::{tour, trial, what_if};
 use crate::mon::{MonId, Rank, Time};
@@ -119,7 +121,9 @@ impl Player {
         action.check(self.scenario.monitors.len(), self.scenario.network.session)?;
         let now = self.now();
         self.advance_to(now);
+        let replaced = self.timeline.has_pending_user_actions().then(|| Arc::new(self.timeline.clone()));
         self.fork_run();
+        self.timeline.replaced = replaced.or(self.timeline.replaced.take());
         self.expectations.invalidate_from(now);
         let index = self.timeline.insert(Scripted { at: now, action, by: By::User });
         let event_id = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
@@ -354,7 +358,8 @@ impl Player {
         self.timeline.entries[..self.timeline.applied_count].iter().rev().find(|entry| entry.by == By::User)
     }
 
-    /// Reverts the user's latest action, and moves to just before it. Returns `false` if there is none.
+    /// Reverts the user's latest action, restores any later actions that it discarded, and moves to just before it.
+    /// Returns `false` if there is none.
     pub fn undo(&mut self) -> bool {
         let Some(action_index) =
             self.timeline.entries[..self.timeline.applied_count].iter().rposition(|entry| entry.by == By::User)
@@ -374,7 +379,9 @@ impl Player {
         }
         self.idle_until(action_time);
         // The run is now just before the action, so discarding everything after this position removes the action.
+        let replaced = self.timeline.replaced.clone().filter(|replaced| replaced.applied_count == action_index);
         self.fork_run();
+        replaced.into_iter().for_each(|replaced| self.timeline.restore(Arc::unwrap_or_clone(replaced)));
         self.finish_seek();
         true
     }

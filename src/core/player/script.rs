@@ -1,5 +1,7 @@
 //! The merged list of the author's and the user's actions, and the current position in it.
 
+use std::sync::Arc;
+
 use super::takeover::Takeover;
 use crate::mon::Time;
 use crate::scenario::{By, Scenario, Scripted};
@@ -13,11 +15,13 @@ pub struct Timeline {
     /// A counter that is incremented whenever `entries` is modified.
     pub(super) revision: u32,
     pub(super) takeover: Option<Takeover>,
+    /// The timeline just before the latest action that discarded later ones, for undo.
+    pub(super) replaced: Option<Arc<Self>>,
 }
 
 impl Timeline {
     pub fn new(scenario: &Scenario) -> Self {
-        Self { entries: scenario.timeline(), applied_count: 0, revision: 0, takeover: None }
+        Self { entries: scenario.timeline(), applied_count: 0, revision: 0, takeover: None, replaced: None }
     }
 
     pub fn next_at(&self) -> Option<Time> {
@@ -52,6 +56,15 @@ impl Timeline {
         self.entries.extend(pending_entries);
     }
 
+    pub(super) fn has_pending_user_actions(&self) -> bool {
+        self.entries[self.applied_count..].iter().any(|entry| entry.by == By::User)
+    }
+
+    /// Replaces the entries with those of an earlier timeline, which must begin with the applied ones.
+    pub(super) fn restore(&mut self, earlier: Self) {
+        *self = Self { applied_count: self.applied_count, revision: self.revision + 1, ..earlier };
+    }
+
     /// Removes the user's pending actions, and keeps the author's, including those that they had suspended.
     pub(super) fn remove_pending_user_actions(&mut self) {
         self.revision += 1;
@@ -63,6 +76,9 @@ impl Timeline {
         });
         if let Some(takeover) = self.takeover.take_if(|takeover| takeover.index >= applied_count) {
             self.entries.extend(takeover.suspended);
+        }
+        while let Some(replaced) = self.replaced.take_if(|replaced| replaced.applied_count >= applied_count) {
+            self.replaced.clone_from(&replaced.replaced);
         }
     }
 }

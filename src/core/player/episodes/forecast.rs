@@ -172,7 +172,7 @@ impl Forecast {
 
     /// Starts a forecast that finds only the outcome. It is faster, because it traces no events to collect evidence.
     pub fn without_evidence(world: World, max_steps: usize) -> Self {
-        let timeline = Timeline { entries: Vec::new(), applied_count: 0, revision: 0, takeover: None };
+        let timeline = Timeline { entries: Vec::new(), applied_count: 0, revision: 0, takeover: None, replaced: None };
         Self { max_steps, ..Self::new(Player::without_history(Scenario::of(0), world, timeline)) }
     }
 

@@ -3,14 +3,12 @@
 
 use crate::mon::Time;
 use crate::player::Player;
-use crate::player::takeover::Takeover;
-use crate::scenario::{By, Scripted};
+use crate::player::script::Timeline;
 
 /// The data needed to replay a run that the user left by acting at an earlier time.
 #[derive(Clone, Debug)]
 pub(in crate::player) struct AbandonedRun {
-    script: Vec<Scripted>,
-    takeover: Option<Takeover>,
+    timeline: Timeline,
     /// The id of the last event that this run has in common with the current run.
     last_shared_event: u32,
     simulated_until: Time,
@@ -21,10 +19,7 @@ impl Player {
     /// Discards the simulated events and user actions after the current position, and saves them as the abandoned run.
     pub(in crate::player) fn fork_run(&mut self) {
         let current_event_id = self.world.last_event();
-        let is_user_action = |entry: &Scripted| entry.by == By::User;
-        if self.timeline.entries[self.timeline.applied_count..].iter().any(is_user_action)
-            || self.trace.last_id > current_event_id
-        {
+        if self.timeline.has_pending_user_actions() || self.trace.last_id > current_event_id {
             self.abandoned_run = Some(self.to_abandoned_run(current_event_id));
         }
         self.truncate_history(current_event_id);
@@ -43,12 +38,7 @@ impl Player {
     }
 
     fn to_abandoned_run(&self, last_shared_event: u32) -> AbandonedRun {
-        AbandonedRun {
-            script: self.timeline.entries.to_vec(),
-            takeover: self.timeline.takeover.clone(),
-            last_shared_event,
-            simulated_until: self.known_until(),
-        }
+        AbandonedRun { timeline: self.timeline.clone(), last_shared_event, simulated_until: self.known_until() }
     }
 
     /// Returns whether there is an abandoned run to restore.
@@ -69,9 +59,7 @@ impl Player {
         let current_run = self.to_abandoned_run(run_to_restore.last_shared_event);
         self.restore_keyframe(|world, _| world.last_event() <= run_to_restore.last_shared_event);
         self.truncate_history(run_to_restore.last_shared_event);
-        self.timeline.entries = run_to_restore.script;
-        self.timeline.takeover = run_to_restore.takeover;
-        self.timeline.revision += 1;
+        self.timeline.restore(run_to_restore.timeline);
         self.abandoned_run = Some(current_run);
         self.finish_seek();
         Some(run_to_restore.simulated_until)
