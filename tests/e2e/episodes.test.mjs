@@ -176,6 +176,20 @@ test("a replay continues with Why's own buttons, and with the arrow keys", () =>
     assert.equal(await steps.count(), first);
   }));
 
+test("on a phone, a replay and a repair play in view, with the caption and a way to step", () =>
+  withPage({ clock: "manual", viewport: { width: 360, height: 640 }, hasTouch: true }, async (page) => {
+    await open(page, "monitors 5; at 10s kill a b c", 40);
+    for (const name of ["Restart mon.a", "Replay step by step", "Continue"]) {
+      await page.expectVisible(page.button(name));
+      await page.page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+      await page.button(name).tap();
+      for (const part of [page.monitor("a"), caption(page), page.button("Next election step")]) {
+        const { y, height } = await part.boundingBox();
+        assert.ok(y >= 0 && y + height <= 640, `after ${name}: ${part}`);
+      }
+    }
+  }));
+
 const RESTART = "monitors 5; at 10s kill c d e; at 43s restart c";
 const VOTES_FOR_A = [
   "mon.a and mon.b voted for mon.a.", "mon.c missed the proposal at 42.0 s while down.", "mon.d and mon.e were down.",

@@ -13,7 +13,7 @@ use super::votes::vote_buttons;
 use crate::page::browser::{SizeObserver, use_element};
 use crate::page::stage::{prose, svg};
 use crate::page::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
-use crate::page::widgets::step_buttons;
+use crate::page::widgets::{step_buttons, with_stage_in_view};
 
 pub const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, shortcut_key: "1", view: |_| html! { <WhyView /> } };
@@ -101,9 +101,9 @@ fn WhyView() -> Html {
 }
 
 fn footer(page: &PageHandle) -> Html {
-    let on_back = (page.run.now() > Time::ZERO).then(|| page.callback(|page, _| turn_step(page, Direction::Back)));
-    let on_next = (has_next_step(page) || !page.run.is_playing())
-        .then(|| page.callback(|page, _| turn_step(page, Direction::Forward)));
+    let on_turn = |direction| with_stage_in_view(page.callback(move |page, _| turn_step(page, direction)));
+    let on_back = (page.run.now() > Time::ZERO).then(|| on_turn(Direction::Back));
+    let on_next = (has_next_step(page) || !page.run.is_playing()).then(|| on_turn(Direction::Forward));
     let main = (page.lang.owned(Phrase::StoryContinue), on_next);
     html! {
         <div class={classes!("why-foot", page.run.is_stepping().then_some("stepping"))}>
@@ -179,10 +179,10 @@ fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: O
         page.run.set_playing(true);
     });
     let on_replay = replay_from.map(|start| {
-        page.on_single_click(move |page| {
+        with_stage_in_view(page.on_single_click(move |page| {
             page.run.pause_at(start);
             page.run.skip_step(Direction::Forward);
-        })
+        }))
     });
     html! {
         <div class={classes!("conclusion", is_stuck.then_some("stuck"))}>
@@ -192,7 +192,7 @@ fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: O
             if repair.is_some() { <p class="dim">{ lang.say(Phrase::EpisodeRepair) }</p> }
             <div>
                 if let Some(label) = repair {
-                    <button type="button" class="solid" onclick={on_repair}>{ label }</button>
+                    <button type="button" class="solid" onclick={with_stage_in_view(on_repair)}>{ label }</button>
                 }
                 if let Some(onclick) = on_replay {
                     <button type="button" class="line" {onclick}>{ lang.say(Phrase::EpisodeReplay) }</button>

@@ -5,14 +5,13 @@ use monscope_core::lesson::LessonPath;
 use monscope_core::view::Known;
 use monscope_core::view::case::Entry;
 use monscope_core::view::wording::{Lang, Phrase};
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::parts::render_steps;
-use crate::page::browser::{scroll_into_view, site};
+use crate::page::browser::site;
 use crate::page::stage::svg::provenance_mark;
 use crate::page::state::PageHandle;
-use crate::page::widgets::with_code;
+use crate::page::widgets::{with_code, with_stage_in_view};
 
 pub(super) fn render_list(page: &PageHandle, entries: &[Entry]) -> Html {
     html! {
@@ -47,13 +46,10 @@ fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
         _ => Known::Unknown,
     };
     let show_button = entry.at().map(|at| {
-        let onclick = page.callback(move |page, event: MouseEvent| {
+        let onclick = with_stage_in_view(page.callback(move |page, _| {
             page.run.set_playing(false);
             page.run.go_to(at);
-            // Scroll to the cluster view, which is below the report on a narrow page.
-            let root = event.target_dyn_into::<Element>().and_then(|button| button.closest(".monscope").ok()?);
-            root.and_then(|root| root.query_selector(".stage").ok()?).iter().for_each(scroll_into_view);
-        });
+        }));
         html! { <button type="button" class="link" {onclick}>{ lang.say(Phrase::DiagnosisShow) }</button> }
     });
     html! {

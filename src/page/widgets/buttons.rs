@@ -6,7 +6,7 @@ use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::page::browser::{Icon, icon};
+use crate::page::browser::{Icon, icon, scroll_into_view};
 
 /// Whether the event belongs to the second or a later click of a double click.
 pub fn is_repeated_click(event: &MouseEvent) -> bool {
@@ -22,6 +22,15 @@ impl PageHandle {
             }
         })
     }
+}
+
+/// Makes a button also scroll to the cluster view, which a phone cannot show together with a panel or a report.
+pub fn with_stage_in_view(onclick: Callback<MouseEvent>) -> Callback<MouseEvent> {
+    onclick.reform(|event: MouseEvent| {
+        let root = event.target_dyn_into::<Element>().and_then(|button| button.closest(".monscope").ok()?);
+        root.and_then(|root| root.query_selector(".stage").ok()?).inspect(scroll_into_view);
+        event
+    })
 }
 
 pub fn icon_button(icon: Icon, label: &str, onclick: Callback<MouseEvent>) -> Html {

@@ -9,7 +9,10 @@ mod popup;
 mod step_buttons;
 mod text;
 
-pub use buttons::{icon_button, is_repeated_click, link, page_link, select, toggle_group, tooltip_text, with_shortcut};
+pub use buttons::{
+    icon_button, is_repeated_click, link, page_link, select, toggle_group, tooltip_text, with_shortcut,
+    with_stage_in_view,
+};
 pub use copy::{CopyButton, copyable_command, use_copy};
 pub use focus::{
     arrow_key_target, focus, focus_without_scrolling, keep_focus, on_tab_list_key, sibling_buttons, use_popup_focus,
