@@ -263,3 +263,21 @@ test("presenting leaves ring and note, in large", () =>
     await page.page.keyboard.press("Escape");
     await page.region.getByRole("tab").first().waitFor();
   }));
+
+for (const search of ["", "#mode=sandbox"]) {
+  test(`a presenter's own experiment is explained in large text, and one Escape exits (${search || "story"})`, () =>
+    withPage({ viewport: { width: 1280, height: 720 }, clock: "manual" }, async (page) => {
+      await page.open(search);
+      await page.button("Kill").click();
+      await page.monitor("a").click();
+      await page.page.keyboard.press("v");
+      for (const words of ["has a majority, but awaits mon.a", "because it has the lowest"]) {
+        const text = page.region.locator(".presenter-text").getByText(words);
+        await page.expectVisible(text);
+        assert.ok(await text.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize) >= 24));
+      }
+      await page.monitor("c").click();
+      for (let count = 0; count < 2; count++) await page.page.keyboard.press("Escape");
+      assert.ok(await page.mode("Learn").isVisible());
+    }));
+}

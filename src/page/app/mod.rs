@@ -34,7 +34,7 @@ use super::stage::{Stage, comparison, verdict};
 
 use super::phases::{EpisodeRow, PhaseButtons, PhaseSentence};
 use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, UiState, View, use_run};
-use super::story::{self, Course, PracticeView, Story};
+use super::story::{self, Course, PracticeView, PresenterText, Story};
 use super::timeline::{Timeline, has_episode_row, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
 
@@ -280,6 +280,8 @@ pub fn App(props: &AppProps) -> Html {
             // The panels come after the playback controls, so that Tab reaches Pause before their many links.
             if shows_panels {
                 { with_page_context(&inspected_page, html! { <Panels {in_story} /> }) }
+            } else if page.is_presenting && layout == "both" && is_run_view && story_state == "left" {
+                <PresenterText />
             }
             // Keep this permanent element after the panels. Yew panics if it inserts them before an empty component
             // while it removes what follows that component, such as a menu.

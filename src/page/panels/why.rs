@@ -23,7 +23,7 @@ const EARLIER_EPISODES: usize = 3;
 
 /// Rerenders the component together with the cluster view when the episode advances, and when its numbers change.
 #[hook]
-fn use_refresh(page: &PageHandle) {
+pub fn use_refresh(page: &PageHandle) {
     use_run(&page.run, |run| (run.revision().commands, run.now().0.div_ceil(Span::from_secs(1).0)));
     use_run_at(UpdateRate::ClusterRedraw, &page.run, |run| {
         run.phases(|phases, player| {
@@ -168,7 +168,7 @@ fn repair_label(page: &PageHandle) -> Option<String> {
     page.run.phases(|phases, player| phases.episodes.repair_label(player, page.lang)).filter(|_| is_offered)
 }
 
-fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: Option<Time>) -> Html {
+pub fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_from: Option<Time>) -> Html {
     let (lang, scene, repair) = (page.lang, page.run.scene(), repair_label(page));
     let is_stuck = conclusion.outcome.is_stuck();
     let netsplit_warning = (!is_stuck && !scene.splits.is_empty()).then(|| verdict(&scene, scene.now, lang).since);

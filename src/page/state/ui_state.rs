@@ -316,7 +316,9 @@ impl Reducible for UiState {
             Change::CollapseWhy => (ui.tab, ui.selected_event) = ("", None),
             Change::SetPresenting(is_presenting) => {
                 if is_presenting {
-                    (ui.view, ui.experiment, ui.shows_time_controls) = (View::Run, None, false);
+                    ui.cancel_tool();
+                    (ui.view, ui.experiment, ui.shows_settings, ui.shows_time_controls) =
+                        (View::Run, None, false, false);
                 }
                 (ui.is_presenting, ui.has_presenter_panel, ui.is_screen_blank, ui.menu) =
                     (is_presenting, false, false, None);
@@ -416,15 +418,15 @@ impl UiState {
             (self.shows_settings, self.experiment) = (false, None);
         } else if self.view == View::Lessons || self.view != View::Run && !self.parts.has_top_bar() {
             self.view = View::Run;
-        } else if self.notice.is_some() {
-            self.notice = None;
-        } else if self.shows_breakpoints && !self.is_presenting {
-            self.shows_breakpoints = false;
-        } else if self.selected_event.is_some() {
-            self.selected_event = None;
-        } else if self.selected.take().is_none() {
+        } else if self.is_presenting {
             // Close the presenter's panel first. The next Escape leaves presenter mode.
             self.is_presenting = std::mem::take(&mut self.has_presenter_panel);
+        } else if self.notice.is_some() {
+            self.notice = None;
+        } else if self.shows_breakpoints {
+            self.shows_breakpoints = false;
+        } else if self.selected_event.take().is_none() {
+            self.selected = None;
         }
     }
 }

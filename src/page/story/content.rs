@@ -93,7 +93,7 @@ fn render_note(page: &PageHandle, position: &StoryPosition) -> Html {
 }
 
 /// Captions each run on the way to the next step, with the action that it is reacting to.
-fn render_transition(page: &PageHandle) -> Html {
+pub(super) fn render_transition(page: &PageHandle) -> Html {
     let (lang, step_time) = (page.lang, page.run.story().step_time());
     let render_caption = |page: PageHandle| {
         let action = page.run.phases(|phases, player| {

@@ -7,6 +7,7 @@ mod effects;
 mod footer;
 mod list;
 mod practice;
+mod presenter;
 mod storage;
 
 use monscope_core::internal::Screen;
@@ -24,6 +25,7 @@ use course::{CoursePosition, use_placement};
 pub use course::{built_in_src, translated_src};
 pub use list::Course;
 pub use practice::PracticeView;
+pub use presenter::PresenterText;
 
 /// Where the reader is in the story.
 #[derive(Clone, PartialEq)]

@@ -1,0 +1,30 @@
+//! The text of presenter mode when no story is being told.
+
+use yew::prelude::*;
+
+use super::content::render_transition;
+use crate::page::panels::why::{conclusion_box, use_refresh};
+use crate::page::state::use_page;
+
+/// Shows the caption of the current episode, and then its conclusion. Compared runs keep a caption each.
+#[component]
+pub fn PresenterText() -> Html {
+    let page = &use_page();
+    use_refresh(page);
+    let conclusion = page.run.phases(|phases, player| {
+        let text = phases.episodes.current(player)?.text(player, page.lang);
+        Some((text.title, text.conclusion?))
+    });
+    html! {
+        <div class="story presenter-text">
+            <div class="story-text">
+                if let Some((title, conclusion)) = conclusion.filter(|_| page.for_second_run().is_none()) {
+                    <p>{ title }</p>
+                    { conclusion_box(page, &conclusion, None) }
+                } else {
+                    { render_transition(page) }
+                }
+            </div>
+        </div>
+    }
+}
