@@ -129,7 +129,7 @@ test("a lesson keeps its answers through a reload, Back and a change of language
     page.assertNoComplaints();
   }));
 
-test("a task goes on after a reload", () =>
+test("a task goes on after a reload and a change of language", () =>
   withPage({}, async (page) => {
     await page.open(`${LESSON}&t=81000&autoplay=0`);
     const { story, button } = lessonOf(page);
@@ -142,6 +142,10 @@ test("a task goes on after a reload", () =>
     const solved = story.getByText("Solved.", { exact: true });
     await solved.waitFor();
     await reload(page);
+    await solved.waitFor();
+    await page.pressInBar("中文");
+    await page.page.getByRole("heading", { name: /不杀掉.*mon\.b/ }).waitFor();
+    await page.page.getByRole("button", { name: "English" }).click();
     await solved.waitFor();
     await button("Back to the lesson").click();
     await story.getByText("Key point").waitFor();

@@ -33,8 +33,7 @@ impl Lesson {
                 self.answers.extend(answer.map(|answer| (ask_index, Some(answer))));
             } else if field == OPEN_TASK_FIELD || field == SOLVED_TASK_FIELD {
                 let mut attempt = TaskAttempt::new(ask_index);
-                // Keep the task solved only if the learner's actions are still there. Changing the language discards
-                // them.
+                // Keep the task solved only if the learner's actions were restored too.
                 attempt.is_solved = field == SOLVED_TASK_FIELD && player.by_hand() > 0;
                 self.task_attempt = Some(attempt);
             }

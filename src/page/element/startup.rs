@@ -49,9 +49,10 @@ impl Page {
     ) -> Result<Self, Problem> {
         let requested_config = ElementConfig::read(&host, document);
         let mut config = requested_config.clone();
-        let saved_run = config.standalone.then(SavedRun::load_after_reload).flatten();
+        let mut saved_run = config.standalone.then(SavedRun::load_after_reload).flatten();
         let (is_restored, view) = (saved_run.is_some(), saved_run.as_ref().map_or(config.view(), SavedRun::view));
-        if let Some(saved_run) = &saved_run {
+        if let Some(saved_run) = &mut saved_run {
+            config.scenario().into_iter().for_each(|lesson| saved_run.translate(lesson));
             config.options = saved_run.page_options(&config.options);
         }
         let mut ui = UiState {

@@ -197,18 +197,19 @@ fn with_step(params: Params, page: &PageHandle) -> Params {
 /// Reloads the page in another language. `link` is the fragment of a link to the current moment.
 pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
     let presentation_params = Params::current().presentation_only();
+    let has_actions = page.run.with_player(Player::by_hand) > 0;
     // A link would lose the actions of the answers that are not chosen yet.
-    let keeps_src = page.run.story().has_questions() && page.run.with_player(Player::by_hand) == 0;
+    let keeps_src = page.run.story().has_questions() && !has_actions;
     let translated_src = match page.run.src() {
         Some(src) => story::translated_src(&src, lang_tag).await.or_else(|| keeps_src.then(|| src.to_string())),
         None => None,
     };
     let params = match (Mode::from_page(&page), page.view, translated_src) {
-        (Mode::Learn, View::Run, Some(src)) => with_step(presentation_params.with("src", &src), &page),
-        // A link would omit the story that is on hold. The reload restores the run from session storage instead.
-        (Mode::Learn, View::Run, _) if is_top_level() && page.run.with_player(Player::takeover_time).is_some() => {
-            Params::current()
+        // No URL has both the story and the user's actions. The reload restores them from session storage instead.
+        (Mode::Learn, View::Run, src) if has_actions && is_top_level() && !page.run.is_practicing() => {
+            src.into_iter().fold(Params::current(), |params, src| params.with("src", &src))
         }
+        (Mode::Learn, View::Run, Some(src)) => with_step(presentation_params.with("src", &src), &page),
         (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
         // On disk, the case is not stored, but an exported cluster can be read again.
         _ if site::is_on_disk() && Params::current().get("src").is_some() => Params::current(),

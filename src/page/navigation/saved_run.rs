@@ -8,6 +8,7 @@ use std::cell::RefCell;
 
 use js_sys::Reflect;
 use monscope_core::internal::stable_hash;
+use monscope_core::lesson::LessonPath;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{Scenario, parse};
 use monscope_core::view::case::cluster_key;
@@ -84,6 +85,15 @@ impl SavedRun {
     /// Forward.
     pub fn load_after_reload() -> Option<Self> {
         Self::load_from_last_unload().filter(Self::matches_reloaded_page)
+    }
+
+    /// Takes the text of `lesson`, if the URL now names another translation with the same notes and questions.
+    pub fn translate(&mut self, lesson: Scenario) {
+        let outline = |it: &Scenario| (it.notes.len(), it.asks.iter().map(|ask| ask.answers.len()).collect::<Vec<_>>());
+        let story = self.held_story.as_mut().unwrap_or(&mut self.scenario);
+        if Params::parse(&self.url).get("src") != Params::current().get("src") && outline(story) == outline(&lesson) {
+            (story.title, story.notes, story.asks) = (lesson.title, lesson.notes, lesson.asks);
+        }
     }
 
     /// Returns the options that open this run, with the appearance settings of `base_options`.
@@ -171,11 +181,15 @@ impl SavedRun {
         let navigations = window().and_then(|window| Some(window.performance()?.get_entries_by_type("navigation")));
         let navigation_type =
             navigations.and_then(|entries| Reflect::get(&entries.get(0), &"type".into()).ok()?.as_string());
-        let [saved_url, url] = [Params::parse(&self.url), Params::current()].map(|url| url.without("lang").text());
-        let has_switched_language = self.held_story.is_some() && saved_url == url;
         matches!(navigation_type.as_deref(), Some("reload" | "back_forward"))
-            && (has_switched_language || Some(&self.url) == query_and_fragment().as_ref())
+            && without_language(Params::parse(&self.url)) == without_language(Params::current())
     }
+}
+
+/// Returns the parts of a URL that a change of language keeps: the parameters, and the lesson's folder.
+fn without_language(params: Params) -> (Option<String>, String) {
+    let src = params.get("src").map(|src| LessonPath::parse(&src).map_or(src, |path| path.course + &path.name));
+    (src, params.without("lang").without("src").text())
 }
 
 fn entry_key(entry_index: u32) -> String {
