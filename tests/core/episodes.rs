@@ -1,6 +1,7 @@
 //! Episodes: where they begin, what they say, and how playback uses them.
 
 mod blame;
+mod captions;
 mod causes;
 mod conclusions;
 mod oracle;

@@ -271,7 +271,7 @@ for (const search of ["", "#mode=sandbox"]) {
       await page.button("Kill").click();
       await page.monitor("a").click();
       await page.page.keyboard.press("v");
-      for (const words of ["has a majority, but awaits mon.a", "because it has the lowest"]) {
+      for (const words of ["has a majority", "because it has the lowest"]) {
         const text = page.region.locator(".presenter-text").getByText(words);
         await page.expectVisible(text);
         assert.ok(await text.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize) >= 24));

@@ -305,6 +305,9 @@ phrases! {
     CaptionRivals = "{=strong}{mons}{/} keep winning rival elections.",
     CaptionOutsider = "{=strong}{mon}{/} keeps being left out, and calling new elections.",
     CaptionFastForward = "Fast-forwarding through repeated elections.",
+    BriefTimedOut = "{=strong}{mon}{/} has timed out.",
+    BriefProposed = "{=strong}{mon}{/} has proposed itself as leader.",
+    BriefExit = "{=strong}{mon}{/} has called one last election.",
 
     EndOnlyMonitor = "{mon} leads, because it is the only monitor.",
     EndExitedAlone = "Exiting the quorum only makes it ignore election messages, and its own vote is a majority.",

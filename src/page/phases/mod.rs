@@ -2,11 +2,11 @@
 
 mod episode_row;
 
-use monscope_core::internal::{PhaseBar, PhaseKind, PhaseSegment, SegmentKind};
+use monscope_core::internal::{PhaseBar, PhaseKind, PhaseSegment, Phases, SegmentKind};
 use monscope_core::mon::Kind;
 use monscope_core::text::Phrase;
 use monscope_core::view::draw::glyph;
-use monscope_core::view::wording::Lang;
+use monscope_core::view::wording::{Lang, Line};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -22,12 +22,15 @@ pub struct PhaseProps {
     pub lang: Lang,
 }
 
+pub fn current_caption(run: &RunHandle, lang: Lang) -> Line {
+    let caption = if run.is_stepping() { Phases::caption_beside_why } else { Phases::playback_caption };
+    run.phases(|phases, player| caption(phases, player, lang))
+}
+
 #[component]
 pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let lang = *lang;
-    let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| {
-        run.phases(|phases, player| phases.caption_beside_why(player, lang))
-    });
+    let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| current_caption(run, lang));
     html! {
         <div class="phase-sentence" role="note" aria-label={lang.say(Phrase::PhasesSentence)}>
             <span>{ svg::line(&line) }</span>

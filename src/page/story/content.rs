@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::{StoryPosition, built_in_src, command_callback};
 use crate::page::browser::scroll_into_view;
-use crate::page::phases::PhaseSentence;
+use crate::page::phases::{PhaseSentence, current_caption};
 use crate::page::stage::prose;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
@@ -99,8 +99,8 @@ pub(super) fn render_transition(page: &PageHandle) -> Html {
         let action = page.run.phases(|phases, player| {
             let episode = phases.episodes.current(player).filter(|episode| Some(episode.start) >= step_time)?;
             // Until the monitors react, the caption itself names the action.
-            let has_reaction = episode.conclusion.is_some() || episode.all_steps.iter().any(|step| step.has_caption);
-            has_reaction.then(|| episode.text(player, lang).title)
+            let caption = current_caption(&page.run, lang).text();
+            Some(episode.text(player, lang).title).filter(|title| !caption.starts_with(title))
         });
         let heading: Vec<String> = page.run_label().into_iter().chain(action).collect();
         html! {

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::blame::{Blame, BlameSearch};
 use super::boundaries::truncate_script;
+use super::captions::schedule_captions;
 use super::conclusion::{CauseFinder, Conclusion, EndState, Outcome};
 use super::forecast::{Forecast, persistent_faults, uses_scores};
 use super::observer::Observer;
@@ -62,6 +63,7 @@ impl Totals {
 
 #[derive(Clone, Debug)]
 pub(super) struct AnalysisJob {
+    start: Time,
     first_event: u32,
     actions: Range<usize>,
     /// A copy of the run whose script ends with this episode. It waits after `actions` for the forecast.
@@ -84,6 +86,7 @@ impl AnalysisJob {
         let mut run = player.replay_rounds_before(entry.first_event);
         truncate_script(&mut run.timeline.entries, entry);
         Self {
+            start: entry.start,
             first_event: entry.first_event,
             actions: opening_actions(entry),
             observer: Observer::new(&run.world, entry.first_event),
@@ -199,7 +202,8 @@ impl AnalysisJob {
         };
         let mut phases = self.observer.classifier.phases();
         phases.drain(..phases.partition_point(|phase| phase.first_event <= self.first_event).saturating_sub(1));
-        let steps = select_steps(&self.observer.steps, &phases);
+        let mut steps = select_steps(&self.observer.steps, &phases);
+        schedule_captions(&mut steps, &phases, (self.first_event, self.start), (conclusion.event, conclusion.at));
         // The conclusion replaces a phase that begins with it.
         let last_step_event = self.run.trace.events().first().map_or(u32::MAX, |event| event.id.get());
         phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);

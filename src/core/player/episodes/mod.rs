@@ -8,6 +8,7 @@
 mod analysis;
 pub(crate) mod blame;
 mod boundaries;
+mod captions;
 pub(crate) mod conclusion;
 mod context;
 pub(crate) mod fault;

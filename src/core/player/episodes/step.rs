@@ -34,6 +34,8 @@ pub struct Step {
     pub is_listed: bool,
     /// Whether the caption changes to this step. Each phase has at most one such step.
     pub has_caption: bool,
+    /// When continuous playback changes to this caption, if there is time to read it.
+    pub playback_start: Option<Time>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -283,6 +285,15 @@ impl StepKind {
         matches!(self, Self::Won { .. } | Self::Proposed(_) | Self::Probed(_))
     }
 
+    /// Returns whether the caption describes a state that ends. See [`Step::is_current`].
+    pub(super) const fn is_state(self) -> bool {
+        use StepKind::{AwaitingVictory, Committing, FoundTooFew, Recovering, Undetected, Waiting};
+        matches!(
+            self,
+            Undetected(_) | FoundTooFew { .. } | Waiting { .. } | AwaitingVictory { .. } | Recovering | Committing
+        )
+    }
+
     pub(super) const fn is_fold(self) -> bool {
         matches!(self, Self::Folded { .. })
     }
@@ -305,6 +316,7 @@ impl Step {
             cause: None,
             is_listed: false,
             has_caption: false,
+            playback_start: None,
         }
     }
 

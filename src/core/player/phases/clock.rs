@@ -55,7 +55,7 @@ impl PlaybackRate {
     }
 }
 
-pub(super) fn mul_div(value: u64, numerator: u64, denominator: u64) -> u64 {
+pub(crate) fn mul_div(value: u64, numerator: u64, denominator: u64) -> u64 {
     (u128::from(value) * u128::from(numerator) / u128::from(denominator.max(1))).try_into().unwrap_or(u64::MAX)
 }
 
@@ -67,6 +67,26 @@ fn follows_recent_commit(commit: &Phase, earlier_phases: &[Phase]) -> bool {
     recent_phases.any(|phase| phase.kind == PhaseKind::Commit)
 }
 
+/// Returns how long a phase stays on screen, in microseconds, or `None` if it plays in real time.
+pub(crate) fn screen_time_us(phases: &[Phase], index: usize) -> Option<u64> {
+    let phase = phases.get(index)?;
+    let (default_screen_us, duration) = (phase.kind.default_screen_time_us()?, phase.end?.since(phase.start));
+    let (earlier_phases, later_phases) = phases.split_at(phases.partition_point(|other| other.round < phase.round));
+    let mut round_phases = later_phases.iter().take_while(|other| other.round == phase.round);
+    let has_round_failed = round_phases.all(|phase| phase.kind != PhaseKind::Victory);
+    let screen_us = match phase.kind {
+        PhaseKind::Commit if follows_recent_commit(phase, earlier_phases) => return None,
+        PhaseKind::Detect | PhaseKind::Commit => default_screen_us,
+        _ if has_round_failed => default_screen_us / 2,
+        _ => default_screen_us,
+    };
+    match phase.kind {
+        PhaseKind::Detect | PhaseKind::Wait => Some(screen_us.min(duration.0.max(MIN_WAIT_SCREEN_US))),
+        // Play a long message phase in real time. Shortening it would make its messages too fast to follow.
+        _ => (duration.0 <= default_screen_us).then_some(screen_us),
+    }
+}
+
 impl Phases {
     /// Returns whether nothing new is happening, so that playback may fast-forward.
     pub fn is_idle(&self, player: &Player) -> bool {
@@ -75,23 +95,7 @@ impl Phases {
 
     /// Returns how long the current phase stays on screen, in microseconds, or `None` if it plays in real time.
     pub fn screen_time_us(&self, player: &Player) -> Option<u64> {
-        let index = self.current_index(player);
-        let phase = self.all().get(index).filter(|_| !self.episodes.is_settled(player))?;
-        let (default_screen_us, duration) = (phase.kind.default_screen_time_us()?, phase.end?.since(phase.start));
-        let round_indices = self.round_indices(index);
-        let (earlier_phases, round_phases) = (&self.all()[..round_indices.start], &self.all()[round_indices]);
-        let has_round_failed = round_phases.iter().all(|phase| phase.kind != PhaseKind::Victory);
-        let screen_us = match phase.kind {
-            PhaseKind::Commit if follows_recent_commit(phase, earlier_phases) => return None,
-            PhaseKind::Detect | PhaseKind::Commit => default_screen_us,
-            _ if has_round_failed => default_screen_us / 2,
-            _ => default_screen_us,
-        };
-        match phase.kind {
-            PhaseKind::Detect | PhaseKind::Wait => Some(screen_us.min(duration.0.max(MIN_WAIT_SCREEN_US))),
-            // Play a long message phase in real time. Shortening it would make its messages too fast to follow.
-            _ => (duration.0 <= default_screen_us).then_some(screen_us),
-        }
+        screen_time_us(self.all(), self.current_index(player)).filter(|_| !self.episodes.is_settled(player))
     }
 
     /// Returns the time until which the current phase may be fast-forwarded, if playback stops at `stop`.

@@ -86,6 +86,16 @@ impl Names<'_> {
         self.fill_step(phrases(step).1, step)
     }
 
+    pub(super) fn brief_step_caption(&self, step: &Step) -> Said {
+        let phrase = match phrases(step).1 {
+            Phrase::CaptionTimedOut => Phrase::BriefTimedOut,
+            Phrase::CaptionProposed => Phrase::BriefProposed,
+            Phrase::CaptionExit => Phrase::BriefExit,
+            phrase => phrase,
+        };
+        self.fill_step(phrase, step)
+    }
+
     fn fill_step(&self, phrase: Phrase, step: &Step) -> Said {
         let lang = self.lang;
         let message = match step.kind {
