@@ -27,6 +27,13 @@ function useSmallFrameIds() {
   window.cancelAnimationFrame = (id) => cancel(ids[id - 1]);
 }
 
+/** Playwright's clock has no navigation entry, which the page reads to recognize a reload. */
+function keepNavigationEntries() {
+  const entries = performance.getEntriesByType.bind(performance);
+  // This runs before the clock replaces `performance`.
+  document.addEventListener("readystatechange", () => (performance.getEntriesByType = entries), { once: true });
+}
+
 /** SVG animations ignore Playwright's clock. A playing preview would add the download time to the run's start. */
 function keepPreviewsPaused() {
   SVGSVGElement.prototype.unpauseAnimations = () => {};
@@ -61,6 +68,7 @@ export class MonscopePage {
     if (clock === "fixed-date") await context.addInitScript(freezeDate);
     if (clock === "deferred") await context.addInitScript(accelerateDate);
     if (clock === "manual") {
+      await context.addInitScript(keepNavigationEntries);
       await context.clock.pauseAt(0);
       await context.addInitScript(useSmallFrameIds);
       await context.addInitScript(keepPreviewsPaused);

@@ -1,0 +1,44 @@
+// Seeded walks through the page, which mix actions with looks. To repeat one: --test-name-pattern="^walk 17 ",
+// with MONSCOPE_ALL_VARIANTS=1.
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+import { sample } from "./variants.mjs";
+import { MOVES, act, actAndUndo } from "./walk/actions.mjs";
+import { LOOKS } from "./walk/looks.mjs";
+import { STARTS } from "./walk/starts.mjs";
+import { Walk } from "./walk/walk.mjs";
+
+const withPage = harness();
+
+const SCREENS = [
+  { name: "laptop", options: { viewport: { width: 1366, height: 657 } } },
+  // A walk clicks even here. Its taps would follow so quickly that the browser could count two as a double tap.
+  { name: "phone", options: { viewport: { width: 360, height: 640 }, hasTouch: true } },
+];
+const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
+/** Odd, so that eight consecutive seeds of the sample cover each start on each screen. */
+const SAMPLE_STEP = 13;
+const ROUNDS = 6;
+
+async function walkThrough(walk, start) {
+  await walk.step(`start ${start.name}`, start.open);
+  for (let round = 0; round < ROUNDS; round++) {
+    await walk.look(...walk.draw(LOOKS));
+    await (walk.chance(round === 0 ? 0.1 : 0.4) ? actAndUndo : act)(walk);
+    await walk.step(...walk.draw(MOVES));
+    await walk.look(...walk.draw(LOOKS));
+  }
+}
+
+for (const seed of sample(SEEDS, SAMPLE_STEP)) {
+  const start = STARTS[seed % STARTS.length];
+  const screen = SCREENS[Math.floor(seed / STARTS.length) % SCREENS.length];
+  test(`walk ${seed} ${start.name}, on a ${screen.name}`, () =>
+    withPage({ clock: "manual", ...screen.options }, async (page) => {
+      const walk = new Walk(page, seed, screen.name === "phone");
+      await walkThrough(walk, start).catch((error) => {
+        const steps = walk.steps.map((step, index) => `${index + 1}. ${step}`).join("\n");
+        throw new Error(`seed ${seed} failed at its last step:\n${steps}\n\n${error.message}`, { cause: error });
+      });
+    }));
+}

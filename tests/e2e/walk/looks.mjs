@@ -1,0 +1,111 @@
+// The looks of a walk. Each opens something and closes it again.
+import { CUT, MONITOR_TOOLS, PARTITION, drawLoop, selectTool, setPresenting, unfoldTools } from "./actions.mjs";
+
+/** A point in the left margin of the cluster view. */
+const EMPTY_SPOT = /** @type {const} */ ([4, 200]);
+
+async function closeCard(walk) {
+  if (walk.isPhone) await walk.find("button", "PageClose").last().click();
+  else if (walk.chance(0.5)) await walk.press("Escape");
+  else await walk.page.mouse.click(...EMPTY_SPOT);
+}
+
+async function closeDialog(walk) {
+  const dialog = walk.region.getByRole("dialog");
+  await dialog.waitFor();
+  await (walk.isPhone ? walk.find("button", "PageClose", {}, dialog).first().click() : walk.press("Escape"));
+  await dialog.waitFor({ state: "hidden" });
+}
+
+/** Performs a navigation that loads the page again. */
+async function load(walk, navigate) {
+  await Promise.all([walk.page.waitForEvent("load"), navigate()]);
+  await walk.app.ready();
+  // A run that equals the one in the URL opens at the URL's time.
+  walk.pausedAt = undefined;
+}
+
+export const LOOKS = {
+  async "a monitor's menu"(walk) {
+    const mon = walk.choose(walk.monitors);
+    walk.note(mon.name);
+    await walk.openMenu(mon);
+    await closeCard(walk);
+  },
+  async "a link's menu"(walk) {
+    const [mon, peer] = walk.chance(0.5) ? walk.monitors : walk.monitors.toReversed();
+    await walk.openMenu(mon);
+    await walk.find("menuitem", "NavMore").click();
+    await walk.region.getByRole("menuitem", { name: new RegExp(` ${peer.name}$`) }).click();
+    await closeCard(walk);
+  },
+  async "a loop around a monitor, or the messages in flight"(walk) {
+    await walk.cancelTool();
+    if (walk.isPhone) {
+      await unfoldTools(walk);
+      await walk.tool("MenuFlights").click();
+    } else {
+      await drawLoop(walk, walk.choose(walk.monitors), walk.chance(0.5));
+    }
+    await closeCard(walk);
+  },
+  async "the settings or the experiments"(walk) {
+    // A story has no experiments, and offers its settings only beside the folded tools.
+    const showsExperiments = (await walk.find("region", "StoryTitle").count()) === 0 && walk.chance(0.5);
+    await unfoldTools(walk);
+    await walk.clickInBar(showsExperiments ? "ExperimentsTitle" : walk.isPhone ? "SetTitle" : "SetOpen");
+    await walk.find("button", "PageClose").last().click();
+  },
+  async "a canceled tool"(walk) {
+    await walk.cancelTool();
+    const tool = walk.choose([...MONITOR_TOOLS, PARTITION, PARTITION, CUT, CUT]);
+    await selectTool(walk, tool);
+    if (tool === PARTITION || tool === CUT) await walk.monitor(walk.choose(walk.monitors)).click();
+    await walk.cancelTool();
+  },
+  async "a panel"(walk) {
+    const ids = ["WhyTitle", "CodeTitle", "SequenceTitle", "InspectTitle", "LogTitle"];
+    const id = walk.choose((await walk.find("tab", "EditorTitle").count()) ? [...ids, "EditorTitle"] : ids);
+    walk.note(id);
+    walk.isDraft ||= id === "EditorTitle";
+    await walk.find("tab", id).click();
+    const collapse = walk.find("button", "PanelCollapse");
+    if (await collapse.isVisible()) await collapse.click();
+  },
+  async "a dialog"(walk) {
+    const id = walk.choose(["PageHelp", "ShareLinkItem", "EmbedTitle", "ExportTitle"]);
+    walk.note(id);
+    if (id === "PageHelp") {
+      await walk.clickInBar(id);
+    } else {
+      await walk.find("button", "ShareTitle").click();
+      await walk.find("menuitem", id).click();
+    }
+    await closeDialog(walk);
+  },
+  async "an overlay"(walk) {
+    await walk.find("button", walk.isPhone ? "NavMore" : "OverlayMenu").click();
+    const item = walk.find("menuitemcheckbox", walk.choose(["OverlayMonmap", "OverlayPaxos", "OverlayLeases"]));
+    for (let count = 0; count < 2; count++) await item.click();
+    await walk.press("Escape");
+  },
+  async "the other language"(walk) {
+    await load(walk, () => walk.clickInBar("PageSwitchName"));
+    walk.lang = walk.lang === "en" ? "zh" : "en";
+  },
+  async "presenter mode"(walk) {
+    await setPresenting(walk, true);
+    await setPresenting(walk, false);
+  },
+  async "another mode, then Back"(walk) {
+    const links = ["NavLearn", "NavSandbox", "NavTroubleshoot"].map((id) => ({ id, link: walk.find("link", id) }));
+    const isCurrent = await Promise.all(links.map(({ link }) => link.getAttribute("aria-current")));
+    // Learn has a list to open, even if it is the current mode.
+    const { id, link } = walk.choose(links.filter((_, index) => index === 0 || !isCurrent[index]));
+    walk.note(id);
+    await link.click();
+    await walk.page.goBack();
+    await walk.tool("ToolKill").waitFor();
+  },
+  "a reload": (walk) => load(walk, () => walk.page.reload()),
+};

@@ -1,0 +1,155 @@
+// One walk: its random choices, the controls that it uses, and the checks after each step.
+import assert from "node:assert/strict";
+import { phrase } from "./phrases.mjs";
+
+/** Runs in the page. */
+function readRun() {
+  const { cluster } = document.querySelector("mon-scope");
+  const { script = [], monitors, seed, overlays } = cluster.scenario();
+  const snapshot = cluster.snapshot();
+  // A draft does not record who added an action.
+  for (const action of script) delete action.by;
+  return { script, settings: { monitors, seed, overlays }, now: snapshot.at_ms, snapshot };
+}
+
+/** Describes an action without its time and author, in the form of the walk's requests. */
+function describe({ do: verb, mon, groups, from, to, both }) {
+  const target = groups?.map((group) => group.join(" ")).sort().join(" | ") ?? mon ?? (both && `${from} ${to}`);
+  return [verb, target].join(" ").trim();
+}
+
+export class Walk {
+  /** The steps so far, for the report of a failure. */
+  steps = [];
+  lang = "en";
+  isPresenting = false;
+  /** A draft keeps its later actions when the user acts in the past. Other runs discard them. */
+  isDraft = false;
+  /** The actions that the walk has asked for, as `{ at, text }` in the order of their times. */
+  requested = [];
+  /** The run after the latest step. */
+  run;
+  /** The time that the current look must keep, if any. */
+  pausedAt;
+  #authorActions;
+  #randomState;
+  #decks = new Map();
+
+  /** @param {import("../monscope-page.mjs").MonscopePage} app */
+  constructor(app, seed, isPhone) {
+    this.app = app;
+    this.page = app.page;
+    this.isPhone = isPhone;
+    this.#randomState = seed;
+  }
+
+  // -- random choices
+
+  /** A number in [0, 1), from a hashed counter. */
+  random() {
+    this.#randomState = (this.#randomState + 0x9e3779b9) | 0;
+    let bits = this.#randomState;
+    for (const factor of [0x21f0aaad, 0x735a2d97]) bits = Math.imul(bits ^ (bits >>> 15), factor);
+    return ((bits ^ (bits >>> 15)) >>> 0) / 2 ** 32;
+  }
+
+  chance(probability) {
+    return this.random() < probability;
+  }
+
+  choose(items) {
+    return items[Math.floor(this.random() * items.length)];
+  }
+
+  /** Chooses an entry of `table`. None is repeated until all were chosen, so that each walk covers them all. */
+  draw(table) {
+    if (!this.#decks.get(table)?.length) this.#decks.set(table, Object.entries(table));
+    const deck = this.#decks.get(table);
+    const [[name, perform]] = deck.splice(Math.floor(this.random() * deck.length), 1);
+    return /** @type {const} */ ([name, perform]);
+  }
+
+  // -- controls
+
+  get region() {
+    return this.page.getByRole("region", { name: phrase(this.lang, "PageRegion") }).first();
+  }
+
+  /** The control whose name is the phrase `id`. */
+  find(role, id, values = {}, parent = this.region) {
+    return parent.getByRole(role, { name: phrase(this.lang, id, values) });
+  }
+
+  /** A button of the row of tools. */
+  tool(id) {
+    return this.find("button", id, {}, this.find("toolbar", "ToolLabel"));
+  }
+
+  monitor({ name }) {
+    return this.find("group", "PageStage").getByRole("button", { name: new RegExp(`^mon\\.${name}[,，]`) });
+  }
+
+  get monitors() {
+    return this.run.snapshot.monitors;
+  }
+
+  press(key) {
+    return this.page.keyboard.press(key);
+  }
+
+  /** Uses a button of the top bar, which a phone keeps in its More menu. */
+  async clickInBar(id) {
+    if (this.isPhone) await this.find("button", "NavMore").click();
+    await this.find(this.isPhone ? "menuitem" : "button", id).click();
+  }
+
+  async cancelTool() {
+    const cancel = this.tool("HintCancel");
+    if (await cancel.isVisible()) await (this.chance(0.5) ? cancel.click() : this.press("Escape"));
+  }
+
+  async openMenu(mon) {
+    await this.cancelTool();
+    await this.monitor(mon).click();
+    await this.find("menu", "MenuMonitor", { mon: mon.name }).waitFor();
+  }
+
+  /** Adds a detail to the current step in the report. */
+  note(detail) {
+    this.steps.push(`${this.steps.pop()}, ${detail}`);
+  }
+
+  // -- steps and their checks
+
+  /** Performs a step, and checks that the run has exactly the requested actions, and that the user can go on. */
+  async step(name, perform) {
+    this.steps.push(name);
+    await perform(this);
+    this.run = await this.page.evaluate(readRun);
+    const key = (action) => `${action.at_ms} ${describe(action)}`;
+    this.#authorActions ??= new Set(this.run.script.map(key));
+    const added = this.run.script.filter((action) => !this.#authorActions.has(key(action)));
+    assert.deepEqual(added.map(describe), this.requested.map(({ text }) => text), "the run has other actions");
+    // An action in a draft happens at a rounded time.
+    for (const [index, { at_ms }] of added.entries()) this.requested[index].at = at_ms;
+    this.app.assertNoComplaints();
+    const wayOn = this.isPresenting ? this.find("button", "PresentExit") : this.tool("ToolKill");
+    await wayOn.click({ trial: true });
+  }
+
+  /** Performs a step that must not change the run, or move it if it is paused. */
+  async look(name, perform) {
+    const { script, settings } = this.run;
+    this.pausedAt = (await this.find("button", "TimePlay").isVisible()) ? this.run.now : undefined;
+    await this.step(`look: ${name}`, perform);
+    assert.deepEqual({ script: this.run.script, settings: this.run.settings }, { script, settings });
+    if (this.pausedAt !== undefined) assert.equal(this.run.now, this.pausedAt, "the time moved");
+  }
+
+  /** Records that the current step asks for an action. */
+  request(text) {
+    const { now } = this.run;
+    const later = this.isDraft ? this.requested.filter(({ at }) => at > now) : [];
+    this.requested = [...this.requested.filter(({ at }) => at <= now), { at: now, text }, ...later];
+  }
+}
