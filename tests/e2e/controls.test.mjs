@@ -82,6 +82,14 @@ test("a tool's key moves the focus to a monitor", () =>
     assert.equal(await countActions(page), 0);
   }));
 
+test("a key selects no tool on a page that does not show the tools", () =>
+  withPage({}, async (page) => {
+    await page.open("?show=stage&autoplay=0&t=9000#mode=sandbox");
+    await page.page.keyboard.press("k");
+    await page.monitor("c").click();
+    assert.equal(await countActions(page), 0);
+  }));
+
 test("the digits open the tabs in order, N and B step, and Help starts with the legend", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&t=13000&autoplay=0");

@@ -150,6 +150,8 @@ fn on_tool_key(page: &PageHandle, target: &Element, tool: Tool, is_keyboard_focu
         Some(mon) if !is_switching && takes_one_monitor && page.selected == Some(mon) => {
             page.apply_to_monitor(tool, mon);
         }
+        // Without the row of tools, nothing would show that a tool is active.
+        _ if !page.parts.has_all() => {}
         focused_mon => {
             let activates_tool = ![Tool::Select, page.tool].contains(&tool);
             page.dispatch(Change::Tool(tool));
