@@ -86,7 +86,7 @@ fn monitor_icon(view: &Inspect) -> Html {
     let state_class = svg::state_class(view.state);
     let remaining_permille = view.timers.iter().find_map(|timer| timer.left);
     html! {
-        <svg class={classes!("mon", "small", state_class)} width="56" height="56" viewBox="-28 -28 56 56"
+        <svg class={classes!("mon", state_class)} width="56" height="56" viewBox="-28 -28 56 56"
             aria-hidden="true">
             <circle class="disc" r="19" />
             if let Some(remaining_permille) = remaining_permille {
