@@ -277,6 +277,8 @@ for (const search of ["", "#mode=sandbox"]) {
         assert.ok(await text.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize) >= 24));
       }
       await page.monitor("c").click();
+      const [mon, menu] = [await page.monitor("c").boundingBox(), await page.region.getByRole("menu").boundingBox()];
+      assert.ok(Math.abs(menu.x - mon.x - mon.width) < 24, "the menu is beside the enlarged monitor");
       for (let count = 0; count < 2; count++) await page.page.keyboard.press("Escape");
       assert.ok(await page.mode("Learn").isVisible());
     }));

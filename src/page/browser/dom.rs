@@ -10,8 +10,8 @@ use monscope_core::view::draw::svg::tenths;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Element, Event, HtmlElement, IntersectionObserver, IntersectionObserverEntry, MediaQueryList, Navigator, Node,
-    ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window, window,
+    Element, Event, HtmlElement, IntersectionObserver, IntersectionObserverEntry, MediaQueryList, MouseEvent,
+    Navigator, Node, ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window, window,
 };
 use yew::prelude::*;
 
@@ -177,4 +177,11 @@ pub fn rendered_scale(element: &Element) -> f32 {
     );
     // The layout width is rounded.
     if width == 0.0 || (rendered_width - width).abs() <= 1.0 { 1.0 } else { rendered_width / width }
+}
+
+/// Returns the position of the pointer in `element`, in the element's own pixels. Presenter mode zooms some elements.
+pub fn local_position(element: &Element, event: &MouseEvent) -> (f32, f32) {
+    let (bounds, scale) = (element.get_bounding_client_rect(), rendered_scale(element));
+    let (x, y) = (f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
+    (x as f32 / scale, y as f32 / scale)
 }

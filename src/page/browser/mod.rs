@@ -10,8 +10,8 @@ pub mod scripts;
 pub mod site;
 
 pub use dom::{
-    SizeObserver, VisibilityObserver, has_coarse_pointer, listen, now_ms, prefers_reduced_motion, rendered_scale,
-    scroll_into_view, set_position, use_element, write_to_clipboard,
+    SizeObserver, VisibilityObserver, has_coarse_pointer, listen, local_position, now_ms, prefers_reduced_motion,
+    rendered_scale, scroll_into_view, set_position, use_element, write_to_clipboard,
 };
 pub use fetch::{fetch_text, fetch_text_with_cache};
 pub use icon::Icon;

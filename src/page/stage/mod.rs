@@ -18,7 +18,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::browser::has_coarse_pointer;
+use super::browser::{has_coarse_pointer, local_position};
 use super::state::{
     CODE_TAB, Change, Menu, PageHandle, RunHandle, Tool, UiHandle, UpdateRate, View, use_page, use_run,
 };
@@ -162,8 +162,7 @@ fn on_click(
 
 fn stage_position(event: &MouseEvent) -> Option<(f32, f32)> {
     let stage = event.target_dyn_into::<Element>()?.closest(".ring").ok()??;
-    let bounds = stage.get_bounding_client_rect();
-    Some(((f64::from(event.client_x()) - bounds.left()) as f32, (f64::from(event.client_y()) - bounds.top()) as f32))
+    Some(local_position(&stage, event))
 }
 
 pub fn monitor_at(target: &Element) -> Option<MonId> {

@@ -11,6 +11,7 @@ use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
 use super::ring::Ring;
+use crate::page::browser::local_position;
 use crate::page::state::{Change, Menu, PageHandle, PauseGuard, RunHandle, Tool, UiHandle};
 
 /// The hit radius of a moving message, for mouse and touch.
@@ -63,12 +64,7 @@ impl PointerHandler {
     /// Returns a callback that passes an event and its position in ring coordinates to `handler`.
     pub fn callback(&self, handler: fn(&Self, &PointerEvent, (f32, f32))) -> Callback<PointerEvent> {
         let this = self.clone();
-        Callback::from(move |event: PointerEvent| {
-            let bounds = this.ring.element().get_bounding_client_rect();
-            let x = f64::from(event.client_x()) - bounds.left();
-            let y = f64::from(event.client_y()) - bounds.top();
-            handler(&this, &event, (x as f32, y as f32));
-        })
+        Callback::from(move |event: PointerEvent| handler(&this, &event, local_position(this.ring.element(), &event)))
     }
 
     /// Starts a gesture. Pressing a message suspends playback until the pointer is released.

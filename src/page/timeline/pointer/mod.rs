@@ -24,7 +24,7 @@ use super::canvas::{DrawMode, TimelineElements, TimelineRenderer};
 use super::has_phase_axis;
 use super::marker::Marker;
 use super::pinch::PinchTracker;
-use crate::page::browser::{SizeObserver, listen, set_position};
+use crate::page::browser::{SizeObserver, listen, local_position, set_position};
 use crate::page::stage::canvas::Canvas;
 use crate::page::state::{Axis, PageHandle, RunHandle, Subscription, Theme, UiHandle, UpdateRate, View};
 
@@ -197,14 +197,6 @@ impl TimelineController {
         renderer.update(&self.run);
     }
 
-    fn local_position(element: &Element, event: &MouseEvent) -> (f32, f32) {
-        let bounds = element.get_bounding_client_rect();
-        // Compensate for CSS zoom, which presenter mode uses to enlarge the timeline.
-        let zoom = bounds.width().max(1.0) / f64::from(element.client_width().max(1));
-        let (x, y) = (f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
-        ((x / zoom) as f32, (y / zoom) as f32)
-    }
-
     fn on_lane_event(&self, event: &Event) {
         if self.run.story().is_question_open() {
             return self.end_gesture();
@@ -215,7 +207,7 @@ impl TimelineController {
         let Some(mouse_event) = event.dyn_ref::<MouseEvent>() else {
             return;
         };
-        let (x, y) = Self::local_position(&self.lanes, mouse_event);
+        let (x, y) = local_position(&self.lanes, mouse_event);
         if event.dyn_ref().is_some_and(|pointer| self.on_touch(pointer, x)) {
             return;
         }
@@ -383,7 +375,7 @@ impl TimelineController {
         } else if mouse_event.buttons() == 0 {
             return;
         }
-        let (x, _) = Self::local_position(&self.minimap, mouse_event);
+        let (x, _) = local_position(&self.minimap, mouse_event);
         let Some(at) = self.renderer.borrow().minimap_time(x) else { return };
         if !self.renderer.borrow().has_fixed_axis() {
             self.change_view(|renderer, source| renderer.scroll_to(source, at, 0.5));
