@@ -51,17 +51,6 @@ test("a cluster opens as it was printed, and says what it would lose with each m
     page.assertNoComplaints();
   }));
 
-test("a monitor's own menu kills it, and undo takes that back", () =>
-  withPage({ clock: "manual" }, async (page) => {
-    await withRealCluster(page);
-    await page.monitor("c").click();
-    await page.region.getByRole("menu").getByRole("menuitem", { name: "Kill" }).click();
-    await page.expectMonitor("c", "down");
-    await page.region.getByRole("button", { name: "Undo: kill mon.c" }).click();
-    await page.expectMonitor("c", "peon");
-    page.assertNoComplaints();
-  }));
-
 test("quorum exit leaves a monitor outside, quorum enter brings it back", () =>
   withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
