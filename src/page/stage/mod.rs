@@ -93,12 +93,7 @@ pub fn Stage(props: &StageProps) -> Html {
         page.dispatch(Change::InspectSecond(page.run.is_second()));
         on_down.emit(event);
     });
-    // Moving the focus would close a menu that the first click opened.
-    let onmousedown = |event: MouseEvent| {
-        if is_repeated_click(&event) {
-            event.prevent_default();
-        }
-    };
+    let onmousedown = page.callback(on_mouse_down);
     html! {
         <div class={classes!("ring", run.is_second().then_some("second"), cursor_class)}
             role={label.as_ref().map(|_| "group")} aria-label={label} onmousemove={on_hover} onmouseleave={on_leave}
@@ -115,6 +110,22 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
+fn on_mouse_down(page: &PageHandle, event: MouseEvent) {
+    // Moving the focus would close a menu that the first click opened.
+    if is_repeated_click(&event) {
+        return event.prevent_default();
+    }
+    // A tool's key acts on the focused monitor, so a mouse only selects it. A screen reader needs the focus.
+    let is_mouse = event.detail() == 1 && !has_coarse_pointer() && !page.run.is_recorded();
+    if let Some(target) = event.target_dyn_into::<Element>().filter(|_| is_mouse)
+        && let (Some(mon), Ok(Some(root))) = (monitor_at(&target), target.closest(".monscope"))
+    {
+        event.prevent_default();
+        focus_without_scrolling(root.unchecked_ref());
+        page.dispatch(Change::Select(Some(mon)));
+    }
+}
+
 /// Returns the handler for a click or, with `is_context_menu`, a right click on a message, monitor or link.
 fn on_click(
     props: &StageProps,
@@ -126,19 +137,12 @@ fn on_click(
     let (run, ui, pointer) = (run.clone(), ui.clone(), pointer.clone());
     let (on_monitor_click, on_link_click) = (props.on_monitor_click.clone(), props.on_link_click.clone());
     Callback::from(move |event: MouseEvent| {
-        let Some(target) = event.target_dyn_into::<Element>() else {
-            return;
-        };
-        // A tool's key acts on the focused monitor, so a mouse must not leave the focus there.
-        let is_mouse = (event.detail() > 0 || event.button() == 2) && !has_coarse_pointer();
-        if let Ok(Some(root)) = target.closest(".monscope")
-            && is_mouse
-        {
-            focus_without_scrolling(root.unchecked_ref());
-        }
         if pointer.consume_click() || ui.tool != Tool::Select && !is_context_menu && is_repeated_click(&event) {
             return event.prevent_default();
         }
+        let Some(target) = event.target_dyn_into::<Element>() else {
+            return;
+        };
         if run.is_recorded() {
             monitor_at(&target).filter(|_| !is_context_menu).into_iter().for_each(|mon| on_monitor_click.emit(mon));
         } else if let Some(mon) = monitor_at(&target) {

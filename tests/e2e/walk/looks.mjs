@@ -45,7 +45,9 @@ export const LOOKS = {
       await unfoldTools(walk);
       await walk.tool("MenuFlights").click();
     } else {
-      await drawLoop(walk, walk.choose(walk.monitors), walk.chance(0.5));
+      const startsOnMonitor = walk.chance(0.5);
+      await drawLoop(walk, walk.choose(walk.monitors), startsOnMonitor);
+      if (!startsOnMonitor) await walk.find("menu", "MenuSeveral").waitFor();
     }
     await closeCard(walk);
   },
