@@ -105,3 +105,13 @@ fn a_takeover_at_any_note_can_be_exported_and_restored() {
         }
     }
 }
+
+#[test]
+fn an_action_that_is_undone_after_a_reload_is_not_saved_again() {
+    let mut player = Player::new(Scenario::of(3));
+    player.apply(kill(0)).expect("a valid action");
+    let mut reloaded = Player::new(player.as_made());
+    reloaded.seek(Time::from_ms(1_000));
+    assert!(reloaded.undo());
+    assert_eq!(reloaded.as_made().timeline(), Scenario::of(3).timeline());
+}

@@ -19,7 +19,7 @@ impl Player {
 
     /// Returns a scenario that replays this run: the original, unless the user has acted.
     pub fn as_made(&self) -> Scenario {
-        if self.by_hand() == 0 { self.scenario.clone() } else { self.document() }
+        if self.by_hand() == 0 { self.begun_anew(false) } else { self.document() }
     }
 
     /// Moves to a position returned by [`Self::moment`].
