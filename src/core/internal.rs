@@ -24,6 +24,7 @@ pub use crate::figure::spec::{FigureSpec, FigureView};
 pub use crate::figure::subject::Subject;
 pub use crate::input::anonymize::format_name_mapping;
 pub use crate::input::document::{Document, mask_secret_keys};
+pub use crate::input::exported_page::exported_scenario;
 pub use crate::input::logs::{LoggedRole, is_log, logged_roles};
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::prose::is_lone_sentence;

@@ -64,7 +64,7 @@ fn run(figure: &Figure, text: &str, links: &[Node], lang: Lang, result: &mut Fig
     result.problems.extend(findings.into_iter().map(|finding| to_problem(finding, lang)));
 }
 
-fn check_application(text: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Vec<Finding> {
+pub(super) fn check_application(text: &str, get_attribute: &dyn Fn(&str) -> Option<String>) -> Vec<Finding> {
     let invalid = |error| Finding { link: None, kind: FindingKind::Invalid, error };
     let (options, errors) = PageOptions::from_attributes(get_attribute);
     let mut findings: Vec<Finding> = errors.into_iter().map(invalid).collect();
@@ -82,7 +82,7 @@ fn check_application(text: &str, get_attribute: &dyn Fn(&str) -> Option<String>)
     findings
 }
 
-fn to_problem(Finding { link, kind, error }: Finding, lang: Lang) -> Problem {
+pub(super) fn to_problem(Finding { link, kind, error }: Finding, lang: Lang) -> Problem {
     let kind = match kind {
         FindingKind::Invalid => ProblemKind::Invalid,
         FindingKind::FalseClaim => ProblemKind::FalseClaim,

@@ -2,6 +2,7 @@
 
 mod content;
 mod dom;
+mod exported;
 mod features;
 mod fences;
 mod figure;

@@ -5,13 +5,14 @@ use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 use encoding_rs::{Encoding, UTF_8};
+use monscope_core::internal::exported_scenario;
 use monscope_core::text::Lang;
 
 use super::folder::PageFile;
 use super::markup::{CONTROL_ATTRIBUTES, Markup};
 use super::results::{PageResult, Problem, ProblemKind};
 use super::urls::{Asset, Resolver};
-use super::{dom, figure, links, scripts};
+use super::{dom, exported, figure, links, scripts};
 
 /// Browsers look for the encoding's name in this many bytes.
 const CHARSET_PREFIX_BYTES: usize = 1_024;
@@ -29,7 +30,9 @@ pub(super) fn check(file: &PageFile, lang: Lang) -> PageResult {
         Err(error) => return PageResult::unchecked(file.label.clone(), format!("cannot read the page: {error}")),
     };
     let html = decode(&bytes);
-    if may_have_figures(&html) {
+    if let Some(scenario) = exported_scenario(&html) {
+        exported::check(scenario, file, lang)
+    } else if may_have_figures(&html) {
         check_html(&html, file, lang)
     } else if html.contains('\0') {
         PageResult::unchecked(file.label.clone(), "the page is compressed, or its encoding is unknown".into())

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::decode::{Problem, Sink};
 use super::document::{self, Document, FoundScenario};
+use super::exported_page::ExportedPageFilter;
 use super::file_names::{self, KnownNames};
 use super::logs::parse::mentions::restore_at_sign;
 use super::logs::parse::origin::{is_comment, is_heading};
@@ -80,6 +81,7 @@ struct OpenFile {
     /// The lines that are not entries of a Ceph log.
     status_text: StatusText,
     report_filter: ReportFilter,
+    exported_page: ExportedPageFilter,
 }
 
 impl OpenFile {
@@ -108,6 +110,9 @@ impl Sink for Collector {
         file.line_count += 1;
         file.has_output |= !line.is_empty();
         file.text_line_count += u64::from(!line.trim_ascii().is_empty());
+        if file.exported_page.should_skip(line) {
+            return;
+        }
         // Replace a skipped line with an empty one to preserve line numbers.
         let line = if file.report_filter.should_skip(file.line_count, line) { &[] } else { line };
         let mut restored_line = None;
@@ -157,10 +162,15 @@ impl Sink for Collector {
 
         let mut error = None;
         let mut is_partly_read = matches!(problem, Some(Problem::Truncated | Problem::Damaged));
-        if file.status_text.is_too_long {
+        if let Some(Err(export_error)) = &file.exported_page.scenario {
+            error = Some(export_error.clone());
+        } else if file.status_text.is_too_long {
             error = Some(unusable_input_error(Phrase::GivenLong));
         } else if file.text_line_count > 0 && !file.is_other_daemon_log {
-            let text = file.status_text.take();
+            let text = match file.exported_page.scenario.take() {
+                Some(Ok(text)) => document::mask_secret_keys(&text).unwrap_or(text),
+                _ => file.status_text.take(),
+            };
             install::detect(&text, &mut self.evidence.install);
             let (document, outputs) = document::find_or_derive_scenario(&text);
             let mut observations = outputs.observations(file_index);

@@ -1,6 +1,7 @@
 //! Parses a single document: a scenario, or status output with any surrounding text.
 
 use super::decode::{encoding, keys, strip_colors, whitespace};
+use super::exported_page::exported_scenario;
 use super::prose;
 use super::status::import::{self, hint};
 use super::status::{self, FILE_MAX, Outputs, refusal, surroundings};
@@ -31,11 +32,14 @@ impl Document {
     }
 }
 
-/// Parses a scenario in the text or JSON format, or the output of Ceph commands such as `ceph mon dump`.
+/// Parses a scenario in the text or JSON format, an exported web page, or the output of Ceph commands such as
+/// `ceph mon dump`.
 ///
 /// # Errors
 /// Fails if the document is empty, too large or invalid.
 pub fn read(document: &str) -> Result<Scenario, DocError> {
+    let exported = exported_scenario(document).transpose()?;
+    let document = exported.as_deref().unwrap_or(document);
     parse_scenario_only(document, read_scenario).or_else(|scenario_error| {
         if is_scenario(document) {
             return Err(scenario_error);

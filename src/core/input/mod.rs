@@ -17,6 +17,7 @@ mod decode;
 pub(crate) mod detail;
 pub(crate) mod document;
 mod excerpt;
+pub(crate) mod exported_page;
 mod file_names;
 mod install;
 pub(crate) mod logs;

@@ -27,10 +27,11 @@ phrases! {
     ExportWebPageDebug = "Web page (needs trunk serve --release)",
     ExportWebPageBusy = "Preparing the web page…",
     ExportWebPageFailed = "The web page was not saved, because this file could not be loaded: {error}",
-    ExportWebPageAbout = "This file is an interactive simulation of a Ceph monitor election, made with monscope. To \
-        run it, save it on your computer, and open it in a recent browser with JavaScript enabled. It needs no \
-        network connection.",
+    ExportWebPageAbout = "This file is an interactive simulation of a Ceph monitor election, made with monscope. If \
+        it does not start after loading, save it on your computer, and open it in a recent browser with JavaScript \
+        enabled. It needs no network connection. On an iPhone or iPad, open it from a website.",
     ExportWebPageLicenses = "Licenses",
+    ExportSaved = "Saved {name}.",
     ExportSvg = "Image (SVG)",
     ExportPng = "Image (PNG)",
     ExportMoving = "Animation of the run (SVG)",
@@ -46,6 +47,10 @@ phrases! {
     ExportStopped = "The trace was not saved.",
     ExportTooLong = "The trace is too long to copy. Save it as a file instead.",
     ExportFailed = "Your browser blocked this action.",
+    ExportedEmpty = "this exported web page has no scenario of its own; open it in a browser instead",
+    ExportedDamaged = "this exported web page is incomplete or damaged; download or export it again",
+    ExportedLater = "this web page was exported by a later version of monscope; upgrade monscope, or open the file in \
+        a browser",
 
     // Long-running operations.
     WayTo = "Seeking to {to}… {percent}%",

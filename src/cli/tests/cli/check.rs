@@ -309,3 +309,26 @@ fn blocks_that_an_older_folder_cannot_read_are_unchecked() {
         project.check("site", 0, &[summary]);
     }
 }
+
+#[test]
+fn an_exported_page_fails_only_if_it_is_named() {
+    let project = Project::new();
+    let export = |version: u8, scenario: &str| {
+        let content = scenario.replace(' ', "%20").replace('\n', "%0A");
+        let html = format!("<html>\n<script id=\"monscope-content\" data-version=\"{version}\">{content}</script>");
+        project.write("site/lesson.html", html)
+    };
+    export(1, "monitors 3\nexpect at 9s leader a").check("site/lesson.html", 0, &["1 figure", "no problems"]);
+    let run = || capture(monscope("run site/lesson.html --format text").current_dir(&project.0));
+    assert_eq!((run().status, run().stderr), (0, String::new()));
+    for (version, scenario, status, message, in_site) in [
+        (1, "monitors 3\nexpect at 9s leader b", 1, "line 2 of the scenario", "1 warning"),
+        (1, "monitors 3\nat 9s kil a", 2, "did you mean `kill`?", "1 warning"),
+        (2, "monitors 3", 2, "exported by a later version", "1 warning"),
+        (1, "", 2, "no scenario of its own", "skipping `site/lesson.html`"),
+    ] {
+        export(version, scenario).check("site/lesson.html", status, &[message]);
+        project.check("site", 0, &[in_site]);
+        assert_eq!(run().status, status, "{}", run().stderr);
+    }
+}

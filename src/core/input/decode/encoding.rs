@@ -4,13 +4,15 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 
 use super::format::unsupported_message;
 use super::{Decoder, Problem, Sink};
+use crate::input::exported_page::exported_scenario;
 use crate::scenario::{DocError, Place};
 use crate::text::Phrase;
 
 /// The longest file that is read, in bytes.
 pub const FILE_MAX: usize = 64 << 20;
 
-/// Returns the text with `\n` line breaks. The text files of an archive are concatenated.
+/// Returns the text with `\n` line breaks. The text files of an archive are concatenated. An exported web
+/// page gives its scenario.
 pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
     let mut sink = TextSink::default();
     let mut decoder = Decoder::new("", &mut sink);
@@ -27,7 +29,10 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
         Some(Problem::Truncated) => unsupported_message(Phrase::DecodeTruncated),
         Some(Problem::Damaged) => unsupported_message(Phrase::DecodeDamaged),
         Some(Problem::Unsupported(message)) if sink.bytes.is_empty() => message,
-        _ => return Ok(String::from_utf8(sink.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()))),
+        _ => {
+            let text = String::from_utf8(sink.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()));
+            return exported_scenario(&text).unwrap_or(Ok(text));
+        }
     };
     Err(DocError::new(Place::NOWHERE, message))
 }

@@ -20,6 +20,12 @@ const OPTION_NAMES: &[&str] = &[
     "embed", "notes", "present", "src", "mode", "practice",
 ];
 
+/// Whether a URL parameter is one of the page's. The last two are not suggested, because only monscope writes them.
+#[doc(hidden)]
+pub fn is_option_name(name: &str) -> bool {
+    OPTION_NAMES.contains(&name) || matches!(name, "open" | "example")
+}
+
 /// A part of the page that an option can show or select.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Panel {
@@ -104,7 +110,7 @@ pub struct PageOptions {
 }
 
 /// Parses a URL's query and fragment, with or without the leading `?` and `#`. Returns the valid options, and an error
-/// for each invalid one.
+/// for each invalid one. An unknown name in the query is ignored, because it belongs to the page's host.
 pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     let mut options = PageOptions::default();
     let mut errors = Vec::new();
@@ -113,6 +119,9 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     for (url_part, in_fragment) in [(query, false), (fragment, true)] {
         for pair in url_part.split('&').filter(|pair| !pair.is_empty()) {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+            if !in_fragment && !is_option_name(name) {
+                continue;
+            }
             let result = if name == "s" {
                 options.set_document(value, !in_fragment)
             } else {
@@ -301,7 +310,7 @@ fn is_compressed(value: &str) -> bool {
 
 /// Decodes percent-encoding. On failure, returns the bytes before the invalid escape, or all bytes if they are not
 /// UTF-8.
-fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, Vec<u8>> {
+pub(crate) fn percent_decode(text: &str, plus_is_space: bool) -> Result<String, Vec<u8>> {
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.bytes();
     while let Some(byte) = rest.next() {
@@ -417,9 +426,9 @@ mod tests {
     #[test]
     fn reports_invalid_options_and_keeps_valid_ones() {
         let query = "?scenario=leader-dise&seed=-1&t=yes&speed=1e9&show=stage,lgo,lesson&theme=blue\
-                     &lang=zh&embed=maybe&sped=2&autoplay=0";
+                     &lang=zh&embed=maybe&sped=3&sig=%zz&autoplay=0";
         assert_eq!(
-            error_messages(query, "#s=eJwrycxJVUgsSgUAF3wD-Q"),
+            error_messages(query, "#sped=2&s=eJwrycxJVUgsSgUAF3wD-Q"),
             [
                 "scenario: `leader-dise` is not a built-in scenario; did you mean `leader-dies`?",
                 "seed: expected a whole number, found `-1`",
