@@ -82,6 +82,9 @@ test("an author's own src file and a missing pack are explained", () =>
     await page.goto(fileUrl(folder, "index.html"));
     await page.getByRole("alert").getByText("cannot read the src file from disk. Put the scenario's text").waitFor();
     await page.getByRole("alert").getByText("无法从磁盘读取").waitFor();
+    await page.goto(`${fileUrl(folder, "m/index.html")}?src=own.txt`);
+    await page.getByRole("alert").getByText("Open this page from a web server").waitFor();
+    assert.equal(await page.getByText("The leader dies").count(), 0);
     rmSync(path.join(folder, "m/monscope-offline-app.js"));
     await page.goto(fileUrl(folder, "m/index.html"));
     await page.getByRole("alert").getByText("monscope-offline-app.js is missing").waitFor();

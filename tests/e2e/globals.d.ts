@@ -11,7 +11,13 @@ declare const MONSCOPE_FILES: string[];
 
 /** monscope-offline.js defines this in a page that has no server. */
 declare var monscopeOffline:
-  | { packs: object; isSingleFile: boolean; fetch(url: string | URL): Promise<Response>; load(name: string): unknown }
+  | {
+      packs: object;
+      isSingleFile: boolean;
+      fetch(url: string | URL): Promise<Response>;
+      load(name: string): unknown;
+      start(): Promise<void>;
+    }
   | undefined;
 
 declare const axe: typeof import("axe-core");

@@ -8,9 +8,13 @@ const WORDS = {
   wasm: "monscope needs WebAssembly, which is unavailable or disabled in this browser.",
   policy: "this page's content security policy blocks WebAssembly. Add 'wasm-unsafe-eval' to its script-src.",
   disk: "a browser cannot read the src file from disk. Put the scenario's text inside the element instead.",
+  diskPage: "a browser cannot read the src file from disk. Open this page from a web server instead.",
   start: "monscope could not start:",
   updated: "monscope has been updated. Reload the page to use the new version.",
 };
+
+/** Finds a question in either scenario format. Listing such a scenario would reveal its answers. */
+const QUESTION = /^[^\w\n]*ask\b|"ask"\s*:/im;
 
 /** @param {URL} url */
 async function refreshFile(url) {
@@ -56,7 +60,8 @@ async function reasonFor(element, error, isMixed) {
   if (isTooOld()) return words.old;
   if (!window.WebAssembly) return words.wasm;
   if (isMixed) return words.updated;
-  if (error.name === "DiskError") return `${words.start} ${words.disk}`;
+  const diskAdvice = element.hasAttribute("from-address") ? words.diskPage : words.disk;
+  if (error.name === "DiskError") return `${words.start} ${diskAdvice}`;
   // The browser's own message recommends 'unsafe-eval', which also allows eval().
   const isBlocked = /^(Compile|Eval)Error$/.test(error.name) && /unsafe-eval|\bCSP\b/.test(error.message);
   return `${words.start} ${isBlocked ? words.policy : error.message}`;
@@ -75,7 +80,13 @@ async function builtIn(name, gallery) {
   const texts = await fetchText(gallery.href).catch(() => "");
   // Each stands below a line that names it.
   const parts = texts.split(/^==== (\S+)\n/m);
-  return parts[parts.indexOf(name) + 1] ?? "";
+  return name && parts.includes(name) ? parts[parts.indexOf(name) + 1] : "";
+}
+
+/** The built-in scenario that the standalone page opens, if it opens one. */
+function scenarioInUrl() {
+  const params = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`);
+  return params.get("scenario") ?? (["s", "src", "mode"].some((name) => params.has(name)) ? "" : "leader-dies");
 }
 
 function make(tag, text, attributes = {}) {
@@ -134,13 +145,13 @@ export async function explain(element, error, session, gallery, build) {
   if (isTooOld()) root.append(make("link", "", { rel: "stylesheet", href: new URL("monscope.css", gallery) }));
 
   const own = await textOf(element).catch(() => "");
-  const name = element.hasAttribute("from-address")
-    ? (new URLSearchParams(location.search).get("scenario") ?? "leader-dies")
-    : element.getAttribute("scenario");
+  const name = element.hasAttribute("from-address") ? scenarioInUrl() : element.getAttribute("scenario");
   const text = own.trim() ? own : await builtIn(name, gallery);
-  const title = titleOf(text);
+  // An exported web page has its own title above the element.
+  const title = !(globalThis.monscopeOffline?.isSingleFile && document.querySelector(".needs")) && titleOf(text);
   if (title) view.prepend(make("h1", title));
   view.append(...fallbacks(element));
   // The listing is numbered like the error, which counts the line break after the start tag.
-  if (text) view.append(line ? excerpt(text.trimEnd(), line) : make("pre", text.trim()));
+  if (text && line) view.append(excerpt(text.trimEnd(), line));
+  else if (text && !QUESTION.test(text)) view.append(make("pre", text.trim()));
 }

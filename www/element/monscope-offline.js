@@ -2,8 +2,11 @@
 // refuse to fetch files from disk, but run classic scripts, so this one reads the scripts that src/site/pack.rs writes.
 (() => {
   const loader = /** @type {HTMLScriptElement | null} */ (document.currentScript);
-  /** The scenario of an exported web page; see src/page/dialogs/export/web_page.rs. */
-  const content = document.getElementById("monscope-content");
+  /**
+   * The scenario of an exported web page; see src/page/dialogs/export/web_page.rs. Other pages may use its id too.
+   * @type {HTMLScriptElement | null}
+   */
+  const content = document.querySelector("script#monscope-content[data-version]");
   if (window.monscopeOffline || !(content || loader?.src.startsWith("file:"))) return;
 
   /** An exported web page has no folder, so any base will do. */
@@ -87,7 +90,25 @@
   });
 
   /** @param {string} name */
-  const importModule = async (name) => import(await linkModule(name));
+  async function importModule(name) {
+    const url = await linkModule(name);
+    return import(url).catch((error) => {
+      // Browsers word this differently, and most quote the `blob:` URL, which tells the reader nothing.
+      if (!/blob:|module script/.test(error.message)) throw error;
+      const advice = content ? "Save the file, and open it on your computer." : "Add `blob:` to its script-src.";
+      throw new Error(`the page's content security policy blocks its scripts. ${advice}`);
+    });
+  }
+
+  /** Some browsers have `DecompressionStream`, but not this format. */
+  function canDecompress() {
+    try {
+      // eslint-disable-next-line compat/compat -- This is the check.
+      return Boolean(new DecompressionStream("deflate-raw"));
+    } catch {
+      return false;
+    }
+  }
 
   /** Gives an exported web page the URL of its scenario, unless the reader has gone on to something else. */
   function openContent() {
@@ -99,7 +120,7 @@
   }
 
   async function start() {
-    if (!window.DecompressionStream) throw new Error("this page needs Chrome 105, Firefox 113 or Safari 16.4.");
+    if (!canDecompress()) throw new Error("this page needs Chrome 105, Firefox 113 or Safari 16.4.");
     // Some browsers have run the page's modules themselves, and need only the files that those fetch.
     if (Object.keys(ELEMENTS).some((tag) => customElements.get(tag))) return;
     if (content) {
@@ -120,13 +141,25 @@
     const alert = document.createElement("p");
     alert.setAttribute("role", "alert");
     alert.textContent = `monscope could not start: ${error.message}`;
-    document.querySelector(":is(mon-scope, mon-figure):not(:defined)")?.before(alert);
+    if (content) document.querySelector(".needs details")?.before(alert);
+    else document.querySelector(":is(mon-scope, mon-figure):not(:defined)")?.before(alert);
     console.error(alert.textContent);
   }
 
-  window.monscopeOffline = { packs, isSingleFile: Boolean(content), fetch: fetchFile, load: importModule };
-  if (content) document.documentElement.classList.add("scripted");
-  const run = () => start().catch(showError);
-  if (document.readyState === "loading" || loader.defer) document.addEventListener("DOMContentLoaded", run);
-  else run();
+  /** @type {Promise<void> | undefined} */
+  let starting;
+  const startOnce = () => (starting ??= start().catch(showError));
+  window.monscopeOffline = {
+    packs,
+    isSingleFile: Boolean(content),
+    fetch: fetchFile,
+    load: importModule,
+    start: startOnce,
+  };
+  // The title and the advice stay until the application is running.
+  if (content) addEventListener("monscope-ready", () => document.querySelector(".needs")?.remove(), { once: true });
+  // An exported page calls `start` after its pack, because a viewer may run its scripts one by one after loading. If
+  // the file is truncated, this listener reports that.
+  if (document.readyState === "loading" || loader.defer) document.addEventListener("DOMContentLoaded", startOnce);
+  else if (!content) startOnce();
 })();
