@@ -80,6 +80,7 @@ pub mod mon;
 pub mod player;
 #[doc(hidden)]
 pub mod scenario;
+mod share;
 mod shell;
 #[doc(hidden)]
 pub mod sim;

@@ -18,8 +18,12 @@ use crate::scenario::recovery::parse_with_recovery;
 use crate::scenario::syntax::characters::split_lines;
 use crate::scenario::syntax::format_duration;
 use crate::scenario::{Action, By, Scenario, Scripted};
+use crate::text::{Phrase, Said};
 use analysis::Analysis;
 use assist::TextEdit;
+
+/// The maximum number of skipped lines that a message lists. Beyond it, only their count is shown.
+const MAX_LISTED_LINES: usize = 6;
 
 /// A scenario's text, and the run that it describes.
 pub struct Draft {
@@ -101,6 +105,18 @@ impl Draft {
         let text: String = lines.flat_map(|(_, line)| [line, "\n"]).collect();
         let text = mask_secret_keys(&text).unwrap_or(text);
         [text.trim_start_matches('\n').trim_end(), "\n"].concat()
+    }
+
+    /// Says what [`Self::valid_text`] leaves out because of errors.
+    pub fn omission(&self) -> Option<Said> {
+        let numbers = Vec::from_iter(self.analysis.skipped_lines.iter().map(|index| (index + 1).to_string()));
+        Some(match numbers.len() {
+            _ if self.analysis.scenario.is_none() => Phrase::EditorCannotShare.into(),
+            0 => return None,
+            1 => Phrase::EditorSkipsLine.with("lines", &numbers[0]),
+            2..=MAX_LISTED_LINES => Phrase::EditorSkipsLines.with("lines", numbers.join(", ")),
+            count => Phrase::EditorSkipsMany.with("count", count as u64),
+        })
     }
 
     /// Writes the user's actions and overlay changes into the text. `player` must be playing [`Self::run`].

@@ -249,7 +249,7 @@ fn check_action(draft: &mut Draft, now: Time, action: Action) {
         "the original lines should be kept in order"
     );
     // Skip actions that need the modern edition: the page would not have offered them for this scenario.
-    if draft.analysis.problems.iter().any(|problem| problem.message == crate::text::Phrase::DocNeedsModern.into()) {
+    if draft.analysis.problems.iter().any(|problem| problem.message == Phrase::DocNeedsModern.into()) {
         return;
     }
     assert_eq!(draft.analysis.problems.len(), problem_count, "{}", draft.text);

@@ -73,6 +73,11 @@ pub enum LearnEntry {
     Story(&'static Entry),
     /// "Be a monitor".
     Exercise,
+    /// The lesson or run with which an exported web page opens, and its `src` parameter.
+    Exported {
+        scenario: Rc<Scenario>,
+        src: Option<String>,
+    },
 }
 
 impl LearnEntry {
@@ -107,6 +112,7 @@ impl LearnEntry {
             Self::Lesson(lesson) => lesson.path.url(),
             Self::Story(story) => story.slug.to_owned(),
             Self::Exercise => "be-a-monitor".to_owned(),
+            Self::Exported { .. } => "exported".to_owned(),
         }
     }
 
@@ -115,6 +121,7 @@ impl LearnEntry {
             Self::Lesson(lesson) => &lesson.summary,
             Self::Story(story) => lang.told(story.line),
             Self::Exercise => lang.say(Phrase::PracticeSummary),
+            Self::Exported { .. } => "",
         }
     }
 
@@ -124,6 +131,9 @@ impl LearnEntry {
             Self::Lesson(lesson) => Phrase::LearnLesson.with("n", lesson.number),
             Self::Story(_) => Phrase::StoryTitle.into(),
             Self::Exercise => Phrase::PracticeTitle.into(),
+            Self::Exported { scenario, .. } if !scenario.asks.is_empty() => Phrase::LearnOwnLesson.into(),
+            Self::Exported { scenario, .. } if scenario.has_steps() => Phrase::StoryTitle.into(),
+            Self::Exported { .. } => Phrase::LearnOwnRun.into(),
         }
     }
 
@@ -131,8 +141,8 @@ impl LearnEntry {
     /// could reveal an answer.
     pub fn thumbnail_time(&self) -> Time {
         match self {
-            Self::Lesson(lesson) => {
-                let asks = lesson.scenario.iter().flat_map(|scenario| &scenario.asks);
+            Self::Lesson(_) | Self::Exported { .. } => {
+                let asks = self.loaded_scenario().into_iter().flat_map(|scenario| &scenario.asks);
                 asks.map(|ask| ask.at).fold(MAX_THUMBNAIL_TIME, Time::min)
             }
             Self::Exercise => Time::from_ms(100),
@@ -143,26 +153,31 @@ impl LearnEntry {
         }
     }
 
+    /// Returns the scenario of an entry that is not compiled in, once it is loaded.
+    pub fn loaded_scenario(&self) -> Option<&Scenario> {
+        match self {
+            Self::Lesson(lesson) => lesson.scenario.as_deref(),
+            Self::Exported { scenario, .. } => Some(scenario),
+            Self::Story(_) | Self::Exercise => None,
+        }
+    }
+
     pub fn is_finished(&self, progress: &Progress) -> bool {
         progress.is_finished(&self.id())
     }
 
     /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
     pub fn scores(&self, progress: &Progress) -> Vec<Said> {
-        let Self::Lesson(ListedLesson { scenario: Some(scenario), path, .. }) = self else { return Vec::new() };
-        let (correct_count, guess_count) = progress.score(scenario, Some(&path.url()));
-        let (solved_count, task_count) = progress.count_solved_tasks(scenario, Some(&path.url()));
-        let mut scores = Vec::new();
-        if guess_count > 0 {
-            scores.push(Phrase::CourseScore.with("right", correct_count as u64).with("all", guess_count as u64));
+        match self {
+            Self::Lesson(ListedLesson { scenario: Some(scenario), path, .. }) => {
+                progress.scores(scenario, Some(&path.url()), self.is_finished(progress))
+            }
+            Self::Exported { scenario, src } => progress.scores(scenario, src.as_deref(), false),
+            _ => Vec::new(),
         }
-        if task_count > 0 && (guess_count + solved_count > 0 || self.is_finished(progress)) {
-            scores.push(Phrase::LearnTasks.with("n", solved_count as u64).with("all", task_count as u64));
-        }
-        scores
     }
 
-    fn matches(&self, query: &str, lang: Lang) -> bool {
+    pub fn matches(&self, query: &str, lang: Lang) -> bool {
         match self {
             _ if query.is_empty() => true,
             Self::Story(story) => story.speaks_of(query, lang),
@@ -170,10 +185,10 @@ impl LearnEntry {
                 let phrases = [Phrase::PracticeExercise, Phrase::PracticeTitle, Phrase::PracticeSummary];
                 matches_query(&phrases.map(|phrase| lang.say(phrase)).join(" "), query)
             }
-            Self::Lesson(lesson) => {
+            Self::Lesson(_) | Self::Exported { .. } => {
                 let kind = self.kind_label().text(lang);
-                let mut texts = vec![kind.as_str(), &lesson.summary];
-                if let Some(scenario) = &lesson.scenario {
+                let mut texts = vec![kind.as_str(), self.summary(lang)];
+                if let Some(scenario) = self.loaded_scenario() {
                     texts.push(scenario.title_in(lang));
                     texts.extend((0..scenario.notes.len()).map(|note_index| scenario.note_in(note_index, lang)));
                     texts.extend((0..scenario.asks.len()).map(|ask_index| scenario.question_in(ask_index, lang)));

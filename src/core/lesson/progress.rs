@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::LessonPath;
 use crate::scenario::Scenario;
+use crate::text::{Phrase, Said};
 
 /// The old texts of the built-in questions, as lines of `LESSON ID TEXT`. Earlier releases used these texts as storage
 /// keys, so do not update the file when you reword a question.
@@ -44,16 +45,21 @@ impl Progress {
         (guesses.iter().filter(|is_correct| **is_correct).count(), guesses.len())
     }
 
-    /// Returns the number of solved tasks in a lesson, and the total number of tasks.
-    pub(super) fn count_solved_tasks(&self, scenario: &Scenario, lesson_url: Option<&str>) -> (usize, usize) {
+    /// Returns labels that count the correct first guesses and the solved tasks. Empty until the lesson is started.
+    #[doc(hidden)]
+    pub fn scores(&self, scenario: &Scenario, src: Option<&str>, is_finished: bool) -> Vec<Said> {
+        let (correct_count, guess_count) = self.score(scenario, src);
         let tasks = (0..scenario.asks.len()).filter(|ask_index| scenario.is_task(*ask_index));
-        (
-            tasks
-                .clone()
-                .filter(|ask_index| self.0.contains_key(&solved_key(scenario, lesson_url, *ask_index)))
-                .count(),
-            tasks.count(),
-        )
+        let is_solved = |ask_index: &usize| self.0.contains_key(&solved_key(scenario, src, *ask_index));
+        let (solved_count, task_count) = (tasks.clone().filter(is_solved).count(), tasks.count());
+        let mut scores = Vec::new();
+        if guess_count > 0 {
+            scores.push(Phrase::CourseScore.with("right", correct_count as u64).with("all", guess_count as u64));
+        }
+        if task_count > 0 && (guess_count + solved_count > 0 || is_finished) {
+            scores.push(Phrase::LearnTasks.with("n", solved_count as u64).with("all", task_count as u64));
+        }
+        scores
     }
 
     pub(super) fn is_finished(&self, id: &str) -> bool {

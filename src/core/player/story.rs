@@ -2,6 +2,7 @@
 
 use super::Player;
 use crate::mon::Time;
+use crate::scenario::Note;
 use crate::text::Lang;
 
 #[doc(hidden)]
@@ -39,6 +40,12 @@ impl Player {
     /// Returns the text of the current note in `lang`.
     pub fn note_in(&self, lang: Lang) -> Option<&str> {
         self.note().and(self.step_told()).map(|note_index| self.scenario.note_in(note_index, lang))
+    }
+
+    /// Whether the user has acted since the current note, which may therefore be false.
+    pub fn is_note_outdated(&self) -> bool {
+        let has_acted_since = |note: &Note| self.last_by_user().is_some_and(|action| action.at >= note.at);
+        self.takeover_time().is_some() || self.note().is_some_and(has_acted_since)
     }
 
     /// Sets or clears the time at which playback pauses.

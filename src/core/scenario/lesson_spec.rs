@@ -171,6 +171,18 @@ impl Scenario {
         answer.and_then(|answer| self.answer_spec(question_index, answer)).map_or(&[], |spec| &spec.script)
     }
 
+    /// Whether the scenario is a story or a lesson.
+    pub const fn has_steps(&self) -> bool {
+        self.notes.len() > 1 || !self.asks.is_empty()
+    }
+
+    pub(crate) fn remove_question(&mut self, question_index: usize) {
+        self.asks.remove(question_index);
+        let later_specs = self.lesson.questions.split_off(&question_index).into_iter();
+        let later_specs = later_specs.filter(|(index, _)| *index > question_index);
+        self.lesson.questions.extend(later_specs.map(|(index, spec)| (index - 1, spec)));
+    }
+
     /// Replaces each quiz question with the actions of its correct answer. The editor plays the result, because an
     /// unanswered question would hide the rest of the run.
     pub fn without_questions(&self) -> Self {

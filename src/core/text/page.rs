@@ -268,6 +268,13 @@ phrases! {
     ShareTitle = "Share",
     ShareLink = "Link to this moment",
     ShareWhat = "This link opens the simulation at {time} s, including all of your actions.",
+    ShareFirstStep = "This link opens the draft at its start.",
+    ShareOmitsTrial = "The actions that you tried in the preview are left out.",
+    ShareOmitsStory = "The notes and any questions are left out, because your actions have changed the run.",
+    ShareOmitsAnswered = "The questions with which you changed the run are left out. To share the whole lesson, go \
+        back to its first step.",
+    ShareOmitsQuery = "The link omits this website's own URL parameters, which can be secret. If the website \
+        requires them, send a web page instead.",
     ShareLocal = "This link works only on this computer, while monscope is running.",
     ShareLocalHint = "To share a run with others, export it as a web page.",
     ShareCopy = "Copy",
@@ -410,6 +417,9 @@ phrases! {
     LearnFinished = "finished",
     LearnFinishedCount = "{n} of {all} finished",
     LearnTasks = "{n} of {all} tasks solved",
+    LearnThisFile = "In this file",
+    LearnOwnLesson = "Lesson",
+    LearnOwnRun = "Run",
     LearnAll = "All topics",
     HelpManual = "Open the manual",
 }

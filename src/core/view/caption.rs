@@ -25,7 +25,10 @@ pub fn file_name(player: &Player, extension: &str, lang: Lang) -> String {
 
 /// Returns the file name for an export of the whole run, without the extension.
 pub fn run_name(player: &Player, lang: Lang) -> String {
-    let scenario = player.scenario();
+    scenario_name(player.scenario(), lang)
+}
+
+pub fn scenario_name(scenario: &Scenario, lang: Lang) -> String {
     let gallery_entry = GALLERY.iter().find(|entry| entry.title() == scenario.title);
     gallery_entry.map_or_else(|| slugify(title(scenario, lang)), |entry| entry.slug.to_owned())
 }

@@ -8,7 +8,7 @@
 mod action_text;
 pub mod announcements;
 pub(crate) mod article;
-mod caption;
+pub(crate) mod caption;
 pub mod case;
 pub(crate) mod code;
 pub mod comparison;

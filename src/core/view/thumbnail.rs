@@ -9,7 +9,7 @@ pub fn entry_thumbnail(entry: &LearnEntry) -> Option<String> {
     let scenario = match entry {
         LearnEntry::Story(story) => story.scenario(),
         LearnEntry::Exercise => Practice::exercise(1),
-        LearnEntry::Lesson(lesson) => lesson.scenario.as_deref()?.clone(),
+        LearnEntry::Lesson(_) | LearnEntry::Exported { .. } => entry.loaded_scenario()?.clone(),
     };
     Some(render_thumbnail(scenario, entry.thumbnail_time()))
 }

@@ -1,0 +1,205 @@
+//! A shared scenario plays the same events as the sender's run.
+
+use monscope_core::internal::{Draft, Opening, Sender, Shared};
+use monscope_core::lesson::{Command, Lesson, Phase};
+use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::player::Player;
+use monscope_core::scenario::gallery::{self, GALLERY};
+use monscope_core::scenario::links::page_options::read_url;
+use monscope_core::scenario::{Action, Scenario, read};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::menu::cut_off;
+use monscope_test_support::cases::scaled;
+use monscope_test_support::dice::Dice;
+
+use crate::course::lessons;
+
+/// Its answers have actions that coincide with other actions, boot a member, and add a monitor.
+const QUIZ: &str = r#"# A comment.
+title Trees
+monitors oak pine yew
+every 10s from 10s to 30s restart pine
+note 8s "Start"
+ask 9s id first "Which one shall we stop?" oak* yew
+on oak at 10s kill oak
+on yew at 10s kill yew
+on yew at 20s kill pine
+ask 25s id second "And now?" "Wait"* "Boot" "Add"
+because "Boot" "It returns."
+on "Boot" at 26s boot yew
+on "Add" at 26s add elm
+note 40s "End"
+expect at 15s state oak down
+"#;
+
+/// A run on the page.
+#[derive(Clone)]
+struct Session {
+    player: Player,
+    lesson: Lesson,
+}
+
+impl Session {
+    fn new(scenario: &Scenario) -> Self {
+        let (mut player, mut lesson) = (Player::new(scenario.clone()), Lesson::new(scenario));
+        lesson.attach(&mut player);
+        Self { player, lesson }
+    }
+
+    /// Opens a link as the page does.
+    fn receive(shared: &Shared) -> Self {
+        let (options, errors) = read_url("", &shared.options().to_fragment(None));
+        assert_eq!(errors, []);
+        let scenario = match (&options.text, options.scenario.and_then(gallery::find)) {
+            (Some(text), _) => read(text).unwrap_or_else(|error| panic!("{error}\n{text}")),
+            (None, entry) => entry.expect("the link names a scenario").scenario(),
+        };
+        let mut session = Self::new(&Scenario { seed: options.seed.unwrap_or(scenario.seed), ..scenario });
+        let at = options.at.unwrap_or_default();
+        session.lesson.skip_to(&mut session.player, at);
+        session.player.go_to_moment(at, options.events);
+        session
+    }
+
+    /// Plays to `until`. `choose` gets the time of each question before that, and returns the index of an answer.
+    fn play(mut self, until: Time, choose: impl Fn(Time) -> usize) -> Self {
+        loop {
+            self.player.seek(until);
+            let Phase::Question(index) = self.lesson.phase(&self.player) else { return self };
+            let ask = &self.player.scenario().asks[index];
+            if ask.at == until {
+                return self;
+            }
+            let answer = Command::Answer(choose(ask.at) % ask.answers.len());
+            self.lesson.handle(answer, &mut self.player, false).expect("a valid answer");
+        }
+    }
+
+    fn share(&self, draft: Option<&Draft>, opening: Opening) -> Shared {
+        Shared::new(&Sender { player: &self.player, lesson: &self.lesson, draft, is_course_lesson: false }, opening)
+    }
+
+    fn act(&mut self, dice: &mut Dice) {
+        let mon = MonId(dice.below(self.player.scenario().seats() as u64) as u8);
+        let action = match dice.below(4) {
+            0 => cut_off(&self.player, &[mon]).unwrap_or(Action::Restart(vec![mon])),
+            1 => Action::QuorumExit(mon),
+            2 => Action::Pause(vec![mon]),
+            _ => Action::Kill(vec![mon]),
+        };
+        // A task, or the JavaScript API, does not put the story on hold.
+        let apply = if dice.once_in(3) { Player::apply } else { Player::take_over };
+        apply(&mut self.player, action).expect("a valid action");
+        self.lesson.sync(&mut self.player);
+    }
+
+    #[track_caller]
+    fn assert_same_events(&self, other: &Self, context: &str) {
+        assert_eq!(self.player.now(), other.player.now(), "{context}");
+        assert!(self.player.events() == other.player.events(), "{context}: the events differ");
+    }
+}
+
+fn stories() -> Vec<Scenario> {
+    let lessons = lessons().into_iter().map(|(_, mut scenarios)| scenarios.remove(0));
+    GALLERY.iter().map(|entry| entry.scenario()).chain(lessons).chain(read(QUIZ)).collect()
+}
+
+fn end_of(story: &Scenario) -> Time {
+    Lesson::new(story).steps().last().expect("a step").at + Span::from_secs(1)
+}
+
+fn answer_count(story: &Scenario) -> usize {
+    story.asks.iter().map(|ask| ask.answers.len()).max().unwrap_or(1)
+}
+
+#[test]
+fn a_copy_from_any_step_plays_the_senders_answers_and_then_the_recipients() {
+    for story in stories() {
+        let (start, end, answer_count) = (Session::new(&story), end_of(&story), answer_count(&story));
+        let whole_runs = Vec::from_iter((0..answer_count).map(|answer| start.clone().play(end, |_| answer)));
+        for answer in 0..answer_count {
+            let mut sender = start.clone();
+            for at in start.lesson.steps().iter().map(|step| step.at) {
+                let context = format!("{} at {at} with answer {answer}", story.title);
+                sender = sender.play(at, |_| answer);
+                let recipient = Session::receive(&sender.share(None, Opening::Now));
+                recipient.assert_same_events(&sender, &context);
+                // Only questions that have actions can make the runs differ later.
+                let has_actions = story.to_text().contains("\non ");
+                for next_answer in (0..answer_count).filter(|_| has_actions) {
+                    let finish = |session: &Session| session.clone().play(end, |_| next_answer);
+                    finish(&recipient).assert_same_events(&finish(&sender), &context);
+                }
+            }
+            // Going back does not undo the sender's answers, but the recipient can still give any answer.
+            sender.player.seek(start.lesson.steps()[0].at);
+            for opening in [Opening::FirstStep, Opening::Now] {
+                let (recipient, other) = (Session::receive(&sender.share(None, opening)), (answer + 1) % answer_count);
+                recipient.play(end, |_| other).assert_same_events(&whole_runs[other], &story.title);
+            }
+            let mut replay = Player::new(sender.share(None, Opening::Replay).scenario);
+            replay.seek(end);
+            assert!(replay.events() == sender.play(end, |_| answer).player.events(), "{}", story.title);
+        }
+    }
+}
+
+#[test]
+fn a_question_is_shared_with_all_its_actions_or_not_at_all() {
+    let sender = Session::new(&read(QUIZ).expect("a lesson")).play(Time::from_ms(15_000), |_| 1);
+    let shared = sender.share(None, Opening::Now);
+    assert_eq!(shared.omissions, [Phrase::ShareOmitsAnswered.into()]);
+    let lesson = read(&shared.text).expect("a lesson");
+    assert_eq!((lesson.asks.len(), lesson.question_id(0), lesson.expects.len()), (1, Some("second"), 0));
+    let whole = sender.share(None, Opening::FirstStep);
+    assert_eq!((whole.text.matches("\non ").count(), whole.moment, whole.omissions.len()), (5, None, 0));
+}
+
+#[test]
+fn a_run_with_the_users_actions_has_no_story_and_no_built_in_title() {
+    let stories = stories();
+    for seed in 0..u64::from(scaled(200)) {
+        let (story, mut dice) = (&stories[seed as usize % stories.len()], Dice::new(seed));
+        let (end, answer) = (end_of(story), dice.below(4) as usize);
+        let mut sender = Session::new(story).play(Time(dice.below(end.0)), |_| answer);
+        for _ in 0..=dice.below(3) {
+            sender.act(&mut dice);
+            sender.player.seek(sender.player.now() + Span(dice.below(20_000_000)));
+        }
+        let context = format!("seed {seed}, {}", story.title);
+        for opening in [Opening::FirstStep, Opening::Now] {
+            let shared = sender.share(None, opening);
+            let recipient = Session::receive(&shared);
+            recipient.assert_same_events(&sender, &context);
+            let Scenario { title, notes, asks, .. } = recipient.player.scenario();
+            assert!(notes.is_empty() && asks.is_empty(), "{context}");
+            assert_eq!(shared.omissions, [Phrase::ShareOmitsStory.into()]);
+            assert_eq!(*title == story.title, GALLERY.iter().all(|entry| entry.title() != story.title), "{context}");
+        }
+    }
+}
+
+#[test]
+fn a_previewed_draft_is_shared_without_the_trial_actions() {
+    for (seed, story) in (0..).zip(stories()) {
+        let (mut dice, end) = (Dice::new(seed), end_of(&story));
+        let draft = Draft::new(&format!("# A comment.\n{}", story.to_text()), &story);
+        let mut sender = Session::new(&story).play(Time(dice.below(end.0)), |_| 1);
+        sender.act(&mut dice);
+        for (answer, opening) in [Opening::FirstStep, Opening::Now].into_iter().enumerate() {
+            let shared = sender.share(Some(&draft), opening);
+            assert_eq!((shared.text.as_str(), shared.moment), (draft.text(), None));
+            let finish = |session: Session| session.play(end, |_| answer);
+            finish(Session::receive(&shared)).assert_same_events(&finish(Session::new(&story)), &story.title);
+        }
+    }
+}
+
+#[test]
+fn a_line_that_is_left_out_is_named() {
+    let draft = Draft::new(&QUIZ.replace("\"End\"", "\"End"), &Scenario::of(1));
+    let shared = Session::new(draft.run()).share(Some(&draft), Opening::FirstStep);
+    let omissions = Vec::from_iter(shared.omissions.iter().map(|omission| omission.text(Lang::En)));
+    assert_eq!(omissions, ["The run and shared copies skip line 14 of the draft."]);
+}
