@@ -5,6 +5,7 @@ import { harness } from "./harness.mjs";
 import { sample } from "./variants.mjs";
 import { MOVES, act, actAndUndo } from "./walk/actions.mjs";
 import { LOOKS } from "./walk/looks.mjs";
+import { shareLink } from "./walk/share.mjs";
 import { STARTS } from "./walk/starts.mjs";
 import { Walk } from "./walk/walk.mjs";
 
@@ -28,6 +29,7 @@ async function walkThrough(walk, start) {
     await walk.step(...walk.draw(MOVES));
     await walk.look(...walk.draw(LOOKS));
   }
+  await walk.step("share a link", shareLink);
 }
 
 for (const seed of sample(SEEDS, SAMPLE_STEP)) {

@@ -70,7 +70,7 @@ test("the file has the course in both languages, and no link that cannot work", 
     const targets = await page.page.locator("a").evaluateAll((links) => links.map((link) => link.href.split("#")[0]));
     assert.deepEqual([...new Set(targets)], [url]);
     await page.page.keyboard.press("Escape");
-    await gallery.locator(".with-questions > a").first().click();
+    await gallery.getByRole("link", { name: /^Electing a leader/ }).click();
     await page.steps.waitFor();
     await page.button("中文").click();
     await page.page.getByRole("button", { name: "继续", exact: true }).waitFor();

@@ -16,6 +16,12 @@ pub fn is_single_file() -> bool {
     offline_loader().is_some_and(|loader| Reflect::get(&loader, &"isSingleFile".into()) == Ok(JsValue::TRUE))
 }
 
+/// In an exported web page, returns the URL parameters with which it opens, and its percent-encoded scenario.
+pub fn exported_content() -> Option<(String, String)> {
+    let element = window()?.document()?.get_element_by_id("monscope-content").filter(|_| is_single_file())?;
+    element.get_attribute("data-start").zip(element.text_content())
+}
+
 /// Whether the application's URL is a local path, which is private and of no use to other people.
 pub fn is_on_disk() -> bool {
     offline_loader().is_some() && app_url().is_some_and(|url| !url.starts_with("http"))
@@ -39,6 +45,9 @@ pub fn folder_url() -> Option<String> {
 pub fn can_embed() -> bool {
     folder_url().is_some() && !is_on_disk()
 }
+
+/// Whether this build has the packed script that a web page needs. Packing would slow down `trunk serve`.
+pub const IS_PACKED: bool = !cfg!(debug_assertions);
 
 /// Returns the URL of the standalone page. A bundle has none.
 pub fn app_url() -> Option<String> {

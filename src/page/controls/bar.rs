@@ -13,6 +13,7 @@ use crate::page::browser::{Icon, icon};
 use crate::page::dialogs::share;
 use crate::page::navigation::{self, Mode, SavedRun};
 use crate::page::state::{Change, Dialog, Experiment, Menu, PageHandle, Theme, View, use_page, use_run};
+use crate::page::story;
 use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
 
 /// Renders a button that summarizes the run and opens its settings.
@@ -60,13 +61,13 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     let (help, open_help) = (lang.say(Phrase::PageHelp), page.on_click(Change::Dialog(Dialog::Help)));
     let other_lang_tag = lang.say(Phrase::PageSwitchTag);
     let switch_language = page.callback(move |page, _: MouseEvent| {
-        spawn_local(navigation::switch_language(page.clone(), other_lang_tag, share::fragment(page)));
+        spawn_local(navigation::switch_language(page.clone(), other_lang_tag, share::reload_fragment(page)));
     });
     let resume_item = props.last_run.clone().map(|saved_run| {
         let label = Phrase::NavLastRun.with("title", title(&saved_run.scenario, lang)).text(lang);
         (label, page.callback(move |page, _: MouseEvent| navigation::restore_saved_run(page, &saved_run, "")))
     });
-    let go_home = page.callback(|page, ()| navigation::go_home(page));
+    let go_home = page.callback(|page, ()| story::go_home(page));
     let brand = html! { <>{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></> };
     html! {
         <header class="bar" part="bar">

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use monscope_core::internal::{Analysis, Draft, EditorProblem};
+use monscope_core::internal::{Draft, EditorProblem};
 use monscope_core::player::Met;
 use monscope_core::text::{Lang, Phrase, Said};
 use yew::prelude::*;
@@ -13,8 +13,6 @@ use super::layer::reveal_line;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
 
-/// The maximum number of skipped lines that the summary lists. Beyond it, only their count is shown.
-const MAX_LISTED_LINES: usize = 6;
 /// The maximum number of failed expectations shown. The same limit applies separately to warnings.
 const MAX_MESSAGES: usize = 50;
 
@@ -39,7 +37,7 @@ pub(super) fn view(
                 if !items.is_empty() {
                     <ul class="problems" aria-label={lang.say(Phrase::EditorProblems)} tabindex="0">{ for items }</ul>
                 }
-                <p id="editor-status" role="status">{ summary_text(analysis, checks, lang) }</p>
+                <p id="editor-status" role="status">{ summary_text(draft, checks, lang) }</p>
                 <p id="editor-current" hidden=true>
                     { current_line.map(|line| Phrase::EditorCurrent.with("line", line as u64 + 1).text(lang)) }
                 </p>
@@ -99,7 +97,8 @@ fn render_problem(
     }
 }
 
-fn summary_text(analysis: &Analysis, checks: &CheckResults, lang: Lang) -> String {
+fn summary_text(draft: &Draft, checks: &CheckResults, lang: Lang) -> String {
+    let analysis = draft.analysis();
     if analysis.scenario.is_none() {
         return lang.owned(Phrase::EditorCannotRun);
     }
@@ -108,14 +107,7 @@ fn summary_text(analysis: &Analysis, checks: &CheckResults, lang: Lang) -> Strin
         1 => Phrase::EditorOneError.into(),
         count => Phrase::EditorErrors.with("count", count as u64),
     }];
-    let list_skipped_lines =
-        || lang.list(&analysis.skipped_lines.iter().map(|index| (index + 1).to_string()).collect::<Vec<_>>());
-    sentences.extend(match analysis.skipped_lines.len() {
-        0 => None,
-        1 => Some(Phrase::EditorSkipsLine.with("lines", list_skipped_lines())),
-        2..=MAX_LISTED_LINES => Some(Phrase::EditorSkipsLines.with("lines", list_skipped_lines())),
-        count => Some(Phrase::EditorSkipsMany.with("count", count as u64)),
-    });
+    sentences.extend(draft.omission());
     let met_count = checks.results.iter().filter(|(_, result)| *result == Met::Yes).count() as u64;
     sentences.extend(match checks.results.len() {
         0 => None,

@@ -12,6 +12,7 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use monscope_core::internal::time_at_caret;
 use monscope_core::mon::Time;
+use monscope_core::scenario::Scenario;
 use monscope_core::view::wording::{Phrase, thousandths};
 use web_sys::{HtmlSelectElement, window};
 use yew::prelude::*;
@@ -143,6 +144,10 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
     let render_button = |class: &'static str, label: Phrase, onclick: Callback<MouseEvent>| {
         html! { <button type="button" {class} disabled={!can_run} {onclick}>{ page.lang.say(label) }</button> }
     };
+    let has_text = |scenario: &Scenario| !scenario.notes.is_empty() || !scenario.asks.is_empty();
+    let offers_web_page = site::IS_PACKED
+        && site::app_url().is_some()
+        && page.with_draft(|draft| draft.analysis().scenario.iter().any(has_text)) == Some(true);
     html! {
         <div class="editor-bar">
             { render_button("line", Phrase::EditorAddNote, on_add_note) }
@@ -152,8 +157,12 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
             <button type="button" disabled={!can_delete} onclick={on_delete}>
                 { page.lang.say(Phrase::EditorDelete) }</button>
             if site::can_embed() {
-                { render_button("solid end", Phrase::EditorCopyEmbed,
+                { render_button(if offers_web_page { "" } else { "solid end" }, Phrase::EditorCopyEmbed,
                     page.on_click(Change::Dialog(Dialog::CopyEmbed))) }
+            }
+            if offers_web_page {
+                { render_button("solid end", Phrase::ExportWebPage,
+                    page.on_click(Change::Dialog(Dialog::SaveWebPage))) }
             }
         </div>
     }

@@ -11,7 +11,6 @@ use std::rc::Rc;
 
 use monscope_core::internal::action_label;
 use monscope_core::scenario::Action;
-use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::text::Phrase;
 use web_sys::{Element, window};
 use yew::prelude::*;
@@ -85,7 +84,7 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
         let controller = controller.clone();
         page_link(url, Phrase::FigureOpen, lang, move || {
             let entry = controller.spec.unchanged_built_in().filter(|_| controller.is_unmodified());
-            PageOptions { autoplay: Some(false), ..controller.run.link_options_for(entry) }
+            controller.run.figure_link_options(entry)
         })
     });
     html! {

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use super::entry_state::{EntryState, top_level_history};
 use super::saved_run::SavedRun;
-use super::url::{Params, query_and_fragment};
+use super::url::Params;
 use super::{Mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
 use crate::page::browser::site;
 use crate::page::state::{EDITOR_TAB, PageHandle, View, sandbox_scenario};
@@ -99,7 +99,7 @@ impl HistoryEntry {
             is_private: false,
         };
         entry.update(page);
-        entry.saved_run.url = query_and_fragment().unwrap_or_default();
+        entry.saved_run.url = Params::current().text();
         set_document_title(page);
         entry
     }
@@ -182,7 +182,7 @@ impl HistoryEntry {
     fn replace_url(&mut self, params: &Params, history: &History) {
         // Ignore errors: browsers refuse very frequent updates, and the story's next step writes the URL again.
         let _ = history.replace_state_with_url(&self.written_state.to_js(), "", Some(&params.url()));
-        self.saved_run.url = query_and_fragment().unwrap_or_default();
+        self.saved_run.url = Params::current().text();
     }
 
     fn save(&self) {

@@ -9,8 +9,8 @@ use monscope_core::internal::Practice;
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
-use monscope_core::scenario::{Scenario, gallery};
 use monscope_core::view::case::Symptom;
 use monscope_core::view::wording::Phrase;
 use web_sys::window;
@@ -22,7 +22,7 @@ use super::{story, troubleshoot};
 pub use entry_state::EntryState;
 pub use history::use_history;
 pub use saved_run::SavedRun;
-pub use url::Params;
+pub use url::{Params, has_host_params};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
@@ -117,16 +117,6 @@ pub fn shown_example(page: &PageHandle) -> Option<Symptom> {
     page.case.example().filter(|_| page.view == View::Troubleshoot)
 }
 
-/// Opens the first story or, in an exported web page, that file's own lesson or run.
-pub fn go_home(page: &PageHandle) {
-    if site::is_single_file() {
-        // A URL without a fragment loads the page again, which discards the user's actions.
-        let _ = window().map(|window| window.location().assign(&format!("?lang={}", page.lang.tag())));
-    } else if let Some(entry) = gallery::find(gallery::FIRST) {
-        page.open_built_in(entry);
-    }
-}
-
 /// Reopens the user's draft or latest sandbox run, or starts a new sandbox run if there is neither.
 fn open_sandbox(page: &PageHandle) {
     page.run.show_recording(None);
@@ -198,7 +188,7 @@ fn with_step(params: Params, page: &PageHandle) -> Params {
 pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
     let presentation_params = Params::current().presentation_only();
     let has_actions = page.run.with_player(Player::by_hand) > 0;
-    // A link would lose the actions of the answers that are not chosen yet.
+    // The URL identifies the lesson in the learner's progress.
     let keeps_src = page.run.story().has_questions() && !has_actions;
     let translated_src = match page.run.src() {
         Some(src) => story::translated_src(&src, lang_tag).await.or_else(|| keeps_src.then(|| src.to_string())),
@@ -210,7 +200,7 @@ pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
             src.into_iter().fold(Params::current(), |params, src| params.with("src", &src))
         }
         (Mode::Learn, View::Run, Some(src)) => with_step(presentation_params.with("src", &src), &page),
-        (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
+        (Mode::Learn | Mode::Sandbox, View::Run, _) => presentation_params.with_fragment(&link),
         // On disk, the case is not stored, but an exported cluster can be read again.
         _ if site::is_on_disk() && Params::current().get("src").is_some() => Params::current(),
         // Write only the mode to the URL, to keep evidence private. The case is restored from session storage.

@@ -15,7 +15,7 @@ use monscope_core::view::case::cluster_key;
 use web_sys::{Storage, window};
 
 use super::Mode;
-use super::url::{Params, query_and_fragment};
+use super::url::Params;
 use crate::page::browser::site;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{RunHandle, View};
@@ -150,7 +150,7 @@ impl SavedRun {
         UNSTORED_ENTRIES
             .with_borrow(|entries| entries.iter().find(|(index, _)| *index == entry_index).map(|(_, run)| run.clone()))
             .or_else(|| Self::load(session_storage(), &entry_key(entry_index)))
-            .filter(|saved_run| Some(&saved_run.url) == query_and_fragment().as_ref())
+            .filter(|saved_run| Params::parse(&saved_run.url) == Params::current())
     }
 
     pub(super) fn save_entry(&self, entry_index: u32) {

@@ -1,6 +1,7 @@
 //! The parameters of the standalone page's URL.
 
 use js_sys::{decode_uri_component, encode_uri_component};
+use monscope_core::internal::is_option_name;
 use web_sys::window;
 
 use crate::page::browser::site;
@@ -9,6 +10,9 @@ use crate::page::browser::site;
 const PRESENTATION_PARAMS: [&str; 6] = ["lang", "theme", "show", "embed", "present", "speed"];
 
 /// The `name=value` pairs of query and fragment, still percent-encoded.
+///
+/// An unknown name in the query belongs to the page's host, and can be a secret. It is left out here, so that it cannot
+/// reach a link or the browser's storage. Only [`Self::url`] has it.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Params {
     query: Vec<String>,
@@ -17,14 +21,15 @@ pub struct Params {
 
 impl Params {
     pub fn current() -> Self {
-        Self::parse(&query_and_fragment().unwrap_or_default())
+        let hash = window().and_then(|window| window.location().hash().ok());
+        Self::parse(&(current_query() + &hash.unwrap_or_default()))
     }
 
     /// Parses `?query#fragment`; both parts are optional.
     pub fn parse(text: &str) -> Self {
         let (query, fragment) = text.split_once('#').unwrap_or((text, ""));
-        let split_pairs = |part: &str| part.split('&').filter(|pair| !pair.is_empty()).map(str::to_owned).collect();
-        Self { query: split_pairs(query.trim_start_matches('?')), fragment: split_pairs(fragment) }
+        let query = split_pairs(query).filter(|pair| !is_host_pair(pair));
+        Self { query: query.collect(), fragment: split_pairs(fragment).collect() }
     }
 
     pub fn get(&self, name: &str) -> Option<String> {
@@ -39,6 +44,13 @@ impl Params {
         // The encoded scenario (`s`) stays last, so that a truncated link loses as little as possible.
         let scenario_index = params.fragment.iter().position(|pair| param_name(pair) == "s");
         params.fragment.insert(scenario_index.unwrap_or(params.fragment.len()), format!("{name}={value}"));
+        params
+    }
+
+    /// Replaces the parameters with those of a link. Keeps `embed`, which the host of a frame has added.
+    pub fn with_fragment(self, link: &str) -> Self {
+        let mut params = self.filter(|pair| param_name(pair) == "embed");
+        params.fragment.extend(split_pairs(link));
         params
     }
 
@@ -65,18 +77,31 @@ impl Params {
         format_part("?", &self.query) + &format_part("#", &self.fragment)
     }
 
-    /// The URL of this page with these parameters.
+    /// The URL for the address bar. It keeps the host's parameters in their order, because a signature may cover them.
     pub fn url(&self) -> String {
-        site::document_url() + &self.text()
+        let query =
+            split_pairs(&current_query()).filter(|pair| is_host_pair(pair) || self.query.contains(pair)).collect();
+        site::document_url() + &Self { query, fragment: self.fragment.clone() }.text()
     }
+}
+
+/// Whether the page's URL has parameters that belong to its host.
+pub fn has_host_params() -> bool {
+    split_pairs(&current_query()).any(|pair| is_host_pair(&pair))
+}
+
+fn is_host_pair(pair: &str) -> bool {
+    !is_option_name(param_name(pair))
+}
+
+fn split_pairs(part: &str) -> impl Iterator<Item = String> {
+    part.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty()).map(str::to_owned)
 }
 
 fn param_name(pair: &str) -> &str {
     pair.split_once('=').map_or(pair, |(name, _)| name)
 }
 
-/// The query and fragment of the current URL.
-pub(super) fn query_and_fragment() -> Option<String> {
-    let location = window()?.location();
-    Some(location.search().ok()? + &location.hash().ok()?)
+fn current_query() -> String {
+    window().and_then(|window| window.location().search().ok()).unwrap_or_default()
 }

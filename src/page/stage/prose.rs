@@ -2,6 +2,7 @@
 
 use monscope_core::internal::{highlighted_monitor, icon_state};
 use monscope_core::mon::MonId;
+use monscope_core::player::Player;
 use monscope_core::scenario::gallery;
 use monscope_core::text::glossary::Term;
 use monscope_core::view::Scene;
@@ -27,8 +28,7 @@ pub fn current_note(page: &PageHandle) -> Option<String> {
     let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
     let has_real_run_ended =
         page.for_second_run().is_none() && page.run.with_player(|player| player.scenario().has_real_run());
-    let is_on_hold = page.run.with_player(|player| player.takeover_time().is_some());
-    note.filter(|_| !page.run.is_recorded() && !has_real_run_ended && !is_on_hold)
+    note.filter(|_| !page.run.is_recorded() && !has_real_run_ended && !page.run.with_player(Player::is_note_outdated))
 }
 
 /// Renders a note or question. In a comparison, its monitor icons take both runs into account.

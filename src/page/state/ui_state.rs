@@ -99,6 +99,8 @@ pub enum Dialog {
     /// The Embed dialog, which copies its code as it opens.
     CopyEmbed,
     Export,
+    /// Saves a web page at once, and closes.
+    SaveWebPage,
     /// The manual's section about a branch of the election code.
     Reference(Branch),
 }

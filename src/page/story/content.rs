@@ -7,7 +7,7 @@ use monscope_core::scenario::gallery::{self, Entry};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::{StoryPosition, built_in_src, command_callback};
+use super::{StoryPosition, built_in_src, command_callback, final_score};
 use crate::page::browser::scroll_into_view;
 use crate::page::phases::{PhaseSentence, current_caption};
 use crate::page::stage::prose;
@@ -238,7 +238,7 @@ pub(super) fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
     })
 }
 
-/// Renders the tasks and related stories that the last step offers.
+/// Renders the score, tasks and related stories of the last step.
 fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
     if !position.is_at_end() {
         return Html::default();
@@ -263,6 +263,9 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
     };
     html! {
         <>
+            if let Some(score) = final_score(page) {
+                <p class="story-label score">{ score }</p>
+            }
             if !tasks.is_empty() {
                 <div class="tasks">
                     <h2 class="story-label">{ page.lang.say(Phrase::TaskList) }</h2>

@@ -5,6 +5,7 @@ mod content;
 mod course;
 mod effects;
 mod footer;
+mod home;
 mod list;
 mod practice;
 mod presenter;
@@ -23,6 +24,7 @@ use crate::page::panels;
 use crate::page::state::{Change, PageHandle, Tool, View, use_page, use_run};
 use course::{CoursePosition, use_placement};
 pub use course::{built_in_src, translated_src};
+pub use home::go_home;
 pub use list::Course;
 pub use practice::PracticeView;
 pub use presenter::PresenterText;
@@ -120,7 +122,7 @@ fn render_header(page: &PageHandle, position: &StoryPosition, placement: Option<
         }
     });
     let has_course = page.run.story().has_questions() && (placement.is_some() || course::built_in_path(lang).is_some());
-    let is_draft = placement.is_none() && page.is_previewing_draft();
+    let is_draft = page.is_previewing_draft();
     let show_lesson_list = page.callback(|page, _: MouseEvent| {
         page.run.set_playing(false);
         page.dispatch(Change::View(View::Lessons));
@@ -191,6 +193,16 @@ pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
     if let Some(answer_index) = labels.iter().position(|label| label.monitor == Some(monitor)) {
         send_command(page, Command::Answer(answer_index));
     }
+}
+
+/// Returns the learner's score, if the page shows the last step of a lesson.
+pub fn final_score(page: &PageHandle) -> Option<String> {
+    // Revealed answers are not recorded, so a presented lesson has no score of its own.
+    let is_shown =
+        page.run.story().has_questions() && !page.is_presenting && StoryPosition::from_page(page).is_at_end();
+    let (progress, src) = (is_shown.then(storage::load)?, page.run.src());
+    let scores = page.run.with_player(|player| progress.scores(player.scenario(), src.as_deref(), true));
+    (!scores.is_empty()).then(|| Vec::from_iter(scores.iter().map(|score| score.text(page.lang))).join(" · "))
 }
 
 /// Whether the text column is showing choices that the learner has not answered.

@@ -1,5 +1,7 @@
 //! Saves the learner's progress in local storage. Lessons still work if storage is unavailable.
 
+use std::cell::RefCell;
+
 use monscope_core::lesson::{Phase, Progress, TaskStatus};
 use web_sys::{Storage, window};
 use yew::prelude::*;
@@ -9,22 +11,27 @@ use crate::page::state::use_page;
 
 const PROGRESS_KEY: &str = "monscope-guesses";
 
+thread_local! {
+    /// The progress that the browser refused to store, as in a sandboxed frame. A lesson's score still needs it.
+    static UNSTORED: RefCell<Option<Progress>> = const { RefCell::new(None) };
+}
+
 fn storage() -> Option<Storage> {
     window()?.local_storage().ok()?
 }
 
 pub(super) fn load() -> Progress {
-    storage()
-        .and_then(|storage| storage.get_item(PROGRESS_KEY).ok()?)
-        .map(|json| Progress::parse(&json))
-        .unwrap_or_default()
+    let stored = || storage()?.get_item(PROGRESS_KEY).ok()?.map(|json| Progress::parse(&json));
+    UNSTORED.with_borrow(Clone::clone).or_else(stored).unwrap_or_default()
 }
 
 pub(super) fn save(progress: &Progress) {
-    let _ = storage().map(|storage| storage.set_item(PROGRESS_KEY, &progress.to_json()));
+    let is_stored = storage().is_some_and(|storage| storage.set_item(PROGRESS_KEY, &progress.to_json()).is_ok());
+    UNSTORED.set((!is_stored).then(|| progress.clone()));
 }
 
 pub(super) fn clear() {
+    UNSTORED.take();
     let _ = storage().map(|storage| storage.remove_item(PROGRESS_KEY));
 }
 

@@ -4,27 +4,26 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use js_sys::{Array, Uint8Array};
+use monscope_core::internal::{Opening, scenario_name};
 use monscope_core::view::job::{Drawing, Job, Response};
-use monscope_core::view::still::run_name;
 use monscope_core::view::wording::Line;
 use wasm_bindgen::JsCast;
 use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 
 use super::file;
 use crate::page::browser::scripts;
+use crate::page::dialogs::share;
 use crate::page::stage::canvas::{measure_text_scale, read_palette};
-use crate::page::state::{Change, Notice, RunHandle, UiHandle};
+use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 /// Downloads the run as an animated SVG, or as a ZIP archive with one PNG per step. Returns `None` on failure.
 /// Otherwise clears the progress notice, or replaces it with a warning if the file is incomplete.
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, is_animated: bool, page_root: &Element) -> Option<()> {
-    let file_stem = run.with_player(|player| run_name(player, ui.lang));
+    let shared = share::shared(&PageHandle::new(run, ui), Opening::Replay);
+    let file_stem = scenario_name(&shared.scenario, ui.lang);
     let palette = read_palette(page_root)?;
-    let render_input = Drawing {
-        scenario: run.with_player(|player| player.document().to_text()),
-        text_scale: measure_text_scale(&palette.font),
-        font: palette.font,
-    };
+    let render_input =
+        Drawing { scenario: shared.text, text_scale: measure_text_scale(&palette.font), font: palette.font };
     let (job, extension, media_type) = if is_animated {
         (
             Job::Animation {

@@ -6,7 +6,7 @@ mod print;
 mod trace;
 mod web_page;
 
-use monscope_core::internal::{Draft, SequenceLayout, SequenceOptions, picture_with_phases};
+use monscope_core::internal::{Opening, SequenceLayout, SequenceOptions, picture_with_phases, scenario_name};
 use monscope_core::view::draw::{Palette, svg};
 use monscope_core::view::still::{Picture, Still, Window, picture_of, run_name, title};
 use monscope_core::view::wording::Phrase;
@@ -15,13 +15,14 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::browser::{prefers_reduced_motion, write_to_clipboard};
+use crate::page::dialogs::share;
 use crate::page::sequence::current_sequence;
 use crate::page::stage::canvas::{measure_text_scale, rasterize, read_palette};
 use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 pub use print::PrintSheet;
 use trace::ExportOutcome;
-pub use web_page::save_web_page;
+pub use web_page::{SaveWebPage, save_web_page};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ExportAction {
@@ -72,6 +73,7 @@ pub fn buttons(run: &RunHandle, ui: &UiHandle) -> Html {
 
 /// Runs an export, and reports its outcome in a notification if necessary.
 async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page_root: Element) {
+    let page = PageHandle::new(&run, &ui);
     let file_name = |extension| run.with_source(|source| source.file_name(extension, ui.lang));
     let to_result = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
     let result = match action {
@@ -94,10 +96,17 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page_root: E
             to_result(is_saved)
         }
         ExportAction::Scenario => {
-            to_result(file::save_text(scenario_text(&PageHandle::new(&run, &ui)), "text/plain", &file_name("txt")))
+            let shared = share::shared(&page, Opening::FirstStep);
+            to_result(file::save_text(
+                shared.text,
+                "text/plain",
+                &format!("{}.txt", scenario_name(&shared.scenario, ui.lang)),
+            ))
         }
-        ExportAction::CopyScenario => to_result(write_to_clipboard(&scenario_text(&PageHandle::new(&run, &ui))).await)
-            .map(|_| Some(Phrase::ExportCopied)),
+        ExportAction::CopyScenario => {
+            let is_copied = write_to_clipboard(&share::shared(&page, Opening::FirstStep).text).await;
+            to_result(is_copied).map(|_| Some(Phrase::ExportCopied))
+        }
         // Ignore the request if a trace export is already running.
         ExportAction::Trace | ExportAction::CopyTrace if run.export_progress().is_some() => Ok(None),
         ExportAction::Trace | ExportAction::CopyTrace => {
@@ -146,10 +155,6 @@ fn save_sequence_diagram(run: &RunHandle, ui: &UiHandle, page_root: &Element) ->
 fn notify(ui: &UiHandle, phrase: Phrase, is_error: bool) {
     let lines = vec![ui.lang.plain(phrase)];
     ui.dispatch(Change::Notice(Some(Notice { is_error, lines })));
-}
-
-fn scenario_text(page: &PageHandle) -> String {
-    page.with_draft(Draft::valid_text).unwrap_or_else(|| page.run.with_player(|player| player.document().to_text()))
 }
 
 /// The width of an exported image if the on-screen timeline's width is unavailable.

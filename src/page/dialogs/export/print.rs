@@ -12,6 +12,7 @@ use crate::page::dialogs::share;
 use crate::page::stage::canvas::{measure_text_scale, read_palette};
 use crate::page::stage::prose;
 use crate::page::state::{PageHandle, use_page};
+use crate::page::story;
 
 /// Each layout as (CSS class, image width, cluster view height), in pixels. All are rendered, and the style sheet shows
 /// the one that matches the paper's orientation and the column's width.
@@ -44,11 +45,12 @@ fn sheet_markup(page: &PageHandle, element: &Element, standalone: bool) -> Strin
     };
     let (title, _) = page.run.with_source(|source| source.caption(page.lang));
     let link = if page.run.is_recorded() { None } else { share::short_link(page, standalone) };
-    let note = prose::current_note(page).map(|note| format!(r#"<p class="said">{}</p>"#, escape_xml(&note)));
+    let paragraphs = prose::current_note(page).into_iter().chain(story::final_score(page));
+    let note: String = paragraphs.map(|text| format!(r#"<p class="said">{}</p>"#, escape_xml(&text))).collect();
     let link = link.map(|link| {
         let warning = if share::is_local_url(&link) { page.lang.say(Phrase::ShareLocal) } else { "" };
         format!(r#"<p><a href="{0}">{0}</a> <small>{1}</small></p>"#, escape_xml(&link), escape_xml(warning))
     });
     let images = LAYOUTS.map(render_image).concat();
-    format!("<h1>{}</h1>{}{images}{}", escape_xml(&title), note.unwrap_or_default(), link.unwrap_or_default())
+    format!("<h1>{}</h1>{note}{images}{}", escape_xml(&title), link.unwrap_or_default())
 }

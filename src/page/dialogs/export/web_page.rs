@@ -1,20 +1,18 @@
 //! Exports the application and the current lesson or run as one HTML file.
 
 use js_sys::encode_uri_component;
-use monscope_core::internal::escape_xml;
-use monscope_core::player::Player;
+use monscope_core::internal::{Opening, Shared, escape_xml, scenario_name};
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
-use monscope_core::scenario::{ENGINE, Scenario};
-use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::still::{run_name, title};
+use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::view::still::title;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{file, scenario_text};
+use super::file;
 use crate::page::browser::{fetch_text_with_cache, site};
 use crate::page::dialogs::share;
 use crate::page::navigation::{Mode, Params};
-use crate::page::state::{Change, PageHandle, View};
+use crate::page::state::{Change, Notice, PageHandle, View, use_page};
 use crate::page::story;
 
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; \
@@ -22,56 +20,93 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsaf
 /// `monscope-offline.js` provides the file's scenario under the name in its `src` parameter.
 const SCENARIO_FILE: &str = "scenario.txt";
 
+/// Lets the editor, which cannot depend on the dialogs, save a web page.
+#[component]
+pub fn SaveWebPage() -> Html {
+    let page = use_page();
+    use_effect_with((), move |()| save_web_page(&page));
+    Html::default()
+}
+
 /// Renders the button for the Export dialog.
 pub(super) fn button(page: &PageHandle) -> Html {
-    // Packing the wasm would slow down every rebuild under `trunk serve`.
-    let disabled = cfg!(debug_assertions);
-    let label = page.lang.say(if disabled { Phrase::ExportWebPageDebug } else { Phrase::ExportWebPage });
+    let label = page.lang.say(if site::IS_PACKED { Phrase::ExportWebPage } else { Phrase::ExportWebPageDebug });
     let onclick = page.callback(|page, _| save_web_page(page));
     html! {
         if share::can_share(page) {
-            <button type="button" class="line" {disabled} {onclick}>{ label }</button>
+            <button type="button" class="line" disabled={!site::IS_PACKED} {onclick}>{ label }</button>
         }
     }
+}
+
+/// What one file has besides the application.
+#[derive(Default)]
+struct Content {
+    title: String,
+    file_stem: String,
+    scenario: String,
+    /// The URL parameters with which the file opens.
+    start: Params,
+    omissions: Vec<Said>,
 }
 
 pub fn save_web_page(page: &PageHandle) {
     page.finish_typing();
     let (page, lang) = (page.clone(), page.lang);
-    let names = |player: &Player| (title(player.scenario(), lang).to_owned(), run_name(player, lang));
-    let ((scenario, start), (title, name)) = match share::mode_params(&page) {
+    let mut content = match share::mode_params(&page) {
         // The run behind the Learn list stays out of the file, because the user cannot see what it is.
-        Some(start) => ((String::new(), start), (lang.owned(Mode::from_page(&page).label()), "monscope".to_owned())),
-        None => (content(&page), page.run.with_player(names)),
+        Some(start) => {
+            let title = lang.owned(Mode::from_page(&page).label());
+            Content { title, file_stem: "monscope".to_owned(), start, ..Content::default() }
+        }
+        None => run_content(&page),
     };
-    let start = if lang == Lang::En { start } else { start.with("lang", lang.tag()) };
+    if lang != Lang::En {
+        content.start = content.start.with("lang", lang.tag());
+    }
     page.dispatch(Change::CloseMenu);
     page.dispatch(Change::CloseDialog);
     page.notify(false, lang.plain(Phrase::ExportWebPageBusy));
     spawn_local(async move {
-        let html = render(&title, &scenario, &start, lang).await;
-        match html.map(|html| file::save_text(html, "text/html", &format!("{name}.html"))) {
-            Ok(true) => page.dispatch(Change::Notice(None)),
+        let name = format!("{}.html", content.file_stem);
+        match render(&content, lang).await.map(|html| file::save_text(html, "text/html", &name)) {
+            Ok(true) => {
+                let sentences = [Phrase::ExportSaved.with("name", name)].into_iter().chain(content.omissions);
+                let lines = sentences.map(|sentence| sentence.line(lang)).collect();
+                page.dispatch(Change::Notice(Some(Notice { is_error: false, lines })));
+            }
             Ok(false) => page.notify(true, lang.plain(Phrase::ExportFailed)),
             Err(error) => page.notify(true, Phrase::ExportWebPageFailed.with("error", error).line(lang)),
         }
     });
 }
 
-/// Returns the scenario's text, and the URL parameters with which the file opens.
-fn content(page: &PageHandle) -> (String, Params) {
-    let (lesson, link) = (lesson_text(page), share::share_options(page));
+fn run_content(page: &PageHandle) -> Content {
+    let opening = match () {
+        () if page.run.is_practicing() => Opening::Replay,
+        () if page.run.story().is_shown() || page.is_editing() => Opening::FirstStep,
+        () => Opening::Now,
+    };
+    let shared = share::shared(page, opening);
+    Content {
+        title: title(&shared.scenario, page.lang).to_owned(),
+        file_stem: scenario_name(&shared.scenario, page.lang),
+        start: start_params(page, &shared),
+        scenario: shared.text,
+        omissions: shared.omissions,
+    }
+}
+
+fn start_params(page: &PageHandle, shared: &Shared) -> Params {
+    let is_whole_story = shared.scenario.has_steps() && shared.moment.is_none();
     let options = match share::practice_options(page) {
         Some(options) => options,
-        None if page.view == View::Troubleshoot => PageOptions { text: link.text, ..PageOptions::default() },
-        None if lesson.is_some() => {
-            let PageOptions { text, scenario, seed, .. } = link;
-            PageOptions { text, scenario, seed, waits_at_notes: Some(true), ..PageOptions::default() }
-        }
-        None => link,
+        None if page.view == View::Troubleshoot => PageOptions { text: Some(String::new()), ..PageOptions::default() },
+        None if is_whole_story => shared.options(),
+        None => share::link_options(page, shared),
     };
     // A built-in story or lesson keeps its name, and so its translations and its place in the course.
-    let course_src = story::built_in_src(page).filter(|_| lesson.is_some());
+    let course_src = story::built_in_src(page).filter(|_| is_whole_story);
     let src = options.text.is_some().then_some(("src", course_src.as_deref().unwrap_or(SCENARIO_FILE)));
     let panel = options.panel.filter(|panel| *panel != Panel::Editor);
     let fragment = PageOptions { text: None, show: None, panel, ..options }.to_fragment(None);
@@ -81,24 +116,10 @@ fn content(page: &PageHandle) -> (String, Params) {
         (page.view == View::Troubleshoot).then_some(("mode", "troubleshoot")),
     ];
     let start = Params::parse(&format!("#{fragment}"));
-    let start = extras.into_iter().flatten().fold(start, |start, (name, value)| start.with(name, value));
-    (lesson.unwrap_or_else(|| scenario_text(page)), start)
+    extras.into_iter().flatten().fold(start, |start, (name, value)| start.with(name, value))
 }
 
-/// Returns the text of the story or lesson, unless the user has made it a run of their own by acting on the cluster.
-fn lesson_text(page: &PageHandle) -> Option<String> {
-    if page.is_editing() {
-        return page.draft_has_steps().then(|| scenario_text(page));
-    }
-    let story = page.run.story();
-    let is_author_trying_task = story.is_task_open() && page.is_previewing_draft();
-    let is_unchanged = page.run.with_player(Player::by_hand) == 0 || is_author_trying_task;
-    // Unlike the run's document, this has the actions of every answer, and not only of those that were chosen.
-    let text = |player: &Player| Scenario { engine: Some(ENGINE), ..player.begun_anew(false) }.to_text();
-    (story.is_shown() && is_unchanged && !page.run.is_practicing()).then(|| page.run.with_player(text))
-}
-
-async fn render(title: &str, scenario: &str, start: &Params, lang: Lang) -> Result<String, String> {
+async fn render(Content { title, scenario, start, .. }: &Content, lang: Lang) -> Result<String, String> {
     let pack = fetch_asset("monscope-offline-app.js").await?;
     let loader = fetch_asset("monscope-offline.js").await?;
     let (style, icon) = (fetch_asset("page.css").await?, fetch_asset("icon.svg").await?);

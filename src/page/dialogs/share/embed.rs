@@ -1,6 +1,6 @@
 //! The Embed dialog: a snippet to paste into another page, and a live preview.
 
-use monscope_core::internal::{EMBED_FOLDER, embed_command};
+use monscope_core::internal::{EMBED_FOLDER, Opening, Shared, embed_command};
 use monscope_core::scenario::links::embed::{Host, snippet};
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -9,7 +9,7 @@ use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
 use super::{
-    ShareProps, anonymize_button, base_url, has_questions, is_local_url, select_on_focus, share_options,
+    ShareProps, anonymize_button, base_url, is_local_url, link_options, omissions, select_on_focus, shared,
     use_copy_button, use_link,
 };
 use crate::page::browser::{listen, site, use_element};
@@ -25,11 +25,11 @@ const HOSTS: [(Host, Phrase, Phrase); 4] = [
 ];
 
 /// Returns the options for an element that starts at the current moment, and plays if this run is playing.
-pub(super) fn element_options(page: &PageHandle) -> PageOptions {
-    let options = share_options(page);
+fn element_options(page: &PageHandle, shared: &Shared) -> PageOptions {
+    let options = link_options(page, shared);
     PageOptions {
         // Embedded elements start paused by default, so set `autoplay` only to turn it on.
-        autoplay: page.run.is_playing().then_some(true),
+        autoplay: (page.run.is_playing() && (shared.moment.is_some() || !shared.scenario.has_steps())).then_some(true),
         // The host page has its own text, so default to a minimal layout.
         show: options.show.or_else(|| Some(vec![Panel::Stage, Panel::Transport])),
         // Omit the start time while editing, so that the whole draft is embedded regardless of the playhead.
@@ -44,11 +44,11 @@ pub(super) fn element_options(page: &PageHandle) -> PageOptions {
 
 /// Returns the options for a `<mon-figure>`. Omits the start time if the election is already over, because a figure
 /// cannot rewind past its start and would never show the election.
-fn figure_options(page: &PageHandle) -> PageOptions {
+fn figure_options(page: &PageHandle, shared: &Shared) -> PageOptions {
     let is_election_over = page.run.phases(|phases, player| {
         phases.all()[phases.current_index(player)].kind.is_steady() && player.last_deed().is_some()
     });
-    let options = element_options(page);
+    let options = element_options(page, shared);
     PageOptions { at: options.at.filter(|_| !is_election_over), ..options }
 }
 
@@ -98,7 +98,8 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let lang = page.lang;
     // Anonymizing loads another run.
     let load_count = use_run(&page.run, |run| run.revision().loads);
-    let options = use_memo(load_count, |_| element_options(page));
+    let shared = use_memo(load_count, |_| shared(page, Opening::Now));
+    let options = use_memo(load_count, |_| element_options(page, &shared));
     let iframe_options = use_memo(load_count, |_| PageOptions {
         embed: true,
         autoplay: Some(options.autoplay.is_some()),
@@ -114,13 +115,13 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let host = use_state(Host::default);
     let supports_figure = *host != Host::Frame
         && page.view == View::Run
-        && !has_questions(page)
-        && page.run.with_player(|player| player.scenario().compare.is_empty());
+        && shared.scenario.asks.is_empty()
+        && shared.scenario.compare.is_empty();
     let prefers_figure = use_state(|| true);
     let is_figure = supports_figure && *prefers_figure;
     let element_choices = [(true, lang.say(Phrase::EmbedFigure)), (false, lang.say(Phrase::EmbedApplication))];
     let on_choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
-    let figure_options = use_memo(load_count, |_| figure_options(page));
+    let figure_options = use_memo(load_count, |_| figure_options(page, &shared));
     let options = if is_figure { figure_options } else { options };
     let embed_code = match is_figure {
         // `monscope embed --figures` writes no preview images.
@@ -145,6 +146,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
                 }
             </div>
             { render_instructions(*host, is_figure, is_local, lang) }
+            { omissions(page, &shared) }
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
                 aria-label={lang.say(Phrase::EmbedLines)} value={embed_code}
                 onfocus={Callback::from(select_on_focus)} />

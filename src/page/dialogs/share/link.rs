@@ -2,7 +2,7 @@
 
 use std::num::NonZeroU32;
 
-use monscope_core::internal::{Draft, is_local_hostname};
+use monscope_core::internal::{Opening, Shared, is_local_hostname};
 use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
 use monscope_core::sim::EventId;
@@ -11,7 +11,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
 use yew::prelude::*;
 
-use super::{compress, has_questions};
+use super::{compress, shared};
 use crate::page::browser::site;
 use crate::page::navigation::Params;
 use crate::page::panels;
@@ -19,12 +19,15 @@ use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
 
 pub(super) const PRACTICE_PREFIX: &str = "practice=1&";
 
-/// Returns the URL fragment that opens the run at the current playback position.
-pub fn fragment(page: &PageHandle) -> String {
-    match practice_options(page) {
-        Some(options) => [PRACTICE_PREFIX, &options.to_fragment(None)].concat(),
-        None => share_options(page).to_fragment(None),
+/// Returns the URL fragment with which the page reloads itself in another language.
+pub fn reload_fragment(page: &PageHandle) -> String {
+    let mut options = practice_options(page).unwrap_or_else(|| link_options(page, &shared(page, Opening::Now)));
+    if options.text.is_some() && !page.is_editing() {
+        // Unlike a recipient, the user keeps the story. The lesson's bookmark restores their answers.
+        let is_story = page.run.story().is_shown();
+        options.text = Some(page.run.with_player(if is_story { Player::as_made } else { Player::document }).to_text());
     }
+    [if page.run.is_practicing() { PRACTICE_PREFIX } else { "" }, &options.to_fragment(None)].concat()
 }
 
 /// During Practice, returns the options that follow [`PRACTICE_PREFIX`] in a link to its first question.
@@ -36,7 +39,7 @@ pub fn practice_options(page: &PageHandle) -> Option<PageOptions> {
             events: None,
             event: None,
             mon: practice.mon.map(|mon| Named::Rank(player.starting_rank(mon).0)),
-            ..share_options(page)
+            ..link_options(page, &shared(page, Opening::Replay))
         },
     })
 }
@@ -47,14 +50,9 @@ pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
     (standalone || site::app_url().is_some()).then(|| [&base_url(standalone), separator, fragment].concat())
 }
 
-/// Returns the options for a link to the current moment. An unchanged built-in scenario is linked by name.
-pub fn share_options(page: &PageHandle) -> PageOptions {
-    let mut options = page.run.link_options();
-    if let Some(text) = page.with_draft(Draft::valid_text) {
-        (options.text, options.scenario, options.seed) = (Some(text), None, None);
-    }
+/// Returns the options that open `shared` with the sender's panels and selection.
+pub fn link_options(page: &PageHandle, shared: &Shared) -> PageOptions {
     page.run.with_player(|player| {
-        let is_story = player.steps().len() > 1 && player.by_hand() == 0;
         let (mon, event) = match page.followed.filter(|_| page.tab == CODE_TAB) {
             Some(followed) => (
                 Some(followed.mon).filter(|mon| mon.index() < player.world().monitors().len()),
@@ -64,19 +62,17 @@ pub fn share_options(page: &PageHandle) -> PageOptions {
         };
         let to_rank = |mon| Named::Rank(player.starting_rank(mon).0);
         PageOptions {
-            at: options.at.or(is_story.then(|| player.now())),
-            waits_at_notes: is_story.then_some(true),
-            // Open the link paused, unless the run is a story, which pauses by itself at each note.
-            autoplay: (!is_story).then_some(false),
             speed_milli: page.run.real_time_speed(),
             show: page.parts.requested_panels.clone(),
             // Omit the first panel from the link, because it opens by default.
             panel: panels::url_panel_for_id(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
             mon: mon.filter(|_| page.view == View::Run).map(to_rank),
             // When two runs are compared, omit an event of the second: links can refer only to the first run.
-            event: event.filter(|_| !page.for_inspected_run().run.is_second()).map(EventId::get),
+            event: event
+                .filter(|_| shared.moment.is_some() && !page.for_inspected_run().run.is_second())
+                .map(EventId::get),
             theme: page.theme,
-            ..options
+            ..shared.options()
         }
     })
 }
@@ -112,14 +108,15 @@ pub fn is_local_url(url: &str) -> bool {
 
 /// Returns a minimal link to the current moment, for printing, if a suitable one exists.
 pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
-    let PageOptions { text, scenario, seed, at, .. } = share_options(page);
+    let shared = shared(page, Opening::Now);
+    let PageOptions { text, scenario, seed, at, .. } = shared.options();
     let options = PageOptions { text, scenario, seed, at, ..PageOptions::default() };
     let fragment = match page.run.src().filter(|_| standalone && page.run.with_player(Player::by_hand) == 0) {
         Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
             .with("src", &src)
             .text(),
         // Print no link for a quiz, because the scenario text in the URL would reveal the answers.
-        None if has_questions(page) => return None,
+        None if !shared.scenario.asks.is_empty() => return None,
         None => format!("#{}", options.to_fragment(None)),
     };
     page_url(standalone, "").filter(|_| !site::is_on_disk()).map(|url| url + &fragment)

@@ -4,6 +4,7 @@ mod compress;
 mod embed;
 mod link;
 
+use monscope_core::internal::{Draft, Opening, Sender, Shared};
 use monscope_core::mon::Time;
 use monscope_core::scenario::Origin;
 use monscope_core::scenario::links::page_options::PageOptions;
@@ -13,16 +14,37 @@ use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use self::link::{PRACTICE_PREFIX, base_url, use_link};
-pub use self::link::{apply_selection, fragment, is_local_url, page_url, practice_options, share_options, short_link};
+pub use self::link::{
+    apply_selection, is_local_url, link_options, page_url, practice_options, reload_fragment, short_link,
+};
 use super::export;
 use crate::page::browser::{icon, site, use_element};
 use crate::page::navigation::{self, Params};
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
-use crate::page::troubleshoot;
 use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
+use crate::page::{story, troubleshoot};
 
 pub use embed::EmbedDialog;
+
+/// Returns what the recipient of a link, an embed or an exported file gets.
+pub fn shared(page: &PageHandle, opening: Opening) -> Shared {
+    let is_course_lesson = story::built_in_src(page).is_some();
+    page.run.story().with_lesson(|lesson, player| {
+        let share = |draft: Option<&Draft>| Shared::new(&Sender { player, lesson, draft, is_course_lesson }, opening);
+        let share_draft = |draft: &Draft| share(Some(draft));
+        // Practice and animations are about the run on screen, even if that is a trial of a draft.
+        let of_draft = (opening != Opening::Replay)
+            .then(|| page.with_draft(share_draft).or_else(|| page.with_previewed_draft(share_draft)));
+        of_draft.flatten().unwrap_or_else(|| share(None))
+    })
+}
+
+/// Renders what a shared copy leaves out, unless the page shows no run.
+fn omissions(page: &PageHandle, shared: &Shared) -> Html {
+    let omissions = shared.omissions.iter().filter(|_| page.view == View::Run);
+    omissions.map(|omission| html! { <p role="note">{ omission.text(page.lang) }</p> }).collect()
+}
 
 /// The Share menu: Link, Embed and Export. On disk, Web page replaces the first two.
 pub fn menu(page: &PageHandle) -> Html {
@@ -85,6 +107,7 @@ pub fn export_dialog(page: &PageHandle) -> Html {
     html! {
         <Modal title={page.lang.say(Phrase::ExportTitle)} is_sticky=false>
             <div class="paste">
+                { omissions(page, &shared(page, Opening::FirstStep)) }
                 <div class="exports">{ export::buttons(&page.run, &page.ui) }</div>
                 if page.view != View::Troubleshoot {
                     { anonymize_button(page, Dialog::Export) }
@@ -98,14 +121,10 @@ pub fn export_dialog(page: &PageHandle) -> Html {
 pub fn standalone_link(page: &PageHandle) -> Html {
     let Some(url) = site::app_url().filter(|_| !page.parts.has_top_bar()) else { return Html::default() };
     let (lang, page) = (page.lang, page.clone());
-    page_link(url, Phrase::ShareOpen, lang, move || PageOptions { show: None, ..share_options(&page) })
-}
-
-/// Whether the scenario contains quiz questions.
-fn has_questions(page: &PageHandle) -> bool {
-    let draft_has_questions =
-        page.with_draft(|draft| draft.analysis().scenario.iter().any(|scenario| !scenario.asks.is_empty()));
-    draft_has_questions.unwrap_or_else(|| page.run.story().has_questions())
+    page_link(url, Phrase::ShareOpen, lang, move || PageOptions {
+        show: None,
+        ..link_options(&page, &shared(&page, Opening::Now))
+    })
 }
 
 fn is_imported_from_ceph(page: &PageHandle) -> bool {
@@ -195,7 +214,9 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     let load_count = page.run.revision().loads;
     let is_real_cluster = shows_real_cluster(page);
     let mode_fragment = mode_params(page).map(|params| params.text());
-    let options = use_memo(load_count, |_| match share_options(page) {
+    let is_practicing = page.run.is_practicing();
+    let shared = use_memo(load_count, |_| shared(page, if is_practicing { Opening::Replay } else { Opening::Now }));
+    let options = use_memo(load_count, |_| match link_options(page, &shared) {
         PageOptions { text, theme, .. } if is_real_cluster => PageOptions { text, theme, ..PageOptions::default() },
         options => practice_options(page).unwrap_or(options),
     });
@@ -203,7 +224,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     let link = match &mode_fragment {
         Some(fragment) => base_url(props.standalone) + fragment,
         None if is_real_cluster => link.replacen('#', "#mode=troubleshoot&", 1),
-        None if page.run.is_practicing() => link.replacen('#', &["#", PRACTICE_PREFIX].concat(), 1),
+        None if is_practicing => link.replacen('#', &["#", PRACTICE_PREFIX].concat(), 1),
         None => link,
     };
     let copy_button = use_copy_button(page, &link);
@@ -214,10 +235,16 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
         <div class="paste">
             if is_real_cluster {
                 <p>{ lang.say(Phrase::ShareCluster) }</p>
-            } else if mode_fragment.is_none() && page.run.is_practicing() {
+            } else if mode_fragment.is_none() && is_practicing {
                 <p>{ lang.say(Phrase::PracticeLink) }</p>
+            } else if mode_fragment.is_none() && shared.moment.is_none() && page.is_previewing_draft() {
+                <p>{ lang.say(Phrase::ShareFirstStep) }</p>
             } else if mode_fragment.is_none() {
                 <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
+            }
+            { omissions(page, &shared) }
+            if site::is_single_file() && navigation::has_host_params() {
+                <p role="note">{ lang.say(Phrase::ShareOmitsQuery) }</p>
             }
             if is_local_url(&link) {
                 <p role="note">

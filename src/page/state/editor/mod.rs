@@ -165,8 +165,7 @@ impl PageHandle {
 
     /// Whether the open draft is a story or a lesson.
     pub fn draft_has_steps(&self) -> bool {
-        let has_steps = |scenario: &Scenario| scenario.notes.len() > 1 || !scenario.asks.is_empty();
-        self.with_draft(|draft| draft.analysis().scenario.iter().any(has_steps)) == Some(true)
+        self.with_draft(|draft| draft.analysis().scenario.iter().any(Scenario::has_steps)) == Some(true)
     }
 
     /// Handles an edit. The update is deferred until a pause in typing if it would be slow.

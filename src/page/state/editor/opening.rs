@@ -35,10 +35,12 @@ impl PageHandle {
             self.write_changes_to_draft();
         } else if self.tab == EDITOR_TAB {
             self.edit_run(false);
-        } else if self.editor.0.last_checked_load_count.replace(load_count) != load_count
-            && !self.run.story().is_shown()
-        {
-            self.link_run_to_draft();
+        } else if self.editor.0.last_checked_load_count.replace(load_count) != load_count {
+            if !self.run.story().is_shown() {
+                self.link_run_to_draft();
+            } else if self.editor.0.session.borrow().is_none() {
+                self.restore_previewed_draft();
+            }
         }
     }
 
@@ -117,12 +119,36 @@ impl PageHandle {
         }
     }
 
-    /// Whether the story that is shown is the open draft.
-    pub fn is_previewing_draft(&self) -> bool {
+    /// Calls `read` with the open draft, if that is the story that is shown.
+    pub fn with_previewed_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
         let session = self.editor.0.session.borrow();
-        session
-            .as_ref()
-            .is_some_and(|session| self.run.with_player(|player| session.matches_scenario(player.scenario())))
+        session.as_ref().filter(|session| self.is_preview_of(session)).map(|session| read(&session.draft))
+    }
+
+    pub fn is_previewing_draft(&self) -> bool {
+        self.with_previewed_draft(|_| ()).is_some()
+    }
+
+    fn is_preview_of(&self, session: &EditSession) -> bool {
+        let run = self.run.first();
+        // An overlay that was turned on in the preview is not part of the draft.
+        let overlays = session.draft.run().overlays;
+        let story = Scenario { overlays, ..run.with_player(|player| player.begun_anew(false)) };
+        // A built-in story or lesson stays one after the user has viewed its text.
+        run.story().is_shown()
+            && run.src().is_none()
+            && session.matches_scenario(&story)
+            && Player::new(story).built_in().is_none()
+    }
+
+    /// Opens this tab's draft again if the page was reloaded during its preview.
+    fn restore_previewed_draft(&self) {
+        let Some(saved_draft) = self.editor.0.drafts.borrow().current().cloned() else { return };
+        let session = EditSession::new(Draft::new(&saved_draft.content.text, &sandbox_scenario()));
+        if self.is_preview_of(&session) {
+            self.editor.start_session(session, Some(&saved_draft));
+            self.run.refresh();
+        }
     }
 
     /// Opens the saved draft that matches a restored run. If none matches, closes the open draft, unless the run is a

@@ -247,24 +247,18 @@ impl RunHandle {
         self.first().0.current_loop_range().get()
     }
 
-    /// The options of a link to this moment. An unchanged built-in scenario is linked by name.
-    pub fn link_options(&self) -> PageOptions {
-        self.link_options_for(self.with_player(|player| {
-            player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays)
-        }))
-    }
-
-    /// Like [`Self::link_options`], if the caller knows which built-in scenario the run plays.
-    pub fn link_options_for(&self, entry: Option<&Entry>) -> PageOptions {
+    /// The options of a link to a figure's current moment. `entry` is its built-in scenario, if that is unchanged.
+    pub fn figure_link_options(&self, entry: Option<&Entry>) -> PageOptions {
         self.with_player(|player| {
             let (seed, (at, events)) = (player.scenario().seed, player.moment());
             let has_started = player.world().last_event() > 0;
             PageOptions {
-                text: entry.is_none().then(|| self.0.features.document(player).to_text()),
+                text: entry.is_none().then(|| player.single_run_document().to_text()),
                 scenario: entry.map(|entry| entry.slug),
                 seed: entry.filter(|entry| entry.seed() != seed).map(|_| seed),
                 at: has_started.then_some(at),
                 events: events.filter(|_| has_started),
+                autoplay: Some(false),
                 ..PageOptions::default()
             }
         })

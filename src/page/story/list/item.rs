@@ -5,6 +5,7 @@ use monscope_core::lesson::Progress;
 use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
 use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::still::title;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -12,7 +13,7 @@ use super::thumbnail::Thumbnail;
 use crate::page::browser::icon;
 use crate::page::browser::site;
 use crate::page::state::PageHandle;
-use crate::page::story::course;
+use crate::page::story::{course, go_home};
 use crate::page::widgets::link;
 
 pub(super) struct ItemContext<'a> {
@@ -37,6 +38,10 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: boo
             (None, lang.told(story.headline()).to_owned(), page_url.emit(format!("scenario={}&notes=wait", story.slug)))
         }
         LearnEntry::Exercise => (None, lang.owned(Phrase::PracticeExercise), page_url.emit("practice=1".to_owned())),
+        LearnEntry::Exported { scenario, .. } => {
+            let class = (!scenario.asks.is_empty()).then_some("with-questions");
+            (class, title(scenario, lang).to_owned(), page_url.emit(String::new()))
+        }
     };
     let finished_label = entry.is_finished(progress).then(|| Phrase::LearnFinished.into());
     let is_finished = finished_label.is_some();
@@ -70,6 +75,7 @@ pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
     match entry {
         LearnEntry::Story(story) => page.open_built_in(story),
         LearnEntry::Exercise => page.open_practice(Practice::exercise(1), None, Time::ZERO),
+        LearnEntry::Exported { .. } => go_home(page),
         LearnEntry::Lesson(lesson) => match &lesson.scenario {
             Some(scenario) => page.open_story(Scenario::clone(scenario), Some(&lesson.path.url())),
             None => spawn_local(course::open_lesson(page.clone(), lesson.path.clone())),

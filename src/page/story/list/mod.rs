@@ -12,7 +12,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::effects::{focus_story, shadow_root};
-use super::storage;
+use super::{home, storage};
 use crate::page::browser::has_coarse_pointer;
 use crate::page::state::{Change, PageHandle, View, use_page};
 use crate::page::widgets::focus;
@@ -32,7 +32,12 @@ pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
     use_list_focus(page, &heading, &search_field);
     // Wait for the lessons, or the stories would shift under the pointer when they arrive.
     let is_waiting = course.is_loading && page.query.is_empty();
-    let topics = if is_waiting { Vec::new() } else { LearnEntry::by_topic(&course.lessons, &page.query, lang) };
+    let exported = use_memo((), |()| home::exported_entry());
+    let exported = exported.iter().filter(|entry| entry.matches(&page.query, lang));
+    let mut topics = Vec::from_iter(exported.map(|entry| (Phrase::LearnThisFile, vec![entry.clone()])));
+    if !is_waiting {
+        topics.extend(LearnEntry::by_topic(&course.lessons, &page.query, lang));
+    }
     let articles = item::find_articles(page);
     let status =
         if course.is_loading { Some(Phrase::CourseLoading) } else { articles.is_empty().then_some(Phrase::LearnNone) };
