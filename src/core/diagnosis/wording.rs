@@ -18,12 +18,7 @@ pub(crate) fn names<S: AsRef<str>>(monitors: &[S]) -> Said {
 }
 
 pub(crate) fn join_names<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> Said {
-    let items = monitors.iter().enumerate().map(|(index, monitor)| (index, name(monitor.as_ref())));
-    let joined_names = items.reduce(|(_, list), (index, item)| {
-        let separator = if index + 1 == monitors.len() { conjunction } else { Phrase::ListComma };
-        (index, Phrase::verbatim("{a}{by}{b}").with("a", list).with("by", separator).with("b", item))
-    });
-    joined_names.map_or_else(|| Phrase::verbatim("").into(), |(_, list)| list)
+    Said::list(monitors.iter().map(|monitor| name(monitor.as_ref())), conjunction)
 }
 
 /// Formats a duration in seconds, minutes, hours or days, with about two significant digits.

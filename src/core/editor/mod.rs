@@ -109,12 +109,13 @@ impl Draft {
 
     /// Says what [`Self::valid_text`] leaves out because of errors.
     pub fn omission(&self) -> Option<Said> {
-        let numbers = Vec::from_iter(self.analysis.skipped_lines.iter().map(|index| (index + 1).to_string()));
-        Some(match numbers.len() {
+        let number = |index: &usize| Phrase::verbatim("{n}").with("n", *index as u64 + 1);
+        let lines = || Said::list(self.analysis.skipped_lines.iter().map(number), Phrase::ListAnd);
+        Some(match self.analysis.skipped_lines.len() {
             _ if self.analysis.scenario.is_none() => Phrase::EditorCannotShare.into(),
             0 => return None,
-            1 => Phrase::EditorSkipsLine.with("lines", &numbers[0]),
-            2..=MAX_LISTED_LINES => Phrase::EditorSkipsLines.with("lines", numbers.join(", ")),
+            1 => Phrase::EditorSkipsLine.with("lines", lines()),
+            2..=MAX_LISTED_LINES => Phrase::EditorSkipsLines.with("lines", lines()),
             count => Phrase::EditorSkipsMany.with("count", count as u64),
         })
     }

@@ -26,6 +26,16 @@ impl Said {
         self
     }
 
+    /// Joins messages as in "a, b and c", with `conjunction` before the last.
+    pub(crate) fn list(items: impl ExactSizeIterator<Item = Self>, conjunction: Phrase) -> Self {
+        let count = items.len();
+        let list = items.enumerate().reduce(|(_, list), (index, item)| {
+            let separator = if index + 1 == count { conjunction } else { Phrase::ListComma };
+            (index, Phrase::verbatim("{a}{by}{b}").with("a", list).with("by", separator).with("b", item))
+        });
+        list.map_or_else(|| Phrase::verbatim("").into(), |(_, list)| list)
+    }
+
     /// Renders the message as plain text, omitting style tags and placeholders that have no value.
     pub fn text(&self, lang: Lang) -> String {
         let mut text = String::new();

@@ -191,9 +191,5 @@ fn format_topics(topics: &[HealthTopic]) -> Option<Said> {
         HealthTopic::Authentication => Phrase::TopicAuthentication,
         HealthTopic::Monitors | HealthTopic::Unknown => Phrase::TopicUnknown,
     };
-    let (first, rest) = topics.split_first()?;
-    let separator = if rest.len() == 1 { Phrase::ListAnd } else { Phrase::ListComma };
-    let prepend_first =
-        |rest| Phrase::verbatim("{a}{by}{b}").with("a", topic_label(first)).with("by", separator).with("b", rest);
-    Some(format_topics(rest).map_or(topic_label(first).into(), prepend_first))
+    (!topics.is_empty()).then(|| Said::list(topics.iter().map(|topic| topic_label(topic).into()), Phrase::ListAnd))
 }
