@@ -3,6 +3,7 @@
 use super::Lesson;
 use super::task::TaskAttempt;
 use crate::player::Player;
+use crate::scenario::Scenario;
 
 const SEPARATOR: &str = ",";
 const OPEN_TASK_FIELD: &str = "task";
@@ -26,6 +27,17 @@ impl Lesson {
     ///
     /// Fields that do not match the scenario are ignored, because its author may have edited it.
     pub fn resume(&mut self, bookmark: &str, player: &mut Player) {
+        self.restore_fields(bookmark, player.by_hand() > 0, player);
+    }
+
+    /// Like [`Self::resume`], for a player of a [`Player::held_story`]. `run` is the saved [`Player::document`].
+    #[doc(hidden)]
+    pub fn resume_run(&mut self, bookmark: &str, run: &Scenario, player: &mut Player) {
+        self.restore_fields(bookmark, true, player);
+        if self.task_attempt.is_some() { drop(player.replace_script(run)) } else { player.resume_takeover(run) }
+    }
+
+    fn restore_fields(&mut self, bookmark: &str, has_actions: bool, player: &mut Player) {
         let scenario = player.scenario();
         for (ask_index, field) in (0..scenario.asks.len()).zip(bookmark.split(SEPARATOR)) {
             if !scenario.is_task(ask_index) {
@@ -34,7 +46,7 @@ impl Lesson {
             } else if field == OPEN_TASK_FIELD || field == SOLVED_TASK_FIELD {
                 let mut attempt = TaskAttempt::new(ask_index);
                 // Keep the task solved only if the learner's actions were restored too.
-                attempt.is_solved = field == SOLVED_TASK_FIELD && player.by_hand() > 0;
+                attempt.is_solved = field == SOLVED_TASK_FIELD && has_actions;
                 self.task_attempt = Some(attempt);
             }
         }

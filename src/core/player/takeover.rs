@@ -47,19 +47,27 @@ impl Player {
             && self.takeover_time().is_some_and(|at| self.scenario.changes_until(at).is_empty())
     }
 
-    /// Returns the whole story if it is on hold. [`Self::document`] then has only the part that was played.
+    /// Returns the whole story if [`Self::document`] has only a part of it: the part that was played, if the story is
+    /// on hold, or the chosen answers of a lesson in which the user has acted.
     pub fn held_story(&self) -> Option<Scenario> {
-        self.takeover_time().map(|_| self.begun_anew(false))
+        let has_left_lesson = self.by_hand() > 0 && !self.scenario.asks.is_empty();
+        (has_left_lesson || self.takeover_time().is_some()).then(|| self.begun_anew(false))
     }
 
     /// Restores a saved takeover on a new player of the [`Self::held_story`]. `run` is the saved [`Self::document`].
     pub fn resume_takeover(&mut self, run: &Scenario) {
         let index = run.script.iter().rposition(|entry| entry.by == By::Author).map_or(0, |index| index + 1);
-        let Some(first_action) = run.script.get(index) else { return };
-        let mut suspended = std::mem::replace(&mut self.timeline.entries, run.script.clone());
-        suspended.retain(|entry| entry.at > first_action.at);
-        self.timeline.takeover = Some(Takeover { index, suspended });
+        let mut suspended = self.replace_script(run);
+        if let Some(first_action) = run.script.get(index) {
+            suspended.retain(|entry| entry.at > first_action.at);
+            self.timeline.takeover = Some(Takeover { index, suspended });
+        }
+    }
+
+    /// Gives a new player the actions of `run`, and returns those that it had.
+    pub(crate) fn replace_script(&mut self, run: &Scenario) -> Vec<Scripted> {
         self.timeline.revision += 1;
+        std::mem::replace(&mut self.timeline.entries, run.script.clone())
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Each saved run has three parts, separated by line breaks: `+` (changed) or `-`, followed by the URL's parameters;
 //! the position, as the fragment of a link; and the scenario. If storage is unavailable or full, the page opens the run
-//! that its URL names. A story that is on hold is stored with the position, as a second scenario.
+//! that its URL names. A story in which the user has acted is stored with the position, as a second scenario.
 
 use std::cell::RefCell;
 

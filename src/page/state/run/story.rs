@@ -104,11 +104,11 @@ impl StoryHandle<'_> {
     /// Loads a saved run at its start, with the story that it had put on hold, if any.
     pub fn load_saved(&self, scenario: &Scenario, held_story: Option<&Scenario>, bookmark: &str) {
         self.run.load(held_story.unwrap_or(scenario).clone());
-        self.restore_bookmark(bookmark);
-        if held_story.is_some() {
-            self.run.player_mut().resume_takeover(scenario);
-            self.run.0.after_edit();
+        if held_story.is_none() {
+            return self.restore_bookmark(bookmark);
         }
+        self.run.0.with_lesson_mut(|lesson, player| lesson.resume_run(bookmark, scenario, player));
+        self.run.0.after_edit();
     }
 
     /// Applies an action from the page's controls. Outside a task, it puts the story on hold.
