@@ -24,7 +24,8 @@ impl EntryState {
     }
 
     pub fn current() -> Self {
-        let text = top_level_history().and_then(|history| history.state().ok()?.as_string()).unwrap_or_default();
+        // A frame has a state only after a change of language.
+        let text = window().and_then(|window| window.history().ok()?.state().ok()?.as_string()).unwrap_or_default();
         let mut fields = text.split(' ');
         let [index, lesson_bookmark, practice_bookmark] =
             std::array::from_fn(|_| fields.next().unwrap_or_default().to_owned());
