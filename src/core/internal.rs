@@ -62,7 +62,7 @@ pub use crate::text::lang::install_embedded_catalogs;
 pub use crate::text::xml::escape_xml;
 pub use crate::view::announcements::Announcer;
 pub use crate::view::article::Article;
-pub use crate::view::caption::scenario_name;
+pub use crate::view::caption::{file_name_at, scenario_name};
 pub use crate::view::code::{CodeFunction, CodeLine, DecisionCode, Listings};
 pub use crate::view::episodes::row::{ChipKind, EpisodeChip};
 pub use crate::view::episodes::{ConclusionText, EpisodeText, EpisodeView, StepText, VoteRow};

@@ -123,5 +123,6 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
             position.into_iter().for_each(|position| drop(run.script.remove(position)));
         }
     }
+    run.drop_invalid_comparison();
     (run.asks.len() < original.asks.len()).then_some(run)
 }

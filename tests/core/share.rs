@@ -30,6 +30,7 @@ on "Boot" at 26s boot yew
 on "Add" at 26s add elm
 note 40s "End"
 expect at 15s state oak down
+compare without 10s kill oak
 "#;
 
 /// A run on the page.
@@ -198,8 +199,24 @@ fn a_previewed_draft_is_shared_without_the_trial_actions() {
 
 #[test]
 fn a_line_that_is_left_out_is_named() {
-    let draft = Draft::new(&QUIZ.replace("\"End\"", "\"End"), &Scenario::of(1));
+    let draft = Draft::new(&QUIZ.replace("\"End\"", "\"End").replace("note 8s", "note"), &Scenario::of(1));
     let shared = Session::new(draft.run()).share(Some(&draft), Opening::FirstStep);
     let omissions = Vec::from_iter(shared.omissions.iter().map(|omission| omission.text(Lang::En)));
-    assert_eq!(omissions, ["The run and shared copies skip line 14 of the draft."]);
+    assert_eq!(omissions, ["The run and shared copies skip lines 5 and 14 of the draft."]);
+}
+
+#[test]
+fn a_lesson_is_still_whole_after_a_reload_during_its_task() {
+    for story in stories().into_iter().filter(|story| story.is_task(story.asks.len().wrapping_sub(1))) {
+        let (end, task) = (end_of(&story), story.asks.len() - 1);
+        let mut sender = Session::new(&story).play(end, |_| 1);
+        sender.lesson.handle(Command::StartTask(task), &mut sender.player, false).expect("a task");
+        sender.player.apply(Action::Restart(vec![MonId(0)])).expect("a valid action");
+        let mut reloaded = Session::new(&sender.player.held_story().expect("the lesson is saved"));
+        let bookmark = sender.lesson.bookmark(&sender.player);
+        reloaded.lesson.resume_run(&bookmark, &sender.player.as_made(), &mut reloaded.player);
+        reloaded.player.seek(end);
+        reloaded.assert_same_events(&sender, &story.title);
+        assert_eq!((reloaded.player.takeover_time(), reloaded.player.begun_anew(false)), (None, story));
+    }
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { download, openFile, writeDraft } from "./disk.mjs";
 import { harness } from "./harness.mjs";
+import { textBox } from "./states/editor.mjs";
 import { scenarioOf } from "./states/experiments.mjs";
 
 const withPage = harness();
@@ -83,7 +84,10 @@ test("after a trial in the preview, and a reload, each kind of copy plays both a
     const snippet = await copyField(page, "Embed", "Code to paste");
     const [text, file] = [await download(page, () => page.export(/^Scenario/)), await download(page)];
     await shown(page.region, "The actions that you tried in the preview are left out.").waitFor();
-    assert.deepEqual([text.name, text.text], ["trees.txt", LESSON]);
+    assert.equal(text.text, LESSON);
+    await page.button("Return to the story").click();
+    await page.button("Back to editor").click();
+    assert.equal(await textBox(page).inputValue(), LESSON);
     await host(page, "embed.html", `<!doctype html>${snippet.replaceAll(/monscope-[\d.]+\//g, "docs/monscope/")}`);
     for (const url of [link, `${page.origin}/embed.html`, file.url]) {
       for (const name of ["oak", "yew"]) {
@@ -102,6 +106,18 @@ test("a link to a built-in lesson has the actions of its answers, and a language
     await page.page.getByRole("button", { name: "English" }).click();
     const { text } = await download(page, () => page.export(/^Scenario/));
     assert.equal(text.match(/^on /gm).length, 6);
+  }));
+
+test("a language switch in a frame keeps the learner's answer", () =>
+  withPage(CALM, async (page) => {
+    const url = `docs/monscope/#s=${encodeURIComponent(LESSON)}`;
+    await host(page, "frame.html", `<iframe src="${url}" width="1200" height="700"></iframe>`);
+    await page.page.goto(`${page.origin}/frame.html`);
+    const frame = page.page.frameLocator("iframe");
+    await expectAnswerPlays(frame, "yew");
+    await frame.getByRole("button", { name: "中文" }).click();
+    await frame.getByRole("button", { name: "English" }).click();
+    await frame.getByRole("button", { name: /^mon\.yew, .*down/ }).waitFor();
   }));
 
 test("an experiment is saved without the story's notes and title, and an earlier link ends the note", () =>
@@ -237,7 +253,7 @@ test("another element with the id of an export's scenario does not affect a figu
   withPage({}, async (page) => {
     const scripts = ['type="module" src="docs/monscope/monscope-figure.js"', 'src="docs/monscope/monscope-offline.js"'];
     const html = scripts.map((attributes) => `<script ${attributes}></script>`).join("");
-    await host(page, "page.html", `<section id="monscope-content"></section>${html}<mon-figure>monitors 3</mon-figure>`);
+    await host(page, "page.html", `<p id="monscope-content"></p>${html}<mon-figure>monitors 3</mon-figure>`);
     await page.page.goto(`${page.origin}/page.html`);
     await page.ready();
     page.assertNoComplaints();

@@ -31,6 +31,7 @@ phrases! {
         it does not start after loading, save it on your computer, and open it in a recent browser with JavaScript \
         enabled. It needs no network connection. On an iPhone or iPad, open it from a website.",
     ExportWebPageLicenses = "Licenses",
+    ExportOmissions = "For the web page and the scenario:",
     ExportSaved = "Saved {name}.",
     ExportSvg = "Image (SVG)",
     ExportPng = "Image (PNG)",

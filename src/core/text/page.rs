@@ -271,8 +271,8 @@ phrases! {
     ShareFirstStep = "This link opens the draft at its start.",
     ShareOmitsTrial = "The actions that you tried in the preview are left out.",
     ShareOmitsStory = "The notes and any questions are left out, because your actions have changed the run.",
-    ShareOmitsAnswered = "The questions with which you changed the run are left out. To share the whole lesson, go \
-        back to its first step.",
+    ShareOmitsAnswered = "Your answers changed the run, so those questions are left out. To share the whole lesson, \
+        go back to its first step.",
     ShareOmitsQuery = "The link omits this website's own URL parameters, which can be secret. If the website \
         requires them, send a web page instead.",
     ShareLocal = "This link works only on this computer, while monscope is running.",

@@ -2,6 +2,7 @@
 
 use super::wording::template::push_fixed;
 use super::wording::{Lang, Phrase};
+use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::gallery::GALLERY;
 use crate::scenario::{Origin, Scenario};
@@ -17,9 +18,13 @@ pub fn title(scenario: &Scenario, lang: Lang) -> &str {
 
 /// Returns the file name for an export of the current instant: `leader-dies-25.482s.svg`.
 pub fn file_name(player: &Player, extension: &str, lang: Lang) -> String {
-    let mut name = run_name(player, lang);
+    file_name_at(player.scenario(), player.now(), extension, lang)
+}
+
+pub fn file_name_at(scenario: &Scenario, at: Time, extension: &str, lang: Lang) -> String {
+    let mut name = scenario_name(scenario, lang);
     name.push('-');
-    push_fixed(&mut name, player.now().0 / 1_000, 3);
+    push_fixed(&mut name, at.0 / 1_000, 3);
     [&name, "s.", extension].concat()
 }
 

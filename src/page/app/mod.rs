@@ -21,7 +21,7 @@ use super::controls::transport::{Transport, close_menu_on_click, playback_status
 use super::controls::{breakpoints, context_menu, keyboard};
 use super::dialogs::export::PrintSheet;
 use super::dialogs::share::{EmbedDialog, ShareDialog};
-use super::dialogs::{export, help, notifications, share};
+use super::dialogs::{help, notifications, share};
 use super::editor::use_editor;
 use super::experiments::Experiments;
 use super::navigation::{SavedRun, mode_name, use_history};
@@ -404,7 +404,7 @@ fn render_dialog(page: &PageHandle, standalone: bool) -> Html {
         Some(Dialog::Share) => html! { <ShareDialog {standalone} /> },
         Some(Dialog::Embed | Dialog::CopyEmbed) => html! { <EmbedDialog {standalone} /> },
         Some(Dialog::Export) => share::export_dialog(page),
-        Some(Dialog::SaveWebPage) => html! { <export::SaveWebPage /> },
+        Some(Dialog::SaveWebPage) => html! { <share::SaveWebPage /> },
         Some(Dialog::Reference(branch)) => html! { <ReferenceDialog {branch} /> },
         None => Html::default(),
     }

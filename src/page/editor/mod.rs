@@ -19,6 +19,7 @@ use yew::prelude::*;
 
 use crate::page::browser::site;
 use crate::page::state::{Change, Dialog, PageHandle, UpdateRate, use_page, use_run, use_run_at};
+use crate::page::widgets::with_stage_in_view;
 use field::EditorField;
 use text_box::TextBox;
 
@@ -162,7 +163,7 @@ fn action_buttons(page: &PageHandle, field: &Rc<EditorField>) -> Html {
             }
             if offers_web_page {
                 { render_button("solid end", Phrase::ExportWebPage,
-                    page.on_click(Change::Dialog(Dialog::SaveWebPage))) }
+                    with_stage_in_view(page.on_click(Change::Dialog(Dialog::SaveWebPage)))) }
             }
         </div>
     }

@@ -8,11 +8,12 @@ use monscope_core::internal::{LearnEntry, Practice};
 use monscope_core::lesson::LessonPath;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{Scenario, gallery};
+use monscope_core::view::case::Symptom;
 use wasm_bindgen_futures::spawn_local;
 
 use super::course;
 use crate::page::browser::site;
-use crate::page::state::case::CaseChange;
+use crate::page::state::case::{CaseChange, Submission, SubmissionCause};
 use crate::page::state::{Change, PageHandle, View};
 
 /// The content of an exported web page.
@@ -74,9 +75,15 @@ pub(super) fn exported_entry() -> Option<LearnEntry> {
 pub fn go_home(page: &PageHandle) {
     if let Some(exported) = Exported::read() {
         exported.open(page);
-    } else if site::is_single_file() {
+    } else if let Some((start, _)) = site::exported_content() {
+        let example = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == param(&start, "example"));
+        let submission = example.map(|symptom| Submission::new(SubmissionCause::Example(symptom), Vec::new()));
+        // As with a URL, an example does not replace the user's own case.
+        let has_own_case = page.case.open.is_some() && page.case.example().is_none();
+        submission.filter(|_| !has_own_case).into_iter().for_each(|it| page.dispatch(Change::Case(it.into())));
         page.run.set_playing(false);
-        page.dispatch(Change::View(View::Lessons));
+        let is_list = param(&start, "mode") == Some("learn");
+        page.dispatch(Change::View(if is_list { View::Lessons } else { View::Troubleshoot }));
     } else if let Some(entry) = gallery::find(gallery::FIRST) {
         page.open_built_in(entry);
     }

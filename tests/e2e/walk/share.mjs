@@ -6,7 +6,8 @@ import { phrase } from "./phrases.mjs";
 /** The simulation's state, and the monitors and headline as the page describes them. */
 async function pictureOf(page, lang) {
   const region = page.getByRole("region", { name: phrase(lang, "PageRegion") }).first();
-  const monitors = region.getByRole("group", { name: phrase(lang, "PageStage") }).getByRole("button", { name: /^mon\./ });
+  const stage = region.getByRole("group", { name: phrase(lang, "PageStage") });
+  const monitors = stage.getByRole("button", { name: /^mon\./ });
   return {
     snapshot: await page.evaluate(() => document.querySelector("mon-scope").cluster.snapshot()),
     monitors: await monitors.evaluateAll((buttons) => buttons.map((button) => button.getAttribute("aria-label"))),

@@ -6,7 +6,7 @@ mod print;
 mod trace;
 mod web_page;
 
-use monscope_core::internal::{Opening, SequenceLayout, SequenceOptions, picture_with_phases, scenario_name};
+use monscope_core::internal::{Opening, SequenceLayout, SequenceOptions, file_name_at, picture_with_phases};
 use monscope_core::view::draw::{Palette, svg};
 use monscope_core::view::still::{Picture, Still, Window, picture_of, run_name, title};
 use monscope_core::view::wording::Phrase;
@@ -22,7 +22,7 @@ use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 pub use print::PrintSheet;
 use trace::ExportOutcome;
-pub use web_page::{SaveWebPage, save_web_page};
+pub use web_page::save_web_page;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ExportAction {
@@ -100,7 +100,7 @@ async fn export(run: RunHandle, ui: UiHandle, action: ExportAction, page_root: E
             to_result(file::save_text(
                 shared.text,
                 "text/plain",
-                &format!("{}.txt", scenario_name(&shared.scenario, ui.lang)),
+                &file_name_at(&shared.scenario, run.now(), "txt", ui.lang),
             ))
         }
         ExportAction::CopyScenario => {

@@ -12,21 +12,13 @@ use super::file;
 use crate::page::browser::{fetch_text_with_cache, site};
 use crate::page::dialogs::share;
 use crate::page::navigation::{Mode, Params};
-use crate::page::state::{Change, Notice, PageHandle, View, use_page};
+use crate::page::state::{Change, Notice, PageHandle, View};
 use crate::page::story;
 
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; \
     style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 /// `monscope-offline.js` provides the file's scenario under the name in its `src` parameter.
 const SCENARIO_FILE: &str = "scenario.txt";
-
-/// Lets the editor, which cannot depend on the dialogs, save a web page.
-#[component]
-pub fn SaveWebPage() -> Html {
-    let page = use_page();
-    use_effect_with((), move |()| save_web_page(&page));
-    Html::default()
-}
 
 /// Renders the button for the Export dialog.
 pub(super) fn button(page: &PageHandle) -> Html {

@@ -146,7 +146,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
                 }
             </div>
             { render_instructions(*host, is_figure, is_local, lang) }
-            { omissions(page, &shared) }
+            { omissions(page, &shared, None) }
             <textarea rows="6" readonly=true spellcheck="false" autofocus=true
                 aria-label={lang.say(Phrase::EmbedLines)} value={embed_code}
                 onfocus={Callback::from(select_on_focus)} />

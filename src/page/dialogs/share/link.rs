@@ -60,6 +60,9 @@ pub fn link_options(page: &PageHandle, shared: &Shared) -> PageOptions {
             ),
             None => (page.selected_monitor(), page.selected_event),
         };
+        // The selection belongs to the sender's moment.
+        let (mon, event) =
+            if shared.moment.is_none() && shared.scenario.has_steps() { (None, None) } else { (mon, event) };
         let to_rank = |mon| Named::Rank(player.starting_rank(mon).0);
         PageOptions {
             speed_milli: page.run.real_time_speed(),
@@ -68,9 +71,7 @@ pub fn link_options(page: &PageHandle, shared: &Shared) -> PageOptions {
             panel: panels::url_panel_for_id(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
             mon: mon.filter(|_| page.view == View::Run).map(to_rank),
             // When two runs are compared, omit an event of the second: links can refer only to the first run.
-            event: event
-                .filter(|_| shared.moment.is_some() && !page.for_inspected_run().run.is_second())
-                .map(EventId::get),
+            event: event.filter(|_| !page.for_inspected_run().run.is_second()).map(EventId::get),
             theme: page.theme,
             ..shared.options()
         }

@@ -8,7 +8,7 @@ use monscope_core::internal::{Draft, Opening, Sender, Shared};
 use monscope_core::mon::Time;
 use monscope_core::scenario::Origin;
 use monscope_core::scenario::links::page_options::PageOptions;
-use monscope_core::view::wording::{Phrase, thousandths};
+use monscope_core::view::wording::{Phrase, Said, thousandths};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -40,10 +40,14 @@ pub fn shared(page: &PageHandle, opening: Opening) -> Shared {
     })
 }
 
-/// Renders what a shared copy leaves out, unless the page shows no run.
-fn omissions(page: &PageHandle, shared: &Shared) -> Html {
-    let omissions = shared.omissions.iter().filter(|_| page.view == View::Run);
-    omissions.map(|omission| html! { <p role="note">{ omission.text(page.lang) }</p> }).collect()
+/// Renders what a shared copy leaves out, after `lead_in`, unless the page shows no run.
+fn omissions(page: &PageHandle, shared: &Shared, lead_in: Option<Phrase>) -> Html {
+    let sentences = lead_in.map(Said::from).into_iter().chain(shared.omissions.iter().cloned());
+    html! {
+        if page.view == View::Run && !shared.omissions.is_empty() {
+            <p role="note">{ Vec::from_iter(sentences.map(|sentence| sentence.text(page.lang))).join(" ") }</p>
+        }
+    }
 }
 
 /// The Share menu: Link, Embed and Export. On disk, Web page replaces the first two.
@@ -52,12 +56,17 @@ pub fn menu(page: &PageHandle) -> Html {
     let render_item = |label: Phrase, change: Change| menu_item(lang.say(label), page.on_click(change));
     let is_troubleshooting = page.view == View::Troubleshoot;
     let has_run = !is_troubleshooting || page.case.has_cluster();
-    let share_label = if site::is_on_disk() { Phrase::ExportWebPage } else { Phrase::ShareLinkItem };
+    // On disk, a link would be a local path.
+    let (label, dialog) = if site::is_on_disk() {
+        (Phrase::ExportWebPage, Dialog::SaveWebPage)
+    } else {
+        (Phrase::ShareLinkItem, Dialog::Share)
+    };
     html! {
         <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
                 if can_share(page) {
-                    { menu_item(lang.say(share_label), page.callback(|page, _| share_run(page))) }
+                    { render_item(label, Change::Dialog(dialog)) }
                 } else if is_troubleshooting {
                     <span class="reason">{ lang.say(Phrase::ShareNoLink) }</span>
                 }
@@ -91,23 +100,26 @@ pub fn mode_params(page: &PageHandle) -> Option<Params> {
     (page.view != View::Run && !shows_real_cluster(page)).then(|| navigation::with_mode(Params::default(), page))
 }
 
-/// Shows a link to the run. On disk, where a link would be a local path, saves a web page instead.
-fn share_run(page: &PageHandle) {
-    if !site::is_on_disk() {
-        page.dispatch(Change::Dialog(Dialog::Share));
-    } else if is_imported_from_ceph(page) && page.view == View::Run {
-        // This dialog offers to anonymize the cluster first.
-        page.dispatch(Change::Dialog(Dialog::Export));
-    } else {
-        export::save_web_page(page);
-    }
+/// Saves a web page as soon as it is rendered. The editor, which cannot depend on the dialogs, requests that too.
+#[component]
+pub fn SaveWebPage() -> Html {
+    let page = use_page();
+    use_effect_with((), move |()| {
+        if is_imported_from_ceph(&page) && page.view == View::Run {
+            // This dialog offers to anonymize the cluster first.
+            page.dispatch(Change::Dialog(Dialog::Export));
+        } else {
+            export::save_web_page(&page);
+        }
+    });
+    Html::default()
 }
 
 pub fn export_dialog(page: &PageHandle) -> Html {
     html! {
         <Modal title={page.lang.say(Phrase::ExportTitle)} is_sticky=false>
             <div class="paste">
-                { omissions(page, &shared(page, Opening::FirstStep)) }
+                { omissions(page, &shared(page, Opening::FirstStep), Some(Phrase::ExportOmissions)) }
                 <div class="exports">{ export::buttons(&page.run, &page.ui) }</div>
                 if page.view != View::Troubleshoot {
                     { anonymize_button(page, Dialog::Export) }
@@ -242,7 +254,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
             } else if mode_fragment.is_none() {
                 <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
             }
-            { omissions(page, &shared) }
+            { omissions(page, &shared, None) }
             if site::is_single_file() && navigation::has_host_params() {
                 <p role="note">{ lang.say(Phrase::ShareOmitsQuery) }</p>
             }

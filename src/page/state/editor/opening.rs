@@ -171,7 +171,9 @@ impl PageHandle {
     fn open_matching_draft(&self) -> bool {
         self.finish_typing();
         let scenario = self.run.first().with_player(|player| player.begun_anew(false));
-        if self.editor.with_session(|session| session.matches_scenario(&scenario)) == Some(true) {
+        if self.is_previewing_draft()
+            || self.editor.with_session(|session| session.matches_scenario(&scenario)) == Some(true)
+        {
             return true;
         }
         let (store, run_hash) = (self.editor.0.drafts.borrow(), fingerprint(&scenario.without_questions()));
