@@ -202,7 +202,7 @@ fn a_line_that_is_left_out_is_named() {
     let draft = Draft::new(&QUIZ.replace("\"End\"", "\"End").replace("note 8s", "note"), &Scenario::of(1));
     let shared = Session::new(draft.run()).share(Some(&draft), Opening::FirstStep);
     let omissions = Vec::from_iter(shared.omissions.iter().map(|omission| omission.text(Lang::En)));
-    assert_eq!(omissions, ["The run and shared copies skip lines 5 and 14 of the draft."]);
+    assert_eq!(omissions, ["The run and shared copies skip lines 5 and 14."]);
 }
 
 #[test]

@@ -154,7 +154,7 @@ test("the gallery opens, plays and steps by keyboard alone", () =>
 
 test("an address is opened where it says, and what it gets wrong is named", () =>
   withPage({}, async (page) => {
-    await page.open("?scenario=quorum-exit-enter&t=9000&autoplay=0&speed=fast&colour=red");
+    await page.open("?scenario=quorum-exit-enter&t=9000&autoplay=0&speed=fast#colour=red");
     const alert = page.region.getByRole("alert");
     await alert.waitFor();
     const said = await alert.textContent();

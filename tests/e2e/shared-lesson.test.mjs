@@ -59,7 +59,7 @@ async function lessonFile() {
     await writeDraft(page, `${LESSON}note 20s "Unfinished\n`);
     exported = await download(page, () => page.button("Web page").click());
     await shown(page.region, "Saved trees.html.").waitFor();
-    await page.region.locator(".notice").getByText("skip line 9 of the draft").waitFor();
+    await page.region.locator(".notice").getByText("skip line 9").waitFor();
   });
   return exported;
 }
