@@ -57,13 +57,14 @@ impl Shared {
             None if has_actions => player.document(),
             None => Scenario { engine: Some(ENGINE), ..player.begun_anew(false) },
         };
+        let has_story = |scenario: &Scenario| !scenario.notes.is_empty() || !scenario.asks.is_empty();
         // Even an earlier note can be false now, because notes also say what will happen.
-        if has_actions && !is_trial && scenario.forget_story() {
-            omissions.push(Phrase::ShareOmitsStory.into());
+        if has_actions && !is_trial {
+            scenario.forget_story();
+            omissions.extend(has_story(player.scenario()).then(|| Phrase::ShareOmitsStory.into()));
         }
-        let has_no_story = scenario.notes.is_empty() && scenario.asks.is_empty();
         let has_built_in_title = sender.is_course_lesson || GALLERY.iter().any(|entry| entry.title() == scenario.title);
-        if has_no_story && has_built_in_title && draft.is_none() {
+        if !has_story(&scenario) && has_built_in_title && draft.is_none() {
             scenario.title = Lang::En.owned(Phrase::NavSandboxTitle);
             scenario.lesson.title.clear();
         }
