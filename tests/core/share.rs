@@ -7,6 +7,7 @@ use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{self, GALLERY};
 use monscope_core::scenario::links::page_options::read_url;
 use monscope_core::scenario::{Action, Scenario, read};
+use monscope_core::sim::Event;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::menu::cut_off;
 use monscope_test_support::cases::scaled;
@@ -81,9 +82,10 @@ impl Session {
     }
 
     fn act(&mut self, dice: &mut Dice) {
-        let mon = MonId(dice.below(self.player.scenario().seats() as u64) as u8);
+        let member_count = self.player.scenario().seats();
+        let mon = MonId(dice.below(member_count as u64) as u8);
         let action = match dice.below(4) {
-            0 => cut_off(&self.player, &[mon]).unwrap_or(Action::Restart(vec![mon])),
+            0 if member_count > 1 => cut_off(&self.player, &[mon]).unwrap_or(Action::Restart(vec![mon])),
             1 => Action::QuorumExit(mon),
             2 => Action::Pause(vec![mon]),
             _ => Action::Kill(vec![mon]),
@@ -160,7 +162,7 @@ fn a_question_is_shared_with_all_its_actions_or_not_at_all() {
 #[test]
 fn a_run_with_the_users_actions_has_no_story_and_no_built_in_title() {
     let stories = stories();
-    for seed in 0..u64::from(scaled(200)) {
+    for seed in 0..u64::from(scaled(2_000)) {
         let (story, mut dice) = (&stories[seed as usize % stories.len()], Dice::new(seed));
         let (end, answer) = (end_of(story), dice.below(4) as usize);
         let mut sender = Session::new(story).play(Time(dice.below(end.0)), |_| answer);
@@ -172,7 +174,14 @@ fn a_run_with_the_users_actions_has_no_story_and_no_built_in_title() {
         for opening in [Opening::FirstStep, Opening::Now] {
             let shared = sender.share(None, opening);
             let recipient = Session::receive(&shared);
-            recipient.assert_same_events(&sender, &context);
+            if recipient.player.script().len() == sender.player.script().len() {
+                recipient.assert_same_events(&sender, &context);
+            } else {
+                // The user acted before the story's `boot`. A scenario always has one, which starts no monitor here.
+                let outline = |events: &[Event]| Vec::from_iter(events.iter().map(|event| (event.at, event.kind)));
+                assert_eq!(recipient.player.script()[1..], *sender.player.script(), "{context}");
+                assert_eq!(outline(&recipient.player.events()[1..]), outline(sender.player.events()), "{context}");
+            }
             let Scenario { title, notes, asks, .. } = recipient.player.scenario();
             assert!(notes.is_empty() && asks.is_empty(), "{context}");
             assert_eq!(shared.omissions, [Phrase::ShareOmitsStory.into()]);

@@ -1,8 +1,8 @@
 //! Plays a story: a scenario with notes. Playback pauses at each note until the user continues.
 
 use super::Player;
-use crate::mon::Time;
-use crate::scenario::Note;
+use crate::mon::{MonId, Time};
+use crate::scenario::{Action, Note};
 use crate::text::Lang;
 
 #[doc(hidden)]
@@ -62,6 +62,20 @@ impl Player {
             self.timeline.replace_pending(&default_script, chosen_script);
             self.version += 1;
         }
+    }
+
+    /// Whether `mon` is a newcomer that only a suspended action, or an answer that was not chosen, would add.
+    pub(crate) fn is_never_added(&self, mon: MonId) -> bool {
+        let mentions = |action: &Action| action.monitors().any(|id| id == mon);
+        mon.index() >= self.scenario.seats()
+            && self
+                .scenario
+                .script
+                .iter()
+                .map(|entry| &entry.action)
+                .chain(self.scenario.lesson.actions())
+                .any(mentions)
+            && !self.script().iter().any(|entry| mentions(&entry.action))
     }
 
     /// Advances to the pending note if it is due by `until` and before the next event. Returns whether it did.
@@ -135,7 +149,7 @@ mod tests {
         assert!(player.world().leader().is_none(), "an action at the time of the question should be applied");
         player.ask_from(question_at + crate::mon::Span(1));
         assert_eq!(play_until_pause(&mut player), Time::from_ms(40_000));
-        assert_eq!(player.world().leader(), Some(crate::mon::MonId(1)));
+        assert_eq!(player.world().leader(), Some(MonId(1)));
     }
 
     #[test]

@@ -82,7 +82,7 @@ impl QuestionKind {
 
 impl LessonSpec {
     /// Returns the actions of all answers and rules.
-    pub(super) fn actions(&self) -> impl Iterator<Item = &Action> {
+    pub(crate) fn actions(&self) -> impl Iterator<Item = &Action> {
         self.questions.values().flat_map(|question| {
             let scripts = question.answers.values().flat_map(|answer| &answer.script);
             scripts.map(|scripted| &scripted.action).chain(&question.rules.require)

@@ -187,7 +187,9 @@ pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
 /// if `side` includes every monitor or the result would be a single group.
 pub fn cut_off(player: &Player, side: &[MonId]) -> Option<Action> {
     let world = player.world();
-    let all_mons: Vec<MonId> = world.monitors().iter().map(|monitor| monitor.id).collect();
+    // A saved run cannot name a monitor that none of its actions adds.
+    let all_mons = world.monitors().iter().map(|monitor| monitor.id).filter(|id| !player.is_never_added(*id));
+    let all_mons = Vec::from_iter(all_mons);
     let mut groups = Vec::new();
     let current_groups = match world.partition() {
         [] => std::slice::from_ref(&all_mons),
