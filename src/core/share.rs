@@ -1,6 +1,7 @@
 //! Decides what the recipient of a link, an embed or an exported file gets.
 
 use crate::editor::Draft;
+use crate::input::mask_secret_keys;
 use crate::lesson::Lesson;
 use crate::mon::Time;
 use crate::player::Player;
@@ -35,7 +36,7 @@ pub enum Opening {
 #[derive(Clone, Debug)]
 pub struct Shared {
     pub scenario: Scenario,
-    /// The scenario's text. That of a draft keeps its comments.
+    /// The scenario's text, without secret keys. That of a draft keeps its comments.
     pub text: String,
     /// The position at which to open, as from [`Player::moment`]. `None` is the start, or a story's first step.
     pub moment: Option<(Time, Option<u32>)>,
@@ -75,11 +76,12 @@ impl Shared {
         omissions.extend(answered.is_some().then(|| Phrase::ShareOmitsAnswered.into()));
         let draft_text = draft.filter(|_| answered.is_none()).map(Draft::valid_text);
         let scenario = answered.unwrap_or(scenario);
+        let text = draft_text.unwrap_or_else(|| scenario.to_text());
 
         let has_started = player.world().last_event() > 0 || scenario.has_steps();
         let is_unchanged = |entry: &&Entry| draft.is_none() && entry.scenario().overlays == scenario.overlays;
         Self {
-            text: draft_text.unwrap_or_else(|| scenario.to_text()),
+            text: mask_secret_keys(&text).unwrap_or(text),
             moment: (has_started && !opens_at_start).then(|| player.moment()),
             built_in: player.built_in().filter(is_unchanged),
             omissions,

@@ -229,3 +229,17 @@ fn a_lesson_is_still_whole_after_a_reload_during_its_task() {
         assert_eq!((reloaded.player.takeover_time(), reloaded.player.begun_anew(false)), (None, story));
     }
 }
+
+#[test]
+fn no_copy_has_a_secret_key() {
+    let key = ["AQ", &"Bx7k".repeat(9), "=="].concat();
+    let draft = Draft::new(&QUIZ.replace("Start", &key), &Scenario::of(1));
+    let story = draft.analysis().scenario.as_ref().expect("a lesson");
+    assert!(story.to_text().contains(&key));
+    let sender = Session::new(story).play(Time::from_ms(15_000), |_| 1);
+    for (draft, opening) in [(Some(&draft), Opening::FirstStep), (Some(&draft), Opening::Now), (None, Opening::Replay)]
+    {
+        let text = sender.share(draft, opening).text;
+        assert!(!text.contains(&key) && read(&text).is_ok(), "{opening:?}");
+    }
+}

@@ -20,7 +20,7 @@ const OPTION_NAMES: &[&str] = &[
     "embed", "notes", "present", "src", "mode", "practice",
 ];
 
-/// Whether a URL parameter is one of the page's. The last two are not suggested, because only monscope writes them.
+/// Whether a URL parameter is one of the page's.
 #[doc(hidden)]
 pub fn is_option_name(name: &str) -> bool {
     OPTION_NAMES.contains(&name) || matches!(name, "open" | "example")
