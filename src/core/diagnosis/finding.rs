@@ -9,6 +9,8 @@ use super::cluster::Cluster;
 use super::report::Options;
 use super::rules::{Confidence, Detection, FindingRole, RuleMatch, Severity, Step, StepCondition, StepScope};
 use super::wording::{format_duration, names};
+use crate::input::Evidence;
+use crate::input::detail::Detail;
 use crate::input::logs::{Kind, When};
 use crate::input::observation::{Fact, Message, Observation, Period, StepResult};
 use crate::shell::{Command, CommandTarget};
@@ -128,7 +130,7 @@ pub struct NextStep {
 /// Converts rule matches to translated findings.
 pub(super) struct FindingWriter<'a> {
     pub cluster: &'a Cluster<'a>,
-    pub files: &'a [String],
+    pub evidence: &'a Evidence,
     pub options: &'a Options,
 }
 
@@ -195,16 +197,13 @@ impl FindingWriter<'_> {
 
     pub fn quote(&self, observation: &Observation) -> Quote {
         let source = &observation.source;
-        let text = match &observation.fact {
-            Fact::NoAnswer if source.text.is_empty() => self.options.lang.say(Phrase::ReportEmptyFile),
-            Fact::Message(Message::Unrecognized, _) if source.text.is_empty() => {
-                self.options.lang.say(Phrase::ReportWithheld)
-            }
-            _ if source.text.is_empty() => source.summary,
-            _ => &source.text,
+        let text = match (&observation.fact, self.evidence.quoted_text(source)) {
+            (Fact::NoAnswer, "") => self.options.lang.say(Phrase::ReportEmptyFile),
+            (Fact::Message(Message::Unrecognized, _), "") => self.options.lang.say(Phrase::ReportWithheld),
+            (_, text) => text,
         };
         Quote {
-            file: self.files.get(source.file).cloned().unwrap_or_default(),
+            file: self.evidence.files.get(source.file).cloned().unwrap_or_default(),
             line: (source.line > 0).then_some(source.line),
             text: text.to_owned(),
             count: if matches!(observation.fact, Fact::Message(..)) { observation.count } else { 1 },
@@ -302,8 +301,8 @@ impl FindingWriter<'_> {
                     .any(|source| source.file == observation.source.file && source.line > observation.source.line)
             }
             (Command::ConnectionScores, Fact::Ping { .. }) => true,
-            (Command::HealthDetail, Fact::Message(Message::OtherCheck, Some(code))) => {
-                observation.period.is_none() && observation.source.text.starts_with(code)
+            (Command::HealthDetail, Fact::Message(Message::OtherCheck, _)) => {
+                observation.period.is_none() && observation.has_detail(&Detail::CheckHeading)
             }
             _ => false,
         })

@@ -123,8 +123,8 @@ fn build_reports<const N: usize>(
 ) -> [Report; N] {
     let cluster = Cluster::new(&evidence.observations);
     let matches = rules::apply(&cluster, evidence.gap.is_some());
-    let writer = FindingWriter { cluster: &cluster, files: &evidence.files, options };
-    let mut report = assemble_report(evidence, &matches, &writer);
+    let writer = FindingWriter { cluster: &cluster, evidence, options };
+    let mut report = assemble_report(&matches, &writer);
     add_details(&mut report);
     methods.map(|method| {
         let (mut report, mut options) = (report.clone(), options.clone());
@@ -137,8 +137,8 @@ fn build_reports<const N: usize>(
     })
 }
 
-fn assemble_report(evidence: &Evidence, matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Report {
-    let FindingWriter { cluster, options, .. } = *writer;
+fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Report {
+    let FindingWriter { cluster, evidence, options } = *writer;
     let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
     let tolerance = quorum.and_then(|quorum| Tolerance::compute(cluster, quorum, matches));
     let tolerance =

@@ -38,10 +38,10 @@ pub struct QuorumSummary {
 }
 
 pub(super) fn summarize(writer: &FindingWriter<'_>, tolerance: Option<Tolerance>) -> QuorumSummary {
-    let FindingWriter { cluster, files, options } = *writer;
+    let FindingWriter { cluster, evidence, options } = *writer;
     let conflict = cluster.verdict.conflicts.first();
     let (headline, detail) = match conflict {
-        Some(conflict) => (Phrase::SummaryConflict.into(), Some(conflict.describe(files))),
+        Some(conflict) => (Phrase::SummaryConflict.into(), Some(conflict.describe(&evidence.files))),
         None => headline_and_detail(cluster, tolerance.as_ref().map(Tolerance::describe), options.zone),
     };
     let text = join_sentences(headline.clone(), detail.clone());

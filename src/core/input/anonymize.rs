@@ -67,7 +67,6 @@ impl Evidence {
                     *name = placeholder_name(names.index_or_insert(name), &names.0);
                 }
             });
-            observation.source.text = observation.source.summary.trim().to_owned();
             if let Some(detail) = &mut observation.detail {
                 detail.anonymize(|host| {
                     names.0.iter().position(|name| name == host).map(|index| placeholder_name(index, &names.0))
@@ -96,6 +95,7 @@ impl Evidence {
                 _ => {}
             }
         }
+        self.remove_excerpts();
         self.files.iter_mut().enumerate().for_each(|(index, name)| *name = format!("file{}", index + 1));
         self.install.namespace = self.install.namespace.take().map(|_| "NAMESPACE".to_owned());
         self.is_anonymized = true;

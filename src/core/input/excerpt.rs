@@ -1,10 +1,46 @@
 //! Shortens messages so that a report can quote them.
 
+use std::collections::BTreeMap;
+
+use super::observation::{Evidence, Source};
+
 const MAX_EXCERPT_CHARS: usize = 160;
 const MAX_BYTES_BEFORE_MATCH: usize = MAX_EXCERPT_CHARS * 2 / 3;
 
+/// A piece of the input. Rules can compare excerpts, but cannot read them, because anonymizing removes their text. The
+/// parsers record what a rule needs as a `Fact` or a `Detail`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Excerpt {
+    text: String,
+    /// A number that replaces the text in anonymized evidence, so that equal excerpts stay equal.
+    replacement: Option<usize>,
+}
+
+impl Excerpt {
+    /// Returns the start of the text without its numbers, so that a parser can merge repetitions of a message.
+    pub(super) fn pattern(&self) -> String {
+        self.text.chars().filter(|c| !c.is_ascii_hexdigit()).take(48).collect()
+    }
+}
+
+impl Evidence {
+    /// Returns the text to quote for `source`. Rules cannot call this, because they get only the observations.
+    pub(crate) fn quoted_text<'a>(&self, source: &'a Source) -> &'a str {
+        if self.is_anonymized || source.text.text.is_empty() { source.summary.trim() } else { &source.text.text }
+    }
+
+    pub(super) fn remove_excerpts(&mut self) {
+        let mut numbers = BTreeMap::new();
+        for excerpt in self.observations.iter_mut().map(|observation| &mut observation.source.text) {
+            let next_number = numbers.len();
+            let number = *numbers.entry(std::mem::take(&mut excerpt.text)).or_insert(next_number);
+            excerpt.replacement.get_or_insert(number);
+        }
+    }
+}
+
 /// Returns an excerpt of `text` that includes the byte at `offset`, omitting any cluster log or journal header.
-pub(super) fn excerpt_at(text: &str, offset: usize) -> String {
+pub(super) fn excerpt_at(text: &str, offset: usize) -> Excerpt {
     const HEADER_ENDS: [&str; 6] = ["] : ", "[WRN] ", "[ERR] ", "[INF] ", "[DBG] ", "]: "];
     let message_start =
         HEADER_ENDS.iter().find_map(|marker| Some(text[..offset].rfind(marker)? + marker.len())).unwrap_or_default();
@@ -14,16 +50,13 @@ pub(super) fn excerpt_at(text: &str, offset: usize) -> String {
     // Start the excerpt at a word boundary. `/` is one too, because a build path can be longer than the excerpt.
     let separator_offset =
         (offset - MAX_BYTES_BEFORE_MATCH..offset).find(|index| b" /,".contains(&text.as_bytes()[*index]));
-    format!("... {}", excerpt(&text[separator_offset.map_or(offset, |index| index + 1)..]))
+    let Excerpt { text, replacement } = excerpt(&text[separator_offset.map_or(offset, |index| index + 1)..]);
+    Excerpt { text: format!("... {text}"), replacement }
 }
 
-pub(super) fn excerpt(text: &str) -> String {
+pub(super) fn excerpt(text: &str) -> Excerpt {
     let text = text.trim();
-    if text.len() <= MAX_EXCERPT_CHARS {
-        return text.to_owned();
-    }
-    match text.char_indices().nth(MAX_EXCERPT_CHARS) {
-        Some((end, _)) => format!("{} ...", text[..end].trim_end()),
-        None => text.to_owned(),
-    }
+    let end = (text.len() > MAX_EXCERPT_CHARS).then(|| text.char_indices().nth(MAX_EXCERPT_CHARS)).flatten();
+    let text = end.map_or_else(|| text.to_owned(), |(end, _)| format!("{} ...", text[..end].trim_end()));
+    Excerpt { text, replacement: None }
 }

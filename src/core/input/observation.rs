@@ -1,6 +1,7 @@
 //! Observations: the facts in the input, each with its reporter, time, file and line.
 
 use super::detail::{Detail, SlowOps};
+use super::excerpt::Excerpt;
 use super::logs::{Instant, Kind};
 use super::timeline::ClusterChange;
 use crate::mon::State;
@@ -66,7 +67,7 @@ pub(crate) struct Source {
     pub file: usize,
     /// The 1-based line number, or 0 for the whole file.
     pub line: u64,
-    pub text: String,
+    pub text: Excerpt,
     /// A fixed description that replaces `text` where names and addresses must not be published.
     pub summary: &'static str,
 }
@@ -183,6 +184,8 @@ pub(crate) struct Quorum {
     pub monmap: Option<Monmap>,
     /// Whether the source is a health check, which can lag behind the last election.
     pub is_from_health: bool,
+    /// Whether the source is the first line of the text that `ceph health` prints.
+    pub starts_health_output: bool,
     /// Whether the source is one monitor's admin socket, which answers even when clients time out.
     pub is_from_socket: bool,
 }
@@ -327,8 +330,12 @@ impl Observation {
         self.is_message(Message::Unrecognized) && self.monitors.is_empty()
     }
 
+    pub fn has_detail(&self, detail: &Detail) -> bool {
+        self.detail.as_deref() == Some(detail)
+    }
+
     pub fn has_health(&self, status: &'static str) -> bool {
-        self.detail.as_deref() == Some(&Detail::Health(status))
+        self.has_detail(&Detail::Health(status))
     }
 
     pub fn slow_ops(&self) -> Option<&SlowOps> {

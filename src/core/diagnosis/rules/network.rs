@@ -9,6 +9,7 @@ use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::quorum::QuorumState;
+use crate::input::detail::Detail;
 use crate::input::logs::Kind;
 use crate::input::observation::{Answer, Election, Fact, Message, Observation};
 use crate::mon::State;
@@ -285,7 +286,7 @@ fn detect_left_election<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) ->
     let detection = Detection::for_monitor(monitor, Possible, vec![observation, quorum.observation])?;
     (answer.state == State::Electing
         && has_older_epoch
-        && monitor.stuck_state().is_none_or(|(line, _)| !line.source.text.contains("bumping")))
+        && monitor.stuck_state().is_none_or(|(line, _)| !line.has_detail(&Detail::RepeatedRound)))
     .then_some(detection)
 }
 

@@ -46,8 +46,7 @@ pub(in crate::diagnosis) fn failing_checks<'a>(cluster: &Cluster<'a>) -> Vec<(&'
             known_line.source.text == line.source.text
                 && (known_check.topic, &known_check.host) == (check.topic, &check.host)
         });
-        // `ceph status` prints no codes.
-        let code = check.code.as_deref().or(line.source.text.contains(" mons down").then_some("MON_DOWN"));
+        let code = check.code.as_deref().or(check.is_mon_down.then_some("MON_DOWN"));
         if !is_duplicate && is_check_failing(cluster, line, code.unwrap_or_default()) {
             checks.push((line, check));
         }

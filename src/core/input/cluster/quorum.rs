@@ -130,9 +130,10 @@ impl<'a> StatusClaims<'a> {
     fn is_health_current(self, health: &QuorumClaim<'_>, status: &QuorumClaim<'_>) -> bool {
         // In JSON, the overall health can follow the checks of the same output.
         let is_later_output = |line: &Observation| {
+            let starts_output = matches!(line.fact, Fact::Quorum(Quorum { starts_health_output: true, .. }));
             line.is_health_output()
                 && line.is_after(health.observation)
-                && (line.has_health("HEALTH_OK") || line.source.text.starts_with("HEALTH_"))
+                && (starts_output || line.has_health("HEALTH_OK"))
         };
         // Soon after an election, a check can still list a monitor that has failed.
         let may_be_stale = status.age_secs <= Some(MAX_HEALTH_LAG_SECS) && health.members.len() > status.members.len();

@@ -3,7 +3,7 @@
 use super::{leading_number, text_after};
 
 /// The part of the cluster or the kind of failure that a health check reports on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum HealthTopic {
     /// All OSDs in a CRUSH bucket of this type are down.
     SiteDown(&'static str),
@@ -19,6 +19,7 @@ pub(crate) enum HealthTopic {
     /// The message table extracts the details of the checks that it knows.
     Monitors,
     /// The summary does not say which daemons it is about.
+    #[default]
     Unknown,
 }
 
@@ -35,9 +36,11 @@ const TOPIC_KEYWORDS: [(HealthTopic, &[&str]); 7] = [
 ];
 
 /// A failed Ceph health check.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct FailedCheck {
     pub code: Option<String>,
+    /// Whether the summary is that of `MON_DOWN`. `ceph status` prints no codes.
+    pub is_mon_down: bool,
     pub topic: HealthTopic,
     /// The number that the summary starts with.
     pub count: Option<u64>,
@@ -79,18 +82,20 @@ impl FailedCheck {
                 .find(|(_, keywords)| keywords.iter().any(has_keyword))
                 .map_or(code.map(|_| HealthTopic::Unknown), |row| Some(row.0))?,
         };
-        Some(Self { code: code.map(str::to_owned), topic, count: leading_number(summary), slow_osds, host: None })
+        let is_mon_down = summary.contains(" mons down");
+        Some(Self {
+            code: code.map(str::to_owned),
+            is_mon_down,
+            topic,
+            count: leading_number(summary),
+            slow_osds,
+            host: None,
+        })
     }
 
     /// Parses a summary that is known to be a health check.
     pub fn from_summary(summary: &str) -> Self {
-        Self::new(None, summary).unwrap_or(Self {
-            code: None,
-            topic: HealthTopic::Unknown,
-            count: None,
-            slow_osds: Vec::new(),
-            host: None,
-        })
+        Self::new(None, summary).unwrap_or_default()
     }
 
     /// Parses free text if it is about monitors. OSD warnings mention them too, as in `Monitor daemon marked osd.3`.
@@ -103,7 +108,7 @@ impl FailedCheck {
         };
         let has_mention = text.split([' ', ',', ':', ';', '(', ')', '[']).any(is_mention);
         let is_other_topic = text.contains("insecure") || text.contains("marked osd.");
-        (has_mention && !is_other_topic).then(|| Self { topic: HealthTopic::Monitors, ..Self::from_summary("") })
+        (has_mention && !is_other_topic).then(|| Self { topic: HealthTopic::Monitors, ..Self::default() })
     }
 
     /// Parses a log line such as `Health check failed: 1 osds down (OSD_DOWN)`.
@@ -122,7 +127,7 @@ impl FailedCheck {
             || rest.contains("osds) is down")
             || text_after(rest, "failed check").is_some_and(is_unreachable);
         let host = Some(host.split('.').next()?.to_owned());
-        is_down.then(|| Self { code: None, topic: HealthTopic::HostDown, count: None, slow_osds: Vec::new(), host })
+        is_down.then(|| Self { topic: HealthTopic::HostDown, host, ..Self::default() })
     }
 
     pub fn is_code(word: &str) -> bool {

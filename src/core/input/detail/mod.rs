@@ -15,13 +15,17 @@ pub(crate) use system_error::{ErrorClass, SystemError};
 
 const MAX_DETAIL_CHARS: usize = 120;
 
-/// Values extracted from a log line or health check, for the report to quote.
+/// Values extracted from a log line or health check, for the rules and the report.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Detail {
     Crash(Crash),
     System(SystemError),
     SlowOps(SlowOps),
     Check(FailedCheck),
+    /// The line begins a check in `ceph health detail`, as in `[WRN] MON_NETSPLIT: …`.
+    CheckHeading,
+    /// The monitor is electing, and has started another round because the last one had no winner.
+    RepeatedRound,
     /// The overall health, such as `HEALTH_OK`.
     Health(&'static str),
     /// The process exited with an error. Holds the exit status, if the line gives it.
@@ -41,6 +45,9 @@ impl Detail {
             }
             Fact::Message(Message::SlowOps, _) => Self::SlowOps(SlowOps::parse(line)?),
             Fact::Message(ClusterCheck, _) => Self::Check(FailedCheck::from_log(line)?),
+            Fact::Message(Message::OtherCheck, Some(code)) if line.contains(&format!("] {code}:")) => {
+                Self::CheckHeading
+            }
             // JSON output has a `health` field for each monitor, which is not the cluster's.
             Fact::Quorum(_) if !line.contains("\"health\"") => Self::Health(
                 ["HEALTH_OK", "HEALTH_WARN", "HEALTH_ERR"].into_iter().find(|status| line.contains(status))?,

@@ -7,7 +7,7 @@ use super::gather;
 use super::refusal::with_next_step;
 use super::views::{View, latest_views};
 use crate::input::cluster::derive_scenario;
-use crate::input::excerpt::excerpt;
+use crate::input::excerpt::{Excerpt, excerpt};
 use crate::input::observation::{Fact, Observation, Source};
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{DocError, Place, Scenario};
@@ -40,7 +40,7 @@ struct Output {
     /// The file's index, counting only files that contain outputs.
     file_index: usize,
     line: u32,
-    excerpt: String,
+    excerpt: Excerpt,
     result: ParseResult,
 }
 
@@ -170,7 +170,7 @@ impl Output {
     fn observations(&self, file: usize) -> impl Iterator<Item = Observation> {
         self.result.iter().flat_map(|parsed| &parsed.observations).map(move |fact| {
             let row_source = &fact.source;
-            let text = if row_source.text.is_empty() { &self.excerpt } else { &row_source.text }.clone();
+            let text = if row_source.text == Excerpt::default() { &self.excerpt } else { &row_source.text }.clone();
             Observation {
                 source: Source { file, line: u64::from(self.line) + row_source.line, text, summary: self.command },
                 ..fact.clone()

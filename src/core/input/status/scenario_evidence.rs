@@ -85,7 +85,7 @@ pub(in crate::input) fn scenario_observations(scenario: &Scenario) -> Vec<Observ
         let answer = Answer { state, epoch: election_epoch_of(mon), reached_mons, monmap: own_monmap };
         observations.push(new_observation(Fact::Answer(answer), vec![mon.name.clone()]));
     }
-    let source = Source { text: (*command).to_owned(), summary: command, ..Source::default() };
+    let source = Source { summary: command, ..Source::default() };
     observations.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
 }
 

@@ -8,6 +8,7 @@ use super::mentions;
 use super::names::parse_number;
 use super::parser::Record;
 use super::tally::ObservationSet;
+use crate::input::detail::Detail;
 use crate::input::excerpt::excerpt;
 use crate::input::logs::Instant;
 use crate::input::observation::{Fact, Message, Observation, Period, Source};
@@ -101,7 +102,7 @@ impl StateTracker {
         self.record_monitor(prefix.name, prefix.rank, position.at);
         match prefix.state {
             Some(_) if is_timeout => {}
-            Some(state) => self.record_state(position, prefix.name, state, text),
+            Some(state) => self.record_state(position, prefix.name, state, None, text),
             None => self.end_state(prefix.name),
         }
     }
@@ -112,27 +113,24 @@ impl StateTracker {
         let text = record.header.map_or(record.line, |(entry, _)| entry.message);
         let name_in_line = mentions::parse_name(event.captures.mon).or_else(|| mentions::parse_name(body.name));
         match (event.spec.kind, body.provenance, name_in_line.or(writer)) {
-            (kind, _, Some(name)) if kind.is_timeout() => self.record_state(position, name, State::Probing, text),
-            (EventKind::RoundStarted | EventKind::RoundBumped, _, Some(name)) => {
+            (kind, _, Some(name)) if kind.is_timeout() => self.record_state(position, name, State::Probing, None, text),
+            (kind @ (EventKind::RoundStarted | EventKind::RoundBumped), _, Some(name)) => {
                 // An even epoch means that the previous election had a winner, so start a new electing period.
                 if parse_number(event.captures.number).is_multiple_of(2) {
                     self.end_state(name);
                 }
-                self.record_state(position, name, State::Electing, text);
+                let detail = (kind == EventKind::RoundBumped).then_some(Detail::RepeatedRound);
+                self.record_state(position, name, State::Electing, detail, text);
             }
             (kind @ (EventKind::ElectionCall | EventKind::NewLeader), Provenance::Own, Some(name)) => {
                 self.record_monitor(name, None, position.at);
-                self.record_state(
-                    position,
-                    name,
-                    if kind == EventKind::NewLeader { State::Leader } else { State::Electing },
-                    text,
-                );
+                let state = if kind == EventKind::NewLeader { State::Leader } else { State::Electing };
+                self.record_state(position, name, state, None, text);
             }
             // Only the leader logs map updates, so the line's author is the leader.
             (EventKind::Commit, Provenance::Copy, _) if !event.captures.number.is_empty() => {
                 if let Some(author) = mentions::parse_author(&String::from_utf8_lossy(text)) {
-                    self.record_state(position, &author, State::Leader, text);
+                    self.record_state(position, &author, State::Leader, None, text);
                 }
             }
             _ => {}
@@ -153,22 +151,22 @@ impl StateTracker {
         }
     }
 
-    fn record_state(&mut self, LinePosition { line_number, at }: LinePosition, name: &str, state: State, text: &[u8]) {
-        let file = self.file_index;
+    fn record_state(&mut self, position: LinePosition, name: &str, state: State, detail: Option<Detail>, text: &[u8]) {
+        let (LinePosition { line_number, at }, file) = (position, self.file_index);
         let make_source =
             || Source { file, line: line_number, text: excerpt(&String::from_utf8_lossy(text)), summary: state.name() };
         let is_full = self.current_states.len() >= MAX_MONITORS;
         match self.current_states.get_mut(name) {
             Some(current_state) if current_state.fact == Fact::State(state) && !is_new_election(current_state, at) => {
                 if current_state.at() <= at {
-                    current_state.source = make_source();
+                    (current_state.source, current_state.detail) = (make_source(), detail.map(Box::new));
                 }
                 current_state.period = current_state.period.into_iter().chain(at.map(Period::at)).reduce(Period::union);
             }
             None if is_full => {}
             _ => {
                 let mut observation = Observation::new(Fact::State(state), vec![name.to_owned()], make_source());
-                observation.period = at.map(Period::at);
+                (observation.period, observation.detail) = (at.map(Period::at), detail.map(Box::new));
                 if let (State::Synchronizing, Some(at)) = (state, at) {
                     let start = *self.sync_starts.entry(name.to_owned()).or_insert(at);
                     observation.period = Some(Period::at(start).union(Period::at(at)));

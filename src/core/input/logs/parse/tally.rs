@@ -23,8 +23,7 @@ impl ObservationKey {
                 ("", Some(*message), code.clone().unwrap_or_default())
             }
             Fact::Message(message @ Message::Unrecognized, _) => {
-                let non_hex_chars = observation.source.text.chars().filter(|c| !c.is_ascii_hexdigit());
-                ("", Some(*message), non_hex_chars.take(48).collect())
+                ("", Some(*message), observation.source.text.pattern())
             }
             Fact::Message(message, _) => (
                 observation.source.summary,

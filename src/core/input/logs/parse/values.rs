@@ -425,7 +425,8 @@ pub(super) fn parse_mons_down(hit: &KeywordMatch<'_>, _: Message) -> Option<Pars
     // Reject a truncated list of members, which would otherwise look like a smaller quorum.
     let is_complete =
         stated_total.map_or(rank_count == members.len(), |stated_total: usize| stated_total == monitor_count);
-    let quorum = Quorum { size: Some(monitor_count), is_from_health: true, ..Quorum::default() };
+    let starts_health_output = hit.line.trim_start().starts_with("HEALTH_");
+    let quorum = Quorum { size: Some(monitor_count), is_from_health: true, starts_health_output, ..Quorum::default() };
     is_complete.then_some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(members) })
 }
 
@@ -485,7 +486,8 @@ pub(super) fn parse_health_status(hit: &KeywordMatch<'_>, message: Message) -> O
         && ["", "health", "status"].contains(&label)
         && ["OK", "WARN", "ERR"].contains(&status.as_str())
     {
-        let quorum = Quorum { is_from_health: true, ..Quorum::default() };
+        let starts_health_output = hit.before.trim().is_empty();
+        let quorum = Quorum { is_from_health: true, starts_health_output, ..Quorum::default() };
         return Some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(Vec::new()) });
     }
     for_cluster(hit, message).filter(|_| hit.is_log_entry && status == "OK")
