@@ -5,7 +5,7 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use super::observation::{Evidence, Fact, Message, parse_rank_placeholder};
+use super::observation::{Evidence, Fact, Message, is_ceph_placeholder, parse_rank_placeholder};
 use crate::scenario::placeholder_name;
 
 /// The networks that RFC 5737 reserves for documentation.
@@ -45,18 +45,18 @@ impl Evidence {
     /// Replaces monitor names, addresses, fsids, file names and the namespace, and drops the text of quoted lines.
     /// Returns the original names, in the order of their placeholders: `MON_1`, `MON_2` and so on.
     pub fn anonymize(&mut self) -> Vec<String> {
-        let [mut names, mut hosts, mut fsids] = [(); 3].map(|()| ValueIndexer::default());
+        let [mut names, mut hosts, mut fsids, mut sites] = [(); 4].map(|()| ValueIndexer::default());
         // Register the monmap's members first, so that placeholders are numbered in rank order.
         let monmap = self
             .observations
             .iter()
             .filter_map(|observation| observation.monmap())
             .max_by_key(|monmap| monmap.members.len());
-        monmap
-            .into_iter()
-            .flat_map(|monmap| &monmap.members)
-            .for_each(|member| _ = names.index_or_insert(&member.name));
-        let is_real_name = |name: &str| parse_rank_placeholder(name).is_none() && !name.is_empty();
+        let is_real_name =
+            |name: &str| parse_rank_placeholder(name).is_none() && !is_ceph_placeholder(name) && !name.is_empty();
+        for member in monmap.iter().flat_map(|monmap| &monmap.members).filter(|member| is_real_name(&member.name)) {
+            names.index_or_insert(&member.name);
+        }
         for observation in &mut self.observations {
             observation.rename(&mut |name| _ = is_real_name(name).then(|| names.index_or_insert(name)));
         }
@@ -68,9 +68,10 @@ impl Evidence {
                 }
             });
             if let Some(detail) = &mut observation.detail {
-                detail.anonymize(|host| {
+                let placeholder_for = |host: &str| {
                     names.0.iter().position(|name| name == host).map(|index| placeholder_name(index, &names.0))
-                });
+                };
+                detail.anonymize(placeholder_for, |site| sites.index_or_insert(site));
             }
             if let Some(monmap) = observation.monmap_mut() {
                 monmap.fsid.iter_mut().for_each(|fsid| fsids.replace_fsid(fsid));

@@ -1,6 +1,6 @@
 //! Observations: the facts in the input, each with its reporter, time, file and line.
 
-use super::detail::{Detail, SlowOps};
+use super::detail::{CrashKind, Detail, SlowOps};
 use super::excerpt::Excerpt;
 use super::logs::{Instant, Kind};
 use super::timeline::ClusterChange;
@@ -338,6 +338,10 @@ impl Observation {
         self.has_detail(&Detail::Health(status))
     }
 
+    pub fn crash_kind(&self) -> Option<CrashKind> {
+        if let Detail::Crash(_, kind) = self.detail.as_deref()? { *kind } else { None }
+    }
+
     pub fn slow_ops(&self) -> Option<&SlowOps> {
         if let Detail::SlowOps(ops) = self.detail.as_deref()? { Some(ops) } else { None }
     }
@@ -409,4 +413,9 @@ pub(crate) fn rank_placeholder(rank: impl std::fmt::Display) -> String {
 /// Parses the rank from a name made by [`rank_placeholder`].
 pub(crate) fn parse_rank_placeholder(name: &str) -> Option<usize> {
     name.strip_prefix("rank ")?.parse().ok()
+}
+
+/// Whether this is a name such as `noname-a`, which Ceph gives to an address in `mon_host`.
+pub(crate) fn is_ceph_placeholder(name: &str) -> bool {
+    name.strip_prefix("noname-").is_some_and(|suffix| suffix.trim_end_matches("-legacy").len() <= 2)
 }

@@ -1,12 +1,11 @@
 //! Rules for errors from clients such as the `ceph` command. These errors are never evidence about a daemon.
 
 use super::Confidence::Observed;
-use super::crashes::DUPLICATE_ADDRESS_ASSERTION;
 use super::steps::{Step, step};
 use super::{Context, Detection, Detector, FindingRole, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::quorum::has_client_recovered;
-use crate::input::detail::Detail;
+use crate::input::detail::CrashKind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{ClusterStatus, MonStatus};
 use crate::text::Phrase;
@@ -93,11 +92,8 @@ fn detect_other_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         return Vec::new();
     };
     // A client builds its monmap with the same code as a monitor, so it can fail the same duplicate-address assertion.
-    let is_duplicate_address = |line: &&Observation| match line.detail.as_deref() {
-        Some(Detail::Crash(crash)) => crash.text().contains(DUPLICATE_ADDRESS_ASSERTION),
-        _ => false,
-    };
-    let has_duplicate_address = detection.evidence.iter().any(is_duplicate_address);
+    let has_duplicate_address =
+        detection.evidence.iter().any(|line| line.crash_kind() == Some(CrashKind::DuplicateAddress));
     vec![if has_duplicate_address {
         detection.with_likely_cause(Phrase::CrashDuplicateAddress).with_steps(&[CHECK_CLIENT_MON_HOST])
     } else {

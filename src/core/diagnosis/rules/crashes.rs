@@ -8,7 +8,7 @@ use super::steps::{
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::{Monitor, latest};
-use crate::input::detail::{Crash, Detail, ErrorClass, SystemError};
+use crate::input::detail::{Crash, CrashKind, Detail, ErrorClass, SystemError};
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
 use crate::shell::Command::CpuInfo;
@@ -21,8 +21,6 @@ const MAX_CRASH_INTERVAL_US: i64 = 10 * 60 * 1_000_000;
 /// The maximum distance, in lines, between the assertion, signal and backtraces of one crash.
 const MAX_CRASH_REPORT_LINES: u64 = 150;
 
-/// Text from the assertion in `MonMap::add` that fails on a duplicate address.
-pub(super) const DUPLICATE_ADDRESS_ASSERTION: &str = "addr_mons.count";
 pub(super) const CHECK_LIMITS: Step = step(Phrase::StepLimits, &[]);
 
 pub(super) const CURRENT_FAULT_RULES: &[Rule] = &[
@@ -71,26 +69,23 @@ pub(super) const PAST_FAULT_RULES: &[Rule] = &[
         .plural_title(Phrase::SystemError),
 ];
 
-/// Known kinds of crash, as (keywords, likely cause, next steps). The first entry with a keyword that appears in the
-/// crash report is used.
-const CRASH_PATTERNS: &[(&[&str], Phrase, &[Step])] = &[
-    (&["SIGILL"], Phrase::CrashCpu, &[step(Phrase::StepCpu, &[CpuInfo])]),
-    (&["bad_alloc"], Phrase::CrashMemory, &[CHECK_MEMORY]),
-    (&["Thread::create", "Too many open files"], Phrase::CrashLimits, &[CHECK_LIMITS]),
-    (&["_command"], Phrase::CrashCommand, &[step(Phrase::StepLastCommand, &[]), SEARCH_TRACKER]),
-    (&[DUPLICATE_ADDRESS_ASSERTION], Phrase::CrashDuplicateAddress, &[CHECK_MON_HOST]),
-    (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Phrase::CrashMonmap, &[CHECK_MON_HOST]),
+/// The likely cause of each kind of crash, and the next steps.
+const CRASH_ADVICE: &[(CrashKind, Option<Phrase>, &[Step])] = &[
+    (CrashKind::Cpu, Some(Phrase::CrashCpu), &[step(Phrase::StepCpu, &[CpuInfo])]),
+    (CrashKind::Memory, Some(Phrase::CrashMemory), &[CHECK_MEMORY]),
+    (CrashKind::Limits, Some(Phrase::CrashLimits), &[CHECK_LIMITS]),
+    (CrashKind::Command, Some(Phrase::CrashCommand), &[step(Phrase::StepLastCommand, &[]), SEARCH_TRACKER]),
+    (CrashKind::DuplicateAddress, Some(Phrase::CrashDuplicateAddress), &[CHECK_MON_HOST]),
+    (CrashKind::Monmap, Some(Phrase::CrashMonmap), &[CHECK_MON_HOST]),
+    (CrashKind::Database, Some(Phrase::CrashDatabase), &[CHECK_STORE, CHECK_DISK_SPACE]),
     (
-        &["rocksdb::", "leveldb::", "DBStore::", "write to db", "SIGBUS"],
-        Phrase::CrashDatabase,
-        &[CHECK_STORE, CHECK_DISK_SPACE],
-    ),
-    (
-        &["_from_paxos", "Monitor::preinit"],
-        Phrase::CrashStoreContents,
+        CrashKind::StoreContents,
+        Some(Phrase::CrashStoreContents),
         &[SEARCH_TRACKER, CHECK_STORE, step(Phrase::StepRebuildIfAlone, &[])],
     ),
-    (&["malformed_input", "end_of_buffer", "::decode"], Phrase::CrashDecoding, &[CHECK_VERSIONS, SEARCH_TRACKER]),
+    (CrashKind::Decoding, Some(Phrase::CrashDecoding), &[CHECK_VERSIONS, SEARCH_TRACKER]),
+    // Don't suggest starting a monitor that crashed during startup, because it would crash again.
+    (CrashKind::Startup, None, &[SEARCH_TRACKER]),
 ];
 
 /// The lines that describe a monitor's last crash, the most specific first.
@@ -101,7 +96,7 @@ impl<'a> CrashReport<'a> {
         let lines = monitor.messages(&[Message::Crashed, Message::CrashDetail]).into_iter();
         let mut lines: Vec<_> = lines
             .filter_map(
-                |line| if let Detail::Crash(crash) = line.detail.as_deref()? { Some((line, crash)) } else { None },
+                |line| if let Detail::Crash(crash, _) = line.detail.as_deref()? { Some((line, crash)) } else { None },
             )
             .collect();
         // Keep the last crash of each file. Files without timestamps cannot be ordered relative to each other.
@@ -165,14 +160,12 @@ impl<'a> CrashReport<'a> {
 
     /// Like `describe`, but also sets the likely cause and the next steps.
     fn explain(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
-        let has_keyword = |keyword: &&str| self.0.iter().any(|(_, crash)| crash.text().contains(keyword));
+        let kind = self.0.iter().filter_map(|(line, _)| line.crash_kind()).min();
         let detection = self.describe(detection, title);
-        match CRASH_PATTERNS.iter().find(|(keywords, ..)| keywords.iter().any(has_keyword)) {
-            Some((_, likely, steps)) => detection.with_likely_cause(*likely).with_steps(steps),
+        match CRASH_ADVICE.iter().find(|(known_kind, ..)| Some(*known_kind) == kind) {
+            Some(&(_, likely_cause, steps)) => Detection { likely_cause, ..detection }.with_steps(steps),
             // systemd reports only the signal, so keep the default steps.
             None if self.0.iter().all(|(_, crash)| matches!(crash, Crash::Signal(_))) => detection,
-            // Don't suggest starting a monitor that crashed during startup, because it would crash again.
-            None if has_keyword(&"Monitor::init") => detection.with_steps(&[SEARCH_TRACKER]),
             None => detection.with_steps(&[SEARCH_TRACKER, START_MONITOR]),
         }
     }
@@ -259,7 +252,7 @@ fn detect_system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     const MISSING_PATH_STEPS: &[Step] = &[step(Phrase::StepPathExists, &[])];
     let to_detection = |monitor: &Monitor<'a>, line: &'a Observation| {
         let Detail::System(error) = line.detail.as_deref()? else { return None };
-        let has_path = error.path.is_some();
+        let has_path = error.path_kind.is_some();
         let steps: &[Step] = match error.class {
             ErrorClass::Permission if has_path => PERMISSION_STEPS,
             ErrorClass::BadPath if has_path => MISSING_PATH_STEPS,

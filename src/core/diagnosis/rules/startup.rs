@@ -9,7 +9,7 @@ use super::steps::{
 use super::{Context, Detection, Detector, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
-use crate::input::detail::{Detail, ErrorClass};
+use crate::input::detail::{Detail, ErrorClass, PathKind};
 use crate::input::logs::Kind;
 use crate::input::observation::Message::*;
 use crate::input::observation::{Fact, Message, Observation};
@@ -150,7 +150,7 @@ fn detect_store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detect
     let detection = Detection::for_monitor(monitor, Observed, monitor.current_messages(&[kind]))?;
     let lines = monitor.current_messages(&[kind, SystemError]).into_iter();
     let errors = lines.filter_map(|line| match line.detail.as_deref()? {
-        Detail::System(error) if line.is_message(kind) || error.path.as_ref()?.contains("store.db") => {
+        Detail::System(error) if line.is_message(kind) || error.path_kind == Some(PathKind::Store) => {
             Some((line, error))
         }
         _ => None,

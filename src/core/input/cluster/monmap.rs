@@ -1,7 +1,7 @@
 //! Chooses the cluster's current monmap when the input contains several.
 
 use super::{QuorumClaim, StatusClaims};
-use crate::input::observation::{Fact, Member, Monmap, Observation};
+use crate::input::observation::{Fact, Member, Monmap, Observation, is_ceph_placeholder};
 
 /// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
 pub(crate) fn is_stray_solo_monmap(monmap: &Monmap, observations: &[Observation]) -> bool {
@@ -39,7 +39,7 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
     };
     reported_monmap.fsid.as_ref().zip(cluster_monmap.fsid.as_ref()).is_some_and(|(a, b)| a != b)
         && reported_monmap.members.len() > 1
-        && !reported_monmap.members.iter().any(|member| is_cluster_member(member) || member.name.starts_with("noname-"))
+        && !reported_monmap.members.iter().any(|member| is_cluster_member(member) || is_ceph_placeholder(&member.name))
 }
 
 /// Whether `dump` is a `ceph mon dump` that follows `status` and lacks one of its monitors. `monmaptool` does not

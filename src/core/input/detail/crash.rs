@@ -14,6 +14,36 @@ const SIGNALS: [(&str, &str); 5] = [
 const RUNTIME_PREFIXES: [&str; 8] =
     ["ceph::__", "ceph::BackTrace", "ceph::ClibBackTrace", "ceph::buffer", "std::", "boost::", "tcmalloc::", "__"];
 
+/// Keywords for each kind of crash. The first matching row applies.
+const KIND_KEYWORDS: [(CrashKind, &[&str]); 10] = [
+    (CrashKind::Cpu, &["SIGILL"]),
+    (CrashKind::Memory, &["bad_alloc"]),
+    (CrashKind::Limits, &["Thread::create", "Too many open files"]),
+    (CrashKind::Command, &["_command"]),
+    // This assertion is in `MonMap::add`.
+    (CrashKind::DuplicateAddress, &["addr_mons.count"]),
+    (CrashKind::Monmap, &["MonMap::build_initial", "MonMap::init_with", "MonMap::add"]),
+    (CrashKind::Database, &["rocksdb::", "leveldb::", "DBStore::", "write to db", "SIGBUS"]),
+    (CrashKind::StoreContents, &["_from_paxos", "Monitor::preinit"]),
+    (CrashKind::Decoding, &["malformed_input", "end_of_buffer", "::decode"]),
+    (CrashKind::Startup, &["Monitor::init"]),
+];
+
+/// What a line of a crash report points to. If the lines of one report differ, the lowest kind applies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum CrashKind {
+    Cpu,
+    Memory,
+    Limits,
+    Command,
+    DuplicateAddress,
+    Monmap,
+    Database,
+    StoreContents,
+    Decoding,
+    Startup,
+}
+
 /// The information in one line of a crash report.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Crash {
@@ -80,6 +110,11 @@ impl Crash {
             && function.starts_with(|c: char| c.is_ascii_alphabetic())
             && !RUNTIME_PREFIXES.iter().any(|prefix| function.starts_with(prefix));
         may_identify_cause.then(|| Self::Frame { depth, function: sanitize(function) })
+    }
+
+    pub(super) fn classify(&self) -> Option<CrashKind> {
+        let has_keyword = |keyword: &&str| self.text().contains(keyword);
+        KIND_KEYWORDS.iter().find(|(_, keywords)| keywords.iter().any(has_keyword)).map(|(kind, _)| *kind)
     }
 
     pub fn text(&self) -> &str {

@@ -8,17 +8,17 @@ mod step_results;
 mod system_error;
 
 use super::observation::{Fact, Message, Observation};
-pub(crate) use crash::Crash;
+pub(crate) use crash::{Crash, CrashKind};
 pub(crate) use health::{FailedCheck, HealthTopic};
 pub(crate) use slow_ops::SlowOps;
-pub(crate) use system_error::{ErrorClass, SystemError};
+pub(crate) use system_error::{ErrorClass, PathKind, SystemError};
 
 const MAX_DETAIL_CHARS: usize = 120;
 
 /// Values extracted from a log line or health check, for the rules and the report.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Detail {
-    Crash(Crash),
+    Crash(Crash, Option<CrashKind>),
     System(SystemError),
     SlowOps(SlowOps),
     Check(FailedCheck),
@@ -39,7 +39,11 @@ impl Detail {
     pub fn parse(fact: &Fact, line: &str) -> Option<Box<Self>> {
         use Message::{ClusterCheck, CrashDetail, Crashed, Exited, Netsplit, StoreForbidden, StoreUnreadable};
         let detail = match fact {
-            Fact::Message(Crashed | CrashDetail | Message::ClientError, _) => Self::Crash(Crash::parse(line)?),
+            Fact::Message(Crashed | CrashDetail | Message::ClientError, _) => {
+                let crash = Crash::parse(line)?;
+                let kind = crash.classify();
+                Self::Crash(crash, kind)
+            }
             Fact::Message(Message::SystemError | StoreForbidden | StoreUnreadable, _) => {
                 Self::System(SystemError::parse(line)?)
             }
@@ -67,7 +71,7 @@ impl Detail {
     /// Returns a key for merging repeated messages. Messages with different keys are kept separate.
     pub fn dedup_key(&self) -> String {
         match self {
-            Self::Crash(crash @ (Crash::Frame { .. } | Crash::Signal(_))) => crash.text().to_owned(),
+            Self::Crash(crash @ (Crash::Frame { .. } | Crash::Signal(_)), _) => crash.text().to_owned(),
             Self::System(error) => error.reason.to_owned(),
             Self::Check(check) => check.code.clone().unwrap_or_default(),
             Self::PartitionedSites(sites) => sites.join(" "),
@@ -77,14 +81,20 @@ impl Detail {
 
     /// Removes free text, but keeps numbers and identifiers from Ceph's source code. `placeholder_for` maps a monitor's
     /// name to its replacement. It is also applied to host names, which often match monitor names.
-    pub fn anonymize(&mut self, placeholder_for: impl Fn(&str) -> Option<String>) {
+    pub fn anonymize(
+        &mut self,
+        placeholder_for: impl Fn(&str) -> Option<String>,
+        mut site_index: impl FnMut(&str) -> usize,
+    ) {
         match self {
             Self::Check(FailedCheck { host: Some(host), .. }) => {
                 *host = placeholder_for(host).unwrap_or_else(|| "HOST".to_owned())
             }
-            Self::Crash(Crash::Abort(text) | Crash::ExceptionMessage(text)) => *text = "...".to_owned(),
+            Self::Crash(Crash::Abort(text) | Crash::ExceptionMessage(text), _) => *text = "...".to_owned(),
             Self::System(error) => (error.operation, error.path) = (None, None),
-            Self::PartitionedSites(sites) => *sites = ["SITE_1", "SITE_2"].map(str::to_owned),
+            Self::PartitionedSites(sites) => {
+                sites.iter_mut().for_each(|site| *site = format!("SITE_{}", site_index(site) + 1))
+            }
             _ => {}
         }
     }

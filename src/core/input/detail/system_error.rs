@@ -46,11 +46,19 @@ const OPERATION_PREFIXES: [&str; 8] =
     ["cannot ", "can't ", "unable to ", "failed to ", "could not ", "couldn't ", "while ", "error "];
 const PATH_DELIMITERS: [char; 10] = [' ', '\'', '"', '[', ']', '(', ')', ',', '‘', '’'];
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PathKind {
+    Store,
+    Other,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SystemError {
     /// The failed operation, such as `cannot set permissions`.
     pub operation: Option<String>,
     pub path: Option<String>,
+    /// What `path` refers to. Unlike the operation and the path, this remains in anonymized evidence.
+    pub path_kind: Option<PathKind>,
     /// The `strerror` text, such as `Operation not permitted`.
     pub reason: &'static str,
     pub class: ErrorClass,
@@ -67,6 +75,9 @@ impl SystemError {
         let path = words.find(|word| word.starts_with('/')).map(|path| sanitize(path.trim_end_matches(':')));
         Some(Self {
             operation: operation.map(|operation| sanitize(operation.trim_end_matches(PATH_DELIMITERS))),
+            path_kind: path
+                .as_ref()
+                .map(|path| if path.contains("store.db") { PathKind::Store } else { PathKind::Other }),
             path,
             reason,
             class,
