@@ -3,6 +3,7 @@
 
 mod api_calls;
 mod clock_skew;
+mod delivery;
 mod experiments;
 mod long;
 mod network;

@@ -9,7 +9,7 @@ use monscope_core::text::Lang;
 
 use crate::cluster::scenario;
 
-/// The hash of every event of [`run`]. When it changes, old links replay differently: raise `scenario::ENGINE`.
+/// The hash of every event of [`run`]. If it changes, old links replay differently; see `scenario::ENGINE`.
 pub const HASH: u64 = 0x40b7_4fa6_98d3_be1a;
 
 /// Two minutes of nine monitors with a crash, a partition, a pause, a one-way cut and an exit.

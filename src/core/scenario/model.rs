@@ -12,8 +12,8 @@ pub use crate::sim::cluster::{MonSpec, Starts, default_addr, default_name};
 pub use crate::sim::{Action, Address, BadAction, Deed, HealLink, How, Network, Session, Share};
 use crate::text::{Lang, Phrase, Said};
 
-/// The version of the simulation's behavior, recorded in saved runs. Increment it whenever the same document plays
-/// differently, that is, when a hash in `tests/support/golden.rs` changes.
+/// The version of the simulation's behavior, recorded in saved runs. Increment it when correct runs deliberately play
+/// differently, as with new timing or random numbers. Correcting a wrong result keeps it, and needs an upgrade note.
 pub const ENGINE: u32 = 1;
 
 /// A cluster, its network and a script of actions. Create one with [`parse_scenario`](crate::parse_scenario).

@@ -110,8 +110,7 @@ impl Wire {
     /// checks whether the peer is reachable.
     fn connect_outcome(&self, from: MonId, to: MonId, seq: Option<u32>) -> ConnectOutcome {
         let (link_index, reverse_index) = (self.link_index(from, to), self.link_index(to, from));
-        let cut_modes =
-            [link_index, reverse_index].map(|link_index| self.is_cut(link_index).then_some(self.links[link_index].how));
+        let cut_modes = [link_index, reverse_index].map(|link_index| self.cut_mode(link_index));
         if cut_modes.contains(&Some(How::Drop)) {
             return ConnectOutcome::PacketsDropped;
         }

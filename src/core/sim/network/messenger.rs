@@ -2,7 +2,7 @@
 //!
 //! An *open* session delivers messages until a packet is lost. That direction then stalls while the kernel retransmits,
 //! and the first successful retry delivers all queued messages in order. Cutting only the reverse direction causes a
-//! stall too, because acknowledgments are lost.
+//! stall too, because acknowledgments are lost. Total packet loss acts as a cut that drops packets.
 //!
 //! A *broken* session has no connection: it was reset, or a process died. An endpoint with messages to send keeps
 //! reconnecting (see `connect`). Queued messages survive, unless they were addressed to a process that has ended.
@@ -10,7 +10,7 @@
 use super::retries::{RetrySchedule, sample_retransmit_timeout};
 use super::{End, LostAtOnce, Wire};
 use crate::mon::{MonId, Span, Time};
-use crate::sim::{Chance, How, Loss, Network, Purpose, Queue, Session};
+use crate::sim::{Chance, How, Loss, Network, Purpose, Queue, Session, Share};
 
 /// The state that both endpoints of a session share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -144,7 +144,7 @@ impl Wire {
         for peer in self.peers(mon) {
             self.clear_finished_retries(now, mon, peer);
             let (outgoing_link, incoming_link) = (self.link_index(mon, peer), self.link_index(peer, mon));
-            let is_peer_notified = disconnect_kind != End::Silent && self.links[outgoing_link].cut_by.is_none();
+            let is_peer_notified = disconnect_kind != End::Silent && !self.is_cut(outgoing_link);
             let was_open = self.session_state(mon, peer) == SessionState::Open;
             self.set_session_state(mon, peer, SessionState::Broken);
             let endpoints = &mut self.messenger.endpoints;
@@ -214,8 +214,7 @@ impl Wire {
         if self.session_state(from, to) != SessionState::Open {
             return;
         }
-        let link_index = self.link_index(from, to);
-        if self.links[link_index].how == How::Reset {
+        if self.cut_mode(self.link_index(from, to)) == Some(How::Reset) {
             self.set_session_state(from, to, SessionState::Broken);
             for (sender, receiver) in [(from, to), (to, from)] {
                 self.hold_matching_messages(now, sender, receiver, &|_| true);
@@ -232,10 +231,12 @@ impl Wire {
             let first_departure = self.earliest_departure(now, sender, receiver);
             self.hold_matching_messages(now, sender, receiver, &|flight| is_cut || flight.left > now);
             self.messenger.endpoints[link_index].resumes_at = None;
-            if let Some(first_departure) = first_departure
+            // A message that was awaiting a retry has not departed, but needs a schedule too.
+            let is_holding = !self.links[link_index].held_slots.is_empty();
+            if let Some(sent_at) = first_departure.or(is_holding.then_some(now))
                 && self.messenger.endpoints[link_index].retry_schedule.is_none()
             {
-                self.begin_retransmission(first_departure, sender, receiver, !is_cut);
+                self.begin_retransmission(sent_at, sender, receiver, !is_cut && !is_holding);
             }
         }
     }
@@ -306,7 +307,13 @@ impl Wire {
     }
 
     pub(super) fn is_cut(&self, link_index: usize) -> bool {
-        self.links[link_index].cut_by.is_some()
+        self.cut_mode(link_index).is_some()
+    }
+
+    /// Returns how a link fails, if it delivers nothing.
+    pub(super) fn cut_mode(&self, link_index: usize) -> Option<How> {
+        let link = &self.links[link_index];
+        link.cut_by.map(|_| link.how).or((link.loss == Share::ALL).then_some(How::Drop))
     }
 
     pub(super) fn session_state(&self, a: MonId, b: MonId) -> SessionState {

@@ -401,7 +401,7 @@ impl Wire {
         Vec::new()
     }
 
-    /// Suspends delivery of a link's messages that match `predicate`, and queues them in the order they were sent.
+    /// Suspends delivery of a link's messages from the first that matches `predicate`, and queues them in order.
     fn hold_matching_messages(&mut self, now: Time, from: MonId, to: MonId, predicate: &dyn Fn(&Flight) -> bool) {
         let (mut held_slots, mut last_arrival_time) = (VecDeque::new(), now);
         for slot in self.slots_between(from, to) {
@@ -411,7 +411,7 @@ impl Wire {
             match flight.due {
                 // Hold only messages that are still traveling. An overdue one has arrived, and is waiting for a paused
                 // receiver.
-                Some(arrives_at) if arrives_at > now && predicate(flight) => {
+                Some(arrives_at) if arrives_at > now && (predicate(flight) || !held_slots.is_empty()) => {
                     flight.from_way = flight.progress(now);
                     flight.due = None;
                     self.cancel_arrival(slot);

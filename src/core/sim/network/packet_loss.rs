@@ -8,7 +8,7 @@ use super::{Ends, Session, Share, Wire, all_links};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Chance, EventId, Queue};
 
-/// The maximum number of consecutive random packet losses.
+/// The maximum number of consecutive random packet losses. Total loss is handled as a cut instead.
 pub(super) const MAX_CONSECUTIVE_LOSSES: u32 = 10;
 
 /// The failed first transmission of a message.
@@ -58,7 +58,7 @@ impl Wire {
         self.transmit(departs_at, slot, queue);
     }
 
-    /// Like [`Self::set_loss`], but also applies a lower rate to the messages and handshakes that are waiting.
+    /// Like [`Self::set_loss`], but also applies total loss or a lower rate to waiting messages and handshakes.
     pub(crate) fn change_loss(
         &mut self,
         now: Time,
@@ -70,7 +70,16 @@ impl Wire {
         let old_rates: Vec<Share> = self.links.iter().map(|link| link.loss).collect();
         self.set_loss(ends, loss_rate, cause);
         for ((from, to), old_rate) in all_links(self.monitor_count).zip(old_rates) {
-            if self.session == Session::Messenger && self.link(from, to).loss < old_rate {
+            let new_rate = self.link(from, to).loss;
+            if self.session != Session::Messenger || new_rate == old_rate {
+                continue;
+            }
+            if new_rate == Share::ALL {
+                self.cut_sessions(now, from, to, queue);
+            } else if old_rate == Share::ALL {
+                self.heal_sessions(now, from, to, queue);
+            }
+            if new_rate < old_rate {
                 self.reschedule_messages(now, from, to, queue);
                 self.restart_delayed_handshake(now, from, to, queue);
             }
