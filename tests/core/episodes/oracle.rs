@@ -130,7 +130,9 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                     monitor.elector.epoch() == step.epoch
                         && resolve_ranks(world, step.mon, monitor.elector.voters()).contains(voter)
                 };
-                voters.iter().all(|voter| player.events().iter().rev().filter(is_ack).any(|it| it.mon == Some(voter)))
+                let recent = || player.events().iter().rev().take_while(|it| step.at.since(it.at) < Span::from_ms(500));
+                !voters.is_empty()
+                    && voters.iter().all(|voter| recent().filter(is_ack).any(|it| it.mon == Some(voter)))
                     && blocked.iter().all(|voter| voters.contains(voter) && !is_counted(voter))
                     && (!is_ignored || world.process(step.mon).exited_by.is_some())
             }
@@ -250,7 +252,9 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             (is_cut || !world.process(mon).up || world.process(mon).paused_by.is_some())
                 && sent_by(mon, Kind::Ack).any(|it| (it.peer, it.message_epoch + 1) == (Some(step.mon), step.epoch))
         }),
-        Remark::EarlierProbe(peer) => sent_by(peer, Kind::ProbeReply).any(|it| it.peer == Some(step.mon)),
+        Remark::EarlierProbe => player.known_event(step.event).is_some_and(|it| {
+            (it.mon, it.state_before, it.message) == (Some(step.mon), State::Probing, Some(Kind::ProbeReply))
+        }),
         Remark::ProposedAt(at, epoch, weaker) => events_of(step.mon)
             .any(|it| weaker.is_none_or(|mon| it.peer == Some(mon)) && (it.at, it.epoch) == (at, epoch)),
         // The leader keeps its quorum until the monmap is committed.
@@ -277,7 +281,12 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
             PeerStatus::Follows(other) => sent_by(peer, Kind::Ack).any(|it| it.peer == Some(other)),
             PeerStatus::Down => !world.process(peer).up,
             PeerStatus::Paused => world.process(peer).paused_by.is_some(),
-            PeerStatus::Exited => world.process(peer).exited_by.is_some(),
+            // Only a voter depends on a monitor that ignores acks. A cut explains any other silence.
+            PeerStatus::Exited => {
+                let is_voter = player.known_event(step.event).is_some_and(|it| it.timer == Some(Timer::Election));
+                world.process(peer).exited_by.is_some()
+                    && (is_voter || world.wire().link(peer, step.mon).cut_by.is_none())
+            }
             PeerStatus::AckCycle(mons) => mons
                 .iter()
                 .all(|mon| sent_by(mon, Kind::Ack).next().and_then(|ack| ack.peer).is_some_and(|it| mons.contains(it))),
@@ -322,6 +331,12 @@ pub(super) fn assert_well_formed(episode: &Episode<'_>, player: &Player) {
     let sentences: Vec<_> = episode.text(player, Lang::En).steps.iter().map(|step| step.text.text()).collect();
     let steps: Vec<_> = episode.steps().collect();
     assert!(votes::are_missing_votes_explained(&steps, &sentences.concat(), player), "{sentences:#?}");
+    let is_won_at_timeout = |step: &&Step| match step.kind {
+        StepKind::Won { quorum, monmap_size, contest: Contest::Uncontested } => quorum.len() < monmap_size,
+        _ => false,
+    };
+    assert!(!steps.iter().any(is_won_at_timeout) || sentences.concat().contains("a majority wins"), "{sentences:#?}");
+    assert!(votes::is_each_ack_listed_once(&steps, player), "{sentences:#?}");
     assert!(
         episode.all_steps.is_sorted_by_key(|step| step.event) && episode.steps().is_sorted_by_key(|step| step.moment)
     );

@@ -6,7 +6,7 @@ use monscope_core::internal::{
 use monscope_core::mon::{Kind, MonId, Monitor, Span, State, Strategy};
 use monscope_core::player::Player;
 use monscope_core::sim::network::LinkState;
-use monscope_core::sim::{EventKind, Loss};
+use monscope_core::sim::{EventKind, Loss, Share};
 use monscope_core::text::Lang;
 
 use super::play_until;
@@ -46,7 +46,10 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
             VoteResult::Down => !process.up,
             VoteResult::Paused => process.paused_by.is_some() && event.kind != EventKind::Deliver,
             VoteResult::Exited => process.exited_by.is_some(),
-            VoteResult::WasDown => process.up && process.since >= round.start && !has_acked,
+            VoteResult::WasDown => {
+                let mut at_proposal = player.clone();
+                at_proposal.go_to_event(round.proposal) && !at_proposal.world().process(vote.mon).up && process.up
+            }
             VoteResult::HadExited => was_declined && !handler().before.elector.participating(),
             VoteResult::Probing => was_declined && event.state_before == State::Probing,
             VoteResult::Synchronizing => was_declined && event.state_before == State::Synchronizing,
@@ -57,10 +60,17 @@ fn is_vote_true(vote: &Vote, round: &Round, player: &Player) -> bool {
                 event.message == Some(kind)
                     && match obstruction {
                         Obstruction::InFlight => flight.is_some_and(|flight| flight.due.is_some()),
+                        Obstruction::Retransmitting if world.wire().link(from, to).loss == Share::ALL => {
+                            flight.is_some()
+                        }
                         Obstruction::SlowLink | Obstruction::Retransmitting | Obstruction::Delayed => {
                             let is_link_slow = world.wire().latency_of(from, to).1 >= Span::from_secs(1);
                             flight.is_some_and(|flight| flight.due >= Some(event.at + Span::from_secs(1)))
                                 && is_link_slow == (obstruction == Obstruction::SlowLink)
+                        }
+                        Obstruction::Cut if event.loss == Some(Loss::EndDied) => {
+                            let mut at_loss = player.clone();
+                            at_loss.go_to_event(vote.event) && at_loss.world().wire().link(from, to).cut_by.is_some()
                         }
                         Obstruction::Cut => event.loss == Some(Loss::Cut) || flight.is_some() && is_cut,
                         Obstruction::Reconnecting => {
@@ -118,6 +128,20 @@ pub(super) fn are_missing_votes_explained(steps: &[&Step], text: &str, player: &
     rows.all(|row| row.result == VoteResult::Counted || row.result.is_absence() || text.contains(&row.sentence))
 }
 
+/// Returns whether no monitor is named in more steps than it sent acks.
+pub(super) fn is_each_ack_listed_once(steps: &[&Step], player: &Player) -> bool {
+    let acks = steps.iter().flat_map(|step| {
+        let voters = if let StepKind::Acked { voters, .. } = step.kind { voters } else { MonSet::EMPTY };
+        voters.iter().map(|voter| (Some(voter), Some(step.mon), step.epoch))
+    });
+    let acks: Vec<_> = acks.collect();
+    acks.iter().all(|ack| {
+        let sends = player.events().iter().filter(|it| (it.kind, it.message) == (EventKind::Send, Some(Kind::Ack)));
+        let send_count = sends.filter(|it| (it.mon, it.peer, it.message_epoch) == *ack).count();
+        acks.iter().filter(|other| *other == ack).count() <= send_count.max(1)
+    })
+}
+
 fn current_results(script: &str, seconds: u64, candidate: u8) -> Vec<VoteResult> {
     let player = play_until(script, seconds);
     let round = player.current_round(MonId(candidate)).expect(script);
@@ -170,7 +194,8 @@ fn a_restarted_monitor_is_the_first_to_propose_and_a_heal_lists_every_ack() {
             "seed {seed}"
         );
         let steps = last_steps("at 10s partition a b | c d e; at 45s heal");
-        let has_all_acks = |step: &Step| matches!(step.kind, StepKind::Acked { voters, .. } if voters.len() == 4);
+        // mon.b acked before the heal, unless that starts a new round.
+        let has_all_acks = |step: &Step| matches!(step.kind, StepKind::Acked { voters, .. } if (2..5).all(|id| voters.contains(MonId(id))));
         assert!(steps.iter().any(has_all_acks), "seed {seed}");
     }
 }

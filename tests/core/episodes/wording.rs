@@ -82,3 +82,20 @@ fn the_caption_names_the_same_monitor_as_the_latest_step() {
         assert!(count > 0);
     }
 }
+
+#[test]
+fn a_step_names_the_right_monitors_and_reasons() {
+    for (script, right, wrong) in [
+        ("monitors 3; at 10s kill c", "a majority wins at the timeout", "Only a unanimous"),
+        ("monitors 3; at 10s partition a b | c; at 40s heal", "mon.c had been probing", "got through"),
+        ("monitors 5; at 10s partition a b c | d e; at 23s heal", "probing when the proposal arrived", "by then"),
+        ("monitors 3; at 10s partition a | b c; at 21s restart a", "the link was cut", "while down"),
+        ("monitors 3; at 10s partition a | b c; at 12s quorum exit a", "lease", "ignoring acks"),
+        ("monitors 3; at 10s pause c; at 24s resume c", "mon.c acked mon.a", "mon.b and mon.c acked"),
+    ] {
+        let player = play_until(script, 90);
+        let text = Episodes::new(&player).current(&player).expect("an episode").text(&player, Lang::En);
+        let text: String = text.steps.iter().map(|step| step.text.text() + "\n").collect();
+        assert!(text.contains(right) && !text.contains(wrong), "{script}: {text}");
+    }
+}

@@ -4,6 +4,7 @@ use super::MonSet;
 use super::narrative::MIN_NOTABLE_DELAY;
 use super::step::{PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind};
 use super::votes::{Advantage, Round, VoteResult};
+use crate::mon::MonId;
 
 /// Returns whether, in the omitted causes of a step, a monitor changed its mind or outranked its own successor.
 fn follows_score_disagreement(steps: &[Step], index: usize) -> bool {
@@ -99,10 +100,19 @@ pub(super) fn add_context(steps: &mut [Step]) {
 /// Compares each listed step with the earlier ones, to point out changed votes and to omit what has been said.
 pub(super) fn compare_with_earlier_steps(steps: &mut [Step]) {
     let (mut remarks, mut rounds): (Vec<Remark>, Vec<Round>) = Default::default();
+    let mut told_acks: Vec<(MonId, u32, MonSet)> = Vec::new();
     let victories: Vec<_> = steps.iter().filter(|it| it.kind.is_victory()).map(|it| (it.mon, it.event)).collect();
     for step in steps.iter_mut().filter(|step| step.is_listed) {
         if matches!(step.kind, StepKind::Acked { is_ignored: true, .. }) {
             remarks.push(Remark::Peer(step.mon, PeerStatus::Exited));
+        }
+        if let StepKind::Acked { voters, blocked, .. } = &mut step.kind {
+            let earlier = told_acks.iter().filter(|(mon, epoch, _)| (*mon, *epoch) == (step.mon, step.epoch));
+            let untold = earlier.fold(voters.0, |untold, (.., told)| untold & !told.0);
+            if untold != 0 {
+                (*voters, *blocked) = (MonSet(untold), MonSet(blocked.0 & untold));
+            }
+            told_acks.push((step.mon, step.epoch, *voters));
         }
         if let Some(round) = &step.round {
             let outscores = |result| {

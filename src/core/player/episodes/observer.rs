@@ -23,6 +23,8 @@ pub(super) struct Observer {
     first_event: u32,
     rounds: RoundTracker,
     voters: VoterTracker,
+    /// The acks that were sent so recently that they read as simultaneous with the latest event.
+    recent_acks: Vec<Event>,
     /// For each event that follows from a step, the index of the nearest such step. Sorted by event.
     origins: Vec<(EventId, usize)>,
     /// The leader that stepped down for the election in progress.
@@ -44,6 +46,7 @@ impl Observer {
             first_event,
             rounds: RoundTracker::default(),
             voters: VoterTracker::default(),
+            recent_acks: Vec::new(),
             origins: Vec::new(),
             deposed_leader: None,
             initial_quorum_epoch: None,
@@ -78,6 +81,8 @@ impl Observer {
         if world.last_event() < self.first_event {
             return;
         }
+        self.recent_acks.retain(|ack| first.at.since(ack.at) < MIN_NOTABLE_DELAY);
+        self.recent_acks.extend(events.iter().filter(|it| (it.kind, it.message) == (EventKind::Send, Some(Kind::Ack))));
 
         if let (EventKind::User, Some(mon)) = (first.kind, first.mon) {
             self.targets.insert(mon);
@@ -174,18 +179,20 @@ impl Observer {
         steps
     }
 
-    /// Returns a step for an ack, unless its round is already over.
+    /// Returns a step for an ack and for those that coincide with it, unless its round is already over.
     fn ack_step(&self, event: &Event, ack: &Event, world: &World) -> Option<Step> {
         let (voter, candidate) = (world.monitor(ack.mon?), ack.peer?);
         current_proposal(world, candidate)?;
         let round = self.rounds.round(candidate, world).filter(|round| round.epoch == ack.message_epoch)?;
-        let mut voters = round.mons_where(&VoteResult::has_acked);
-        voters.remove(candidate);
+        let acks = self.recent_acks.iter().filter(|it| (it.peer, it.message_epoch) == (ack.peer, round.epoch));
+        let senders: MonSet = acks.filter_map(|ack| ack.mon).collect();
+        let senders_where = |matches: &dyn Fn(VoteResult) -> bool| MonSet(senders.0 & round.mons_where(matches).0);
+        let voters = senders_where(&VoteResult::has_acked);
         let is_blocked =
             |result| matches!(result, VoteResult::Undelivered(Kind::Ack, Obstruction::Cut | Obstruction::Filtered));
         let kind = StepKind::Acked {
             voters,
-            blocked: round.mons_where(&is_blocked),
+            blocked: senders_where(&is_blocked),
             strategy: voter.elector.modern().map_or(Strategy::Classic, |elector| elector.logic.strategy),
             is_ignored: !world.monitor(candidate).elector.participating(),
         };
@@ -225,7 +232,7 @@ impl Observer {
             }
             StepKind::Proposed(_) | StepKind::Acked { .. } | StepKind::AckedLate => {
                 if event.message == Some(Kind::ProbeReply) && step.cause.is_none() {
-                    step.remarks.insert(0, Remark::EarlierProbe(event.peer?));
+                    step.remarks.insert(0, Remark::EarlierProbe);
                 }
                 if was_leader && event.message == Some(Kind::Propose) {
                     self.deposed_leader = Some(mon);

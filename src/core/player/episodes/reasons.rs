@@ -235,11 +235,12 @@ impl Trigger {
         let status = match (fault_with(peer.id), followed, paxos_timer) {
             _ if !world.process(peer.id).up => PeerStatus::Down,
             _ if !world.is_running(peer.id) && followed.is_none() => PeerStatus::Paused,
-            _ if !peer.elector.participating() => PeerStatus::Exited,
             (Some(Obstruction::Cut), ..) if kind != Kind::Victory => return None,
+            _ if !peer.elector.participating() => PeerStatus::Exited,
             _ if peer.state == State::Leader && !world.resolve_ranks(peer, peer.quorum).contains(mon) => {
                 PeerStatus::WonWithout
             }
+            (Some(Obstruction::Retransmitting), ..) => PeerStatus::Lossy,
             (Some(obstruction), ..) => PeerStatus::Unreachable(obstruction),
             _ if self.candidate_status.is_some() && kind == Kind::Victory => self.candidate_status?,
             (_, Some(other), _) if other != mon => PeerStatus::Follows(other),

@@ -183,8 +183,8 @@ pub enum Remark {
     Reordered,
     /// The link has only just resumed after a cut.
     Backoff,
-    /// This peer answered a probe from before the episode.
-    EarlierProbe(MonId),
+    /// The monitor began probing before the episode.
+    EarlierProbe,
     /// The time and epoch of the round's proposal, which is not listed, and the weaker candidate that it answered.
     ProposedAt(Time, u32, Option<MonId>),
     /// A new monmap is followed by an election.

@@ -220,7 +220,8 @@ pub(super) fn obstruction(world: &World, from: MonId, to: MonId) -> Option<Obstr
     if is_cut(from, to) || is_stalled && is_cut(to, from) {
         return Some(Obstruction::Cut);
     }
-    is_stalled.then_some(Obstruction::Reconnecting)
+    let is_loss_total = world.wire().link(from, to).loss == Share::ALL;
+    is_stalled.then_some(if is_loss_total { Obstruction::Retransmitting } else { Obstruction::Reconnecting })
 }
 
 /// Returns the event that began the round of `mon`, if it is a candidate.
@@ -233,7 +234,8 @@ fn result_of(event: &Event, kind: Kind, world: &World) -> Option<VoteResult> {
     let obstruction = match event.loss {
         None if event.kind == EventKind::Deliver => return delivery_result(event, kind, world),
         None => Obstruction::InFlight,
-        Some(Loss::PeerDown | Loss::EndDied) if kind == Kind::Propose => return Some(VoteResult::WasDown),
+        Some(Loss::PeerDown) if kind == Kind::Propose => return Some(VoteResult::WasDown),
+        Some(Loss::EndDied) if world.wire().link(event.mon?, event.peer?).cut_by.is_some() => Obstruction::Cut,
         Some(Loss::PeerDown | Loss::EndDied | Loss::SessionDropped | Loss::StaleSession) => Obstruction::SessionClosed,
         Some(Loss::Network) => Obstruction::Lost,
         Some(Loss::Cut) => Obstruction::Cut,

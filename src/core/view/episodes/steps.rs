@@ -200,7 +200,7 @@ impl Names<'_> {
                 )
                 .with("at", self.lang.span_left(Span(at.0)))
                 .with("epoch", u64::from(epoch)),
-            Remark::EarlierProbe(peer) => Phrase::DetailEarlierProbe.with("peer", self.mon(peer)),
+            Remark::EarlierProbe => Phrase::DetailEarlierProbe.into(),
             Remark::NewMonmap => Phrase::DetailNewMonmap.into(),
             Remark::Rival(rival) => self.with_other(Phrase::DetailRival, rival),
             Remark::LeftQuorum(mons) => Phrase::DetailLeftQuorum.with("mons", self.mons(mons)),
@@ -290,7 +290,13 @@ fn rule_phrase(sentence: Phrase, kind: StepKind) -> Option<Phrase> {
             Strategy::Disallow => Phrase::ReactionAckedByAllowedRank,
             Strategy::Connectivity => Phrase::ReactionAckedByScore,
         }),
-        (Phrase::ReactionAwaitingVotes, _) => Some(Phrase::VoteUnanimous),
+        (
+            Phrase::ReactionAwaitingVotes
+            | Phrase::ReactionStillAwaitingVotes
+            | Phrase::ReactionWon
+            | Phrase::ReactionWonAfterWait,
+            _,
+        ) => Some(Phrase::VoteUnanimous),
         _ => None,
     }
 }
