@@ -142,6 +142,10 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error
         Ok(entries) => entries,
         Err(error) => return errors.push(Error::cannot_read(folder, error)),
     };
+    // The manual and the previews quote Ceph's errors. Recognize the folder by its contents, because it can be renamed.
+    if folder.join("monscope-figure-app_bg.wasm").is_file() {
+        return output::note(format!("skipping monscope's own files in `{}`", folder.display()));
+    }
     entries.sort();
     // Skip per-cluster folders (cephadm's /var/log/ceph/FSID) if there are several, to avoid mixing unrelated logs.
     let cluster_folders: Vec<PathBuf> = entries.iter().filter(|entry| is_cluster_folder(entry)).cloned().collect();

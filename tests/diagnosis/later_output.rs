@@ -9,6 +9,8 @@ const HEALTHY: &str = "$ ceph -s\n    health: HEALTH_OK\n    mon: 3 daemons, quo
 const DEGRADED: &str = "$ ceph -s\n    mon: 3 daemons, quorum a,b (age 4m), out of quorum: c\n";
 const FOUR_MONITORS: &str = "$ ceph -s\n    mon: 4 daemons, quorum a,b,c,d (age 6d)\n";
 const HEALTH_OK: &str = "$ ceph health\nHEALTH_OK\n";
+const JSON_HEALTH: &str = r#"{"checks": {"MON_DOWN": {"summary": {"message": "1/3 mons down, quorum a,b"}}},
+"status": "HEALTH_WARN"}"#;
 
 fn health(counts: &str, members: &str) -> String {
     format!("$ ceph health\nHEALTH_WARN {counts} mons down, quorum {members}\n")
@@ -33,6 +35,7 @@ fn later_health_output_reports_a_failure_but_never_an_all_clear() {
         (text(&[&three_of_five("3s"), &health("1/5", "a,b,c,d")]), "a,b,c of 5: absent d,e"),
         (text(&[&health("1/3", "a,b"), &HEALTHY.replace("6d", "2s"), &health("1/3", "a,b")]), "a,b of 3: absent c"),
         (text(&[HEALTHY, &health("1/3", "a,b"), "HEALTH_WARN noout flag(s) set\n"]), "a,b,c of 3: disagreement"),
+        (text(&[HEALTHY, JSON_HEALTH]), "a,b of 3: absent c"),
         (text(&[DEGRADED, HEALTH_OK]), "a,b of 3: absent c"),
         (text(&[HEALTHY, &health("1/3", "a,b"), HEALTH_OK]), "a,b,c of 3: disagreement"),
     ] {
@@ -85,4 +88,53 @@ fn a_removal_in_a_later_mon_dump_outdates_the_status() {
     for parts in [[HEALTHY, &dump], [&dump, FOUR_MONITORS], [FOUR_MONITORS, &file]] {
         assert_eq!(diagnose_files(&pasted(&parts.concat())).quorum.state, QuorumState::Shown, "{parts:?}");
     }
+}
+
+#[test]
+fn a_newer_monmap_with_another_monitor_outdates_the_status() {
+    let paste = String::from_utf8(load("cases-6/02-monitor-added.txt").remove(0).1).expect("UTF-8");
+    let (mon_stat, dump) = paste.split_once("$ ceph mon add holm4 192.0.2.4\n").expect("two outputs");
+    let status = HEALTHY.replace("a,b,c", "holm1,holm2,holm3");
+    let log = "2026-03-04T09:15:25.418+0000 7f51c27fc640  0 log_channel(cluster) log [DBG] : monmap e4: 4 mons at \
+        {holm1=192.0.2.1:6789/0,holm2=192.0.2.2:6789/0,holm3=192.0.2.3:6789/0,holm4=192.0.2.4:6789/0}\n";
+    let files =
+        |texts: [&str; 2]| (0..).zip(texts).map(|(index, text)| (format!("{index}.txt"), text.into())).collect();
+    for files in [
+        pasted(&paste),
+        pasted(&[dump, mon_stat].concat()),
+        pasted(&[&status, dump].concat()),
+        files([mon_stat, dump]),
+        files([dump, mon_stat]),
+        files([dump, &status]),
+        files([mon_stat, log]),
+    ] {
+        let report = diagnose_files(&files);
+        assert_eq!((report.quorum.state, faults_in(&report)), (QuorumState::Unknown, Vec::new()), "{report:#?}");
+        assert!(report.restart_plan.is_none() && !report.next.is_empty() && !report.quorum.text.contains("tolerate"));
+    }
+    let older_dump = dump.replace("epoch 4", "epoch 2");
+    for files in [files([mon_stat, &older_dump]), pasted(&[dump, &status].concat())] {
+        assert!(diagnose_files(&files).restart_plan.is_some());
+    }
+}
+
+#[test]
+fn a_log_line_without_a_readable_time_does_not_replace_the_status() {
+    let report = diagnose_files(&load("cases-6/03-cleared-check-below-status.txt"));
+    assert_eq!(summary(&report), "holm1,holm2,holm3 of 3: disagreement");
+    for line in [
+        "Health check update: 1/3 mons down, quorum a,b (MON_DOWN)",
+        "overall HEALTH_WARN 1/3 mons down, quorum a,b",
+        "Health detail: HEALTH_WARN 1/3 mons down, quorum a,b",
+        "3/4/26 9:15:25 AM [WRN] [WRN] MON_DOWN: 1/3 mons down, quorum a,b",
+    ] {
+        assert_eq!(summary(&diagnose_files(&pasted(&[HEALTHY, line].concat()))), "a,b,c of 3: disagreement", "{line}");
+        assert_eq!(summary(&diagnose_files(&pasted(line))), "a,b of 3: absent_unnamed", "{line}");
+        let after_command = [HEALTHY, &health("1/3", "a,b"), line].concat();
+        assert_eq!(summary(&diagnose_files(&pasted(&after_command))), "a,b of 3: absent c", "{line}");
+        let cleared = format!("Health check cleared: MON_DOWN (was: 1/3 mons down, quorum a,b)\n{line}");
+        assert_eq!(diagnose_files(&pasted(&cleared)).quorum.state, QuorumState::Unknown, "{line}");
+    }
+    let detail = [HEALTHY, "[WRN] MON_DOWN: 1/3 mons down, quorum a,b"].concat();
+    assert_eq!(summary(&diagnose_files(&pasted(&detail))), "a,b of 3: absent c");
 }

@@ -9,8 +9,10 @@ mod claims;
 mod collect;
 mod errors;
 mod faults;
+mod filtered;
 mod history;
 mod later_output;
+mod laws;
 mod links;
 mod marks;
 mod mixed;
@@ -73,7 +75,9 @@ fn read(files: &[File]) -> Input {
 
 fn diagnose_files(files: &[File]) -> Report {
     let evidence = read(files).evidence;
-    diagnose(&evidence, &Options::new(&evidence, Lang::En))
+    let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
+    laws::check(&evidence, &report);
+    report
 }
 
 fn pasted(text: &str) -> Vec<File> {

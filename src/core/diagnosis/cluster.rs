@@ -3,8 +3,11 @@
 use std::collections::BTreeSet;
 
 use super::conflict::{self, Conflict};
+use super::finding::Finding;
 use super::monitor::{Monitor, is_check_cleared, latest};
 use super::quorum::{self, QuorumState, Verdict, VerdictInputs};
+use super::rules::Severity;
+use crate::input::Evidence;
 use crate::input::cluster::{QuorumClaim, choose_monmap, is_unrelated};
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation, parse_rank_placeholder};
@@ -29,7 +32,8 @@ pub(super) struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub fn new(observations: &'a [Observation]) -> Self {
+    pub fn new(evidence: &'a Evidence) -> Self {
+        let observations = &evidence.observations[..];
         let monmap = choose_monmap(observations);
         let mut names: Vec<&str> = Vec::new();
         let member_names = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
@@ -65,14 +69,19 @@ impl<'a> Cluster<'a> {
         );
         conflict::discard_disputed_replies(&verdict.conflicts, &mut monitors);
         let quorum = verdict.last_quorum.as_ref().filter(|quorum| verdict.is_current && !quorum.members.is_empty());
+        let is_unranked = |name: &str| evidence.unranked_monitors.iter().any(|unranked| unranked == name);
+        let is_rank = |name: &str| parse_rank_placeholder(name).is_some();
         for monitor in &mut monitors {
             monitor.in_quorum = match quorum {
-                // A rank that could not be resolved may belong to any of the members that status output names.
+                // An unresolved rank may belong to a member that status output names, or to any monitor without a rank.
                 Some(quorum)
-                    if !quorum.is_from_log() && monmap.is_some() && parse_rank_placeholder(monitor.name).is_some() =>
+                    if is_rank(monitor.name)
+                        && !quorum.contains(monitor.name)
+                        && (!quorum.is_from_log() && monmap.is_some() || !evidence.unranked_monitors.is_empty()) =>
                 {
                     None
                 }
+                Some(quorum) if is_unranked(monitor.name) && quorum.members.iter().any(|name| is_rank(name)) => None,
                 // A health summary does not say which of the other monitors are down and which were removed.
                 Some(quorum) if !quorum.contains(monitor.name) && is_summary_after_removal(quorum, monmap) => None,
                 Some(quorum) if !monitor.name.is_empty() => Some(quorum.contains(monitor.name)),
@@ -87,12 +96,27 @@ impl<'a> Cluster<'a> {
         self.verdict.last_quorum.as_ref().filter(|claim| self.verdict.is_current && !claim.members.is_empty())
     }
 
-    /// Returns the monitors to list. An unresolved rank is omitted if it could repeat a member of the monmap.
-    pub fn listed_monitors(&self) -> impl Iterator<Item = &Monitor<'a>> {
-        self.monitors.iter().filter(|monitor| {
-            let may_be_duplicate = self.monmap.is_some() && parse_rank_placeholder(monitor.name).is_some();
-            !monitor.name.is_empty() && (!may_be_duplicate || monitor.in_quorum.is_some())
-        })
+    /// Returns the monitors to list. An unresolved rank is omitted if it could repeat a named monitor, and a former
+    /// member unless a fault concerns it.
+    pub fn listed_monitors(&self, findings: &[Finding]) -> Vec<&Monitor<'a>> {
+        let is_rank = |monitor: &Monitor<'_>| parse_rank_placeholder(monitor.name).is_some();
+        let has_names = self.monitors.iter().any(|monitor| !is_rank(monitor) && !monitor.name.is_empty());
+        let faults = || findings.iter().filter(|finding| finding.severity < Severity::Note);
+        let is_listed = |monitor: &&Monitor<'a>| {
+            let has_fault = || faults().any(|fault| fault.monitors.iter().any(|name| name == monitor.name));
+            let may_be_duplicate = has_names && is_rank(monitor) && monitor.in_quorum.is_none();
+            !monitor.name.is_empty() && !may_be_duplicate && (!self.is_former_member(monitor) || has_fault())
+        };
+        self.monitors.iter().filter(is_listed).collect()
+    }
+
+    /// Whether the current quorum's monmap lacks the monitor. A logged monmap may predate the monitor's own lines.
+    fn is_former_member(&self, monitor: &Monitor<'_>) -> bool {
+        let is_outdated = |quorum: &QuorumClaim<'_>| {
+            quorum.is_from_log() && monitor.state().is_some_and(|(line, _)| !quorum.observation.is_after(line))
+        };
+        self.is_member(monitor.name) == Some(false)
+            && self.quorum().is_some_and(|quorum| !quorum.contains(monitor.name) && !is_outdated(quorum))
     }
 
     pub fn has_quorum(&self) -> bool {
@@ -100,11 +124,7 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn monmap_size(&self) -> Option<usize> {
-        self.verdict
-            .last_quorum
-            .as_ref()
-            .and_then(|claim| claim.size)
-            .or(self.monmap.map(|monmap| monmap.members.len()))
+        self.verdict.monmap_size
     }
 
     /// Whether a monitor is in the monmap. `None` if the monmap or the monitor's name is unknown.

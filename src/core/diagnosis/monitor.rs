@@ -1,5 +1,6 @@
 //! Derives one monitor's state from the observations about it.
 
+use crate::input::detail::Detail;
 use crate::input::logs::Instant;
 use crate::input::observation::{Answer, Fact, Message, Observation};
 use crate::mon::State;
@@ -10,6 +11,8 @@ const SECOND_US: i64 = 1_000_000;
 const MIN_STUCK_DURATION_US: i64 = 20 * SECOND_US;
 /// The longest time for which a monitor keeps logging after a fatal error.
 const MAX_EXIT_DELAY_US: i64 = 30 * SECOND_US;
+/// The longest time for which a monitor keeps its role after it has logged a signal to stop.
+const MAX_SIGNAL_DELAY_US: i64 = 2 * SECOND_US;
 /// The longest time between the log lines of one startup.
 const MAX_STARTUP_DURATION_US: i64 = 2 * SECOND_US;
 /// The maximum number of a monitor's last errors to report as possible causes of its exit. Earlier errors get a
@@ -179,7 +182,13 @@ impl<'a> Monitor<'a> {
                 || state
                     .is_some_and(|(state_evidence, state)| state.in_quorum() && is_after_message(state_evidence, 0));
         }
-        if message.is_message(Message::Terminated) && last_start.is_some_and(|last_start| last_start.is_after(message))
+        // A monitor leaves the quorum as soon as it handles the signal, so a later role also shows a restart.
+        let has_later_role = state.is_some_and(|(line, state)| {
+            let has_role = state.in_quorum() || line.has_detail(&Detail::AfterTimeout);
+            has_role && line.at().is_some() && is_after_message(line, MAX_SIGNAL_DELAY_US)
+        });
+        if message.is_message(Message::Terminated)
+            && (has_later_role || last_start.is_some_and(|last_start| last_start.is_after(message)))
         {
             return true;
         }
@@ -255,8 +264,6 @@ pub(super) fn latest<'a>(observations: impl Iterator<Item = &'a Observation>) ->
 /// Whether a later log line says that the health check `code` has cleared.
 pub(super) fn is_check_cleared(observations: &[Observation], check: &Observation, code: &str) -> bool {
     observations.iter().any(|line| {
-        line.is_message(Message::Cleared)
-            && line.value().is_none_or(|value| value == code)
-            && if check.watch_start.is_some() { line.updates(check) } else { line.is_after(check) }
+        line.clears_check(code) && if check.watch_start.is_some() { line.updates(check) } else { line.is_after(check) }
     })
 }

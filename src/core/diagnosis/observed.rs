@@ -35,13 +35,13 @@ pub(crate) struct ObservedMonitor {
 
 /// The monitors that the input names, members of the monmap first.
 pub(crate) fn monitors(evidence: &Evidence, findings: &[Finding]) -> Vec<ObservedMonitor> {
-    let cluster = Cluster::new(&evidence.observations);
-    cluster.listed_monitors().map(|monitor| derive_state(monitor, &cluster, findings)).collect()
+    let cluster = Cluster::new(evidence);
+    cluster.listed_monitors(findings).into_iter().map(|monitor| derive_state(monitor, &cluster, findings)).collect()
 }
 
 /// Returns whether the input includes status output from monitors of another cluster.
 pub(crate) fn has_unrelated_monitors(evidence: &Evidence) -> bool {
-    !Cluster::new(&evidence.observations).unrelated_monitors.is_empty()
+    !Cluster::new(evidence).unrelated_monitors.is_empty()
 }
 
 fn is_disputed(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> bool {

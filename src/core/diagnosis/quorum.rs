@@ -4,9 +4,7 @@ use serde::Serialize;
 
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_check_cleared, latest};
-use crate::input::cluster::{
-    MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims, is_stray_solo_monmap, shows_removal_since,
-};
+use crate::input::cluster::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims, is_stray_solo_monmap, may_replace_monmap};
 use crate::input::logs::Instant;
 use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Period};
 use crate::input::timeline::ClusterChange;
@@ -49,6 +47,7 @@ pub(super) struct Verdict<'a> {
     pub last_quorum: Option<QuorumClaim<'a>>,
     /// Whether `last_quorum` still describes the current membership.
     pub is_current: bool,
+    pub monmap_size: Option<usize>,
     /// A different quorum that may be newer than `last_quorum`.
     pub rival_quorum: Option<QuorumClaim<'a>>,
     /// Whether the logs show that the quorum in the newest status output has ended.
@@ -112,8 +111,10 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
         .filter(|status| !status.members.is_empty() || logged_claim.is_none() || !storm_elections.is_empty());
     let has_valid_status = newest_status.is_some_and(|status| inputs.is_still_valid(&status));
     last_quorum = last_quorum.or(logged_claim).map(|claim| inputs.status_claims().fill_in_details(claim));
-    let monmap_size =
-        last_quorum.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
+    // A monmap that is smaller than the quorum is outdated, or was cut short.
+    let member_count = last_quorum.as_ref().map_or(0, |claim| claim.members.len());
+    let listed_size = inputs.monmap.map(|monmap| monmap.members.len()).filter(|size| *size >= member_count);
+    let monmap_size = last_quorum.as_ref().and_then(|claim| claim.size).or(listed_size);
 
     let is_current = conflicts.is_empty() && last_quorum.as_ref().is_some_and(|claim| inputs.is_still_valid(claim));
     let is_member = |monitor: &&Monitor<'_>| inputs.monmap.is_none_or(|monmap| monmap.member(monitor.name).is_some());
@@ -175,6 +176,7 @@ pub(super) fn determine_verdict<'a>(inputs: &VerdictInputs<'a, '_>, mut conflict
         state,
         last_quorum,
         is_current,
+        monmap_size,
         storm_elections,
         epoch_rise,
         lost_monitors,
@@ -283,7 +285,7 @@ impl<'a> VerdictInputs<'a, '_> {
         let has_timed_out = timeouts
             .any(|timeout| timeout.is_after(claim_observation) || claim.is_from_log() && timeout.period.is_none());
         if members().any(has_left)
-            || self.observations.iter().any(|dump| shows_removal_since(dump, claim_observation))
+            || self.observations.iter().any(|other| may_replace_monmap(other, claim_observation))
             || has_timed_out && claim_observation.reporter.as_ref().is_none_or(|_| claim.is_from_log())
         {
             return false;

@@ -47,7 +47,7 @@ pub struct Report {
     pub findings: Vec<Finding>,
     /// The last known state of each monitor.
     pub monitors: Vec<MonitorStatus>,
-    /// Steps for collecting more evidence, if the input shows neither a quorum nor a fault.
+    /// Steps for collecting more evidence, if the input shows neither a fault nor a quorum of all monitors.
     pub next: Vec<NextStep>,
     /// A plan for a rolling restart. Offered only for a healthy cluster.
     pub restart_plan: Option<RestartPlan>,
@@ -68,6 +68,9 @@ pub struct Report {
     pub(super) has_logs: bool,
     #[serde(skip)]
     pub(crate) lacks_evidence: bool,
+    /// Whether all of the input was read, and shows that every member of the monmap is in the quorum.
+    #[serde(skip)]
+    is_complete: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -121,7 +124,7 @@ fn build_reports<const N: usize>(
     methods: [Method; N],
     add_details: &dyn Fn(&mut Report),
 ) -> [Report; N] {
-    let cluster = Cluster::new(&evidence.observations);
+    let cluster = Cluster::new(evidence);
     let matches = rules::apply(&cluster, evidence.gap.is_some());
     let writer = FindingWriter { cluster: &cluster, evidence, options };
     let mut report = assemble_report(&matches, &writer);
@@ -140,22 +143,24 @@ fn build_reports<const N: usize>(
 fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Report {
     let FindingWriter { cluster, evidence, options } = *writer;
     let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
+    let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.render_finding(rule_match)).collect();
+    let monitors = cluster.listed_monitors(&findings);
+    // Finding no fault means little unless the input accounts for every monitor.
+    let is_complete = quorum.is_some_and(|quorum| quorum.size == Some(quorum.members.len()))
+        && monitors.iter().all(|monitor| monitor.in_quorum != Some(false))
+        && evidence.gap.is_none();
     let tolerance = quorum.and_then(|quorum| Tolerance::compute(cluster, quorum, matches));
     let tolerance =
         tolerance.map(|known| evidence.gap.filter(|_| known.allows_restart()).map_or(known, Tolerance::NoEvidence));
-    let can_restart = tolerance.as_ref().is_some_and(Tolerance::allows_restart);
+    let can_restart = is_complete && tolerance.as_ref().is_some_and(Tolerance::allows_restart);
     let assumed_leader = quorum
         .filter(|claim| claim.leader.is_none() && !cluster.is_stretch_mode())
         .map(|claim| name(&claim.members[0]));
-    let findings: Vec<Finding> = matches.iter().map(|rule_match| writer.render_finding(rule_match)).collect();
     let leader_guess = assumed_leader.map(|leader| Phrase::NoteLeaderAssumed.with("mon", leader));
     let mut report = Report {
         quorum: verdict::summarize(writer, tolerance),
         install: options.install.method,
-        monitors: cluster
-            .listed_monitors()
-            .map(|monitor| observed::monitor_status(monitor, writer, &findings))
-            .collect(),
+        monitors: monitors.into_iter().map(|monitor| observed::monitor_status(monitor, writer, &findings)).collect(),
         findings,
         next: Vec::new(),
         restart_plan: None,
@@ -166,10 +171,10 @@ fn assemble_report(matches: &[RuleMatch<'_>], writer: &FindingWriter<'_>) -> Rep
         events: Vec::new(),
         has_logs: false,
         lacks_evidence: evidence.gap.is_some(),
+        is_complete,
     };
     let has_diagnosis = report.has_faults() || report.is_fault_outside_monitors();
-    let is_inconclusive =
-        (quorum.is_none() || evidence.gap.is_some()) && (!has_diagnosis || report.quorum.has_conflict);
+    let is_inconclusive = !is_complete && (!has_diagnosis || report.quorum.has_conflict);
     if is_inconclusive {
         report.next = status_query_steps(writer);
     }
@@ -242,9 +247,9 @@ impl Report {
         }
     }
 
-    /// Whether the input shows a quorum and no fault.
+    /// Whether the input shows a quorum of all monitors, and no fault.
     pub fn has_no_fault(&self) -> bool {
-        !self.quorum.members.is_empty() && !self.has_faults() && !self.lacks_evidence
+        self.is_complete && !self.has_faults()
     }
 
     /// Returns a warning if a scenario that was imported from the same input may start from an outdated quorum.
@@ -297,12 +302,7 @@ fn restart_plan(writer: &FindingWriter<'_>) -> Option<RestartPlan> {
     let has_vague_check = checks.iter().any(|(_, check)| check.topic == HealthTopic::Unknown && check.code.is_none());
     // The overall health is unknown once a check has failed during `ceph -w`.
     let has_new_check = checks.iter().any(|(line, _)| line.updates(quorum.observation));
-    if has_error
-        || has_vague_check
-        || has_new_check
-        || quorum.size != Some(quorum.members.len())
-        || quorum.members.len() < MIN_MONITORS
-    {
+    if has_error || has_vague_check || has_new_check || quorum.members.len() < MIN_MONITORS {
         return None;
     }
     let leader = quorum.leader.unwrap_or(&quorum.members[0]);
@@ -327,6 +327,9 @@ fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bo
         if cluster.verdict.conflicts.iter().any(Conflict::is_missing_socket) {
             notes.push(Phrase::NoteMissingSocket.into());
         }
+    }
+    if is_inconclusive && cluster.has_quorum() && cluster.quorum().is_some_and(|quorum| quorum.size.is_none()) {
+        notes.push(Phrase::NoteSizeUnknown.into());
     }
     if evidence.is_outside_window {
         notes.push(Phrase::NoteOutsideWindow.into());

@@ -60,6 +60,9 @@ impl Evidence {
         for observation in &mut self.observations {
             observation.rename(&mut |name| _ = is_real_name(name).then(|| names.index_or_insert(name)));
         }
+        for name in self.unranked_monitors.iter_mut().filter(|name| is_real_name(name)) {
+            *name = placeholder_name(names.index_or_insert(name), &names.0);
+        }
         let network = self.unused_network();
         for observation in &mut self.observations {
             observation.rename(&mut |name| {

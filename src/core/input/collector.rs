@@ -57,6 +57,7 @@ pub(super) struct Collector {
     /// Errors by file index, reported only if the file yields no observations and has no other problem.
     deferred_errors: Vec<(usize, DocError)>,
     ceph_log_files: Vec<usize>,
+    exported_page_files: Vec<usize>,
     /// The `ceph -w` sessions, each with its file index.
     watches: Vec<(usize, Watch)>,
     has_container_log: bool,
@@ -76,6 +77,8 @@ struct OpenFile {
     text_line_count: u64,
     has_ceph_log: bool,
     is_other_daemon_log: bool,
+    /// Whether the file belongs to monscope itself, or is an image. Both can quote Ceph's messages.
+    is_skipped: bool,
     /// Whether the last log entry continues on the following lines.
     is_in_multiline_entry: bool,
     /// The lines that are not entries of a Ceph log.
@@ -94,8 +97,11 @@ impl Sink for Collector {
     fn begin(&mut self, name: &str) {
         self.log_reader.begin_file(name);
         self.masked_copy.iter_mut().for_each(|copy| copy.begin_file(name));
-        self.current_file =
-            OpenFile { is_other_daemon_log: file_names::is_other_daemon_log(name), ..OpenFile::default() };
+        self.current_file = OpenFile {
+            is_other_daemon_log: file_names::is_other_daemon_log(name),
+            is_skipped: file_names::is_in_embed_folder(name),
+            ..OpenFile::default()
+        };
         self.evidence.files.push(name.to_owned());
     }
 
@@ -110,7 +116,8 @@ impl Sink for Collector {
         file.line_count += 1;
         file.has_output |= !line.is_empty();
         file.text_line_count += u64::from(!line.trim_ascii().is_empty());
-        if file.exported_page.should_skip(line) {
+        file.is_skipped |= file.line_count == 1 && line.starts_with(b"<svg ");
+        if file.is_skipped || file.exported_page.should_skip(line) {
             return;
         }
         // Replace a skipped line with an empty one to preserve line numbers.
@@ -152,6 +159,10 @@ impl Sink for Collector {
         }
         let mut file = std::mem::take(&mut self.current_file);
         let file_index = self.evidence.files.len().saturating_sub(1);
+        if file.is_skipped {
+            return self.problems.push((file_index, own_file_warning()));
+        }
+        let is_exported_page = matches!(file.exported_page.scenario, Some(Ok(_)));
         let name = self.evidence.files.last().cloned().unwrap_or_default();
         let file_name = file_names::parse(&name);
         self.guessed_monitors.extend(parsed_log.guessed_writer.map(|name| (file_index, name)));
@@ -194,8 +205,11 @@ impl Sink for Collector {
                 Ok(FoundScenario::Written(scenario)) => {
                     observations = scenario_evidence::scenario_observations(&scenario);
                     observations.iter_mut().for_each(|observation| observation.source.file = file_index);
-                    self.evidence.gap =
-                        observations.first().and(Some(Phrase::ToleranceNoEvidence)).or(self.evidence.gap);
+                    if is_exported_page {
+                        self.exported_page_files.push(file_index);
+                    } else if !observations.is_empty() {
+                        self.evidence.gap = Some(Phrase::ToleranceNoEvidence);
+                    }
                     error = Some(unusable_input_error(Phrase::InputScenario));
                     self.scenario.get_or_insert(scenario);
                     // Discard anything parsed as a log message, because a scenario's notes may merely quote Ceph's
@@ -287,7 +301,19 @@ impl Collector {
         Self { log_reader: LogReader::new(time_defaults, time_window), time_window, ..Self::default() }
     }
 
+    /// Skips the exported web pages. A page that is the only file is read like its scenario.
+    fn skip_exported_pages(&mut self) {
+        let Evidence { files, observations, gap, .. } = &mut self.evidence;
+        if files.len() > 1 {
+            observations.retain(|observation| !self.exported_page_files.contains(&observation.source.file));
+            self.problems.extend(self.exported_page_files.iter().map(|file| (*file, own_file_warning())));
+        } else if !self.exported_page_files.is_empty() && !observations.is_empty() {
+            *gap = Some(Phrase::ToleranceNoEvidence);
+        }
+    }
+
     pub fn finish(mut self) -> Reading {
+        self.skip_exported_pages();
         if self.has_container_log && self.evidence.install.method == Method::Packages {
             // Tell the two container deployments apart by monitor names: Rook uses letters, and cephadm uses host
             // names.
@@ -366,7 +392,7 @@ impl Collector {
             .enumerate()
             .filter_map(|(index, monitor)| Some((timeline::monitor_name(&log_run, index), monitor.rank?)));
         rank_by_name.extend(logged_ranks.filter(|(name, _)| parse_rank_placeholder(name).is_none()));
-        resolve_ranks(observations, &mut log_run, &rank_by_name);
+        evidence.unranked_monitors = resolve_ranks(observations, &mut log_run, &rank_by_name);
         let names: BTreeSet<&String> = observations.iter().flat_map(|observation| &observation.monitors).collect();
         follow_up_observations
             .retain(|observation| !names.is_empty() && observation.monitors.iter().all(|name| names.contains(name)));
@@ -437,12 +463,21 @@ fn mark_socket_replies(observations: &mut [Observation], text: &str) {
     }
 }
 
+fn own_file_warning() -> DocError {
+    DocError::new(Place::NOWHERE, Phrase::InputOwnFile)
+}
+
 fn unusable_input_error(reason: impl Into<Said>) -> DocError {
     DocError::new(Place::NOWHERE, with_next_step(reason))
 }
 
-/// Replaces rank placeholders with monitor names, where a log or a monmap shows which monitor has the rank.
-fn resolve_ranks(observations: &mut [Observation], log_run: &mut Run, rank_by_name: &BTreeMap<String, u8>) {
+/// Replaces rank placeholders with monitor names, where a log or a monmap shows which monitor has the rank. Returns
+/// the names whose rank is unknown.
+fn resolve_ranks(
+    observations: &mut [Observation],
+    log_run: &mut Run,
+    rank_by_name: &BTreeMap<String, u8>,
+) -> Vec<String> {
     let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_in_rank_order);
     let monmap = monmaps.max_by_key(|monmap| (monmap.epoch, monmap.members.len())).cloned().unwrap_or_default();
     let name_of = |rank: usize| {
@@ -457,11 +492,13 @@ fn resolve_ranks(observations: &mut [Observation], log_run: &mut Run, rank_by_na
             log_run.monitors[index].name = name;
         }
     }
+    let mut unranked_names = BTreeSet::new();
     for observation in observations {
-        observation.rename(&mut |name| {
-            if let Some(resolved_name) = parse_rank_placeholder(name).and_then(name_of) {
-                *name = resolved_name;
-            }
+        observation.rename(&mut |name| match parse_rank_placeholder(name) {
+            Some(rank) => name_of(rank).into_iter().for_each(|resolved_name| *name = resolved_name),
+            None if name.is_empty() || rank_by_name.contains_key(name) || monmap.member(name).is_some() => {}
+            None => _ = unranked_names.insert(name.clone()),
         });
     }
+    unranked_names.into_iter().collect()
 }

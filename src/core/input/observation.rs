@@ -14,6 +14,8 @@ pub struct Evidence {
     pub(crate) observations: Vec<Observation>,
     /// File names, indexed by [`Source::file`].
     pub(crate) files: Vec<String>,
+    /// The named monitors whose rank is unknown. Each may also appear as a rank placeholder.
+    pub(crate) unranked_monitors: Vec<String>,
     /// Whether any input file is a systemd journal.
     pub(crate) has_journal: bool,
     /// Whether the logs have entries, but none in the period that was asked for.
@@ -184,6 +186,8 @@ pub(crate) struct Quorum {
     pub monmap: Option<Monmap>,
     /// Whether the source is a health check, which can lag behind the last election.
     pub is_from_health: bool,
+    /// Whether the health check is an entry of the cluster log, even one whose time is unknown.
+    pub is_log_entry: bool,
     /// Whether the source is the first line of the text that `ceph health` prints.
     pub starts_health_output: bool,
     /// Whether the source is one monitor's admin socket, which answers even when clients time out.
@@ -319,6 +323,10 @@ impl Observation {
 
     pub fn is_message(&self, message: Message) -> bool {
         matches!(self.fact, Fact::Message(kind, _) if kind == message)
+    }
+
+    pub fn clears_check(&self, code: &str) -> bool {
+        self.is_message(Message::Cleared) && self.value().is_none_or(|value| value == code)
     }
 
     pub const fn is_health_output(&self) -> bool {

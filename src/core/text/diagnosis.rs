@@ -165,9 +165,11 @@ phrases! {
     NoteAnonymized = "This report is anonymized. Monitor names such as MON_1, addresses, fsids and file names are \
         placeholders. Replace them with the real values before you run a command.",
     RealNames = "The real names, which are not part of the report: {names}",
+    NoteSizeUnknown = "The input does not show how many monitors the cluster has, so one may be out of quorum.",
     NoteOutsideWindow = "No log line is within the period of `--since` and `--until`, so the logs were not used.",
     InputOwnReport = "skipped the monscope report that begins at line {line}, because the evidence that it quotes may \
         be out of date",
+    InputOwnFile = "skipped, because monscope's own files and SVG images are not evidence about a cluster",
     InputUnknownName = "the monitor in the file name is not in the monmap, so the file is not attributed to a monitor; \
         rename the file, as in `mon_status.NAME.txt`",
     InputTwoClusters = "this file and {other} are from different clusters, because their fsids differ; diagnose one \

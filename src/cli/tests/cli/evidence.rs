@@ -139,3 +139,14 @@ fn simulating_an_outdated_status_gets_a_warning() {
         |path| crate::run(&format!("run ../../../../tests/diagnosis/{path}")).stderr.contains("may have changed");
     assert!(warns("watch/peon-returns.txt") && !warns("watch/healthy.txt"));
 }
+
+#[test]
+fn a_renamed_embed_folder_is_skipped_with_one_note() {
+    let folder = tempdir().expect("a folder");
+    write_file(folder.path(), "ceph-s.txt", HEALTHY_STATUS);
+    write_file(folder.path(), "lib/monscope-figure-app_bg.wasm", "\0asm");
+    write_file(folder.path(), "lib/manual/errors.html", "mon.a is very low on available space");
+    let Output { status, stdout, stderr } = run_why(".", folder.path());
+    assert_eq!((status, stdout), (0, run_why("ceph-s.txt", folder.path()).stdout));
+    assert!(stderr.lines().count() == 1 && stderr.contains("skipping monscope's own files"), "{stderr}");
+}

@@ -18,6 +18,9 @@ use crate::mon::State;
 use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus, TestPorts};
 use crate::text::Phrase;
 
+/// The time after which probing is no longer a routine part of a start.
+const MIN_PROBING_US: i64 = 1_000_000;
+
 pub(super) const DOWN_RULES: &[Rule] = &[
     Rule::new(
         Cause::Stopped,
@@ -146,10 +149,16 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     {
         return Vec::new();
     }
-    // Also report a monitor that is probing when its log ends, however short the log is.
+    // Also report a monitor that is probing when its log ends, unless `grep` may have kept just one routine line.
     let isolated_state = |monitor: &Monitor<'a>| {
-        let probing_state =
-            monitor.logged_state().filter(|(_, state)| *state == State::Probing && monitor.in_quorum.is_none());
+        let is_routine = |line: &Observation| {
+            let is_brief = line.period.is_none_or(|period| period.duration_us() < MIN_PROBING_US);
+            line.has_detail(&Detail::AfterTimeout)
+                || line.has_detail(&Detail::BeforeRank) && is_brief && monitor.messages(&[Message::Started]).is_empty()
+        };
+        let probing_state = monitor
+            .logged_state()
+            .filter(|(line, state)| *state == State::Probing && monitor.in_quorum.is_none() && !is_routine(line));
         // Ignore the probing state if an unrecognized error follows it, because the monitor may have exited.
         let has_later_error = |state_evidence: &Observation| {
             monitor.messages(&[Message::Unrecognized]).iter().any(|error| !state_evidence.is_after(error))
@@ -205,14 +214,6 @@ pub(super) fn detect_absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>
         return None;
     }
     let quorum = cluster.quorum().map(|quorum| quorum.observation);
-    // Skip a monitor that was added to the monmap after this quorum was reported, since it could not have been a
-    // member.
-    let monmap = quorum.and_then(Observation::monmap).filter(|monmap| monmap.epoch.is_some());
-    if cluster.is_member(monitor.name) == Some(true)
-        && monmap.is_some_and(|monmap| monmap.member(monitor.name).is_none())
-    {
-        return None;
-    }
     let out_of_quorum_lines = monitor.messages(&[Message::OutOfQuorum]);
     // Report nothing if the quorum is known to be complete: a monitor that older log lines name may have been removed
     // since.

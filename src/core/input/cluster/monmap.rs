@@ -42,15 +42,17 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
         && !reported_monmap.members.iter().any(|member| is_cluster_member(member) || is_ceph_placeholder(&member.name))
 }
 
-/// Whether `dump` is a `ceph mon dump` that follows `status` and lacks one of its monitors. `monmaptool` does not
-/// count, because it prints a file that the cluster may never have used.
-pub(crate) fn shows_removal_since(dump: &Observation, status: &Observation) -> bool {
-    let (Fact::Monmap(later), Some(earlier)) = (&dump.fact, status.monmap()) else { return false };
-    dump.source.summary == "ceph mon dump"
-        && dump.is_after(status)
-        && later.epoch > earlier.epoch
-        && (earlier.fsid.is_none() || earlier.fsid == later.fsid)
-        && earlier.members.iter().any(|member| later.member(&member.name).is_none())
+/// Whether `other` has a monmap with different members that may have replaced the one in `status`.
+///
+/// `ceph status` prints no epoch, so it gives way only to a `ceph mon dump` that is not pasted above it. A monitor's
+/// own monmap may be outdated, and `monmaptool` prints a file that the cluster may never have used.
+pub(crate) fn may_replace_monmap(other: &Observation, status: &Observation) -> bool {
+    let Some((monmap, status_monmap)) = other.monmap().zip(status.monmap()) else { return false };
+    let may_be_newer = monmap.epoch > status_monmap.epoch
+        && (status_monmap.epoch.is_some() || other.source.summary == "ceph mon dump" && !status.is_after(other));
+    may_be_newer
+        && monmap.fsid.as_ref().zip(status_monmap.fsid.as_ref()).is_none_or(|(a, b)| a == b)
+        && !monmap.has_same_members(status_monmap)
 }
 
 /// Picks the cluster (by fsid) that the observations support best, and returns its newest monmap. Ties go to the most
@@ -101,7 +103,7 @@ pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
             later_claims.iter().rev().find_map(|claim| claim.observation.monmap()).filter(replaces_newest)
         }
         None => candidates()
-            .filter(|(source, _)| is_quorum_status(source) && !shows_removal_since(newest_source, source))
+            .filter(|(source, _)| is_quorum_status(source) && !may_replace_monmap(newest_source, source))
             .map(|(_, monmap)| monmap)
             .rfind(replaces_newest),
     };

@@ -69,6 +69,11 @@ impl<'a> QuorumClaim<'a> {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }
 
+    /// Whether the quorum comes from a health check in the cluster log. Unlike `is_from_log`, this needs no timestamp.
+    fn is_logged_check(&self) -> bool {
+        matches!(self.observation.fact, Fact::Quorum(Quorum { is_log_entry: true, .. }))
+    }
+
     pub fn is_from_socket(&self) -> bool {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_socket: true, .. }))
     }
@@ -101,10 +106,23 @@ impl<'a> StatusClaims<'a> {
     }
 
     pub fn newest(self) -> Option<QuorumClaim<'a>> {
-        let best = self.iter().max_by_key(|claim| {
-            let source = &claim.observation.source;
-            (!claim.members.is_empty(), !claim.is_from_health(), claim.epoch, source.file, source.line)
-        })?;
+        // Without timestamps, a log may be in either order, so any line that clears a check may be the newer one.
+        let may_have_cleared = |check: &QuorumClaim<'_>| {
+            let is_in_same_file = |line: &Observation| line.source.file == check.observation.source.file;
+            self.observations.iter().any(|line| is_in_same_file(line) && line.clears_check("MON_DOWN"))
+        };
+        let best =
+            self.iter().filter(|claim| !claim.is_logged_check() || !may_have_cleared(claim)).max_by_key(|claim| {
+                let source = &claim.observation.source;
+                (
+                    !claim.members.is_empty(),
+                    !claim.is_from_health(),
+                    !claim.is_logged_check(),
+                    claim.epoch,
+                    source.file,
+                    source.line,
+                )
+            })?;
         // Later output in the same file takes precedence, even if it prints no epoch.
         let later_claims = self.later_than(&best);
         let last = later_claims.last().filter(|last| last.epoch.is_none() && last.differs_from(&best));
@@ -138,6 +156,7 @@ impl<'a> StatusClaims<'a> {
         // Soon after an election, a check can still list a monitor that has failed.
         let may_be_stale = status.age_secs <= Some(MAX_HEALTH_LAG_SECS) && health.members.len() > status.members.len();
         health.observation.is_after(status.observation)
+            && !health.is_logged_check()
             && health.size > Some(health.members.len())
             && !self.observations.iter().any(is_later_output)
             && !may_be_stale

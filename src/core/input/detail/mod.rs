@@ -26,6 +26,10 @@ pub(crate) enum Detail {
     CheckHeading,
     /// The monitor is electing, and has started another round because the last one had no winner.
     RepeatedRound,
+    /// The monitor is probing because a timeout has just fired, as in every failover.
+    AfterTimeout,
+    /// The monitor is probing before it has a rank, as at every start.
+    BeforeRank,
     /// The overall health, such as `HEALTH_OK`.
     Health(&'static str),
     /// The process exited with an error. Holds the exit status, if the line gives it.

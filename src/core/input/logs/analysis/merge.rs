@@ -1,6 +1,6 @@
 //! Merges the events of all files into one sequence, resolving ranks to monitors and removing duplicates.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Provenance};
 use crate::input::logs::parse::instant::Instant;
@@ -137,14 +137,17 @@ impl MonitorResolver<'_> {
     }
 
     /// Adds placeholders for monitors that no line names. The highest rank, or the total in a health check, shows how
-    /// many monitors exist.
+    /// many monitors exist. A monitor without a rank may be one of them, if it has a log or has called an election.
     fn add_unnamed_monitors(&mut self, events: &[Event]) {
         let rank_count = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
         let health_checks =
             events.iter().filter(|event| matches!(event.kind, EventKind::MonDownCleared | EventKind::MonDown));
         let member_count = health_checks.map(|event| event.number).max().unwrap_or_default().max(rank_count);
+        let calls = events.iter().filter(|event| event.kind == EventKind::ElectionCall);
+        let callers: BTreeSet<usize> = calls.filter_map(|call| self.index_by_ref.get(&call.mon).copied()).collect();
+        let is_counted = |(index, mon): &(usize, &Mon)| mon.is_member() || mon.log.is_some() || callers.contains(index);
         for rank in 0..MAX_RANKS {
-            let known_count = self.mons.iter().filter(|mon| mon.is_member()).count();
+            let known_count = self.mons.iter().enumerate().filter(is_counted).count();
             if known_count < member_count as usize && !self.mon_by_rank.contains_key(&rank) {
                 self.resolve(MonitorRef::Rank(rank));
             }

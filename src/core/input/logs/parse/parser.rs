@@ -477,7 +477,7 @@ impl FileParser {
         self.recorder.is_reversed = self.clock.is_reversed();
         self.recorder.add_record(record, writer, store);
         if record.at().is_none_or(|at| store.window.contains(at)) {
-            self.states.add_record(record, &self.blocks);
+            self.states.add_record(record, &self.blocks, self.clock.is_reversed());
         }
     }
 

@@ -17,6 +17,8 @@ use crate::mon::State;
 /// Maximum gap between the log lines of one election. An electing monitor logs every 5 s, and a peon does not log that
 /// an election ended, so a longer gap is treated as a new election.
 const MAX_ELECTION_GAP_US: i64 = 15_000_000;
+/// Maximum time by which a line can be older than the one above it, because several threads write to the log.
+const MAX_LINE_DISORDER_US: i64 = 1_000_000;
 /// Maximum number of monitors to track. This bounds memory use on damaged logs.
 const MAX_MONITORS: usize = 256;
 
@@ -51,11 +53,16 @@ impl StateTracker {
     }
 
     #[inline]
-    pub fn add_record(&mut self, record: &Record<'_>, blocks: &BlockTracker) {
+    pub fn add_record(&mut self, record: &Record<'_>, blocks: &BlockTracker, is_reversed: bool) {
         let position = LinePosition { line_number: record.line_number, at: record.at() };
         if let Some((_, time)) = record.header.filter(|(entry, _)| entry.is_from_daemon()) {
             let line_period = Period::at(time.at);
-            self.daemon_period = Some(self.daemon_period.map_or(line_period, |period| period.union(line_period)));
+            // If time jumps back before any line names a monitor, the earlier lines may be from another monitor's log.
+            let is_other_log = |period: &Period| {
+                !is_reversed && self.period_by_monitor.is_empty() && period.last.since(time.at) > MAX_LINE_DISORDER_US
+            };
+            let period = self.daemon_period.filter(|period| !is_other_log(period));
+            self.daemon_period = Some(period.map_or(line_period, |period| period.union(line_period)));
         }
         let Some(body) = record.body else { return };
         if let Some(event) = record.event.filter(|event| event.spec.kind == EventKind::ProbeReply)
@@ -102,7 +109,10 @@ impl StateTracker {
         self.record_monitor(prefix.name, prefix.rank, position.at);
         match prefix.state {
             Some(_) if is_timeout => {}
-            Some(state) => self.record_state(position, prefix.name, state, None, text),
+            Some(state) => {
+                let detail = (state == State::Probing && prefix.rank.is_none()).then_some(Detail::BeforeRank);
+                self.record_state(position, prefix.name, state, detail, text);
+            }
             None => self.end_state(prefix.name),
         }
     }
@@ -113,7 +123,11 @@ impl StateTracker {
         let text = record.header.map_or(record.line, |(entry, _)| entry.message);
         let name_in_line = mentions::parse_name(event.captures.mon).or_else(|| mentions::parse_name(body.name));
         match (event.spec.kind, body.provenance, name_in_line.or(writer)) {
-            (kind, _, Some(name)) if kind.is_timeout() => self.record_state(position, name, State::Probing, None, text),
+            (kind, _, Some(name)) if kind.is_timeout() => {
+                // The monitor was in a quorum until now, even if a filtered log does not show that.
+                self.end_state(name);
+                self.record_state(position, name, State::Probing, Some(Detail::AfterTimeout), text);
+            }
             (kind @ (EventKind::RoundStarted | EventKind::RoundBumped), _, Some(name)) => {
                 // An even epoch means that the previous election had a winner, so start a new electing period.
                 if parse_number(event.captures.number).is_multiple_of(2) {

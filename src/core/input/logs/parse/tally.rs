@@ -32,6 +32,7 @@ impl ObservationKey {
             ),
             Fact::State(state) => (state.name(), None, String::new()),
             Fact::Monmap(_) => ("monmap", None, String::new()),
+            Fact::Quorum(quorum) if quorum.is_log_entry => ("quorum in a log", None, String::new()),
             Fact::Quorum(_) => ("quorum", None, String::new()),
             Fact::NoAnswer => ("no answer", None, String::new()),
             _ => ("other", None, String::new()),

@@ -425,9 +425,22 @@ pub(super) fn parse_mons_down(hit: &KeywordMatch<'_>, _: Message) -> Option<Pars
     // Reject a truncated list of members, which would otherwise look like a smaller quorum.
     let is_complete =
         stated_total.map_or(rank_count == members.len(), |stated_total: usize| stated_total == monitor_count);
-    let starts_health_output = hit.line.trim_start().starts_with("HEALTH_");
-    let quorum = Quorum { size: Some(monitor_count), is_from_health: true, starts_health_output, ..Quorum::default() };
+    let quorum = Quorum {
+        size: Some(monitor_count),
+        is_from_health: true,
+        is_log_entry: hit.is_log_entry || has_cluster_log_prefix(hit.before),
+        starts_health_output: hit.line.trim_start().starts_with("HEALTH_"),
+        ..Quorum::default()
+    };
     is_complete.then_some(ParsedMessage { fact: Fact::Quorum(quorum), attribution: Attribution::Monitors(members) })
+}
+
+/// Whether the text before a `MON_DOWN` summary occurs only in the cluster log, and not in `ceph health detail`.
+fn has_cluster_log_prefix(text: &str) -> bool {
+    let prefix = text.rsplit_once("[WRN] MON_DOWN: ").map_or(text, |(prefix, _)| prefix);
+    ["Health check ", "Health detail: ", "overall HEALTH_", "[INF]", "[WRN]", "[ERR]"]
+        .iter()
+        .any(|part| prefix.contains(part))
 }
 
 fn leading_health_code(text: &str) -> String {

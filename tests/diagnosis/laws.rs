@@ -1,0 +1,109 @@
+//! Four laws that hold for every report. `diagnose_files` checks them, so they cover every fixture of the other tests.
+//!
+//! 1. Anonymizing changes no quorum, cause, severity or restart plan.
+//! 2. An all-clear or a restart plan needs the size of the monmap, and a quorum of that size.
+//! 3. A report lists no more monitors than the cluster has, and no all-clear lists a monitor as out of quorum.
+//! 4. No error says that a member of a stable quorum is down, probing or cut off.
+
+use std::fs;
+
+use monscope_core::diagnosis::{Options, QuorumState, Report, Severity, diagnose};
+use monscope_core::input::Evidence;
+use monscope_core::internal::format_name_mapping;
+use monscope_core::text::Lang;
+
+use super::{diagnose_files, fixture_path, load};
+
+/// The causes which say that a monitor is down, probing or cut off.
+const ABSENCE_CAUSES: [&str; 12] = [
+    "absent",
+    "host_down",
+    "hung",
+    "isolated",
+    "left_election",
+    "mtu",
+    "no_leader",
+    "partition",
+    "site_down",
+    "stopped",
+    "unreachable",
+    "unresponsive",
+];
+
+pub fn is_all_clear(report: &Report) -> bool {
+    report.has_no_fault() || report.restart_plan.is_some() || report.to_markdown(Lang::En).contains("no current fault")
+}
+
+/// Returns the monitors that an error calls down, probing or cut off.
+pub fn accused_monitors(report: &Report) -> impl Iterator<Item = &String> {
+    let errors = report.findings.iter().filter(|it| it.severity == Severity::Error);
+    errors.filter(|error| ABSENCE_CAUSES.contains(&error.cause)).flat_map(|error| &error.monitors)
+}
+
+/// Describes what a report concludes, with each monitor's name passed through `rename`.
+fn conclusions(report: &Report, rename: &dyn Fn(&String) -> String) -> Vec<String> {
+    let names = |names: &[String]| names.iter().map(rename).collect::<Vec<_>>();
+    let describe_finding = |finding: &monscope_core::diagnosis::Finding| {
+        let mut monitors = names(&finding.monitors);
+        monitors.sort();
+        let steps: Vec<usize> = finding.next.iter().map(|step| step.commands.len()).collect();
+        format!(
+            "{:?}",
+            (finding.cause, finding.severity, finding.confidence, monitors, finding.likely.is_some(), steps)
+        )
+    };
+    let mut lines: Vec<String> = report.findings.iter().map(describe_finding).collect();
+    lines.sort();
+    let quorum = &report.quorum;
+    lines.push(format!(
+        "{:?}",
+        (quorum.state, names(&quorum.members), quorum.leader.as_ref().map(rename), quorum.monitors)
+    ));
+    lines.push(format!("{:?}", (is_all_clear(report), report.restart_plan.as_ref().map(|plan| names(&plan.order)))));
+    lines
+}
+
+pub fn check(evidence: &Evidence, report: &Report) {
+    let text = || report.to_markdown(Lang::En);
+    let mut anonymized = evidence.clone();
+    let mapping = format_name_mapping(&anonymized.anonymize());
+    let real_name = |name: &String| {
+        let mut pairs = mapping.split(", ").filter_map(|pair| pair.split_once(" = "));
+        pairs.find(|(placeholder, _)| placeholder == name).map_or(name.clone(), |(_, real)| real.to_owned())
+    };
+    let anonymized_report = diagnose(&anonymized, &Options::new(&anonymized, Lang::En));
+    assert_eq!(conclusions(&anonymized_report, &real_name), conclusions(report, &String::clone), "law 1: {}", text());
+
+    let quorum = &report.quorum;
+    if is_all_clear(report) {
+        assert_eq!(quorum.monitors, Some(quorum.members.len()), "law 2: {}", text());
+        assert!(report.monitors.iter().all(|monitor| monitor.in_quorum != Some(false)), "law 3: {}", text());
+    }
+    // A monitor that is joining, or was removed, is listed with its fault.
+    let has_fault = |name| report.findings.iter().any(|finding| finding.monitors.contains(name));
+    let members = report.monitors.iter().filter(|it| it.in_quorum.is_some() && !has_fault(&it.name));
+    assert!(quorum.monitors.is_none_or(|size| members.count() <= size), "law 3: {}", text());
+    let is_stable = quorum.state == QuorumState::Shown;
+    assert!(!is_stable || accused_monitors(report).all(|name| !quorum.members.contains(name)), "law 4: {}", text());
+}
+
+#[test]
+fn each_fixture_and_each_folder_of_fixtures_follows_the_laws() {
+    let mut folders = ["../diagnosis", "../pasted", "../logs/fragments", "../logs/inputs"].map(String::from).to_vec();
+    let mut file_count = 0;
+    while let Some(folder) = folders.pop() {
+        let mut files = Vec::new();
+        for entry in fs::read_dir(fixture_path(&folder)).expect("a folder").flatten() {
+            let path = format!("{folder}/{}", entry.file_name().to_string_lossy());
+            if entry.path().is_dir() {
+                folders.push(path);
+            } else if !path.ends_with(".rs") {
+                files.extend(load(&path));
+            }
+        }
+        files.sort();
+        files.chunks(1).chain([&files[..]]).for_each(|files| _ = diagnose_files(files));
+        file_count += files.len();
+    }
+    assert!(file_count > 500, "{file_count}");
+}
