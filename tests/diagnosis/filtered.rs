@@ -118,12 +118,13 @@ fn complete_logs_of_a_healthy_cluster_keep_their_all_clear() {
 fn lease_timeouts_alone_do_not_show_that_monitors_are_still_probing() {
     let log = String::from_utf8(load("cases-6/04-lease-timeouts-only.log").remove(0).1).expect("UTF-8");
     let two_failovers = log.clone() + &log.replace("T09:", "T10:");
-    for text in [&log, &two_failovers] {
+    let probing = "ceph-mon.holm2.log:2026-03-04T09:15:55.000+0000 7f51c27fc640  1 mon.holm2@1(probing) e3 tick\n";
+    let first_probe = log.clone() + &probing.replace("55.000", "20.411");
+    for text in [&log, &two_failovers, &first_probe] {
         let report = diagnose_files(&pasted(text));
         assert_eq!((report.quorum.state, faults_in(&report)), (QuorumState::Unknown, Vec::new()), "{text}");
         assert!(commands(&report)[0].contains("mon_status"));
     }
-    let probing = "ceph-mon.holm2.log:2026-03-04T09:15:55.000+0000 7f51c27fc640  1 mon.holm2@1(probing) e3 tick\n";
     assert_eq!(faults_in(&diagnose_files(&pasted(&(log + probing)))), ["isolated holm2"]);
 }
 
@@ -136,4 +137,14 @@ fn a_monitor_without_a_rank_is_not_counted_twice() {
     let ranked = "2026-03-04T09:15:18.200+0000 7fa0d17fa640  1 mon.holm2@4(electing) e3 tick\n";
     let five_monitors = log.replace("holm3 in quorum (ranks 0,2)", "holm3,holm4 in quorum (ranks 0,2,3)") + ranked;
     assert_eq!(faults_in(&diagnose_files(&pasted(&five_monitors))), ["absent holm2", "absent rank 1"]);
+
+    let two_missing = log.replace("holm3 in quorum (ranks 0,2)", "holm3,holm5 in quorum (ranks 0,2,4)");
+    let ranks_only = log.replace(
+        "mon.holm1 is new leader, mons holm1,holm3 in quorum (ranks 0,2)",
+        "mon.holm1@0 won leader election with quorum 0,2",
+    );
+    for (text, absent_count, size) in [(two_missing, 2, 5), (ranks_only, 1, 3)] {
+        let report = diagnose_files(&pasted(&text));
+        assert_eq!((accused_monitors(&report).count(), report.monitors.len()), (absent_count, size), "{report:#?}");
+    }
 }

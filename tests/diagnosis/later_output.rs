@@ -2,6 +2,7 @@
 
 use monscope_core::diagnosis::{QuorumState, Report};
 
+use super::laws::is_all_clear;
 use super::page::build_case;
 use super::{diagnose_files, faults_in, load, pasted};
 
@@ -107,14 +108,24 @@ fn a_newer_monmap_with_another_monitor_outdates_the_status() {
         files([dump, mon_stat]),
         files([dump, &status]),
         files([mon_stat, log]),
+        pasted(&[&status, log].concat()),
     ] {
         let report = diagnose_files(&files);
         assert_eq!((report.quorum.state, faults_in(&report)), (QuorumState::Unknown, Vec::new()), "{report:#?}");
         assert!(report.restart_plan.is_none() && !report.next.is_empty() && !report.quorum.text.contains("tolerate"));
     }
     let older_dump = dump.replace("epoch 4", "epoch 2");
-    for files in [files([mon_stat, &older_dump]), pasted(&[dump, &status].concat())] {
+    let five_monitors = status.replace("3 daemons, quorum ", "5 daemons, quorum holm0,holm4,");
+    for files in [files([mon_stat, &older_dump]), pasted(&[dump, &status].concat()), files([dump, &five_monitors])] {
         assert!(diagnose_files(&files).restart_plan.is_some());
+    }
+    for line in [
+        "Health check failed: 1/4 mons down, quorum holm1,holm2,holm3 (MON_DOWN)",
+        "mon.holm4 (rank 3) addr 192.0.2.4:6789/0 is down (out of quorum)",
+    ] {
+        for prefix in ["", "2026-03-04T09:15:25.418+0000 7f51c27fc640  0 log_channel(cluster) log [WRN] : "] {
+            assert!(!is_all_clear(&diagnose_files(&pasted(&[&status, prefix, line].concat()))), "{prefix}{line}");
+        }
     }
 }
 
@@ -137,4 +148,8 @@ fn a_log_line_without_a_readable_time_does_not_replace_the_status() {
     }
     let detail = [HEALTHY, "[WRN] MON_DOWN: 1/3 mons down, quorum a,b"].concat();
     assert_eq!(summary(&diagnose_files(&pasted(&detail))), "a,b of 3: absent c");
+    let cleared = "\n3/4/26 9:16:02 AM\n[INF]\nHealth check cleared: MON_DOWN (was: 1/3 mons down, quorum a,b)\n";
+    assert_eq!(summary(&diagnose_files(&pasted(&(detail + cleared)))), "a,b,c of 3: disagreement");
+    let failed_again = [HEALTHY, cleared, &health("1/3", "a,b")].concat();
+    assert_eq!(summary(&diagnose_files(&pasted(&failed_again))), "a,b of 3: absent c");
 }

@@ -79,17 +79,21 @@ pub fn check(evidence: &Evidence, report: &Report) {
         assert_eq!(quorum.monitors, Some(quorum.members.len()), "law 2: {}", text());
         assert!(report.monitors.iter().all(|monitor| monitor.in_quorum != Some(false)), "law 3: {}", text());
     }
-    // A monitor that is joining, or was removed, is listed with its fault.
+    // A monitor that is joining, or was removed, is listed with its fault. Without a quorum, the size may be outdated.
     let has_fault = |name| report.findings.iter().any(|finding| finding.monitors.contains(name));
-    let members = report.monitors.iter().filter(|it| it.in_quorum.is_some() && !has_fault(&it.name));
-    assert!(quorum.monitors.is_none_or(|size| members.count() <= size), "law 3: {}", text());
+    let members = report.monitors.iter().filter(|it| !has_fault(&it.name) && it.text != "not in the monmap");
+    assert!(
+        quorum.monitors.is_none_or(|size| quorum.members.is_empty() || members.count() <= size),
+        "law 3: {}",
+        text()
+    );
     let is_stable = quorum.state == QuorumState::Shown;
     assert!(!is_stable || accused_monitors(report).all(|name| !quorum.members.contains(name)), "law 4: {}", text());
 }
 
 #[test]
 fn each_fixture_and_each_folder_of_fixtures_follows_the_laws() {
-    let mut folders = ["../diagnosis", "../pasted", "../logs/fragments", "../logs/inputs"].map(String::from).to_vec();
+    let mut folders = ["../diagnosis", "../pasted", "../logs"].map(String::from).to_vec();
     let mut file_count = 0;
     while let Some(folder) = folders.pop() {
         let mut files = Vec::new();

@@ -24,6 +24,8 @@ pub(super) struct Cluster<'a> {
     pub monmap: Option<&'a Monmap>,
     /// All known monitors, with the members of the monmap first.
     pub monitors: Vec<Monitor<'a>>,
+    /// The entries of `monitors` that may have been removed, or may repeat another entry by name or by rank.
+    ambiguous_monitors: Vec<&'a str>,
     /// Monitors that answered for an unrelated cluster. They are not in `monitors`.
     pub unrelated_monitors: Vec<String>,
     pub verdict: Verdict<'a>,
@@ -69,26 +71,16 @@ impl<'a> Cluster<'a> {
         );
         conflict::discard_disputed_replies(&verdict.conflicts, &mut monitors);
         let quorum = verdict.last_quorum.as_ref().filter(|quorum| verdict.is_current && !quorum.members.is_empty());
-        let is_unranked = |name: &str| evidence.unranked_monitors.iter().any(|unranked| unranked == name);
-        let is_rank = |name: &str| parse_rank_placeholder(name).is_some();
+        let ambiguous_monitors =
+            quorum.map_or_else(Vec::new, |quorum| find_ambiguous(evidence, quorum, &monitors, monmap));
         for monitor in &mut monitors {
             monitor.in_quorum = match quorum {
-                // An unresolved rank may belong to a member that status output names, or to any monitor without a rank.
-                Some(quorum)
-                    if is_rank(monitor.name)
-                        && !quorum.contains(monitor.name)
-                        && (!quorum.is_from_log() && monmap.is_some() || !evidence.unranked_monitors.is_empty()) =>
-                {
-                    None
-                }
-                Some(quorum) if is_unranked(monitor.name) && quorum.members.iter().any(|name| is_rank(name)) => None,
-                // A health summary does not say which of the other monitors are down and which were removed.
-                Some(quorum) if !quorum.contains(monitor.name) && is_summary_after_removal(quorum, monmap) => None,
+                Some(_) if ambiguous_monitors.contains(&monitor.name) => None,
                 Some(quorum) if !monitor.name.is_empty() => Some(quorum.contains(monitor.name)),
                 _ => in_quorum_by_own_evidence(monitor, observations),
             };
         }
-        Self { observations, monmap, monitors, unrelated_monitors, verdict, logs_end }
+        Self { observations, monmap, monitors, ambiguous_monitors, unrelated_monitors, verdict, logs_end }
     }
 
     /// Returns the current quorum, if its members are known.
@@ -96,27 +88,28 @@ impl<'a> Cluster<'a> {
         self.verdict.last_quorum.as_ref().filter(|claim| self.verdict.is_current && !claim.members.is_empty())
     }
 
-    /// Returns the monitors to list. An unresolved rank is omitted if it could repeat a named monitor, and a former
-    /// member unless a fault concerns it.
+    /// Returns the monitors to list. An ambiguous entry or a former member is listed only if a fault concerns it.
     pub fn listed_monitors(&self, findings: &[Finding]) -> Vec<&Monitor<'a>> {
-        let is_rank = |monitor: &Monitor<'_>| parse_rank_placeholder(monitor.name).is_some();
-        let has_names = self.monitors.iter().any(|monitor| !is_rank(monitor) && !monitor.name.is_empty());
+        let has_names = self.monitors.iter().any(|monitor| !is_rank(monitor.name) && !monitor.name.is_empty());
         let faults = || findings.iter().filter(|finding| finding.severity < Severity::Note);
         let is_listed = |monitor: &&Monitor<'a>| {
             let has_fault = || faults().any(|fault| fault.monitors.iter().any(|name| name == monitor.name));
-            let may_be_duplicate = has_names && is_rank(monitor) && monitor.in_quorum.is_none();
-            !monitor.name.is_empty() && !may_be_duplicate && (!self.is_former_member(monitor) || has_fault())
+            match monitor.name {
+                "" => false,
+                name if is_rank(name) => !has_names || monitor.in_quorum.is_some(),
+                name => !self.ambiguous_monitors.contains(&name) && !self.is_former_member(monitor) || has_fault(),
+            }
         };
         self.monitors.iter().filter(is_listed).collect()
     }
 
-    /// Whether the current quorum's monmap lacks the monitor. A logged monmap may predate the monitor's own lines.
+    /// Whether the current quorum's monmap lacks the monitor, and nothing suggests that it has been added since.
     fn is_former_member(&self, monitor: &Monitor<'_>) -> bool {
-        let is_outdated = |quorum: &QuorumClaim<'_>| {
-            quorum.is_from_log() && monitor.state().is_some_and(|(line, _)| !quorum.observation.is_after(line))
-        };
-        self.is_member(monitor.name) == Some(false)
-            && self.quorum().is_some_and(|quorum| !quorum.contains(monitor.name) && !is_outdated(quorum))
+        let Some(quorum) = self.quorum().filter(|quorum| !quorum.contains(monitor.name)) else { return false };
+        let mut lines = monitor.messages(&[Message::OutOfQuorum]);
+        lines.retain(|check| !is_check_cleared(self.observations, check, "MON_DOWN"));
+        lines.extend(monitor.state().filter(|_| quorum.is_from_log()).map(|(line, _)| line));
+        self.is_member(monitor.name) == Some(false) && lines.iter().all(|line| quorum.observation.is_after(line))
     }
 
     pub fn has_quorum(&self) -> bool {
@@ -214,6 +207,31 @@ impl<'a> Cluster<'a> {
     pub fn is_recent(&self, observation: &Observation, within_us: i64) -> bool {
         observation.at().zip(self.logs_end).is_none_or(|(at, end)| end.since(at) <= within_us)
     }
+}
+
+fn is_rank(name: &str) -> bool {
+    parse_rank_placeholder(name).is_some()
+}
+
+/// Returns the monitors that `quorum` does not list, but that may not be missing from it.
+fn find_ambiguous<'a>(
+    evidence: &Evidence,
+    quorum: &QuorumClaim<'_>,
+    monitors: &[Monitor<'a>],
+    monmap: Option<&Monmap>,
+) -> Vec<&'a str> {
+    let unranked = &evidence.unranked_monitors;
+    let outsiders = monitors.iter().map(|monitor| monitor.name).filter(|name| !quorum.contains(name));
+    // A health summary does not say which of the other monitors are down and which were removed.
+    if is_summary_after_removal(quorum, monmap) {
+        return outsiders.collect();
+    }
+    if quorum.members.iter().any(|name| is_rank(name)) {
+        return outsiders.filter(|name| unranked.iter().any(|other| other == name)).collect();
+    }
+    // Each monitor without a rank accounts for one unresolved rank. If it is in the quorum, any rank may be too.
+    let may_be_member = !quorum.is_from_log() && monmap.is_some() || unranked.iter().any(|name| quorum.contains(name));
+    outsiders.filter(|name| is_rank(name)).take(if may_be_member { usize::MAX } else { unranked.len() }).collect()
 }
 
 /// Whether `quorum` comes from a health summary that counts fewer monitors than `monmap` lists.

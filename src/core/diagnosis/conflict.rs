@@ -190,6 +190,7 @@ pub(super) fn find_rival_quorum<'a>(
 ) -> Option<QuorumClaim<'a>> {
     let may_agree = |claim: &&QuorumClaim<'_>| {
         claim.members.len() == quorum.members.len()
+            && claim.size.zip(quorum.size).is_none_or(|(size, current_size)| size <= current_size)
             && claim.members.iter().all(|name| quorum.contains(name) || parse_rank_placeholder(name).is_some())
     };
     let (agreeing, differing): (Vec<_>, Vec<_>) =

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_check_cleared, latest};
-use crate::input::cluster::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims, is_stray_solo_monmap, may_replace_monmap};
+use crate::input::cluster::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims, is_monmap_outdated, is_stray_solo_monmap};
 use crate::input::logs::Instant;
 use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Period};
 use crate::input::timeline::ClusterChange;
@@ -285,7 +285,7 @@ impl<'a> VerdictInputs<'a, '_> {
         let has_timed_out = timeouts
             .any(|timeout| timeout.is_after(claim_observation) || claim.is_from_log() && timeout.period.is_none());
         if members().any(has_left)
-            || self.observations.iter().any(|other| may_replace_monmap(other, claim_observation))
+            || is_monmap_outdated(claim_observation, self.observations)
             || has_timed_out && claim_observation.reporter.as_ref().is_none_or(|_| claim.is_from_log())
         {
             return false;

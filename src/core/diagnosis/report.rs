@@ -15,6 +15,7 @@ use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
 use crate::input::Evidence;
+use crate::input::cluster::is_monmap_outdated;
 use crate::input::detail::HealthTopic;
 use crate::input::logs::Run;
 use crate::input::observation::{Fact, Observation};
@@ -330,6 +331,9 @@ fn collect_notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bo
     }
     if is_inconclusive && cluster.has_quorum() && cluster.quorum().is_some_and(|quorum| quorum.size.is_none()) {
         notes.push(Phrase::NoteSizeUnknown.into());
+    }
+    if cluster.verdict.last_quorum.as_ref().is_some_and(|it| is_monmap_outdated(it.observation, cluster.observations)) {
+        notes.push(Phrase::NoteOtherMonmap.into());
     }
     if evidence.is_outside_window {
         notes.push(Phrase::NoteOutsideWindow.into());

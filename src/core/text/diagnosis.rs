@@ -166,6 +166,7 @@ phrases! {
         placeholders. Replace them with the real values before you run a command.",
     RealNames = "The real names, which are not part of the report: {names}",
     NoteSizeUnknown = "The input does not show how many monitors the cluster has, so one may be out of quorum.",
+    NoteOtherMonmap = "The input also has a monmap with different members, which may be newer than the status.",
     NoteOutsideWindow = "No log line is within the period of `--since` and `--until`, so the logs were not used.",
     InputOwnReport = "skipped the monscope report that begins at line {line}, because the evidence that it quotes may \
         be out of date",

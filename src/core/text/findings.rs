@@ -92,6 +92,7 @@ phrases! {
         returned an error.",
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
     RivalQuorum = "the input also shows a different quorum ({members}), which may be the newer one",
+    RivalSize = "the input also shows this quorum with {size} monitors in the monmap, which may be the newer state",
     Absent = "{mons} is out of quorum: it may be down, hung or unreachable",
     AbsentPlural = "{mons} are out of quorum: they may be down, hung or unreachable",
     AbsentRunning = "{mons} is running, but is out of quorum",

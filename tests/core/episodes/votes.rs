@@ -195,7 +195,10 @@ fn a_restarted_monitor_is_the_first_to_propose_and_a_heal_lists_every_ack() {
         );
         let steps = last_steps("at 10s partition a b | c d e; at 45s heal");
         // mon.b acked before the heal, unless that starts a new round.
-        let has_all_acks = |step: &Step| matches!(step.kind, StepKind::Acked { voters, .. } if (2..5).all(|id| voters.contains(MonId(id))));
+        let has_all_acks = |step: &Step| match step.kind {
+            StepKind::Acked { voters, .. } => (2..5).all(|id| voters.contains(MonId(id))),
+            _ => false,
+        };
         assert!(steps.iter().any(has_all_acks), "seed {seed}");
     }
 }

@@ -18,7 +18,7 @@ use crate::mon::State;
 use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus, TestPorts};
 use crate::text::Phrase;
 
-/// The time after which probing is no longer a routine part of a start.
+/// The time after which probing is no longer a routine part of a start or a failover.
 const MIN_PROBING_US: i64 = 1_000_000;
 
 pub(super) const DOWN_RULES: &[Rule] = &[
@@ -83,8 +83,13 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
 
 fn detect_rival_quorum<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let Some(rival) = &context.cluster.verdict.rival_quorum else { return Vec::new() };
-    let detection = Detection::new(Vec::new(), Possible, vec![rival.observation]).with("members", names(rival.members));
-    vec![detection.with_evidence(context.cluster.quorum().map(|quorum| quorum.observation))]
+    let quorum = context.cluster.quorum();
+    let detection =
+        Detection::new(Vec::new(), Possible, vec![rival.observation]).with_evidence(quorum.map(|it| it.observation));
+    vec![match rival.size.filter(|_| quorum.is_some_and(|quorum| quorum.has_same_members(rival))) {
+        Some(size) => detection.with_title(Phrase::RivalSize).with("size", size as u64),
+        None => detection.with("members", names(rival.members)),
+    }]
 }
 
 fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -153,8 +158,8 @@ fn detect_isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let isolated_state = |monitor: &Monitor<'a>| {
         let is_routine = |line: &Observation| {
             let is_brief = line.period.is_none_or(|period| period.duration_us() < MIN_PROBING_US);
-            line.has_detail(&Detail::AfterTimeout)
-                || line.has_detail(&Detail::BeforeRank) && is_brief && monitor.messages(&[Message::Started]).is_empty()
+            let is_start = line.has_detail(&Detail::BeforeRank) && monitor.messages(&[Message::Started]).is_empty();
+            is_brief && (is_start || line.has_detail(&Detail::AfterTimeout))
         };
         let probing_state = monitor
             .logged_state()

@@ -4,6 +4,6 @@ mod monmap;
 mod quorum;
 mod scenario;
 
-pub(crate) use monmap::{choose_monmap, is_stray_solo_monmap, is_unrelated, may_replace_monmap};
+pub(crate) use monmap::{choose_monmap, is_monmap_outdated, is_stray_solo_monmap, is_unrelated};
 pub(crate) use quorum::{MAX_HEALTH_LAG_SECS, QuorumClaim, StatusClaims};
 pub(super) use scenario::derive_scenario;

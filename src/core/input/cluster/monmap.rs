@@ -42,17 +42,26 @@ pub(crate) fn is_unrelated(observation: &Observation, cluster_monmap: Option<&Mo
         && !reported_monmap.members.iter().any(|member| is_cluster_member(member) || is_ceph_placeholder(&member.name))
 }
 
-/// Whether `other` has a monmap with different members that may have replaced the one in `status`.
+/// Whether the newest monmap in the input has other members than `status`, and may have replaced its monmap.
 ///
-/// `ceph status` prints no epoch, so it gives way only to a `ceph mon dump` that is not pasted above it. A monitor's
-/// own monmap may be outdated, and `monmaptool` prints a file that the cluster may never have used.
-pub(crate) fn may_replace_monmap(other: &Observation, status: &Observation) -> bool {
-    let Some((monmap, status_monmap)) = other.monmap().zip(status.monmap()) else { return false };
-    let may_be_newer = monmap.epoch > status_monmap.epoch
-        && (status_monmap.epoch.is_some() || other.source.summary == "ceph mon dump" && !status.is_after(other));
-    may_be_newer
-        && monmap.fsid.as_ref().zip(status_monmap.fsid.as_ref()).is_none_or(|(a, b)| a == b)
-        && !monmap.has_same_members(status_monmap)
+/// `ceph status` prints no epoch. It gives way to a `ceph mon dump` below it, and to a dump or log that may be newer
+/// and has a further member. A monitor's own monmap may be outdated, and `monmaptool` prints a file that the cluster
+/// may never have used.
+pub(crate) fn is_monmap_outdated(status: &Observation, observations: &[Observation]) -> bool {
+    let Some(old) = status.monmap() else { return false };
+    let is_same_cluster = |new: &Monmap| new.fsid.as_ref().zip(old.fsid.as_ref()).is_none_or(|(a, b)| a == b);
+    let monmaps = || observations.iter().filter_map(|it| Some((it, it.monmap().filter(|new| is_same_cluster(new))?)));
+    let newest_epoch = monmaps().filter_map(|(_, monmap)| monmap.epoch).max().filter(|epoch| Some(*epoch) > old.epoch);
+    let may_replace = |(source, new): (&Observation, &Monmap)| {
+        let is_dump = source.source.summary == "ceph mon dump";
+        let has_further_member = new.members.iter().any(|member| old.member(&member.name).is_none());
+        old.epoch.is_some()
+            || is_dump && source.is_after(status)
+            || (is_dump || source.period.is_some()) && has_further_member && !status.is_after(source)
+    };
+    monmaps()
+        .filter(|(_, new)| new.epoch.is_some() && new.epoch == newest_epoch && !new.has_same_members(old))
+        .any(may_replace)
 }
 
 /// Picks the cluster (by fsid) that the observations support best, and returns its newest monmap. Ties go to the most
@@ -103,7 +112,7 @@ pub(crate) fn choose_monmap(observations: &[Observation]) -> Option<&Monmap> {
             later_claims.iter().rev().find_map(|claim| claim.observation.monmap()).filter(replaces_newest)
         }
         None => candidates()
-            .filter(|(source, _)| is_quorum_status(source) && !may_replace_monmap(newest_source, source))
+            .filter(|(source, _)| is_quorum_status(source) && !is_monmap_outdated(source, observations))
             .map(|(_, monmap)| monmap)
             .rfind(replaces_newest),
     };

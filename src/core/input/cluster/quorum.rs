@@ -106,13 +106,8 @@ impl<'a> StatusClaims<'a> {
     }
 
     pub fn newest(self) -> Option<QuorumClaim<'a>> {
-        // Without timestamps, a log may be in either order, so any line that clears a check may be the newer one.
-        let may_have_cleared = |check: &QuorumClaim<'_>| {
-            let is_in_same_file = |line: &Observation| line.source.file == check.observation.source.file;
-            self.observations.iter().any(|line| is_in_same_file(line) && line.clears_check("MON_DOWN"))
-        };
-        let best =
-            self.iter().filter(|claim| !claim.is_logged_check() || !may_have_cleared(claim)).max_by_key(|claim| {
+        let best = self.iter().filter(|claim| !claim.is_logged_check() || !self.may_have_cleared(claim)).max_by_key(
+            |claim| {
                 let source = &claim.observation.source;
                 (
                     !claim.members.is_empty(),
@@ -122,7 +117,8 @@ impl<'a> StatusClaims<'a> {
                     source.file,
                     source.line,
                 )
-            })?;
+            },
+        )?;
         // Later output in the same file takes precedence, even if it prints no epoch.
         let later_claims = self.later_than(&best);
         let last = later_claims.last().filter(|last| last.epoch.is_none() && last.differs_from(&best));
@@ -144,6 +140,12 @@ impl<'a> StatusClaims<'a> {
         claims
     }
 
+    /// Whether the file of `check` also says that it cleared. Without timestamps, a log may be in either order.
+    fn may_have_cleared(self, check: &QuorumClaim<'_>) -> bool {
+        let mut lines = self.observations.iter().filter(|line| line.source.file == check.observation.source.file);
+        lines.any(|line| line.period.is_none() && line.clears_check("MON_DOWN"))
+    }
+
     /// Whether health output replaces `status`. It must report a monitor as down, so that it gives no all-clear.
     fn is_health_current(self, health: &QuorumClaim<'_>, status: &QuorumClaim<'_>) -> bool {
         // In JSON, the overall health can follow the checks of the same output.
@@ -153,10 +155,16 @@ impl<'a> StatusClaims<'a> {
                 && line.is_after(health.observation)
                 && (starts_output || line.has_health("HEALTH_OK"))
         };
+        // The log also repeats lines of `ceph health detail`, but not its first line.
+        let has_heading = self.observations.iter().any(|line| {
+            matches!(line.fact, Fact::Quorum(Quorum { starts_health_output: true, .. }))
+                && line.is_after(status.observation)
+        });
         // Soon after an election, a check can still list a monitor that has failed.
         let may_be_stale = status.age_secs <= Some(MAX_HEALTH_LAG_SECS) && health.members.len() > status.members.len();
         health.observation.is_after(status.observation)
             && !health.is_logged_check()
+            && (has_heading || !self.may_have_cleared(health))
             && health.size > Some(health.members.len())
             && !self.observations.iter().any(is_later_output)
             && !may_be_stale

@@ -26,9 +26,9 @@ pub(crate) enum Detail {
     CheckHeading,
     /// The monitor is electing, and has started another round because the last one had no winner.
     RepeatedRound,
-    /// The monitor is probing because a timeout has just fired, as in every failover.
+    /// The monitor began probing because a timeout fired, as in every failover.
     AfterTimeout,
-    /// The monitor is probing before it has a rank, as at every start.
+    /// The monitor began probing before it had a rank, as at every start.
     BeforeRank,
     /// The overall health, such as `HEALTH_OK`.
     Health(&'static str),

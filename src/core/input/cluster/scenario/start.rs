@@ -1,7 +1,7 @@
 //! Decides which monitors are running when the simulation starts, and records the observed quorum.
 
 use super::{ObservedCluster, members};
-use crate::input::cluster::{QuorumClaim, StatusClaims, may_replace_monmap};
+use crate::input::cluster::{QuorumClaim, StatusClaims, is_monmap_outdated};
 use crate::input::observation::{Fact, Observation};
 use crate::input::status::Listing;
 use crate::mon::MonId;
@@ -83,7 +83,7 @@ fn state_from_quorum<'a>(cluster: &ObservedCluster<'a>, scenario: &mut Scenario)
         .any(|(answer, name, _)| newest_claim.contains(name) && newest_claim.is_ended_by(answer))
     {
         initial_state.leader_status = Led::Nobody;
-    } else if cluster.observations.iter().any(|other| may_replace_monmap(other, newest_claim.observation)) {
+    } else if is_monmap_outdated(newest_claim.observation, cluster.observations) {
         // The quorum was reported for another monmap, so the scenario must not present it as observed.
         initial_state.leader_status = Led::Unsaid;
     } else if let Some((listing, _)) =

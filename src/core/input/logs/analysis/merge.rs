@@ -137,7 +137,7 @@ impl MonitorResolver<'_> {
     }
 
     /// Adds placeholders for monitors that no line names. The highest rank, or the total in a health check, shows how
-    /// many monitors exist. A monitor without a rank may be one of them, if it has a log or has called an election.
+    /// many monitors exist. Adds none if the monitors that are known only by name could have all the missing ranks.
     fn add_unnamed_monitors(&mut self, events: &[Event]) {
         let rank_count = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
         let health_checks =
@@ -146,8 +146,12 @@ impl MonitorResolver<'_> {
         let calls = events.iter().filter(|event| event.kind == EventKind::ElectionCall);
         let callers: BTreeSet<usize> = calls.filter_map(|call| self.index_by_ref.get(&call.mon).copied()).collect();
         let is_counted = |(index, mon): &(usize, &Mon)| mon.is_member() || mon.log.is_some() || callers.contains(index);
+        let has_placeholder = self.index_by_ref.keys().any(|mon_ref| matches!(mon_ref, MonitorRef::Rank(_)));
+        if !has_placeholder && self.mons.iter().enumerate().filter(is_counted).count() >= member_count as usize {
+            return;
+        }
         for rank in 0..MAX_RANKS {
-            let known_count = self.mons.iter().enumerate().filter(is_counted).count();
+            let known_count = self.mons.iter().filter(|mon| mon.is_member()).count();
             if known_count < member_count as usize && !self.mon_by_rank.contains_key(&rank) {
                 self.resolve(MonitorRef::Rank(rank));
             }

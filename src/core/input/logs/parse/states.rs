@@ -173,7 +173,11 @@ impl StateTracker {
         match self.current_states.get_mut(name) {
             Some(current_state) if current_state.fact == Fact::State(state) && !is_new_election(current_state, at) => {
                 if current_state.at() <= at {
-                    (current_state.source, current_state.detail) = (make_source(), detail.map(Box::new));
+                    current_state.source = make_source();
+                    // Keep the reason for probing. The period shows whether the monitor has been probing for long.
+                    if state != State::Probing || at.is_none() {
+                        current_state.detail = detail.map(Box::new);
+                    }
                 }
                 current_state.period = current_state.period.into_iter().chain(at.map(Period::at)).reduce(Period::union);
             }
