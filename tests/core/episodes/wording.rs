@@ -25,6 +25,13 @@ fn a_vote_still_counts_after_its_voter_is_lost() {
 }
 
 #[test]
+fn a_title_gives_the_time_of_a_later_action_of_the_same_kind() {
+    let player = play_until("monitors 5; at 10s pause d; at 14s pause c", 60);
+    let text = super::transcript(&player, &mut Episodes::default(), Lang::En);
+    assert!(text.contains("mon.d; ") && text.contains("mon.c at 14"), "{text}");
+}
+
+#[test]
 fn the_rounds_of_an_old_minority_do_not_explain_a_lost_quorum() {
     for fault in ["kill c", "kill d", "pause c", "partition c | a b d e"] {
         for text in last_episodes(&format!("at 10s partition a b | c d e; at 40s {fault}")) {

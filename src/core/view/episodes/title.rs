@@ -12,6 +12,9 @@ use crate::view::wording::{Lang, Phrase};
 /// The number of folded repetitions that are searched for distinct actions.
 const MAX_REPETITIONS_READ: usize = 64;
 
+/// A title gives the time of an action that comes at least this much later.
+const MIN_STATED_DELAY: Span = Span::from_secs(1);
+
 impl Names<'_> {
     pub(super) fn episode_title(&self, episode: &Episode<'_>) -> String {
         let lang = self.lang;
@@ -19,9 +22,12 @@ impl Names<'_> {
             return Phrase::EpisodePeriodic.with("actions", self.scripted_commands(episode.actions, true)).text(lang);
         }
         let mut entries = episode.actions.to_vec();
-        entries.dedup_by(|next, previous| next.by == previous.by && merge(&mut previous.action, &next.action));
+        entries.dedup_by(|next, previous| {
+            let is_simultaneous = next.at.since(previous.at) < MIN_STATED_DELAY;
+            next.by == previous.by && is_simultaneous && merge(&mut previous.action, &next.action)
+        });
         let describe = |entry: &Scripted| match entry.at.since(episode.start) {
-            delay if delay < Span::from_secs(1) => self.did(entry),
+            delay if delay < MIN_STATED_DELAY => self.did(entry),
             _ => Phrase::EpisodeLaterAction
                 .with("action", self.did(entry))
                 .with("at", lang.span_whole(Span(entry.at.0)))
