@@ -32,6 +32,13 @@ fn a_title_gives_the_time_of_a_later_action_of_the_same_kind() {
 }
 
 #[test]
+fn a_winner_that_left_a_voter_out_is_not_excused_by_a_later_crash() {
+    let script = "monitors 3; at 0s drop ack c -> a #1; at 5500ms kill a";
+    let text = super::transcript(&play_until(script, 60), &mut Episodes::default(), Lang::En);
+    assert!(text.contains("mon.a had won without mon.c's vote."), "{text}");
+}
+
+#[test]
 fn the_rounds_of_an_old_minority_do_not_explain_a_lost_quorum() {
     for fault in ["kill c", "kill d", "pause c", "partition c | a b d e"] {
         for text in last_episodes(&format!("at 10s partition a b | c d e; at 40s {fault}")) {

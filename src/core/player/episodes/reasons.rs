@@ -232,7 +232,10 @@ impl Trigger {
         let flights =
             world.wire().flying().filter(|it| [(mon, peer.id), (peer.id, mon)].contains(&(it.message.from, it.to)));
         let delay = flights.filter_map(|flight| Some(flight.due?.since(flight.sent))).max().unwrap_or_default();
+        let candidate_status = self.candidate_status.filter(|_| kind == Kind::Victory);
+        let was_left_out = candidate_status == Some(PeerStatus::WonWithout);
         let status = match (fault_with(peer.id), followed, paxos_timer) {
+            _ if !world.process(peer.id).up && was_left_out => PeerStatus::WonWithout,
             _ if !world.process(peer.id).up => PeerStatus::Down,
             _ if !world.is_running(peer.id) && followed.is_none() => PeerStatus::Paused,
             (Some(Obstruction::Cut), ..) if kind != Kind::Victory => return None,
@@ -242,7 +245,7 @@ impl Trigger {
             }
             (Some(Obstruction::Retransmitting), ..) => PeerStatus::Lossy,
             (Some(obstruction), ..) => PeerStatus::Unreachable(obstruction),
-            _ if self.candidate_status.is_some() && kind == Kind::Victory => self.candidate_status?,
+            _ if candidate_status.is_some() && !was_left_out => candidate_status?,
             (_, Some(other), _) if other != mon => PeerStatus::Follows(other),
             _ if delay >= MIN_NOTABLE_SHIFT => PeerStatus::Slow(delay_on(world, peer.id, mon)),
             _ if peer.state.is_searching() => PeerStatus::Probing,

@@ -11,7 +11,7 @@ struct LatestAck {
     voter: MonId,
     candidate: MonId,
     epoch: u32,
-    /// What became of the candidate's victory message to the voter, if there was one.
+    /// What became of the candidate's victory, if it won.
     victory: Option<PeerStatus>,
 }
 
@@ -20,6 +20,12 @@ pub(super) struct VoterTracker(Vec<LatestAck>);
 
 impl VoterTracker {
     pub fn record(&mut self, event: &Event) {
+        if event.kind == EventKind::Victory {
+            let is_uncounted = |ack: &&mut LatestAck| {
+                Some(ack.candidate) == event.mon && ack.epoch + 1 == event.epoch && ack.victory.is_none()
+            };
+            self.0.iter_mut().filter(is_uncounted).for_each(|ack| ack.victory = Some(PeerStatus::WonWithout));
+        }
         let Event { mon: Some(mon), peer: Some(peer), message_epoch: epoch, .. } = *event else { return };
         let (ends, victory) = match (event.kind, event.message) {
             (EventKind::Send, Some(Kind::Ack)) => {
