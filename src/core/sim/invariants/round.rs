@@ -3,7 +3,7 @@
 use super::{Observation, PreviousState, ViolationReporter};
 use crate::mon::message::ElectionOp;
 use crate::mon::tracker::ConnectionTracker;
-use crate::mon::{Addr, Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy, Timer};
+use crate::mon::{Addr, Branch, Kind, MonId, Monitor, Rank, RankSet, State, Strategy};
 use crate::sim::Property;
 
 pub(super) fn check(
@@ -84,11 +84,7 @@ fn check_majority(observation: &Observation<'_>, previous: &PreviousState, repor
         let new_voters = RankSet(quorum.0 & !previous.voters.0);
         let new_ack_count = usize::from(observation.event.message == Some(Kind::Ack));
         let matches_voters = new_voters.len() <= new_ack_count && RankSet(previous.voters.0 & !quorum.0).is_empty();
-        // Without acks from every member, the candidate must wait for the election timer.
-        let may_declare_victory =
-            observation.event.timer == Some(Timer::Election) || quorum.len() == monitor.monmap.len();
-        let is_valid =
-            is_majority && includes_self && (observation.is_sole_member() || matches_voters && may_declare_victory);
+        let is_valid = is_majority && includes_self && (observation.is_sole_member() || matches_voters);
         reporter.ensure(is_valid, Property::Majority, previous.epoch.1);
     }
 }

@@ -71,10 +71,10 @@ fn safe_3_detects_a_quorum_that_differs_from_the_voters() {
         let mut run = declare_victory(0, quorum);
         run.assert_violation(Property::Majority, run.last_epoch_change(MON_A));
     }
+    // A majority is safe at any time, although Ceph waits for the timeout.
     let mut before_timeout_run = declare_victory(0, &[0, 1, 2]);
-    let epoch_event = before_timeout_run.last_epoch_change(MON_A);
     before_timeout_run.event.timer = None;
-    before_timeout_run.assert_violation(Property::Majority, epoch_event);
+    before_timeout_run.assert_no_violations();
     // Including a monitor that never acked also violates SAFE-4.
     let violations = declare_victory(0, &[0, 1, 2, 3]).violations();
     let properties: Vec<_> = violations.iter().map(|violation| violation.property).collect();
