@@ -34,6 +34,8 @@ pub(super) struct LeadershipChecker {
     followed_leaders: Vec<Option<(u32, Rank, EventId)>>,
     /// The recent events at which a leader finished the Paxos collect phase.
     leader_activations: VecDeque<EpochEvent>,
+    /// For each monitor, the last epoch in which it was an active leader.
+    active_epochs: Vec<Option<u32>>,
     victories: VecDeque<EpochEvent>,
     round_starts: VecDeque<EpochEvent>,
     /// The latest event that may have prevented the delivery of an election message.
@@ -45,6 +47,7 @@ impl LeadershipChecker {
         Self {
             roles: vec![INITIAL_ROLE; monitor_count],
             followed_leaders: vec![None; monitor_count],
+            active_epochs: vec![None; monitor_count],
             ..Self::default()
         }
     }
@@ -80,11 +83,11 @@ impl LeadershipChecker {
                 Some(follow_event),
             );
         }
-        if is_active_leader(monitor)
-            && !has_wiped_store
-            && let Some(rival) = find_rival(&self.leader_activations, epoch, monitor.id)
-        {
-            reporter.ensure(false, Property::OneLeaderActive, Some(rival.event));
+        // Only the leader that becomes active later reports a pair, and only once.
+        if is_active_leader(monitor) && !has_wiped_store && self.active_epochs[mon_index] != Some(epoch) {
+            for rival in rivals(&self.leader_activations, epoch, monitor.id) {
+                reporter.ensure(false, Property::OneLeaderActive, Some(rival.event));
+            }
         }
         if role_of(monitor) != self.roles[mon_index] && !observation.is_sole_member() {
             reporter.ensure(has_valid_leader(monitor), Property::RankOrder, None);
@@ -94,7 +97,7 @@ impl LeadershipChecker {
     /// Checks SAFE-6c: at most one monitor wins an election round in which all messages arrived in time. `World`
     /// discards the violation if a fault is still in effect.
     fn check_single_victory(&self, monitor: &Monitor, epoch: u32, reporter: &mut ViolationReporter<'_>) {
-        let Some(rival) = find_rival(&self.victories, epoch, monitor.id) else {
+        let Some(rival) = rivals(&self.victories, epoch, monitor.id).next() else {
             return;
         };
         let round_epoch = epoch.wrapping_sub(1);
@@ -125,6 +128,7 @@ impl LeadershipChecker {
         let is_duplicate = |entry: &EpochEvent| entry.epoch == epoch && entry.mon == monitor.id;
         if is_active_leader(monitor) && !self.leader_activations.iter().any(is_duplicate) {
             push_bounded(&mut self.leader_activations, entry_for_epoch(epoch));
+            self.active_epochs[monitor.id.index()] = Some(epoch);
         }
     }
 }
@@ -133,9 +137,9 @@ fn role_of(monitor: &Monitor) -> Role {
     Role { epoch: monitor.elector.epoch(), state: monitor.state, leader: monitor.leader }
 }
 
-/// Returns the latest entry for `epoch` from a monitor other than `mon`.
-fn find_rival(entries: &VecDeque<EpochEvent>, epoch: u32, mon: MonId) -> Option<EpochEvent> {
-    entries.iter().rev().find(|entry| entry.epoch == epoch && entry.mon != mon).copied()
+/// Returns the entries for `epoch` from monitors other than `mon`, latest first.
+fn rivals(entries: &VecDeque<EpochEvent>, epoch: u32, mon: MonId) -> impl Iterator<Item = &EpochEvent> {
+    entries.iter().rev().filter(move |entry| entry.epoch == epoch && entry.mon != mon)
 }
 
 /// Returns whether the monitor leads at least one peon and has finished its collect phase.
