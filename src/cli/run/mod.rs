@@ -6,6 +6,7 @@ pub(crate) mod simulation;
 #[cfg(test)]
 mod tests;
 mod text;
+mod violations;
 
 use std::io::{self, BufWriter, IsTerminal};
 use std::path::PathBuf;

@@ -9,6 +9,7 @@ use monscope_core::scenario::{Expect, Scenario};
 use monscope_core::sim::{Event, Trace};
 use monscope_core::text::{Lang, Phrase};
 
+use super::violations::Violations;
 use crate::output;
 use crate::progress::Progress;
 
@@ -62,10 +63,13 @@ pub(super) fn play<E>(
 }
 
 /// Plays a scenario up to `until`, or to the time at which a limit stops it.
-pub(super) fn replay(scenario: Scenario, until: Time, lang: Lang) -> Player {
-    let mut player = Player::new(scenario);
-    let Ok(_) = play(&mut player, until, lang, &Progress::hidden(), |_, _| Ok::<(), Infallible>(()));
-    player
+pub(super) fn replay(scenario: Scenario, until: Time, lang: Lang) -> (Player, Violations) {
+    let (mut player, mut violations) = (Player::new(scenario), Violations::default());
+    let Ok(_) = play(&mut player, until, lang, &Progress::hidden(), |_, events| {
+        violations.record(events);
+        Ok::<(), Infallible>(())
+    });
+    (player, violations)
 }
 
 fn expectation_status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {

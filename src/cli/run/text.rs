@@ -14,6 +14,7 @@ use monscope_core::view::comparison::ComparisonSummary;
 use monscope_core::view::{Scene, gather, log, still};
 
 use super::simulation::{self, Outcome, Status};
+use super::violations::Violations;
 use crate::output::{BOLD, FAILURE, PLAIN, Report, SUCCESS, WARNING};
 use crate::progress::Progress;
 
@@ -60,11 +61,13 @@ pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, prog
     let mut last_leader = None;
     let mut skewed_mons = Vec::new();
     let mut caveats = Vec::new();
+    let mut violations = Violations::default();
     let mut on_events = |player: &Player, events: &[Event]| {
         if last_leader != player.world().serving() {
             last_leader = player.world().serving();
             caveats.extend(release_caveat(player, lang).filter(|caveat| !caveats.contains(caveat)));
         }
+        violations.record(events);
         for timecheck in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
             if !timecheck.skewed().eq(skewed_mons.iter().copied()) {
                 skewed_mons = timecheck.skewed().collect();
@@ -104,6 +107,9 @@ pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, prog
     let world = player.world();
     let totals = Phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
     report.line(PLAIN, totals.text(lang));
+    for sentence in violations.sentences(player, lang) {
+        report.line(FAILURE, sentence);
+    }
     for caveat in caveats {
         report.line(WARNING, caveat);
     }
@@ -125,9 +131,9 @@ pub(super) fn summarize(player: &mut Player, end: Option<Time>, lang: Lang, prog
 fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<String> {
     let Some(comparison) = Comparison::of(first_run) else { return Vec::new() };
     let end = if comparison.includes(first_run.now()) { first_run.now() } else { comparison.end() };
-    let second_run = simulation::replay(comparison.second().clone(), end, lang);
+    let (second_run, second_violations) = simulation::replay(comparison.second().clone(), end, lang);
     let truncated_first_run = (second_run.now() < first_run.now())
-        .then(|| simulation::replay(first_run.scenario().clone(), second_run.now(), lang));
+        .then(|| simulation::replay(first_run.scenario().clone(), second_run.now(), lang).0);
     let first_run = truncated_first_run.as_ref().unwrap_or(first_run);
     let ComparisonSummary { sentence, rows } = match comparison.real_run() {
         Some(real_run) => ComparisonSummary::with_real_run(first_run, real_run, lang),
@@ -141,6 +147,10 @@ fn write_comparison(report: &mut Report, first_run: &Player, lang: Lang) -> Vec<
     for row in &rows {
         let line = Phrase::CompareCliRow.with("run", &row.label).with("leader", row.leader_text(lang));
         report.line(PLAIN, line.with("n", u64::from(row.elections)).with("span", row.blocked_text(lang)).text(lang));
+    }
+    for sentence in second_violations.sentences(&second_run, lang) {
+        let line = Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", sentence);
+        report.line(FAILURE, line.text(lang));
     }
     let limit_warning = simulation::limit_warning(&second_run, lang)
         .map(|warning| Phrase::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning));

@@ -13,6 +13,8 @@ phrases! {
     CliSimulated = "This output comes from a simulation. To diagnose the real cluster, use `monscope why`.",
     CliState = "{headline}. {detail}",
     CliEnd = "At {at} s: {state}",
+    CliViolation = "{what} was violated by {mon} at {at} s: {why}.",
+    CliViolations = "{what} was violated {n} times, first by {mon} at {at} s: {why}.",
     CliTotals = "Elections won: {n}. Map updates were blocked for {span} in total, including startup.",
     CliExpectations = "Expectations: {met} met, {failed} failed, {skipped} skipped.",
     CliSweepEndsEarly = "some or all runs end before the scenario's last action, which each run delays by a random \

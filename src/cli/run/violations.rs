@@ -1,0 +1,34 @@
+//! Lists the invariants that a run has violated.
+
+use std::collections::BTreeMap;
+
+use monscope_core::player::Player;
+use monscope_core::sim::{Event, EventKind, Property};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::inspect::fields::Names;
+
+/// The first violation of each invariant, and the number of its violations. A long run's trace does not keep them.
+#[derive(Default)]
+pub(super) struct Violations(BTreeMap<Property, (Event, u64)>);
+
+impl Violations {
+    pub fn record(&mut self, events: &[Event]) {
+        for event in events.iter().filter(|event| event.kind == EventKind::Violation) {
+            self.0.entry(Property::ALL[event.index as usize]).or_insert((*event, 0)).1 += 1;
+        }
+    }
+
+    /// Returns one sentence for each violated invariant.
+    pub fn sentences(&self, player: &Player, lang: Lang) -> impl Iterator<Item = String> {
+        self.0.iter().map(move |(property, &(first, count))| {
+            let phrase = if count == 1 { Phrase::CliViolation } else { Phrase::CliViolations };
+            phrase
+                .with("what", property.id())
+                .with("n", count)
+                .with("mon", first.mon.map(|mon| Names { player, lang }.mon(mon)).unwrap_or_default())
+                .with("at", format!("{:.3}", first.at.0 as f64 / 1e6))
+                .with("why", lang.broken(*property))
+                .text(lang)
+        })
+    }
+}
