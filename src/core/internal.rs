@@ -40,6 +40,7 @@ pub use crate::player::episodes::conclusion::{
 };
 pub use crate::player::episodes::fault::Fault;
 pub use crate::player::episodes::requests::FailedRequests;
+pub use crate::player::episodes::rule_blame::{Improvement, RuleBlame};
 pub use crate::player::episodes::scores::{Penalty, ScoreComparison};
 pub use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,

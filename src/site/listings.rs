@@ -10,6 +10,13 @@ pub(crate) fn parse_link(line: &str) -> Option<&str> {
     line.trim_end().strip_prefix('[')?.strip_suffix(&format!("](../src/core/{PATH})"))
 }
 
+/// Returns a line with only its edition and Ceph's branch ids, unless it exists only while an election rule is off.
+fn ceph_line(line: &str) -> Option<String> {
+    let is_shown = |word: &&str| *word != "routine" && !word.starts_with("on:") && !word.ends_with("-OFF");
+    let words: Vec<&str> = line.split(' ').filter(is_shown).collect();
+    (!line.contains(" off:")).then(|| words.join(" ").trim_end_matches([' ', '|']).to_owned())
+}
+
 /// Renders both editions of each function that `label` names in backticks.
 pub(crate) fn render(label: &str, listings: &str) -> Result<String> {
     let mut markdown = format!("<details class=\"listings\">\n<summary>{}</summary>\n\n", label.replace('`', ""));
@@ -19,9 +26,7 @@ pub(crate) fn render(label: &str, listings: &str) -> Result<String> {
             let (edition, signature) = header.trim_end().split_once(' ').unwrap_or_default();
             if signature.split([':', '(']).any(|part| part == name) {
                 let editions = edition.replace("both", "luminous, modern");
-                let body =
-                    body.lines().map(|line| line.replace(" routine", "").trim_end_matches([' ', '|']).to_owned());
-                let body = Vec::from_iter(body).join("\n");
+                let body = Vec::from_iter(body.lines().filter_map(ceph_line)).join("\n");
                 markdown += &format!("`{signature}` ({editions})\n\n```text\n{}\n```\n\n", body.trim_end());
             }
         }
@@ -36,7 +41,8 @@ mod tests {
 
     #[test]
     fn a_link_expands_to_both_editions_with_branch_ids() -> Result<()> {
-        let listings = "\n== luminous A::f(x)\na | routine F-1\n\n== modern B::f\nb | routine\n\n== both A::f2\nc\n";
+        let listings = "\n== luminous A::f(x)\na | routine on:x F-1 F-1-OFF\nz | off:x\n\n\
+            == modern B::f\nb | routine\n\n== both A::f2\nc\n";
         let markdown = render("Pseudocode: `f`", listings)?;
         assert!(markdown.contains("`A::f(x)` (luminous)\n\n```text\na | F-1\n```"), "{markdown}");
         assert!(markdown.contains("`B::f` (modern)\n\n```text\nb\n```") && !markdown.contains("f2"), "{markdown}");

@@ -6,7 +6,7 @@ mod causes;
 mod conclusions;
 mod oracle;
 mod properties;
-mod random;
+pub(crate) mod random;
 mod votes;
 mod wording;
 

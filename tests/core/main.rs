@@ -10,6 +10,7 @@ mod field;
 mod gallery;
 mod liveness;
 mod phases;
+mod rules;
 mod share;
 mod soak;
 mod stories;

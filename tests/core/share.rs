@@ -2,7 +2,7 @@
 
 use monscope_core::internal::{Draft, Opening, Sender, Shared};
 use monscope_core::lesson::{Command, Lesson, Phase};
-use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::mon::{ElectionRule, MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::gallery::{self, GALLERY};
 use monscope_core::scenario::links::page_options::read_url;
@@ -99,13 +99,15 @@ impl Session {
     #[track_caller]
     fn assert_same_events(&self, other: &Self, context: &str) {
         assert_eq!(self.player.now(), other.player.now(), "{context}");
+        assert_eq!(self.player.scenario().rules_off, other.player.scenario().rules_off, "{context}");
         assert!(self.player.events() == other.player.events(), "{context}: the events differ");
     }
 }
 
 fn stories() -> Vec<Scenario> {
     let lessons = lessons().into_iter().map(|(_, mut scenarios)| scenarios.remove(0));
-    GALLERY.iter().map(|entry| entry.scenario()).chain(lessons).chain(read(QUIZ)).collect()
+    let rules = ElectionRule::NAMES.map(|name| read(&format!("{QUIZ}rule {name} off\n")).expect("a lesson"));
+    GALLERY.iter().map(|entry| entry.scenario()).chain(lessons).chain(read(QUIZ)).chain(rules).collect()
 }
 
 fn end_of(story: &Scenario) -> Time {

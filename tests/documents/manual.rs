@@ -398,7 +398,8 @@ fn the_text_and_json_of_each_grammar_row_are_equivalent() {
                     fields = format!("{network} }}, {fields}");
                 }
             }
-            for (name, value) in [("monscope", "1"), ("monitors", "5"), ("edition", "\"modern\"")] {
+            let edition = if text.contains("rule ") { "\"luminous\"" } else { "\"modern\"" };
+            for (name, value) in [("monscope", "1"), ("monitors", "5"), ("edition", edition)] {
                 if !fields.starts_with(&format!("\"{name}\"")) {
                     lines = format!("{name} {}\n{lines}", value.trim_matches('"'));
                     fields = format!("{fields}, \"{name}\": {value}");

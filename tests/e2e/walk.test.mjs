@@ -6,7 +6,7 @@ import { sample } from "./variants.mjs";
 import { MOVES, act, actAndUndo } from "./walk/actions.mjs";
 import { LOOKS } from "./walk/looks.mjs";
 import { shareLink } from "./walk/share.mjs";
-import { STARTS } from "./walk/starts.mjs";
+import { RULES_OFF_START, STARTS } from "./walk/starts.mjs";
 import { Walk } from "./walk/walk.mjs";
 
 const withPage = harness();
@@ -16,7 +16,8 @@ const SCREENS = [
   // A walk clicks even here. Its taps would follow so quickly that the browser could count two as a double tap.
   { name: "phone", options: { viewport: { width: 360, height: 640 }, hasTouch: true } },
 ];
-const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
+const SEEDS = Array.from({ length: 120 }, (_, seed) => seed);
+const FIRST_RULES_OFF_SEED = 100;
 /** Odd, so that eight consecutive seeds of the sample cover each start on each screen. */
 const SAMPLE_STEP = 13;
 const ROUNDS = 6;
@@ -33,7 +34,7 @@ async function walkThrough(walk, start) {
 }
 
 for (const seed of sample(SEEDS, SAMPLE_STEP)) {
-  const start = STARTS[seed % STARTS.length];
+  const start = seed >= FIRST_RULES_OFF_SEED ? RULES_OFF_START : STARTS[seed % STARTS.length];
   const screen = SCREENS[Math.floor(seed / STARTS.length) % SCREENS.length];
   test(`walk ${seed} ${start.name}, on a ${screen.name}`, () =>
     withPage({ clock: "manual", ...screen.options }, async (page) => {

@@ -143,7 +143,10 @@ impl Story {
             let line = player.scenario().expect_line(expect);
             assert_eq!(*met, Met::Yes, "{}: {line}", self.name);
         }
-        assert_eq!(player.world().violations(), [], "{}", self.name);
+        // The invariants hold only with every rule on.
+        if player.scenario().rules_off.is_empty() {
+            assert_eq!(player.world().violations(), [], "{}", self.name);
+        }
         player
     }
 

@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use monscope_core::internal::{CodeFunction, CodeLine, DecisionCode, Listings};
 use monscope_core::mon::branches::{BRANCHES, Procedure};
-use monscope_core::mon::{Branch, Edition, Kind, MonId, Time};
+use monscope_core::mon::{Branch, Edition, ElectionRule, Kind, MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::{Event, EventKind};
@@ -215,6 +215,21 @@ fn listings_agree_with_random_runs() {
     }
     for branch in [Branch::Propose5a, Branch::AClassic2b, Branch::ADisallow3, Branch::AConn2, Branch::AConn7b1] {
         assert!(marked.contains(&branch), "no run took {}", branch.id());
+    }
+}
+
+#[test]
+fn listings_agree_with_any_rules_off_and_mark_the_changed_lines() {
+    for mask in 1..16 {
+        let rules = Vec::from_iter(ElectionRule::ALL.into_iter().filter(|rule| mask >> *rule as u8 & 1 == 1));
+        let lines = String::from_iter(rules.iter().map(|rule| format!("rule {} off\n", rule.name())));
+        // Every fifth seed gives a Luminous cluster.
+        let player = play(&(random_scenario(mask * 5) + &lines), 100);
+        assert!(check_run(&player).into_iter().all(|branch| player.scenario().rules_off.has_branch(branch)));
+        let code = Listings::embedded().function(Edition::Luminous, player.scenario().rules_off, "dispatch_op");
+        let timeout = Listings::embedded().function(Edition::Luminous, player.scenario().rules_off, "expire");
+        let is_marked = |rule| code.iter().chain(&timeout).flat_map(all_lines).any(|it| it.rule == Some((rule, true)));
+        assert_eq!(Vec::from_iter(ElectionRule::ALL.into_iter().filter(|rule| is_marked(*rule))), rules);
     }
 }
 

@@ -345,6 +345,9 @@ export interface Question {
 }
 
 /** One way in which the second run of a comparison differs from the first. */
+/** A rule of the Luminous election that a scenario can turn off. */
+export type ElectionRule = "majority" | "wait_for_all" | "voter_grace" | "admit_outsider";
+
 export type Change =
   | { strategy: Strategy }
   | { edition: "luminous" | "modern" }
@@ -353,6 +356,7 @@ export type Change =
   | { option: NonNullable<Scenario["options"]> }
   | { latency_ms: number | [number, number] }
   | { loss: number }
+  | { rule: ElectionRule; state: "on" | "off" }
   /** Adds an action. */
   | ({ at_ms: number } & Action)
   /** Removes the action that the first run has at this time. */
@@ -399,6 +403,7 @@ export interface Scenario {
   };
   /** Ceph's options, by their own names: `{ "mon_lease": 5 }`. */
   options?: Record<string, number | string | boolean | MonitorRef[]>;
+  rules_off?: ElectionRule[];
   /** What is done, and when. Everybody boots at 0 ms unless one of the first monitors is booted here. */
   script?: ({ at_ms: number; by?: "author" | "user" } & Action)[];
   every?: ({ every_ms: number; from_ms: number; to_ms: number; then?: ({ after_ms: number } & Action)[] } & Action)[];
@@ -439,7 +444,7 @@ export interface Episode {
   steps: { at_ms: number; text: string; votes?: { mons: number[]; counted: boolean; event: number; text: string }[] }[];
   /** `undecided` until the conclusion, and if the next action came first. */
   outcome: "quorum" | "no_quorum" | "repeated_elections" | "undecided";
-  /** The starting rank of the leader, if the outcome is `quorum`. */
+  /** The starting rank of the leader, if the outcome is `quorum` and there is only one. */
   leader_mon: number | null;
   quorum_mons: number[];
   conclusion: string | null;

@@ -46,6 +46,10 @@ impl Plan {
             return Err(Error::new(format!("{label}: {location}the lab does not support {feature}"))
                 .help(SUPPORTED_ACTIONS_HELP));
         }
+        if let Some(rule) = original.rules_off.iter().next() {
+            return Err(Error::new(format!("{label}: real monitors cannot turn off the rule `{}`", rule.name()))
+                .help("turn every election rule on, or simulate the scenario with `monscope run`"));
+        }
         let monitor_count = original.monitors.len();
         if monitor_count > MAX_MONITORS {
             return Err(Error::new(format!(

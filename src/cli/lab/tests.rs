@@ -62,6 +62,7 @@ fn unsupported_scenario_error_names_the_cause_and_line() {
         ),
         ("fsid one\nmon b fsid other", "line 3: the lab does not support the setting `fsid`"),
         ("mon a starts down\nmon b starts down\nmon c starts down", "no monitor boots"),
+        ("rule voter_grace off", "real monitors cannot turn off the rule `voter_grace`"),
         ("at 3600s kill 0", "the run must end after 0 s and within one hour"),
     ] {
         let error = try_parse_plan(&format!("monitors 3\n{lines}")).err().expect(lines);

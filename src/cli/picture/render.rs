@@ -230,9 +230,14 @@ fn draw_timeline(player: &Player, options: &Still) -> Picture {
     let mut history = timeline::facts_of(player);
     history.read(player);
     let width = options.width - timeline::picture::GUTTER;
-    let bounds = timeline::Room { width, height: options.height, text: options.text, bare: false };
+    let notice = still::rules_notice(player.scenario().rules_off, options.width, options.text, options.lang);
+    let top = if notice.is_some() { 20.0 } else { 0.0 };
+    let bounds = timeline::Room { width, height: options.height - top, text: options.text, bare: false };
     let zoom = timeline::Scale::fitting(history.folding(), true, width - 8.0, player.now() + Span::from_secs(1));
     let scale = timeline::Scale::new(history.folding(), true, zoom, player.now());
     let lanes = timeline::Strip::new(player, &history, scale, 0, bounds, options.lang);
-    Picture::new((options.width, options.height), String::new(), lanes.shapes("bg"))
+    let mut shapes = lanes.shapes("bg");
+    shapes.iter_mut().for_each(|shape| shape.move_by(0.0, top));
+    shapes.extend(notice);
+    Picture::new((options.width, options.height), String::new(), shapes)
 }

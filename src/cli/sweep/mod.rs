@@ -36,7 +36,8 @@ pub(crate) struct Args {
     /// Number of runs of each variant
     #[arg(long, value_name = "N", default_value_t = 1_000)]
     runs: u32,
-    /// Values to try for a Ceph option, monitors, strategy, edition, latency or loss; may be given twice
+    /// Values to try for a Ceph option, an election rule, monitors, strategy, edition, latency or loss; may be given
+    /// twice
     #[arg(long, value_name = "NAME=VALUE,...")]
     vary: Vec<String>,
     /// Stop each run at this simulated time [default: 30s after the last time in the scenario; more with slow timers]

@@ -67,6 +67,7 @@ impl Ahead {
                 }
                 Phrase::EndUnchanged.with("mon", leader)
             }
+            EndState::SeveralLeaders(_) => Phrase::EndSeparateQuorums.into(),
             EndState::NoQuorum(_) => Phrase::EndNoQuorum.into(),
             EndState::RepeatedElections { .. } => Phrase::EndRepeated.into(),
             EndState::Undecided => Phrase::EndUndecided.into(),

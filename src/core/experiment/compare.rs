@@ -154,9 +154,9 @@ pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Opt
     let mut runs =
         [first, second].map(|scenario| Simulation::from_scenario(scenario).with_event_limit(MAX_EVENTS_PER_RUN));
     let compared_state = |run: &Simulation, scenario: &'_ Scenario| {
-        let Outcome { leader, elections, .. } = Outcome::of(&run.world);
         // Compare leaders by name, because ids can differ between runs with different numbers of monitors.
-        leader.map(|mon| (scenario.monitors[mon.index()].name.clone(), elections))
+        let leaders = run.world.serving_leaders().map(|leader| scenario.monitors[leader.id.index()].name.clone());
+        run.world.serving().map(|_| (leaders.collect::<Vec<_>>(), Outcome::of(&run.world).elections))
     };
     let mut differs_since = None;
     loop {

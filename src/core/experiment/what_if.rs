@@ -129,6 +129,7 @@ impl WhatIf {
             && own_scenario.strategy == scenario.strategy
             && own_scenario.network == scenario.network
             && own_scenario.options == scenario.options
+            && own_scenario.rules_off == scenario.rules_off
             && own_scenario.fsid == scenario.fsid
     }
 
@@ -151,7 +152,7 @@ impl WhatIf {
     }
 
     pub fn needed(&self) -> usize {
-        self.monmap_size() / 2 + 1
+        self.scenario.rules_off.votes_needed(self.monmap_size())
     }
 
     pub fn monmap_size(&self) -> usize {

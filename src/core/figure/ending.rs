@@ -39,7 +39,7 @@ impl Ending {
         let mut at = match outcome {
             Outcome::RepeatedElections if concluded_at == start => after(REPETITION_DURATION),
             _ if concluded_at == start => after(IDLE_DURATION),
-            Outcome::Quorum => after(TAIL_DURATION),
+            Outcome::Quorum | Outcome::SeveralLeaders => after(TAIL_DURATION),
             _ => concluded_at,
         };
         if outcome == Outcome::RepeatedElections && offers_commands {

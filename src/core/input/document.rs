@@ -77,8 +77,8 @@ fn is_scenario(document: &str) -> bool {
         };
     }
     let first_word = first_statement.split_whitespace().next().unwrap_or_default();
-    // Exclude `fsid` and `cluster`, which also start lines in Ceph's output.
-    format::text::statement_keywords().contains(&first_word) && !matches!(first_word, "fsid" | "cluster")
+    // Exclude `fsid` and `cluster`, which also start lines in Ceph's output, and `rule`, which starts sentences.
+    format::text::statement_keywords().contains(&first_word) && !matches!(first_word, "fsid" | "cluster" | "rule")
 }
 
 fn has_scenario_fields(json: &str) -> bool {

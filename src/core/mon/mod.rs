@@ -30,7 +30,8 @@
 //! An id such as `PROPOSE-5a` names one branch of a Ceph function: here, case `a` of step 5 in
 //! `Elector::handle_propose`, where a stale proposal from outside the quorum starts a new election. The ids are
 //! monscope's own, and do not appear in Ceph. [`branches`] defines them. In comments, a name without a step number,
-//! such as `BUMP`, means the whole procedure.
+//! such as `BUMP`, means the whole procedure. A branch whose id ends in `-OFF` is not Ceph's: a monitor takes it only
+//! while an [`ElectionRule`] is turned off.
 //!
 //! A call such as `out.path.take3(Branch::Propose5a, ..)` records the branch and the values that it compared, for the
 //! trace and the Why panel. These calls do not affect the protocol, so you can skip them on a first reading.
@@ -39,6 +40,7 @@ pub mod branches;
 mod clock;
 pub mod decision;
 pub mod effect;
+mod election_rule;
 pub mod elector;
 pub mod message;
 pub mod monitor;
@@ -54,6 +56,7 @@ pub mod tracker;
 pub use crate::compat::mon::*;
 pub use branches::Branch;
 pub use clock::{ClockOffset, LeaseState};
+pub use election_rule::{ElectionRule, RulesOff};
 pub use elector::modern::Strategy;
 pub use message::Features;
 pub use message::kind::{Kind, Timer};

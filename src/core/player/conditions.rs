@@ -1,7 +1,7 @@
 //! Evaluates a condition against the cluster, for expectations, breakpoints and searches.
 
 use super::Player;
-use crate::mon::{MonId, RankSet, Time};
+use crate::mon::{MonId, Monitor, RankSet, Time};
 use crate::scenario::Condition;
 use crate::sim::world::Stretch;
 use crate::sim::{EventKind, Trace, World};
@@ -40,8 +40,9 @@ pub(super) fn all_conditions_hold(conditions: &[Condition], at: Time, world: &Wo
 /// Returns whether the condition holds at `at`, which must be between the world's latest event and its next one.
 pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> bool {
     match condition {
-        Condition::Leader(expected) => world.leader() == *expected,
-        Condition::Quorum(expected) => quorum_starting_ranks(world) == *expected,
+        Condition::Leader(None) | Condition::Quorum(RankSet::EMPTY) => world.leader().is_none(),
+        Condition::Leader(Some(expected)) => world.leaders().any(|leader| leader.id == *expected),
+        Condition::Quorum(expected) => world.leaders().any(|leader| starting_ranks(leader, world) == *expected),
         Condition::State(mon, state) => world.monitor(*mon).state == *state,
         Condition::Epoch(epoch) => world.monitors().iter().map(|monitor| monitor.elector.epoch()).max() == Some(*epoch),
         Condition::Victories(min_count) => world.victories() >= *min_count,
@@ -102,9 +103,10 @@ fn leaders(world: &World) -> impl Iterator<Item = MonId> + '_ {
 
 /// Returns the starting ranks of the leader's quorum, or an empty set if there is no leader.
 pub(super) fn quorum_starting_ranks(world: &World) -> RankSet {
-    let Some(leader) = world.leader().map(|leader| world.monitor(leader)) else {
-        return RankSet::EMPTY;
-    };
+    world.leaders().next().map_or(RankSet::EMPTY, |leader| starting_ranks(leader, world))
+}
+
+fn starting_ranks(leader: &Monitor, world: &World) -> RankSet {
     let mon_with_rank = |rank| leader.monmap.addr(rank).and_then(|addr| world.owner(addr));
     leader.quorum.iter().filter_map(mon_with_rank).map(|mon| world.starting_rank(mon)).collect()
 }

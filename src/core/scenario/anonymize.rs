@@ -151,7 +151,9 @@ fn anonymize_change(change: &Change, sites: &mut Placeholders) -> Option<Change>
         With(at, action) => Some(With(*at, anonymize_action(action, sites))),
         Without(at, action) => Some(Without(*at, anonymize_action(action, sites))),
         Real(_) => None,
-        Edition(_) | Strategy(_) | Monitors(_) | Option(..) | Latency(..) | Loss(_) | Until(_) => Some(change.clone()),
+        Edition(_) | Strategy(_) | Monitors(_) | Option(..) | Latency(..) | Loss(_) | Until(_) | RuleOff(..) => {
+            Some(change.clone())
+        }
     }
 }
 

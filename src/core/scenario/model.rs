@@ -6,7 +6,7 @@ pub use crate::mon::Edition;
 pub use crate::mon::State as StateName;
 pub use crate::mon::elector::modern::Strategy;
 use crate::mon::monmap::Rules;
-use crate::mon::{Branch, Kind, LeaseState, MonId, Name, Options, RankSet, Release, Span, Time, named};
+use crate::mon::{Branch, Kind, LeaseState, MonId, Name, Options, RankSet, Release, RulesOff, Span, Time, named};
 use crate::sim::Cluster;
 pub use crate::sim::cluster::{MonSpec, Starts, default_addr, default_name};
 pub use crate::sim::{Action, Address, BadAction, Deed, HealLink, How, Network, Session, Share};
@@ -51,6 +51,9 @@ pub struct Scenario {
     pub network: Network,
     #[doc(hidden)]
     pub options: Options,
+    /// The election rules that are turned off. Empty unless the edition is Luminous.
+    #[doc(hidden)]
+    pub rules_off: RulesOff,
     /// The scripted actions, sorted by time and then by document order.
     #[doc(hidden)]
     pub script: Vec<Scripted>,
@@ -218,7 +221,7 @@ impl When {
 pub enum Condition {
     /// `leader R`: this monitor is the leader, and its whole quorum follows it. `None` means that there is no leader.
     Leader(Option<MonId>),
-    /// `quorum …`: there is one leader, and its quorum consists of exactly these ranks.
+    /// `quorum …`: there is a leader whose quorum consists of exactly these ranks.
     Quorum(RankSet),
     State(MonId, StateName),
     Epoch(u32),
@@ -344,6 +347,7 @@ impl Scenario {
             },
             edition: self.edition,
             options: self.options,
+            rules_off: self.rules_off,
             network: self.network,
             seed: self.seed,
         }

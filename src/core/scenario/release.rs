@@ -1,12 +1,35 @@
 //! Names the Ceph release that a scenario simulates.
 
 use super::{Edition, Scenario};
-use crate::mon::Release;
-use crate::text::Phrase;
+use crate::mon::{Release, RulesOff};
+use crate::text::{Phrase, Said};
 
 /// Returns a caveat if some versions of `release` have bugs in the `connectivity` strategy, which are not simulated.
 pub(crate) fn connectivity_caveat(release: Release) -> Option<Phrase> {
     (release < Release::TENTACLE).then_some(Phrase::CaveatConnectivity)
+}
+
+#[doc(hidden)]
+impl RulesOff {
+    /// Says that the simulated monitors are not Ceph's, if any rule is off.
+    pub fn notice(self) -> Option<Said> {
+        let phrase = if self.iter().nth(1).is_some() { Phrase::RulesOffNotice } else { Phrase::RuleOffNotice };
+        (!self.is_empty()).then(|| phrase.with("rules", self.names()))
+    }
+
+    pub(crate) fn names(self) -> Said {
+        let names: Vec<Said> = self.iter().map(|rule| Phrase::RuleName.with("rule", rule.name())).collect();
+        Said::list(names.into_iter(), Phrase::ListAnd)
+    }
+
+    /// Says what an experiment simulates: `release` with these rules off.
+    pub fn release_note(self, release: &str) -> Said {
+        let note = Phrase::SimulatedRelease.with("release", release);
+        self.notice().map_or_else(
+            || note.clone(),
+            |notice| Phrase::ReactionWithDetails.with("step", note.clone()).with("details", notice),
+        )
+    }
 }
 
 #[doc(hidden)]

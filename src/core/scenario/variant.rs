@@ -3,7 +3,7 @@
 use super::settings::{Setting, Settings};
 use super::{Action, By, Edition, Scenario, Scripted, Session, Share, Strategy};
 use crate::mon::release::options::OPTIONS;
-use crate::mon::{MonId, Release, Span, Time};
+use crate::mon::{ElectionRule, MonId, Release, Span, Time};
 use crate::text::{Phrase, Said};
 
 /// One difference between a scenario and its variant.
@@ -27,6 +27,8 @@ pub enum Change {
     Until(Time),
     /// Compares the scenario with this `monscope lab` recording of real monitors, instead of with a second simulation.
     Real(String),
+    /// Turns an election rule off (`true`) or on (`false`).
+    RuleOff(ElectionRule, bool),
 }
 
 impl Change {
@@ -48,6 +50,7 @@ impl Change {
             Self::Option(index, _) => Self::Option(*index, OPTIONS[*index].get(&scenario.options)),
             Self::Latency(..) => Self::Latency(scenario.network.latency.0, scenario.network.latency.1),
             Self::Loss(_) => Self::Loss(scenario.network.loss),
+            Self::RuleOff(rule, _) => Self::RuleOff(*rule, scenario.rules_off.contains(*rule)),
             Self::With(..) | Self::Without(..) | Self::Until(_) | Self::Real(_) => return None,
         })
     }
@@ -109,7 +112,7 @@ impl Scenario {
         let mut variant = self.plain();
         changes.iter().try_for_each(|change| variant.apply_change(change))?;
         variant.apply_default_strategy(self, changes);
-        Ok(variant)
+        variant.check_rules().map(|()| variant)
     }
 
     /// Returns the variant that the `compare` lines describe. It includes the actions that the user added.
@@ -128,7 +131,13 @@ impl Scenario {
             second_run.apply_change(change)?;
         }
         second_run.apply_default_strategy(self, &setting_changes);
-        Ok(second_run)
+        second_run.check_rules().map(|()| second_run)
+    }
+
+    /// Fails if a rule is off in an edition that cannot turn it off.
+    pub(super) fn check_rules(&self) -> Result<(), Said> {
+        let rule = self.rules_off.iter().next().filter(|_| self.edition != Edition::Luminous);
+        rule.map_or(Ok(()), |rule| Err(Phrase::RuleNeedsLuminous.with("rule", rule.name())))
     }
 
     /// Returns the strategy that this scenario has without a `strategy` line.
@@ -225,6 +234,7 @@ impl Scenario {
                 self.script.insert(index, Scripted { at: *at, action: action.clone(), by: By::Author });
             }
             Change::Real(_) => {}
+            Change::RuleOff(rule, is_off) => self.rules_off = self.rules_off.with(*rule, *is_off),
             Change::Until(end_time) => {
                 (self.script, self.every) = (self.timeline(), Vec::new());
                 self.script.retain(|scripted| scripted.at <= *end_time);
@@ -249,7 +259,8 @@ impl Scenario {
         if dropped_parts.rules || dropped_parts.tiebreaker || !dropped_parts.script.is_empty() {
             return Err(Phrase::VariantNeedsModern.into());
         }
-        *self = updated_scenario;
+        // The settings turn the rules back on for a later release. A variant is refused instead.
+        *self = Self { rules_off: self.rules_off, ..updated_scenario };
         Ok(())
     }
 

@@ -1,7 +1,7 @@
 //! The initial configuration of a simulated cluster.
 
 use crate::mon::monmap::Rules;
-use crate::mon::{Edition, Features, MonId, Options, Release, State, named};
+use crate::mon::{Edition, Features, MonId, Options, Release, RulesOff, State, named};
 use crate::sim::Network;
 
 /// The monitors, monmap, options and network with which a simulation starts.
@@ -17,6 +17,8 @@ pub struct Cluster {
     pub rules: Rules,
     pub edition: Edition,
     pub options: Options,
+    /// Must be empty unless the edition is Luminous.
+    pub rules_off: RulesOff,
     pub network: Network,
     pub seed: u64,
 }
@@ -46,6 +48,7 @@ impl Cluster {
             rules: Rules { min_release: edition.release(), ..Rules::default() },
             edition,
             options: Options::default(),
+            rules_off: RulesOff::NONE,
             network: Network::default(),
             seed: 0,
         }

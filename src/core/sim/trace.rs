@@ -137,7 +137,7 @@ impl Event {
     /// Returns the `index` that records the vote counted in `step`, if it counts one.
     pub(super) fn pack_vote_tally(step: &Step) -> Option<u32> {
         let [voters, member_count, _] = step.values;
-        matches!(step.branch, Branch::Hack6 | Branch::AAck3).then(|| voters.count_ones() << 16 | member_count as u32)
+        step.branch.counts_vote().then(|| voters.count_ones() << 16 | member_count as u32)
     }
 
     /// The monitors that a time check found to have clock skew. Empty for other events.

@@ -25,6 +25,8 @@ phrases! {
     CodeAssertionFailed = "assertion failed",
     ReasonElecting = "an election is in progress",
     ReasonInQuorum = "{mon} is already in the quorum",
+    ReasonFoundTooFew = "An election requires {needed} monitors, but {mon} has found {count}",
+    ReasonNotMember = "{mon} is not in the monmap and cannot call an election",
     ReasonAllVotes = "With every vote, it wins immediately.",
     ReasonMajority = "That is a majority, but it keeps waiting: until its election timer fires, it needs every vote \
         to win.",

@@ -16,7 +16,7 @@ phrases! {
     LegendOutside = "not in the monmap",
     LegendUnknown = "state unknown",
     LegendTimer = "arc: time left on its timer",
-    LegendVotes = "votes received; the line marks a majority",
+    LegendVotes = "votes received; the line marks how many are needed",
     LegendFollows = "from a peon to its leader",
     LegendVoted = "from a voter to its candidate",
     LegendRenewal = "lease renewal",

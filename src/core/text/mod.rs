@@ -60,6 +60,7 @@ mod peers;
 mod phases;
 mod practice;
 mod recorded;
+mod rules;
 mod run;
 mod sequence;
 mod settings;
@@ -112,6 +113,7 @@ pub(crate) const PHRASE_TABLES: &[(&str, &[Phrase])] = &[
     ("code", code::ALL),
     ("practice", practice::ALL),
     ("legend", legend::ALL),
+    ("rules", rules::ALL),
 ];
 
 /// A translatable template, in which `{name}` is a placeholder. An unmatched `}` is literal text, but `{` always starts

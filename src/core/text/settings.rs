@@ -30,7 +30,7 @@ phrases! {
     SetNameDuplicate = "Duplicates",
 
     // Setting descriptions.
-    SetDoesMonitors = "From 1 to 31 monitors. A quorum needs a majority.",
+    SetDoesMonitors = "From 1 to 31 monitors. In Ceph, a quorum needs a majority.",
     SetDoesNames = "Listed in rank order. Edit a name to rename a monitor.",
     SetDoesEdition = "Election strategies require Pacific (v16) or later.",
     SetDoesStrategy = "Whether the leader is chosen by rank or by score.",

@@ -69,6 +69,7 @@ fn change_label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
 pub(super) enum Leader {
     /// Holds the monitor's name, because the two runs can number their monitors differently.
     Elected(String),
+    Several(Vec<String>),
     None,
     /// The run stopped at a limit, or its recording cannot be read.
     Unknown,
@@ -98,19 +99,26 @@ impl RunResult {
                 if leader.is_none() { player.now().since(stop_time).min(blocked) } else { Span::ZERO };
             return Self { label, leader: Leader::Unknown, elections, blocked: blocked - unsimulated_time };
         }
-        let leader = Leader::new(player.scenario(), leader);
+        let names = player.world().serving_leaders().map(|it| player.scenario().monitors[it.id.index()].name.clone());
+        let leader = match names.collect::<Vec<_>>() {
+            names if names.len() > 1 => Leader::Several(names),
+            _ => Leader::new(player.scenario(), leader),
+        };
         // Don't report a brief initial election as blocked time.
         let is_starting = player.world().startup().is_none() && blocked < Span::from_secs(1);
         Self { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked } }
     }
 
     const fn has_leader(&self) -> bool {
-        matches!(self.leader, Leader::Elected(_))
+        matches!(self.leader, Leader::Elected(_) | Leader::Several(_))
     }
 
     pub fn leader_text(&self, lang: Lang) -> String {
         match &self.leader {
             Leader::Elected(name) => Phrase::Mon.with("mon", name).text(lang),
+            Leader::Several(names) => {
+                lang.list(&names.iter().map(|name| Phrase::Mon.with("mon", name).text(lang)).collect::<Vec<_>>())
+            }
             Leader::None => lang.owned(Phrase::CompareNoLeader),
             Leader::Unknown => lang.owned(Phrase::CompareUnknown),
         }
@@ -139,8 +147,31 @@ impl ComparisonSummary {
             Some(Phrase::CompareStopped.with("run", &row.label).with("at", stop_time_text).text(lang))
         };
         let stop_message = [first, second].into_iter().zip(&rows).find_map(describe_stop);
-        Self { sentence: stop_message.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
+        let difference = stop_message.or_else(|| describe_rule_difference([first, second], &rows, lang));
+        Self { sentence: difference.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
     }
+}
+
+/// Returns a sentence about a failure that only one of the runs has, if it is one that a missing rule causes.
+fn describe_rule_difference(players: [&Player; 2], rows: &[RunResult; 2], lang: Lang) -> Option<String> {
+    let worlds = players.map(Player::world);
+    let quorum_size = |run: usize| worlds[run].serving().map(|leader| worlds[run].monitor(leader).quorum.len());
+    let is_split = |run: usize| matches!(rows[run].leader, Leader::Several(_));
+    let has_conflict = |run: usize| worlds[run].conflicting_commit().is_some();
+    // A quorum that is between two elections, or has a different monmap, is not comparable.
+    let has_smaller_quorum = |run: usize, other: usize| {
+        worlds[run].rules_off() != worlds[other].rules_off()
+            && worlds[run].monitors().len() == worlds[other].monitors().len()
+            && rows[run].elections <= rows[other].elections
+            && quorum_size(run).is_some_and(|size| Some(size) < quorum_size(other))
+    };
+    let find = |phrase: Phrase, differs: &dyn Fn(usize, usize) -> bool| {
+        let (run, other) = [(0, 1), (1, 0)].into_iter().find(|(run, other)| differs(*run, *other))?;
+        Some(phrase.with("one", &rows[run].label).with("other", &rows[other].label).text(lang))
+    };
+    find(Phrase::CompareSeveralLeaders, &|run, other| is_split(run) && !is_split(other))
+        .or_else(|| find(Phrase::CompareConflict, &|run, other| has_conflict(run) && !has_conflict(other)))
+        .or_else(|| find(Phrase::CompareSmallerQuorum, &has_smaller_quorum))
 }
 
 /// Returns a sentence that states the most important difference between two runs.

@@ -33,6 +33,7 @@ impl SegmentKind {
             Self::Rounds(1) => lang.owned(Phrase::EpisodeOneRound),
             Self::Rounds(count) => Phrase::EpisodeRounds.with("n", count as u64).text(lang),
             Self::Rest(Outcome::Quorum) => lang.owned(Phrase::PhaseQuorum),
+            Self::Rest(Outcome::SeveralLeaders) => lang.owned(Phrase::PhaseSeveralLeaders),
             Self::Rest(Outcome::NoQuorum) => capitalize(lang.owned(Phrase::EpisodeNoQuorum), lang),
             Self::Rest(Outcome::RepeatedElections) => capitalize(lang.owned(Phrase::EpisodeRepeated), lang),
             Self::Rest(Outcome::Undecided) => String::new(),

@@ -18,9 +18,9 @@ use super::timeline::picture::GUTTER;
 use super::timeline::scale::{SUB, ZOOM_ONE};
 use super::timeline::{Scale, Strip, VERTICAL_MARGINS};
 use super::verdict::Verdict;
-use super::wording::{Lang, Line};
+use super::wording::{Lang, Line, Phrase, Said};
 use super::{Known, Provenance, Source};
-use crate::mon::{MonId, Time};
+use crate::mon::{MonId, RulesOff, Time};
 use crate::player::Player;
 use crate::player::phases::Phases;
 use crate::scenario::Scenario;
@@ -152,6 +152,7 @@ pub(super) fn render_scene(
     let mut shapes = stage_shapes(scene, &provenance, overlays(options.width, false), options);
     let verdict_width = f32::min(344.0, options.width * 0.42);
     shapes.extend(verdict_shapes(&verdict, verdict_width, options.text));
+    shapes.extend(rules_notice(scene.annotations.rules_off, options.width, options.text, options.lang));
     shapes.extend(if provenance.is_empty() { message_legend(scene, options) } else { provenance_legend(options) });
 
     let panel_rect = [0.0, options.height, options.width, height - options.height];
@@ -185,7 +186,12 @@ pub fn ring(scene: &Scene, still: &Still) -> Picture {
     let labels: Vec<Shape> = verdict_shapes(&verdict, f32::MAX, still.text).collect();
     let reserved_areas = labels.iter().map(|label| text_bounds(label, still.text));
     let mut shapes = stage_shapes(scene, &[], reserved_areas.collect(), still);
-    shapes.extend(labels);
+    shapes.extend(labels.into_iter().chain(rules_notice(
+        scene.annotations.rules_off,
+        still.width,
+        still.text,
+        still.lang,
+    )));
     Picture::new((still.width, still.height), String::new(), shapes)
 }
 
@@ -243,6 +249,15 @@ pub(crate) fn verdict_shapes(verdict: &Verdict, max_width: f32, text_scale: f32)
         details.zip(0_u8..).map(|(line, row)| Shape::text(line, (20.0, 56.0 + 20.0 * f32::from(row)), BODY_STYLE));
     let headline = Shape::text(headline, (20.0, 34.0), HEADLINE_STYLE);
     std::iter::once(headline).chain(details.collect::<Vec<_>>())
+}
+
+/// Draws the notice that election rules are off, at the top left of an image. It counts them if the names do not fit.
+#[doc(hidden)]
+pub fn rules_notice(rules_off: RulesOff, width: f32, text_scale: f32, lang: Lang) -> Option<Shape> {
+    let draw = |notice: Said| Shape::text(notice.line(lang), (20.0, 14.0), Type::new("ink", 12.0).weight(600));
+    let (notice, count) = (draw(rules_off.notice()?), rules_off.iter().count() as u64);
+    let fits = count == 1 || text_bounds(&notice, text_scale).right <= width;
+    Some(if fits { notice } else { draw(Phrase::RulesOffCount.with("count", count)) })
 }
 
 /// Returns the bounding box of a text shape.

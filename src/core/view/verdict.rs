@@ -52,6 +52,9 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         },
         ..Verdict::default()
     };
+    if let Some((headline, line)) = builder.describe_several_leaders() {
+        return Verdict { headline, line, ..verdict };
+    }
     if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
         (verdict.headline, verdict.line) = builder
             .describe_double_victory(leader)
@@ -96,12 +99,10 @@ fn startup_status(scene: &Scene, now: Time) -> Option<StartupStatus> {
 
 /// Whether too few monitors are running, or connected to each other, for any election to succeed.
 pub(super) fn lacks_majority(scene: &Scene) -> bool {
-    let members = scene.monitors.iter().filter(|mon| mon.rank.is_some());
-    let running_members = members.clone().filter(|mon| mon.state != Some(StateName::Down));
+    let running_members = scene.monitors.iter().filter(|mon| mon.rank.is_some() && mon.state != Some(StateName::Down));
     let reachable_count =
         |from: MonId| running_members.clone().filter(|to| !scene.cuts.contains(&(from, to.id))).count();
-    let max_minority_size = members.count() / 2;
-    running_members.clone().all(|mon| reachable_count(mon.id) <= max_minority_size)
+    running_members.clone().all(|mon| reachable_count(mon.id) < scene.votes_needed())
 }
 
 /// Formats the duration of an outage: `for 3.0 s`.
@@ -144,6 +145,15 @@ fn format_or_unknown(n: Option<u32>) -> String {
 }
 
 impl VerdictBuilder<'_> {
+    /// Returns the headline and detail line if more than one leader can update maps.
+    fn describe_several_leaders(&self) -> Option<(Line, Line)> {
+        let ids = Some(&self.scene.annotations.working_leaders).filter(|ids| ids.len() > 1)?;
+        let leaders = ids.iter().filter_map(|id| self.scene.mon(*id));
+        let quorums = leaders.map(|leader| self.scene.names_of(leader.quorum)).collect::<Vec<_>>().join(" | ");
+        let headline = Phrase::VerdictSeveralLeaders.with("number", self.lang.number(ids.len()));
+        Some((headline.line(self.lang), Phrase::VerdictQuorums.with("quorums", quorums).line(self.lang)))
+    }
+
     /// Returns the headline and detail line if `leader` and one other monitor both won the same epoch.
     fn describe_double_victory(&self, leader: &MonScene) -> Option<(Line, Line)> {
         let epoch = leader.epoch?;
@@ -190,7 +200,7 @@ impl VerdictBuilder<'_> {
         let member_count = members.count() as u64;
         let phrase = if running_count == 0 { Phrase::VerdictNothingRuns } else { Phrase::VerdictTooFew };
         phrase
-            .with("need", member_count / 2 + 1)
+            .with("need", self.scene.votes_needed() as u64)
             .with("all", member_count)
             .with("up", running_count as u64)
             .line(self.lang)

@@ -87,6 +87,9 @@ fn line_content(line: &CodeLine, omitted_keyword: &str, has_run: bool, lang: Lan
                 <span class={(!line.is_taken).then_some("skipped")}>{ &line.action }</span>
             </span>
             { " " }
+            if let Some((rule, true)) = line.rule {
+                <mark>{ Phrase::CodeRuleOff.with("rule", rule.name()).text(lang) }</mark>{ " " }
+            }
             if !notes.is_empty() {
                 <em class={line.has_failed.then_some("c-fault")}>{ notes.join(" · ") }</em>
             } else if has_run && !line.is_reached && !line.is_taken {

@@ -268,7 +268,7 @@ fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
         && !was_stopped
         && !run.start_practice(|player| Practice::new(player, ui.selected, config.options.at.unwrap_or_default()))
     {
-        ui.notice.get_or_insert_default().lines.push(ui.lang.plain(Phrase::PracticeNothing));
+        ui.notice.get_or_insert_default().lines.push(ui.lang.plain(run.with_player(Practice::refusal)));
     }
 }
 

@@ -86,7 +86,7 @@ pub struct FindResults {
     finished_runs: u32,
     max_runs: u32,
     is_comparison: bool,
-    release_name: String,
+    release_note: Said,
     release_caveat: Option<Phrase>,
     report: Option<SearchReport>,
 }
@@ -131,7 +131,7 @@ fn start_search(handle: &FindHandle) -> Result<(), Said> {
         finished_runs: 0,
         max_runs: spec.runs,
         is_comparison,
-        release_name: scenario.release_name(),
+        release_note: scenario.rules_off.release_note(&scenario.release_name()),
         release_caveat: None,
         report: None,
     };
@@ -233,7 +233,7 @@ fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
             if let Some(caveat) = results.release_caveat {
                 <p>{ lang.say(caveat) }</p>
             }
-            <p class="aside">{ Phrase::SimulatedRelease.with("release", &results.release_name).text(lang) }</p>
+            <p class="aside">{ results.release_note.text(lang) }</p>
             if results.is_comparison {
                 <p class="aside">{ with_code(lang.say(Phrase::FindFirstRunOnly)) }</p>
             }

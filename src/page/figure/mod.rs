@@ -19,6 +19,7 @@ use super::browser::{VisibilityObserver, icon, use_element};
 use super::sequence::{ColumnHighlight, SequenceDiagram};
 use super::stage::canvas::read_palette;
 use super::stage::ring::Ring;
+use super::stage::verdict::rules_notice;
 use super::state::{UpdateRate, use_run_at};
 use super::widgets::{icon_button, page_link};
 use caption::Caption;
@@ -101,6 +102,7 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
                         <SequenceDiagram run={run.clone()} {lang} highlight={column.clone()} />
                     }
                 </div>
+                { rules_notice(run, lang) }
                 <Printed {controller} part={Part::Caption} />
                 <Caption {controller} />
                 <Playback {controller} />

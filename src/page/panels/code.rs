@@ -68,9 +68,11 @@ fn CodeView() -> Html {
             <div class="code-tools">
                 { select("line", lang.say(Phrase::CodeMonitor), page.full_names(), mon.index(), on_select) }
                 <DecisionButtons run={run.clone()} {mon} {event} {lang} {on_step} />
-                <button type="button" class="line start-practice" onclick={on_practice}>
-                    { lang.say(Phrase::PracticeTitle) }
-                </button>
+                if run.with_player(|player| player.scenario().rules_off.is_empty()) {
+                    <button type="button" class="line start-practice" onclick={on_practice}>
+                        { lang.say(Phrase::PracticeTitle) }
+                    </button>
+                }
             </div>
             if !is_up { <p class="dim">{ Phrase::CodeDown.with("mon", page.full_name(mon)).text(lang) }</p> }
             <DecisionView run={run.clone()} {mon} {event} {lang} listings={Listings::embedded()} />

@@ -61,9 +61,10 @@ pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
 
 /// Shows the function that contains `branch`, with the branch's lines highlighted.
 fn listing_view(page: &PageHandle, branch: Branch) -> Option<Html> {
-    let (listings, edition) = (Listings::embedded(), page.run.with_player(|player| player.scenario().edition));
+    let listings = Listings::embedded();
+    let (edition, rules_off) = page.run.with_player(|player| (player.scenario().edition, player.scenario().rules_off));
     let name = listings.functions(edition).find(|function| function.branches().any(|other| other == branch))?.name();
-    let mut function = listings.function(edition, name)?;
+    let mut function = listings.function(edition, rules_off, name)?;
     function.lines.iter_mut().for_each(|line| line.is_deciding = line.branches.contains(&branch));
     Some(html! {
         <>

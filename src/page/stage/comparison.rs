@@ -90,6 +90,7 @@ pub fn run_heading(page: &PageHandle) -> Html {
             } else {
                 <p>{ line(&verdict.headline) }{ " " }{ line(&verdict.count) }</p>
             }
+            { verdict::rules_notice(&page.run, page.lang) }
         </div>
     }
 }

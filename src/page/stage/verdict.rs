@@ -1,23 +1,30 @@
 //! The headline above the stage: which monitor leads, or how long there has been no leader.
 
 use monscope_core::text::glossary::Term;
-use monscope_core::view::wording::Role;
+use monscope_core::view::wording::{Lang, Role};
 use monscope_core::view::{Verdict, note};
 use yew::prelude::*;
 
 use super::svg::line;
-use crate::page::state::{PageHandle, UpdateRate, use_page, use_run_at};
+use crate::page::state::{PageHandle, RunHandle, UpdateRate, use_page, use_run_at};
 
 /// Renders the headline, followed by the story's current note if `has_notes` is set.
 pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
     html! {
         <div class="verdict" part="verdict">
+            { rules_notice(&page.run, page.lang) }
             <Headline />
             if has_notes {
                 { render_note(page) }
             }
         </div>
     }
+}
+
+/// Renders the notice that an election rule is off, if one is.
+pub fn rules_notice(run: &RunHandle, lang: Lang) -> Option<Html> {
+    let notice = run.with_player(|player| player.scenario().rules_off.notice()).filter(|_| !run.is_recorded())?;
+    Some(html! { <div class="rules-off">{ line(&notice.line(lang)) }</div> })
 }
 
 #[component]

@@ -160,7 +160,7 @@ impl PageHandle {
         self.dispatch(Change::View(View::Run));
         self.dispatch(Change::SelectEvent(None));
         if !self.run.start_practice(|player| Practice::new(player, mon, from)) {
-            self.notify(false, self.lang.plain(Phrase::PracticeNothing));
+            self.notify(false, self.lang.plain(self.run.with_player(Practice::refusal)));
         }
     }
 

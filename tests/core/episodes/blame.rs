@@ -1,12 +1,12 @@
 //! Checks the faults that a conclusion blames, by continuing the run without them.
 
-use monscope_core::internal::{Conclusion, Fault, MonSet};
+use monscope_core::internal::{Conclusion, Fault, Improvement, MonSet, Outcome, RuleBlame};
 use monscope_core::mon::{ClockOffset, MonId, Span};
 use monscope_core::player::Player;
-use monscope_core::scenario::Action;
-use monscope_core::sim::{HealLink, Share, World};
+use monscope_core::scenario::{Action, Change};
+use monscope_core::sim::{EventKind, HealLink, Property, Share, World};
 
-use super::oracle::long_run_duration;
+use super::oracle::{long_run_duration, long_run_outcome};
 
 /// Returns the links that a fault affects, with the lower id first.
 pub(super) fn links(fault: &Fault, world: &World) -> Vec<(MonId, MonId)> {
@@ -60,7 +60,10 @@ fn without<'a>(faults: impl IntoIterator<Item = &'a Fault>, player: &Player) -> 
 fn later_outage(player: &Player) -> Span {
     let settled = player.ahead(player.now() + long_run_duration(player).times_milli(100));
     let end = settled.ahead(player.now() + long_run_duration(player).times_milli(500));
-    end.world().unwritable() - settled.world().unwritable()
+    // Several leaders are no better than none.
+    let is_split = end.world().serving_leaders().count() > 1;
+    let outage = end.world().unwritable() - settled.world().unwritable();
+    if is_split { long_run_duration(player).times_milli(400) } else { outage }
 }
 
 /// Returns whether each blamed fault is necessary (the cluster recovers without it) or sufficient (the cluster stays
@@ -80,4 +83,31 @@ pub(super) fn is_blame_true(conclusion: &Conclusion, player: &Player) -> bool {
             .established()
             .iter()
             .all(|fault| blame.decisive.contains(fault) && is_sufficient(fault) || recovers(without([fault], player)))
+}
+
+/// Checks what a conclusion says about the run with the blamed rules on, by playing that run as a comparison would.
+pub(super) fn is_rule_blame_true(conclusion: &Conclusion, player: &Player) -> bool {
+    let Some(RuleBlame { rules, improvement }) = conclusion.rule_blame else { return true };
+    let changes = Vec::from_iter(rules.iter().map(|rule| Change::RuleOff(rule, false)));
+    let mut other = Player::new(player.scenario().variant(&changes).expect("a Luminous scenario"));
+    other.advance_to(player.now() + long_run_duration(player).times_milli(600));
+    let world = other.world();
+    let last_victory = |run: &Player| run.events().iter().rfind(|it| it.kind == EventKind::Victory).map(|it| it.at);
+    // Under random faults, no quorum lasts for certain.
+    let is_lasting = |size: Option<usize>| {
+        let has_size = |leader| size.is_none_or(|size| world.monitor(leader).quorum.len() == size);
+        let is_steady = long_run_outcome(&other, Span::ZERO) == Outcome::Quorum;
+        conclusion.is_provisional || is_steady && world.serving().is_some_and(has_size)
+    };
+    rules.iter().all(|rule| player.scenario().rules_off.contains(rule))
+        && match improvement {
+            Improvement::NoSecondLeader { has_quorum } => {
+                world.serving_leaders().count() <= usize::from(has_quorum || conclusion.is_provisional)
+            }
+            Improvement::Quorum(size) => is_lasting(Some(size)),
+            Improvement::Sooner(_) => {
+                is_lasting(None) && (conclusion.is_provisional || last_victory(&other) < last_victory(player))
+            }
+            Improvement::NoConflict => world.violations().iter().all(|(_, it)| *it != Property::Committed),
+        }
 }

@@ -3,7 +3,7 @@
 use monscope_core::internal::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, MonSet, Obstacle, Penalty, ScoreComparison, StormCause,
 };
-use monscope_core::mon::{Branch, Kind, MonId, Rank, State, Strategy};
+use monscope_core::mon::{Branch, ElectionRule, Kind, MonId, Rank, Span, State, Strategy};
 use monscope_core::player::Player;
 use monscope_core::scenario::Action;
 use monscope_core::sim::{Event, EventKind, Share, World};
@@ -13,11 +13,24 @@ use super::oracle::{long_run_duration, resolve_ranks};
 
 /// Checks a conclusion that `player` has just reached.
 pub(super) fn is_conclusion_true(conclusion: &Conclusion, player: &Player) -> bool {
-    let later = player.ahead(player.now() + long_run_duration(player).times_milli(200));
+    // A forecast also waits for ignored outsiders to count up to the epoch.
+    let share = if player.scenario().rules_off.contains(ElectionRule::AdmitOutsider) { 700 } else { 200 };
+    let later = player.ahead(player.now() + long_run_duration(player).times_milli(share));
     let run = Run { conclusion, player, world: player.world(), later };
     run.are_requests_true()
         && match &conclusion.result {
             EndState::Quorum(quorum) => run.is_quorum_true(quorum) && run.are_sites_true(),
+            EndState::SeveralLeaders(leaders) => {
+                let can_commit = |mon| {
+                    let mut run = player.clone();
+                    run.apply(Action::Commit { count: 1, mon: Some(mon) }).expect("a valid action");
+                    let version = |run: &Player| run.world().monitor(mon).store.paxos.last_committed;
+                    version(&run.ahead(run.now() + Span::from_secs(10))) > version(player)
+                };
+                let is_leader = |mon| run.world.monitor(mon).state == State::Leader;
+                leaders.len() > 1
+                    && leaders.iter().all(|mon| is_leader(mon) && (conclusion.is_provisional || can_commit(mon)))
+            }
             EndState::NoQuorum(obstacle) => {
                 run.world.serving().is_none() && obstacle.as_ref().is_none_or(|it| run.is_obstacle_true(it))
             }
@@ -105,9 +118,10 @@ impl Run<'_> {
             }
         };
         let is_ignored = |mon| {
-            self.events().any(|it| it.peer == Some(mon) && matches!(it.branch(), Some(Branch::AConn1 | Branch::AConn2)))
+            let branches = [Branch::AConn1, Branch::AConn2, Branch::Propose5aOff].map(Some);
+            self.events().any(|it| it.peer == Some(mon) && branches.contains(&it.branch()))
         };
-        self.world.serving() == Some(leader.id)
+        self.world.serving_leaders().map(|it| it.id).eq([leader.id])
             && members == resolve_ranks(self.world, leader.id, leader.quorum)
             && is_reason_true
             && quorum.disallowed.iter().all(|mon| leader.monmap.disallowed_leaders().contains(self.rank(mon)))

@@ -6,10 +6,11 @@ use monscope_core::internal::{
     stage_verdict,
 };
 use monscope_core::mon::paxos::Phase;
-use monscope_core::mon::{Branch, Kind, MonId, RankSet, Span, State, Strategy, Timer};
+use monscope_core::mon::{Branch, ElectionRule, Kind, MonId, RankSet, Span, State, Strategy, Timer};
 use monscope_core::player::Player;
+use monscope_core::scenario::Action;
 use monscope_core::sim::network::LinkState;
-use monscope_core::sim::{Event, EventKind, Session, Share, World};
+use monscope_core::sim::{Event, EventKind, Property, Session, Share, World};
 use monscope_core::text::Lang;
 use monscope_core::view::{Scene, gather};
 
@@ -36,6 +37,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
     let is_send = |it: &Event, kind| it.kind == EventKind::Send && it.message == Some(kind);
     let sent = |kind| effects().find(|it| is_send(it, kind) && it.mon == Some(step.mon));
     let size = monitor.monmap.len();
+    let is_off = |rule| player.scenario().rules_off.contains(rule);
     let before = || player.look(step.event).expect("a handled event").before;
     let is_round_true = |round| {
         let victory = effects().find(|it| it.kind == EventKind::Victory);
@@ -80,7 +82,9 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                 sent(Kind::Probe).is_some() && (reason == ProbeReason::Started) == (event.kind == EventKind::Boot)
             }
             StepKind::FoundTooFew { found, needed } => {
-                monitor.state == State::Probing && (1..needed).contains(&found) && needed == size / 2 + 1
+                (monitor.state, needed) == (State::Probing, size / 2 + 1)
+                    && (1..needed).contains(&found)
+                    && !is_off(ElectionRule::Majority)
             }
             StepKind::Proposed(reason) => {
                 let peer_rank = step.peer.and_then(|peer| monitor.monmap.rank_of_addr(world.monitor(peer).addr));
@@ -88,9 +92,15 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                     && match reason {
                         ProposalReason::Exit => !monitor.elector.participating(),
                         ProposalReason::Enter => event.kind == EventKind::Command,
-                        ProposalReason::FoundMajority
-                        | ProposalReason::FoundQuorum
-                        | ProposalReason::FoundOwnQuorum => event.message == Some(Kind::ProbeReply),
+                        ProposalReason::FoundMajority => {
+                            event.message == Some(Kind::ProbeReply) && before().outside_quorum.len() >= size / 2
+                        }
+                        ProposalReason::FoundNoPeer => {
+                            event.timer == Some(Timer::Probe) && before().outside_quorum.len() == 1
+                        }
+                        ProposalReason::FoundPeer | ProposalReason::FoundQuorum | ProposalReason::FoundOwnQuorum => {
+                            event.message == Some(Kind::ProbeReply)
+                        }
                         ProposalReason::Outranks(Advantage::Rank | Advantage::RankAtEqualScore) => {
                             monitor.rank < peer_rank
                         }
@@ -158,7 +168,7 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
             StepKind::AwaitingVictory { candidate } => {
                 monitor.elector.leader_acked() == monitor.monmap.rank_of_addr(world.monitor(candidate).addr)
             }
-            StepKind::Won { quorum, monmap_size, contest } => {
+            StepKind::Won { quorum, monmap_size, contest, is_immediate } => {
                 let has_won = |mon| {
                     player
                         .events()
@@ -166,10 +176,17 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
                         .rfind(|it| (it.kind, it.mon, it.epoch) == (EventKind::Victory, Some(mon), step.epoch))
                 };
                 has_won(step.mon).is_some_and(|it| it.id > step.event && it.quorum.len() == quorum.len())
-                    && (monmap_size == 1 || (quorum.len() < monmap_size) == (event.kind == EventKind::Timer))
+                    && is_immediate == (event.kind != EventKind::Timer)
+                    && match quorum.len() {
+                        _ if monmap_size == 1 => true,
+                        votes if votes <= monmap_size / 2 => is_off(ElectionRule::Majority) && !is_immediate,
+                        votes => is_immediate == (votes == monmap_size || is_off(ElectionRule::WaitForAll)),
+                    }
                     && match contest {
                         Contest::Uncontested => true,
-                        Contest::Rival(rival) => has_won(rival).is_some(),
+                        Contest::Rival(rival) => [rival, step.mon]
+                            .iter()
+                            .all(|mon| has_won(*mon).is_some_and(|it| it.quorum.len() > size / 2)),
                         Contest::Outdated(epoch) => {
                             quorum.iter().any(|mon| world.monitor(mon).elector.epoch() == epoch)
                         }
@@ -184,6 +201,16 @@ pub(super) fn is_step_true(step: &Step, player: &mut Player) -> bool {
             StepKind::Decided(Decision::CommitMonmap) => monitor.monmap.epoch > before().monmap.epoch,
             StepKind::Decided(Decision::CommitUpdate) => {
                 monitor.store.paxos.last_committed > before().store.paxos.last_committed
+            }
+            StepKind::Decided(Decision::CommitConflict(version)) => {
+                // The invariant does not apply once a store has been wiped.
+                let has_wipe = player.scenario().script.iter().any(|it| matches!(it.action, Action::Wipe(..)));
+                let is_violation =
+                    |it: &Event| it.kind == EventKind::Violation && it.index == Property::Committed as u32;
+                monitor.store.paxos.last_committed == version && (has_wipe || effects().any(is_violation))
+            }
+            StepKind::Decided(Decision::IgnoreOutsider) => {
+                event.message_epoch < step.epoch && monitor.elector.epoch() == step.epoch && effects().count() == 0
             }
             StepKind::Decided(Decision::QueueRequest) => !monitor.state.in_quorum(),
             StepKind::Decided(_) => event.mon == Some(step.mon) && event.branch().is_some(),
@@ -302,6 +329,10 @@ fn is_remark_true(remark: Remark, step: &Step, player: &Player) -> bool {
                 let send = sent_by(peer, Kind::Victory).find(|it| it.peer == Some(step.mon));
                 send.is_some_and(|send| !events_of(step.mon).any(|it| it.cause == Some(send.id)))
             }
+            PeerStatus::VictoryInFlight => world.wire().flying().any(|it| {
+                (it.message.from, it.to, it.message.body.kind()) == (peer, step.mon, Kind::Victory)
+                    && it.due < Some(it.sent + Span::from_secs(1))
+            }),
             PeerStatus::WonEarlier(epoch) => events_of(step.mon).any(|it| {
                 (it.message, it.peer, it.message_epoch) == (Some(Kind::Victory), Some(peer), epoch) && it.epoch > epoch
             }),
@@ -321,6 +352,7 @@ pub(super) fn long_run_outcome(player: &Player, settling_time: Span) -> Outcome 
     match end.serving() {
         _ if end.victories() > middle.victories() => Outcome::RepeatedElections,
         _ if end.victories() > settled.victories() || end.serving() != settled.serving() => Outcome::Undecided,
+        Some(_) if end.serving_leaders().count() > 1 => Outcome::SeveralLeaders,
         Some(_) => Outcome::Quorum,
         None => Outcome::NoQuorum,
     }
@@ -331,11 +363,22 @@ pub(super) fn assert_well_formed(episode: &Episode<'_>, player: &Player) {
     let sentences: Vec<_> = episode.text(player, Lang::En).steps.iter().map(|step| step.text.text()).collect();
     let steps: Vec<_> = episode.steps().collect();
     assert!(votes::are_missing_votes_explained(&steps, &sentences.concat(), player), "{sentences:#?}");
-    let is_won_at_timeout = |step: &&Step| match step.kind {
-        StepKind::Won { quorum, monmap_size, contest: Contest::Uncontested } => quorum.len() < monmap_size,
+    let is_partial_victory = |step: &&Step| match step.kind {
+        StepKind::Won { quorum, monmap_size, contest: Contest::Uncontested, .. } => quorum.len() < monmap_size,
         _ => false,
     };
-    assert!(!steps.iter().any(is_won_at_timeout) || sentences.concat().contains("a majority wins"), "{sentences:#?}");
+    let says_any = |phrases: &[&str]| phrases.iter().any(|phrase| sentences.concat().contains(phrase));
+    let gives_rule = says_any(&["a majority wins", "any number of votes wins"]);
+    assert!(gives_rule || !steps.iter().any(is_partial_victory), "{sentences:#?}");
+    for rule in player.scenario().rules_off.iter() {
+        let contradictions: &[&str] = match rule {
+            ElectionRule::Majority => &["needed)", "found a majority", "no majority", "majority wins at the timeout"],
+            ElectionRule::WaitForAll => &["majority wins at the timeout"],
+            ElectionRule::AdmitOutsider => &["to admit it"],
+            _ => &[],
+        };
+        assert!(!says_any(contradictions), "{sentences:#?}");
+    }
     assert!(votes::is_each_ack_listed_once(&steps, player), "{sentences:#?}");
     assert!(
         episode.all_steps.is_sorted_by_key(|step| step.event) && episode.steps().is_sorted_by_key(|step| step.moment)

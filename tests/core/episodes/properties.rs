@@ -67,6 +67,8 @@ impl Tally {
         let (outcome, result) = (conclusion.outcome(), &conclusion.result);
         let is_unexplained = match result {
             EndState::Quorum(quorum) => quorum.absent.iter().any(|(absence, _)| *absence == Absence::Unknown),
+            _ if conclusion.rule_blame.is_some() => false,
+            EndState::SeveralLeaders(_) => true,
             EndState::NoQuorum(obstacle) => obstacle.is_none(),
             EndState::RepeatedElections { cause, .. } => cause.is_none(),
             EndState::Undecided => true,
@@ -81,6 +83,10 @@ impl Tally {
         self.count("inconclusive blame", (conclusion.blame.established() != conclusion.blame.faults).into());
         if !blame::is_blame_true(&conclusion, &player) {
             self.failures.push(format!("false {:?}: {name}", conclusion.blame));
+        }
+        self.count("blamed rules", conclusion.rule_blame.is_some().into());
+        if !blame::is_rule_blame_true(&conclusion, &player) {
+            self.failures.push(format!("false {:?}: {name}", conclusion.rule_blame));
         }
         if !causes::is_conclusion_true(&conclusion, &player) {
             self.failures.push(format!("false conclusion {result:?}: {name}"));
@@ -157,6 +163,27 @@ fn check_random_runs(seeds: impl Iterator<Item = u64>, min_per_outcome: u32) {
 fn random_runs_are_explained_truthfully() {
     // The two extra runs have total packet loss on a messenger session.
     check_random_runs((0..scaled(120).into()).chain([450, 1_729]), scaled(6));
+}
+
+fn check_random_runs_with_rules_off(seeds: impl Iterator<Item = u64>) {
+    let mut tally = Tally::default();
+    for text in seeds.map(random::scenario_text_with_rules_off) {
+        tally.check_run(&text.replace('\n', "; "), read(&text).expect(&text));
+    }
+    assert!(tally.counts["blamed rules"] >= scaled(10) as usize, "{:?}", tally.counts);
+    tally.finish();
+}
+
+#[test]
+fn random_runs_with_rules_off_are_explained_truthfully() {
+    // The extra runs have a split under random loss, an ack for an open round, and a late proposal from a winner.
+    check_random_runs_with_rules_off((0..scaled(90).into()).chain([124, 272, 1_316]));
+}
+
+#[test]
+#[ignore = "slow; part of `make test-long`"]
+fn fifteen_hundred_random_runs_with_rules_off_are_explained_truthfully() {
+    check_random_runs_with_rules_off(0..1_500);
 }
 
 #[test]

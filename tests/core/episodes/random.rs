@@ -1,5 +1,6 @@
 //! Seeded clusters with a few overlapping faults, some of which are repaired.
 
+use monscope_core::mon::ElectionRule;
 use monscope_test_support::dice::Dice;
 
 pub(super) const STRETCH: &str = "monitors 5\n\
@@ -21,8 +22,21 @@ pub(super) const LATE_RACES: [&str; 2] = [
 ];
 
 pub(super) fn scenario_text(seed: u64) -> String {
+    scenario_of_kind(seed, 8)
+}
+
+/// Returns a Luminous scenario with at least one rule off.
+pub(crate) fn scenario_text_with_rules_off(seed: u64) -> String {
+    // Two runs in three have a single rule off.
+    let mask = if seed.is_multiple_of(3) { 1 + seed / 3 % 15 } else { 1 << (seed % 4) };
+    let rules = ElectionRule::NAMES.iter().enumerate().filter(|(index, _)| mask >> index & 1 == 1);
+    rules.fold(scenario_of_kind(seed, 3), |text, (_, name)| format!("{text}\nrule {name} off"))
+}
+
+/// The first three kinds of cluster are Luminous.
+fn scenario_of_kind(seed: u64, kind_count: u64) -> String {
     let mut dice = Dice::new(seed);
-    let (kind, size) = (dice.below(8), dice.pick(&[2, 3, 3, 4, 5, 5, 5, 7]));
+    let (kind, size) = (dice.below(kind_count), dice.pick(&[2, 3, 3, 4, 5, 5, 5, 7]));
     let (size, mut text) = match kind {
         0..=2 => (size, format!("monitors {size}")),
         3 => (size, format!("monitors {size}\nedition modern")),

@@ -9,7 +9,7 @@ use monscope_core::mon::elector::{self, Arrival};
 use monscope_core::mon::message::{Election, ElectionOp, Features};
 use monscope_core::mon::monmap::{Addr, Member, MonMap, Name, Rules as MapRules};
 use monscope_core::mon::tracker::{ConnectionTracker, Real};
-use monscope_core::mon::{Branch, Kind, Rank, RankSet, Span};
+use monscope_core::mon::{Branch, Kind, Rank, RankSet, RulesOff, Span};
 
 const ALL_FEATURES: Features = Features { con: 1, mon: 1 };
 
@@ -240,6 +240,7 @@ fn call_luminous(
         has_ever_joined: monitor.joined,
         supported: ALL_FEATURES,
         required: ALL_FEATURES,
+        rules_off: RulesOff::NONE,
         election_timeout: Span::from_secs(5),
         watch: Watch::default(),
     };

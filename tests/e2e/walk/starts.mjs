@@ -30,3 +30,13 @@ export const STARTS = [
     },
   },
 ];
+
+const RULES = ["majority", "wait_for_all", "voter_grace", "admit_outsider"];
+
+export const RULES_OFF_START = {
+  name: "with rules off",
+  open(walk) {
+    const lines = [...new Set([walk.choose(RULES), walk.choose(RULES)])].map((rule) => `rule ${rule} off`);
+    return walk.app.open(`#s=${encodeURIComponent(["monitors 5", ...lines].join("\n"))}&t=9000`);
+  },
+};

@@ -5,11 +5,11 @@ import { phrase } from "./phrases.mjs";
 /** Runs in the page. */
 function readRun() {
   const { cluster } = document.querySelector("mon-scope");
-  const { script = [], monitors, seed, overlays } = cluster.scenario();
+  const { script = [], monitors, seed, overlays, rules_off: rulesOff } = cluster.scenario();
   const snapshot = cluster.snapshot();
   // A draft does not record who added an action.
   for (const action of script) delete action.by;
-  return { script, settings: { monitors, seed, overlays }, now: snapshot.at_ms, snapshot };
+  return { script, settings: { monitors, seed, overlays, rulesOff }, now: snapshot.at_ms, snapshot };
 }
 
 /** Describes an action without its time and author, in the form of the walk's requests. */

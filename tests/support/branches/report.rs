@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use monscope_core::mon::Branch;
 use monscope_core::mon::branches::BRANCHES;
+use monscope_core::mon::{Branch, RulesOff};
 use monscope_core::view::wording::{Lang, english_catalogs};
 
 use super::sources::{Source, SourceKind};
@@ -79,7 +79,8 @@ pub fn find_problems(rows: &[Row<'_>]) -> Vec<String> {
     }
     for row in rows {
         let id = row.branch.id();
-        if !spec.contains(id) {
+        // The specification describes Ceph, which cannot turn a rule off.
+        if !spec.contains(id) && RulesOff::NONE.has_branch(row.branch) {
             report(id, "is a branch, but not in spec-ids.txt");
         }
         if row.sentence.is_empty() {

@@ -8,7 +8,7 @@ use monscope_core::mon::elector::modern::Watch;
 use monscope_core::mon::elector::{Arrival, ElectorEffect, Out, Surroundings};
 use monscope_core::mon::message::{Election, ElectionOp, Features};
 use monscope_core::mon::monmap::{Addr, Member, MonMap, Name, Rules};
-use monscope_core::mon::{Rank, RankSet, Span};
+use monscope_core::mon::{Rank, RankSet, RulesOff, Span};
 use serde_json::{Value, json};
 
 use super::read::{rank, ranks, uint};
@@ -162,6 +162,7 @@ impl CallOutput {
             has_ever_joined: call.has_ever_joined,
             supported,
             required,
+            rules_off: RulesOff::NONE,
             election_timeout: script.timeout,
             watch: Watch::default(),
         };

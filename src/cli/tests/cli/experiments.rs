@@ -270,3 +270,19 @@ fn only_text_output_without_an_end_time_waits_for_a_slow_failover() {
     assert!(end_line("run - --format text", "monitors 3\nat 10s kill a").starts_with("At 40 s"));
     assert_eq!(run_with_stdin("run -", slow).stdout, run_with_stdin("run - --until 40s", slow).stdout);
 }
+
+#[test]
+fn text_output_names_a_rule_that_is_off_and_lists_violations_without_failing() {
+    let script = "monitors 3\nat 10s partition a | b c\nat 40s commit 1 mon a\nat 41s commit 1 mon b";
+    let text_with = |line: &str| {
+        let output = run_with_stdin("run - --format text", &format!("{script}\n{line}"));
+        assert_eq!(output.status, 0, "{output:?}");
+        output.stdout
+    };
+    let (ceph, changed, compared) =
+        (text_with(""), text_with("rule majority off"), text_with("compare rule majority off"));
+    assert!(!ceph.contains("Not Ceph") && !ceph.contains("violated"), "{ceph}");
+    assert!(changed.contains("\nNot Ceph: the rule “majority” is off.\n"), "{changed}");
+    assert!(changed.contains("\nSAFE-8 was violated by mon.b at 41.009 s: "), "{changed}");
+    assert!(compared.contains("\nsecond run (“rule majority off”): SAFE-8 was violated by mon.b"), "{compared}");
+}

@@ -130,3 +130,14 @@ fn the_seed_option_replaces_the_seed_of_the_scenario() -> io::Result<()> {
     assert_ne!(draw(1, "")?, draw(7, "")?);
     Ok(())
 }
+
+#[test]
+fn every_kind_of_image_says_that_a_rule_is_off() -> io::Result<()> {
+    for mode_args in ["", " --whole", " --strip", " --moving"] {
+        let folder = tempfile::tempdir()?;
+        fs::write(folder.path().join("in.txt"), "monitors 3\nrule voter_grace off\nat 3s kill 0")?;
+        let output = capture(monscope(&format!("picture in.txt{mode_args}")).current_dir(&folder));
+        assert!(output.stdout.contains("Not Ceph"), "{mode_args}: {}", output.stderr);
+    }
+    Ok(())
+}

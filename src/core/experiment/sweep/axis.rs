@@ -1,13 +1,14 @@
 //! Parses the axes of a sweep. An axis is a setting and the values to try for it, as in `mon_lease=2s,5s,10s`.
 
 use crate::experiment::MAX_VARIANTS;
+use crate::mon::ElectionRule;
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::syntax::error::shorten;
 use crate::scenario::syntax::{Number, parse_time};
 use crate::scenario::{Change, DocError, Edition, Place, Scenario, read_change};
 use crate::text::{Phrase, Said};
 
-/// The settings that a sweep can vary in addition to Ceph options.
+/// The settings that a sweep can vary in addition to election rules and Ceph options.
 const SCENARIO_SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
 
 /// Value separators, including the commas that Chinese input methods produce.
@@ -24,8 +25,11 @@ impl Axis {
     pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, Said> {
         let (name, values) = text.split_once('=').ok_or_else(|| Phrase::SweepVaryForm.with("text", shorten(text)))?;
         let name = name.trim();
-        let known_names: Vec<&str> =
-            SCENARIO_SETTINGS.into_iter().chain(OPTIONS.iter().map(|option| option.name)).collect();
+        let known_names: Vec<&str> = SCENARIO_SETTINGS
+            .into_iter()
+            .chain(ElectionRule::NAMES)
+            .chain(OPTIONS.iter().map(|option| option.name))
+            .collect();
         if !known_names.contains(&name) {
             return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known_names).said.clone());
         }
@@ -74,7 +78,11 @@ fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, S
     let percentage = value.strip_suffix('%').filter(|_| name == "loss");
     let loss_ppm = percentage.and_then(|text| Number::parse(text)?.scaled(10_000));
     let value = loss_ppm.map_or_else(|| value.to_owned(), |loss_ppm| Number::millionths(loss_ppm).to_string());
-    let prefix = if SCENARIO_SETTINGS.contains(&name) { "" } else { "option " };
+    let prefix = match name {
+        _ if SCENARIO_SETTINGS.contains(&name) => "",
+        _ if ElectionRule::NAMES.contains(&name) => "rule ",
+        _ => "option ",
+    };
     read_change(&format!("{prefix}{name} {value}"), scenario).map_err(|error| error.said.clone())
 }
 

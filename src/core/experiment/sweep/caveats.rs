@@ -1,6 +1,7 @@
 //! Warnings that affect the interpretation of a sweep, shared by the page and the CLI.
 
 use super::{Sweep, Tally, Variant};
+use crate::mon::{ElectionRule, RulesOff};
 use crate::text::{Arg, Phrase, Said};
 
 impl Sweep {
@@ -18,7 +19,9 @@ impl Sweep {
                 names.push(name);
             }
         }
-        Phrase::SimulatedRelease.with("release", names.join(" / "))
+        // A rule that the sweep varies is in the variants' labels.
+        let is_always_off = |rule: &ElectionRule| self.variants.iter().all(|it| it.scenario.rules_off.contains(*rule));
+        RulesOff::from_iter(ElectionRule::ALL.into_iter().filter(is_always_off)).release_note(&names.join(" / "))
     }
 
     /// Whether the scenario's `compare` lines make a change that the sweep does not include.
@@ -38,6 +41,10 @@ impl Sweep {
         }
         if early_fault_count > 0 {
             warnings.push(Phrase::SweepEarlyFault.with("n", early_fault_count).with("runs", run_count));
+        }
+        let split_count = sum_over_tallies(|tally| tally.several_leaders);
+        if split_count > 0 {
+            warnings.push(Phrase::SweepSeveralLeaders.with("n", split_count).with("runs", run_count));
         }
         let setting_names = self.variants.iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name);
         for (axis_index, name) in setting_names.enumerate() {

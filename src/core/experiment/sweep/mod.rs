@@ -177,6 +177,7 @@ impl Sweep {
             if simulation.has_reached_limit() {
                 return Err(Phrase::SweepRunTooLarge.into());
             }
+            tally.several_leaders += u32::from(simulation.world.serving_leaders().count() > 1);
             let outcome = Outcome::of(&simulation.world);
             tally.add(
                 run_index,

@@ -19,6 +19,8 @@ pub struct Tally {
     leaders: BTreeMap<u8, u32>,
     /// The number of runs whose first fault occurred while the cluster was still starting.
     pub(super) early_faults: u32,
+    /// The number of runs that end with more than one working leader. `leaders` counts only the first of them.
+    pub(super) several_leaders: u32,
 }
 
 impl Tally {
@@ -37,6 +39,7 @@ impl Tally {
     pub fn merge(&mut self, other: &Self) {
         self.runs += other.runs;
         self.early_faults += other.early_faults;
+        self.several_leaders += other.several_leaders;
         other.unwritable_ms.0.iter().for_each(|(value, occurrences)| self.unwritable_ms.add(*value, *occurrences));
         other.elections.0.iter().for_each(|(value, occurrences)| self.elections.add(*value, *occurrences));
         other.leaders.iter().for_each(|(leader, count)| *self.leaders.entry(*leader).or_default() += count);

@@ -95,6 +95,7 @@ impl Branch {
             (_, Init | Bump | Start | Defer | Victory | Expire | Propose | Ack | VictoryClaim, _) => {
                 Some(Edition::Luminous)
             }
+            (Self::Reply11cOff | Self::ProbeTimeoutOff | Self::Begin1Off, ..) => Some(Edition::Luminous),
             (Self::MonInit | Self::Boot4 | Self::Boot5b, ..)
             | (_, Procedure::RequestRules, _)
             | (.., [b'A', b'-', ..] | [b'B'..=b'D', b'0'..=b'9', ..]) => Some(Edition::Modern),
@@ -105,6 +106,11 @@ impl Branch {
     /// Whether this step drops the election that an earlier choice called, because the monitor is not participating.
     pub(crate) const fn cancels_election(self) -> bool {
         matches!(self, Self::Start1 | Self::AStart1)
+    }
+
+    /// Whether a candidate counts an ack as a vote in this branch.
+    pub(crate) const fn counts_vote(self) -> bool {
+        matches!(self, Self::Hack6 | Self::Hack6Off | Self::AAck3)
     }
 
     pub const fn level(self) -> Level {

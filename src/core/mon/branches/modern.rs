@@ -253,6 +253,16 @@ macro_rules! and_modern {
         RequestNowhere "REQUEST-RULES-NOWHERE" Choice (name: Int) => "rejected";
         RequestDataSite "REQUEST-RULES-DATA-SITE" Choice (name: Int, others: Set) => "rejected";
     }
+    // The Luminous monitor with an `ElectionRule` turned off.
+    ProbeReply { Reply11cOff "REPLY-11c-OFF" Choice (alive: Int, needed: Int) => "calls an election"; }
+    ProbeTimer { ProbeTimeoutOff "PROBE-TIMEOUT-OFF" Choice () => "calls an election"; }
+    Expire { Expire1Off "EXPIRE-1-OFF" Choice (acked_me: Set, needed: Int) => "wins"; }
+    Begin { Begin1Off "BEGIN-1-OFF" Step (); }
+    Ack { Hack6Off "HACK-6-OFF" Choice (acked_me: Set, monitors: Int) => VOTE; }
+    Defer { Defer4Off "DEFER-4-OFF" Step (); }
+    Propose {
+        Propose5aOff "PROPOSE-5a-OFF" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "ignored, stale";
+    }
     } };
 }
 

@@ -8,6 +8,8 @@
 //! * A proposer that lacks required monitor features is rejected, but may still be acked (PROPOSE-3).
 //! * A stale proposal that triggers a new election may still be acked (PROPOSE-5a).
 //! * `leader_acked` is not cleared when the epoch changes.
+//!
+//! The tests of `rules_off` are not Ceph's. They let a scenario turn off an [`ElectionRule`].
 
 use std::sync::Arc;
 
@@ -16,7 +18,7 @@ use super::{
     assert_that, cancel_timer, is_stale_message, lacks_features, reject_incompatible_peer,
 };
 use crate::mon::message::{Election, ElectionOp};
-use crate::mon::{Branch, Features, Rank, RankSet};
+use crate::mon::{Branch, ElectionRule, Features, Rank, RankSet, Span};
 
 /// The election state of one luminous monitor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -61,8 +63,9 @@ impl Elector {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
         let (voters, majority) = (self.voters(), view.monmap.majority());
-        if self.electing_me && voters.len() >= majority {
-            out.path.take2(Branch::Expire1, voters, majority);
+        let needs_majority = !view.rules_off.contains(ElectionRule::Majority);
+        if self.electing_me && (voters.len() >= majority || !needs_majority) {
+            out.path.take2(if needs_majority { Branch::Expire1 } else { Branch::Expire1Off }, voters, majority);
             // Ignore the error, because a failed assertion has already been recorded as an `Abort` effect.
             let _result = self.declare_victory(view, out);
         } else if view.has_ever_joined {
@@ -191,8 +194,10 @@ impl Elector {
         out.path.take1(Branch::Defer2, candidate);
         out.path.take2(Branch::Defer3, candidate, self.epoch);
         self.send(candidate, ElectionOp::Ack, view.supported.mon, view, out);
-        out.path.take(Branch::Defer4);
-        arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_EXTRA_TIMEOUT, out);
+        let has_grace = !view.rules_off.contains(ElectionRule::VoterGrace);
+        out.path.take(if has_grace { Branch::Defer4 } else { Branch::Defer4Off });
+        let grace = if has_grace { DEFER_EXTRA_TIMEOUT } else { Span::ZERO };
+        arm_timer(&mut self.timer_armed, view.election_timeout + grace, out);
     }
 
     /// VICTORY: becomes the leader of the monitors that acked, in the next (even) epoch. (`Elector::victory`)
@@ -270,6 +275,10 @@ impl Elector {
             self.bump_epoch(proposal_epoch, out)?;
         } else if proposal_epoch < self.epoch {
             if self.epoch.is_multiple_of(2) && !view.quorum.contains(message.from) {
+                if view.rules_off.contains(ElectionRule::AdmitOutsider) {
+                    out.path.take3(Branch::Propose5aOff, proposal_epoch, self.epoch, view.quorum);
+                    return Ok(());
+                }
                 out.path.take3(Branch::Propose5a, proposal_epoch, self.epoch, view.quorum);
                 out.push_effect(ElectorEffect::StartElection);
                 self.try_start(view, out)?;
@@ -339,8 +348,9 @@ impl Elector {
             Some(existing_ack) => existing_ack.1 = peer_features,
             None => self.acked_me.push((message.from, peer_features)),
         }
-        out.path.take2(Branch::Hack6, self.voters(), view.monmap.len());
-        if self.acked_me.len() == view.monmap.len() {
+        let waits_for_all = !view.rules_off.contains(ElectionRule::WaitForAll);
+        out.path.take2(if waits_for_all { Branch::Hack6 } else { Branch::Hack6Off }, self.voters(), view.monmap.len());
+        if self.acked_me.len() == view.monmap.len() || !waits_for_all && self.acked_me.len() >= view.monmap.majority() {
             return self.declare_victory(view, out);
         }
         Ok(())

@@ -31,7 +31,7 @@ use std::sync::Arc;
 
 use super::decision::Path;
 use super::message::{Election, ElectionOp, Ping, Scoring};
-use crate::mon::{Addr, Branch, Features, MonMap, Rank, RankSet, Span};
+use crate::mon::{Addr, Branch, Features, MonMap, Rank, RankSet, RulesOff, Span};
 
 /// Extra time on the election timer after acking another candidate. Hard-coded in Ceph.
 const DEFER_EXTRA_TIMEOUT: Span = Span::from_secs(1);
@@ -50,6 +50,8 @@ pub struct Surroundings<'a> {
     /// The features that this monitor requires of its peers.
     pub required: Features,
     pub election_timeout: Span,
+    /// Only the luminous elector can run with a rule turned off.
+    pub rules_off: RulesOff,
     /// The context for the modern elector's ping handlers.
     pub watch: modern::Watch,
 }

@@ -4,7 +4,7 @@ use super::MonitorResult;
 use crate::mon::effect::{Effect, Outcome, Write};
 use crate::mon::message::{Paxos as PaxosMessage, PaxosOp};
 use crate::mon::paxos::{Accepted, Phase, Share, Value};
-use crate::mon::{Branch, Monitor, Rank, RankSet, State, Time, Timer};
+use crate::mon::{Branch, ElectionRule, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
     /// PROPOSE: proposes the next queued value, if this monitor is the leader and Paxos is active.
@@ -24,12 +24,14 @@ impl Monitor {
 
     /// BEGIN: stores `value`, and asks the peons to accept it.
     pub(super) fn begin_proposal(&mut self, now: Time, value: Value, out: &mut Outcome) -> MonitorResult {
-        out.path.take(Branch::Begin1);
+        let needs_majority = !self.rules_off.contains(ElectionRule::Majority);
+        let branch = if needs_majority { Branch::Begin1 } else { Branch::Begin1Off };
+        out.path.take(branch);
         let can_begin = self.state == State::Leader
             && self.paxos.phase.is_updating()
-            && (self.quorum.len() == 1 || self.paxos.num_last >= self.monmap.majority())
+            && (self.quorum.len() == 1 || self.paxos.num_last >= self.monmap.majority() || !needs_majority)
             && self.paxos.new_value.is_none();
-        Self::assert_that(can_begin, Branch::Begin1, out)?;
+        Self::assert_that(can_begin, branch, out)?;
         out.path.take(Branch::Begin2);
         self.paxos.accepted = self.rank.map_or(RankSet::EMPTY, RankSet::one);
         self.paxos.new_value = Some(value.clone());

@@ -85,6 +85,7 @@ impl Monitor {
             supported: self.supported,
             required: self.required,
             election_timeout: self.options.mon_election_timeout,
+            rules_off: self.rules_off,
             watch: self.ping_context(now),
         };
         self.elector.call(&view, call, &mut elector::Out { effects: &mut effects, path: &mut out.path });

@@ -36,8 +36,8 @@ use super::paxos::sync::{Client, Requester, SyncStore};
 use super::paxos::{Paxos, PaxosStore, Value};
 use super::tracker::{ConnectionTracker, Netsplits, Pair};
 use crate::mon::{
-    Addr, Branch, ClockOffset, Edition, Features, MonId, MonMap, Name, Options, Rank, RankSet, Release, Span, State,
-    Strategy, Time, Timer,
+    Addr, Branch, ClockOffset, Edition, Features, MonId, MonMap, Name, Options, Rank, RankSet, Release, RulesOff, Span,
+    State, Strategy, Time, Timer,
 };
 
 /// A monitor's on-disk state, which survives a restart.
@@ -126,6 +126,7 @@ pub struct Monitor {
     pub required: Features,
     pub edition: Edition,
     pub options: Options,
+    pub rules_off: RulesOff,
     pub settings: DaemonSettings,
     pub store: Store,
     /// The offset of the host's wall clock, which persists across restarts.
@@ -208,6 +209,7 @@ impl Monitor {
             required: features.1,
             edition,
             options,
+            rules_off: RulesOff::NONE,
             settings: DaemonSettings::of(edition),
             clock: ClockOffset::ZERO,
             state: State::Down,
@@ -259,7 +261,7 @@ impl Monitor {
             (self.edition, self.options),
             self.store.clone(),
         );
-        *self = Self { clock: self.clock, ..fresh_monitor.with(self.settings) };
+        *self = Self { clock: self.clock, rules_off: self.rules_off, ..fresh_monitor.with(self.settings) };
     }
 
     /// Handles one input at `now`. Clears `out`, then fills it with the resulting effects and branches.
@@ -282,6 +284,11 @@ impl Monitor {
     /// is updated only on bootstrap.
     pub fn seat(&self) -> Option<Rank> {
         self.monmap.rank_of_addr(self.addr)
+    }
+
+    /// Returns how many votes win an election at the timeout: a majority, unless that rule is off.
+    pub(crate) fn votes_needed(&self) -> usize {
+        self.rules_off.votes_needed(self.monmap.len())
     }
 
     /// Returns the deadline and duration of `timer`, or `None` if it is not running.
@@ -334,11 +341,7 @@ impl Monitor {
     fn handle_timer(&mut self, now: Time, timer: Timer, out: &mut Outcome) -> MonitorResult {
         self.timers[timer as usize] = None;
         match timer {
-            Timer::Probe => {
-                out.path.take2(Branch::ProbeTimeout, self.outside_quorum.len(), self.monmap.majority());
-                Self::assert_that(self.state.is_searching(), Branch::ProbeTimeout, out)?;
-                self.bootstrap(now, out)
-            }
+            Timer::Probe => self.handle_probe_timeout(now, out),
             Timer::Election => self.call_elector(now, &ElectorCall::HandleTimeout, out),
             Timer::Collect => self.handle_collect_timeout(now, out),
             Timer::Accept => self.handle_accept_timeout(now, out),

@@ -7,7 +7,7 @@ use crate::mon::effect::Outcome;
 use crate::mon::elector::modern::PingCall;
 use crate::mon::message::{Body, Message, Probe, ProbeOp};
 use crate::mon::paxos::sync::Extent;
-use crate::mon::{Addr, Branch, Monitor, Name, RankSet, Release, State, Time, Timer};
+use crate::mon::{Addr, Branch, ElectionRule, Monitor, Name, RankSet, Release, State, Time, Timer};
 
 /// The operation that every outgoing probe carries. Ceph leaves `first_committed` at 0 in probes.
 const PROBE_REQUEST: ProbeOp = ProbeOp::Probe { first_committed: 0 };
@@ -35,6 +35,17 @@ impl Monitor {
             release: self.settings.release,
             op,
         })
+    }
+
+    /// PROBE-TIMEOUT: probes again. Without the majority rule, a member calls an election by itself instead.
+    pub(super) fn handle_probe_timeout(&mut self, now: Time, out: &mut Outcome) -> MonitorResult {
+        if self.rules_off.contains(ElectionRule::Majority) && self.rank.is_some() {
+            out.path.take(Branch::ProbeTimeoutOff);
+            return self.start_election(now, out);
+        }
+        out.path.take2(Branch::ProbeTimeout, self.outside_quorum.len(), self.monmap.majority());
+        Self::assert_that(self.state.is_searching(), Branch::ProbeTimeout, out)?;
+        self.bootstrap(now, out)
     }
 
     /// HANDLE-PROBE: dispatches a probe message, regardless of the monitor's state.
@@ -202,11 +213,12 @@ impl Monitor {
         self.outside_quorum.insert(peer_name);
         out.path.take1(Branch::Reply11b, RankSet(self.outside_quorum.0));
         let (alive_count, majority) = (self.outside_quorum.len(), self.monmap.majority());
-        if alive_count < majority {
+        let needs_majority = !self.rules_off.contains(ElectionRule::Majority);
+        if needs_majority && alive_count < majority {
             out.path.take2(Branch::Reply11e, alive_count, majority);
             Ok(())
         } else if self.outside_quorum.contains(self.name) {
-            out.path.take2(Branch::Reply11c, alive_count, majority);
+            out.path.take2(if needs_majority { Branch::Reply11c } else { Branch::Reply11cOff }, alive_count, majority);
             self.start_election(now, out)
         } else {
             out.path.take2(Branch::Reply11d, alive_count, majority);

@@ -9,15 +9,16 @@ use super::conclusion::{CauseFinder, Conclusion, EndState, Outcome};
 use super::forecast::{Forecast, persistent_faults, uses_scores};
 use super::observer::Observer;
 use super::requests::{FailedRequests, RequestLog};
+use super::rule_blame::RuleSearch;
 use super::scores::ScoreComparison;
 use super::selection::select_steps;
 use super::step::Step;
 use super::{Entry, MonSet};
 use crate::mon::monmap::Site;
-use crate::mon::{Span, Time};
+use crate::mon::{ElectionRule, Span, Time};
 use crate::player::Player;
 use crate::player::phases::Phase;
-use crate::scenario::{Action, Scripted};
+use crate::scenario::Action;
 use crate::sim::{EventKind, Session, Share, World};
 
 /// How long a conclusion waits for the messages in flight to arrive.
@@ -39,21 +40,16 @@ struct Totals {
     blocked: Span,
     blocked_since: Option<Time>,
     has_leader: bool,
-    monmap_epoch: u32,
-    paxos_version: u64,
     lost_site: Option<Site>,
 }
 
 impl Totals {
     fn new(world: &World) -> Self {
-        let versions = world.monitors().iter().map(|monitor| monitor.store.paxos.last_committed);
         Self {
             victories: world.victories(),
             blocked: world.unwritable() - world.unwritable_since().map_or(Span::ZERO, |at| world.now().since(at)),
             blocked_since: world.unwritable_since(),
             has_leader: world.leader().is_some(),
-            monmap_epoch: world.newest_map().map_or(0, |map| map.epoch),
-            paxos_version: versions.max().unwrap_or_default(),
             lost_site: world
                 .newest_map()
                 .and_then(|map| map.members.iter().find(|member| map.rules.marked_down.contains(member.name))?.site),
@@ -79,6 +75,7 @@ pub(super) struct AnalysisJob {
     /// The scores that decided the latest victory.
     scores: Option<ScoreComparison>,
     blame_search: Option<BlameSearch>,
+    rule_search: Option<RuleSearch>,
 }
 
 impl AnalysisJob {
@@ -98,6 +95,7 @@ impl AnalysisJob {
             requests: RequestLog::default(),
             scores: None,
             blame_search: None,
+            rule_search: RuleSearch::new(player.scenario(), &run.timeline, opening_actions(entry).end),
             run,
         }
     }
@@ -127,6 +125,10 @@ impl AnalysisJob {
                 (None, _) => self.forecast = Some(Forecast::new(self.run.clone())),
                 (Some(forecast), None) => self.outcome = forecast.step(),
                 (Some(forecast), Some(outcome)) => {
+                    if self.rule_search.as_mut().is_some_and(|search| search.step(forecast, outcome, self.first_event))
+                    {
+                        continue;
+                    }
                     if position >= forecast.evident_at(outcome) {
                         let deadline = *self.evident_since.get_or_insert(self.run.now()) + MAX_CONCLUSION_DELAY;
                         let waits = outcome != Outcome::NoQuorum && self.observer.classifier.is_in_burst();
@@ -167,16 +169,26 @@ impl AnalysisJob {
         let (world, forecast) = (&self.run.world, self.forecast.as_ref()?);
         let (before, after) = (self.totals_before, Totals::new(&forecast.run.world));
         let actions = &self.run.script()[self.actions.clone()];
-        let has_uncommitted_request = has_uncommitted_request(actions, before, after);
+        let has_uncommitted_request = self.requests.has_uncommitted(actions);
         let is_stretched = world.newest_map().is_some_and(|map| map.rules.tiebreaker.is_some());
         let result = CauseFinder::new(forecast, blame.established()).end_state(outcome, self.scores.clone());
         let is_provisional = is_provisional(forecast, outcome);
         // A trial can succeed by chance, so it counts only if the run also shows the fault's effect.
         if is_provisional
             && self.blame_search.is_some()
-            && matches!(result, EndState::NoQuorum(None) | EndState::RepeatedElections { cause: None, .. })
+            && matches!(
+                result,
+                EndState::SeveralLeaders(_)
+                    | EndState::NoQuorum(None)
+                    | EndState::RepeatedElections { cause: None, .. }
+            )
         {
             blame = Blame { faults: world.faults(), decisive: Vec::new() };
+        }
+        let rule_blame = self.rule_search.as_ref().and_then(|search| search.result);
+        // The rules are the explanation, so the faults that may not matter need no mention.
+        if rule_blame.is_some() && blame.decisive.is_empty() {
+            blame = Blame::default();
         }
         let is_complete = matches!(&result, EndState::Quorum(quorum) if quorum.absent.is_empty());
         let conclusion = Conclusion {
@@ -184,6 +196,10 @@ impl AnalysisJob {
             event: world.last_event(),
             result,
             blame,
+            rule_blame,
+            conflicting_version: world
+                .conflicting_commit()
+                .and_then(|(version, event)| (event.get() >= self.first_event).then_some(version)),
             lost_site: after.lost_site,
             recovered_site: before.lost_site.filter(|_| is_stretched && after.lost_site.is_none()),
             blocked: world.unwritable() - before.blocked,
@@ -219,22 +235,11 @@ fn stalled_link(world: &World) -> Option<MonSet> {
 
 /// Returns whether chance can change the outcome. Even without loss, a lossy session reorders an election's messages.
 fn is_provisional(forecast: &Forecast, outcome: Outcome) -> bool {
-    forecast.is_random || outcome == Outcome::RepeatedElections && forecast.run.world.wire().session() == Session::Lossy
-}
-
-/// Returns whether fewer changes were committed than `actions` requested. Each change has its own version.
-fn has_uncommitted_request(actions: &[Scripted], before: Totals, after: Totals) -> bool {
-    let (mut updates, mut monmaps) = (0, 0);
-    for entry in actions {
-        match entry.action {
-            Action::Commit { count, .. } => updates += u64::from(count),
-            _ if entry.action.requests_monmap_change() => monmaps += 1,
-            _ => {}
-        }
-    }
-    // Wiping a store can lower the totals.
-    after.monmap_epoch.saturating_sub(before.monmap_epoch) < monmaps
-        || after.paxos_version.saturating_sub(before.paxos_version) < updates + u64::from(monmaps)
+    let world = &forecast.run.world;
+    // Without these rules, one lucky race between messages and timers can end the elections.
+    let has_races = [ElectionRule::Majority, ElectionRule::VoterGrace].iter().any(|it| world.rules_off().contains(*it));
+    forecast.is_random
+        || outcome == Outcome::RepeatedElections && (has_races || world.wire().session() == Session::Lossy)
 }
 
 /// Returns the actions after which the forecast starts. Later repetitions are part of what it simulates.

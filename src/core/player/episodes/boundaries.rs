@@ -86,9 +86,8 @@ impl Episodes {
         let position = |event: &Event| (event.at, event.id.get());
         let start = match conclusion.outcome() {
             _ if entry.is_periodic => None,
-            Outcome::Quorum => player.leader_change_after(conclusion.event),
             // A leader starts working only after its victory, which the new episode has to explain.
-            Outcome::NoQuorum => {
+            Outcome::Quorum | Outcome::SeveralLeaders | Outcome::NoQuorum => {
                 victories.next().map(position).into_iter().chain(player.leader_change_after(conclusion.event)).min()
             }
             Outcome::RepeatedElections => victories

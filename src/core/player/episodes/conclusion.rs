@@ -7,9 +7,10 @@ use super::blame::Blame;
 use super::fault::Fault;
 use super::forecast::{Evidence, Forecast};
 use super::requests::FailedRequests;
+use super::rule_blame::RuleBlame;
 use super::scores::ScoreComparison;
 use crate::mon::monmap::Site;
-use crate::mon::{Kind, MonId, Monitor, Rank, Span, State, Strategy, Time};
+use crate::mon::{ElectionRule, Kind, MonId, Monitor, Rank, Span, State, Strategy, Time};
 use crate::sim::{Share, World};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -17,6 +18,9 @@ use crate::sim::{Share, World};
 pub enum Outcome {
     /// One working quorum lasts.
     Quorum,
+    /// More than one working quorum lasts. The released JavaScript API has no name for this.
+    #[serde(rename = "quorum")]
+    SeveralLeaders,
     /// There is no working quorum, and there are no more victories.
     NoQuorum,
     /// Victories continue.
@@ -28,7 +32,7 @@ pub enum Outcome {
 
 impl Outcome {
     pub const fn is_stuck(self) -> bool {
-        matches!(self, Self::NoQuorum | Self::RepeatedElections)
+        matches!(self, Self::SeveralLeaders | Self::NoQuorum | Self::RepeatedElections)
     }
 }
 
@@ -39,6 +43,9 @@ pub struct Conclusion {
     pub event: u32,
     pub result: EndState,
     pub blame: Blame,
+    pub rule_blame: Option<RuleBlame>,
+    /// The latest version that received a second value during the episode.
+    pub conflicting_version: Option<u64>,
     /// The site that stretch mode has marked down.
     pub lost_site: Option<Site>,
     /// The site whose return ended degraded stretch mode during the episode.
@@ -65,6 +72,7 @@ impl Conclusion {
     pub const fn outcome(&self) -> Outcome {
         match self.result {
             EndState::Quorum(_) => Outcome::Quorum,
+            EndState::SeveralLeaders(_) => Outcome::SeveralLeaders,
             EndState::NoQuorum(_) => Outcome::NoQuorum,
             EndState::RepeatedElections { .. } => Outcome::RepeatedElections,
             EndState::Undecided => Outcome::Undecided,
@@ -80,6 +88,7 @@ impl Conclusion {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EndState {
     Quorum(LastingQuorum),
+    SeveralLeaders(MonSet),
     NoQuorum(Option<Obstacle>),
     RepeatedElections { winners: MonSet, cause: Option<StormCause> },
     Undecided,
@@ -156,7 +165,7 @@ pub enum Obstacle {
 /// How the blamed faults make elections repeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StormCause {
-    /// Both keep winning, and a cut separates them.
+    /// Both keep winning with a majority, and a cut separates them.
     Rivals { mons: MonSet },
     /// `mon` keeps proposing from outside the quorum of `leader`, from which a fault separates it.
     Outsider { mon: MonId, leader: MonId, is_slow: bool },
@@ -191,6 +200,9 @@ impl<'a> CauseFinder<'a> {
     pub fn end_state(&self, outcome: Outcome, scores: Option<ScoreComparison>) -> EndState {
         match (outcome, self.world.serving()) {
             (Outcome::Quorum, Some(leader)) => EndState::Quorum(self.quorum(self.world.monitor(leader), scores)),
+            (Outcome::SeveralLeaders, _) => {
+                EndState::SeveralLeaders(self.world.serving_leaders().map(|leader| leader.id).collect())
+            }
             (Outcome::NoQuorum, _) => EndState::NoQuorum(self.obstacle().filter(|_| !self.is_cyclic)),
             (Outcome::RepeatedElections, _) => {
                 EndState::RepeatedElections { winners: self.evidence.winners, cause: self.storm_cause() }
@@ -276,7 +288,7 @@ impl<'a> CauseFinder<'a> {
 
     fn obstacle(&self) -> Option<Obstacle> {
         let (world, map) = (self.world, self.world.newest_map()?);
-        let (monmap_size, majority) = (map.len(), map.majority());
+        let (monmap_size, majority) = (map.len(), world.rules_off().votes_needed(map.len()));
         let available: MonSet = world.member_set().iter().filter(|mon| self.can_vote(*mon)).collect();
         if available.len() < majority {
             return Some(Obstacle::NoMajority { available, monmap_size });
@@ -334,7 +346,8 @@ impl<'a> CauseFinder<'a> {
         let outsiders: MonSet = self.world.by_addr().filter(|mon| !disrupted[mon.index()].is_empty()).collect();
         let explain = |fault: &Fault| {
             let separated = |a, b| pairs(a, b).filter(|(a, b)| fault.separates(*a, *b) && self.is_blamed(*a, *b));
-            let rivals = separated(winners, winners).find(|_| matches!(fault, Fault::Cut(_)));
+            let has_majorities = !self.world.rules_off().contains(ElectionRule::Majority);
+            let rivals = separated(winners, winners).find(|_| matches!(fault, Fault::Cut(_)) && has_majorities);
             let outsider = separated(outsiders, winners).find(|(mon, leader)| disrupted[mon.index()].contains(*leader));
             let has_timeouts = !fault.is_cut()
                 && separated(timed_out, self.world.member_set())

@@ -21,6 +21,8 @@ const FULL_QUORUM_TIMEOUTS: u64 = 2;
 const QUIET_TIMEOUTS: u64 = 6;
 /// How long the first reactions take. Later events are evidence for a lasting cause.
 const TRANSIENT_TIMEOUTS: u64 = 3;
+/// How long to wait for a monitor that is counting up to the epoch of a quorum that ignores it.
+const CATCH_UP_TIMEOUTS: u64 = 60;
 /// Connection scores drift slowly, so the connectivity strategy gets this many times longer to settle.
 const SCORE_DRIFT_FACTOR: u64 = 3;
 
@@ -72,8 +74,8 @@ fn has_delayed_timer(world: &World, timeout: Span) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Condition {
     victories: u32,
-    /// The working leader, its Paxos version, and whether it is recovering or committing.
-    leader: Option<(MonId, Option<(u64, bool)>)>,
+    /// The working leaders, the sum of their Paxos versions, and whether any is recovering or committing.
+    leaders: (MonSet, u64, bool),
     /// The monitors that are up, and the newest monmap epoch. The faults in force depend on them.
     membership: (MonSet, u32),
 }
@@ -83,22 +85,24 @@ impl Condition {
         let world = &run.world;
         // Periodic updates are part of a steady state.
         let tracks_updates = run.timeline.next_at().is_none();
-        let describe = |leader: &Monitor| {
-            (
-                leader.id,
-                tracks_updates.then_some((leader.store.paxos.last_committed, leader.paxos.phase != PaxosPhase::Active)),
-            )
-        };
-        let up = world.by_addr().filter(|mon| world.process(*mon).up).collect();
-        Self {
-            victories: world.victories(),
-            leader: world.serving().map(|leader| describe(world.monitor(leader))),
-            membership: (up, world.newest_map().map_or(0, |map| map.epoch)),
+        let mut leaders = (MonSet::EMPTY, 0, false);
+        for leader in world.serving_leaders() {
+            leaders.0.insert(leader.id);
+            if tracks_updates {
+                leaders.1 += leader.store.paxos.last_committed;
+                leaders.2 |= leader.paxos.phase != PaxosPhase::Active;
+            }
         }
+        let up = world.by_addr().filter(|mon| world.process(*mon).up).collect();
+        Self { victories: world.victories(), leaders, membership: (up, world.newest_map().map_or(0, |map| map.epoch)) }
     }
 
     const fn outcome(&self) -> Outcome {
-        if self.leader.is_some() { Outcome::Quorum } else { Outcome::NoQuorum }
+        match self.leaders.0.len() {
+            0 => Outcome::NoQuorum,
+            1 => Outcome::Quorum,
+            _ => Outcome::SeveralLeaders,
+        }
     }
 }
 
@@ -112,7 +116,7 @@ pub(super) struct Evidence {
     pub timed_out: MonSet,
     /// For each candidate, the monitors that acked it.
     pub voters: Vec<MonSet>,
-    /// The monitors whose proposals were dropped because of connection scores or stretch mode.
+    /// The monitors whose proposals were dropped because of scores, stretch mode or a rule that is off.
     pub ignored: MonSet,
     /// The monitors that were told that they lack a required feature.
     pub too_old: MonSet,
@@ -128,6 +132,7 @@ pub(crate) struct Forecast {
     max_steps: usize,
     start: Time,
     start_event: u32,
+    catch_up_deadline: Time,
     last_fault_index: Option<usize>,
     timeout: Span,
     quiet_period: Span,
@@ -155,6 +160,7 @@ impl Forecast {
             max_steps: MAX_STEPS,
             start: world.now(),
             start_event: world.last_event(),
+            catch_up_deadline: world.now() + Span(longest_timeout(world).0 * CATCH_UP_TIMEOUTS),
             last_fault_index: run.script().iter().rposition(|entry| !matches!(entry.action, Action::Commit { .. })),
             timeout: longest_timeout(world),
             quiet_period: quiet_period(world),
@@ -207,7 +213,7 @@ impl Forecast {
         if previous != self.condition || had_recurring_faults {
             (self.changed_at, self.changed_event, self.failed_round_event) = (world.now(), world.last_event(), None);
         }
-        if (previous.victories, previous.leader) != (self.condition.victories, self.condition.leader) {
+        if (previous.victories, previous.leaders) != (self.condition.victories, self.condition.leaders) {
             self.leader_change = (world.now(), world.last_event());
         }
         if previous.membership != self.condition.membership {
@@ -215,6 +221,11 @@ impl Forecast {
         }
         let is_late = world.now() > self.deadline();
         (is_late && previous.victories < world.victories()).then_some(Outcome::RepeatedElections)
+    }
+
+    /// Returns the time of the last victory, or the last change of the working leaders.
+    pub(super) const fn settled_at(&self) -> Time {
+        self.leader_change.0
     }
 
     /// Returns the time after which a victory means that the elections are repeating.
@@ -253,6 +264,10 @@ impl Forecast {
                 self.failed_round_event.get_or_insert(event.id.get());
             }
         }
+        if event.branch() == Some(Branch::Propose5aOff) && event.at < self.catch_up_deadline {
+            // The quorum has yet to react: it will once the sender's failed rounds have raised its epoch.
+            (self.start, self.changed_at) = (event.at, event.at);
+        }
         if event.at.since(self.start).0 < self.timeout.0 * TRANSIENT_TIMEOUTS {
             return;
         }
@@ -265,7 +280,9 @@ impl Forecast {
                 Some((winner, quorum)) if left_quorum && !quorum.contains(peer) => {
                     evidence.disrupted[peer.index()].insert(winner);
                 }
-                _ if matches!(event.branch(), Some(Branch::AConn1 | Branch::AConn2)) => evidence.ignored.insert(peer),
+                _ if matches!(event.branch(), Some(Branch::AConn1 | Branch::AConn2 | Branch::Propose5aOff)) => {
+                    evidence.ignored.insert(peer)
+                }
                 _ => {}
             },
             (EventKind::Deliver, ..) if event.branch() == Some(Branch::ProbeMissing) => evidence.too_old.insert(mon),
@@ -280,7 +297,7 @@ impl Forecast {
                 self.second_victory_event.unwrap_or(self.start_event)
             }
             _ if self.has_recurring_faults() => self.leader_change.1,
-            Outcome::Quorum => self.changed_event,
+            Outcome::Quorum | Outcome::SeveralLeaders => self.changed_event,
             Outcome::NoQuorum => self.failed_round_event.unwrap_or(self.changed_event),
             Outcome::RepeatedElections | Outcome::Undecided => {
                 self.second_victory_event.unwrap_or(self.changed_event).max(self.membership_event)

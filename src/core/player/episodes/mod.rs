@@ -18,6 +18,7 @@ mod observer;
 mod reasons;
 mod repair;
 pub(crate) mod requests;
+pub(crate) mod rule_blame;
 pub(crate) mod scores;
 mod search;
 mod selection;

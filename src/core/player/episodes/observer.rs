@@ -9,7 +9,7 @@ use super::scores::voter_penalty;
 use super::step::{Decision, Remark, Step, StepKind};
 use super::voters::VoterTracker;
 use super::votes::{Obstruction, RoundTracker, VoteResult, acked_candidate, current_proposal};
-use crate::mon::{Branch, Kind, MonId, Monitor, Span, State, Strategy, Timer};
+use crate::mon::{Branch, ElectionRule, Kind, MonId, Monitor, Span, State, Strategy, Timer};
 use crate::player::Player;
 use crate::player::phases::reader::PhaseClassifier;
 use crate::player::phases::{PhaseKind, followed_side, is_non_periodic};
@@ -142,7 +142,9 @@ impl Observer {
             event.message == Some(Kind::Propose) && event.cause.is_some_and(|it| it.get() < self.first_event);
         if let Some(sender) = event.peer.filter(|_| is_delayed && (has_proposed || sent(Kind::Ack).is_some())) {
             let epoch = world.monitor(sender).elector.epoch();
-            let quorum_epoch = self.initial_quorum_epoch.filter(|quorum_epoch| quorum_epoch + 1 < epoch);
+            // Without the majority rule, the sender may have won the rounds that raised its epoch.
+            let has_failed = !world.rules_off().contains(ElectionRule::Majority);
+            let quorum_epoch = self.initial_quorum_epoch.filter(|quorum_epoch| has_failed && quorum_epoch + 1 < epoch);
             steps.push(Step { epoch, ..new_step(StepKind::DelayedProposal { quorum_epoch }) });
         }
         let assertion = effects().find(|effect| effect.kind == EventKind::Abort).and_then(Event::branch);
@@ -164,8 +166,14 @@ impl Observer {
             steps.push(step);
         }
         if let Some(ack) = sent(Kind::Ack) {
-            let late_ack =
-                || trigger.is_overdue.then(|| Step { epoch: event.message_epoch, ..new_step(StepKind::AckedLate) });
+            // A monitor that has moved on can ack a proposal whose round is still open.
+            let candidate = ack.peer.map(|peer| &world.monitor(peer).elector);
+            let is_open =
+                candidate.is_some_and(|it| it.electing_me() && it.participating() && it.epoch() == event.message_epoch);
+            let late_ack = || {
+                (trigger.is_overdue && !is_open)
+                    .then(|| Step { epoch: event.message_epoch, ..new_step(StepKind::AckedLate) })
+            };
             let remarks = Vec::from_iter(slow_remark);
             steps.extend(self.ack_step(event, ack, world).map(|step| Step { remarks, ..step }).or_else(late_ack));
         }
@@ -173,8 +181,10 @@ impl Observer {
             let round = self.rounds.round(mon, world).filter(|_| event.message == Some(Kind::Ack));
             // Only a new monmap can cause a victory. Other decisions follow from it.
             let index = if decision == Some(Decision::CommitMonmap) { steps.len() } else { 0 };
-            steps
-                .insert(index, Step { epoch: victory.epoch, round, ..new_step(victory_step(victory, monitor, world)) });
+            steps.insert(
+                index,
+                Step { epoch: victory.epoch, round, ..new_step(victory_step(victory, event, monitor, world)) },
+            );
         }
         steps
     }
@@ -280,7 +290,7 @@ impl Observer {
                 // No conclusion explains the scores of a round that fails.
                 let defector = self
                     .deposed_leader
-                    .filter(|mon| round.voters().contains(*mon) && round.voters().len() < round.majority());
+                    .filter(|mon| round.voters().contains(*mon) && round.voters().len() < round.needed);
                 remarks.extend(
                     defector.and_then(|mon| Some(Remark::LowerScore(mon, voter_penalty(run, candidate, mon)?))),
                 );
@@ -300,7 +310,7 @@ impl Observer {
             self.add_state(event, monitor, StepKind::AwaitingVictory { candidate }, None);
         } else if let Some(monitor) = probing.max_by_key(|monitor| (monitor.outside_quorum.len(), last_probe(monitor)))
         {
-            let (found, needed) = (monitor.outside_quorum.len(), monitor.monmap.majority());
+            let (found, needed) = (monitor.outside_quorum.len(), monitor.votes_needed());
             if found < needed {
                 self.add_state(event, monitor, StepKind::FoundTooFew { found, needed }, last_probe(monitor));
             }
@@ -322,8 +332,12 @@ impl Observer {
     }
 
     /// Returns whether a monitor is on the side of a partition that the episode is about: the side with a majority, the
-    /// one that had the quorum, or else the one on which the actions took place.
+    /// one that had the quorum, or else the one on which the actions took place. Without the majority rule, every side
+    /// can elect a leader.
     fn is_on_main_side(&self, world: &World, mon: MonId) -> bool {
+        if world.rules_off().contains(ElectionRule::Majority) {
+            return true;
+        }
         let (side, quorum) = (followed_side(world, None), self.initial_quorum);
         let has_majority =
             side.iter().filter(|mon| world.is_running(**mon)).count() >= world.monitor(mon).monmap.majority();

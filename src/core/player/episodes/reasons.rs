@@ -106,6 +106,8 @@ impl Trigger {
                 Branch::Exit1 => ProposalReason::Exit,
                 Branch::Enter2 => ProposalReason::Enter,
                 Branch::Reply11c => ProposalReason::FoundMajority,
+                Branch::Reply11cOff => ProposalReason::FoundPeer,
+                Branch::ProbeTimeoutOff => ProposalReason::FoundNoPeer,
                 Branch::Reply10a if self.names_own_quorum => ProposalReason::FoundOwnQuorum,
                 Branch::Reply10a => ProposalReason::FoundQuorum,
                 Branch::Propose6b | Branch::AClassic1b => ProposalReason::Outranks(Advantage::Rank),
@@ -137,11 +139,9 @@ impl Trigger {
                 is_competing && other.elector.electing_me() && other.elector.voters().len() >= other.monmap.majority()
             };
             let rival = world.monitors().iter().find(has_majority).filter(|_| event.timer.is_some());
-            remarks.extend(rival.map(|rival| {
-                Remark::SlowerRival(
-                    rival.id,
-                    world.resolve_ranks(monitor, RankSet(monitor.quorum.0 & rival.elector.voters().0)),
-                )
+            remarks.extend(rival.and_then(|rival| {
+                let shared = world.resolve_ranks(monitor, RankSet(monitor.quorum.0 & rival.elector.voters().0));
+                (!shared.is_empty()).then_some(Remark::SlowerRival(rival.id, shared))
             }));
         }
         if let StepKind::Won { quorum, contest: Contest::Outdated(epoch), .. } = kind {
@@ -232,6 +232,10 @@ impl Trigger {
         let flights =
             world.wire().flying().filter(|it| [(mon, peer.id), (peer.id, mon)].contains(&(it.message.from, it.to)));
         let delay = flights.filter_map(|flight| Some(flight.due?.since(flight.sent))).max().unwrap_or_default();
+        let is_victory_on_time = world.wire().flying().any(|it| {
+            (it.message.from, it.to, it.message.body.kind()) == (peer.id, mon, Kind::Victory)
+                && it.due.is_some_and(|due| due.since(it.sent) < MIN_NOTABLE_SHIFT)
+        });
         let candidate_status = self.candidate_status.filter(|_| kind == Kind::Victory);
         let was_left_out = candidate_status == Some(PeerStatus::WonWithout);
         let status = match (fault_with(peer.id), followed, paxos_timer) {
@@ -245,6 +249,7 @@ impl Trigger {
             }
             (Some(Obstruction::Retransmitting), ..) => PeerStatus::Lossy,
             (Some(obstruction), ..) => PeerStatus::Unreachable(obstruction),
+            _ if is_victory_on_time && kind == Kind::Victory => PeerStatus::VictoryInFlight,
             _ if candidate_status.is_some() && !was_left_out => candidate_status?,
             (_, Some(other), _) if other != mon => PeerStatus::Follows(other),
             _ if delay >= MIN_NOTABLE_SHIFT => PeerStatus::Slow(delay_on(world, peer.id, mon)),
@@ -272,11 +277,15 @@ pub(super) fn decision(event: &Event, monitor: &Monitor, world: &World) -> Optio
             Branch::ProbeFsid => Decision::IgnoreOtherCluster,
             Branch::AConn1 => Decision::IgnoreMarkedDown,
             Branch::AConn2 => Decision::IgnoreByScore,
+            Branch::Propose5aOff => Decision::IgnoreOutsider,
             Branch::RequestWait if event.kind == EventKind::Command => Decision::QueueRequest,
             // A joining monitor asks each peer that it probes.
             Branch::RequestJoin1 if event.kind != EventKind::Command => return None,
             Branch::CommitFinish1 if changes_monmap => Decision::CommitMonmap,
-            Branch::CommitFinish1 => Decision::CommitUpdate,
+            Branch::CommitFinish1 => match world.conflicting_commit() {
+                Some((version, commit)) if commit == event.id => Decision::CommitConflict(version),
+                _ => Decision::CommitUpdate,
+            },
             Branch::HandleLast7Previous => Decision::ProposeUncommitted,
             Branch::C5Degrade => {
                 let [lost_ranks, ..] = world.branch_values(branch)?;
@@ -314,10 +323,13 @@ pub(super) fn refusal(branch: Branch, leader: &Monitor, world: &World) -> Option
     })
 }
 
-pub(super) fn victory_step(victory: &Event, winner: &Monitor, world: &World) -> StepKind {
+pub(super) fn victory_step(victory: &Event, trigger: &Event, winner: &Monitor, world: &World) -> StepKind {
     let quorum = world.resolve_ranks(winner, victory.quorum);
     let is_rival = |other: &&Monitor| {
-        other.id != winner.id && other.state == State::Leader && other.elector.epoch() == victory.epoch
+        other.id != winner.id
+            && (other.state, other.elector.epoch()) == (State::Leader, victory.epoch)
+            && other.quorum.len() >= other.monmap.majority()
+            && victory.quorum.len() >= winner.monmap.majority()
     };
     let newest_epoch =
         quorum.iter().filter(|mon| *mon != winner.id).map(|mon| world.monitor(mon).elector.epoch()).max();
@@ -326,5 +338,5 @@ pub(super) fn victory_step(victory: &Event, winner: &Monitor, world: &World) -> 
         (_, Some(rival)) => Contest::Rival(rival.id),
         _ => Contest::Uncontested,
     };
-    StepKind::Won { quorum, monmap_size: winner.monmap.len(), contest }
+    StepKind::Won { quorum, monmap_size: winner.monmap.len(), contest, is_immediate: trigger.timer.is_none() }
 }

@@ -3,6 +3,7 @@
 use super::reasons::refusal;
 use crate::mon::message::Request;
 use crate::mon::{Branch, Kind, MonId, State};
+use crate::scenario::{Action, Scripted};
 use crate::sim::{Event, EventKind, World};
 
 /// Requests that were not committed, as indices in the script.
@@ -19,6 +20,9 @@ pub(super) struct RequestLog {
     received: Vec<(usize, MonId, Request)>,
     /// Whether a request was refused after it had been queued or forwarded. The trace does not say which.
     has_late_refusal: bool,
+    /// The commits of all leaders. Two leaders can use the same version, so the stores do not show this number.
+    commit_count: u64,
+    monmap_commit_count: u64,
 }
 
 impl RequestLog {
@@ -27,6 +31,10 @@ impl RequestLog {
         let monitor = event.mon.map(|mon| world.monitor(mon));
         let is_refusal = |branch| monitor.is_some_and(|monitor| refusal(branch, monitor, world).is_some());
         let is_refused = event.message != Some(Kind::Join) && event.branches().any(is_refusal);
+        if event.kind.is_handled() && event.branches().any(|branch| branch == Branch::CommitFinish1) {
+            self.commit_count += 1;
+            self.monmap_commit_count += u64::from(event.branches().any(|branch| branch == Branch::MonMonmap));
+        }
         match (event.kind, index, monitor) {
             (EventKind::Command, Some(index), _) if is_refused => self.refused.push(index),
             (EventKind::Command, Some(index), Some(monitor)) => {
@@ -39,6 +47,19 @@ impl RequestLog {
             }
             _ => self.has_late_refusal |= is_refused,
         }
+    }
+
+    /// Returns whether fewer changes were committed than `actions` requested. Each change has its own commit.
+    pub fn has_uncommitted(&self, actions: &[Scripted]) -> bool {
+        let (mut updates, mut monmaps) = (0, 0);
+        for entry in actions {
+            match entry.action {
+                Action::Commit { count, .. } => updates += u64::from(count),
+                _ if entry.action.requests_monmap_change() => monmaps += 1,
+                _ => {}
+            }
+        }
+        self.monmap_commit_count < monmaps || self.commit_count < updates + monmaps
     }
 
     /// Returns the failed requests that can be identified, given that at least one has failed.

@@ -92,6 +92,8 @@ pub enum StepKind {
         quorum: MonSet,
         monmap_size: usize,
         contest: Contest,
+        /// Whether the last ack decided the election, before the timeout.
+        is_immediate: bool,
     },
     /// Counts the rounds so far that have no steps of their own.
     Folded {
@@ -124,6 +126,10 @@ pub enum ProposalReason {
     Exit,
     Enter,
     FoundMajority,
+    /// Without the majority rule, the peer's reply to a probe was enough.
+    FoundPeer,
+    /// Without the majority rule, the monitor proposed at its probe timeout.
+    FoundNoPeer,
     FoundQuorum,
     /// The peer is still in the quorum that the monitor has left.
     FoundOwnQuorum,
@@ -220,6 +226,8 @@ pub enum PeerStatus {
     WonWithout,
     /// It has sent the monitor a victory, which has not arrived.
     VictoryMissing,
+    /// Like `VictoryMissing`, but the message is neither lost nor slow.
+    VictoryInFlight,
     /// Its victory arrived, but the monitor had already left this epoch.
     WonEarlier(u32),
     /// It is the leader, and grants no leases until these peons answer.
@@ -230,7 +238,7 @@ pub enum PeerStatus {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Contest {
     Uncontested,
-    /// This monitor has already won the same epoch.
+    /// This monitor has already won the same epoch, and both have a majority.
     Rival(MonId),
     /// A voter is already in this later epoch.
     Outdated(u32),
@@ -249,11 +257,14 @@ pub enum Decision {
     IgnoreOtherCluster,
     IgnoreMarkedDown,
     IgnoreByScore,
+    IgnoreOutsider,
     QueueRequest,
     /// The phrase gives the reason.
     RejectRequest(Phrase),
     CommitUpdate,
     CommitMonmap,
+    /// The monitor committed a value as this version, which already had another.
+    CommitConflict(u64),
     ProposeUncommitted,
     MarkSiteDown(Site),
     MarkSiteUp,
@@ -338,7 +349,7 @@ impl Step {
             }
             StepKind::AwaitingVictory { .. } => is_electing && monitor.elector.leader_acked().is_some(),
             StepKind::Recovering | StepKind::Committing => {
-                world.leader() == Some(self.mon) && monitor.paxos.phase != PaxosPhase::Active
+                world.leaders().any(|leader| leader.id == self.mon) && monitor.paxos.phase != PaxosPhase::Active
             }
             // The other captions describe what has happened.
             _ => true,

@@ -19,6 +19,8 @@ pub struct Round {
     pub start: Time,
     pub epoch: u32,
     pub monmap_size: usize,
+    /// The number of votes that win at the timeout.
+    pub needed: usize,
     pub uses_scores: bool,
     /// One for each monitor in the candidate's monmap, in rank order.
     pub votes: Vec<Vote>,
@@ -118,10 +120,6 @@ impl Round {
         self.mons_where(&|result| result == VoteResult::Counted)
     }
 
-    pub const fn majority(&self) -> usize {
-        self.monmap_size / 2 + 1
-    }
-
     pub(super) fn has_same_results(&self, other: &Self) -> bool {
         let result = |vote: &Vote| (vote.mon, vote.result);
         self.candidate == other.candidate && self.votes.iter().map(result).eq(other.votes.iter().map(result))
@@ -152,6 +150,7 @@ impl RoundTracker {
                 start,
                 epoch,
                 monmap_size,
+                needed: world.monitor(mon).votes_needed(),
                 uses_scores: monmap.rules.strategy == Strategy::Connectivity,
                 votes: votes.collect(),
             });
@@ -249,7 +248,7 @@ fn delivery_result(event: &Event, kind: Kind, world: &World) -> Option<VoteResul
     use Branch::*;
     let result = event.branches().find_map(|branch| {
         Some(match branch {
-            Hack6 | AAck3 => VoteResult::Counted,
+            _ if branch.counts_vote() => VoteResult::Counted,
             Gate1 | Gate2 => VoteResult::Unauthorized,
             Gate3 | Dispatch1 if kind == Kind::Ack => VoteResult::AckIgnored,
             Gate3 if event.state == State::Probing => VoteResult::Probing,
@@ -258,7 +257,7 @@ fn delivery_result(event: &Event, kind: Kind, world: &World) -> Option<VoteResul
             Dispatch2 | Dispatch3 | Dispatch5 | Dispatch6 | B2Strategy | AProp0 => VoteResult::OtherMonmap,
             Propose2 | B3Con | B3Release | Hack4 | Hack5 | B5Con | B5Mon => VoteResult::MissingFeature,
             Propose5a | APrefix2a | AConn4a | AConn7b2 => VoteResult::CalledElection(event.epoch),
-            Propose5b | APrefix2b | AConn4b => VoteResult::NewerEpoch(event.epoch),
+            Propose5b | Propose5aOff | APrefix2b | AConn4b => VoteResult::NewerEpoch(event.epoch),
             AConn1 => VoteResult::MarkedDown,
             AConn2 => VoteResult::IgnoredByScore,
             _ => return None,

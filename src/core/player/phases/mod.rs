@@ -286,7 +286,8 @@ impl Phases {
     pub(crate) fn followed_minority(&self, world: &World) -> Option<(usize, usize)> {
         let side = self.followed_mon.map(|_| self.followed_side(world)).filter(|side| !side.is_empty())?;
         let count = world.member_set().iter().filter(|mon| side.contains(mon)).count();
-        Some((count, world.newest_map()?.majority())).filter(|(count, needed)| count < needed)
+        Some((count, world.rules_off().votes_needed(world.newest_map()?.len())))
+            .filter(|(count, needed)| count < needed)
     }
 
     pub fn focus(&self, player: &Player) -> Focus {

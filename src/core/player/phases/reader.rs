@@ -2,7 +2,7 @@
 
 use super::burst::{Burst, Step, Victory, is_non_periodic};
 use super::{Phase, PhaseKind, followed_side};
-use crate::mon::{Kind, MonId, Span, State, Timer};
+use crate::mon::{Kind, MonId, Monitor, Span, State, Timer};
 use crate::sim::network::Flight;
 use crate::sim::{Event, EventKind, World};
 
@@ -44,16 +44,19 @@ impl<'a> PartitionSide<'a> {
 
     /// Returns whether messages other than leases and pings are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
-        let leader = self.world.serving().filter(|leader| self.contains(*leader));
         // Check the counts first, because a large cluster always has hundreds of pings in flight.
         let has_traffic =
             Kind::ALL.into_iter().any(|kind| is_non_periodic(kind) && self.world.wire().counts()[kind as usize] > 0);
         has_traffic && self.messages_in_flight().next().is_some()
-            || leader.is_some_and(|mon| self.world.monitor(mon).paxos.phase.is_writing())
+            || self.serving_leaders().any(|leader| leader.paxos.phase.is_writing())
+    }
+
+    fn serving_leaders(self) -> impl Iterator<Item = &'a Monitor> {
+        self.world.serving_leaders().filter(move |leader| self.contains(leader.id))
     }
 
     fn has_serving_leader(self) -> bool {
-        self.world.serving().is_some_and(|leader| self.contains(leader))
+        self.serving_leaders().next().is_some()
     }
 
     /// Whether a running monitor is waiting for a timer before it tries again to join a quorum.

@@ -4,7 +4,9 @@ use super::keywords;
 use crate::mon::branches::BRANCHES;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{ClockOffset, Features, Kind, LeaseState, MonId, Options, Rank, RankSet, Release, Span, Time};
+use crate::mon::{
+    ClockOffset, ElectionRule, Features, Kind, LeaseState, MonId, Options, Rank, RankSet, Release, RulesOff, Span, Time,
+};
 use crate::scenario::lesson_spec::LessonSpec;
 use crate::scenario::{
     Action, Address, Answer, Ask, By, Condition, Deed, DocError, Edition, Every, Expect, HealLink, How, Led, Loop,
@@ -411,6 +413,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
                     seed: run_settings.0,
                     network: run_settings.1,
                     options: run_settings.2,
+                    rules_off: RulesOff::NONE,
                     script: script.0,
                     every: script.1,
                     notes: story.0,
@@ -450,10 +453,12 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
     })
 }
 
-/// Switches to the Luminous edition, and removes the settings and actions that it does not support.
+/// Switches to the Luminous edition with some rules off, and removes the settings and actions that it lacks.
 fn downgrade_to_luminous(scenario: &mut Scenario) {
     scenario.edition = Edition::Luminous;
     scenario.strategy = crate::scenario::Strategy::Classic;
+    let seed = scenario.seed;
+    scenario.rules_off = ElectionRule::ALL.into_iter().filter(|rule| seed >> *rule as u8 & 1 == 1).collect();
     scenario.disallowed.clear();
     scenario.tiebreaker = None;
     scenario.marked_down.clear();

@@ -3,7 +3,7 @@
 use super::members::MonitorRemapping;
 use super::{Setting, Settings, split_names};
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{Edition, MonId, Release, Span, Time};
+use crate::mon::{Edition, ElectionRule, MonId, Release, Span, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
 use crate::scenario::{
     Action, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
@@ -46,6 +46,7 @@ impl Settings {
             disallowed: remapping.remap_all(&original.disallowed),
             tiebreaker: original.tiebreaker.and_then(|mon| remapping.remap(mon)),
             marked_down: remapping.remap_all(&original.marked_down),
+            rules_off: ElectionRule::ALL.into_iter().filter(|rule| self.text(Setting::Rule(*rule)) != "true").collect(),
             ..original.clone()
         };
         scenario.marked_down.sort_by_cached_key(|mon| u64::from(mon.0));

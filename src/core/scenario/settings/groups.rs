@@ -1,8 +1,8 @@
 //! Groups the settings into sections for display.
 
 use super::{GENERAL_SETTINGS, Setting};
-use crate::mon::named;
 use crate::mon::release::options::OPTIONS;
+use crate::mon::{ElectionRule, named};
 
 named! {
     /// A section of the settings form, with the names of its Ceph options.
@@ -40,6 +40,7 @@ named! {
         Sites => &["mon_stretch_recovery_min_wait", "mon_stretch_cluster_recovery_ratio"],
         Clocks => &["mon_clock_drift_allowed", "mon_timecheck_interval", "mon_timecheck_skew_interval"],
         Idle => &[],
+        Rules => &[],
     }
 }
 
@@ -49,6 +50,7 @@ impl Group {
         match self {
             Self::Cluster => GENERAL_SETTINGS[..5].to_vec(),
             Self::Network => GENERAL_SETTINGS[5..].to_vec(),
+            Self::Rules => ElectionRule::ALL.map(Setting::Rule).to_vec(),
             Self::Idle => {
                 let is_ungrouped = |name| !Self::ALL.iter().any(|group| group.options().contains(&name));
                 let option_names = OPTIONS.iter().map(|option| option.name);

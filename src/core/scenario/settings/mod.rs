@@ -16,8 +16,8 @@ pub use groups::Group;
 
 use super::format::keywords::strip_mon_prefix;
 use super::format::read::check_name;
-use crate::mon::RankSet;
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
+use crate::mon::{ElectionRule, RankSet};
 use crate::scenario::syntax::{Number, parse_time};
 use crate::scenario::{Edition, MonSpec, Scenario, Session, Share, Strategy, limits};
 use release::ReleaseChoice;
@@ -41,6 +41,8 @@ pub enum Setting {
     Duplicate,
     /// A Ceph option, by its index in the option table.
     Option(u8),
+    /// Whether an election rule is on.
+    Rule(ElectionRule),
 }
 
 /// The type of input that a setting accepts.
@@ -69,7 +71,8 @@ const GENERAL_SETTINGS: [Setting; 10] = [
 
 impl Setting {
     pub fn all() -> impl Iterator<Item = Self> {
-        GENERAL_SETTINGS.into_iter().chain((0..OPTIONS.len()).map(|index| Self::Option(index as u8)))
+        let options = (0..OPTIONS.len()).map(|index| Self::Option(index as u8));
+        GENERAL_SETTINGS.into_iter().chain(options).chain(ElectionRule::ALL.map(Self::Rule))
     }
 
     pub fn at(index: usize) -> Option<Self> {
@@ -90,7 +93,7 @@ impl Setting {
             (Self::Strategy, _) => Kind::Choice(&Strategy::NAMES),
             (Self::Session, _) => Kind::Choice(&Session::NAMES),
             (Self::Names, _) | (_, Some(Unit::Names)) => Kind::Words,
-            (_, Some(Unit::Flag)) => Kind::Flag,
+            (Self::Rule(_), _) | (_, Some(Unit::Flag)) => Kind::Flag,
             _ => Kind::Number,
         }
     }
@@ -114,6 +117,7 @@ impl Setting {
             Self::Session => return network.session.name().to_owned(),
             Self::Loss => network.loss.0.into(),
             Self::Duplicate => network.duplicate.0.into(),
+            Self::Rule(rule) => return (!scenario.rules_off.contains(rule)).to_string(),
             Self::Option(_) => self.option().map_or(0, |option| option.get(&scenario.options)),
         };
         match self.option().map(|option| option.unit) {
@@ -130,6 +134,7 @@ impl Setting {
     pub fn place(self) -> usize {
         match self {
             Self::Option(index) => GENERAL_SETTINGS.len() + usize::from(index),
+            Self::Rule(rule) => GENERAL_SETTINGS.len() + OPTIONS.len() + rule as usize,
             setting => GENERAL_SETTINGS.iter().position(|other| *other == setting).unwrap_or_default(),
         }
     }
@@ -215,6 +220,7 @@ impl Settings {
         match setting {
             // Override the selected edition, because strategies other than classic require the modern one.
             Setting::Edition if self.text(Setting::Strategy) != Strategy::Classic.name() => Edition::Modern.name(),
+            Setting::Rule(_) if self.text(Setting::Edition) == Edition::Modern.name() => "true",
             _ => self.field_texts.get(setting.place()).map_or("", String::as_str),
         }
     }

@@ -1,6 +1,6 @@
 //! The choice of a Ceph release, which sets the edition, `min_mon_release` and each monitor's release together.
 
-use super::{Setting, Settings};
+use super::{Group, Setting, Settings};
 use crate::mon::Release;
 use crate::scenario::{Edition, Scenario, Strategy, connectivity_caveat};
 use crate::text::Phrase;
@@ -73,6 +73,11 @@ impl Settings {
     pub fn release_caveat(&self) -> Option<Phrase> {
         let release = self.new_release().unwrap_or(self.release.own_oldest);
         connectivity_caveat(release).filter(|_| self.text(Setting::Strategy) == Strategy::Connectivity.name())
+    }
+
+    /// Returns whether the selected release or strategy turns an election rule back on.
+    pub fn restores_rules(&self) -> bool {
+        Group::Rules.settings().into_iter().any(|rule| self.text(rule) != self.field_texts[rule.place()])
     }
 
     /// Returns the release that replaces the scenario's own releases in the modern edition, if any.

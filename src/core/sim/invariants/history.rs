@@ -41,6 +41,10 @@ pub(super) struct HistoryChecker {
     newest_version: u64,
     recent_commits: VecDeque<CommittedVersion>,
     recent_quorums: VecDeque<FormedQuorum>,
+    /// The highest plain value ever committed. Each request has a higher value than those before it.
+    highest_value: u32,
+    /// The version and event of the latest commit that contradicted an earlier one.
+    pub(super) conflict: Option<(u64, EventId)>,
 }
 
 impl HistoryChecker {
@@ -122,16 +126,19 @@ impl HistoryChecker {
         event: EventId,
         reporter: &mut ViolationReporter<'_>,
     ) {
-        let recorded_version = self.recent_commits.iter().find(|version| version.number == version_number);
-        if let Some(recorded_version) = recorded_version {
-            reporter.ensure(recorded_version.value == *value, Property::Committed, Some(recorded_version.event));
-            return;
+        let is_new_value = matches!(*value, Value::Plain(number) if number > self.highest_value);
+        if let Value::Plain(number) = *value {
+            self.highest_value = self.highest_value.max(number);
         }
-        // Skip a version older than all of `recent_commits`, because its value is no longer known. This happens when a
-        // leader resumes after a pause and finishes an old write.
-        if self.recent_commits.len() == MAX_RECENT_ENTRIES
-            && self.recent_commits.iter().all(|recorded_version| version_number < recorded_version.number)
-        {
+        let recorded = self.recent_commits.iter().find(|version| version.number == version_number);
+        // A leader that resumes after a pause can commit a forgotten version again, but never with a new value.
+        let is_forgotten = self.recent_commits.len() == MAX_RECENT_ENTRIES
+            && self.recent_commits.iter().all(|version| version_number < version.number);
+        if recorded.is_some() || is_forgotten {
+            if recorded.map_or(is_new_value, |version| version.value != *value) {
+                reporter.ensure(false, Property::Committed, recorded.map(|version| version.event));
+                self.conflict = Some((version_number, event));
+            }
             return;
         }
         reporter.ensure(version_number > self.newest_version, Property::Committed, None);

@@ -245,6 +245,11 @@ impl Checker {
         self.history_checker.forget_store(mon);
     }
 
+    /// Returns the version and event of the latest commit that gave a committed version another value (SAFE-8).
+    pub(super) const fn conflicting_commit(&self) -> Option<(u64, EventId)> {
+        self.history_checker.conflict
+    }
+
     /// Stops checking Ceph's assertions, because messages can now be lost, duplicated or reordered.
     pub const fn distrust_sessions(&mut self) {
         self.has_unreliable_sessions = true;

@@ -39,7 +39,7 @@ pub(super) fn may_change_vote(observation: &Observation<'_>) -> bool {
 fn record_ack(observation: &Observation<'_>, previous: &mut PreviousState) {
     let event = observation.event;
     if let (Some(Kind::Ack), Some(from)) = (event.message, event.peer)
-        && (observation.took_branch(Branch::Hack6) || observation.took_branch(Branch::AAck3))
+        && observation.decision_steps.iter().any(|step| step.branch.counts_vote())
         && let Some(ack) = previous.latest_acks.get_mut(from.index())
     {
         *ack = (event.message_epoch, Some(event.id));

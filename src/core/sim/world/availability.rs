@@ -87,19 +87,29 @@ impl OutageStats {
 }
 
 impl World {
+    /// Returns the leaders that their whole quorums are following. Without the majority rule, there can be several.
+    pub(crate) fn leaders(&self) -> impl Iterator<Item = &Monitor> {
+        self.monitors.iter().filter(|monitor| self.is_established_leader(monitor))
+    }
+
+    /// Returns the [`Self::leaders`] that can update maps.
+    #[doc(hidden)]
+    pub fn serving_leaders(&self) -> impl Iterator<Item = &Monitor> {
+        self.leaders().filter(|leader| self.can_reach_quorum(leader))
+    }
+
     /// Recomputes the leader after a monitor's state or epoch changes.
     pub(super) fn update_leader(&mut self) {
-        self.leader =
-            self.monitors.iter().find(|monitor| self.is_established_leader(monitor)).map(|monitor| monitor.id);
+        let leader = self.leaders().next().map(|monitor| monitor.id);
+        self.leader = leader;
         self.leaderless_outages.update(self.leader.is_none(), self.now);
         self.update_serving_leader();
     }
 
     /// Recomputes which leader, if any, can reach its whole quorum and so can update maps.
     pub(in crate::sim) fn update_serving_leader(&mut self) {
-        let is_serving = |monitor: &&Monitor| self.is_established_leader(monitor) && self.can_reach_quorum(monitor);
-        let was_serving = self.serving_leader.is_some();
-        self.serving_leader = self.monitors.iter().find(is_serving).map(|monitor| monitor.id);
+        let leader = self.serving_leaders().next().map(|monitor| monitor.id);
+        let was_serving = std::mem::replace(&mut self.serving_leader, leader).is_some();
         self.map_update_outages.update(self.serving_leader.is_none(), self.now);
         if self.startup.is_none_or(|startup| !startup.is_final && was_serving != self.serving_leader.is_some()) {
             self.track_startup();

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::start::CLUSTER_FSID;
 use super::{ArmedTimer, Process, StartupStats, Watched};
 use crate::mon::decision::VALUES_MAX;
-use crate::mon::{Addr, Branch, MonId, MonMap, Monitor, Rank, Span, Time, Timer};
+use crate::mon::{Addr, Branch, ElectionRule, MonId, MonMap, Monitor, Rank, RulesOff, Span, Time, Timer};
 use crate::sim::network::{Flight, Wire};
 use crate::sim::{Due, EventId, Property, World};
 
@@ -85,6 +85,20 @@ impl World {
     /// Returns the current leader, provided that every peon in its quorum follows it in the same epoch.
     pub const fn leader(&self) -> Option<MonId> {
         self.leader
+    }
+
+    pub(crate) fn rules_off(&self) -> RulesOff {
+        self.monitors.first().map_or(RulesOff::NONE, |monitor| monitor.rules_off)
+    }
+
+    /// Returns the version and event of the latest commit that gave a committed version another value.
+    pub(crate) const fn overwritten_commit(&self) -> Option<(u64, EventId)> {
+        self.checker.conflicting_commit()
+    }
+
+    /// Returns [`Self::overwritten_commit`] if the majority rule is off. With it, the cause is a wiped store.
+    pub(crate) fn conflicting_commit(&self) -> Option<(u64, EventId)> {
+        self.overwritten_commit().filter(|_| self.rules_off().contains(ElectionRule::Majority))
     }
 
     pub const fn leaderless_since(&self) -> Option<Time> {

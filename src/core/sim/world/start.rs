@@ -77,7 +77,7 @@ impl World {
             // Skip the invariant checks if monitors start with different monmaps, because the invariants assume a
             // common one.
             checks_invariants: !has_divergent_maps,
-            min_quorum_size: if has_divergent_maps { member_count / 2 + 1 } else { 0 },
+            min_quorum_size: if has_divergent_maps { cluster.rules_off.votes_needed(member_count) } else { 0 },
             mons_by_addr: cluster.by_addr.clone(),
             site_names: cluster.monitors.iter().map(|spec| spec.location.clone()).collect(),
             starting_ranks,
@@ -114,13 +114,14 @@ impl<'a> MonitorBuilder<'a> {
             site: site_of(self.cluster, id),
             ..DaemonSettings::of(edition)
         };
-        let monitor = Monitor::new(
+        let mut monitor = Monitor::new(
             id,
             self.listen_addr(id),
             (supported_features, required_features),
             (edition, self.cluster.options),
             self.build_store(id, spec),
         );
+        monitor.rules_off = self.cluster.rules_off;
         monitor.with(settings)
     }
 

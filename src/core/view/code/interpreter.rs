@@ -7,12 +7,12 @@ use super::variables::{Value, Variables};
 use super::{CodeFunction, CodeLine, Listings};
 use crate::mon::branches::Level;
 use crate::mon::message::Body;
-use crate::mon::{Branch, RankSet};
+use crate::mon::{Branch, Monitor, RankSet};
 
 /// Returns the marked functions that the event entered. There are several if Paxos calls back into the election.
 pub(super) fn run(listings: &Listings, variables: Variables<'_>) -> Option<Vec<CodeFunction>> {
     let event = variables.event;
-    let (edition, steps) = (event.transition.before.edition, &event.transition.steps);
+    let (&Monitor { edition, rules_off, .. }, steps) = (&event.transition.before, &event.transition.steps);
     let pending = steps.iter().map(|step| step.branch).filter(|branch| listings.covers(branch.procedure())).collect();
     let mut interpreter = Interpreter { variables, pending, has_ended: false };
     let mut entry_name = match event.transition.said {
@@ -23,7 +23,7 @@ pub(super) fn run(listings: &Listings, variables: Variables<'_>) -> Option<Vec<C
     let mut functions = Vec::new();
     while let Some(&next) = interpreter.pending.first() {
         let owner = listings.functions(edition).find(|function| function.branches().any(|branch| branch == next))?;
-        let mut function = listings.function(edition, entry_name.take().unwrap_or(owner.name()))?;
+        let mut function = listings.function(edition, rules_off, entry_name.take().unwrap_or(owner.name()))?;
         if function.name() == "start" {
             // Only the commit of a new monmap enters here.
             interpreter.variables.monmap = &event.transition.after.monmap;

@@ -2,7 +2,8 @@
 //!
 //! A function starts with `== EDITION Class::name(parameter)`, and ends at a blank line. Blocks are indented by two
 //! spaces. After `|`, a line lists the branches that it records when it runs, or when its condition holds. `routine`
-//! marks a check that is folded, and `luminous` or `modern` limits the line to one edition.
+//! marks a check that is folded, and `luminous` or `modern` limits the line to one edition. A line with
+//! `on:RULE` or `off:RULE` exists only while that election rule is on, or off.
 //! A name without a class stands for a part of a longer Ceph function.
 //!
 //! A condition has one comparison per line, and continues on lines that start with `and` or `or`. `variables` lists the
@@ -13,7 +14,7 @@ use std::sync::LazyLock;
 
 use super::{CodeFunction, CodeLine};
 use crate::mon::branches::Procedure;
-use crate::mon::{Branch, Edition};
+use crate::mon::{Branch, Edition, ElectionRule, RulesOff};
 
 /// The pseudocode of all election functions, in both editions.
 #[derive(Debug, PartialEq, Eq)]
@@ -45,16 +46,18 @@ impl Listings {
     }
 
     /// Returns an unmarked function, such as `handle_propose`, with the functions that it calls.
-    pub fn function(&self, edition: Edition, name: &str) -> Option<CodeFunction> {
+    pub fn function(&self, edition: Edition, rules_off: RulesOff, name: &str) -> Option<CodeFunction> {
         let mut function = self.functions(edition).find(|function| function.name() == name)?.clone();
+        function.lines.retain(|line| line.rule.is_none_or(|(rule, is_off)| rules_off.contains(rule) == is_off));
         for line in &mut function.lines {
+            line.branches.retain(|branch| rules_off.has_branch(*branch));
             let mut words = line.condition.split(' ').chain(line.action.split(' '));
-            line.callee = words.find_map(|word| self.function(edition, word.split_once('(')?.0));
+            line.callee = words.find_map(|word| self.function(edition, rules_off, word.split_once('(')?.0));
         }
         Some(function)
     }
 
-    /// Returns the functions of an edition, without their callees.
+    /// Returns the functions of an edition, without their callees, and with the lines for any rules.
     pub fn functions(&self, edition: Edition) -> impl Iterator<Item = &CodeFunction> {
         self.0.iter().filter(move |(other, _)| *other == edition).map(|(_, function)| function)
     }
@@ -69,7 +72,12 @@ fn parse_line(code: &str, tags: &str, previous: Option<&CodeLine>) -> CodeLine {
     let has_condition = ["if ", "else", "and ", "or "].iter().any(|keyword| code.starts_with(keyword));
     let (condition, action) =
         code.split_at(if has_condition { code.find(':').map_or(code.len(), |at| at + 1) } else { 0 });
+    let rule = tags.split(' ').find_map(|tag| {
+        let (state, name) = tag.split_once(':')?;
+        Some((ElectionRule::ALL.into_iter().find(|rule| rule.name() == name)?, state == "off"))
+    });
     CodeLine {
+        rule,
         indent,
         condition: condition.into(),
         action: action.trim().into(),

@@ -11,7 +11,7 @@ use super::inspect::fields::{Home, Names, Story, changes, fields};
 use super::why::values::EventValues;
 use super::why::{self, Answer, Head, List, Reached};
 use super::wording::{Lang, Line};
-use crate::mon::Branch;
+use crate::mon::{Branch, ElectionRule};
 use crate::player::Player;
 use crate::sim::{Event, EventId};
 use variables::Variables;
@@ -27,6 +27,8 @@ pub struct CodeLine {
     pub action: String,
     /// The branches that the monitor records if it takes this line.
     pub branches: Vec<Branch>,
+    /// The rule on which the line depends, and whether the line exists only while that rule is off.
+    pub rule: Option<(ElectionRule, bool)>,
     pub callee: Option<CodeFunction>,
     /// Whether the line belongs to a check that rarely matters.
     pub is_routine: bool,
@@ -80,6 +82,7 @@ impl CodeFunction {
             condition: row.text.text(),
             action: if row.effect.is_empty() { String::new() } else { ["→ ", &row.effect.text()].concat() },
             branches: row.branch.into_iter().collect(),
+            rule: row.branch.and_then(Branch::rule),
             is_reached: row.mark != Reached::Never,
             is_taken: row.mark != Reached::Never && row.answer != Answer::No,
             is_deciding: row.mark == Reached::Taken || row.answer == Answer::Failed,

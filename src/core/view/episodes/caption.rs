@@ -67,6 +67,8 @@ impl Phases {
             (Some(conclusion), ..) => names.conclusion_caption(conclusion),
             (_, None, _) => return Line::plain(sentence(&names.episode_title(&episode), lang)),
             (_, Some(step), _) if step.is_current(world) && !self.episodes.is_settled(player) => describe(&names, step),
+            _ if world.serving_leaders().count() > 1 => Phrase::EndSeveralLeaders
+                .with("mons", names.mons(world.serving_leaders().map(|leader| leader.id).collect())),
             (.., Some(leader)) => names.leader_caption(leader.id, leader.quorum.len(), leader.monmap.len()),
             (.., None) => Phrase::CaptionBlocked.into(),
         };

@@ -1,11 +1,12 @@
 //! Describes the conclusion of an episode.
 
-use super::{MAX_LISTED_ITEMS, describe_faults, join_sentences};
-use crate::mon::{MonId, Span, Time};
+use super::{MAX_LISTED_ITEMS, describe_faults, join_sentences, rule_effect};
+use crate::mon::{ElectionRule, MonId, Span, Time};
 use crate::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
 };
 use crate::player::episodes::fault::Fault;
+use crate::player::episodes::rule_blame::{Improvement, RuleBlame};
 use crate::player::episodes::scores::Penalty;
 use crate::player::episodes::{Episode, MonSet};
 use crate::view::inspect::fields::{Names, name};
@@ -41,6 +42,10 @@ impl Names<'_> {
             EndState::Quorum(quorum) => {
                 (self.quorum_summary(quorum, conclusion), self.explain_quorum(quorum, episode, conclusion))
             }
+            EndState::SeveralLeaders(leaders) => (
+                Phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
+                vec![lang.owned(Phrase::EndSeparateQuorums)],
+            ),
             EndState::NoQuorum(obstacle) => {
                 (Phrase::EndNoQuorum.into(), vec![self.explain_obstacle(obstacle.as_ref()).text(lang)])
             }
@@ -62,6 +67,15 @@ impl Names<'_> {
         sentences.extend(
             conclusion.stalled_link.map(|ends| Phrase::EndStalledLink.with("mons", self.mons(ends)).text(lang)),
         );
+        let conflict = conclusion.conflicting_version.map(|version| Phrase::Conflict.with("version", version));
+        sentences.extend(conflict.map(|conflict| conflict.text(lang)));
+        sentences.extend(conclusion.rule_blame.map(|blame| self.explain_rules(blame)));
+        // Such a run can have no lasting quorum with the rule on either, so that neither it nor a fault is blamed.
+        let is_unexplained = conclusion.rule_blame.is_none() && blame.decisive.is_empty();
+        if is_unexplained && conclusion.outcome() == Outcome::RepeatedElections {
+            let rule = Some(ElectionRule::WaitForAll).filter(|rule| player.world().rules_off().contains(*rule));
+            sentences.extend(rule.map(|rule| rule_effect(rule).text(lang)));
+        }
         sentences.extend(conclusion.has_uncommitted_request.then(|| self.explain_requests(conclusion)));
         if let Some(faults) = &conclusion.persistent_faults {
             sentences.extend([self.faults(faults), lang.owned(Phrase::EndRecurring)]);
@@ -81,6 +95,18 @@ impl Names<'_> {
         }
     }
 
+    fn explain_rules(&self, RuleBlame { rules, improvement }: RuleBlame) -> String {
+        let comparison = match improvement {
+            Improvement::NoSecondLeader { has_quorum: true } => Phrase::EndRuleNoSecondLeader.into(),
+            Improvement::NoSecondLeader { has_quorum: false } => Phrase::EndRuleNoLeader.into(),
+            Improvement::Quorum(size) => Phrase::EndRuleQuorum.with("count", size as u64),
+            Improvement::Sooner(gain) => Phrase::EndRuleSooner.with("span", self.lang.span_left(gain)),
+            Improvement::NoConflict => Phrase::EndRuleNoConflict.into(),
+        };
+        let sentences = rules.iter().map(rule_effect).chain([comparison.with("rules", rules.names())]);
+        join_sentences(&sentences.map(|sentence| sentence.text(self.lang)).collect::<Vec<_>>())
+    }
+
     fn explain_requests(&self, conclusion: &Conclusion) -> String {
         let (failed, mut sentences) = (&conclusion.failed_requests, Vec::new());
         for (phrase, indices) in [(Phrase::EndRefused, &failed.refused), (Phrase::EndQueued, &failed.queued)] {
@@ -94,6 +120,7 @@ impl Names<'_> {
     pub(super) fn conclusion_label(&self, conclusion: &Conclusion) -> Option<Said> {
         match &conclusion.result {
             EndState::Quorum(quorum) => Some(Phrase::EpisodeLeads.with("mon", self.mon(quorum.leader))),
+            EndState::SeveralLeaders(leaders) => Some(Phrase::EpisodeLeadTogether.with("mons", self.mons(*leaders))),
             EndState::NoQuorum(_) => Some(Phrase::EpisodeNoQuorum.into()),
             EndState::RepeatedElections { .. } => Some(Phrase::EpisodeRepeated.into()),
             EndState::Undecided => None,
@@ -103,6 +130,7 @@ impl Names<'_> {
     pub(super) fn conclusion_caption(&self, conclusion: &Conclusion) -> Said {
         match &conclusion.result {
             EndState::Quorum(quorum) => self.leader_caption(quorum.leader, quorum.members.len(), quorum.monmap_size),
+            EndState::SeveralLeaders(leaders) => Phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
             EndState::NoQuorum(obstacle) => match *obstacle {
                 Some(Obstacle::NoMajority { available: MonSet::EMPTY, .. }) => Phrase::EndNoVoters.into(),
                 Some(Obstacle::NoMajority { available, monmap_size }) => {
@@ -192,7 +220,9 @@ impl Names<'_> {
             });
         }
         if !quorum.ignored.is_empty() {
-            sentences.push(Phrase::EndIgnored.with("mons", self.mons(quorum.ignored)).text(lang));
+            let is_behind = self.player.world().rules_off().contains(ElectionRule::AdmitOutsider);
+            let phrase = if is_behind { Phrase::EndBehind } else { Phrase::EndIgnored };
+            sentences.push(phrase.with("mons", self.mons(quorum.ignored)).text(lang));
         }
         if let Some(site) = conclusion.lost_site.or(conclusion.recovered_site) {
             let phrase = if conclusion.lost_site.is_some() { Phrase::EndDegraded } else { Phrase::EndRecovered };

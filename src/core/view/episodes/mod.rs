@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::inspect::fields::Names;
 use super::wording::{Lang, Line, Phrase, Said};
-use crate::mon::{MonId, Time};
+use crate::mon::{ElectionRule, MonId, Time};
 use crate::player::Player;
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::votes::VoteResult;
@@ -156,6 +156,17 @@ impl Names<'_> {
         let phrase = if monmap_size == 1 { Phrase::CaptionLeadingAlone } else { Phrase::CaptionLeading };
         phrase.with("mon", self.mon(leader)).with("count", quorum_size as u64).with("total", monmap_size as u64)
     }
+}
+
+/// Says how the monitors behave while `rule` is off.
+fn rule_effect(rule: ElectionRule) -> Said {
+    let effect = match rule {
+        ElectionRule::Majority => Phrase::EffectMajority,
+        ElectionRule::WaitForAll => Phrase::EffectWaitForAll,
+        ElectionRule::VoterGrace => Phrase::EffectVoterGrace,
+        ElectionRule::AdmitOutsider => Phrase::EffectAdmitOutsider,
+    };
+    effect.with("rule", Phrase::RuleName.with("rule", rule.name()))
 }
 
 /// Returns a monitor's name without the `mon.` prefix.

@@ -1,8 +1,8 @@
 //! Describes a step: with its reason for the list, and briefly for the caption.
 
-use super::join_sentences;
 use super::votes::{VoteRow, advantage_phrase, obstruction_phrase};
-use crate::mon::{MonId, Span, Strategy, Timer};
+use super::{join_sentences, rule_effect};
+use crate::mon::{ElectionRule, MonId, RulesOff, Span, Strategy, Timer};
 use crate::player::episodes::MonSet;
 use crate::player::episodes::step::{
     Contest, Decision, PeerStatus, ProbeReason, ProposalReason, Remark, Step, StepKind,
@@ -45,7 +45,8 @@ impl Names<'_> {
         };
         recap.proposer = step.peer.filter(|_| matches!(step.kind, StepKind::DelayedProposal { .. }));
         let sentence = self.fill_step(phrase, step);
-        let rule = rule_phrase(phrase, step.kind).and_then(|rule| recap.state_once(None, self.lang.say(rule)));
+        let rule = rule_behind(phrase, step, self.player.world().rules_off());
+        let rule = rule.and_then(|rule| recap.state_once(None, &rule.text(self.lang)));
         let reasons = step.round.iter().map(|round| match self.explain_missing_votes(round, votes, recap) {
             reasons if reasons.is_empty() || !matches!(step.kind, StepKind::Proposed(_) | StepKind::Probed(_)) => {
                 reasons
@@ -127,6 +128,7 @@ impl Names<'_> {
             StepKind::Folded { rounds, victories, winners } => {
                 phrase.with("n", rounds as u64).with("victories", victories as u64).with("mons", self.mons(winners))
             }
+            StepKind::Decided(Decision::CommitConflict(version)) => phrase.with("version", version),
             StepKind::Decided(Decision::RejectRequest(reason)) => phrase.with("reason", reason),
             StepKind::Decided(Decision::MarkSiteDown(site)) => {
                 phrase.with("site", self.player.world().location(site).unwrap_or_default())
@@ -148,7 +150,7 @@ impl Names<'_> {
         // The values above take precedence.
         message
             .with("count", round.voters().len() as u64)
-            .with("needed", round.majority() as u64)
+            .with("needed", round.needed as u64)
             .with("total", round.monmap_size as u64)
             .with("mons", self.mons(round.mons_where(&|result| result != VoteResult::Counted)))
             .with("at", lang.span_left(Span(round.start.0)))
@@ -220,6 +222,7 @@ impl Names<'_> {
                 PeerStatus::Candidate(epoch) => Phrase::DetailCandidate.with("epoch", u64::from(epoch)),
                 PeerStatus::WonWithout => Phrase::DetailWonWithout.into(),
                 PeerStatus::VictoryMissing => Phrase::DetailVictoryMissing.into(),
+                PeerStatus::VictoryInFlight => Phrase::DetailVictoryInFlight.into(),
                 PeerStatus::WonEarlier(epoch) => Phrase::DetailWonEarlier.with("epoch", u64::from(epoch)),
                 PeerStatus::AwaitingPaxos(mons) => Phrase::DetailAwaitingPaxos.with("mons", self.peons(mons)),
             }
@@ -250,12 +253,16 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
         StepKind::DelayedProposal { .. } => (Phrase::ReactionDelayedFromAhead, Phrase::CaptionDelayed),
         StepKind::Waiting { is_round_new, .. } => {
             let is_old = is_round_new || round.is_some_and(|round| step.at.since(round.start) > MAX_NEW_ROUND_AGE);
-            match (round.is_some_and(|round| round.voters().len() >= round.majority()), is_old) {
+            let caption = match round.filter(|round| round.voters().len() > round.monmap_size / 2) {
+                Some(_) => Phrase::CaptionAwaitingVotes,
+                None => Phrase::CaptionAwaitingMore,
+            };
+            match (round.is_some_and(|round| round.voters().len() >= round.needed), is_old) {
                 _ if round.is_some_and(|round| round.votes.len() == round.voters().len()) => {
                     both(Phrase::ReactionAwaitingTimer)
                 }
-                (true, false) => (Phrase::ReactionAwaitingVotes, Phrase::CaptionAwaitingVotes),
-                (true, true) => (Phrase::ReactionStillAwaitingVotes, Phrase::CaptionAwaitingVotes),
+                (true, false) => (Phrase::ReactionAwaitingVotes, caption),
+                (true, true) => (Phrase::ReactionStillAwaitingVotes, caption),
                 (false, false) => (Phrase::ReactionTooFewVotes, Phrase::CaptionTooFewVotes),
                 (false, true) => (Phrase::ReactionStillTooFewVotes, Phrase::CaptionTooFewVotes),
             }
@@ -269,10 +276,11 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
         }
         StepKind::AwaitingVictory { .. } => both(Phrase::CaptionAwaitingVictory),
         StepKind::Won { monmap_size: 1, .. } => both(Phrase::ReactionWonAlone),
-        StepKind::Won { quorum, monmap_size, contest } => match contest {
+        StepKind::Won { quorum, monmap_size, contest, is_immediate } => match contest {
             Contest::Rival(_) => (Phrase::ReactionWonToo, Phrase::CaptionWonToo),
             Contest::Outdated(_) => (Phrase::ReactionWonLate, Phrase::CaptionWonLate),
             Contest::Uncontested if quorum.len() == monmap_size => (Phrase::ReactionWonUnanimously, Phrase::CaptionWon),
+            Contest::Uncontested if is_immediate => (Phrase::ReactionWonEarly, Phrase::CaptionWon),
             Contest::Uncontested => (Phrase::ReactionWon, Phrase::CaptionWon),
         },
         StepKind::Recovering => both(Phrase::CaptionRecovering),
@@ -282,21 +290,26 @@ fn phrases(step: &Step) -> (Phrase, Phrase) {
     }
 }
 
-/// Returns the election rule behind a step's sentence.
-fn rule_phrase(sentence: Phrase, kind: StepKind) -> Option<Phrase> {
-    match (sentence, kind) {
-        (Phrase::ReactionAcked, StepKind::Acked { strategy, .. }) => Some(match strategy {
+/// Returns the election rule behind a step's sentence, or what happens because that rule is off.
+fn rule_behind(sentence: Phrase, step: &Step, rules_off: RulesOff) -> Option<Said> {
+    let if_off = |rule| rules_off.contains(rule).then(|| rule_effect(rule));
+    let is_victory_near = step.remarks.iter().any(|it| matches!(it, Remark::Peer(_, PeerStatus::VictoryInFlight)));
+    match (sentence, step.kind) {
+        (Phrase::ReactionAcked, StepKind::Acked { strategy, .. }) => Some(Said::from(match strategy {
             Strategy::Classic => Phrase::ReactionAckedByRank,
             Strategy::Disallow => Phrase::ReactionAckedByAllowedRank,
             Strategy::Connectivity => Phrase::ReactionAckedByScore,
-        }),
+        })),
         (
             Phrase::ReactionAwaitingVotes
             | Phrase::ReactionStillAwaitingVotes
             | Phrase::ReactionWon
             | Phrase::ReactionWonAfterWait,
             _,
-        ) => Some(Phrase::VoteUnanimous),
+        ) => if_off(ElectionRule::Majority).or_else(|| Some(Phrase::VoteUnanimous.into())),
+        (Phrase::ReactionWonEarly, _) => if_off(ElectionRule::WaitForAll),
+        (Phrase::ReactionNoVictoryFrom, _) if is_victory_near => if_off(ElectionRule::VoterGrace),
+        (Phrase::ReactionIgnoreOutsider, _) => if_off(ElectionRule::AdmitOutsider),
         _ => None,
     }
 }
@@ -332,6 +345,8 @@ const fn proposal_phrase(reason: ProposalReason) -> Phrase {
         ProposalReason::Exit => Phrase::ReactionExit,
         ProposalReason::Enter => Phrase::ReactionEnter,
         ProposalReason::FoundMajority => Phrase::ReactionFoundMajority,
+        ProposalReason::FoundPeer => Phrase::ReactionFoundPeer,
+        ProposalReason::FoundNoPeer => Phrase::ReactionFoundNoPeer,
         ProposalReason::FoundQuorum => Phrase::ReactionFoundQuorum,
         ProposalReason::FoundOwnQuorum => Phrase::ReactionFoundOwnQuorum,
         ProposalReason::NewerAck => Phrase::ReactionNewerAck,
@@ -360,6 +375,8 @@ const fn decision_phrase(decision: Decision) -> Phrase {
         Decision::IgnoreOtherCluster => Phrase::ReactionIgnoreOtherCluster,
         Decision::IgnoreMarkedDown => Phrase::ReactionIgnoreMarkedDown,
         Decision::IgnoreByScore => Phrase::ReactionIgnoreByScore,
+        Decision::IgnoreOutsider => Phrase::ReactionIgnoreOutsider,
+        Decision::CommitConflict(_) => Phrase::ReactionCommitConflict,
         Decision::QueueRequest => Phrase::ReactionQueueRequest,
         Decision::RejectRequest(_) => Phrase::ReactionRejectRequest,
         Decision::CommitUpdate => Phrase::ReactionCommitUpdate,

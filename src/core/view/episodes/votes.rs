@@ -61,7 +61,7 @@ impl Names<'_> {
     /// Says why votes are missing. Absent monitors are mentioned only if they alone prevent a majority.
     pub(super) fn explain_missing_votes(&self, round: &Round, rows: &[VoteRow], recap: &mut Recap) -> String {
         use VoteResult::{HadExited, Outranks, Probing, Synchronizing, WasDown};
-        let is_hopeless = round.mons_where(&|result| !result.is_absence()).len() < round.majority();
+        let is_hopeless = round.mons_where(&|result| !result.is_absence()).len() < round.needed;
         let missing =
             rows.iter().filter(|row| row.result != VoteResult::Counted && (is_hopeless || !row.result.is_absence()));
         let mut sentences = Vec::new();

@@ -17,7 +17,7 @@ use crate::view::stage::headline::stage_verdict;
 use crate::view::stage::in_motion::{MessageLabel, Moving, QueueSize};
 use crate::view::stage::lease_pulse::{LeasePulse, PULSE_DURATION, lease_pulses};
 use crate::view::stage::partition::queue_label;
-use crate::view::still::{HEADLINE_STYLE, text_bounds, title};
+use crate::view::still::{HEADLINE_STYLE, rules_notice, text_bounds, title};
 use crate::view::wording::Line;
 use crate::view::{Layout, Rect, Room, Scene, StagePicture, gather, note};
 
@@ -208,7 +208,8 @@ impl<'a> Recorder<'a> {
         let background = picture.back.into_iter().chain(links).collect();
         let monitor_shapes =
             picture.discs.into_iter().flat_map(|monitor| monitor.shapes.into_iter().chain(monitor.words));
-        let foreground = std::iter::once(headline).chain(monitor_shapes).collect();
+        let notice = rules_notice(scene.annotations.rules_off, self.stage_size.0, self.options.text, self.options.lang);
+        let foreground = std::iter::once(headline).chain(notice).chain(monitor_shapes).collect();
         Frame { background, leader_arrows: picture.follows, foreground, scene, static_scene, layout }
     }
 

@@ -217,22 +217,21 @@ impl Inspector<'_> {
         let label = |leader: Option<MonId>| {
             leader.map_or_else(|| self.lang.owned(Phrase::InspectNone), |mon| self.names.mon(mon))
         };
-        self.build_belief(
-            Phrase::InspectLeader,
-            believed == world.leader(),
-            label(believed),
-            &label(world.leader()),
-            "",
-        )
+        let actual = self.actual_leader().map(|leader| leader.id);
+        self.build_belief(Phrase::InspectLeader, believed == actual, label(believed), &label(actual), "")
+    }
+
+    /// Returns the cluster's leader. Of several, prefers the one whose quorum includes this monitor.
+    fn actual_leader(&self) -> Option<&Monitor> {
+        let world = self.player().world();
+        world.leaders().min_by_key(|leader| !world.resolve_ranks(leader, leader.quorum).contains(self.monitor.id))
     }
 
     fn quorum_belief(&self) -> Belief {
         let member_names = |monitor: &Monitor| {
             (!monitor.quorum.is_empty()).then(|| self.names.format_ranks(&monitor.monmap, monitor.quorum))
         };
-        let world = self.player().world();
-        let believed = member_names(self.monitor);
-        let actual = world.leader().and_then(|leader| member_names(world.monitor(leader)));
+        let (believed, actual) = (member_names(self.monitor), self.actual_leader().and_then(member_names));
         let label = |names: Option<String>| names.unwrap_or_else(|| self.lang.owned(Phrase::InspectNone));
         self.build_belief(Phrase::InspectQuorum, believed == actual, label(believed), &label(actual), "")
     }
@@ -275,8 +274,8 @@ impl Inspector<'_> {
                 former_voters.push(self.names.mon(voter.id));
             }
         }
-        let majority = monitor.monmap.majority() as u64;
-        let with_values = |phrase: Phrase| phrase.with("votes", voters.len() as u64).with("need", majority);
+        let needed = monitor.votes_needed() as u64;
+        let with_values = |phrase: Phrase| phrase.with("votes", voters.len() as u64).with("need", needed);
         let believed_votes = with_values(Phrase::InspectVotesOf).text(self.lang);
         let remaining_votes = voters.len() - former_voters.len();
         let actual_votes = if former_voters.is_empty() {

@@ -140,6 +140,7 @@ fn is_dropped(event: &Event) -> bool {
                     | Branch::Dispatch3
                     | Branch::Dispatch5
                     | Branch::Dispatch9
+                    | Branch::Propose5aOff
                     | Branch::Propose5b
                     | Branch::Hack4
                     | Branch::Hack5

@@ -230,6 +230,7 @@ impl EventFormatter<'_> {
 
     /// Briefly describes the event's outcome.
     fn describe_outcome(&self) -> String {
+        use Branch::{AEnd2a, Expire2a, ProbeTimeoutOff, Reply10a, Reply11c, Reply11cOff};
         if let Some(loss) = self.event.loss {
             return self.lang.owned(loss_phrase(loss));
         }
@@ -243,7 +244,7 @@ impl EventFormatter<'_> {
             return self.describe_vote_count();
         }
         // A replay is slow, so use it only if an election was called and left the epoch unchanged.
-        if matches!(branch, Branch::Expire2a | Branch::AEnd2a | Branch::Reply10a | Branch::Reply11c)
+        if matches!(branch, Expire2a | AEnd2a | Reply10a | Reply11c | Reply11cOff | ProbeTimeoutOff)
             && self.event.epoch == self.event.epoch_before
             && self
                 .player
@@ -259,9 +260,9 @@ impl EventFormatter<'_> {
     /// Describes the candidate's vote count: `2 votes (3 needed)`.
     fn describe_vote_count(&self) -> String {
         let (vote_count, member_count) = self.event.vote_tally();
-        let majority = member_count / 2 + 1;
+        let needed = self.player.world().rules_off().votes_needed(member_count as usize);
         let phrase = if vote_count == member_count { Phrase::OutcomeVoteAll } else { Phrase::OutcomeVoteMore };
-        phrase.with("votes", u64::from(vote_count)).with("need", u64::from(majority)).text(self.lang)
+        phrase.with("votes", u64::from(vote_count)).with("need", needed as u64).text(self.lang)
     }
 }
 

@@ -101,7 +101,16 @@ impl Practice {
         practice
     }
 
+    /// Says why [`Self::new`] found nothing to ask.
+    pub const fn refusal(player: &Player) -> Phrase {
+        if player.scenario().rules_off.is_empty() { Phrase::PracticeNothing } else { Phrase::PracticeNeedsRules }
+    }
+
     fn starting_at(player: &mut Player, mon: Option<MonId>, start: Time, format: Format) -> Option<Self> {
+        // The questions and their feedback teach Ceph's rules.
+        if !player.scenario().rules_off.is_empty() {
+            return None;
+        }
         let is_exercise = mon.is_none() && start == Time::ZERO && Self::is_exercise(&player.as_made());
         let exercise_seed = is_exercise.then_some(player.scenario().seed);
         if let Some(seed) = exercise_seed {

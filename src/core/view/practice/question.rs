@@ -68,7 +68,11 @@ impl PracticeQuestion {
             remarks: remarks.map(|phrase| lang.say(phrase)).collect(),
             prompt: Head { before, after, ..why::headline(names, event) },
             choices: choices.iter().map(|choice| choice.label(event, player, lang)).collect(),
-            rules: Listings::embedded().function(monitor.edition, handler_name(event.message, strategy)),
+            rules: Listings::embedded().function(
+                monitor.edition,
+                monitor.rules_off,
+                handler_name(event.message, strategy),
+            ),
         }
     }
 

@@ -135,7 +135,8 @@ impl<'a> Labels<'a> {
                 Phrase::SequenceHidden.with("mons", self.name_list(hidden_monitors)).text(self.lang),
             ),
         ];
-        notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note).collect()
+        let notice = self.sequence.rules_off.notice().map(|notice| notice.text(self.lang));
+        notice.into_iter().chain(notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note)).collect()
     }
 
     pub fn describe_row(self, row: &Row) -> String {
@@ -181,10 +182,7 @@ impl<'a> Labels<'a> {
         }
         parts.extend(message.votes.as_ref().map(|votes| {
             let phrase = Phrase::SequenceVotes.with("count", votes.voters.len() as u64);
-            phrase
-                .with("total", votes.eligible_voters.len() as u64)
-                .with("needed", votes.majority() as u64)
-                .text(self.lang)
+            phrase.with("total", votes.eligible_voters.len() as u64).with("needed", votes.needed as u64).text(self.lang)
         }));
         self.with_timestamp(message.at, parts.join("; "))
     }

@@ -237,7 +237,7 @@ impl<'a> ArrowPainter<'a> {
             self.shapes.push(rectangle(filled_pen, [left, y - 3.5, box_spacing * voter_names.len() as f32, box_size]));
         }
         for index in (0..member_count).filter(|_| !is_bar) {
-            let x = left + box_spacing * index as f32 + if index < votes.majority() { 0.0 } else { 4.0 };
+            let x = left + box_spacing * index as f32 + if index < votes.needed { 0.0 } else { 4.0 };
             self.shapes.push(rectangle(
                 if index < voter_names.len() { filled_pen } else { empty_pen },
                 [x, y - box_size / 2.0, box_size, box_size],
@@ -247,7 +247,7 @@ impl<'a> ArrowPainter<'a> {
                 self.shapes.push(Shape::text(Line::plain(*name), (x + box_size / 2.0, y + 4.0), style));
             }
         }
-        let (x, half_height) = (left + box_spacing * votes.majority() as f32 + 0.5, box_size / 2.0 + 3.0);
+        let (x, half_height) = (left + box_spacing * votes.needed as f32 + 0.5, box_size / 2.0 + 3.0);
         self.shapes.push(Shape::line(Pen::line("ink", 1.5), (x, y - half_height), (x, y + half_height)));
     }
 }

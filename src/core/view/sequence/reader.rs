@@ -134,7 +134,13 @@ impl<'a> SequenceBuilder<'a> {
         let mut builder = Self {
             player,
             rounds,
-            sequence: Sequence { participants, omits_earlier_rounds, omits_later_rounds, ..Sequence::default() },
+            sequence: Sequence {
+                participants,
+                omits_earlier_rounds,
+                omits_later_rounds,
+                rules_off: world.rules_off(),
+                ..Sequence::default()
+            },
             states: world.monitors().iter().map(|monitor| monitor.state).collect(),
             votes: world.monitors().iter().map(|monitor| votes_of(world, monitor.id)).collect(),
             tallies: vec![Tally::default(); world.monitors().len()],
@@ -425,5 +431,9 @@ fn votes_of(world: &World, candidate: MonId) -> Votes {
         return Votes::default();
     }
     let eligible_voters = world.members(&monitor.monmap).map(|(_, member)| member).collect();
-    Votes { voters: mons_with_ranks(world, candidate, monitor.elector.voters()).collect(), eligible_voters }
+    Votes {
+        voters: mons_with_ranks(world, candidate, monitor.elector.voters()).collect(),
+        eligible_voters,
+        needed: monitor.votes_needed(),
+    }
 }

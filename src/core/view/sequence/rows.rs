@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::mon::{Kind, MonId, Span, State, Time, Timer};
+use crate::mon::{Kind, MonId, RulesOff, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::player::phases::{PhaseKind, Phases};
 use crate::scenario::Action;
@@ -25,6 +25,7 @@ pub struct Sequence {
     pub(super) omits_later_rounds: bool,
     /// Whether the diagram was cut off at its limit on rows or events.
     pub(super) is_truncated: bool,
+    pub(super) rules_off: RulesOff,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -133,12 +134,8 @@ pub(super) struct Votes {
     pub voters: MonitorSet,
     /// The members of the candidate's monmap.
     pub eligible_voters: MonitorSet,
-}
-
-impl Votes {
-    pub fn majority(&self) -> usize {
-        self.eligible_voters.len() / 2 + 1
-    }
+    /// The number of votes that win at the timeout.
+    pub needed: usize,
 }
 
 /// The position in the run to seek to when a diagram row is selected.

@@ -1,8 +1,8 @@
-//! The parts of a scene that only a simulation provides: lease renewals, outdated leaders, sites and monmap roles.
+//! The parts of a scene that only a simulation provides: its leaders, leases, sites, monmap roles and rules.
 
 use super::label::Detail;
 use super::lease_pulse::{LeaseRenewal, recent_renewals};
-use crate::mon::{MonId, Monitor, State, Strategy};
+use crate::mon::{MonId, Monitor, RulesOff, State, Strategy};
 use crate::player::Player;
 use crate::sim::World;
 use crate::view::wording::{Lang, Line, Phrase};
@@ -15,6 +15,11 @@ pub struct Annotations {
     /// The winners whose voters are already following another leader of the same epoch.
     pub(in crate::view) rival_leaders: Vec<MonId>,
     pub(in crate::view) renewals: Vec<LeaseRenewal>,
+    /// Every leader that can update maps. Without the majority rule, there can be several.
+    pub(in crate::view) working_leaders: Vec<MonId>,
+    /// The latest version that has been committed with two values.
+    pub(in crate::view) conflicting_version: Option<u64>,
+    pub(in crate::view) rules_off: RulesOff,
 }
 
 /// A monitor's site and role in the monmap.
@@ -32,7 +37,15 @@ impl Annotations {
         let leaders = world.monitors().iter().filter(|monitor| has_lost_majority(world, monitor, true));
         let is_outdated = |id: &MonId| has_lost_majority(world, world.monitor(*id), false);
         let (outdated_leaders, rival_leaders) = leaders.map(|monitor| monitor.id).partition(is_outdated);
-        Self { members: annotate_members(world), outdated_leaders, rival_leaders, renewals: recent_renewals(player) }
+        Self {
+            members: annotate_members(world),
+            outdated_leaders,
+            rival_leaders,
+            renewals: recent_renewals(player),
+            working_leaders: world.serving_leaders().map(|leader| leader.id).collect(),
+            conflicting_version: world.conflicting_commit().map(|(version, _)| version),
+            rules_off: world.rules_off(),
+        }
     }
 
     pub(super) fn is_outdated(&self, mon: MonId) -> bool {

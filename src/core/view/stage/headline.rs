@@ -11,6 +11,14 @@ use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 
 /// Returns the [`verdict`] in the light of the current episode. Once that has concluded, only its numbers change.
 pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
+    let mut verdict = episode_verdict(scene, now, lang);
+    if let Some(version) = scene.annotations.conflicting_version {
+        verdict.add_sentence(&Phrase::Conflict.with("version", version).text(lang), lang);
+    }
+    verdict
+}
+
+fn episode_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let verdict = verdict(scene, now, lang);
     if scene.focus.phase.is_none() {
         return verdict;
@@ -27,6 +35,7 @@ pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         // A filter can block updates without ending the quorum.
         (Outcome::NoQuorum, _) if !scene.filters.is_empty() => with_faults(verdict.headline, verdict.count),
         (Outcome::NoQuorum, _) => with_faults(Said::from(Phrase::VerdictNoQuorum).line(lang), verdict.count),
+        _ if scene.annotations.working_leaders.len() > 1 => Verdict { since: faults, ..verdict },
         (outcome, Some(leader)) => {
             let membership = membership_line(scene, leader, lang);
             let (headline, line) = match outcome {

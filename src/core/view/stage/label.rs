@@ -166,9 +166,9 @@ pub struct Around<'a> {
 }
 
 impl Around<'_> {
-    /// Returns the number of votes needed for a majority.
+    /// Returns the number of votes that win at the timeout.
     pub fn need(&self) -> usize {
-        self.all() / 2 + 1
+        self.scene.votes_needed()
     }
 
     /// Returns the number of monitors in the monmap, or 1 if there are none.
@@ -371,7 +371,7 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
         StateName::Down => return down_reason_line(mon, is_full_detail, lang),
         StateName::Synchronizing if detail == Detail::Full => Phrase::LabelCopies,
         StateName::Leader if context.scene.annotations.is_outdated(mon.id) => Phrase::LabelStale,
-        StateName::Leader if mon.active && context.scene.leader != Some(mon.id) => Phrase::LabelStale,
+        StateName::Leader if mon.active && !context.scene.is_working_leader(mon.id) => Phrase::LabelStale,
         StateName::Leader if detail != Detail::Tiny && quorum_names_fit => Phrase::LabelQuorum,
         StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,
         StateName::Peon if time_left.is_some() && is_full_detail => Phrase::LabelLease,

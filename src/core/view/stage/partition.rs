@@ -88,10 +88,10 @@ fn caption_lines(side: &PartitionSide, scene: &Scene, lang: Lang) -> [Line; 2] {
     let running_count =
         members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down) && !mon.paused).count();
     let member_count = members().count();
-    let (status, tone): (Phrase, _) = match scene.leader {
-        Some(leader) if side.members.contains(&leader) => (Phrase::SideQuorum, Tone::Leader),
-        _ if running_count > member_count / 2 => (Phrase::SideNoQuorum, Tone::Electing),
-        _ => (Phrase::SideNoMajority, Tone::Fault),
+    let (status, tone): (Phrase, _) = match side.members.iter().any(|mon| scene.is_working_leader(*mon)) {
+        true => (Phrase::SideQuorum, Tone::Leader),
+        false if running_count >= scene.votes_needed() => (Phrase::SideNoQuorum, Tone::Electing),
+        false => (Phrase::SideNoMajority, Tone::Fault),
     };
     let mut line = Line::default();
     line.push(Role::Tone(tone), lang.say(status));

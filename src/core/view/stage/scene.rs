@@ -42,6 +42,16 @@ impl Scene {
         self.monitors.iter().find(|monitor| monitor.id == id)
     }
 
+    /// Returns whether `mon` is a leader that can update maps.
+    pub(in crate::view) fn is_working_leader(&self, mon: MonId) -> bool {
+        self.leader == Some(mon) || self.annotations.working_leaders.contains(&mon)
+    }
+
+    /// Returns how many votes win an election at the timeout.
+    pub(in crate::view) fn votes_needed(&self) -> usize {
+        self.annotations.rules_off.votes_needed(self.monitors.iter().filter(|mon| mon.rank.is_some()).count())
+    }
+
     /// Returns the names of the monitors with these ranks, separated by spaces: `b c d e`.
     pub(in crate::view) fn names_of(&self, ranks: RankSet) -> String {
         let name_of_rank =

@@ -140,6 +140,7 @@ impl Strip<'_> {
                 (0..).zip(&self.facts.names).filter_map(|(id, name)| Some((latest_change_of(id)?, name)));
             let leader =
                 latest_changes.filter(|(step, _)| step.state == Some(State::Leader)).max_by_key(|(step, _)| step.epoch);
+            let leader = leader.filter(|_| !self.facts.allows_several_leaders);
             let label = leader.map(|(_, name)| Phrase::RecordedLeader.with("mon", name).text(self.lang));
             if let Some(label) =
                 label.filter(|text| text_width(text, 11.0, true, self.viewport.text) + 10.0 < right - left)

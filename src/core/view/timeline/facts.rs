@@ -84,6 +84,8 @@ pub struct Facts {
     pub now: Time,
     /// The latest time that has been simulated or recorded.
     pub until: Time,
+    /// Whether leaders can overlap, so that an interval without an outage is not one leader's term.
+    pub(super) allows_several_leaders: bool,
     /// The timeouts that delayed the election of a leader, in time order.
     pub(super) waits: Vec<Wait>,
     /// Where to resume updating `waits`: the number of entries from finished outages, and the end of the last such
@@ -131,7 +133,8 @@ impl Facts {
         let names = std::mem::take(&mut self.names);
         let (layout_revision, mons_created_later) =
             (self.layout_revision + 1, std::mem::take(&mut self.mons_created_later));
-        *self = Self { layout_revision, mons_created_later, ..Self::new(names, self.folding.cleared()) };
+        let (allows_several_leaders, empty) = (self.allows_several_leaders, Self::new(names, self.folding.cleared()));
+        *self = Self { layout_revision, mons_created_later, allows_several_leaders, ..empty };
     }
 
     pub(in crate::view) fn set_annotations(&mut self, annotations: Annotations) {

@@ -3,7 +3,7 @@
 use super::Notes;
 use super::facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
 use super::scale::Folding;
-use crate::mon::{MonId, Rank, Span, State, Time};
+use crate::mon::{ElectionRule, MonId, Rank, Span, State, Time};
 use crate::player::{Player, is_mark};
 use crate::scenario::{Action, By};
 use crate::sim::invariants::Property;
@@ -26,6 +26,7 @@ pub fn facts_of(player: &Player) -> Facts {
     let names = scenario.monitors.iter().map(|spec| spec.name.clone());
     let mut facts = Facts::new(names.collect(), folding);
     facts.mons_created_later = (scenario.seats()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
+    facts.allows_several_leaders = scenario.rules_off.contains(ElectionRule::Majority);
     facts
 }
 

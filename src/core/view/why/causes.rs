@@ -62,9 +62,10 @@ pub(super) fn trace_causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
     causes
 }
 
-/// Whether a candidate's election timer fired while it had a majority.
+/// Whether a candidate won when its election timer fired.
 pub(super) fn is_timeout_victory(event: &Event) -> bool {
-    event.kind == EventKind::Timer && matches!(event.branch(), Some(Branch::Expire1 | Branch::AEnd1))
+    event.kind == EventKind::Timer
+        && matches!(event.branch(), Some(Branch::Expire1 | Branch::Expire1Off | Branch::AEnd1))
 }
 
 /// Returns the acks that a candidate counted as votes while its election timer ran. Empty unless `event` is a victory

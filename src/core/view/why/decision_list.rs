@@ -8,9 +8,9 @@
 
 use super::BranchTextLookup;
 use super::values::EventValues;
-use crate::mon::Branch;
 use crate::mon::branches::{BRANCHES, Level, Procedure, Shape};
 use crate::mon::decision::Step;
+use crate::mon::{Branch, RulesOff};
 use crate::view::wording::branches::Entry;
 use crate::view::wording::{Line, Role};
 
@@ -80,7 +80,7 @@ impl ProcedureCall<'_> {
 
 /// Returns a decision list for each procedure call that made a decision, or for the first call if none did.
 pub(in crate::view) fn build_lists(values: &EventValues<'_>, branch_texts: BranchTextLookup<'_>) -> Vec<List> {
-    let calls = group_into_calls(&values.transition.steps);
+    let calls = group_into_calls(values);
     let makes_decision = |call: &&ProcedureCall<'_>| {
         let mut branches = call.steps.iter().map(|step| step.branch);
         branches.any(|branch| branch.level() == Level::Choice || values.failed_assertion() == Some(branch))
@@ -98,22 +98,24 @@ pub(in crate::view) fn build_lists(values: &EventValues<'_>, branch_texts: Branc
 
 /// Returns the decision list of the first call of `procedure`, even if it made no decision.
 pub(in crate::view) fn build_list_of(values: &EventValues<'_>, procedure: Procedure) -> Option<List> {
-    let call = group_into_calls(&values.transition.steps).into_iter().find(|call| call.procedure == procedure)?;
+    let call = group_into_calls(values).into_iter().find(|call| call.procedure == procedure)?;
     let rows = ListBuilder::build(values, &|branch| values.names.lang.branch(branch), &call).rows;
     Some(List { procedure, rows })
 }
 
 /// Groups steps into procedure calls, in order of their first steps. A step that goes back to an earlier branch starts
 /// a new call.
-fn group_into_calls(steps: &[Step]) -> Vec<ProcedureCall<'_>> {
-    let mut calls: Vec<ProcedureCall<'_>> = Vec::new();
-    for step in steps {
+fn group_into_calls<'a>(values: &EventValues<'a>) -> Vec<ProcedureCall<'a>> {
+    let (mut calls, rules_off) = (Vec::<ProcedureCall<'_>>::new(), values.transition.before.rules_off);
+    for step in &values.transition.steps {
         let procedure = step.branch.procedure();
         let latest_call = calls.iter_mut().rev().find(|call| call.procedure == procedure);
         match latest_call {
             // Stay in the same call even if the step repeats the last branch, because that is a loop iteration.
             Some(call) if call.can_continue_with(step.branch) => call.steps.push(step),
-            _ => calls.push(ProcedureCall { procedure, branches: ids_of(procedure), steps: vec![step] }),
+            _ => {
+                calls.push(ProcedureCall { procedure, branches: branches_of(procedure, rules_off), steps: vec![step] })
+            }
         }
     }
     calls
@@ -121,7 +123,12 @@ fn group_into_calls(steps: &[Step]) -> Vec<ProcedureCall<'_>> {
 
 /// Returns a procedure's branches ordered by step number, which can differ from their order in the branch table.
 pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
-    let mut branches: Vec<Branch> = BRANCHES.iter().copied().filter(|branch| branch.procedure() == procedure).collect();
+    branches_of(procedure, RulesOff::NONE)
+}
+
+fn branches_of(procedure: Procedure, rules_off: RulesOff) -> Vec<Branch> {
+    let is_included = |branch: &Branch| branch.procedure() == procedure && rules_off.has_branch(*branch);
+    let mut branches: Vec<Branch> = BRANCHES.iter().copied().filter(is_included).collect();
     let prefix_of = |id: &Branch| ParsedBranchId::parse(id.id()).prefix;
     for group in branches.chunk_by_mut(|a, b| prefix_of(a) == prefix_of(b)) {
         let sort_key = |id: &Branch| {

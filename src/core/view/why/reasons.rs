@@ -20,9 +20,17 @@ pub(super) fn find_reason(values: &EventValues<'_>, step: &Step) -> Option<Said>
     Some(match step.branch {
         Propose5b | APrefix2b | AConn4b if number("epoch")? % 2 == 1 => Phrase::ReasonElecting.into(),
         Propose5b | APrefix2b | AConn4b => Phrase::ReasonInQuorum.with("mon", values.resolve_monitor("peer")?),
-        Hack6 | AAck3 => match number("acked_me")?.count_ones() as usize {
+        ProbeTimeout if monitor.rank.is_none() => Phrase::ReasonNotMember.with("mon", values.resolve_monitor("me")?),
+        ProbeTimeout => Phrase::ReasonFoundTooFew
+            .with("mon", values.resolve_monitor("me")?)
+            .with("needed", number("needed")? as u64)
+            .with("count", number("alive")? as u64),
+        Hack6 | Hack6Off | AAck3 => match number("acked_me")?.count_ones() as usize {
             votes if votes == monitor.monmap.len() => Phrase::ReasonAllVotes.into(),
+            votes if votes >= monitor.monmap.majority() && step.branch == Hack6Off => Phrase::ReasonMajorityWins.into(),
             votes if votes >= monitor.monmap.majority() => Phrase::ReasonMajority.into(),
+            votes if votes >= monitor.votes_needed() => Phrase::ReasonAnyVotes.into(),
+            _ if step.branch == Hack6Off => Phrase::ReasonTooFewVotes.with("n", monitor.monmap.majority() as u64),
             _ => Phrase::ReasonMinority.with("n", monitor.monmap.majority() as u64),
         },
         AConn2 if number("best_scorer") == number("last_voted_for") => {

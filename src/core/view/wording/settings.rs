@@ -1,15 +1,17 @@
 //! The labels, descriptions, units and error messages of settings.
 
 use super::{Lang, Phrase};
+use crate::mon::ElectionRule;
 use crate::mon::release::options::Unit;
 use crate::scenario::settings::{Group, Setting, Wrong};
 
 impl Lang {
-    /// Returns a setting's label. Ceph options keep their untranslated names.
+    /// Returns a setting's label. Ceph options and election rules keep their untranslated names.
     pub fn setting(self, setting: Setting) -> &'static str {
-        match setting.option() {
-            Some(option) => option.name,
-            None => self.say(setting_label(setting)),
+        match (setting, setting.option()) {
+            (Setting::Rule(rule), _) => rule.name(),
+            (_, Some(option)) => option.name,
+            _ => self.say(setting_label(setting)),
         }
     }
 
@@ -67,6 +69,7 @@ const fn group_heading(group: Group) -> Phrase {
         Group::Founding => Phrase::SetGroupFounding,
         Group::Sites => Phrase::SetGroupSites,
         Group::Clocks => Phrase::SetGroupClocks,
+        Group::Rules => Phrase::SetGroupRules,
         Group::Idle => Phrase::SetGroupIdle,
     }
 }
@@ -83,7 +86,7 @@ const fn setting_label(setting: Setting) -> Phrase {
         Setting::Session => Phrase::SetNameSession,
         Setting::Loss => Phrase::SetNameLoss,
         Setting::Duplicate => Phrase::SetNameDuplicate,
-        Setting::Option(_) => Phrase::SetNothing,
+        Setting::Option(_) | Setting::Rule(_) => Phrase::SetNothing,
     }
 }
 
@@ -99,6 +102,10 @@ const fn setting_description(setting: Setting) -> Phrase {
         Setting::Session => Phrase::SetDoesSession,
         Setting::Loss => Phrase::SetDoesLoss,
         Setting::Duplicate => Phrase::SetDoesDuplicate,
+        Setting::Rule(ElectionRule::Majority) => Phrase::SetDoesMajority,
+        Setting::Rule(ElectionRule::WaitForAll) => Phrase::SetDoesWaitForAll,
+        Setting::Rule(ElectionRule::VoterGrace) => Phrase::SetDoesVoterGrace,
+        Setting::Rule(ElectionRule::AdmitOutsider) => Phrase::SetDoesAdmitOutsider,
         Setting::Option(_) => Phrase::SetNothing,
     }
 }

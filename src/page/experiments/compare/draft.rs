@@ -1,6 +1,7 @@
 //! The values entered in the Compare form, and the comparison that they describe.
 
 use monscope_core::internal::FaultQuestionKind;
+use monscope_core::mon::ElectionRule;
 use monscope_core::mon::release::options::OPTIONS;
 use monscope_core::scenario::{Action, Change, Edition, Scenario, Scripted, Strategy, read_change};
 use monscope_core::text::{Phrase, Said};
@@ -14,11 +15,12 @@ pub enum ChangeKind {
     Edition,
     Monitors,
     Option,
+    Rule,
     Action,
 }
 
 impl ChangeKind {
-    pub const ALL: [Self; 5] = [Self::Strategy, Self::Edition, Self::Monitors, Self::Option, Self::Action];
+    pub const ALL: [Self; 6] = [Self::Strategy, Self::Edition, Self::Monitors, Self::Option, Self::Rule, Self::Action];
 
     pub const fn title(self) -> Phrase {
         match self {
@@ -26,6 +28,7 @@ impl ChangeKind {
             Self::Edition => Phrase::CompareEdition,
             Self::Monitors => Phrase::CompareMonitors,
             Self::Option => Phrase::CompareOption,
+            Self::Rule => Phrase::CompareRule,
             Self::Action => Phrase::CompareAction,
         }
     }
@@ -33,6 +36,7 @@ impl ChangeKind {
     /// Returns the kind of change most likely to affect the run. The strategy matters only if a link fails.
     fn suggest(subject: &Subject) -> Self {
         match subject.scripted_fault().map(|fault| &fault.action) {
+            _ if !subject.scenario_with_fault(None).rules_off.is_empty() => Self::Rule,
             None | Some(Action::Cut { .. }) => Self::Strategy,
             Some(_) => Self::Option,
         }
@@ -43,7 +47,7 @@ impl ChangeKind {
         match self {
             Self::Strategy => FaultQuestionKind::BrokenLink,
             Self::Monitors => FaultQuestionKind::LostMajority,
-            Self::Edition | Self::Option | Self::Action => FaultQuestionKind::LeaderCrash,
+            Self::Edition | Self::Option | Self::Rule | Self::Action => FaultQuestionKind::LeaderCrash,
         }
     }
 
@@ -52,6 +56,7 @@ impl ChangeKind {
         match self {
             Self::Strategy => &Strategy::NAMES,
             Self::Edition => &Edition::NAMES,
+            Self::Rule => &["on", "off"],
             _ => &[],
         }
     }
@@ -74,6 +79,7 @@ pub struct Draft {
     pub is_fault_chosen: bool,
     /// The index in `OPTIONS` of the Ceph option to change.
     pub option_index: usize,
+    pub rule: ElectionRule,
     /// The action to replace, or `None` to add an action at `time`.
     pub replaced_action: Option<Scripted>,
     pub time: String,
@@ -108,6 +114,7 @@ impl Draft {
             fault_kind,
             is_fault_chosen: false,
             option_index,
+            rule: scenario.rules_off.iter().next().unwrap_or(ElectionRule::WaitForAll),
             replaced_action: None,
             time,
             value: String::new(),
@@ -119,6 +126,7 @@ impl Draft {
             ChangeKind::Edition => Edition::Modern.name().to_owned(),
             ChangeKind::Monitors => (scenario.seats() + 2).to_string(),
             ChangeKind::Option => "2s".to_owned(),
+            ChangeKind::Rule => return draft.with_rule(draft.rule, scenario),
             ChangeKind::Action => {
                 return draft.with_replaced_action(replaceable_actions(scenario).into_iter().next(), scenario);
             }
@@ -142,6 +150,11 @@ impl Draft {
         Self { value: draft.first_run_value(scenario).unwrap_or_default(), ..draft }
     }
 
+    /// Selects a rule, with the state that the first run does not have.
+    pub fn with_rule(&self, rule: ElectionRule, scenario: &Scenario) -> Self {
+        Self { rule, value: if scenario.rules_off.contains(rule) { "on" } else { "off" }.to_owned(), ..self.clone() }
+    }
+
     /// Returns the first run's value of the compared setting, or `None` if the comparison changes an action.
     pub fn first_run_value(&self, scenario: &Scenario) -> Option<String> {
         let current_setting = match self.kind {
@@ -149,6 +162,7 @@ impl Draft {
             ChangeKind::Edition => return Some(scenario.release_name()),
             ChangeKind::Monitors => Change::Monitors(scenario.seats()),
             ChangeKind::Option => Change::Option(self.option_index, OPTIONS[self.option_index].get(&scenario.options)),
+            ChangeKind::Rule => Change::RuleOff(self.rule, scenario.rules_off.contains(self.rule)),
             ChangeKind::Action => return None,
         };
         scenario.change_words(&current_setting).rsplit(' ').next().map(str::to_owned)
@@ -175,6 +189,7 @@ impl Draft {
             (ChangeKind::Edition, _) => format!("edition {value}"),
             (ChangeKind::Monitors, _) => format!("monitors {value}"),
             (ChangeKind::Option, _) => format!("option {} {}", OPTIONS[self.option_index].name, value.replace(' ', "")),
+            (ChangeKind::Rule, _) => format!("rule {} {value}", self.rule.name()),
             (ChangeKind::Action, None) => format!("at {} {value}", self.time.replace(' ', "")),
             (ChangeKind::Action, Some(Scripted { at, action, .. })) => {
                 let replacement = (!value.is_empty()).then(|| parse_line(format!("at {at}s {value}"))).transpose()?;

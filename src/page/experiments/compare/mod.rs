@@ -4,9 +4,10 @@ mod draft;
 
 use std::rc::Rc;
 
-use monscope_core::mon::Span;
 use monscope_core::mon::release::options::OPTIONS;
+use monscope_core::mon::{ElectionRule, Span};
 use monscope_core::player::Player;
+use monscope_core::scenario::settings::Setting;
 use monscope_core::scenario::{Edition, Scenario, Scripted};
 use monscope_core::text::{Phrase, Said};
 use yew::prelude::*;
@@ -144,6 +145,7 @@ impl Form<'_> {
 
     fn setting_fields(&self) -> Html {
         let (lang, draft, choices) = (self.page.lang, self.draft, self.draft.kind.choices());
+        let can_upgrade = self.scenario.edition == Edition::Luminous && self.scenario.rules_off.is_empty();
         let first_value = draft.first_run_value(self.scenario).unwrap_or_default();
         let second_value_field = if choices.is_empty() {
             self.value_field(Phrase::CompareSecondValue)
@@ -167,10 +169,18 @@ impl Form<'_> {
                         draft.option_index,
                         self.on_edit(|draft, scenario, index| draft.with_option(index, scenario)),
                     ) }
+                } else if draft.kind == ChangeKind::Rule {
+                    { self.select_field(
+                        Phrase::CompareRuleName,
+                        ElectionRule::NAMES.map(str::to_owned).to_vec(),
+                        draft.rule as usize,
+                        self.on_edit(|draft, it, index: usize| draft.with_rule(ElectionRule::ALL[index], it)),
+                    ) }
+                    <p>{ lang.setting_does(Setting::Rule(draft.rule)) }</p>
                 }
                 <p>{ Phrase::CompareFirstValue.with("value", first_value).text(lang) }</p>
-                <key={draft.kind as u8}>{ second_value_field }</>
-                if draft.kind == ChangeKind::Strategy && self.scenario.edition == Edition::Luminous {
+                <key={format!("{} {}", draft.kind as u8, draft.rule.name())}>{ second_value_field }</>
+                if draft.kind == ChangeKind::Strategy && can_upgrade {
                     <p>{ Phrase::CompareUsesModern.with("release", self.scenario.release_for_strategies().title())
                         .text(lang) }</p>
                 } else if draft.kind == ChangeKind::Edition {

@@ -1,5 +1,6 @@
 //! The settings that the Sweep form offers, and example values for them.
 
+use monscope_core::mon::ElectionRule;
 use monscope_core::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use monscope_core::scenario::syntax::value::Number;
 use monscope_core::scenario::{Change, Scenario};
@@ -7,7 +8,8 @@ use monscope_core::scenario::{Change, Scenario};
 pub fn names() -> impl Iterator<Item = &'static str> {
     let is_numeric = |unit| matches!(unit, Unit::Seconds | Unit::Factor | Unit::Count | Unit::Margin);
     let options = OPTIONS.iter().filter(move |option| !option.idle && is_numeric(option.unit));
-    ["monitors", "strategy", "edition", "latency", "loss"].into_iter().chain(options.map(|option| option.name))
+    let settings = ["monitors", "strategy", "edition", "latency", "loss"];
+    settings.into_iter().chain(ElectionRule::NAMES).chain(options.map(|option| option.name))
 }
 
 pub fn example_values(name: &str, scenario: &Scenario) -> String {
@@ -17,6 +19,7 @@ pub fn example_values(name: &str, scenario: &Scenario) -> String {
         "edition" => "luminous,modern".to_owned(),
         "latency" => "1ms,100ms,1s".to_owned(),
         "loss" => "0%,1%,10%".to_owned(),
+        _ if ElectionRule::NAMES.contains(&name) => "on,off".to_owned(),
         _ => OPTIONS
             .iter()
             .find(|option| option.name == name)

@@ -178,7 +178,8 @@ fn apply_settings(page: &PageHandle, settings: &Settings, keeps_actions: bool) -
     let Some((scenario, dropped_parts)) = result else {
         return false;
     };
-    let lines = describe_dropped(page, &dropped_parts);
+    let mut lines = describe_dropped(page, &dropped_parts);
+    lines.extend(settings.restores_rules().then(|| page.lang.plain(Phrase::SetRulesRestored)));
     // Skip the notice while editing: the editor drops no lines, and marks the invalid ones itself.
     let notice = (!lines.is_empty() && !page.is_editing()).then_some(Notice { is_error: false, lines });
     restart(page, scenario);

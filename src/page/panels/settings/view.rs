@@ -45,7 +45,7 @@ impl SettingsForm<'_> {
                     { self.revert_button() }
                     { icon_button(icon::CROSS, lang.say(Phrase::PageClose), on_close) }
                 </div>
-                <div class="sets">{ for Group::ALL.iter().map(|group| self.render_group(*group)) }</div>
+                <div class="sets">{ for groups_in_order().map(|group| self.render_group(group)) }</div>
                 <div class="start">
                     if user_action_count > 0 { { self.keep_actions_checkbox(user_action_count) } }
                     <button class="solid">{ lang.say(Phrase::SetStart) }</button>
@@ -53,6 +53,10 @@ impl SettingsForm<'_> {
                 </div>
             </form>
         }
+    }
+
+    fn is_luminous(&self) -> bool {
+        self.draft.settings.text(Setting::Edition) == Edition::Luminous.name()
     }
 
     fn text_button(&self, label: Phrase, onclick: Callback<MouseEvent>) -> Html {
@@ -111,8 +115,11 @@ impl SettingsForm<'_> {
         };
         let is_open = matches!(group, Group::Cluster | Group::Network | Group::Elections)
             || count_changed(&self.draft.applied_settings) > 0;
-        let is_luminous = self.draft.settings.text(Setting::Edition) == Edition::Luminous.name();
-        let hint = if group.is_modern() && is_luminous { self.lang.say(Phrase::SetModern) } else { "" };
+        let hint = match self.is_luminous() {
+            true if group.is_modern() => self.lang.say(Phrase::SetModern),
+            false if group == Group::Rules => self.lang.say(Phrase::SetLuminousOnly),
+            _ => "",
+        };
         html! {
             <details open={is_open}>
                 <summary>{ self.lang.settings_group(group) }<span>{ hint }</span></summary>
@@ -175,6 +182,9 @@ impl SettingsForm<'_> {
                 <div><span>{ label }</span>{ select("", label, names, selected_index, on_select) }</div>
                 <div><p>{ self.lang.setting_does(Setting::Edition) }</p></div>
                 if let Some(caveat) = settings.release_caveat() { <div><p>{ self.lang.say(caveat) }</p></div> }
+                if settings.restores_rules() {
+                    <div><p role="status">{ self.lang.say(Phrase::SetRulesRestored) }</p></div>
+                }
             </div>
         }
     }
@@ -212,7 +222,8 @@ impl SettingsForm<'_> {
                 }
             }
             Kind::Flag => html! {
-                <input type="checkbox" {name} aria-describedby={described_by} checked={text == "true"} />
+                <input type="checkbox" {name} aria-describedby={described_by} checked={text == "true"}
+                    disabled={matches!(setting, Setting::Rule(_)) && !self.is_luminous()} />
             },
             kind => html! {
                 <span class="value">
@@ -238,7 +249,7 @@ impl SettingsForm<'_> {
         };
         let is_unchanged = row_settings().all(|setting| reset_value(setting) == self.draft.settings.text(setting));
         let is_number = setting.kind() == Kind::Number && setting.usual().is_some();
-        if is_unchanged && !is_number {
+        if is_unchanged && !is_number || matches!(setting, Setting::Rule(_)) {
             return Html::default();
         }
         let values: Vec<String> = row_settings().map(reset_value).collect();
@@ -275,4 +286,10 @@ impl SettingsForm<'_> {
             _ => Html::default(),
         }
     }
+}
+
+/// Lists the election rules directly after the election's timers.
+fn groups_in_order() -> impl Iterator<Item = Group> {
+    let groups = Group::ALL.into_iter().filter(|group| *group != Group::Rules);
+    groups.flat_map(|group| std::iter::once(group).chain((group == Group::Elections).then_some(Group::Rules)))
 }

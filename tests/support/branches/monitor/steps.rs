@@ -11,7 +11,7 @@ use monscope_core::mon::elector::modern::Watch;
 use monscope_core::mon::elector::{Arrival, ElectorEffect, Out, Surroundings};
 use monscope_core::mon::message::{Body, Election, ElectionOp, Features, Message, Paxos, PaxosOp};
 use monscope_core::mon::monmap::{Addr, MonMap};
-use monscope_core::mon::{Branch, Input, Kind, MonId, Rank, RankSet, Span, State, Timer};
+use monscope_core::mon::{Branch, Input, Kind, MonId, Rank, RankSet, RulesOff, Span, State, Timer};
 
 const ALL_FEATURES: Features = Features { con: 0xff, mon: 7 };
 const TIMEOUT: Span = Span::from_secs(5);
@@ -44,6 +44,7 @@ impl ElectorHarness {
             has_ever_joined: self.joined,
             supported: ALL_FEATURES,
             required: ALL_FEATURES,
+            rules_off: RulesOff::NONE,
             election_timeout: TIMEOUT,
             watch: Watch::default(),
         };

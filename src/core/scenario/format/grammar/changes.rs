@@ -5,7 +5,7 @@ use crate::mon::release::options::OPTIONS;
 use crate::mon::{Edition, Options};
 use crate::scenario::format::print::Names;
 use crate::scenario::format::read::{self, MonResolver};
-use crate::scenario::format::text::{ACTION, Line, OPTION, TIME, VALUE, WORD};
+use crate::scenario::format::text::{ACTION, Line, OPTION, RULE, TIME, VALUE, WORD};
 use crate::scenario::syntax::{DocError, Field, Node, Number, Value};
 use crate::scenario::{Change, Scenario, limits};
 use crate::text::Phrase;
@@ -24,6 +24,7 @@ const SYNTAX_BY_KEYWORD: &[(&str, Syntax)] = &[
     ("edition", Syntax { form: "{edition}", terms: &[("edition", WORD)] }),
     ("monitors", Syntax { form: "{monitors}", terms: &[("monitors", VALUE)] }),
     ("option", Syntax { form: "{option}", terms: &[("option", NAMED_OPTION)] }),
+    ("rule", RULE),
     ("latency", Syntax { form: "{latency_ms}", terms: &[("latency_ms", Form::Latency)] }),
     ("loss", Syntax { form: "{loss}", terms: &[("loss", VALUE)] }),
     ("at", Syntax { form: "{at_ms} {action}", terms: &[("at_ms", TIME), ("action", ACTION)] }),
@@ -56,6 +57,9 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError>
     }
     if node.get("do").is_some() || node.get("at_ms").is_some() {
         return Ok(Change::With(read::read_time(node, "at_ms")?, actions::read(node, mons, &["at_ms"])?));
+    }
+    if node.get("rule").is_some() {
+        return read::read_rule(node, "compare").map(|(rule, is_off)| Change::RuleOff(rule, is_off));
     }
     node.check_fields_of(
         "compare",
@@ -90,6 +94,11 @@ pub fn read(node: &Node<'_>, mons: &MonResolver<'_>) -> Result<Change, DocError>
 /// Checks that `change` is valid for `scenario`. `scenario.compare` must hold only the changes that precede it.
 pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
     let changes = || scenario.compare.iter().chain([change]).filter(|change| !matches!(change, Change::Until(_)));
+    let rule_off = scenario.rules_off.iter().find(|rule| !scenario.compare.contains(&Change::RuleOff(*rule, false)));
+    // Do not advise `edition modern`, which the rule would then refuse.
+    if let (Change::Strategy(_), Some(rule)) = (change, rule_off) {
+        return Err(node.error(Phrase::RuleNeedsLuminous.with("rule", rule.name())));
+    }
     match change {
         _ if changes().count() > 1 && changes().any(|change| matches!(change, Change::Real(_))) => {
             Err(node.error(Phrase::RealCombined))
@@ -122,6 +131,9 @@ pub fn to_fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
         Change::Loss(loss_rate) => Field::new("loss", Number::millionths(loss_rate.0.into())),
         Change::Until(until) => Field::new("until_ms", *until),
         Change::Real(recording) => Field::new("real", recording.as_str()),
+        Change::RuleOff(rule, is_off) => {
+            return vec![Field::new("rule", rule.name()), Field::new("state", if *is_off { "off" } else { "on" })];
+        }
         Change::With(at, action) => return timed_action_fields("at_ms", *at, action),
         Change::Without(at, action) => return timed_action_fields("without_ms", *at, action),
     };

@@ -1,7 +1,7 @@
 //! Converts a scenario to its JSON value tree. Most fields with default values are omitted.
 
 use super::Names;
-use crate::mon::{Features, MonId, Release, State};
+use crate::mon::{ElectionRule, Features, MonId, Release, State};
 use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{FORMAT_VERSION, NO_FEATURES, command_shows_quorum, escape_mon_prefix};
 use crate::scenario::lesson_spec::{QuestionKind, Translations};
@@ -65,6 +65,7 @@ pub fn encode_scenario(names: &Names<'_>) -> Value {
     doc.push("seed", if seed < 1 << 53 { Value::from(seed) } else { seed.to_string().into() });
     doc.push_non_empty("network", network_fields(&scenario.network));
     doc.push_non_empty("options", names.changed_option_fields());
+    doc.push_non_empty("rules_off", scenario.rules_off.iter().map(ElectionRule::name).collect::<Value>());
     doc.push_non_empty("overlays", scenario.overlays.iter().map(Overlay::name).collect::<Value>());
     doc.push_non_empty(
         "compare",

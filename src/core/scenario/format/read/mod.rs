@@ -9,7 +9,7 @@ use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;
 use super::keywords::{IMPORT_COMMANDS, MODERN_ACTIONS, command_shows_quorum};
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
-use crate::mon::{Options, Span, Time};
+use crate::mon::{ElectionRule, Options, Span, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
 use crate::scenario::{
     Action, By, Change, Condition, Edition, Every, Expect, Led, Loop, Network, Origin, Overlay, RankOrder, Scenario,
@@ -53,6 +53,9 @@ pub fn read_single_run(value: &Value) -> Result<Scenario, DocError> {
         if scenario.strategy != Strategy::Classic {
             require_modern(&node, scenario.edition)?;
         }
+    }
+    if let Some(node) = doc.get("rules_off") {
+        read_rules_off(&node, &mut scenario)?;
     }
     scenario.rank_order = scenario.usual_rank_order();
     if let Some(node) = doc.get("ranks") {
@@ -186,6 +189,31 @@ pub fn read_first_expectation(value: &Value, scenario: &Scenario) -> Result<(boo
 
 pub fn read_strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
     Ok(Strategy::ALL[node.choice_index(Phrase::DocStrategy, &Strategy::NAMES)?])
+}
+
+/// Reads a rule, and whether it is off. A name alone means that it is.
+pub fn read_rule(node: &Node<'_>, keyword: &str) -> Result<(ElectionRule, bool), DocError> {
+    let read_name = |name: &Node<'_>| Ok(ElectionRule::ALL[name.choice_index(Phrase::DocRule, &ElectionRule::NAMES)?]);
+    if node.fields().is_err() {
+        return Ok((read_name(node)?, true));
+    }
+    node.check_fields_of(keyword, &["rule", "state"])?;
+    let is_off = node.require_field("state")?.choice_index(Phrase::DocRuleState, &["on", "off"])? == 1;
+    Ok((read_name(&node.require_field("rule")?)?, is_off))
+}
+
+fn read_rules_off(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
+    let mut named_rules = Vec::new();
+    for node in list.items()? {
+        let (rule, is_off) = read_rule(&node, "rule")?;
+        if named_rules.contains(&rule) {
+            return Err(node.error(Phrase::DocTwice.with("name", rule.name())));
+        }
+        named_rules.push(rule);
+        scenario.rules_off = scenario.rules_off.with(rule, is_off);
+        scenario.check_rules().map_err(|reason| node.error(reason))?;
+    }
+    Ok(())
 }
 
 fn read_overlay(node: &Node<'_>) -> Result<Overlay, DocError> {

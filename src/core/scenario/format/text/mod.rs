@@ -13,7 +13,7 @@ mod token;
 mod values;
 
 pub use line::Line;
-pub(super) use parts::OPTION;
+pub(super) use parts::{OPTION, RULE};
 pub use print::{format_statement, print};
 pub(crate) use recognize::{LineClassifier, LineKind};
 pub(crate) use suggest::{begins_with_action, intended_keyword};
@@ -98,6 +98,7 @@ const STATEMENTS: &[Statement] = &[
     line("loss", Target::Object("network"), "{loss}", &[("loss", VALUE)]),
     line("duplicate", Target::Object("network"), "{duplicate}", &[("duplicate", VALUE)]),
     line("option", Target::Object("options"), "{option}", &[("option", OPTION)]),
+    Statement { keyword: "rule", target: Target::List("rules_off"), syntax: RULE },
     line("overlays", Target::Document, "{overlays}", &[("overlays", parts::OVERLAYS)]),
     line("compare", Target::List("compare"), "{change}", &[("change", CHANGE)]),
     line("at", Target::List("script"), "{at_ms} {action} [by {by}]", &[
@@ -157,7 +158,8 @@ pub fn is_continuation(keyword: &str) -> bool {
 
 /// Returns whether `keyword` begins a statement that configures the cluster, the network or the display.
 pub fn is_setting(keyword: &str) -> bool {
-    let is_setting_target = |target| matches!(target, Target::Document | Target::Object(_) | Target::List("mon"));
+    let is_setting_target =
+        |target| matches!(target, Target::Document | Target::Object(_) | Target::List("mon" | "rules_off"));
     !["title", "engine"].contains(&keyword)
         && STATEMENTS.iter().any(|statement| statement.keyword == keyword && is_setting_target(statement.target))
 }
@@ -166,7 +168,9 @@ pub fn is_setting(keyword: &str) -> bool {
 pub fn statement_keyword(text: &str) -> Option<&'static str> {
     let mut line = Line::detached(text);
     line.require_end().err()?;
-    Some(take_keyword(&mut line).map_or("", |statement| statement.keyword))
+    // Many sentences begin with "Rule", so that word is a keyword only in a complete statement.
+    let statement = take_keyword(&mut line).filter(|statement| statement.keyword != "rule" || has_valid_syntax(text));
+    Some(statement.map_or("", |statement| statement.keyword))
 }
 
 /// Returns the time of an action, a note, a question or an expectation, even if the rest of the line is invalid.

@@ -8,7 +8,7 @@ use super::line::{ExpectedToken, Recording};
 use super::{Line, TokenKind, parse_statement, statement_keywords};
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
-use crate::mon::{Kind as MessageKind, LeaseState};
+use crate::mon::{ElectionRule, Kind as MessageKind, LeaseState};
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{MON_FIELDS, escape_mon_prefix, prefix_if_ambiguous};
@@ -117,6 +117,7 @@ fn name_candidates(expected: Phrase) -> Vec<&'static str> {
         Phrase::DocConditionSuch => CONDITIONS.to_vec(),
         Phrase::DocOptionSuch => OPTIONS.iter().map(|option| option.name).collect(),
         Phrase::DocMonFieldSuch => MON_FIELDS.to_vec(),
+        Phrase::DocRule => ElectionRule::NAMES.to_vec(),
         Phrase::DocChangeSuch => changes::names(),
         _ => Vec::new(),
     }

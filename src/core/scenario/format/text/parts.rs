@@ -4,7 +4,7 @@ use super::continuation::format_answer;
 use super::{Line, object, push_field, quote, quote_if_punctuated};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::scenario::default_name;
-use crate::scenario::format::grammar::{Form, actions, find_field};
+use crate::scenario::format::grammar::{Form, Syntax, actions, find_field};
 use crate::scenario::format::keywords;
 use crate::scenario::syntax::{Data, DocError, Field, Value, format_duration, parse_time};
 use crate::text::Phrase;
@@ -135,6 +135,21 @@ pub const OPTION: Form = Form::Fields {
         };
         Some([&field.name, " ", &value].concat())
     },
+};
+
+/// An election rule and its state, such as `majority off`.
+pub const RULE: Syntax =
+    Syntax { form: "{rule} {state}", terms: &[("rule", Form::Word(Phrase::DocRule)), ("state", RULE_STATE)] };
+
+const RULE_STATE: Form = Form::Fields {
+    names: &["state"],
+    parse: |line| {
+        let position = line.position();
+        let state = ["off", "on"].into_iter().find(|state| line.eat(state));
+        let state = state.ok_or_else(|| line.expected_error(Phrase::DocOnOrOff))?;
+        Ok(vec![Field::new("state", Value::new(position, Data::Text(state.to_owned())))])
+    },
+    format: |fields| Some(Form::Words.format(find_field(fields, "state")?)),
 };
 
 /// The follow-up actions of an `every` line, such as `then restart 2 after 5s`.

@@ -29,6 +29,10 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
                     split_mon_lines(mon.fields()).iter().for_each(|fields| emit_statement(fields));
                 }
             }
+            Target::List("rules_off") => scenario
+                .rules_off
+                .iter()
+                .for_each(|rule| emit_statement(&[Field::new("rule", rule.name()), Field::new("state", "off")])),
             Target::List(name) => {
                 find_field(document, name)
                     .map_or(&[][..], |list| list.items())

@@ -7,9 +7,9 @@ use std::collections::BTreeSet;
 
 use super::suggest::{closest_action_name, intended_action_name, is_time, standard_words, starts_with_action_name};
 use super::{Line, STATEMENTS, has_valid_syntax, is_continuation, statement_keywords};
-use crate::mon::Kind as MessageKind;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
+use crate::mon::{ElectionRule, Kind as MessageKind};
 use crate::scenario::format::grammar::Form;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::format::keywords;
@@ -121,8 +121,10 @@ impl LineClassifier {
             &["existing", "true", "false"],
         ];
         grammar_words.extend(value_name_lists.into_iter().flatten());
-        let mut classifier =
-            Self { keywords: statement_keywords(), grammar_words, monitor_names: Vec::new(), has_question: false };
+        let mut keywords = statement_keywords();
+        // `rule` is a common word, so `classify` accepts only its exact statement.
+        [&mut keywords, &mut grammar_words].into_iter().for_each(|words| words.retain(|word| *word != "rule"));
+        let mut classifier = Self { keywords, grammar_words, monitor_names: Vec::new(), has_question: false };
         let lines: Vec<LineFeatures> = lines.iter().filter_map(|line| classifier.extract_features(line)).collect();
         classifier.has_question =
             lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
@@ -152,6 +154,8 @@ impl LineClassifier {
             let continues_lowercase =
                 raw.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
             !(line.is_capitalized && !line.has_label_colon && continues_lowercase && line.has_final_punctuation)
+        } else if first_word == "rule" && line.has_valid_syntax {
+            true
         } else if starts_with_keyword {
             has_timed_action(&line) || self.has_plausible_arguments(&line)
         } else {
@@ -301,8 +305,8 @@ impl LineClassifier {
     }
 }
 
-/// Whether a line could be meant as an action, an expectation or an option. Skipping it would change the run, or let an
-/// expectation pass unchecked.
+/// Whether a line could be meant as an action, an expectation, an option or a rule. Skipping it would change the run,
+/// or let an expectation pass unchecked.
 fn could_be_attempt(line: &LineFeatures) -> bool {
     let (first_word, rest) = (line.words[0].as_str(), &line.words[1..]);
     let has_word = |words: &[&str]| rest.iter().any(|word| words.contains(&word.as_str()));
@@ -322,6 +326,14 @@ fn could_be_attempt(line: &LineFeatures) -> bool {
         }
         "at" => starts_with_number || rest.iter().any(|word| is_time(word)) || has_action(),
         "expect" => line.looks_like_code() || !line.is_sentence || has_value_from(0) || has_word(CONDITIONS),
+        "rule" | "rules" | "rules_off" | "compare" if first_word != "compare" || has_word(&["rule"]) => {
+            let names_rule =
+                rest.iter().any(|word| ElectionRule::NAMES.contains(&word.split('=').next().unwrap_or("")));
+            let ends_with_state = rest.last().is_some_and(|word| word == "on" || word == "off");
+            let is_code = line.looks_like_code() && !line.has_label_colon;
+            names_rule && rest.len() <= 3 && (ends_with_state || is_code)
+                || first_word == "rule" && ends_with_state && is_code
+        }
         "never" => !line.is_sentence && has_word(CONDITIONS),
         _ => OPTIONS.iter().any(|option| option.name.split('_').eq(line.words.iter().take_while(|word| *word != "="))),
     }

@@ -1,0 +1,68 @@
+//! Text that appears only where an election rule can be, or is, turned off.
+
+use super::Phrase;
+
+phrases! {
+    RuleName = "“{rule}”",
+    RuleOffNotice = "{=fault}Not Ceph{/}: the rule {rules} is off.",
+    RulesOffNotice = "{=fault}Not Ceph{/}: the rules {rules} are off.",
+    RulesOffCount = "{=fault}Not Ceph{/}: {count} of the election rules are off.",
+    RuleNeedsLuminous = "the rule `{rule}` can be turned off only in Luminous, but `edition modern` or an election \
+        strategy selects a later release",
+    DocRule = "an election rule",
+    DocRuleState = "the state of a rule",
+    DocOnOrOff = "`on` or `off`",
+
+    SetGroupRules = "Election rules",
+    SetLuminousOnly = "Luminous only",
+    SetDoesMajority = "An election needs a majority of the monitors.",
+    SetDoesWaitForAll = "A candidate waits for every vote until its timeout.",
+    SetDoesVoterGrace = "A voter waits 1 s longer than its candidate.",
+    SetDoesAdmitOutsider = "An old proposal from outside the quorum starts an election.",
+    SetRulesRestored = "All election rules are on again, because only Luminous can turn them off.",
+    CompareRule = "Election rule",
+    CompareRuleName = "Rule",
+    CompareSeveralLeaders = "More than one leader is working with “{one}”, but not with “{other}”.",
+    CompareConflict = "There is a conflicting commit with “{one}”, but not with “{other}”.",
+    CompareSmallerQuorum = "The quorum is smaller with “{one}” than with “{other}”.",
+    SweepSeveralLeaders = "{n} of {runs} runs end with more than one working leader. The table shows only the \
+        first leader of each run.",
+    PracticeNeedsRules = "Practice asks about Ceph's decisions, so it is available only with every election rule \
+        on.",
+    CodeRuleOff = "{rule} off",
+    ReasonMajorityWins = "That is a majority, so it wins immediately.",
+    ReasonTooFewVotes = "It keeps waiting, because it needs {n} votes.",
+    ReasonAnyVotes = "It keeps waiting, but any number of votes wins when its election timer fires.",
+
+    VerdictSeveralLeaders = "{=fault}{number} working leaders{/}",
+    VerdictQuorums = "Quorums {quorums}",
+    PhaseSeveralLeaders = "Separate quorums",
+    EpisodeLeadTogether = "{mons} lead",
+    Conflict = "Conflicting commits: version {version} has two values.",
+
+    ReactionFoundPeer = "{peer} answered the probe of {=strong}{mon}{/}, which then proposed itself in epoch \
+        {epoch}.",
+    ReactionFoundNoPeer = "{=strong}{mon}{/}'s probes found no other member, but it proposed itself anyway, in epoch \
+        {epoch}.",
+    ReactionWonEarly = "With {count} of {total} votes, {=strong}{mon}{/} declared victory at once, in epoch \
+        {epoch}.",
+    ReactionIgnoreOutsider = "{=strong}{mon}{/} ignored {peer}'s proposal, because it was behind epoch {epoch}.",
+    ReactionCommitConflict = "{=strong}{mon}{/} committed an update as version {version}, but another quorum had \
+        already committed a different one.",
+    DetailVictoryInFlight = "{peer} had just won, but its victory message was still in flight.",
+    CaptionAwaitingMore = "{=strong}{mon}{/} has {count} of {total} votes, and is waiting for {mons}.",
+    EffectMajority = "With {rule} off, an election can start without a majority, and any number of votes wins at the \
+        timeout.",
+    EffectWaitForAll = "With {rule} off, a majority wins at once, and a monitor whose ack comes later is left out.",
+    EffectVoterGrace = "With {rule} off, a voter can time out before the victory message arrives.",
+    EffectAdmitOutsider = "With {rule} off, a monitor that is behind must count up to the quorum's epoch, one failed \
+        round at a time.",
+    EndSeveralLeaders = "{mons} are each leading a working quorum.",
+    EndSeparateQuorums = "The quorums have no member in common, so they can commit conflicting updates.",
+    EndBehind = "The quorum is ignoring the proposals of {mons}, whose epoch is behind.",
+    EndRuleNoSecondLeader = "With {rules} on, the same run has no second working leader.",
+    EndRuleNoLeader = "With {rules} on, the same run has no quorum instead of several.",
+    EndRuleQuorum = "With {rules} on, the same run ends in a lasting quorum of {count}.",
+    EndRuleSooner = "With {rules} on, the same run reaches its lasting quorum {span} sooner.",
+    EndRuleNoConflict = "With {rules} on, the same run has no conflicting commit.",
+}

@@ -1,0 +1,101 @@
+// Turning off an election rule. tests/core/rules.rs checks the runs and their explanations.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+import { openExperiment } from "./states/experiments.mjs";
+
+const withPage = harness();
+const LAPTOP = { clock: "manual", viewport: { width: 1366, height: 657 } };
+const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true };
+const FAILOVER = "monitors 5\nat 10s kill a";
+
+const link = (scenario, query = "") => `?autoplay=0&t=30000${query}#s=${encodeURIComponent(scenario)}`;
+const settings = (page) => page.region.getByRole("region", { name: "Settings of this run" });
+const checkbox = (page, name) => settings(page).getByRole("checkbox", { name, exact: true });
+const notice = (page, rule) => page.page.getByText(`Not Ceph: the rule “${rule}” is off.`, { exact: true });
+const rulesOff = (page) => page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario().rules_off);
+
+test("without the majority rule, a cut-off monitor leads too, and a link shows the conflicting commit", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open("?mode=sandbox&autoplay=0");
+    await page.pressInBar(/^Settings of this run/);
+    assert.equal(await checkbox(page, "majority").isVisible(), false, "the group starts collapsed");
+    await settings(page).getByText("Election rules").click();
+    await checkbox(page, "majority").uncheck();
+    await page.button("Restart with these settings").click();
+    await page.expectVisible(notice(page, "majority"));
+    await page.page.evaluate(() => {
+      const { cluster } = document.querySelector("mon-scope");
+      cluster.apply({ do: "partition", groups: [["a"], ["b", "c", "d", "e"]] });
+      cluster.runUntil(40_000);
+      for (const mon of ["a", "b"]) cluster.apply({ do: "commit", count: 1, mon });
+      cluster.runUntil(41_000);
+    });
+    await page.expectVerdict("Two working leaders");
+    await page.share("Link");
+    const url = new URL(await page.region.getByRole("textbox", { name: "Link to this moment" }).inputValue());
+    await page.page.goto("about:blank");
+    await page.open(url.search + url.hash);
+    await page.expectVerdict("Two working leaders");
+    await page.expectVisible(page.verdictLines.filter({ hasText: /^Quorums a \| b c d e\. Conflicting commits/ }));
+    await page.expectVisible(notice(page, "majority"));
+    page.assertNoComplaints();
+  }));
+
+test("a later release turns the rules back on, with a notice", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open(link("monitors 3\nrule voter_grace off"));
+    await page.pressInBar(/^Settings of this run/);
+    assert.equal(await checkbox(page, "voter_grace").isChecked(), false);
+    await settings(page).getByRole("combobox", { name: "Ceph release" }).selectOption({ label: "Squid" });
+    await page.expectVisible(settings(page).getByText(/^All election rules are on again/));
+    assert.ok((await checkbox(page, "voter_grace").isChecked()) && (await checkbox(page, "voter_grace").isDisabled()));
+    await page.button("Restart with these settings").click();
+    await page.expectVisible(page.region.getByText(/^All election rules are on again/).last());
+    assert.deepEqual([await rulesOff(page), await notice(page, "voter_grace").count()], [undefined, 0]);
+  }));
+
+test("the Code tab marks the changed line, and Practice is not offered", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open(link("monitors 3\nrule wait_for_all off\nat 0s boot a b", "&panel=code&mon=a&practice=1"));
+    await page.expectVisible(page.region.getByText(/^Practice asks about Ceph's decisions/));
+    const code = page.region.getByRole("tabpanel", { name: "Code" });
+    const changedLine = code.getByRole("listitem").filter({ hasText: /^if acked_me\.size ≥ majority:/ });
+    for (let step = 0; step < 5 && !(await changedLine.count()); step++) await page.button("Previous decision").click();
+    assert.match(await changedLine.innerText(), /wait_for_all off/);
+    assert.equal(await page.button("Practice").count(), 0);
+  }));
+
+test("Compare and Sweep offer the rules, and refuse a strategy while one is off", () =>
+  withPage({}, async (page) => {
+    await page.open(link(FAILOVER));
+    const sheet = await openExperiment(page, "Sweep");
+    await sheet.getByRole("combobox", { name: "Setting to vary" }).selectOption("voter_grace");
+    await sheet.getByRole("button", { name: "Run sweep" }).click();
+    await page.expectVisible(sheet.getByRole("row", { name: /^voter_grace=off/ }).first());
+
+    await openExperiment(page, "Compare");
+    await sheet.getByLabel("What to change").selectOption({ label: "Election rule" });
+    await sheet.getByLabel("Rule", { exact: true }).selectOption({ label: "voter_grace" });
+    await page.button("Run side by side").click();
+    await page.expectVisible(page.region.getByRole("row", { name: /^rule voter_grace on mon\.b/ }));
+    assert.equal(await notice(page, "voter_grace").count(), 1, "only the second run has the rule off");
+
+    await page.open(link(`${FAILOVER}\nrule majority off`, "&seed=1"));
+    await openExperiment(page, "Compare");
+    await sheet.getByLabel("What to change").selectOption({ label: "Election strategy" });
+    await page.button("Run side by side").click();
+    await page.expectVisible(sheet.getByRole("alert").filter({ hasText: "only in Luminous" }));
+  }));
+
+test("a phone, a question and a figure all show the notice", () =>
+  withPage(PHONE, async (page) => {
+    await page.open(link('monitors 3\nrule majority off\nask 20s "Who leads?" a* b'));
+    await page.expectVisible(notice(page, "majority"));
+    const body = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Figure</title>
+      <script type="module" src="/docs/monscope/monscope-figure.js"></script>
+      <mon-figure>${FAILOVER}\nrule admit_outsider off</mon-figure>`;
+    await page.page.route("**/figure.html", (route) => route.fulfill({ contentType: "text/html", body }));
+    await page.page.goto(`${page.origin}/figure.html`);
+    await page.expectVisible(notice(page, "admit_outsider"));
+  }));
