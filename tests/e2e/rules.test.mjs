@@ -28,7 +28,7 @@ test("without the majority rule, a cut-off monitor leads too, and a link shows t
       const { cluster } = document.querySelector("mon-scope");
       cluster.apply({ do: "partition", groups: [["a"], ["b", "c", "d", "e"]] });
       cluster.runUntil(40_000);
-      for (const mon of ["a", "b"]) cluster.apply({ do: "commit", count: 1, mon });
+      for (const mon of ["a", "b"]) cluster.apply({ do: "commit", n: 1, mon });
       cluster.runUntil(41_000);
     });
     await page.expectVerdict("Two working leaders");
