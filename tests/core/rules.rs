@@ -336,3 +336,12 @@ fn repeated_elections_mention_the_missing_wait_even_if_nothing_is_blamed() {
     let (_, conclusion) = explanation(&play("monitors 3; seed 11; rule wait_for_all off; at 10s cut c - a", 200));
     assert!(conclusion.contains("With “wait_for_all” off"), "{conclusion}");
 }
+
+#[test]
+fn the_captions_of_a_partition_stay_clear_of_a_long_notice() {
+    let player = play(&format!("{SPLIT}; rule majority off; rule voter_grace off; rule admit_outsider off"), 45);
+    let picture = still::ring(&gather(&player), &Still { width: 864.0, ..image_options() });
+    let caption = picture.shapes.iter().find(|it| text_of(std::slice::from_ref(it)).starts_with("1 of 3"));
+    let [_, baseline, size, _] = caption.expect("a caption").at[0];
+    assert!(baseline - size >= 18.0, "the caption starts at {}", baseline - size);
+}

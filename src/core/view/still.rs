@@ -149,10 +149,12 @@ pub(super) fn render_scene(
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
     let title = [name.as_str(), if clock_text.is_empty() { "" } else { ", " }, &clock_text, ": ", &headline].concat();
 
-    let mut shapes = stage_shapes(scene, &provenance, overlays(options.width, false), options);
+    let notice = rules_notice(scene.annotations.rules_off, options.width, options.text, options.lang);
+    let mut reserved_areas = overlays(options.width, false);
+    reserved_areas.extend(notice.iter().map(|notice| text_bounds(notice, options.text)));
+    let mut shapes = stage_shapes(scene, &provenance, reserved_areas, options);
     let verdict_width = f32::min(344.0, options.width * 0.42);
-    shapes.extend(verdict_shapes(&verdict, verdict_width, options.text));
-    shapes.extend(rules_notice(scene.annotations.rules_off, options.width, options.text, options.lang));
+    shapes.extend(verdict_shapes(&verdict, verdict_width, options.text).chain(notice));
     shapes.extend(if provenance.is_empty() { message_legend(scene, options) } else { provenance_legend(options) });
 
     let panel_rect = [0.0, options.height, options.width, height - options.height];
@@ -183,15 +185,11 @@ pub(super) fn render_scene(
 /// Draws only the ring of monitors and the verdict.
 pub fn ring(scene: &Scene, still: &Still) -> Picture {
     let verdict = stage_verdict(scene, scene.now, still.lang);
-    let labels: Vec<Shape> = verdict_shapes(&verdict, f32::MAX, still.text).collect();
+    let notice = rules_notice(scene.annotations.rules_off, still.width, still.text, still.lang);
+    let labels: Vec<Shape> = verdict_shapes(&verdict, f32::MAX, still.text).chain(notice).collect();
     let reserved_areas = labels.iter().map(|label| text_bounds(label, still.text));
     let mut shapes = stage_shapes(scene, &[], reserved_areas.collect(), still);
-    shapes.extend(labels.into_iter().chain(rules_notice(
-        scene.annotations.rules_off,
-        still.width,
-        still.text,
-        still.lang,
-    )));
+    shapes.extend(labels);
     Picture::new((still.width, still.height), String::new(), shapes)
 }
 
