@@ -109,6 +109,12 @@ export async function setPresenting(walk, isPresenting) {
 }
 
 export async function actAndUndo(walk) {
+  // An action comes after the events that are due at its instant, so Undo returns to the state after them.
+  const now = walk.run.snapshot.at_ms;
+  if (walk.run.script.some((entry) => entry.do === "resume" && entry.at_ms === now)) {
+    const finish = (ms) => document.querySelector("mon-scope").cluster.runUntil(ms);
+    await walk.step("finish the instant of a resume", () => walk.page.evaluate(finish, now));
+  }
   const { requested, run: before } = walk;
   await act(walk);
   if (walk.chance(0.5)) await walk.step("wait", () => walk.app.advance(500));
