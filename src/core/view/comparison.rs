@@ -158,7 +158,7 @@ fn describe_rule_difference(players: [&Player; 2], rows: &[RunResult; 2], lang: 
     let quorum_size = |run: usize| worlds[run].serving().map(|leader| worlds[run].monitor(leader).quorum.len());
     let is_split = |run: usize| matches!(rows[run].leader, Leader::Several(_));
     let has_conflict = |run: usize| worlds[run].conflicting_commit().is_some();
-    // A quorum that is between two elections, or has a different monmap, is not comparable.
+    // Sizes are comparable only in clusters of one size. If the run has more elections, those matter more.
     let has_smaller_quorum = |run: usize, other: usize| {
         worlds[run].rules_off() != worlds[other].rules_off()
             && worlds[run].monitors().len() == worlds[other].monitors().len()

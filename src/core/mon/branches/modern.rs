@@ -253,7 +253,7 @@ macro_rules! and_modern {
         RequestNowhere "REQUEST-RULES-NOWHERE" Choice (name: Int) => "rejected";
         RequestDataSite "REQUEST-RULES-DATA-SITE" Choice (name: Int, others: Set) => "rejected";
     }
-    // The Luminous monitor with an `ElectionRule` turned off.
+    // The Luminous monitor with an `ElectionRule` turned off. They come last to keep the others' numbers.
     ProbeReply { Reply11cOff "REPLY-11c-OFF" Choice (alive: Int, needed: Int) => "calls an election"; }
     ProbeTimer { ProbeTimeoutOff "PROBE-TIMEOUT-OFF" Choice () => "calls an election"; }
     Expire { Expire1Off "EXPIRE-1-OFF" Choice (acked_me: Set, needed: Int) => "wins"; }
