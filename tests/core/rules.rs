@@ -80,6 +80,8 @@ fn without_a_majority_two_leaders_commit_conflicting_updates() {
     let verdict = stage_verdict(&Scene::with_focus(&changed), changed.now(), Lang::En);
     assert_eq!(verdict.headline.text(), "Two working leaders");
     assert_eq!(verdict.line.text(), "Quorums a | b c. Conflicting commits: version 2 has two values.");
+    let caption = Phases::analyzed(&changed).caption(&changed, Lang::En).text();
+    assert_eq!(caption, "Conflicting commits: version 2 has two values.");
     let (steps, conclusion) = explanation(&changed);
     assert!(steps.contains("as version 2, but another quorum had already committed a different one"), "{steps}");
     assert!(conclusion.starts_with("mon.a and mon.b are each leading a working quorum."), "{conclusion}");

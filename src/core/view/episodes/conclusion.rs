@@ -130,7 +130,10 @@ impl Names<'_> {
     pub(super) fn conclusion_caption(&self, conclusion: &Conclusion) -> Said {
         match &conclusion.result {
             EndState::Quorum(quorum) => self.leader_caption(quorum.leader, quorum.members.len(), quorum.monmap_size),
-            EndState::SeveralLeaders(leaders) => Phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
+            EndState::SeveralLeaders(leaders) => match conclusion.conflicting_version {
+                Some(version) => Phrase::Conflict.with("version", version),
+                None => Phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
+            },
             EndState::NoQuorum(obstacle) => match *obstacle {
                 Some(Obstacle::NoMajority { available: MonSet::EMPTY, .. }) => Phrase::EndNoVoters.into(),
                 Some(Obstacle::NoMajority { available, monmap_size }) => {
