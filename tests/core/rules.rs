@@ -90,7 +90,7 @@ fn without_a_majority_two_leaders_commit_conflicting_updates() {
     let picture = text_of(&still::picture(&changed, &image_options()).shapes);
     assert!(!picture.contains("no majority") && !picture.contains("hasn't noticed"), "{picture}");
     let comparison = ComparisonSummary::new(&changed, &ceph, Lang::En);
-    assert!(comparison.sentence.starts_with("More than one leader"), "{comparison:?}");
+    assert!(comparison.sentence.starts_with("There is a conflicting commit"), "{comparison:?}");
     let sweep = try_sweep(SPLIT, "majority=on,off").expect("a sweep");
     let warnings = sweep.result_warnings(&self::sweep(SPLIT, "majority"));
     assert!(warnings.iter().any(|it| it.text(Lang::En).starts_with("100 of 200 runs end with more")), "{warnings:?}");
@@ -297,16 +297,20 @@ fn no_combination_of_rules_and_faults_panics() {
 fn a_comparison_states_the_failure_that_the_rule_causes() {
     for (text, expected) in [
         (
-            format!("{SPLIT}; rule majority off; compare rule majority on"),
-            "More than one leader is working with “rule majority off”",
+            "monitors 3; at 10s partition a | b c; rule majority off; compare rule majority on".to_owned(),
+            "More than one leader is working with “majority off”, but not with “Ceph”.",
+        ),
+        (
+            format!("{SPLIT}; rule majority off; rule voter_grace off; compare rule majority on"),
+            "conflicting commit with “majority off”, but not with “majority on”.",
         ),
         (
             format!("{SPLIT}; at 45s heal; rule majority off; compare rule majority on"),
-            "conflicting commit with “rule majority off”",
+            "conflicting commit with “majority off”",
         ),
         (
             format!("{LATECOMER}; rule admit_outsider off; compare rule admit_outsider on"),
-            "quorum is smaller with “rule admit_outsider off”",
+            "quorum is smaller with “admit_outsider off”",
         ),
     ] {
         let first = play(&text, 80);

@@ -78,7 +78,7 @@ test("Compare and Sweep offer the rules, and refuse a strategy while one is off"
     await sheet.getByLabel("What to change").selectOption({ label: "Election rule" });
     await sheet.getByLabel("Rule", { exact: true }).selectOption({ label: "voter_grace" });
     await page.button("Run side by side").click();
-    await page.expectVisible(page.region.getByRole("row", { name: /^rule voter_grace on mon\.b/ }));
+    await page.expectVisible(page.region.getByRole("row", { name: /^Ceph mon\.b/ }));
     assert.equal(await notice(page, "voter_grace").count(), 1, "only the second run has the rule off");
 
     await page.open(link(`${FAILOVER}\nrule majority off`, "&seed=1"));

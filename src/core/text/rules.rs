@@ -22,6 +22,7 @@ phrases! {
     SetRulesRestored = "All election rules are on again, because only Luminous can turn them off.",
     CompareRule = "Election rule",
     CompareRuleName = "Rule",
+    CompareRuleOn = "{rule} on",
     CompareSeveralLeaders = "More than one leader is working with “{one}”, but not with “{other}”.",
     CompareConflict = "There is a conflicting commit with “{one}”, but not with “{other}”.",
     CompareSmallerQuorum = "The quorum is smaller with “{one}” than with “{other}”.",

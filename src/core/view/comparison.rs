@@ -5,7 +5,7 @@ use super::wording::{Lang, Phrase};
 pub use crate::compat::views::comparison::{Difference, Row};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
-use crate::mon::{MonId, Span};
+use crate::mon::{MonId, RulesOff, Span};
 use crate::player::Player;
 use crate::scenario::{Change, Scenario};
 
@@ -15,6 +15,14 @@ pub(super) const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
 
 /// Returns labels for the two runs of a comparison, such as `classic` and `connectivity`.
 pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
+    let second_rules = scenario.compare.iter().fold(scenario.rules_off, |rules, change| match change {
+        Change::RuleOff(rule, is_off) => rules.with(*rule, *is_off),
+        _ => rules,
+    });
+    let setting_label = |setting: &Change, rules_off: RulesOff| match setting {
+        Change::RuleOff(..) if rules_off.is_empty() => "Ceph".to_owned(),
+        _ => change_label(scenario, setting, lang),
+    };
     let (mut first_parts, mut second_parts) = (Vec::new(), Vec::new());
     for change in &scenario.compare {
         if let Change::Real(recording) = change {
@@ -22,10 +30,13 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
             return [lang.owned(Phrase::RealSimulated), Phrase::RealLabel.with("version", version).text(lang)];
         }
         if let Some(original_setting) = change.counterpart(scenario) {
-            first_parts.push(change_label(scenario, &original_setting, lang));
-            second_parts.push(change_label(scenario, change, lang));
+            first_parts.push(setting_label(&original_setting, scenario.rules_off));
+            second_parts.push(setting_label(change, second_rules));
         }
     }
+    // Several rules that are on share the label "Ceph".
+    first_parts.dedup();
+    second_parts.dedup();
     // Label the runs by their added or removed actions only if no setting differs. If one does, it is the point of the
     // comparison, and the action changes only accommodate it.
     if first_parts.is_empty() {
@@ -56,6 +67,8 @@ fn change_label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
         Change::Strategy(strategy) => strategy.name().to_owned(),
         Change::Monitors(1) => lang.owned(Phrase::PageFactMonitor),
         Change::Monitors(count) => Phrase::PageFactMonitors.with("n", *count as u64).text(lang),
+        Change::RuleOff(rule, true) => Phrase::CodeRuleOff.with("rule", rule.name()).text(lang),
+        Change::RuleOff(rule, false) => Phrase::CompareRuleOn.with("rule", rule.name()).text(lang),
         Change::With(_, changed_action) | Change::Without(_, changed_action) => {
             let name_of = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
             action(changed_action, &name_of, Telling::Command, lang)
@@ -169,8 +182,8 @@ fn describe_rule_difference(players: [&Player; 2], rows: &[RunResult; 2], lang: 
         let (run, other) = [(0, 1), (1, 0)].into_iter().find(|(run, other)| differs(*run, *other))?;
         Some(phrase.with("one", &rows[run].label).with("other", &rows[other].label).text(lang))
     };
-    find(Phrase::CompareSeveralLeaders, &|run, other| is_split(run) && !is_split(other))
-        .or_else(|| find(Phrase::CompareConflict, &|run, other| has_conflict(run) && !has_conflict(other)))
+    find(Phrase::CompareConflict, &|run, other| has_conflict(run) && !has_conflict(other))
+        .or_else(|| find(Phrase::CompareSeveralLeaders, &|run, other| is_split(run) && !is_split(other)))
         .or_else(|| find(Phrase::CompareSmallerQuorum, &has_smaller_quorum))
 }
 

@@ -284,5 +284,5 @@ fn text_output_names_a_rule_that_is_off_and_lists_violations_without_failing() {
     assert!(!ceph.contains("Not Ceph") && !ceph.contains("violated"), "{ceph}");
     assert!(changed.contains("\nNot Ceph: the rule “majority” is off.\n"), "{changed}");
     assert!(changed.contains("\nSAFE-8 was violated by mon.b at 41.009 s: "), "{changed}");
-    assert!(compared.contains("\nsecond run (“rule majority off”): SAFE-8 was violated by mon.b"), "{compared}");
+    assert!(compared.contains("\nsecond run (“majority off”): SAFE-8 was violated by mon.b"), "{compared}");
 }
