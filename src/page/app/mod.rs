@@ -215,6 +215,7 @@ pub fn App(props: &AppProps) -> Html {
             data-view={mode_name(page.view).unwrap_or("run")}
             data-story={in_story.then_some(story_state)}
             data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
+            data-rules-off={bool_attr(page.run.with_player(|player| !player.scenario().rules_off.is_empty()))}
             data-asks={bool_attr(is_question_open)}
             data-bar={bool_attr(shown_parts.has_top_bar())}
             data-guided={bool_attr(hides_controls)}
