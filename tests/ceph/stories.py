@@ -22,7 +22,7 @@ def run_story(name: str, folder: Path, options: list[str]) -> Any:
     """Prints the story's result, and returns its JSON report, or None if the lab does not support it."""
     command = [MONSCOPE, "lab", name, "--format", "json", "--out", str(folder / name), *options]
     result = subprocess.run(command, capture_output=True, text=True, check=False)
-    if "the lab does not support" in result.stderr:
+    if "the lab does not support" in result.stderr or "cannot turn off the rule" in result.stderr:
         print(result.stderr.splitlines()[0].replace("error", "skipped", 1), flush=True)
         return None
     if not result.stdout:

@@ -1,10 +1,12 @@
 //! Checks the expectations, notes and metadata of the built-in scenarios.
 
-use monscope_core::mon::{MonId, Rank, RankSet, Span, Time};
+use monscope_core::internal::{LearnEntry, ListedLesson};
+use monscope_core::lesson::LessonPath;
+use monscope_core::mon::{ElectionRule, MonId, Rank, RankSet, Span, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
 use monscope_core::scenario::{self, Action, Scenario, When};
-use monscope_core::view::wording::Lang;
+use monscope_core::view::wording::{Lang, Phrase};
 use monscope_core::view::{gather, verdict};
 use monscope_test_support::cases::scaled;
 
@@ -36,10 +38,11 @@ fn every_expectation_is_met() {
     }
 }
 
-/// Readers can change the seed, so a story's claims must not depend on it.
+/// Readers can change the seed, so a story's claims must not depend on it. The effect of `voter_grace` is a matter of
+/// chance, so a new seed removes the notes of its story. `comparisons.rs` checks that its own seed is typical.
 #[test]
 fn every_expectation_is_met_with_other_seeds() {
-    for entry in GALLERY {
+    for entry in GALLERY.iter().filter(|entry| entry.rule() != Some(ElectionRule::VoterGrace)) {
         let mut scenario = read_story(entry.slug);
         // The extra seeds give some stories a slow election or a rare race.
         for seed in (100..100 + u64::from(scaled(30))).chain([12, 16, 49, 55, 80]) {
@@ -99,6 +102,23 @@ fn every_story_is_listed_in_its_group_with_a_short_description() {
         // The description must fit in a column of the list.
         assert!(line.ends_with('.') && line.len() <= 60, "{line}");
         assert!(!line.contains('`') && line != entry.headline(), "{line}");
+    }
+}
+
+#[test]
+fn each_rule_has_a_short_story_in_its_own_topic_and_under_a_lesson() {
+    let names = include_str!("../../www/course/lessons.txt").lines();
+    let paths = names.filter_map(|name| LessonPath::parse(&format!("course/{name}/lesson.en.txt")));
+    let lessons = ListedLesson::list(paths.collect(), include_str!("../../www/course/topics.txt"), Lang::En);
+    let topics = LearnEntry::by_topic(&lessons, "", Lang::En);
+    let nested: Vec<_> = topics.iter().flat_map(|(_, entries)| entries).flat_map(|entry| entry.stories("")).collect();
+    let (_, entries) = topics.iter().find(|(topic, _)| *topic == Phrase::LearnRules).expect("the topic");
+    assert_eq!(entries.len(), ElectionRule::ALL.len());
+    for (entry, rule) in entries.iter().zip(ElectionRule::ALL) {
+        let LearnEntry::Story(story) = entry else { panic!("{entry:?}") };
+        assert_eq!(story.rule(), Some(rule));
+        assert!(story.notes().count() <= 6 && nested.contains(entry), "{}", story.slug);
+        assert!(story.scenario().second_run().expect("a comparison").rules_off.is_empty(), "{}", story.slug);
     }
 }
 
@@ -204,7 +224,8 @@ fn the_outage_verdict_is_consistent_at_every_second() {
             let context = format!("{} at {at}: {texts:?}", entry.slug);
             assert!(!texts.concat().contains("0.00 s"), "{context}");
             assert!(!texts.concat().contains(" 0.0 s"), "{context}");
-            assert_eq!(texts[0].contains("leads in"), scene.unwritable_since.is_none(), "{context}");
+            let names_a_leader = texts[0].contains("leads in") || texts[0].ends_with("working leaders");
+            assert_eq!(names_a_leader, scene.unwritable_since.is_none(), "{context}");
             if let (Some(cause), Some(since)) = (&scene.because, scene.unwritable_since) {
                 assert!(cause.at <= since, "the cause should not be later than the outage: {context}");
                 assert!(at.since(since) <= cause.unwritable, "{context}");

@@ -221,7 +221,15 @@ fn every_story_that_is_not_about_starting_up_opens_on_a_settled_cluster() {
     startups.sort_unstable();
     assert_eq!(
         startups,
-        ["cold-start", "late-victory", "lone-monitor", "new-cluster", "timer-while-probing", "two-victories"]
+        [
+            "cold-start",
+            "late-victory",
+            "lone-monitor",
+            "new-cluster",
+            "timer-while-probing",
+            "two-victories",
+            "why-wait-for-all"
+        ]
     );
 }
 

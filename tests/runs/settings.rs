@@ -20,14 +20,18 @@ fn settings(player: &Player, changes: &[(Setting, &str)]) -> Settings {
 }
 
 #[test]
-fn a_new_seed_keeps_the_notes() {
+fn a_new_seed_keeps_the_notes_unless_they_describe_a_matter_of_chance() {
     for entry in GALLERY {
         let player = Player::new(built_in(entry.slug));
         let mut reseeded = settings(&player, &[]);
         reseeded.another_seed();
         let (scenario, removed) = player.again(&reseeded, true).expect("valid settings");
-        assert!(removed.is_nothing(), "{}: {removed:?}", entry.slug);
-        assert_eq!(scenario.notes, player.scenario().notes);
+        if entry.slug == "why-voter-grace" {
+            assert!(removed.story && scenario.notes.is_empty(), "{removed:?}");
+        } else {
+            assert!(removed.is_nothing(), "{}: {removed:?}", entry.slug);
+            assert_eq!(scenario.notes, player.scenario().notes);
+        }
         assert_eq!(scenario.seed, player.scenario().seed + 1);
     }
 }

@@ -149,7 +149,8 @@ fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
 }
 
 /// Returns the first time, up to `until`, from which the runs differ for at least one second. They differ if map
-/// updates are blocked in only one, or if both have a quorum but their leaders or election counts differ.
+/// updates are blocked in only one, or if both have a quorum but their leaders or election counts differ. If the
+/// runs have different election rules, a monitor's state counts too, because that is where a rule first shows.
 pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Option<Time> {
     let mut runs =
         [first, second].map(|scenario| Simulation::from_scenario(scenario).with_event_limit(MAX_EVENTS_PER_RUN));
@@ -158,6 +159,7 @@ pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Opt
         let leaders = run.world.serving_leaders().map(|leader| scenario.monitors[leader.id.index()].name.clone());
         run.world.serving().map(|_| (leaders.collect::<Vec<_>>(), Outcome::of(&run.world).elections))
     };
+    let compares_states = first.rules_off != second.rules_off;
     let mut differs_since = None;
     loop {
         let next_event_at = runs.iter().filter_map(Simulation::next_at).min().unwrap_or(Time(u64::MAX));
@@ -171,7 +173,9 @@ pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Opt
             None if next_event_at > until => return None,
             _ => runs.iter_mut().for_each(|run| run.advance_to(next_event_at)),
         }
-        differs_since = (compared_state(&runs[0], first) != compared_state(&runs[1], second))
-            .then(|| differs_since.unwrap_or(next_event_at));
+        let mut monitor_pairs = runs[0].world.monitors().iter().zip(runs[1].world.monitors());
+        let differ = compared_state(&runs[0], first) != compared_state(&runs[1], second)
+            || compares_states && monitor_pairs.any(|(one, other)| one.state != other.state);
+        differs_since = differ.then(|| differs_since.unwrap_or(next_event_at));
     }
 }

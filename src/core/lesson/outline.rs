@@ -17,10 +17,11 @@ const THUMBNAIL_OVERRIDES_MS: [(&str, u64); 4] =
 
 /// The topics in display order, as (id in `topics.txt`, heading). The first is the fallback for lessons without a
 /// topic.
-const TOPICS: [(&str, Phrase); 9] = [
+const TOPICS: [(&str, Phrase); 10] = [
     ("", Phrase::CourseTitle),
     ("first-steps", Phrase::GalleryFirstSteps),
     ("rejoining", Phrase::LearnRejoining),
+    ("rules", Phrase::LearnRules),
     ("failures", Phrase::GalleryFailures),
     ("networks", Phrase::GalleryNetworks),
     ("strategies", Phrase::GalleryStrategies),
@@ -34,6 +35,7 @@ fn story_topic(story: &Entry) -> Phrase {
     match story.slug {
         "sync" | "quorum-exit-enter" | "exit-vs-kill" | "latecomer" => Phrase::LearnRejoining,
         "clock-skew" => Phrase::LearnClocks,
+        _ if story.rule().is_some() => Phrase::LearnRules,
         _ => Group::title(story.group),
     }
 }
@@ -82,10 +84,12 @@ pub enum LearnEntry {
 
 impl LearnEntry {
     /// Returns the entries that match `query`, grouped by topic heading, with lessons before stories. Without a query,
-    /// a story that belongs to a lesson is only among the [`Self::stories`] of that lesson.
+    /// a story that belongs to a lesson is only among the [`Self::stories`] of that lesson. The stories about rules
+    /// are a series, so they also stay in their own topic.
     pub fn by_topic(lessons: &[ListedLesson], query: &str, lang: Lang) -> Vec<(Phrase, Vec<Self>)> {
-        let is_nested =
-            |story: &Entry| query.is_empty() && lessons.iter().any(|lesson| lesson.stories.contains(&story));
+        let is_nested = |story: &Entry| {
+            query.is_empty() && story.rule().is_none() && lessons.iter().any(|lesson| lesson.stories.contains(&story))
+        };
         let build_section = |(_, topic): (&str, Phrase)| {
             let lessons = lessons.iter().filter(|lesson| lesson.topic == topic).cloned().map(Self::Lesson);
             let stories =

@@ -30,7 +30,9 @@ phrases! {
         first leader of each run.",
     PracticeNeedsRules = "Practice asks about Ceph's decisions, so it is available only with every election rule \
         on.",
+    LearnRules = "Why these rules?",
     CodeRuleOff = "{rule} off",
+    CodeWhyRule = "Why this rule?",
     ReasonMajorityWins = "That is a majority, so it wins immediately.",
     ReasonTooFewVotes = "It keeps waiting, because it needs {n} votes.",
     ReasonAnyVotes = "It keeps waiting, but any number of votes wins when its election timer fires.",

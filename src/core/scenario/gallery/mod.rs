@@ -8,7 +8,7 @@ pub(crate) use search::matches_query;
 pub(crate) use translation::display_title;
 
 use super::Scenario;
-use crate::mon::{Time, named};
+use crate::mon::{ElectionRule, Time, named};
 use crate::text::Phrase;
 
 /// The slug of the default scenario.
@@ -63,6 +63,13 @@ impl Entry {
     pub fn seed(&self) -> u64 {
         let mut lines = self.text.lines();
         lines.find_map(|line| line.strip_prefix("seed ")?.trim().parse().ok()).unwrap_or_default()
+    }
+
+    /// Returns the election rule that this story explains by turning it off.
+    #[doc(hidden)]
+    pub fn rule(&self) -> Option<ElectionRule> {
+        let name = self.text.lines().find_map(|line| line.strip_prefix("rule ")?.strip_suffix(" off"))?;
+        ElectionRule::ALL.into_iter().find(|rule| rule.name() == name)
     }
 }
 
@@ -123,6 +130,14 @@ gallery! {
         "sync" at 100_500 then "quorum-exit-enter" "latecomer":
             "A monitor that missed too many commits must synchronize.",
         "clock-skew" at 16_000 then "two-victories" "paused-leader": "How a wrong clock affects a peon's lease.",
+        "why-majority" at 32_000 then "why-wait-for-all" "minority-cut-off":
+            "Without that rule, both sides of a partition elect a leader.",
+        "why-wait-for-all" at 3_000 then "why-voter-grace" "leader-dies":
+            "Without that rule, even a healthy cluster keeps electing.",
+        "why-voter-grace" at 24_430 then "why-admit-outsider" "exit-vs-kill":
+            "Without that rule, voters give up just before the victory.",
+        "why-admit-outsider" at 32_000 then "no-majority" "latecomer":
+            "Without that rule, a returning monitor is kept waiting.",
     }
     Networks {
         "even-split" at 24_000 then "minority-cut-off" "joining": "Two against two: neither side can elect a leader.",
@@ -143,7 +158,7 @@ gallery! {
         "quorum-exit-enter" at 20_000 then "exit-vs-kill" "latecomer":
             "What the quorum exit and quorum enter commands do.",
         "exit-vs-kill" at 13_000 then "latecomer" "quorum-exit-enter": "A planned exit and a crash, side by side.",
-        "latecomer" at 20_050 then "no-majority" "old-proposal": "How it gets back into the quorum.",
+        "latecomer" at 20_050 then "why-majority" "old-proposal": "How it gets back into the quorum.",
         "too-old" at 15_000 then "clock-skew" "latecomer": "The cluster rejects a monitor that runs an older release.",
     }
     Strategies {

@@ -10,7 +10,7 @@ use crate::text::Lang;
 const SEARCH_TOPICS: &[(&str, &[&str])] = &[
     (
         "network partitions partitioned partitioning netsplit net split isolated isolation 网络分区 网络隔离",
-        &["even-split", "minority-cut-off", "leader-cut-off", "two-sites", "timer-while-probing"],
+        &["why-majority", "even-split", "minority-cut-off", "leader-cut-off", "two-sites", "timer-while-probing"],
     ),
     (
         "netsplit net split partial connectivity firewall unreachable 防火墙 链路故障 网络不通",
@@ -19,7 +19,7 @@ const SEARCH_TOPICS: &[(&str, &[&str])] = &[
     ("asymmetric unidirectional 单向 非对称", &["one-way-link"]),
     (
         "split brain splitbrain two leaders 脑裂 双主",
-        &["even-split", "leader-cut-off", "broken-link", "two-sites", "two-victories"],
+        &["why-majority", "even-split", "leader-cut-off", "broken-link", "two-sites", "two-victories"],
     ),
     (
         "stretched cluster mode tiebreaker arbiter datacenter data center multisite 延伸集群 延伸模式 拉伸 双活 仲裁节点 数据中心",
@@ -33,6 +33,7 @@ const SEARCH_TOPICS: &[(&str, &[&str])] = &[
             "no-majority",
             "three-vs-four",
             "commit-lost-leader",
+            "why-voter-grace",
             "exit-vs-kill",
             "stale-deferral",
         ],
@@ -44,7 +45,7 @@ const SEARCH_TOPICS: &[(&str, &[&str])] = &[
     ("flapping flaps unstable 抖动 震荡 不稳定", &["broken-link", "one-way-link"]),
     (
         "repeated endless elections storms loop 选举风暴 反复选举 频繁选举",
-        &["no-majority", "broken-link", "one-way-link", "wrong-mtu", "classic-vs-connectivity"],
+        &["no-majority", "why-wait-for-all", "broken-link", "one-way-link", "wrong-mtu", "classic-vs-connectivity"],
     ),
     (
         "leases timeouts mon_lease 租约 超时",
@@ -133,12 +134,12 @@ mod tests {
     fn search_terms_find_the_same_scenarios_in_every_language() {
         assert_finds(
             &["partition", "Network Partitions", "分区", "网络分区"],
-            &["even-split", "minority-cut-off", "leader-cut-off", "two-sites", "timer-while-probing"],
+            &["why-majority", "even-split", "minority-cut-off", "leader-cut-off", "two-sites", "timer-while-probing"],
         );
         assert_finds(&["stretch", "stretch mode", "stretch_mode", "延伸", "stretch模式"], &["two-sites"]);
         assert_finds(
             &["split brain", "split-brain", "\"Split Brain\"", "脑裂"],
-            &["even-split", "leader-cut-off", "broken-link", "two-sites", "two-victories"],
+            &["why-majority", "even-split", "leader-cut-off", "broken-link", "two-sites", "two-victories"],
         );
         assert_finds(
             &["crash", "crashed"],
@@ -148,6 +149,7 @@ mod tests {
                 "no-majority",
                 "three-vs-four",
                 "commit-lost-leader",
+                "why-voter-grace",
                 "exit-vs-kill",
                 "stale-deferral",
             ],
@@ -159,7 +161,7 @@ mod tests {
         assert_finds(&["flap", "flapping", "抖动"], &["broken-link", "one-way-link"]);
         assert_finds(
             &["election storm", "选举风暴"],
-            &["no-majority", "broken-link", "one-way-link", "wrong-mtu", "classic-vs-connectivity"],
+            &["no-majority", "why-wait-for-all", "broken-link", "one-way-link", "wrong-mtu", "classic-vs-connectivity"],
         );
         assert_finds(&["MTU", "jumbo frames"], &["wrong-mtu"]);
         assert_finds(&["clock", "clock skew", "NTP", "MON_CLOCK_SKEW", "时钟"], &["clock-skew"]);
