@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use monscope_core::internal::{CodeFunction, CodeLine, DecisionCode, Listings};
 use monscope_core::mon::branches::{BRANCHES, Procedure};
-use monscope_core::mon::{Branch, Edition, ElectionRule, Kind, MonId, Time};
+use monscope_core::mon::{Branch, Edition, ElectionRule, Kind, MonId, RulesOff, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};
 use monscope_core::sim::{Event, EventKind};
@@ -230,6 +230,23 @@ fn listings_agree_with_any_rules_off_and_mark_the_changed_lines() {
         let timeout = Listings::embedded().function(Edition::Luminous, player.scenario().rules_off, "expire");
         let is_marked = |rule| code.iter().chain(&timeout).flat_map(all_lines).any(|it| it.rule == Some((rule, true)));
         assert_eq!(Vec::from_iter(ElectionRule::ALL.into_iter().filter(|rule| is_marked(*rule))), rules);
+    }
+}
+
+#[test]
+fn the_line_of_each_rule_links_to_its_story_once_whether_the_rule_is_on_or_off() {
+    let all_off = RulesOff::from_iter(ElectionRule::ALL);
+    for (edition, rules_off) in
+        [(Edition::Luminous, RulesOff::NONE), (Edition::Luminous, all_off), (Edition::Modern, RulesOff::NONE)]
+    {
+        let mut linked = BTreeSet::new();
+        for name in Listings::embedded().functions(edition).map(|function| function.name()) {
+            let function = Listings::embedded().function(edition, rules_off, name).expect("a function");
+            let stories: Vec<_> = (0..function.lines.len()).filter_map(|index| function.rule_story(index)).collect();
+            assert!(stories.len() <= 1, "{name}");
+            linked.extend(stories.iter().map(|story| story.slug));
+        }
+        assert_eq!(linked.len(), ElectionRule::ALL.len(), "{edition:?}: {linked:?}");
     }
 }
 

@@ -1,6 +1,7 @@
 //! A function's lines, with its calls and routine checks expandable in place.
 
 use monscope_core::internal::{CodeFunction, CodeLine};
+use monscope_core::scenario::gallery::Entry;
 use monscope_core::text::{Lang, Phrase};
 use yew::prelude::*;
 
@@ -8,10 +9,13 @@ use yew::prelude::*;
 pub struct ListingProps {
     pub function: CodeFunction,
     pub lang: Lang,
+    /// Opens the story of a rule. Without it, the lines have no links.
+    #[prop_or_default]
+    pub on_story: Option<Callback<&'static Entry>>,
 }
 
 #[component]
-pub fn Listing(ListingProps { function, lang }: &ListingProps) -> Html {
+pub fn Listing(ListingProps { function, lang, on_story }: &ListingProps) -> Html {
     // Both hold line indices. A call starts open if part of the decision was made inside it.
     let open_checks = use_state(Vec::new);
     let open_calls = use_state(|| {
@@ -47,14 +51,26 @@ pub fn Listing(ListingProps { function, lang }: &ListingProps) -> Html {
             // The `if` that this `else` belongs to is folded.
             let omitted_keyword = if std::mem::take(&mut follows_fold) { "else " } else { "" };
             let content = line_content(line, omitted_keyword, has_run, *lang);
+            let story_link = on_story.as_ref().zip(function.rule_story(index)).map(|(on_story, story)| {
+                html! {
+                    <p class="rule-link">
+                        <button type="button" class="text-button" onclick={on_story.reform(move |_| story)}>
+                            { lang.say(Phrase::CodeWhyRule) }
+                        </button>
+                    </p>
+                }
+            });
             rows.push(html! {
                 <li key={index} class={line.is_reached.then_some("reached")} data-indent={line.indent.to_string()}
                     aria-current={line.is_deciding.then_some("step")}>
-                    if let Some(callee) = &line.callee {
+                    if line.callee.is_some() {
                         { toggle(&open_calls, index, content) }
-                        if open_calls.contains(&index) { <Listing function={callee.clone()} lang={*lang} /> }
                     } else {
                         <div>{ content }</div>
+                    }
+                    { story_link }
+                    if let Some(callee) = line.callee.as_ref().filter(|_| open_calls.contains(&index)) {
+                        <Listing function={callee.clone()} lang={*lang} on_story={on_story.clone()} />
                     }
                 </li>
             });

@@ -4,6 +4,7 @@ mod listing;
 
 use monscope_core::internal::{CodeFunction, DecisionCode, Listings};
 use monscope_core::mon::MonId;
+use monscope_core::scenario::gallery::Entry;
 use monscope_core::sim::{Event, EventId};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::inspect::fields::{Names, Story};
@@ -25,11 +26,14 @@ pub struct DecisionProps {
     /// The function to show instead of the deciding one, if the decision called it.
     #[prop_or_default]
     pub function: Option<AttrValue>,
+    /// Opens the story of a rule.
+    #[prop_or_default]
+    pub on_story: Option<Callback<&'static Entry>>,
 }
 
 #[component]
 pub fn DecisionView(props: &DecisionProps) -> Html {
-    let &DecisionProps { ref run, mon, event, listings, lang, ref function } = props;
+    let &DecisionProps { ref run, mon, event, listings, lang, ref function, ref on_story } = props;
     let history = use_run(run, |run| (run.revision().loads, run.revision().history));
     let decision = use_memo((event, history, lang), |_| {
         run.with_player(|player| DecisionCode::new(listings, player, event?, lang))
@@ -39,7 +43,7 @@ pub fn DecisionView(props: &DecisionProps) -> Html {
     };
     let render_function = |(index, root): (usize, &CodeFunction)| {
         let key = format!("{event:?} {index}");
-        html! { <CallStack {key} root={root.clone()} function={function.clone()} {lang} /> }
+        html! { <CallStack {key} root={root.clone()} function={function.clone()} {lang} on_story={on_story.clone()} /> }
     };
     html! {
         <div class="decision">
@@ -66,11 +70,12 @@ struct CallStackProps {
     root: CodeFunction,
     function: Option<AttrValue>,
     lang: Lang,
+    on_story: Option<Callback<&'static Entry>>,
 }
 
 /// Shows the function that decided, with a button for its caller.
 #[component]
-fn CallStack(CallStackProps { root, function, lang }: &CallStackProps) -> Html {
+fn CallStack(CallStackProps { root, function, lang, on_story }: &CallStackProps) -> Html {
     let stack = root.call_stack(function.as_deref()).or_else(|| root.call_stack(None)).unwrap_or_else(|| vec![root]);
     let chosen_depth = use_state(|| usize::MAX);
     let shown_depth = (*chosen_depth).min(stack.len() - 1);
@@ -93,7 +98,7 @@ fn CallStack(CallStackProps { root, function, lang }: &CallStackProps) -> Html {
                 }
                 if root.is_pseudocode { <small>{ lang.say(Phrase::CodePseudocode) }</small> }
             </p>
-            <Listing key={shown_depth} function={stack[shown_depth].clone()} lang={*lang} />
+            <Listing key={shown_depth} function={stack[shown_depth].clone()} lang={*lang} on_story={on_story.clone()} />
         </>
     }
 }

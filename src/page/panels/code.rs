@@ -62,6 +62,7 @@ fn CodeView() -> Html {
         page.dispatch(Change::ExpandWhy);
     });
     let on_practice = page.on_single_click(move |page| page.start_practice(Some(mon), page.run.now()));
+    let on_story = page.callback(|page, story| page.open_built_in(story));
     let decision = run.with_player(|player| player.known_event(event?).copied());
     html! {
         <div class="panel">
@@ -75,7 +76,7 @@ fn CodeView() -> Html {
                 }
             </div>
             if !is_up { <p class="dim">{ Phrase::CodeDown.with("mon", page.full_name(mon)).text(lang) }</p> }
-            <DecisionView run={run.clone()} {mon} {event} {lang} listings={Listings::embedded()} />
+            <DecisionView run={run.clone()} {mon} {event} {lang} listings={Listings::embedded()} {on_story} />
             if let Some(decision) = decision {
                 <p class="code-links">
                     if page.parts.has(Panel::Why) {

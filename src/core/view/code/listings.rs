@@ -3,7 +3,7 @@
 //! A function starts with `== EDITION Class::name(parameter)`, and ends at a blank line. Blocks are indented by two
 //! spaces. After `|`, a line lists the branches that it records when it runs, or when its condition holds. `routine`
 //! marks a check that is folded, and `luminous` or `modern` limits the line to one edition. A line with
-//! `on:RULE` or `off:RULE` exists only while that election rule is on, or off.
+//! `on:RULE` or `off:RULE` exists only while that election rule is on, or off. It links to the rule's story.
 //! A name without a class stands for a part of a longer Ceph function.
 //!
 //! A condition has one comparison per line, and continues on lines that start with `and` or `or`. `variables` lists the

@@ -13,6 +13,7 @@ use super::why::{self, Answer, Head, List, Reached};
 use super::wording::{Lang, Line};
 use crate::mon::{Branch, ElectionRule};
 use crate::player::Player;
+use crate::scenario::gallery::{Entry, GALLERY};
 use crate::sim::{Event, EventId};
 use variables::Variables;
 
@@ -63,6 +64,16 @@ impl CodeFunction {
 
     pub fn branches(&self) -> impl Iterator<Item = Branch> {
         self.lines.iter().flat_map(|line| line.branches.iter().copied())
+    }
+
+    /// Returns the story that explains the rule on a line. Of several lines with one rule, only the first that
+    /// completes a condition or a statement has it.
+    pub fn rule_story(&self, index: usize) -> Option<&'static Entry> {
+        let complete_rule =
+            |line: &CodeLine| line.rule.filter(|_| line.condition.ends_with(':') || !line.action.is_empty());
+        let (rule, _) = complete_rule(&self.lines[index])?;
+        let previous = self.lines[..index].last().and_then(complete_rule);
+        GALLERY.iter().find(|story| story.rule() == Some(rule)).filter(|_| previous.is_none())
     }
 
     /// Returns the calls that lead to the function `name`, if it ran, or by default to the last deciding line. The list
