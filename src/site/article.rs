@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 use fs_err as fs;
 
 use crate::files::{copy_file, list_files};
-use crate::{Profile, html, markdown};
+use crate::{Profile, html, markdown, stories};
 
 /// The folder of the figures' scenarios and images, in `docs/` and in the site.
 const FIGURES_DIR: &str = "primer";
@@ -52,7 +52,7 @@ fn render_page(markdown: &str, translation: &Translation) -> Result<String> {
     let Translation { lang, stem, learn_url, learn_label } = translation;
     let footer_link = (*learn_url, *learn_label);
     let page = markdown::Page { lang, root_url: "", head: "", home_url: learn_url, footer_link, contents_label: None };
-    page.render(markdown).with_context(|| format!("cannot render docs/{stem}.md"))
+    page.render(&stories::expand_links(markdown, "", lang)).with_context(|| format!("cannot render docs/{stem}.md"))
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use fs_err as fs;
 
 use crate::files::{copy_dir, list_files};
 use crate::markdown::chapter_lang;
-use crate::{figures, listings};
+use crate::{figures, listings, stories};
 
 /// Copies `docs_dir` to `output_dir`, makes its figures live, and marks the language of translated chapters.
 pub fn write_book_sources(docs_dir: &Path, output_dir: &Path) -> Result<()> {
@@ -15,7 +15,8 @@ pub fn write_book_sources(docs_dir: &Path, output_dir: &Path) -> Result<()> {
     let listings = fs::read_to_string(docs_dir.join("../src/core").join(listings::PATH))?;
     for (name, path) in list_files(docs_dir)? {
         let Some(lang) = name.strip_suffix(".md").map(chapter_lang) else { continue };
-        let mut markdown = figures::expand(&fs::read_to_string(path)?, docs_dir, &listings, lang)?;
+        let markdown = stories::expand_links(&fs::read_to_string(path)?, "monscope/", lang);
+        let mut markdown = figures::expand(&markdown, docs_dir, &listings, lang)?;
         if lang != "en" {
             markdown = format!("<div lang=\"{lang}\">\n\n{markdown}\n\n</div>\n");
         }

@@ -16,6 +16,7 @@ mod minify;
 mod pack;
 mod sections;
 mod stamp;
+mod stories;
 
 use std::path::{Path, PathBuf};
 

@@ -8,7 +8,7 @@ use pulldown_cmark::{Event, Parser, Tag};
 
 use crate::files::copy_file;
 use crate::markdown::{Page, chapter_lang, chapter_path};
-use crate::{Profile, figures, html};
+use crate::{Profile, figures, html, stories};
 
 pub(crate) fn write(docs_dir: &Path, listings: &str, site_dir: &Path, profile: Profile) -> Result<()> {
     let manual_dir = site_dir.join("manual");
@@ -20,7 +20,7 @@ pub(crate) fn write(docs_dir: &Path, listings: &str, site_dir: &Path, profile: P
             _ if stem == "index" => ("../index.html", "Open monscope"),
             _ => ("index.html", "Contents"),
         };
-        let markdown = figures::expand(markdown, docs_dir, listings, lang)?;
+        let markdown = figures::expand(&stories::expand_links(markdown, "../", lang), docs_dir, listings, lang)?;
         let head = r#"<link rel="stylesheet" href="../manual.css">"#;
         let contents_label = Some(if lang == "zh" { "本页内容" } else { "On this page" });
         let page = Page { lang, root_url: "../", head, home_url: footer_link.0, footer_link, contents_label };

@@ -20,7 +20,8 @@ pub fn convert_sections(docs_dir: &Path, lang: &str) -> Result<String> {
         writeln!(output, "chapter {chapter}")?;
         let name = if lang == "en" { format!("{chapter}.md") } else { format!("{chapter}.{lang}.md") };
         for section in fs::read_to_string(docs_dir.join(name))?.split("\n## ").skip(1) {
-            let (mut lines, mut prose) = (section.lines(), String::new());
+            // The page shows one example for each section, so it omits subsections, which have their own.
+            let (mut lines, mut prose) = (section.lines().take_while(|line| !line.starts_with("### ")), String::new());
             writeln!(output, "section {}", lines.next().unwrap_or_default())?;
             for line in lines {
                 if let Some(figure) = Figure::parse(line) {

@@ -66,6 +66,26 @@ test("the Code tab marks the changed line, and Practice is not offered", () =>
     assert.equal(await page.button("Practice").count(), 0);
   }));
 
+test("the line of a rule links to its story, which plays the changed cluster beside Ceph", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open(link("monitors 3\nedition modern\nat 0s boot a b", "&panel=code&mon=a").replace("30000", "1000"));
+    const code = page.region.getByRole("tabpanel", { name: "Code" });
+    const line = code.getByRole("listitem").filter({ hasText: /^if acked_me\.size == monmap\.size:/ });
+    for (let step = 0; step < 5 && !(await line.count()); step++) await page.button("Previous decision").click();
+    await line.getByRole("button", { name: "Why this rule?" }).click();
+    await page.expectVisible(page.region.getByText(/^Why does a candidate with a majority wait/));
+    assert.deepEqual(await rulesOff(page), ["wait_for_all"]);
+    page.assertNoComplaints();
+  }));
+
+test("the primer's table on Raft links to a story, in the primer's language", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open("");
+    await page.page.goto(new URL("primer.zh.html", page.page.url()).href);
+    await page.page.getByRole("link", { name: "Ceph 为什么要等" }).click();
+    await page.page.getByText(/^候选者已经得到过半数的票/).filter({ visible: true }).first().waitFor();
+  }));
+
 test("Compare and Sweep offer the rules, and refuse a strategy while one is off", () =>
   withPage({}, async (page) => {
     await page.open(link(FAILOVER));

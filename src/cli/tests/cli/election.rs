@@ -13,7 +13,7 @@ use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
 const IMAGE_SIZE: &str = "600x400";
 
-/// Returns the text of each section of `docs/election.md`, and the path of its scenario without `.txt`.
+/// Returns the text of each section and subsection of `docs/election.md`, and the path of its scenario without `.txt`.
 fn read_sections(lang_suffix: &str) -> Vec<(String, String)> {
     let page = read_doc(&format!("election{lang_suffix}.md"));
     let parse_section = |text: &str| {
@@ -22,7 +22,7 @@ fn read_sections(lang_suffix: &str) -> Vec<(String, String)> {
         assert!(text.contains(&format!("]({name}{lang_suffix}.svg)")), "{name}: the image is of another scenario");
         (text.to_owned(), name.to_owned())
     };
-    page.split("\n## ").skip(1).map(parse_section).collect()
+    page.split("\n##").skip(1).map(parse_section).collect()
 }
 
 /// Returns the time of a scenario's only note, and the id of the branch that the scenario expects by then.
@@ -118,7 +118,8 @@ fn both_languages_link_to_every_listing() {
 #[test]
 fn the_sections_are_in_the_order_of_their_topics() {
     for (lang, lang_suffix) in LANGUAGES {
-        let sections = read_sections(lang_suffix);
+        let mut sections = read_sections(lang_suffix);
+        sections.retain(|(text, _)| !text.starts_with('#'));
         assert_eq!(sections.len(), Topic::Strategies as usize + 1, "{lang}: one section for each topic");
         for (section_index, (_, name)) in sections.iter().enumerate() {
             let scenario = read_doc(&format!("{name}.txt"));

@@ -16,7 +16,7 @@ use crate::figures::{DOCS_DIR, LANGUAGES, check_image, read_doc, run_in};
 
 const EDITIONS: [&str; 3] = ["luminous", "modern", "modern\nmin_mon_release tentacle"];
 
-/// A section of the primer, with the files of its figure.
+/// A section or subsection of the primer, with the files of its figure.
 struct Section {
     markdown: String,
     id: String,
@@ -34,7 +34,8 @@ impl Section {
 
     /// Returns the `edition` lines under which the section must be true.
     fn editions(&self) -> Vec<String> {
-        if self.scenario.contains("\nedition ") {
+        // Only Luminous can turn a rule off.
+        if self.scenario.contains("\nedition ") || self.scenario.contains("\nrule ") {
             return vec![String::new()];
         }
         EDITIONS.iter().map(|edition| format!("edition {edition}\n")).collect()
@@ -50,7 +51,7 @@ impl Section {
 
 fn read_sections(lang_suffix: &str) -> Vec<Section> {
     read_doc(&format!("primer{lang_suffix}.md"))
-        .split("\n## ")
+        .split("\n##")
         .filter(|text| text.contains("<mon-figure"))
         .map(Section::new)
         .collect()
