@@ -28,8 +28,8 @@ phrases! {
     ReasonFoundTooFew = "An election requires {needed} monitors, but {mon} has found {count}",
     ReasonNotMember = "{mon} is not in the monmap and cannot call an election",
     ReasonAllVotes = "With every vote, it wins immediately.",
-    ReasonMajority = "That is a majority, but it keeps waiting: until its election timer fires, it needs every vote \
-        to win.",
+    ReasonMajority = "That is a majority, but it keeps waiting for every vote until its election timer fires: a \
+        voter left out would call a new election.",
     ReasonMinority = "It keeps waiting: it needs every vote to win now, or {n} votes when its election timer fires.",
     ReasonBestScore = "the monitor that it voted for, {mon}, has the best score",
     ReasonSmallLead = "the best score exceeds its candidate's by only {lead}, below the margin of {margin}",
