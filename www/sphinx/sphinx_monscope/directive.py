@@ -22,7 +22,16 @@ if TYPE_CHECKING:
 COMMON = ("caption", "class", "name", "image", "picture")
 
 #: Listed here because a figures-only folder lacks the text of the built-in scenarios.
-BUILT_IN_COMPARISONS = ("classic-vs-connectivity", "exit-vs-kill", "simulated-and-real", "three-vs-four")
+BUILT_IN_COMPARISONS = (
+    "classic-vs-connectivity",
+    "exit-vs-kill",
+    "simulated-and-real",
+    "three-vs-four",
+    "why-admit-outsider",
+    "why-majority",
+    "why-voter-grace",
+    "why-wait-for-all",
+)
 
 
 class AnyOption(dict[str, Any]):
