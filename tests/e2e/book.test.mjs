@@ -50,7 +50,7 @@ describe("the book", () => {
       withPage({}, async (page) => {
         await open(page, chapter);
         const elements = await page.page.locator("mon-figure").all();
-        assert.equal(elements.length, read(`${chapter}.md`).split("\n## ").length - 1);
+        assert.equal(elements.length, read(`${chapter}.md`).split("\n##").length - 1);
         for (const [index, { file, at_ms, branch, text }] of sample([...notes.entries()], 5, lang === "en" ? 0 : 2)) {
           const element = elements[index];
           await start(page, element);
@@ -87,7 +87,7 @@ describe("the book", () => {
     test(`the links of the article control its figures in ${chapter}.html`, () =>
       withPage({}, async (page) => {
         await open(page, chapter);
-        assert.equal(await page.page.locator("mon-figure").count(), 11);
+        assert.equal(await page.page.locator("mon-figure").count(), 13);
         const element = page.page.locator("mon-figure#rank");
         await start(page, element);
         await page.page.locator('a[href="#rank"][data-do="restart a"]').click();

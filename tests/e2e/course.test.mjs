@@ -141,7 +141,7 @@ test("the list shows solved tasks and finished lessons after a reload", () =>
     await story.getByText(/^Solved/).waitFor();
     await page.open("?mode=learn");
     await page.region.getByRole("link", { name: /Lesson 3.*finished.*1 of 2 tasks solved/ }).waitFor();
-    await page.region.getByRole("heading", { name: "First steps 1 of 11 finished" }).waitFor();
+    await page.region.getByRole("heading", { name: "First steps 1 of 13 finished" }).waitFor();
   }));
 
 test("whoever opens another run in the midst of a question sees all of it", () =>

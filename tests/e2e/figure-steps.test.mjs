@@ -54,7 +54,7 @@ test("each link of the primer ends in the same state, in random orders with butt
     const random = seededRandom(SEED);
     const pick = (items) => items[random(items.length)];
     const ids = await page.page.locator("mon-figure[steps]").evaluateAll((figures) => figures.map(({ id }) => id));
-    assert.equal(ids.length, 11);
+    assert.equal(ids.length, 13);
     for (const id of sample(ids, 6)) {
       const { figure, button, steps, current, play } = findFigure(page.page, id);
       await figure.scrollIntoViewIfNeeded();

@@ -297,7 +297,7 @@ test("Learn opens the article, whose figures share one download and accept all t
     await page.page.getByRole("heading", { level: 1, name: "How Ceph monitors elect a leader" }).waitFor();
     await page.page.waitForLoadState();
     const figures = await page.page.locator("mon-figure").all();
-    assert.equal(figures.length, 11);
+    assert.equal(figures.length, 13);
     for (const figure of figures) {
       for (const link of await page.page.locator(`a[href="#${await figure.getAttribute("id")}"]`).all()) {
         await link.press("Enter");
