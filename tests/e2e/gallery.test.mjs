@@ -14,7 +14,10 @@ test("the gallery opens at once, and then gets its pictures", () =>
     const count = await stories.count();
     assert.ok(count >= 50, `${count}`);
     const urls = await stories.filter({ visible: true }).evaluateAll((links) => links.map((link) => link.href));
-    assert.equal(new Set(urls).size, count, "each entry has one visible link");
+    assert.equal(urls.length, count, "each link is visible");
+    // The story of each rule is also listed under its lesson.
+    const repeated = urls.filter((url, index) => urls.indexOf(url) < index);
+    assert.deepEqual(repeated.map((url) => /scenario=why-/.test(url)), [true, true, true, true], repeated.join(" "));
     const nested = page.region.getByRole("listitem").getByRole("listitem");
     const cardCount = count - (await nested.count());
     await page.until(async () => (await pictures.count()) === cardCount, "each card has its picture");
