@@ -34,6 +34,7 @@ pub use crate::input::status::FILE_MAX;
 pub use crate::input::warnings::file_warnings;
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};
 pub use crate::lesson::screens::Screen;
+pub use crate::player::conditions::all_conditions_hold;
 pub use crate::player::episodes::blame::Blame;
 pub use crate::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,

@@ -6,14 +6,15 @@ use monscope_core::experiment::{Search, SearchSpec, Sweep, SweepSpec, Tally, Wha
 use monscope_core::internal::{
     DecisionCode, Episodes, Listings, Phases, Practice, Sequence, SequenceLayout, SequenceOptions, stage_verdict,
 };
-use monscope_core::mon::{ElectionRule, MonId, RulesOff, Span, Time};
-use monscope_core::player::Player;
+use monscope_core::mon::{ElectionRule, MonId, RulesOff, Span, State, Time};
+use monscope_core::player::{Met, Player};
 use monscope_core::scenario::settings::{Setting, Settings};
-use monscope_core::scenario::{Change, Scenario};
+use monscope_core::scenario::{Action, Change, Scenario};
 use monscope_core::sim::{EventKind, Property};
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::comparison::ComparisonSummary;
+use monscope_core::view::comparison::{self, ComparisonSummary};
 use monscope_core::view::draw::{Form, Shape};
+use monscope_core::view::stage::label::{Around, Detail, label};
 use monscope_core::view::still::{self, Still, Window};
 use monscope_core::view::{Scene, gather, why};
 use monscope_core::{input, scenario};
@@ -318,6 +319,29 @@ fn a_comparison_states_the_failure_that_the_rule_causes() {
         second.advance_to(first.now());
         let sentence = ComparisonSummary::new(&first, &second, Lang::En).sentence;
         assert!(sentence.contains(expected), "{sentence}");
+    }
+}
+
+#[test]
+fn the_conditions_of_one_line_describe_one_leader() {
+    for (conditions, is_true) in [
+        ("leader a quorum a", true),
+        ("leader b quorum b c", true),
+        ("leader b serving left_out", true),
+        ("leader a quorum b c", false),
+        ("quorum a leader b", false),
+    ] {
+        let text =
+            format!("{SPLIT}; rule majority off; expect at 42s {conditions}; expect by 42s leaders >= 2 {conditions}");
+        let mut player = Player::new(read(&text));
+        player.stop_when(&format!("leaders >= 2 {conditions}")).expect("a valid breakpoint");
+        let mut has_stopped = false;
+        while player.now() < Time::from_ms(45_000) {
+            player.step();
+            has_stopped |= player.stopped().is_some();
+        }
+        let results = Vec::from_iter(player.score().rows().iter().map(|(_, met)| *met == Met::Yes));
+        assert_eq!((results, has_stopped), (vec![is_true; 2], is_true), "{conditions}");
     }
 }
 

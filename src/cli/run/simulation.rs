@@ -2,8 +2,8 @@
 
 use std::convert::Infallible;
 
+use monscope_core::internal::all_conditions_hold;
 use monscope_core::mon::Time;
-use monscope_core::player::expectations::holds;
 use monscope_core::player::{FLIGHTS_MAX, Met, Player};
 use monscope_core::scenario::{Expect, Scenario};
 use monscope_core::sim::{Event, Trace};
@@ -82,8 +82,7 @@ fn expectation_status(player: &Player, expect: &Expect, met: Met, until: Time) -
         // Evaluate the expectation here. The player does so only when its clock advances, which does not happen if the
         // last event is exactly at `until`.
         Met::Open => {
-            let conditions_hold =
-                expect.what.iter().all(|condition| holds(condition, until, player.world(), &Trace::off()));
+            let conditions_hold = all_conditions_hold(&expect.what, until, player.world(), &Trace::off());
             if conditions_hold == expect.never { Status::Failed } else { Status::Met }
         }
     }

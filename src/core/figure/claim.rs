@@ -21,7 +21,7 @@ impl Claim {
 
     /// Evaluates the claim at the position of `player`.
     pub fn check(&self, player: &Player) -> Result<(), Said> {
-        let all_hold = self.conditions.iter().all(|condition| player.satisfies(condition));
+        let all_hold = player.satisfies_all(&self.conditions);
         if all_hold == self.is_negated { Err(self.refutation(player)) } else { Ok(()) }
     }
 

@@ -1,7 +1,7 @@
 //! Breakpoints, which stop playback when a condition in `expect` syntax becomes true.
 
 use super::Player;
-use super::conditions::holds;
+use super::conditions::{hold_for_one_leader, holds};
 use super::history::seek::Target;
 use crate::mon::{Branch, Time};
 use crate::scenario::{Condition, DocError, Place, Scenario, read_conditions};
@@ -85,7 +85,8 @@ impl Breakpoint {
                 None => holds(other, world.now(), world, trace),
             },
         };
-        self.conditions.iter().all(condition_holds) != self.is_negated
+        let all_hold = self.conditions.iter().all(condition_holds) && hold_for_one_leader(&self.conditions, world);
+        all_hold != self.is_negated
     }
 }
 

@@ -12,6 +12,11 @@ impl Player {
         holds(condition, self.now(), &self.world, &self.trace)
     }
 
+    /// Returns whether the conditions of one line hold together now.
+    pub(crate) fn satisfies_all(&self, conditions: &[Condition]) -> bool {
+        all_conditions_hold(conditions, self.now(), &self.world, &self.trace)
+    }
+
     /// Returns how many of the events that the condition counts have occurred.
     pub(crate) fn count_for(&self, condition: &Condition) -> u32 {
         count_events(condition, &self.world, &self.trace)
@@ -33,16 +38,37 @@ pub(crate) fn needs_full_period(conditions: &[Condition]) -> bool {
     })
 }
 
-pub(super) fn all_conditions_hold(conditions: &[Condition], at: Time, world: &World, trace: &Trace) -> bool {
-    conditions.iter().all(|condition| holds(condition, at, world, trace))
+/// Returns whether the conditions of one line hold together at `at`.
+pub fn all_conditions_hold(conditions: &[Condition], at: Time, world: &World, trace: &Trace) -> bool {
+    conditions.iter().all(|condition| holds(condition, at, world, trace)) && hold_for_one_leader(conditions, world)
+}
+
+/// Returns whether the conditions about a leader and its quorum, if there is one, are all true of the same leader.
+pub(super) fn hold_for_one_leader(conditions: &[Condition], world: &World) -> bool {
+    let fits_all = |leader| conditions.iter().all(|condition| fits_leader(condition, leader, world));
+    world.leader().is_none() || world.leaders().any(fits_all)
+}
+
+/// Returns whether `condition` is true of `leader`, or says nothing about a leader.
+fn fits_leader(condition: &Condition, leader: &Monitor, world: &World) -> bool {
+    match condition {
+        Condition::Leader(Some(expected)) => leader.id == *expected,
+        Condition::Quorum(expected) => starting_ranks(leader, world) == *expected,
+        Condition::Serving => world.serving_leaders().any(|serving| serving.id == leader.id),
+        Condition::LeftOut => {
+            world.members(&leader.monmap).any(|(rank, mon)| !leader.quorum.contains(rank) && world.is_running(mon))
+        }
+        _ => true,
+    }
 }
 
 /// Returns whether the condition holds at `at`, which must be between the world's latest event and its next one.
 pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> bool {
     match condition {
         Condition::Leader(None) | Condition::Quorum(RankSet::EMPTY) => world.leader().is_none(),
-        Condition::Leader(Some(expected)) => world.leaders().any(|leader| leader.id == *expected),
-        Condition::Quorum(expected) => world.leaders().any(|leader| starting_ranks(leader, world) == *expected),
+        Condition::Leader(Some(_)) | Condition::Quorum(_) | Condition::LeftOut => {
+            world.leaders().any(|leader| fits_leader(condition, leader, world))
+        }
         Condition::State(mon, state) => world.monitor(*mon).state == *state,
         Condition::Epoch(epoch) => world.monitors().iter().map(|monitor| monitor.elector.epoch()).max() == Some(*epoch),
         Condition::Victories(min_count) => world.victories() >= *min_count,
@@ -60,9 +86,6 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
         Condition::AllUp => {
             world.newest_map().is_some_and(|map| world.members(map).all(|(_, mon)| world.is_running(mon)))
         }
-        Condition::LeftOut => world.leader().map(|leader| world.monitor(leader)).is_some_and(|leader| {
-            world.members(&leader.monmap).any(|(rank, mon)| !leader.quorum.contains(rank) && world.is_running(mon))
-        }),
         Condition::Messages { most: max_count, .. } => count_events(condition, world, trace) <= *max_count,
         Condition::Violation(None) => world.violations().is_empty(),
         Condition::Violation(Some(id)) => world.violations().iter().any(|(_, property)| property.id() == id),

@@ -4,7 +4,7 @@ use super::SearchSpec;
 use crate::experiment::simulation::Simulation;
 use crate::mon::Time;
 use crate::player::breakpoints::rewrite_as_upper_bound;
-use crate::player::conditions::{event_filter, holds, needs_full_period};
+use crate::player::conditions::{all_conditions_hold, event_filter, needs_full_period};
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
 use crate::text::{Phrase, Said};
@@ -76,7 +76,7 @@ impl Goal {
     }
 
     fn holds(&self, at: Time, world: &World, trace: &Trace) -> bool {
-        self.conditions.iter().all(|condition| holds(condition, at, world, trace)) != self.is_negated
+        all_conditions_hold(&self.conditions, at, world, trace) != self.is_negated
     }
 }
 
