@@ -57,6 +57,14 @@ fn explanation(player: &Player) -> (String, String) {
     (text.steps.iter().map(|step| step.text.text() + "\n").collect(), text.conclusion.expect("a conclusion").text())
 }
 
+/// Returns the sentence that compares the two runs of a scenario.
+fn verdict(text: &str, seconds: u64) -> String {
+    let first = play(text, seconds);
+    let mut second = Player::new(first.scenario().second_run().expect("a valid comparison"));
+    second.advance_to(first.now());
+    ComparisonSummary::new(&first, &second, Lang::En).sentence
+}
+
 fn count_violations(player: &Player, property: Property) -> usize {
     player.world().violations().iter().filter(|(_, it)| *it == property).count()
 }
@@ -247,6 +255,16 @@ fn a_later_release_or_a_strategy_in_the_settings_turns_the_rules_back_on() {
 }
 
 #[test]
+fn a_second_winner_is_not_called_stale() {
+    let mut player =
+        play("monitors 3; rule majority off; latency 50ms; at 10s partition a | b c; at 40s restart b", 45);
+    player.advance_to(Time::from_ms(45_120));
+    assert_eq!(player.world().monitor(MonId(1)).state, State::Leader);
+    let line = stage_verdict(&Scene::with_focus(&player), player.now(), Lang::En).line.text();
+    assert!(line.starts_with("Quorum a") && !line.contains("still thinks"), "{line}");
+}
+
+#[test]
 fn images_say_that_a_rule_is_off_and_practice_is_refused() {
     for (line, is_off) in [("rule voter_grace off", true), ("rule voter_grace on", false)] {
         let mut player = play(&format!("{FAILOVER}; {line}"), 30);
@@ -314,12 +332,46 @@ fn a_comparison_states_the_failure_that_the_rule_causes() {
             "quorum is smaller with “admit_outsider off”",
         ),
     ] {
-        let first = play(&text, 80);
-        let mut second = Player::new(first.scenario().second_run().expect("a valid comparison"));
-        second.advance_to(first.now());
-        let sentence = ComparisonSummary::new(&first, &second, Lang::En).sentence;
+        let sentence = verdict(&text, 80);
         assert!(sentence.contains(expected), "{sentence}");
     }
+}
+
+#[test]
+fn repeated_elections_in_one_run_come_before_the_blocked_time() {
+    for seed in 0..scaled(30) {
+        for seconds in [20, 60] {
+            let sentence = verdict(&format!("{FAILOVER}; seed {seed}; compare rule wait_for_all off"), seconds);
+            assert_eq!(sentence, "Elections keep repeating with “wait_for_all off”, but not with “Ceph”.", "{seed}");
+        }
+    }
+    let strategies = "monitors 5; edition modern; at 30s cut a - b; at 90s heal; compare strategy connectivity";
+    assert!(verdict(strategies, 80).starts_with("Elections keep repeating with “classic”"));
+    let sentence = verdict("monitors 3; at 30s cut a - b; compare at 30s kill b c", 90);
+    assert!(sentence.contains("repeating with “no action”, and there is no quorum with “kill"), "{sentence}");
+}
+
+#[test]
+fn a_comparison_reports_repeated_elections_only_while_just_one_run_has_them() {
+    let strategies = "monitors 5; edition modern; at 30s cut a - b; at 90s heal; compare strategy connectivity";
+    for (text, seconds) in [
+        (strategies, 31),
+        (strategies, 120),
+        ("monitors 5; rule wait_for_all off; compare latency 20ms..60ms", 60),
+        ("monitors 5; at 10s kill a; compare rule voter_grace off", 300),
+    ] {
+        let sentence = verdict(text, seconds);
+        assert!(!sentence.contains("repeating"), "{text} at {seconds} s: {sentence}");
+    }
+}
+
+#[test]
+fn a_label_names_ceph_once() {
+    let scenario = read(
+        "monitors 3; rule majority off; rule voter_grace off; \
+         compare rule majority on; compare latency 20ms; compare rule voter_grace on",
+    );
+    assert_eq!(comparison::labels(&scenario, Lang::En)[1], "Ceph + latency 20ms");
 }
 
 #[test]

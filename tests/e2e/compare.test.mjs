@@ -185,16 +185,16 @@ test("the form changes the strategy, the edition, the monitors, an option or an 
 test("the form adds a fault to a healthy cluster, so that the runs differ at once", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?mode=sandbox&autoplay=0");
-    for (const [label, question] of [
-      ["Election strategy", "a link to the leader fails"],
-      ["Number of monitors", "3 monitors crash"],
-      ["One action", "the leader crashes"],
+    for (const [label, question, verdict] of [
+      ["Election strategy", "a link to the leader fails", /^Elections keep repeating with “classic”/],
+      ["Number of monitors", "3 monitors crash", /blocked/],
+      ["One action", "the leader crashes", /blocked/],
     ]) {
       await openExperiment(page, "Compare");
       await field(page, "What to change").selectOption({ label });
       await sheet(page).getByRole("radio", { name: `What if ${question}?`, checked: true }).waitFor();
       await page.button("Run side by side").click();
-      await page.expectVerdict(/blocked/);
+      await page.expectVerdict(verdict);
       await (await page.tool("Undo")).click();
     }
     page.assertNoComplaints();

@@ -5,6 +5,8 @@ use super::Phrase;
 phrases! {
     CompareSame = "So far, both runs have about the same outcome.",
     CompareBlocked = "So far, map updates have been blocked {span} longer with “{one}” than with “{other}”.",
+    CompareRepeated = "Elections keep repeating with “{one}”, but not with “{other}”.",
+    CompareRepeatedOrBlocked = "Elections keep repeating with “{one}”, and there is no quorum with “{other}”.",
     CompareMoreElections = "So far, there have been more elections with “{one}” than with “{other}”.",
     CompareLeaders = "The leader is {first} with “{one}”, but {second} with “{other}”.",
     CompareOneBlocked = "Map updates are blocked with “{one}”, but not with “{other}”.",

@@ -7,6 +7,8 @@ use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
 use crate::mon::{MonId, RulesOff, Span};
 use crate::player::Player;
+use crate::player::episodes::Episodes;
+use crate::player::episodes::conclusion::Outcome as EpisodeOutcome;
 use crate::scenario::{Change, Scenario};
 
 /// The smallest reported difference in how long two runs blocked map updates. Random latencies alone can cause smaller
@@ -30,13 +32,10 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
             return [lang.owned(Phrase::RealSimulated), Phrase::RealLabel.with("version", version).text(lang)];
         }
         if let Some(original_setting) = change.counterpart(scenario) {
-            first_parts.push(setting_label(&original_setting, scenario.rules_off));
-            second_parts.push(setting_label(change, second_rules));
+            push_unique(&mut first_parts, setting_label(&original_setting, scenario.rules_off));
+            push_unique(&mut second_parts, setting_label(change, second_rules));
         }
     }
-    // Several rules that are on share the label "Ceph".
-    first_parts.dedup();
-    second_parts.dedup();
     // Label the runs by their added or removed actions only if no setting differs. If one does, it is the point of the
     // comparison, and the action changes only accommodate it.
     if first_parts.is_empty() {
@@ -59,6 +58,13 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     // different times.
     let numbered_label = |number: u64| Phrase::CompareNumbered.with("label", &first_label).with("n", number).text(lang);
     [numbered_label(1), numbered_label(2)]
+}
+
+/// Adds a part to a run's label once. Several rules that are on share the part "Ceph".
+fn push_unique(parts: &mut Vec<String>, part: String) {
+    if !parts.contains(&part) {
+        parts.push(part);
+    }
 }
 
 fn change_label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
@@ -152,42 +158,108 @@ pub struct ComparisonSummary {
 }
 
 impl ComparisonSummary {
+    /// Analyzes the current episode of each run, and compares the runs.
     pub fn new(first: &Player, second: &Player, lang: Lang) -> Self {
-        let [first_label, second_label] = labels(first.scenario(), lang);
-        let rows = [RunResult::new(first, first_label), RunResult::new(second, second_label)];
-        let describe_stop = |(player, row): (&Player, &RunResult)| {
-            let stop_time_text = lang.span_left(Span(player.limit_reached_at()?.0));
-            Some(Phrase::CompareStopped.with("run", &row.label).with("at", stop_time_text).text(lang))
-        };
-        let stop_message = [first, second].into_iter().zip(&rows).find_map(describe_stop);
-        let difference = stop_message.or_else(|| describe_rule_difference([first, second], &rows, lang));
-        Self { sentence: difference.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
+        let [first_episodes, second_episodes] = [first, second].map(|player| {
+            let mut episodes = Episodes::default();
+            episodes.complete(player, 0);
+            episodes
+        });
+        Self::with_episodes([first, second], [&first_episodes, &second_episodes], lang)
+    }
+
+    /// Compares two runs, using as much of their episodes as has been analyzed.
+    #[doc(hidden)]
+    pub fn with_episodes(players: [&Player; 2], episodes: [&Episodes; 2], lang: Lang) -> Self {
+        let labels = labels(players[0].scenario(), lang);
+        let runs = [0, 1].map(|index| ComparedRun {
+            player: players[index],
+            episodes: episodes[index],
+            row: RunResult::new(players[index], labels[index].clone()),
+        });
+        let failure = runs.iter().find_map(|run| run.describe_stop(lang)).or_else(|| describe_failure(&runs, lang));
+
+        let rows = runs.map(|run| run.row);
+        Self { sentence: failure.unwrap_or_else(|| describe_difference(&rows, lang)), rows }
     }
 }
 
-/// Returns a sentence about a failure that only one of the runs has, if it is one that a missing rule causes.
-fn describe_rule_difference(players: [&Player; 2], rows: &[RunResult; 2], lang: Lang) -> Option<String> {
-    let worlds = players.map(Player::world);
-    let quorum_size = |run: usize| worlds[run].serving().map(|leader| worlds[run].monitor(leader).quorum.len());
-    let is_split = |run: usize| matches!(rows[run].leader, Leader::Several(_));
-    let has_conflict = |run: usize| worlds[run].conflicting_commit().is_some();
-    // Sizes are comparable only in clusters of one size. If the run has more elections, those matter more.
-    let has_smaller_quorum = |run: usize, other: usize| {
-        worlds[run].rules_off() != worlds[other].rules_off()
-            && worlds[run].monitors().len() == worlds[other].monitors().len()
-            && rows[run].elections <= rows[other].elections
-            && quorum_size(run).is_some_and(|size| Some(size) < quorum_size(other))
-    };
-    let find = |phrase: Phrase, differs: &dyn Fn(usize, usize) -> bool| {
-        let (run, other) = [(0, 1), (1, 0)].into_iter().find(|(run, other)| differs(*run, *other))?;
-        Some(phrase.with("one", &rows[run].label).with("other", &rows[other].label).text(lang))
-    };
-    find(Phrase::CompareConflict, &|run, other| has_conflict(run) && !has_conflict(other))
-        .or_else(|| find(Phrase::CompareSeveralLeaders, &|run, other| is_split(run) && !is_split(other)))
-        .or_else(|| find(Phrase::CompareSmallerQuorum, &has_smaller_quorum))
+struct ComparedRun<'a> {
+    player: &'a Player,
+    episodes: &'a Episodes,
+    row: RunResult,
 }
 
-/// Returns a sentence that states the most important difference between two runs.
+impl ComparedRun<'_> {
+    fn describe_stop(&self, lang: Lang) -> Option<String> {
+        let stop_time_text = lang.span_left(Span(self.player.limit_reached_at()?.0));
+        Some(Phrase::CompareStopped.with("run", &self.row.label).with("at", stop_time_text).text(lang))
+    }
+
+    fn has_conflict(&self) -> bool {
+        self.player.world().conflicting_commit().is_some()
+    }
+
+    const fn has_several_leaders(&self) -> bool {
+        matches!(self.row.leader, Leader::Several(_))
+    }
+
+    /// Returns the outcome that the run will reach without another action, if that is known yet.
+    fn expected_outcome(&self) -> Option<EpisodeOutcome> {
+        Some(self.episodes.outlook(self.player)?.conclusion.outcome())
+    }
+
+    /// Returns whether only this run keeps electing, while `other` ends in one of `other_outcomes`.
+    fn keeps_electing_unlike(&self, other: &Self, other_outcomes: &[EpisodeOutcome]) -> bool {
+        let will_repeat = self.expected_outcome() == Some(EpisodeOutcome::RepeatedElections);
+        let other_will_settle = other.expected_outcome().is_some_and(|outcome| other_outcomes.contains(&outcome));
+        // The forecast knows of the repetition before the reader has seen it.
+        let is_evident = self.episodes.is_settled(self.player) || self.row.elections >= other.row.elections + 2;
+        will_repeat && other_will_settle && is_evident
+    }
+
+    fn quorum_size(&self) -> Option<usize> {
+        let world = self.player.world();
+        world.serving().map(|leader| world.monitor(leader).quorum.len())
+    }
+
+    /// Returns whether another set of rules gives this run a smaller quorum. More elections would matter more.
+    fn has_smaller_quorum_than(&self, other: &Self) -> bool {
+        let world = self.player.world();
+        let other_world = other.player.world();
+        world.rules_off() != other_world.rules_off()
+            && world.monitors().len() == other_world.monitors().len()
+            && self.row.elections <= other.row.elections
+            && self.quorum_size().is_some_and(|size| Some(size) < other.quorum_size())
+    }
+}
+
+/// Returns a sentence about the worst failure that only one of the runs has.
+fn describe_failure([first, second]: &[ComparedRun<'_>; 2], lang: Lang) -> Option<String> {
+    use EpisodeOutcome::{NoQuorum, Quorum, SeveralLeaders};
+
+    type Test = fn(&ComparedRun<'_>, &ComparedRun<'_>) -> bool;
+    let failures: [(Phrase, Test); 5] = [
+        (Phrase::CompareConflict, |run, other| run.has_conflict() && !other.has_conflict()),
+        (Phrase::CompareSeveralLeaders, |run, other| run.has_several_leaders() && !other.has_several_leaders()),
+        (Phrase::CompareRepeated, |run, other| run.keeps_electing_unlike(other, &[Quorum, SeveralLeaders])),
+        (Phrase::CompareRepeatedOrBlocked, |run, other| {
+            run.keeps_electing_unlike(other, &[NoQuorum]) && !other.row.has_leader()
+        }),
+        (Phrase::CompareSmallerQuorum, |run, other| run.has_smaller_quorum_than(other)),
+    ];
+
+    for (phrase, has_failure) in failures {
+        for (run, other) in [(first, second), (second, first)] {
+            if has_failure(run, other) {
+                return Some(phrase.with("one", &run.row.label).with("other", &other.row.label).text(lang));
+            }
+        }
+    }
+    None
+}
+
+/// Returns a sentence that states the most important difference between two rows of the table.
 fn describe_difference([first, second]: &[RunResult; 2], lang: Lang) -> String {
     let order_rows = |is_first_greater: bool| if is_first_greater { (first, second) } else { (second, first) };
     let (longer_outage_row, shorter_outage_row) = order_rows(first.blocked > second.blocked);
