@@ -420,6 +420,45 @@ fn repeated_elections_mention_the_missing_wait_even_if_nothing_is_blamed() {
 }
 
 #[test]
+fn the_majority_rule_is_not_blamed_for_a_lost_race() {
+    for others in ["", "rule voter_grace off"] {
+        for seed in (0..scaled(50)).chain([908]) {
+            let text = format!("monitors 5; seed {seed}; rule majority off; at 13.4s kill a; {others}");
+            let (_, conclusion) = explanation(&play(&text, 400));
+            assert!(!(conclusion.contains("“majority”") && conclusion.contains("sooner")), "{text}: {conclusion}");
+        }
+    }
+}
+
+#[test]
+fn conclusions_do_not_depend_on_the_order_of_analysis_or_on_an_undone_action() {
+    let text = format!(
+        "{FAILOVER}; rule voter_grace off; rule admit_outsider off; \
+         at 200s restart a; at 330s kill b; at 500s restart b; at 610s kill a"
+    );
+    let conclusions = |episodes: &Episodes, player: &Player| {
+        Vec::from_iter(episodes.begun(player).map(|episode| episode.conclusion.cloned()))
+    };
+    let mut player = play(&text, 800);
+    let mut newest_first = Episodes::default();
+    for earlier_count in 0..10 {
+        newest_first.complete(&player, earlier_count);
+    }
+    let expected = conclusions(&Episodes::new(&player), &player);
+    assert!(expected.iter().flatten().filter(|it| it.rule_blame.is_some()).count() >= 2, "{expected:?}");
+    assert_eq!(conclusions(&newest_first, &player), expected);
+
+    let mut episodes = Episodes::new(&player);
+    for mon in [MonId(1), MonId(2)] {
+        player.apply(Action::Kill(vec![mon])).expect("a valid action");
+        player.advance_to(player.now() + Span::from_secs(200));
+        episodes.complete(&player, usize::MAX);
+        assert_eq!(conclusions(&episodes, &player), conclusions(&Episodes::new(&player), &player));
+        player.undo();
+    }
+}
+
+#[test]
 fn the_captions_of_a_partition_stay_clear_of_a_long_notice() {
     let player = play(&format!("{SPLIT}; rule majority off; rule voter_grace off; rule admit_outsider off"), 45);
     let picture = still::ring(&gather(&player), &Still { width: 864.0, ..image_options() });

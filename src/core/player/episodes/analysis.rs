@@ -9,7 +9,7 @@ use super::conclusion::{CauseFinder, Conclusion, EndState, Outcome};
 use super::forecast::{Forecast, persistent_faults, uses_scores};
 use super::observer::Observer;
 use super::requests::{FailedRequests, RequestLog};
-use super::rule_blame::RuleSearch;
+use super::rule_blame::{Checkpoints, RuleBlame, RuleSearch};
 use super::scores::ScoreComparison;
 use super::selection::select_steps;
 use super::step::Step;
@@ -105,7 +105,7 @@ impl AnalysisJob {
     }
 
     /// Takes simulation steps until the analysis is complete or `budget` is used up.
-    pub fn advance(&mut self, budget: &mut usize) -> Option<Analysis> {
+    pub fn advance(&mut self, budget: &mut usize, checkpoints: &mut Checkpoints) -> Option<Analysis> {
         while *budget > 0 {
             *budget -= 1;
             if let Some(search) = &mut self.blame_search {
@@ -125,7 +125,8 @@ impl AnalysisJob {
                 (None, _) => self.forecast = Some(Forecast::new(self.run.clone())),
                 (Some(forecast), None) => self.outcome = forecast.step(),
                 (Some(forecast), Some(outcome)) => {
-                    if self.rule_search.as_mut().is_some_and(|search| search.step(forecast, outcome, self.first_event))
+                    if let Some(search) = &mut self.rule_search
+                        && search.step(forecast, outcome, self.first_event, checkpoints)
                     {
                         continue;
                     }
@@ -136,7 +137,8 @@ impl AnalysisJob {
                             || next_at.is_none_or(|at| at > deadline)
                             || position >= forecast.run.world.last_event()
                         {
-                            if !CauseFinder::new(forecast, &[]).needs_blame(outcome) {
+                            let rule_blame = self.rule_search.as_ref().and_then(|search| search.result);
+                            if !needs_blame_search(forecast, outcome, rule_blame) {
                                 return self.finish(outcome, Blame::default());
                             }
                             self.blame_search = Some(BlameSearch::new(&self.run, is_provisional(forecast, outcome)));
@@ -225,6 +227,15 @@ impl AnalysisJob {
         phases.retain(|phase| phase.first_event.max(self.first_event) < last_step_event);
         Some(Analysis { steps, phases, conclusion })
     }
+}
+
+fn needs_blame_search(forecast: &Forecast, outcome: Outcome, rule_blame: Option<RuleBlame>) -> bool {
+    // Without this rule, the elections would also repeat with no fault at all.
+    let lacks_wait = rule_blame.is_some_and(|blame| blame.rules.contains(ElectionRule::WaitForAll));
+    if lacks_wait && outcome == Outcome::RepeatedElections {
+        return false;
+    }
+    CauseFinder::new(forecast, &[]).needs_blame(outcome)
 }
 
 fn stalled_link(world: &World) -> Option<MonSet> {

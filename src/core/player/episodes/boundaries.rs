@@ -53,6 +53,7 @@ impl Episodes {
         };
         self.entries.truncate(self.entries.iter().take_while(|entry| is_valid(entry)).count());
         self.scanned_event = self.entries.last().map_or(0, |entry| entry.first_event);
+        self.rule_checkpoints.discard_after(common_count);
         (self.script, self.job, self.repair) = (script.to_vec(), None, None);
     }
 

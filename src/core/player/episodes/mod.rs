@@ -36,6 +36,7 @@ use crate::scenario::{Action, Scripted};
 use analysis::{Analysis, AnalysisJob};
 use conclusion::{Conclusion, Outcome};
 use repair::RepairSearch;
+use rule_blame::Checkpoints;
 use step::Step;
 
 bit_set!(MonSet of MonId);
@@ -68,6 +69,7 @@ pub struct Episodes {
     scanned_event: u32,
     job: Option<AnalysisJob>,
     repair: Option<RepairSearch>,
+    rule_checkpoints: Checkpoints,
 }
 
 /// An episode as far as the player has seen it.
@@ -130,18 +132,25 @@ impl Episodes {
         let mut budget = slice_budget(player);
         loop {
             self.update(player);
-            let mut indices = (0..self.begun_count(player)).rev().take(earlier_count.saturating_add(1));
-            let Some(index) = indices.find(|index| self.entries[*index].analysis.is_none()) else { return true };
+            let Some(index) = self.next_to_analyze(player, earlier_count) else { return true };
             let entry = &mut self.entries[index];
             let job = self.job.take().filter(|job| job.is_for(entry));
             let mut job = job.unwrap_or_else(|| AnalysisJob::new(player, entry));
-            entry.analysis = job.advance(&mut budget);
+            entry.analysis = job.advance(&mut budget, &mut self.rule_checkpoints);
             if entry.analysis.is_none() {
                 self.job = Some(job);
                 return false;
             }
             self.split_if_outdated(index, player);
         }
+    }
+
+    /// Chooses the current episode first. The earlier ones follow oldest first, so that each can use the checkpoints
+    /// of the one before.
+    fn next_to_analyze(&self, player: &Player, earlier_count: usize) -> Option<usize> {
+        let current = self.begun_count(player).checked_sub(1)?;
+        let earlier = current.saturating_sub(earlier_count)..current;
+        std::iter::once(current).chain(earlier).find(|index| self.entries[*index].analysis.is_none())
     }
 
     /// Does a bounded amount of work on a repair, if the cluster is stuck. Returns whether no work remains.

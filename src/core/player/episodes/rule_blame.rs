@@ -1,4 +1,4 @@
-//! Finds the rules with which a run would have gone better, by playing it again from the start with them turned on.
+//! Finds the rules with which a run would have gone better, by playing it again with them turned on.
 
 use super::conclusion::Outcome;
 use super::forecast::{Forecast, longest_timeout};
@@ -8,7 +8,8 @@ use crate::player::script::Timeline;
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, World};
 
-/// The number of simulation steps after which the search keeps the result that it has.
+/// The number of simulation steps after which the search keeps the result that it has. A checkpoint counts as the
+/// steps that led to it, so that the result does not depend on which episodes were analyzed before.
 const MAX_STEPS: usize = 400_000;
 
 /// The rules that the conclusion of an episode names.
@@ -61,6 +62,7 @@ impl Ending<'_> {
     fn improvement_over(self, other: Self, first_event: u32) -> Option<Improvement> {
         let has_conflict = other.0.run.world.conflicting_commit().is_some_and(|(_, event)| event.get() >= first_event);
         let (size, other_size) = (self.quorum_size(), other.quorum_size());
+        let avoids_conflict = has_conflict && self.0.run.world.overwritten_commit().is_none();
         let gain = other.0.settled_at().since(self.0.settled_at());
         match (self.1, other.1) {
             (Outcome::Undecided | Outcome::SeveralLeaders, _) | (_, Outcome::Undecided) => None,
@@ -68,9 +70,39 @@ impl Ending<'_> {
                 Some(Improvement::NoSecondLeader { has_quorum: self.1 != Outcome::NoQuorum })
             }
             _ if size > other_size => Some(Improvement::Quorum(size)),
+            _ if avoids_conflict => Some(Improvement::NoConflict),
             _ if size > 0 && size == other_size && gain > self.margin() => Some(Improvement::Sooner(gain)),
-            _ => (has_conflict && self.0.run.world.overwritten_commit().is_none()).then_some(Improvement::NoConflict),
+            _ => None,
         }
+    }
+}
+
+/// The run with other rules, just after one of its actions.
+#[derive(Clone, Debug)]
+struct Checkpoint {
+    world: World,
+    action_count: usize,
+    /// The number of simulation steps since 0 s.
+    step_count: usize,
+}
+
+/// The latest checkpoint for each set of rules. Without them, each episode would replay the run from 0 s.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Checkpoints(Vec<Checkpoint>);
+
+impl Checkpoints {
+    /// Discards the checkpoints that depend on more than the first `action_count` actions.
+    pub fn discard_after(&mut self, action_count: usize) {
+        self.0.retain(|checkpoint| checkpoint.action_count <= action_count);
+    }
+
+    fn find(&self, rules_off: RulesOff, max_action_count: usize) -> Option<&Checkpoint> {
+        self.0.iter().find(|it| it.world.rules_off() == rules_off && it.action_count <= max_action_count)
+    }
+
+    fn save(&mut self, checkpoint: Checkpoint) {
+        self.0.retain(|earlier| earlier.world.rules_off() != checkpoint.world.rules_off());
+        self.0.push(checkpoint);
     }
 }
 
@@ -83,10 +115,10 @@ pub(super) struct RuleSearch {
     /// The number of actions after which a forecast starts.
     action_count: usize,
     untested: Vec<ElectionRule>,
-    /// The rules that the trial turns on.
+    /// The rules that the trial turns on. Empty once the search has finished.
     tested: RulesOff,
-    trial: Option<Trial>,
-    /// The improvement with every rule on.
+    trial: Trial,
+    /// The first improvement found, which a trial with fewer rules must match.
     best: Option<Improvement>,
     steps_left: usize,
     pub result: Option<RuleBlame>,
@@ -94,57 +126,102 @@ pub(super) struct RuleSearch {
 
 #[derive(Clone, Debug)]
 enum Trial {
-    Replay(Box<Player>),
+    NotStarted,
+    Replay { run: Box<Player>, step_count: usize },
     Forecast(Box<Forecast>),
 }
 
 impl RuleSearch {
     /// Starts a search for a run of `scenario` with the actions in `timeline`. Returns `None` if every rule is on.
     pub fn new(scenario: &Scenario, timeline: &Timeline, action_count: usize) -> Option<Self> {
-        let rules_off = Some(scenario.rules_off).filter(|rules| !rules.is_empty())?;
-        let mut search = Self {
+        if scenario.rules_off.is_empty() {
+            return None;
+        }
+        Some(Self {
             cluster: scenario.cluster(),
             timeline: timeline.clone(),
             action_count,
-            untested: rules_off.iter().collect(),
-            tested: rules_off,
-            trial: None,
+            untested: scenario.rules_off.iter().collect(),
+            tested: scenario.rules_off,
+            trial: Trial::NotStarted,
             best: None,
             steps_left: MAX_STEPS,
             result: None,
-        };
-        search.timeline.applied_count = 0;
-        search.start_trial(rules_off);
-        Some(search)
-    }
-
-    fn start_trial(&mut self, rules_on: RulesOff) {
-        let rules_off = self.cluster.rules_off.iter().filter(|rule| !rules_on.contains(*rule)).collect();
-        let world = World::new(&Cluster { rules_off, ..self.cluster.clone() });
-        let run = Player::without_history(Scenario::of(0), world, self.timeline.clone());
-        (self.tested, self.trial) = (rules_on, Some(Trial::Replay(Box::new(run))));
+        })
     }
 
     /// Takes one simulation step for the episode that starts at `first_event`. Returns `false` when it is finished.
-    pub fn step(&mut self, actual: &Forecast, actual_outcome: Outcome, first_event: u32) -> bool {
-        let Some(trial) = self.trial.as_mut().filter(|_| self.steps_left > 0) else { return false };
+    pub fn step(
+        &mut self,
+        actual: &Forecast,
+        actual_outcome: Outcome,
+        first_event: u32,
+        checkpoints: &mut Checkpoints,
+    ) -> bool {
+        if self.tested.is_empty() || self.steps_left == 0 {
+            return false;
+        }
         self.steps_left -= 1;
-        match trial {
-            Trial::Replay(run) if run.applied_action_count() < self.action_count => run.step_without_history(),
-            Trial::Replay(run) => *trial = Trial::Forecast(Box::new(Forecast::new((**run).clone()))),
+
+        match &mut self.trial {
+            Trial::NotStarted => self.start_replay(checkpoints),
+            Trial::Replay { run, step_count } if run.applied_action_count() < self.action_count => {
+                run.step_without_history();
+                *step_count += 1;
+            }
+            Trial::Replay { run, step_count } => {
+                let world = run.world.clone();
+                checkpoints.save(Checkpoint { world, action_count: self.action_count, step_count: *step_count });
+                self.trial = Trial::Forecast(Box::new(Forecast::new((**run).clone())));
+            }
             Trial::Forecast(forecast) => {
                 let Some(outcome) = forecast.step() else { return true };
                 let ending = Ending(forecast, outcome);
-                if let Some(improvement) = ending.improvement_over(Ending(actual, actual_outcome), first_event)
-                    && improvement.matches(*self.best.get_or_insert(improvement), ending.margin())
-                {
-                    self.result = Some(RuleBlame { rules: self.tested, improvement });
-                }
-                let fewer_rules = self.result.zip(self.untested.pop()).map(|(it, rule)| it.rules.with(rule, false));
-                self.trial = None;
-                fewer_rules.filter(|rules| !rules.is_empty()).into_iter().for_each(|rules| self.start_trial(rules));
+                let improvement = ending.improvement_over(Ending(actual, actual_outcome), first_event);
+                let margin = ending.margin();
+                self.tested = self.finish_trial(improvement, margin);
+                self.trial = Trial::NotStarted;
             }
         }
         true
+    }
+
+    fn start_replay(&mut self, checkpoints: &Checkpoints) {
+        let rules_off = self.cluster.rules_off.iter().filter(|rule| !self.tested.contains(*rule)).collect();
+        let Checkpoint { world, action_count, step_count } = match checkpoints.find(rules_off, self.action_count) {
+            Some(checkpoint) => checkpoint.clone(),
+            None => {
+                let world = World::new(&Cluster { rules_off, ..self.cluster.clone() });
+                Checkpoint { world, action_count: 0, step_count: 0 }
+            }
+        };
+
+        let timeline = Timeline { applied_count: action_count, ..self.timeline.clone() };
+        let run = Box::new(Player::without_history(Scenario::of(0), world, timeline));
+        self.trial = Trial::Replay { run, step_count };
+        self.steps_left = self.steps_left.saturating_sub(step_count);
+    }
+
+    /// Records the result of a trial, and returns the rules that the next one turns on.
+    fn finish_trial(&mut self, improvement: Option<Improvement>, margin: Span) -> RulesOff {
+        // With or without the majority rule, a race between probes can delay an election, so any gain is luck.
+        let is_luck =
+            matches!(improvement, Some(Improvement::Sooner(_))) && self.tested.contains(ElectionRule::Majority);
+        if is_luck && self.result.is_none() {
+            self.untested.retain(|rule| *rule != ElectionRule::Majority);
+            return self.tested.with(ElectionRule::Majority, false);
+        }
+
+        if let Some(improvement) = improvement {
+            let best = *self.best.get_or_insert(improvement);
+            if improvement.matches(best, margin) {
+                self.result = Some(RuleBlame { rules: self.tested, improvement });
+            }
+        }
+
+        match (self.result, self.untested.pop()) {
+            (Some(blame), Some(rule)) => blame.rules.with(rule, false),
+            _ => RulesOff::NONE,
+        }
     }
 }
