@@ -265,6 +265,12 @@ fn a_second_winner_is_not_called_stale() {
 }
 
 #[test]
+fn a_leader_that_has_exited_is_explained() {
+    let (_, conclusion) = explanation(&play("monitors 3; rule majority off; at 10s quorum exit c", 100));
+    assert!(conclusion.contains("mon.c exited the quorum. Exiting only makes mon.c ignore"), "{conclusion}");
+}
+
+#[test]
 fn images_say_that_a_rule_is_off_and_practice_is_refused() {
     for (line, is_off) in [("rule voter_grace off", true), ("rule voter_grace on", false)] {
         let mut player = play(&format!("{FAILOVER}; {line}"), 30);
@@ -405,11 +411,14 @@ fn a_narrow_image_counts_the_rules_that_are_off() {
 }
 
 #[test]
-fn a_conflict_is_explained_once_and_also_after_a_wipe() {
+fn a_conflict_is_explained_once_and_remains_after_a_heal() {
     for wipe in ["", "at 2s kill c; at 3s wipe c; at 4s restart c;"] {
         let text = format!("{SPLIT}; {wipe} rule majority off; at 80s heal; at 130s kill c");
         assert!(explanation(&play(&text, 70)).1.contains("Conflicting commits"), "{text}");
         assert!(!explanation(&play(&text, 200)).1.contains("onflicting commit"), "{text}");
+        for seconds in [120, 200] {
+            assert!(explanation(&play(&text, seconds)).1.contains("the copies still conflict"), "{text}");
+        }
     }
 }
 
@@ -417,6 +426,18 @@ fn a_conflict_is_explained_once_and_also_after_a_wipe() {
 fn repeated_elections_mention_the_missing_wait_even_if_nothing_is_blamed() {
     let (_, conclusion) = explanation(&play("monitors 3; seed 11; rule wait_for_all off; at 10s cut c - a", 200));
     assert!(conclusion.contains("With “wait_for_all” off"), "{conclusion}");
+}
+
+#[test]
+fn the_missing_wait_is_a_complete_explanation_of_repeated_elections() {
+    for seed in 0..scaled(50) {
+        for fault in ["", "at 10s cut a - c"] {
+            let (_, text) = explanation(&play(&format!("monitors 5; seed {seed}; rule wait_for_all off; {fault}"), 90));
+            let is_explained = text.contains("is left out, and calls a new election");
+            let is_vague = text.contains("The victories go to") || text.contains("has not established");
+            assert!(if is_explained { !is_vague } else { !fault.is_empty() }, "seed {seed}: {text}");
+        }
+    }
 }
 
 #[test]
@@ -428,6 +449,14 @@ fn the_majority_rule_is_not_blamed_for_a_lost_race() {
             assert!(!(conclusion.contains("“majority”") && conclusion.contains("sooner")), "{text}: {conclusion}");
         }
     }
+}
+
+#[test]
+fn separate_quorums_on_a_working_network_are_explained() {
+    let (_, conclusion) = explanation(&play(&format!("{FAILOVER}; seed 4; rule majority off"), 100));
+    assert!(conclusion.contains("A monitor in a quorum does not probe"), "{conclusion}");
+    let (_, conclusion) = explanation(&play(&format!("{SPLIT}; rule majority off"), 100));
+    assert!(conclusion.contains("partitioned") && !conclusion.contains("does not probe"), "{conclusion}");
 }
 
 #[test]

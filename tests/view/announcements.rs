@@ -94,7 +94,10 @@ fn losing_the_majority_is_announced_once() {
     let announced = listener.play(30);
     assert!(announced[0].starts_with("You killed mon.a, mon.b and mon.c."));
     assert!(
-        announced.last().expect("an announcement").starts_with("There is no working quorum. A quorum needs 3 of the 5"),
+        announced
+            .last()
+            .expect("an announcement")
+            .starts_with("There is no working quorum. mon.a, mon.b and mon.c are down. A quorum needs 3 of the 5"),
         "{announced:#?}"
     );
     assert!(listener.play(300).is_empty());

@@ -49,7 +49,10 @@ fn the_summary_is_the_latest_step_or_the_conclusion() {
             "mon.a is down. Map updates were blocked for 12.4 s."
         ]
     );
-    assert!(summary("even-split", 59_000)[1].starts_with("A leader needs 3 of 4 votes"));
+    assert!(
+        summary("even-split", 59_000)[1]
+            .starts_with("The network is partitioned: a b | c d. A leader needs 3 of 4 votes")
+    );
 }
 
 #[test]

@@ -56,12 +56,17 @@ phrases! {
     CaptionAwaitingMore = "{=strong}{mon}{/} has {count} of {total} votes, and is waiting for {mons}.",
     EffectMajority = "With {rule} off, an election can start without a majority, and any number of votes wins at the \
         timeout.",
-    EffectWaitForAll = "With {rule} off, a majority wins at once, and a monitor whose ack comes later is left out.",
+    EffectWaitForAll = "With {rule} off, a majority wins at once. A voter whose ack comes later is left out, and \
+        calls a new election.",
     EffectVoterGrace = "With {rule} off, a voter can time out before the victory message arrives.",
     EffectAdmitOutsider = "With {rule} off, a monitor that is behind must count up to the quorum's epoch, one failed \
         round at a time.",
     EndSeveralLeaders = "{mons} are each leading a working quorum.",
     EndSeparateQuorums = "The quorums have no member in common, so they can commit conflicting updates.",
+    EndQuorumsDoNotProbe = "A monitor in a quorum does not probe, so the quorums do not find each other.",
+    EndExitedLeader = "Exiting only makes {mon} ignore election messages, so it can still win with its own vote.",
+    EndConflictRemains = "Version {version} was committed with two values. An election cannot undo that, so the \
+        copies still conflict unless one has been replaced.",
     EndBehind = "The quorum is ignoring the proposals of {mons}, whose epoch is behind.",
     EndRuleNoSecondLeader = "With {rules} on, the same run has no second working leader.",
     EndRuleNoLeader = "With {rules} on, the same run has no quorum instead of several.",

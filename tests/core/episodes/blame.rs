@@ -1,6 +1,6 @@
 //! Checks the faults that a conclusion blames, by continuing the run without them.
 
-use monscope_core::internal::{Conclusion, Fault, Improvement, MonSet, Outcome, RuleBlame};
+use monscope_core::internal::{Conclusion, EndState, Fault, Improvement, MonSet, Obstacle, Outcome, RuleBlame};
 use monscope_core::mon::{ClockOffset, MonId, Span};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, Change};
@@ -83,6 +83,29 @@ pub(super) fn is_blame_true(conclusion: &Conclusion, player: &Player) -> bool {
             .established()
             .iter()
             .all(|fault| blame.decisive.contains(fault) && is_sufficient(fault) || recovers(without([fault], player)))
+}
+
+/// Returns whether the limiting faults are in force, and include all that reduce the count of votes.
+pub(super) fn are_limiting_faults_complete(conclusion: &Conclusion, world: &World) -> bool {
+    let faults = &conclusion.limiting_faults;
+    let counts_links = match conclusion.result {
+        EndState::NoQuorum(Some(Obstacle::NoMajority { .. })) => false,
+        EndState::NoQuorum(Some(Obstacle::NoReachableMajority { .. } | Obstacle::NoEligibleLeader(_))) => true,
+        _ => return faults.is_empty(),
+    };
+    let members = world.by_addr().filter(|mon| world.seat_of(*mon).is_some());
+    let process_faults = |mon| [Fault::Down(mon), Fault::Paused(mon), Fault::Exited(mon)];
+    let is_named = |mon| process_faults(mon).iter().any(|fault| faults.contains(fault));
+    let voters = Vec::from_iter(members.filter(|mon| !is_named(*mon)));
+    let can_vote = |mon: &MonId| !process_faults(*mon).iter().any(|fault| is_in_force(fault, world));
+    let is_open_or_named = |a: MonId, b: MonId| {
+        world.wire().link(a, b).cut_by.is_none()
+            || faults.iter().any(|fault| links(fault, world).contains(&(a.min(b), a.max(b))))
+    };
+    let names_all_cuts = voters.iter().all(|a| voters.iter().all(|b| a == b || is_open_or_named(*a, *b)));
+    faults.iter().all(|fault| is_in_force(fault, world))
+        && voters.iter().all(can_vote)
+        && (names_all_cuts || !counts_links)
 }
 
 /// Checks what a conclusion says about the run with the blamed rules on, by playing that run as a comparison would.

@@ -28,7 +28,22 @@ const EXAMPLES: &[(&str, &str)] = &[
     ("monitors 5; at 10s latency a - e 3s; at 20s restart b", "so mon.a wins without mon.e"),
     ("monitors 5; at 10s cut c - d; at 10s kill a b", "mon.c and mon.d cannot reach enough monitors"),
     ("monitors 3; at 10s kill a b", "only mon.c can vote."),
-    ("monitors 7; at 10s kill g; at 10s partition a b c | d e f g", "quorum. A leader needs 4 of 7 votes"),
+    (
+        "monitors 7; at 10s kill g; at 10s partition a b c | d e f g",
+        "quorum. mon.g is down. The network is partitioned: a b c | d e f g. A leader needs 4 of 7 votes",
+    ),
+    (
+        "monitors 5; at 10s quorum exit d; at 40s partition a b | c d e",
+        "quorum. mon.d exited the quorum. The network is partitioned: a b | c d e. A leader needs",
+    ),
+    (
+        "monitors 3; at 10s cut a - b; at 20s cut b - c; at 60s kill c",
+        "quorum. mon.c is down. The network is partitioned: a c | b. A leader needs",
+    ),
+    (
+        "monitors 3; at 10s quorum exit a; at 30s cut b - c; at 60s kill b",
+        "quorum. mon.b is down. mon.a exited the quorum. A quorum needs",
+    ),
     ("DISALLOW; disallowed b c; at 10s kill a", "does not allow mon.b and mon.c to lead."),
     ("monitors 5; at 10s cut e -> a; at 30s kill b; at 33s cut c -> a", "keep going to mon.a"),
     ("monitors 3; at 10s filter a - b begin", "every update needs those messages."),

@@ -84,6 +84,9 @@ impl Tally {
         if !blame::is_blame_true(&conclusion, &player) {
             self.failures.push(format!("false {:?}: {name}", conclusion.blame));
         }
+        if !blame::are_limiting_faults_complete(&conclusion, player.world()) {
+            self.failures.push(format!("false limiting faults {:?}: {name}", conclusion.limiting_faults));
+        }
         self.count("blamed rules", conclusion.rule_blame.is_some().into());
         if !blame::is_rule_blame_true(&conclusion, &player) {
             self.failures.push(format!("false {:?}: {name}", conclusion.rule_blame));

@@ -173,7 +173,9 @@ impl AnalysisJob {
         let actions = &self.run.script()[self.actions.clone()];
         let has_uncommitted_request = self.requests.has_uncommitted(actions);
         let is_stretched = world.newest_map().is_some_and(|map| map.rules.tiebreaker.is_some());
-        let result = CauseFinder::new(forecast, blame.established()).end_state(outcome, self.scores.clone());
+        let cause_finder = CauseFinder::new(forecast, blame.established());
+        let result = cause_finder.end_state(outcome, self.scores.clone());
+        let limiting_faults = cause_finder.limiting_faults(&result);
         let is_provisional = is_provisional(forecast, outcome);
         // A trial can succeed by chance, so it counts only if the run also shows the fault's effect.
         if is_provisional
@@ -193,15 +195,20 @@ impl AnalysisJob {
             blame = Blame::default();
         }
         let is_complete = matches!(&result, EndState::Quorum(quorum) if quorum.absent.is_empty());
+        let (conflicting_version, earlier_conflicting_version) = match world.conflicting_commit() {
+            Some((version, event)) if event.get() >= self.first_event => (Some(version), None),
+            Some((version, _)) => (None, Some(version)),
+            None => (None, None),
+        };
         let conclusion = Conclusion {
             at: world.now(),
             event: world.last_event(),
             result,
             blame,
+            limiting_faults,
             rule_blame,
-            conflicting_version: world
-                .conflicting_commit()
-                .and_then(|(version, event)| (event.get() >= self.first_event).then_some(version)),
+            conflicting_version,
+            earlier_conflicting_version,
             lost_site: after.lost_site,
             recovered_site: before.lost_site.filter(|_| is_stretched && after.lost_site.is_none()),
             blocked: world.unwritable() - before.blocked,

@@ -43,9 +43,13 @@ pub struct Conclusion {
     pub event: u32,
     pub result: EndState,
     pub blame: Blame,
+    /// The faults that leave too few votes, if counting monitors and links shows why there is no quorum.
+    pub limiting_faults: Vec<Fault>,
     pub rule_blame: Option<RuleBlame>,
     /// The latest version that received a second value during the episode.
     pub conflicting_version: Option<u64>,
+    /// The latest such version, if it received its second value before the episode.
+    pub earlier_conflicting_version: Option<u64>,
     /// The site that stretch mode has marked down.
     pub lost_site: Option<Site>,
     /// The site whose return ended degraded stretch mode during the episode.
@@ -211,6 +215,27 @@ impl<'a> CauseFinder<'a> {
         }
     }
 
+    /// Returns the faults in force that reduce the count of votes behind `result`, if it rests on such a count.
+    pub fn limiting_faults(&self, result: &EndState) -> Vec<Fault> {
+        let counts_links = match result {
+            EndState::NoQuorum(Some(Obstacle::NoMajority { .. })) => false,
+            EndState::NoQuorum(Some(Obstacle::NoReachableMajority { .. } | Obstacle::NoEligibleLeader(_))) => true,
+            _ => return Vec::new(),
+        };
+        let members = self.world.member_set();
+        let available = self.available_voters();
+
+        let mut faults = self.world.faults();
+        faults.retain(|fault| match fault {
+            Fault::Down(mon) | Fault::Paused(mon) | Fault::Exited(mon) => members.contains(*mon),
+            Fault::Partition(_) | Fault::Cut(_) => {
+                counts_links && pairs(available, available).any(|(a, b)| fault.separates(a, b))
+            }
+            _ => false,
+        });
+        faults
+    }
+
     fn is_cut(&self, a: MonId, b: MonId) -> bool {
         self.world.has_cut_between(a, b)
     }
@@ -269,6 +294,10 @@ impl<'a> CauseFinder<'a> {
         self.world.is_running(mon) && self.world.monitor(mon).elector.participating()
     }
 
+    fn available_voters(&self) -> MonSet {
+        self.world.member_set().iter().filter(|mon| self.can_vote(*mon)).collect()
+    }
+
     fn absence(&self, mon: MonId, leader: MonId) -> Absence {
         let (outgoing, incoming) = (self.world.wire().link(mon, leader), self.world.wire().link(leader, mon));
         match self.world.monitor(mon).state {
@@ -289,7 +318,7 @@ impl<'a> CauseFinder<'a> {
     fn obstacle(&self) -> Option<Obstacle> {
         let (world, map) = (self.world, self.world.newest_map()?);
         let (monmap_size, majority) = (map.len(), world.rules_off().votes_needed(map.len()));
-        let available: MonSet = world.member_set().iter().filter(|mon| self.can_vote(*mon)).collect();
+        let available = self.available_voters();
         if available.len() < majority {
             return Some(Obstacle::NoMajority { available, monmap_size });
         }

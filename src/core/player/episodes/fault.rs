@@ -63,7 +63,7 @@ impl Fault {
         }
     }
 
-    pub(super) const fn is_cut(&self) -> bool {
+    pub(crate) const fn is_cut(&self) -> bool {
         matches!(self, Self::Partition(_) | Self::Cut(_))
     }
 

@@ -2,6 +2,7 @@
 
 use super::{MAX_LISTED_ITEMS, describe_faults, join_sentences, rule_effect};
 use crate::mon::{ElectionRule, MonId, Span, Time};
+use crate::player::episodes::blame::Blame;
 use crate::player::episodes::conclusion::{
     Absence, Conclusion, EndState, LastingQuorum, LeaderReason, Obstacle, Outcome, StormCause,
 };
@@ -37,6 +38,7 @@ impl Names<'_> {
         let (lang, player) = (self.lang, self.player);
         // While faults recur, the details of an outcome hold for only part of each cycle.
         let is_cyclic = conclusion.persistent_faults.is_some();
+        let blames_missing_wait = self.blames_missing_wait(conclusion);
         let (summary, mut sentences) = match &conclusion.result {
             EndState::Quorum(quorum) if is_cyclic => (self.quorum_summary(quorum, conclusion), Vec::new()),
             EndState::Quorum(quorum) => {
@@ -44,13 +46,18 @@ impl Names<'_> {
             }
             EndState::SeveralLeaders(leaders) => (
                 Phrase::EndSeveralLeaders.with("mons", self.mons(*leaders)),
-                vec![lang.owned(Phrase::EndSeparateQuorums)],
+                self.explain_several_leaders(*leaders, &conclusion.blame),
             ),
             EndState::NoQuorum(obstacle) => {
-                (Phrase::EndNoQuorum.into(), vec![self.explain_obstacle(obstacle.as_ref()).text(lang)])
+                let explanation = self.explain_obstacle(obstacle.as_ref()).text(lang);
+                (Phrase::EndNoQuorum.into(), vec![self.faults(&conclusion.limiting_faults), explanation])
             }
             EndState::RepeatedElections { winners, cause } => {
-                let mut sentences = if is_cyclic { Vec::new() } else { self.explain_storm(*winners, cause.as_ref()) };
+                let mut sentences = Vec::new();
+                // Without another cause, this would only list the winners.
+                if !is_cyclic && (cause.is_some() || !blames_missing_wait) {
+                    sentences.push(self.explain_storm(*winners, cause.as_ref()).text(lang));
+                }
                 if episode.end.is_none_or(|end| player.now() < end) {
                     let count = u64::from(player.world().victories() - conclusion.prior_victories);
                     let elapsed = Span(player.now().since(episode.start).0.next_multiple_of(Span::from_secs(1).0));
@@ -62,19 +69,21 @@ impl Names<'_> {
             EndState::Undecided => (Phrase::EndUndecided.into(), vec![lang.owned(Phrase::EndWorkLimit)]),
         };
         let blame = &conclusion.blame;
-        let doubt = if blame.established().len() < blame.faults.len() { lang.say(Phrase::EndUntested) } else { "" };
+        let is_in_doubt = blame.established().len() < blame.faults.len() && !blames_missing_wait;
+        let doubt = if is_in_doubt { lang.say(Phrase::EndUntested) } else { "" };
         sentences.insert(0, join_sentences(&[self.faults(&blame.faults), doubt.to_owned()]));
         sentences.extend(
             conclusion.stalled_link.map(|ends| Phrase::EndStalledLink.with("mons", self.mons(ends)).text(lang)),
         );
         let conflict = conclusion.conflicting_version.map(|version| Phrase::Conflict.with("version", version));
         sentences.extend(conflict.map(|conflict| conflict.text(lang)));
-        sentences.extend(conclusion.rule_blame.map(|blame| self.explain_rules(blame)));
-        // Such a run can have no lasting quorum with the rule on either, so that neither it nor a fault is blamed.
-        let is_unexplained = conclusion.rule_blame.is_none() && blame.decisive.is_empty();
-        if is_unexplained && conclusion.outcome() == Outcome::RepeatedElections {
-            let rule = Some(ElectionRule::WaitForAll).filter(|rule| player.world().rules_off().contains(*rule));
-            sentences.extend(rule.map(|rule| rule_effect(rule).text(lang)));
+        if let Some(version) = conclusion.earlier_conflicting_version {
+            sentences.push(Phrase::EndConflictRemains.with("version", version).text(lang));
+        }
+        if let Some(blame) = conclusion.rule_blame {
+            sentences.push(self.explain_rules(blame));
+        } else if blames_missing_wait {
+            sentences.push(rule_effect(ElectionRule::WaitForAll).text(lang));
         }
         sentences.extend(conclusion.has_uncommitted_request.then(|| self.explain_requests(conclusion)));
         if let Some(faults) = &conclusion.persistent_faults {
@@ -93,6 +102,31 @@ impl Names<'_> {
             summary: summary.text(lang),
             explanation: join_sentences(&sentences),
         }
+    }
+
+    fn explain_several_leaders(&self, leaders: MonSet, blame: &Blame) -> Vec<String> {
+        let mut sentences = Vec::new();
+        if let Some(leader) = leaders.iter().find(|leader| blame.faults.contains(&Fault::Exited(*leader))) {
+            sentences.push(Phrase::EndExitedLeader.with("mon", self.mon(leader)).text(self.lang));
+        }
+        sentences.push(self.lang.owned(Phrase::EndSeparateQuorums));
+
+        // Quorums that a cut separates can merge after its repair, because a delayed proposal then arrives.
+        if !blame.established().iter().any(Fault::is_cut) {
+            sentences.push(self.lang.owned(Phrase::EndQuorumsDoNotProbe));
+        }
+        sentences
+    }
+
+    /// Returns whether the conclusion gives `wait_for_all` as a cause.
+    fn blames_missing_wait(&self, conclusion: &Conclusion) -> bool {
+        if let Some(blame) = conclusion.rule_blame {
+            return blame.rules.contains(ElectionRule::WaitForAll);
+        }
+        // Such a run can have no lasting quorum with the rule on either, so that neither it nor a fault is blamed.
+        self.player.world().rules_off().contains(ElectionRule::WaitForAll)
+            && conclusion.outcome() == Outcome::RepeatedElections
+            && conclusion.blame.decisive.is_empty()
     }
 
     fn explain_rules(&self, RuleBlame { rules, improvement }: RuleBlame) -> String {
@@ -283,9 +317,9 @@ impl Names<'_> {
         }
     }
 
-    fn explain_storm(&self, winners: MonSet, cause: Option<&StormCause>) -> Vec<String> {
+    fn explain_storm(&self, winners: MonSet, cause: Option<&StormCause>) -> Said {
         let with_pair = |phrase: Phrase, mon, other| phrase.with("mon", self.mon(mon)).with("other", self.mon(other));
-        let message = match cause.copied() {
+        match cause.copied() {
             Some(StormCause::Rivals { mons }) => Phrase::EndRivals.with("mons", self.mons(mons)),
             Some(StormCause::Outsider { mon, leader, is_slow }) => {
                 with_pair(if is_slow { Phrase::EndSlowOutsider } else { Phrase::EndOutsider }, mon, leader)
@@ -293,8 +327,7 @@ impl Names<'_> {
             Some(StormCause::MissedVictory { mon, leader }) => with_pair(Phrase::EndMissedVictory, mon, leader),
             Some(StormCause::Timeouts { mons }) => Phrase::EndTimeouts.with("mons", self.mons(mons)),
             None => Phrase::EndWinners.with("mons", self.mons(winners)),
-        };
-        vec![message.text(self.lang)]
+        }
     }
 
     fn faults(&self, faults: &[Fault]) -> String {
