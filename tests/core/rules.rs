@@ -404,6 +404,18 @@ fn the_conditions_of_one_line_describe_one_leader() {
 }
 
 #[test]
+fn a_voter_shows_its_time_left_in_every_size_of_label() {
+    let scene = gather(&play(&format!("{FAILOVER}; latency 20ms..60ms"), 22));
+    let voter = &scene.monitors[2];
+    let time_left = Lang::En.span_left(voter.timer.and_then(|timer| timer.at).expect("a timer").since(scene.now));
+    for detail in [Detail::Full, Detail::Short, Detail::Tiny, Detail::Name] {
+        let context = Around { scene: &scene, usual_epoch: voter.epoch.expect("an epoch"), lang: Lang::En };
+        let lines = label(voter, detail, context).lines;
+        assert!(lines.iter().any(|it| it.line.text().contains(&time_left)), "{detail:?}: {lines:?}");
+    }
+}
+
+#[test]
 fn a_narrow_image_counts_the_rules_that_are_off() {
     let notice = |width| still::rules_notice(RulesOff::from_iter(ElectionRule::ALL), width, 1.0, Lang::En);
     assert!(text_of(notice(900.0).as_slice()).contains("“admit_outsider” are off"));

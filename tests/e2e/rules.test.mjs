@@ -119,3 +119,16 @@ test("a phone, a question and a figure all show the notice", () =>
     await page.page.goto(`${page.origin}/figure.html`);
     await page.expectVisible(notice(page, "admit_outsider"));
   }));
+for (const [width, height, present] of [[360, 640, 0], [1024, 768, 1], [1280, 720, 1], [1920, 1080, 1]]) {
+  test(`a screen of ${width} px shows the state that a note describes`, () =>
+    withPage({ clock: "manual", viewport: { width, height } }, async (page) => {
+      for (const [story, ms, run, label] of [
+        ["why-admit-outsider", 118_000, "admit_outsider off", "epoch 41"],
+        ["why-voter-grace", 21_000, "voter_grace off", "3.4 s"],
+        ["why-voter-grace", 21_000, "Ceph", "4.4 s"],
+      ]) {
+        await page.open(`?scenario=${story}&notes=wait&present=${present}&autoplay=0&t=${ms}`);
+        await page.expectVisible(page.region.getByRole("group", { name: run, exact: true }).getByText(label).first());
+      }
+    }));
+}

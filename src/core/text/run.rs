@@ -63,12 +63,15 @@ phrases! {
 
     // Monitor labels, short form.
     ShortLease = "timeout {left}",
+    ShortAcked = "acked {mon} · {left} left",
     TinyEpoch = "epoch {epoch}",
     TinyAcked = "acked {mon}",
+    TinyTimeLeft = "{left} left",
     TinySync = "{=tone}syncing{/}",
     TinyVotes = "{=tone}{votes} of {all}{/}",
     NameVotes = " {votes}/{all}",
     NameEpoch = " epoch {epoch}",
+    NameTimeLeft = " {left}",
     NameState = " {state}",
     NameSync = " syncing",
 

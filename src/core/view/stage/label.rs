@@ -23,9 +23,9 @@ pub enum Detail {
     Full,
     /// The name, state, epoch and vote boxes, with a short status line for up to five monitors.
     Short,
-    /// The name, the epoch or state, and small vote boxes or the acked candidate.
+    /// The name, the epoch or state, and small vote boxes or a voter's time left.
     Tiny,
-    /// One line with the name and any unusual state or epoch.
+    /// One line with the name and any unusual state or epoch, or else a voter's time left.
     Name,
     /// Like `Name`, but rotated along the ring's radius.
     Radial,
@@ -352,11 +352,8 @@ pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
 /// Returns the last line of a label, such as the monitor's votes, quorum or pending timeout.
 fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
     let (lang, is_full_detail) = (context.lang, detail == Detail::Full);
-    let time_left = mon.timer.and_then(|timer| Some(lang.span_left(timer.at?.since(context.scene.now))));
+    let time_left = time_left(mon, context);
     let time_left = time_left.as_deref();
-    let choose_phrase = |with_timer: Phrase, without_timer: Phrase| {
-        if is_full_detail && time_left.is_some() { with_timer } else { without_timer }
-    };
     // Measure all names rather than only the quorum's, so that the widest label is known in advance.
     let quorum_names_fit =
         context.scene.monitors.iter().map(|monitor| monitor.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
@@ -380,9 +377,9 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
         StateName::Electing if !mon.participating => Phrase::LabelNoPart,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny && context.all() > 5 => Phrase::TinyVotes,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny => return Line::default(),
-        StateName::Electing if mon.electing_me => choose_phrase(Phrase::LabelVotes, Phrase::LabelVotesAlone),
-        StateName::Electing if acked_name.is_some() && detail == Detail::Tiny => Phrase::TinyAcked,
-        StateName::Electing if acked_name.is_some() => choose_phrase(Phrase::LabelAcked, Phrase::LabelAckedAlone),
+        StateName::Electing if mon.electing_me && is_full_detail && time_left.is_some() => Phrase::LabelVotes,
+        StateName::Electing if mon.electing_me => Phrase::LabelVotesAlone,
+        StateName::Electing if acked_name.is_some() => voter_phrase(detail, time_left.is_some()),
         StateName::Electing if time_left.is_some() => Phrase::LabelWaits,
         _ => return Line::default(),
     };
@@ -395,6 +392,21 @@ fn status_line(mon: &MonScene, detail: Detail, context: Around<'_>) -> Line {
         .with("quorum", &quorum_names)
         .with("mon", acked_name.unwrap_or_default())
         .toned_line(state_tone(mon), lang)
+}
+
+fn time_left(mon: &MonScene, context: Around<'_>) -> Option<String> {
+    Some(context.lang.span_left(mon.timer?.at?.since(context.scene.now)))
+}
+
+/// Chooses a voter's status line. If only one fits, the time left matters more than the vote, which an arrow shows.
+const fn voter_phrase(detail: Detail, has_timer: bool) -> Phrase {
+    match (detail, has_timer) {
+        (Detail::Full, true) => Phrase::LabelAcked,
+        (Detail::Short, true) => Phrase::ShortAcked,
+        (Detail::Full | Detail::Short, false) => Phrase::LabelAckedAlone,
+        (_, true) => Phrase::TinyTimeLeft,
+        (_, false) => Phrase::TinyAcked,
+    }
 }
 
 /// Says how many more monitors must answer a probe before this one can call an election.
@@ -421,6 +433,7 @@ fn down_reason_line(mon: &MonScene, is_full_detail: bool, lang: Lang) -> Line {
 fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
     let lang = context.lang;
     let mut line = Phrase::Mon.with("mon", &mon.name).line(lang);
+    let time_left = time_left(mon, context);
     let phrase = match mon.state {
         Some(StateName::Synchronizing) => Phrase::NameSync,
         // Add no suffix, because the question mark in the monitor's circle already shows that its state is unknown.
@@ -429,9 +442,11 @@ fn compact_name_line(mon: &MonScene, context: Around<'_>) -> Line {
         Some(StateName::Electing) if !mon.participating => Phrase::NameState,
         Some(StateName::Electing) if mon.electing_me && mon.acked_me.len() > 1 => Phrase::NameVotes,
         _ if mon.epoch.is_some_and(|epoch| epoch != context.usual_epoch) => Phrase::NameEpoch,
+        _ if is_voter(mon) && time_left.is_some() && context.all() <= 5 => Phrase::NameTimeLeft,
         _ => return line,
     };
     let suffix = phrase
+        .with("left", time_left.unwrap_or_default())
         .with("votes", mon.acked_me.len() as u64)
         .with("all", context.all() as u64)
         .with("epoch", u64::from(mon.epoch.unwrap_or_default()))

@@ -14,6 +14,8 @@ use crate::view::draw::{Anchor, Point};
 use crate::view::vector::vector_length;
 use crate::view::wording::Lang;
 
+const SMALLEST_NODE_RADIUS: f32 = 7.0;
+
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
     pub left: f32,
@@ -246,18 +248,35 @@ impl Layout {
                 return layout;
             }
         }
-        // No labeled layout fits, so fall back to small unlabeled circles.
-        let label_sizes = vec![Extent::default(); order.len()];
-        let ring = Ring {
+        Self::fit_smallest(viewport, &order, context, aspect_ratio)
+    }
+
+    /// Draws the smallest circles, however short their links are. A few monitors keep their names if those fit.
+    fn fit_smallest(viewport: &Room, order: &[MonId], context: Around<'_>, aspect_ratio: f32) -> Self {
+        let center = (viewport.width / 2.0, viewport.height / 2.0);
+        let radius = (center.0.min(center.1) - 18.0).max(0.0);
+        let name_sizes: Vec<Extent> =
+            order.iter().map(|id| extent(*id, Detail::Name, context, viewport.text)).collect();
+        let named_ring = Ring {
             viewport,
-            clockwise_mons: &order,
-            detail: Detail::Bare,
-            label_extents: &label_sizes,
+            clockwise_mons: order,
+            detail: Detail::Name,
+            label_extents: &name_sizes,
             aspect_ratio,
-            has_outlines,
+            has_outlines: false,
         };
-        let (half_width, half_height) = (viewport.width / 2.0, viewport.height / 2.0);
-        ring.layout_at((half_width.min(half_height) - 18.0).max(0.0), 7.0, (half_width, half_height))
+        if order.len() <= 5
+            && let Some(layout) = named_ring.layout_with_visible_labels(radius, SMALLEST_NODE_RADIUS, center)
+        {
+            return layout;
+        }
+
+        let no_labels = vec![Extent::default(); order.len()];
+        Ring { detail: Detail::Bare, label_extents: &no_labels, ..named_ring }.layout_at(
+            radius,
+            SMALLEST_NODE_RADIUS,
+            center,
+        )
     }
 
     pub fn spot(&self, id: MonId) -> Option<&Spot> {

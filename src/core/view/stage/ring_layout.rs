@@ -121,6 +121,24 @@ impl Ring<'_> {
         None
     }
 
+    /// Like [`Self::layout_at`], but returns `None` if a label would be clipped or covered.
+    pub(super) fn layout_with_visible_labels(&self, radius: f32, node_radius: f32, center: Point) -> Option<Layout> {
+        let mut layout = self.layout_at(radius, node_radius, center);
+        for (i, spot) in layout.spots.iter().enumerate() {
+            let bounds = self.label_bounds(spot.label, i);
+            if self.is_clipped(bounds) || self.viewport.clear.iter().any(|obstacle| obstacle.meets(bounds)) {
+                return None;
+            }
+        }
+        self.keep_labels_inside(&mut layout);
+        Some(layout)
+    }
+
+    fn is_clipped(&self, bounds: Rect) -> bool {
+        let Room { width, height, .. } = *self.viewport;
+        bounds.left < 0.0 || bounds.right > width || bounds.top < 0.0 || bounds.bottom > height
+    }
+
     /// Positions the monitors and their labels on a ring around `center`.
     pub(super) fn layout_at(&self, radius: f32, node_radius: f32, center: Point) -> Layout {
         let monitor_count = self.clockwise_mons.len();
@@ -182,10 +200,8 @@ impl Ring<'_> {
     /// Moves all labels back to their normal positions if outlines would push one out of the viewport. The two sets of
     /// positions can overlap, so they must not be mixed.
     fn keep_labels_inside(&self, layout: &mut Layout) {
-        let (width, height) = (self.viewport.width, self.viewport.height);
         let mut labels = layout.spots.iter().enumerate().map(|(i, spot)| self.label_bounds(spot.label_parted, i));
-        if labels.any(|bounds| bounds.left < 0.0 || bounds.right > width || bounds.top < 0.0 || bounds.bottom > height)
-        {
+        if labels.any(|bounds| self.is_clipped(bounds)) {
             layout.spots.iter_mut().for_each(|spot| spot.label_parted = spot.label);
         }
     }
