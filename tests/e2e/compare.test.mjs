@@ -286,8 +286,7 @@ test("playback pauses at the end of a real run", () =>
 
 test("a comparison is shown in Chinese", () =>
   withPage({}, async (page) => {
-    await page.page.goto(`${page.origin}/docs/monscope/?scenario=three-vs-four&t=32000&autoplay=0&lang=zh`);
-    await page.ready();
+    await page.open(`${at(32_000, "monitors 3\nat 12s kill 0\ncompare monitors 4")}&lang=zh`);
     await page.page.getByRole("heading", { name: "两次运行的结果大致相同" }).waitFor();
     await page.page.getByRole("row", { name: /^4 个 monitor mon\.b 1/ }).waitFor();
   }));

@@ -119,6 +119,20 @@ test("a phone, a question and a figure all show the notice", () =>
     await page.page.goto(`${page.origin}/figure.html`);
     await page.expectVisible(notice(page, "admit_outsider"));
   }));
+const outcomes = (page) => page.region.getByRole("table", { name: "Outcomes since the first quorum" });
+
+test("a story that compares two runs keeps its caveat and its note, with or without steps", () =>
+  withPage(LAPTOP, async (page) => {
+    const story = 'monitors 3\ncompare option paxos_propose_interval 5s\nnote 1s "First."\nnote 20s "Second."';
+    for (const notes of ["&notes=wait", ""]) {
+      await page.page.goto("about:blank");
+      await page.open(link(story, notes));
+      await page.expectVisible(page.region.getByText("paxos_propose_interval has no effect on the simulation."));
+      await page.expectVisible(page.region.getByText("Second.", { exact: true }).first());
+      assert.deepEqual([await outcomes(page).count(), await page.page.locator("[part=verdict]").count()], [0, 1]);
+    }
+  }));
+
 for (const [width, height, present] of [[360, 640, 0], [1024, 768, 1], [1280, 720, 1], [1920, 1080, 1]]) {
   test(`a screen of ${width} px shows the state that a note describes`, () =>
     withPage({ clock: "manual", viewport: { width, height } }, async (page) => {

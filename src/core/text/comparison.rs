@@ -10,6 +10,7 @@ phrases! {
     CompareMoreElections = "So far, there have been more elections with “{one}” than with “{other}”.",
     CompareLeaders = "The leader is {first} with “{one}”, but {second} with “{other}”.",
     CompareOneBlocked = "Map updates are blocked with “{one}”, but not with “{other}”.",
+    CompareHeading = "Comparison of “{one}” and “{other}”",
     CompareTable = "Outcomes since the first quorum",
     CompareRun = "Run",
     CompareLeader = "Active leader",

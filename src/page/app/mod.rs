@@ -208,6 +208,8 @@ pub fn App(props: &AppProps) -> Html {
         true => "told",
         false => "left",
     };
+    let has_conflict =
+        comparison::conflict(&page).is_some() || second_page.as_ref().and_then(comparison::conflict).is_some();
     let bool_attr = |is_set: bool| is_set.then_some("");
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
@@ -216,7 +218,7 @@ pub fn App(props: &AppProps) -> Html {
             data-story={in_story.then_some(story_state)}
             data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
             data-rules-off={bool_attr(page.run.with_player(|player| !player.scenario().rules_off.is_empty()))}
-            data-asks={bool_attr(is_question_open)}
+            data-asks={bool_attr(is_question_open)} data-conflict={bool_attr(has_conflict)}
             data-bar={bool_attr(shown_parts.has_top_bar())}
             data-guided={bool_attr(hides_controls)}
             data-drawer={(in_story && shows_panels).then(|| if panels::is_expanded(&page) { "open" } else { "closed" })}

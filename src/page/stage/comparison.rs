@@ -1,9 +1,9 @@
 //! The summary and headings that the stage shows for two runs side by side.
 
-use monscope_core::mon::Span;
+use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::view::comparison::{ComparisonSummary, RunResult};
-use monscope_core::view::wording::Phrase;
+use monscope_core::view::wording::{Phrase, Said};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, ShadowRoot};
 use yew::prelude::*;
@@ -37,20 +37,64 @@ pub fn use_comparison_height(root: &NodeRef, page: &PageHandle) {
     });
 }
 
-/// Renders the sentence and table that compare both runs, in place of the verdict.
+/// Renders what the stage says about both runs, in place of the verdict.
 pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
     let lang = first.lang;
-    let ComparisonSummary { sentence, rows } = first.run.with_player(|player| {
-        let difference_from_real = first
-            .run
-            .comparison(|comparison| Some(ComparisonSummary::with_real_run(player, comparison.real_run()?, lang)))
-            .flatten();
-        difference_from_real.unwrap_or_else(|| {
-            second.run.with_player(|second_player| ComparisonSummary::new(player, second_player, lang))
-        })
-    });
-    let headings = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
     let warnings = first.run.comparison(|comparison| comparison.warnings().to_vec()).unwrap_or_default();
+    let has_stopped = stop_time(first).is_some() || stop_time(second).is_some();
+    // Totals so far can contradict the point that a note is making.
+    let shows_outcomes = second.run.is_recorded() || has_stopped || !is_narrated(first, has_notes);
+    let [first_label, second_label] = [first, second].map(|page| page.run_label().unwrap_or_default());
+    let heading = Phrase::CompareHeading.with("one", first_label).with("other", second_label);
+
+    html! {
+        <div class={classes!("verdict", "difference", (!shows_outcomes).then_some("narrated"))} part="verdict">
+            if shows_outcomes {
+                { outcomes_view(first, second) }
+            } else {
+                <h1>{ heading.text(lang) }</h1>
+            }
+            <>{ for warnings.iter().map(|note| html! { <p class="caveat">{ with_code(&note.text(lang)) }</p> }) }</>
+            if has_notes {
+                { verdict::render_note(first) }
+            }
+        </div>
+    }
+}
+
+fn summarize(first: &PageHandle, second: &PageHandle) -> ComparisonSummary {
+    let lang = first.lang;
+    let with_real_run = first.run.with_player(|player| {
+        first.run.comparison(|comparison| Some(ComparisonSummary::with_real_run(player, comparison.real_run()?, lang)))
+    });
+    if let Some(summary) = with_real_run.flatten() {
+        return summary;
+    }
+
+    first.run.phases(|first_phases, first_player| {
+        second.run.phases(|second_phases, second_player| {
+            let episodes = [&first_phases.episodes, &second_phases.episodes];
+            ComparisonSummary::with_episodes([first_player, second_player], episodes, lang)
+        })
+    })
+}
+
+/// Whether a story's notes explain the runs, either in the text column or above the clusters.
+fn is_narrated(page: &PageHandle, has_notes: bool) -> bool {
+    let has_current_story = |player: &Player| player.steps().len() > 1 && !player.is_note_outdated();
+    page.run.story().is_followed() || (has_notes && page.run.with_player(has_current_story))
+}
+
+/// Returns the time at which a limit of the simulator stopped the run.
+fn stop_time(page: &PageHandle) -> Option<Time> {
+    page.run.with_player(Player::limit_reached_at)
+}
+
+/// Renders the sentence and the table that compare the outcomes.
+fn outcomes_view(first: &PageHandle, second: &PageHandle) -> Html {
+    let lang = first.lang;
+    let ComparisonSummary { sentence, rows } = summarize(first, second);
+    let headings = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
     let render_row = |row: RunResult| {
         html! {
             <tr>
@@ -62,18 +106,19 @@ pub fn difference_view(first: &PageHandle, second: &PageHandle, has_notes: bool)
         }
     };
     html! {
-        <div class="verdict difference" part="verdict">
+        <>
             <h1>{ sentence }</h1>
             <table aria-label={lang.say(Phrase::CompareTable)}>
                 <thead><tr>{ for headings.map(|head| html! { <th scope="col">{ lang.say(head) }</th> }) }</tr></thead>
                 <tbody>{ for rows.map(render_row) }</tbody>
             </table>
-            <>{ for warnings.iter().map(|note| html! { <p class="caveat">{ with_code(&note.text(lang)) }</p> }) }</>
-            if has_notes {
-                { verdict::render_note(first) }
-            }
-        </div>
+        </>
     }
+}
+
+/// Returns a sentence about the run's latest conflicting commit, if it has one.
+pub fn conflict(page: &PageHandle) -> Option<Said> {
+    page.run.scene().annotations.conflict()
 }
 
 /// Renders a run's name and its current state.
@@ -81,7 +126,7 @@ pub fn run_heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.for_inspected_run().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
-    let stop_time = page.run.with_player(Player::limit_reached_at).map(|at| page.lang.span_left(Span(at.0)));
+    let stop_time = stop_time(page).map(|at| page.lang.span_left(Span(at.0)));
     html! {
         <div {class}>
             <h2>{ page.run_label() }</h2>
@@ -91,6 +136,9 @@ pub fn run_heading(page: &PageHandle) -> Html {
                 <p>{ line(&verdict.headline) }{ " " }{ line(&verdict.count) }</p>
             }
             { verdict::rules_notice(&page.run, page.lang) }
+            if let Some(conflict) = conflict(page) {
+                <p class="conflict c-fault">{ conflict.text(page.lang) }</p>
+            }
         </div>
     }
 }

@@ -5,7 +5,7 @@ use super::lease_pulse::{LeaseRenewal, recent_renewals};
 use crate::mon::{MonId, Monitor, RulesOff, State, Strategy};
 use crate::player::Player;
 use crate::sim::World;
-use crate::view::wording::{Lang, Line, Phrase};
+use crate::view::wording::{Lang, Line, Phrase, Said};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Annotations {
@@ -46,6 +46,11 @@ impl Annotations {
             conflicting_version: world.conflicting_commit().map(|(version, _)| version),
             rules_off: world.rules_off(),
         }
+    }
+
+    /// Returns a sentence about the latest conflicting commit, if there has been one.
+    pub fn conflict(&self) -> Option<Said> {
+        self.conflicting_version.map(|version| Phrase::Conflict.with("version", version))
     }
 
     pub(super) fn is_outdated(&self, mon: MonId) -> bool {

@@ -12,8 +12,8 @@ use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 /// Returns the [`verdict`] in the light of the current episode. Once that has concluded, only its numbers change.
 pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let mut verdict = episode_verdict(scene, now, lang);
-    if let Some(version) = scene.annotations.conflicting_version {
-        verdict.add_sentence(&Phrase::Conflict.with("version", version).text(lang), lang);
+    if let Some(conflict) = scene.annotations.conflict() {
+        verdict.add_sentence(&conflict.text(lang), lang);
     }
     verdict
 }
