@@ -133,6 +133,17 @@ test("a story that compares two runs keeps its caveat and its note, with or with
     }
   }));
 
+test("a story reaches its next note within 12 s, unless it has a speed of its own", () =>
+  withPage(LAPTOP, async (page) => {
+    for (const [speed, step] of [["", "5"], ["&speed=1", "4"]]) {
+      await page.open(`?scenario=why-admit-outsider&notes=wait&autoplay=0${speed}`);
+      await page.steps.fill("4");
+      await page.button("Continue").click();
+      await page.advance(12_500, 500);
+      assert.equal(await page.steps.inputValue(), step);
+    }
+  }));
+
 for (const [width, height, present] of [[360, 640, 0], [1024, 768, 1], [1280, 720, 1], [1920, 1080, 1]]) {
   test(`a screen of ${width} px shows the state that a note describes`, () =>
     withPage({ clock: "manual", viewport: { width, height } }, async (page) => {

@@ -13,9 +13,9 @@ use crate::page::browser::{SizeObserver, prefers_reduced_motion, scroll_into_vie
 use crate::page::state::{PageHandle, RunHandle, use_run};
 use crate::page::widgets::focus;
 
-/// Maximum time to play toward a lesson's next step before skipping to it, because the wait could take minutes.
+/// Maximum time to play toward the next step before skipping to it, because the wait could take minutes.
 const MAX_STEP_PLAYBACK_MS: u32 = 12_000;
-/// The time after which a lesson plays faster, so that it rarely has to skip.
+/// The time after which a story or lesson plays faster, so that it rarely has to skip.
 const HURRY_AFTER_MS: u32 = 8_000;
 
 /// Sends the commands that need no user input: going to a lesson's first step, starting a loop, and advancing on a
@@ -31,25 +31,29 @@ pub(super) fn use_playback(page: &PageHandle, position: &StoryPosition) {
         _ => (!position.is_advancing && has_loop()).then_some(Command::Loop),
     };
     let is_visible = use_run(&page.run, RunHandle::is_visible);
-    let delay_ms = match (is_lesson, position.is_advancing) {
-        _ if !has_next_step => None,
-        (true, true) => Some(MAX_STEP_PLAYBACK_MS),
-        (false, false) if page.auto_advance && is_visible => {
-            Some(reading_ms(&content::note_text(page).unwrap_or_default()))
-        }
-        _ => None,
+    // A story keeps the pace that its reader or its URL has chosen.
+    let has_chosen_pace = page.run.real_time_speed().is_some() || page.run.clock().speed_milli() < 1_000;
+    let is_approaching_step = has_next_step && position.is_advancing && !page.run.story().is_looping();
+    let has_time_limit = is_approaching_step && is_visible && (is_lesson || !has_chosen_pace);
+    let is_reading = has_next_step && !position.is_advancing && is_visible && !is_lesson;
+    let delay_ms = if has_time_limit {
+        Some(MAX_STEP_PLAYBACK_MS)
+    } else if is_reading && page.auto_advance {
+        Some(reading_ms(&content::note_text(page).unwrap_or_default()))
+    } else {
+        None
     };
     let (run, load_count) = (page.run.clone(), page.run.revision().loads);
     use_effect_with((immediate_command, load_count), {
         let run = run.clone();
         move |(command, _)| command.iter().for_each(|command| run.story().send(*command))
     });
-    use_effect_with((is_lesson && delay_ms.is_some(), position.step_index, load_count), {
+    use_effect_with((has_time_limit, position.step_index, load_count), {
         let run = run.clone();
-        move |(is_advancing, ..)| {
+        move |(has_time_limit, ..)| {
             let timed_run = run.clone();
             let timer =
-                is_advancing.then(|| Timeout::new(HURRY_AFTER_MS, move || timed_run.story().set_hurrying(true)));
+                has_time_limit.then(|| Timeout::new(HURRY_AFTER_MS, move || timed_run.story().set_hurrying(true)));
             move || {
                 drop(timer);
                 run.story().set_hurrying(false);
@@ -66,7 +70,7 @@ pub(super) fn use_playback(page: &PageHandle, position: &StoryPosition) {
             }
         }
     });
-    use_effect_with((delay_ms, position.step_index, load_count), move |(delay_ms, ..)| {
+    use_effect_with((delay_ms, has_time_limit, position.step_index, load_count), move |(delay_ms, ..)| {
         let timer = delay_ms.map(|delay_ms| Timeout::new(delay_ms, move || run.story().send(Command::Next)));
         move || drop(timer)
     });

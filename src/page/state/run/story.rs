@@ -10,7 +10,7 @@ use monscope_core::scenario::{Action, BadAction, Scenario};
 
 use super::{RunHandle, RunState};
 
-/// How much faster a lesson plays once a step has taken too long.
+/// How much faster a story or lesson plays once a step has taken too long.
 const HURRY_FACTOR: u64 = 4;
 
 #[derive(Default)]
@@ -85,6 +85,11 @@ impl StoryHandle<'_> {
     /// Speeds up playback toward the next step, including its elections.
     pub fn set_hurrying(&self, is_hurrying: bool) {
         self.run.0.story.is_hurrying.set(is_hurrying);
+    }
+
+    /// Whether playback is repeating a period, chosen by the story or by the user.
+    pub fn is_looping(&self) -> bool {
+        self.is_shown() && self.run.first().0.active_loop().is_some()
     }
 
     pub fn pauses_at_notes(&self) -> bool {
