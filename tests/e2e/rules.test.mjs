@@ -24,6 +24,7 @@ test("without the majority rule, a cut-off monitor leads too, and a link shows t
     await checkbox(page, "majority").uncheck();
     await page.button("Restart with these settings").click();
     await page.expectVisible(notice(page, "majority"));
+    assert.equal(await settings(page).count(), 0, "the settings would cover Why");
     await page.page.evaluate(() => {
       const { cluster } = document.querySelector("mon-scope");
       cluster.apply({ do: "partition", groups: [["a"], ["b", "c", "d", "e"]] });

@@ -44,6 +44,7 @@ test("seven monitors by connectivity, a longer lease, a slow and lossy network, 
     await expectFacts(page, "7 monitors · Tentacle · connectivity · seed 7");
     await page.hurry();
     await page.expectMonitor("g", "peon");
+    await facts(page).click();
     assert.equal(await field(page, "mon_lease").inputValue(), "10");
     await panel(page).getByRole("button", { name: "mon_lease: default 5 s" }).click();
     assert.equal(await field(page, "mon_lease").inputValue(), "5");
@@ -102,6 +103,9 @@ test("the settings go by keyboard alone, and give the focus back", () =>
     await keyboard.type("9");
     await keyboard.press("Enter");
     await expectFacts(page, "9 monitors · Luminous · classic · seed 42");
+    await panel(page).waitFor({ state: "detached" });
+    await keyboard.press("Enter");
+    await panel(page).waitFor();
     await keyboard.press("Escape");
     await panel(page).waitFor({ state: "detached" });
     assert.equal(await facts(page).evaluate((button) => button.matches(":focus")), true);
@@ -121,8 +125,10 @@ test("what was done by hand is done again, and what no longer fits is named", ()
     await expectFacts(page, "4 monitors · Luminous · classic · seed 1");
     await page.region.getByRole("status").filter({ hasText: "were removed from the script" }).waitFor();
     await page.region.getByText("kill mon.e").first().waitFor();
+    await facts(page).click();
     await panel(page).getByRole("button", { name: "Back to the previous run" }).click();
     await expectFacts(page, "5 monitors · Luminous · classic · seed 1");
+    await facts(page).click();
     await page.region.getByRole("button", { name: "Run again with seed 2" }).first().click();
     await expectFacts(page, "5 monitors · Luminous · classic · seed 2");
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(9_500));
@@ -142,6 +148,7 @@ test("a restart opens as Sandbox does, and repeats no action unless asked to", (
       assert.equal(await page.now(), 9_000);
       await page.advance(2_000);
       await page.expectMonitor("a", "leader");
+      await facts(page).click();
     }
   }));
 

@@ -1,5 +1,4 @@
-//! The settings sheet, which restarts the run with new settings. It opens beside the stage so that their effect is
-//! visible, or over the stage on a narrow page.
+//! The settings sheet, which restarts the run with new settings.
 
 mod view;
 
@@ -136,7 +135,7 @@ impl FormController {
             apply_settings(&self.page, &draft.settings, draft.keeps_actions)
         };
         if is_applied {
-            return self.after_restart(previous_run, sheet);
+            return self.after_restart(previous_run);
         }
         let invalid_field = sheet.and_then(|sheet| sheet.query_selector("[aria-invalid=true]").ok()?);
         if let Some(invalid_field) =
@@ -150,25 +149,21 @@ impl FormController {
     }
 
     /// Swaps the current run with the one before the last restart.
-    fn restore_previous(&self, target: Option<Element>) {
+    fn restore_previous(&self) {
         let Some(previous_run) = self.draft.borrow_mut().previous_run.take() else {
             return;
         };
         let current_run = self.page.run.with_player(|player| player.document());
         restart(&self.page, previous_run);
-        self.after_restart(current_run, target.and_then(|target| target.closest(".settings").ok()?));
+        self.after_restart(current_run);
     }
 
-    /// Resets the draft after a restart, and closes the sheet if it covers the stage.
-    fn after_restart(&self, previous_run: Scenario, sheet: Option<Element>) {
+    /// Resets the draft after a restart, and closes the sheet, which covers the panels that explain the new run.
+    fn after_restart(&self, previous_run: Scenario) {
         let keeps_actions = self.draft.borrow().keeps_actions;
         *self.draft.borrow_mut() =
             SettingsDraft { keeps_actions, ..SettingsDraft::new(&self.page, Some(previous_run)) };
-        let is_stage_visible = sheet.is_some_and(|sheet| {
-            let page = sheet.parent_element();
-            page.is_some_and(|page| sheet.client_width() + 8 < page.client_width())
-        });
-        self.page.dispatch(Change::ShowSettings(is_stage_visible));
+        self.page.dispatch(Change::ShowSettings(false));
     }
 }
 

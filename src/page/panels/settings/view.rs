@@ -69,9 +69,7 @@ impl SettingsForm<'_> {
             let discard = |draft: &mut SettingsDraft| draft.settings = draft.applied_settings.clone();
             self.text_button(Phrase::SetDrop, self.controller.change_callback(discard))
         } else if self.draft.previous_run.is_some() {
-            let revert =
-                |controller: &FormController, event: MouseEvent| controller.restore_previous(event.target_dyn_into());
-            self.text_button(Phrase::SetBefore, self.controller.callback(revert))
+            self.text_button(Phrase::SetBefore, self.controller.callback(|controller, _| controller.restore_previous()))
         } else {
             Html::default()
         }
