@@ -255,6 +255,17 @@ fn a_later_release_or_a_strategy_in_the_settings_turns_the_rules_back_on() {
 }
 
 #[test]
+fn turning_a_rule_off_in_the_settings_hides_the_notes() {
+    let player = Player::new(scenario::gallery::find("leader-dies").expect("a story").scenario());
+    for (is_on, keeps_notes) in [("true", true), ("false", false)] {
+        let mut settings = Settings::of(player.scenario());
+        settings.set(Setting::Rule(ElectionRule::Majority), is_on);
+        let (restarted, removed) = player.again(&settings, false).expect("valid settings");
+        assert_eq!((!restarted.notes.is_empty(), !removed.story), (keeps_notes, keeps_notes));
+    }
+}
+
+#[test]
 fn a_second_winner_is_not_called_stale() {
     let mut player =
         play("monitors 3; rule majority off; latency 50ms; at 10s partition a | b c; at 40s restart b", 45);

@@ -65,6 +65,8 @@ test("the Code tab marks the changed line, and Practice is not offered", () =>
     for (let step = 0; step < 5 && !(await changedLine.count()); step++) await page.button("Previous decision").click();
     assert.match(await changedLine.innerText(), /wait_for_all off/);
     assert.equal(await page.button("Practice").count(), 0);
+    await page.button("Read about this step").click();
+    await page.expectVisible(page.region.getByRole("dialog").getByText(/describe Ceph, with every rule on/));
   }));
 
 test("the line of a rule links to its story, which plays the changed cluster beside Ceph", () =>
@@ -120,7 +122,37 @@ test("a phone, a question and a figure all show the notice", () =>
     await page.page.goto(`${page.origin}/figure.html`);
     await page.expectVisible(notice(page, "admit_outsider"));
   }));
+
+test("Find denies a split brain only while the majority rule is on", () =>
+  withPage({}, async (page) => {
+    for (const [state, count] of [["on", 1], ["off", 0]]) {
+      await page.page.goto("about:blank");
+      await page.open(link(`monitors 3\nrule majority ${state}`));
+      const sheet = await openExperiment(page, "Find");
+      await sheet.getByRole("button", { name: "Search", exact: true }).click();
+      await sheet.getByRole("button", { name: "Open this run" }).waitFor();
+      assert.equal(await sheet.getByText(/not a split brain/).count(), count);
+    }
+  }));
+
 const outcomes = (page) => page.region.getByRole("table", { name: "Outcomes since the first quorum" });
+
+test("a story's notes replace the comparing sentence and the table, but its conflict stays after a heal", () =>
+  withPage(LAPTOP, async (page) => {
+    await page.open("?scenario=why-majority&notes=wait&autoplay=0");
+    const conflict = page.region.getByText("Conflicting commits: version 2 has two values.", { exact: true });
+    await page.steps.fill("4");
+    await page.expectVerdict("Comparison of “majority off” and “Ceph”");
+    assert.deepEqual([await outcomes(page).count(), await conflict.count()], [0, 0]);
+    await page.steps.fill("6");
+    await page.expectVisible(conflict);
+
+    await (await page.tool("Heal all")).click();
+    await page.expectVisible(page.region.getByText(/the copies still conflict/).first());
+    await page.expectVerdict("There is a conflicting commit with “majority off”");
+    assert.ok((await outcomes(page).isVisible()) && (await conflict.isVisible()));
+    page.assertNoComplaints();
+  }));
 
 test("a story that compares two runs keeps its caveat and its note, with or without steps", () =>
   withPage(LAPTOP, async (page) => {

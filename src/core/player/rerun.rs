@@ -17,11 +17,14 @@ impl Player {
     }
 
     /// Returns a scenario that restarts this run with new settings, and a summary of the parts that had to be removed.
-    /// The story is kept only if its expectations still hold. Returns `None` if the settings are invalid.
+    /// The story is kept only if the election rules are the same, and its expectations still hold. Returns `None` if
+    /// the settings are invalid.
     pub fn again(&self, settings: &Settings, keep_user_actions: bool) -> Option<(Scenario, Left)> {
         let (mut scenario, mut removed_parts) = settings.apply(&self.begun_anew(keep_user_actions))?;
         let is_story_incomplete = keep_user_actions && self.takeover_time().is_some();
-        if is_story_incomplete || !is_story_valid(&scenario) {
+        // Notes also state the rules, which no expectation checks.
+        let has_other_rules = scenario.rules_off != self.scenario.rules_off;
+        if is_story_incomplete || has_other_rules || !is_story_valid(&scenario) {
             removed_parts.story |= scenario.forget_story();
         }
         Some((scenario, removed_parts))

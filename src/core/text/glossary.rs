@@ -56,8 +56,8 @@ macro_rules! terms {
 
 terms! {
     ack "Ack" ["ack", "acks", "acked", "vote", "votes", "voted"] "cold-start":
-        "A vote. A monitor sends an ack to the candidate that it defers to. To win, a candidate needs acks from a \
-         majority of the monitors, including itself.",
+        "A vote. A monitor sends an ack to the candidate that it defers to. To win in Ceph, a candidate needs acks \
+         from a majority of the monitors, including itself.",
     bootstrap "Bootstrap" ["bootstrap", "bootstraps", "bootstrapping"] "cold-start":
         "The procedure by which a monitor starts over: it leaves the quorum and probes the other monitors. A monitor \
          bootstraps when it starts, when the monmap changes, and after a timeout such as the lease timeout.",
@@ -80,7 +80,7 @@ terms! {
          their data. Updating any of these maps requires a quorum.",
     commit "Commit" ["commit", "commits", "committed"] "commit-lost-leader":
         "The step that makes a change final. The leader commits a change after every member of the quorum has \
-         accepted it. A committed change survives any later election.",
+         accepted it. In Ceph, a committed change survives any later election.",
     score "Connection score" ["connection score", "score", "scores"] "broken-link-connectivity":
         "A number from 0 to 1, based on pings, that shows how reliably one monitor has been able to reach another. The \
          connectivity strategy prefers the candidate with the highest total score.",
@@ -98,8 +98,8 @@ terms! {
          rank; the disallow strategy does the same but excludes the monitors that you list. The connectivity strategy \
          prefers the monitor with the best connection score.",
     election_timeout "Election timeout" ["election timeout"] "leader-dies":
-        "How long a candidate waits for votes: 5 s by default. A candidate wins immediately if every monitor in the \
-         monmap acks it. Otherwise, the candidate waits for the timeout and wins if it has a majority.",
+        "How long a candidate waits for votes: 5 s by default. In Ceph, a candidate wins immediately if every monitor \
+         in the monmap acks it. Otherwise, the candidate waits for the timeout and wins if it has a majority.",
     epoch "Epoch" ["epoch", "epochs"] "cold-start":
         "A number that identifies an election round. It is an odd number during an election, and an even number once a \
          leader is elected, unless the cluster has only one monitor. The epoch never decreases, but it can skip \
@@ -123,8 +123,8 @@ terms! {
         "A message sent to a candidate that lacks a feature required by the other monitors. A monitor that receives a \
          nak shuts down.",
     partition "Network partition" ["network partition", "partition", "partitioned"] "minority-cut-off":
-        "A network failure that splits the monitors into groups that cannot reach each other. Only a group that \
-         contains a majority can form a quorum.",
+        "A network failure that splits the monitors into groups that cannot reach each other. In Ceph, only a group \
+         that contains a majority can form a quorum.",
     osd "OSD" ["osd", "osds"] "no-majority":
         "Object Storage Daemon: a daemon that stores the cluster's data, usually on one disk. Clients exchange data \
          with the OSDs directly, not through the monitors.",
@@ -144,8 +144,8 @@ terms! {
         "In an election, a monitor proposes itself by asking the others for their votes. In Paxos, the leader proposes \
          a change by asking the peons to accept it.",
     quorum "Quorum" ["quorum", "quorums"] "no-majority":
-        "The leader and its peons, which together must be a majority of the monitors in the monmap. Without a quorum, \
-         map updates are blocked and new clients cannot connect.",
+        "The leader and its peons, which in Ceph must together be a majority of the monitors in the monmap. Without a \
+         quorum, map updates are blocked and new clients cannot connect.",
     rank "Rank" ["rank", "ranks"] "leader-dies":
         "A monitor's position in the monmap, starting from 0. With the classic strategy, the participating monitor \
          with the lowest rank wins the election. The other strategies can exclude a monitor or prefer one that is \

@@ -33,6 +33,7 @@ phrases! {
     LearnRules = "Why these rules?",
     CodeRuleOff = "{rule} off",
     CodeWhyRule = "Why this rule?",
+    ReferenceDescribesCeph = "The guide and the reference below describe Ceph, with every rule on.",
     ReasonMajorityWins = "That is a majority, so it wins immediately.",
     ReasonTooFewVotes = "It keeps waiting, because it needs {n} votes.",
     ReasonAnyVotes = "It keeps waiting, but any number of votes wins when its election timer fires.",
@@ -59,8 +60,8 @@ phrases! {
     EffectWaitForAll = "With {rule} off, a majority wins at once. A voter whose ack comes later is left out, and \
         calls a new election.",
     EffectVoterGrace = "With {rule} off, a voter can time out before the victory message arrives.",
-    EffectAdmitOutsider = "With {rule} off, a monitor that is behind must count up to the quorum's epoch, one failed \
-        round at a time.",
+    EffectAdmitOutsider = "With {rule} off, the quorum ignores a monitor that is behind, and each failed round \
+        raises that monitor's epoch by only 2.",
     EndSeveralLeaders = "{mons} are each leading a working quorum.",
     EndSeparateQuorums = "The quorums have no member in common, so they can commit conflicting updates.",
     EndQuorumsDoNotProbe = "A monitor in a quorum does not probe, so the quorums do not find each other.",

@@ -316,7 +316,7 @@ phrases! {
     InspectChanged = "changed",
     WhatIfHead = "What if I lose a monitor?",
     WhatIfSettles = "Waiting for the cluster to settle …",
-    WhatIfHopeless = "In its current state, this cluster cannot reach a stable quorum.",
+    WhatIfHopeless = "In its current state, this cluster cannot settle on one stable quorum.",
     WhatIfNoSpare = "There is no monitor to spare: if {=strong}one{/} fails, the cluster may lose quorum.",
     WhatIfSpareOne = "You can lose {=strong}one more{/} monitor and keep a quorum. Losing {=strong}two more{/} \
         monitors can break the quorum.",
@@ -329,11 +329,12 @@ phrases! {
     WhatIfSeconds = "map updates blocked",
     WhatIfWaits = "…",
     WhatIfNobody = "{=fault}no leader{/}: {left} of {all} monitors left, {need} needed",
-    WhatIfNever = "{=fault}no stable quorum{/}, although {left} of {all} monitors remain",
+    WhatIfNever = "{=fault}no single stable quorum{/}, although {left} of {all} monitors remain",
     WhatIfOpen = "Open",
     WhatIfOpenSays = "Open the simulation in which the cluster loses {mons} ({leader} leads after {span})",
     WhatIfOpenNobody = "Open the simulation in which the cluster loses {mons}: no leader, {left} left",
-    WhatIfOpenUnstable = "Open the simulation in which the cluster loses {mons}: no stable quorum, {left} left",
+    WhatIfOpenUnstable = "Open the simulation in which the cluster loses {mons}: no single stable quorum, \
+        {left} left",
     WhatIfRange = "{least} to {most} s",
     WhatIfRun = "Losing {mons}",
     WhatIfPairs = "Pairs",

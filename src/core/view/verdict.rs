@@ -4,7 +4,7 @@
 pub use super::action_text::{Telling, action, did, loss_words, range_words};
 use super::stage::scene::{MonScene, Scene};
 use super::wording::{Lang, Line, Phrase, Role, Said, Tone, rounded_seconds};
-use crate::mon::{MonId, Span, Time};
+use crate::mon::{ElectionRule, MonId, Span, Time};
 use crate::scenario::{Action, StateName};
 
 /// The time after which an unfinished first election is reported as an outage.
@@ -168,13 +168,20 @@ impl VerdictBuilder<'_> {
         })
     }
 
+    /// Returns whether a monitor outside the working quorum is a leader from the past.
+    fn is_stale_leader(&self, mon: &MonScene) -> bool {
+        // Without the majority rule, it can instead be a new winner that is forming a quorum of its own.
+        let may_be_new = !mon.active && self.scene.annotations.rules_off.contains(ElectionRule::Majority);
+        mon.state == Some(StateName::Leader) && mon.epoch.is_some() && !may_be_new
+    }
+
     fn describe_quorum(&self, leader: &MonScene, names_stale_leader: bool) -> Line {
         let is_out_of_quorum = |mon: &&MonScene| mon.rank.is_some_and(|rank| !leader.quorum.contains(rank));
         let out_of_quorum: Vec<&MonScene> = self.scene.monitors.iter().filter(is_out_of_quorum).collect();
         let names = self.scene.names_of(leader.quorum);
         let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
         let mut line = phrase.with("quorum", names).with("n", leader.quorum.len() as u64).line(self.lang);
-        let stale_leader = out_of_quorum.iter().find(|mon| mon.state == Some(StateName::Leader) && mon.epoch.is_some());
+        let stale_leader = out_of_quorum.iter().find(|mon| self.is_stale_leader(mon));
         let detail = match stale_leader.filter(|_| names_stale_leader) {
             Some(mon) => leader_line(Phrase::VerdictLost, mon, self.lang),
             None if out_of_quorum.is_empty() => return line,

@@ -2,7 +2,7 @@
 
 use monscope_core::experiment::{FaultKind, GoalPreset, SearchSpec};
 use monscope_core::internal::clock_jump_caveat;
-use monscope_core::mon::Time;
+use monscope_core::mon::{ElectionRule, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario;
 use monscope_core::text::{Lang, Phrase, Said};
@@ -82,7 +82,8 @@ impl FindForm {
 
 pub struct FindResults {
     goal: Said,
-    preset: Option<GoalPreset>,
+    /// Whether the goal is two leaders, and the majority rule keeps them from both committing.
+    seeks_harmless_leaders: bool,
     finished_runs: u32,
     max_runs: u32,
     is_comparison: bool,
@@ -125,9 +126,10 @@ fn start_search(handle: &FindHandle) -> Result<(), Said> {
     let preset = handle.state().form.preset;
     let scenario = handle.page.run.with_player(Player::as_made);
     let is_comparison = !scenario.compare.is_empty();
+    let needs_majority = !scenario.rules_off.contains(ElectionRule::Majority);
     let results = FindResults {
         goal,
-        preset,
+        seeks_harmless_leaders: preset == Some(GoalPreset::TwoLeaders) && needs_majority,
         finished_runs: 0,
         max_runs: spec.runs,
         is_comparison,
@@ -227,7 +229,7 @@ fn render_results(handle: &FindHandle, results: &FindResults) -> Option<Html> {
     Some(html! {
         <>
             { outcome }
-            if report.found.is_ok() && results.preset == Some(GoalPreset::TwoLeaders) {
+            if report.found.is_ok() && results.seeks_harmless_leaders {
                 <p>{ lang.say(Phrase::FindNoSplitBrain) }</p>
             }
             if let Some(caveat) = results.release_caveat {

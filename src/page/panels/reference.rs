@@ -46,10 +46,14 @@ pub fn ReferenceDialog(props: &ReferenceProps) -> Html {
         Some(None) => html! { <p role="alert">{ lang.say(Phrase::ManualUnavailable) }</p> },
         None => html! { <p role="status">{ lang.say(Phrase::ManualLoading) }</p> },
     };
+    let has_rule_off = page.run.with_player(|player| !player.scenario().rules_off.is_empty());
     let children = html! {
         <div class="reference" tabindex="0">
             <dl>{ branch_entry(current_branch, Some("here")) }</dl>
             { listing_view(page, current_branch) }
+            if has_rule_off {
+                <p>{ lang.say(Phrase::ReferenceDescribesCeph) }</p>
+            }
             <div class="manual">{ explanation }</div>
             <h3>{ lang.say(Phrase::ReferenceTitle) }</h3>
             <p>{ lang.say(Phrase::ReferenceHint) }</p>
