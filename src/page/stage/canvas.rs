@@ -107,6 +107,8 @@ pub fn read_palette(element: &Element) -> Option<Palette> {
     let probe_element = element.owner_document()?.create_element("i").ok()?;
     let probe_element: HtmlElement = probe_element.dyn_into().ok()?;
     probe_element.set_hidden(true);
+    // Under forced colors, the browser would otherwise report the system's text color for every hue.
+    probe_element.style().set_property("forced-color-adjust", "none").ok()?;
     element.append_child(&probe_element).ok()?;
     let style = window()?.get_computed_style(&probe_element).ok()??;
     // Reading or setting a standard property cannot fail.
