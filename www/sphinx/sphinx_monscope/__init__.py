@@ -73,4 +73,4 @@ def setup(app: Sphinx) -> dict[str, Any]:
     files.setup(app)
     options.setup(app)
     version = files.extension_version()
-    return {"version": version, "env_version": 4, "parallel_read_safe": True, "parallel_write_safe": True}
+    return {"version": version, "env_version": 5, "parallel_read_safe": True, "parallel_write_safe": True}

@@ -14,6 +14,7 @@ from sphinx.util.docutils import ReferenceRole, SphinxDirective
 from . import files
 from .options import ATTRIBUTES, FIGURE_ATTRIBUTES, link_attributes, milliseconds, one_of, remember, warn
 from .page import mon_figure, mon_link, monscope
+from .scenario import has_questions
 
 if TYPE_CHECKING:
     from sphinx.environment import BuildEnvironment
@@ -70,6 +71,7 @@ class ScenarioDirective(SphinxDirective):
             attributes=self.attributes,
             scenario=self.scenario,
             text=self.text,
+            is_lesson=has_questions(self.text),
             image=self.image,
             still=self.still,
             option_locations={name: self.option_location(name) for name in self.options},

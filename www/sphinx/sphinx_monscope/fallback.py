@@ -1,8 +1,10 @@
-"""The content for output without scripts: a picture, the scenario's text, and a link to the full page."""
+"""The content for output without scripts: a picture, the scenario's text, and a link to the full page.
+
+The text, a link that contains it, and an animation would each reveal the answers of a lesson, so a lesson has none.
+"""
 
 from __future__ import annotations
 
-import json
 import re
 from contextlib import suppress
 from typing import TYPE_CHECKING
@@ -13,6 +15,7 @@ from . import files
 from .checker import Figure, locate
 from .options import milliseconds, warn
 from .page import mon_figure, public_address, wishes
+from .scenario import title_of
 
 if TYPE_CHECKING:
     from sphinx.config import Config
@@ -21,27 +24,19 @@ if TYPE_CHECKING:
 #: An error of the CLI: its line in the scenario, and its message with any advice.
 CLI_ERROR = re.compile(r"^error: (?:standard input: line (\d+)(?:, column \d+)?: )?(.*(?:\nhelp: .*)*)", re.MULTILINE)
 
-#: A title in quotes, or the rest of its line up to a comment: that begins after a blank, and `Rack #4` has none.
-TITLE = re.compile(r'(?im)^[ \t]*title[:\uff1a \t]+(?:("(?:[^"\\]|\\.)*")|(.*?))(?:[ \t]+#(?!\d).*)?[ \t]*$')
-
-
-def title_of(text: str) -> str:
-    """The title of a scenario, in either form; empty if it has none."""
-    try:
-        document = json.loads(text)
-    except ValueError:
-        found = TITLE.search(text)
-        quoted, plain = found.groups() if found else (None, "")
-        return json.loads(quoted, strict=False) if quoted else plain
-    title = document.get("title") if isinstance(document, dict) else None
-    return title if isinstance(title, str) else ""
+#: Replaces the text and the link of a lesson.
+LESSON_NOTICE = {
+    "en": "{title}: this lesson is interactive. Open the HTML version of this documentation with JavaScript enabled.",
+    "zh": "{title}\uff1a这是交互式课程。请启用 JavaScript 并打开本文档的 HTML 版本。",
+}
 
 
 def add_fallback(env: BuildEnvironment, figure: Figure) -> None:
     node = figure.node
     is_figure = isinstance(node, mon_figure)
     picture = node["image"]
-    if not picture and figure.has_valid_scenario:
+    # A figure cannot run a lesson, and its picture could show any time.
+    if not picture and figure.has_valid_scenario and not (is_figure and node["is_lesson"]):
         try:
             picture = draw_figure(env, figure) if is_figure else draw_application(env, figure)
         except files.CommandError as error:
@@ -53,12 +48,23 @@ def add_fallback(env: BuildEnvironment, figure: Figure) -> None:
     has_own_view = node["image"] or (is_figure and picture and view_options(env.config, node["attributes"]))
     title = title_of(node["text"]) or "A cluster of Ceph monitors"
     node.extend(nodes.image(uri=uri, alt=title) for uri in (picture, "" if has_own_view else node["still"]) if uri)
-    if node["text"]:
+    if node["text"] and not node["is_lesson"]:
         node += nodes.literal_block(node["text"], node["text"], language="text")
-    if url := figure_url(env.config, figure) if is_figure else application_url(env.config, figure):
+    if node["is_lesson"] and node["scenario"]:
+        node += lesson_notice(env.config, title)
+    elif url := figure_url(env.config, figure) if is_figure else application_url(env.config, figure):
         node += nodes.paragraph("", "", nodes.reference("", f"Open the simulation: {title}", refuri=url))
     for child in node.children:
         child.source, child.line = node.source, node.line
+
+
+def lesson_notice(config: Config, title: str) -> nodes.paragraph:
+    notice = LESSON_NOTICE.get(config.language[:2], LESSON_NOTICE["en"]).format(title=title)
+    paragraph = nodes.paragraph("", notice)
+    # The page's own URL depends on the HTML builder, which is unknown here.
+    if config.html_baseurl:
+        paragraph += [nodes.Text(" "), nodes.reference("", config.html_baseurl, refuri=config.html_baseurl)]
+    return paragraph
 
 
 def draw_application(env: BuildEnvironment, figure: Figure) -> str:
@@ -67,7 +73,9 @@ def draw_application(env: BuildEnvironment, figure: Figure) -> str:
         return ""
     if not scenario:
         return files.draw(env, [attributes["scenario"], *seed], "") if seed and "scenario" in attributes else ""
-    return files.draw(env, ["-", "--moving", "--notes", "--theme", attributes.get("theme", "auto"), *seed], scenario)
+    # A question can come at any time, so only the start is certain to precede its answer.
+    view = ["--at=0s"] if figure.node["is_lesson"] else ["--moving", "--notes"]
+    return files.draw(env, ["-", *view, "--theme", attributes.get("theme", "auto"), *seed], scenario)
 
 
 def draw_figure(env: BuildEnvironment, figure: Figure) -> str:

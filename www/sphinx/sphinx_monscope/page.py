@@ -33,7 +33,8 @@ NEEDS_CONVERTER = (
 class monscope(nodes.General, nodes.Element):  # noqa: N801 (docutils calls visitors by this name)
     """A cluster. ``attributes`` are the element's, ``scenario`` is its text, the children are for those without it;
     with ``has_poster`` the picture among them is seen until the cluster is there. ``image`` is the author's picture,
-    ``still`` is the packaged one, and ``text`` is the scenario, even a built-in one, if known."""
+    ``still`` is the packaged one, and ``text`` is the scenario, even a built-in one, if known. With
+    ``is_lesson``, the scenario has questions, and readers must not see its text."""
 
 
 class mon_figure(monscope):  # noqa: N801
@@ -89,6 +90,10 @@ def image_tag(writer: Any, image: nodes.image) -> str:
     return f'<img src="{url}" alt="{alt}" width="100%" loading="lazy">'
 
 
+def scenario_tag(writer: Any, node: nodes.Element, is_hidden: bool) -> str:
+    return f"<pre{' hidden' if is_hidden else ''}>{writer.encode(node['scenario'])}</pre>"
+
+
 def fallback(writer: Any, image: nodes.image | None) -> str:
     """What the element shows until it is defined. It never reads a ``<figure>`` as scenario text."""
     picture = "" if image is None else image_tag(writer, image)
@@ -110,7 +115,7 @@ def visit_html(writer: Any, node: nodes.Element) -> None:
     writer.body.append(writer.starttag(node, "mon-scope", "", **attributes))
     if node["scenario"]:
         # It is the element's text, which readers without scripts see as well: once is enough.
-        writer.body.append(f"<pre>{writer.encode(node['scenario'])}</pre>")
+        writer.body.append(scenario_tag(writer, node, is_hidden=node["is_lesson"]))
         node.children = [child for child in node.children if not isinstance(child, nodes.literal_block)]
     writer.body.append(f"{fallback(writer, image)}</mon-scope>\n<noscript>\n")
 
@@ -126,8 +131,13 @@ def visit_figure(writer: Any, node: mon_figure) -> None:
     writer.body.append(writer.starttag(node, "mon-figure", "", **node["attributes"]))
     picture = "".join(image_tag(writer, image) for image in node.findall(nodes.image))
     if node["scenario"]:
-        writer.body.append(f"<pre{' hidden' if picture else ''}>{writer.encode(node['scenario'])}</pre>")
+        writer.body.append(scenario_tag(writer, node, is_hidden=bool(picture) or node["is_lesson"]))
     writer.body.append(f"{picture}</mon-figure>\n")
+    if node["is_lesson"]:
+        writer.body.append("<noscript>\n")
+        for notice in node.findall(nodes.paragraph):
+            notice.walkabout(writer)
+        writer.body.append("</noscript>\n")
     raise nodes.SkipNode
 
 
@@ -148,7 +158,8 @@ def visit_book(_writer: Any, _node: nodes.Element) -> None:
 def visit_text(_writer: Any, node: nodes.Element) -> None:
     """Plain text has no links, and man pages hide where they lead: the address is said."""
     for link in list(node.findall(nodes.reference)):
-        link.parent.replace(link, nodes.Text(f"{link.astext()} <{link['refuri']}>"))
+        text, url = link.astext(), link["refuri"]
+        link.parent.replace(link, nodes.Text(f"<{url}>" if text == url else f"{text} <{url}>"))
 
 
 class FigureConverter(ImageConverter):
@@ -178,6 +189,9 @@ def prepare_output(app: Sphinx, doctree: nodes.document, _name: str) -> None:
     for node in list(doctree.findall(monscope)):
         had_picture = node.next_node(nodes.image) is not None
         choose_picture(app.builder, node)
+        if node["is_lesson"] and not is_page(app.builder):
+            # The XML builders write every attribute.
+            node["scenario"] = node["text"] = ""
         if is_page(app.builder) or not isinstance(node, mon_figure):
             continue
         if app.builder.format in ("html", "latex"):
