@@ -56,6 +56,7 @@ const linkStyles = sheetsOf(`
   @media (forced-colors: active) {
     ${LINK}[aria-current=step] { outline: 2px solid Highlight; }
     ${LINK}:not([data-mon])::before { background: LinkText; }
+    ${LINK}[data-mon][data-state]::before { forced-color-adjust: none; }
   }
   ${LINK}[aria-busy] { outline-style: dashed; cursor: progress; }
   ${LINK}[data-mon] {
