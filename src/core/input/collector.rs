@@ -162,7 +162,8 @@ impl Sink for Collector {
         if file.is_skipped {
             return self.problems.push((file_index, own_file_warning()));
         }
-        let is_exported_page = matches!(file.exported_page.scenario, Some(Ok(_)));
+        let exported_scenario = file.exported_page.finish();
+        let is_exported_page = matches!(exported_scenario, Some(Ok(_)));
         let name = self.evidence.files.last().cloned().unwrap_or_default();
         let file_name = file_names::parse(&name);
         self.guessed_monitors.extend(parsed_log.guessed_writer.map(|name| (file_index, name)));
@@ -173,12 +174,12 @@ impl Sink for Collector {
 
         let mut error = None;
         let mut is_partly_read = matches!(problem, Some(Problem::Truncated | Problem::Damaged));
-        if let Some(Err(export_error)) = &file.exported_page.scenario {
+        if let Some(Err(export_error)) = &exported_scenario {
             error = Some(export_error.clone());
         } else if file.status_text.is_too_long {
             error = Some(unusable_input_error(Phrase::GivenLong));
         } else if file.text_line_count > 0 && !file.is_other_daemon_log {
-            let text = match file.exported_page.scenario.take() {
+            let text = match exported_scenario {
                 Some(Ok(text)) => document::mask_secret_keys(&text).unwrap_or(text),
                 _ => file.status_text.take(),
             };

@@ -8,50 +8,191 @@ use crate::text::Phrase;
 const CONTENT_ID: &str = "monscope-content";
 const VERSION: &str = "1";
 
+/// The elements in which markup is only text, or is not part of the document.
+const OPAQUE_ELEMENTS: [&str; 10] =
+    ["iframe", "noembed", "noframes", "noscript", "script", "style", "template", "textarea", "title", "xmp"];
+
+/// Quoted values are cut off when a tag has this length, because `srcdoc` can have a whole page.
+const MAX_TAG_BYTES: usize = 4_096;
+
 /// Returns the scenario's text, or `None` if `html` is not an exported web page.
 pub fn exported_scenario(html: &str) -> Option<Result<String, DocError>> {
-    let html = Some(html.trim_start_matches('\u{feff}').trim_start()).filter(|html| html.starts_with('<'))?;
-    let (version, content) = html.split("<script").skip(1).find_map(|element| {
-        let (attributes, content) = element.split_once('>')?;
-        attribute(attributes, "id").filter(|id| *id == CONTENT_ID)?;
-        Some((attribute(attributes, "data-version")?, content))
-    })?;
-    let text = content.split_once("</script").and_then(|(encoded, _)| percent_decode(encoded.trim(), false).ok());
-    let problem = match text {
-        _ if version != VERSION && version.parse::<u32>().is_ok_and(|number| number > 0) => Phrase::ExportedLater,
-        Some(text) if version == VERSION && !text.is_empty() => return Some(Ok(text)),
-        Some(_) if version == VERSION => Phrase::ExportedEmpty,
-        _ => Phrase::ExportedDamaged,
-    };
-    Some(Err(DocError::new(Place::NOWHERE, problem)))
+    let html = html.trim_start_matches('\u{feff}').trim_start();
+    if !html.starts_with('<') {
+        return None;
+    }
+    let mut scanner = Scanner::default();
+    scanner.feed(html);
+    scanner.into_scenario()
 }
 
 /// Finds the scenario in a file that is read line by line.
 #[derive(Default)]
 pub(super) struct ExportedPageFilter {
     is_markup: Option<bool>,
-    pub scenario: Option<Result<String, DocError>>,
+    scanner: Scanner,
 }
 
 impl ExportedPageFilter {
     /// Whether this line has the scenario, or the application that follows it.
     pub fn should_skip(&mut self, line: &[u8]) -> bool {
         self.is_markup = self.is_markup.or_else(|| line.trim_ascii_start().first().map(|byte| *byte == b'<'));
-        if self.is_markup == Some(true) && self.scenario.is_none() {
-            self.scenario = exported_scenario(&String::from_utf8_lossy(line));
+        if self.is_markup == Some(true) {
+            self.scanner.feed(&String::from_utf8_lossy(line));
+            self.scanner.feed("\n");
         }
-        self.scenario.is_some()
+        matches!(self.scanner, Scanner::Content { .. })
+    }
+
+    /// Ends the file, and returns the same as [`exported_scenario`].
+    pub fn finish(&mut self) -> Option<Result<String, DocError>> {
+        std::mem::take(&mut self.scanner).into_scenario()
     }
 }
 
-/// Returns a value that has no spaces. A site's minifier may have removed its quotes.
-fn attribute<'a>(attributes: &'a str, name: &str) -> Option<&'a str> {
-    let value = attributes.split_whitespace().find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?;
-    Some(value.trim_matches(['"', '\'']))
+/// Follows just enough of HTML's syntax to tell the scenario's element from a quotation of it. A complete parser would
+/// add too much to the page's wasm.
+#[derive(Default)]
+enum Scanner {
+    #[default]
+    Text,
+    Comment,
+    StartTag(StartTag),
+    /// Inside the opaque element with this name.
+    Opaque(&'static str),
+    /// Inside or after the scenario's element.
+    Content {
+        version: String,
+        encoded: String,
+        is_complete: bool,
+    },
+}
+
+impl Scanner {
+    /// Reads the next part of the file. Parts must be split at line breaks.
+    fn feed(&mut self, mut text: &str) {
+        while let Some(rest) = self.advance(text) {
+            text = rest;
+        }
+    }
+
+    /// Reads up to the next change of state, and returns the text after it.
+    fn advance<'a>(&mut self, text: &'a str) -> Option<&'a str> {
+        match self {
+            Self::Text => {
+                let (_, rest) = text.split_once('<')?;
+                if rest.starts_with("!--") {
+                    *self = Self::Comment;
+                } else if rest.starts_with(|c: char| c.is_ascii_alphabetic()) {
+                    *self = Self::StartTag(StartTag::default());
+                }
+                Some(rest)
+            }
+            Self::Comment => {
+                let (_, rest) = text.split_once("-->")?;
+                *self = Self::Text;
+                Some(rest)
+            }
+            Self::StartTag(tag) => {
+                let rest = tag.read(text)?;
+                *self = tag.next_state();
+                Some(rest)
+            }
+            Self::Opaque(name) => {
+                let end = find_end_tag(text, name)?;
+                *self = Self::Text;
+                Some(&text[end..])
+            }
+            Self::Content { is_complete: true, .. } => None,
+            Self::Content { encoded, is_complete, .. } => {
+                let end = find_end_tag(text, "script");
+                encoded.push_str(&text[..end.unwrap_or(text.len())]);
+                *is_complete = end.is_some();
+                None
+            }
+        }
+    }
+
+    fn into_scenario(self) -> Option<Result<String, DocError>> {
+        let Self::Content { version, encoded, is_complete } = self else { return None };
+        let problem = match percent_decode(encoded.trim(), false) {
+            _ if version != VERSION && version.parse::<u32>().is_ok_and(|number| number > 0) => Phrase::ExportedLater,
+            Err(_) => Phrase::ExportedDamaged,
+            Ok(_) if version != VERSION || !is_complete => Phrase::ExportedDamaged,
+            Ok(text) if text.is_empty() => Phrase::ExportedEmpty,
+            Ok(text) => return Some(Ok(text)),
+        };
+        Some(Err(DocError::new(Place::NOWHERE, problem)))
+    }
+}
+
+/// A start tag, normalized to `name attribute=value …`: in lowercase, without quotes, and with no space in a value.
+#[derive(Default)]
+struct StartTag {
+    text: String,
+    open_quote: Option<char>,
+}
+
+impl StartTag {
+    /// Returns the text after the tag, or `None` if the tag continues in the next part.
+    fn read<'a>(&mut self, text: &'a str) -> Option<&'a str> {
+        for (index, character) in text.char_indices() {
+            match self.open_quote {
+                Some(quote) => self.push_quoted(character, quote),
+                None if character == '>' => return Some(&text[index + 1..]),
+                None => self.push_unquoted(character),
+            }
+        }
+        None
+    }
+
+    fn push_quoted(&mut self, character: char, quote: char) {
+        if character == quote {
+            self.open_quote = None;
+            self.text.push(' ');
+        } else if !character.is_whitespace() && self.text.len() < MAX_TAG_BYTES {
+            self.text.push(character);
+        }
+    }
+
+    fn push_unquoted(&mut self, character: char) {
+        let expects_value = self.text.ends_with('=');
+        match character {
+            '"' | '\'' if expects_value => self.open_quote = Some(character),
+            _ if expects_value && character.is_whitespace() => {}
+            '=' => {
+                self.text.truncate(self.text.trim_end().len());
+                self.text.push('=');
+            }
+            _ => self.text.push(character.to_ascii_lowercase()),
+        }
+    }
+
+    fn attribute(&self, name: &str) -> Option<&str> {
+        self.text.split_whitespace().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
+    }
+
+    fn next_state(&self) -> Scanner {
+        let name = self.text.split_whitespace().next().unwrap_or_default();
+        if name == "script"
+            && self.attribute("id") == Some(CONTENT_ID)
+            && let Some(version) = self.attribute("data-version")
+        {
+            return Scanner::Content { version: version.to_owned(), encoded: String::new(), is_complete: false };
+        }
+        OPAQUE_ELEMENTS.into_iter().find(|element| *element == name).map_or(Scanner::Text, Scanner::Opaque)
+    }
+}
+
+/// Returns the position of `</name`, in any letter case.
+fn find_end_tag(text: &str, name: &str) -> Option<usize> {
+    let starts_with_name = |rest: &str| rest.get(..name.len()).is_some_and(|word| word.eq_ignore_ascii_case(name));
+    text.match_indices("</").map(|(index, _)| index).find(|index| starts_with_name(&text[index + 2..]))
 }
 
 #[cfg(test)]
 mod tests {
+    use super::{ExportedPageFilter, MAX_TAG_BYTES, exported_scenario};
     use crate::input::document::Document;
     use crate::input::{Reader, read};
     use crate::scenario::{DocError, Place, Scenario};
@@ -81,6 +222,46 @@ mod tests {
         let minified = html.replace(['"', '\n'], "");
         for html in [format!("\u{feff}{}", html.replace('\n', "\r\n")), minified, html] {
             assert_eq!(read_in_every_way(&html), read("title 选 <b>\nmonitors 3"));
+        }
+    }
+
+    #[test]
+    fn a_reformatted_page_is_still_an_export() {
+        let html = page("1", "monitors%203");
+        for (original, replacement) in [
+            ("\" ", "\"\n      "),
+            ("\">", "\"\n    >"),
+            ("monitors%203", "\n      monitors%203\n    "),
+            ("=\"", " =\n\""),
+            ("\"", "'"),
+            ("script", "SCRIPT"),
+            (" id=", " ID="),
+            ("</script>", "</script\n>"),
+            ("type=\"text/plain\"", "title=\"a > b\""),
+            ("<title>", "<!-->\n<!-- a\n<style> --><style>a > b { content: '<!--' }\n</style>< <title>"),
+        ] {
+            let reformatted = html.replace(original, replacement);
+            assert_eq!(read_in_every_way(&reformatted), read("monitors 3"), "{reformatted}");
+        }
+    }
+
+    #[test]
+    fn a_page_that_only_quotes_an_export_is_not_one() {
+        let element = "<script id=\"monscope-content\" data-version=\"1\">monitors%205</script>";
+        let padding = "<p>\n".repeat(MAX_TAG_BYTES);
+        for quotation in [
+            format!("<iframe srcdoc='{element}'></iframe>"),
+            format!("<iframe\nsrcdoc = '{padding}{element}' title='>{element}'></iframe>"),
+            format!("<!--\n{element}\n-->"),
+            format!("<textarea>{element}</textarea>"),
+            format!("<template>\n{element}</template>"),
+            format!("<script>const page = `{}`;</script>", element.replace("</", "<\\/")),
+        ] {
+            let html = format!("<!doctype html>\n{quotation}\n");
+            let mut filter = ExportedPageFilter::default();
+            assert!(!html.lines().any(|line| filter.should_skip(line.as_bytes())), "{quotation}");
+            assert_eq!(exported_scenario(&html), None, "{quotation}");
+            assert_eq!(read_in_every_way(&(html + &page("1", "monitors%203"))), read("monitors 3"), "{quotation}");
         }
     }
 

@@ -311,6 +311,17 @@ fn blocks_that_an_older_folder_cannot_read_are_unchecked() {
 }
 
 #[test]
+fn a_page_that_quotes_an_export_still_has_its_figures_checked() {
+    let project = Project::new();
+    let export = "<script id=\"monscope-content\" data-version=\"1\">monitors%203</script>";
+    let figure = "<mon-figure>monitors 3\nexpect at 9s leader b</mon-figure>";
+    for quotation in [format!("<iframe srcdoc='{export}'></iframe>"), format!("<!-- {export} -->")] {
+        project.write_page(format!("{quotation}\n{figure}"));
+        project.check("site", 1, &["1 figure"]);
+    }
+}
+
+#[test]
 fn an_exported_page_fails_only_if_it_is_named() {
     let project = Project::new();
     let export = |version: u8, scenario: &str| {
