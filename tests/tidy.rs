@@ -24,7 +24,7 @@ const CORE_DEPENDENCIES: DependencyRules = &[
     ("player", &["mon", "scenario", "sim", "text"]),
     ("editor", &["input", "mon", "player", "scenario", "text"]),
     ("lesson", &["mon", "player", "scenario", "text"]),
-    ("share", &["editor", "input", "lesson", "mon", "player", "scenario", "text"]),
+    ("share", &["editor", "figure", "lesson", "mon", "player", "scenario", "text"]),
 ];
 
 const PAGE_DEPENDENCIES: DependencyRules = &[

@@ -1,7 +1,7 @@
 //! Decides what the recipient of a link, an embed or an exported file gets.
 
 use crate::editor::Draft;
-use crate::input::mask_secret_keys;
+use crate::figure::spec::{FigureSpec, without_secrets};
 use crate::lesson::Lesson;
 use crate::mon::Time;
 use crate::player::Player;
@@ -47,46 +47,86 @@ pub struct Shared {
 
 impl Shared {
     pub fn new(sender: &Sender<'_>, opening: Opening) -> Self {
-        let Sender { player, lesson, draft, .. } = *sender;
+        let Sender { player, lesson, draft, is_course_lesson } = *sender;
         let has_actions = player.by_hand() > 0;
-        // Actions in a draft's preview are a trial, so the draft has no moment that matches the sender's.
-        let is_trial = has_actions && draft.is_some();
-        let mut omissions = Vec::from_iter(draft.and_then(Draft::omission));
-        omissions.extend(is_trial.then(|| Phrase::ShareOmitsTrial.into()));
-        let mut scenario = match draft {
-            Some(draft) => draft.analysis().scenario.as_ref().unwrap_or(draft.run()).clone(),
-            None if has_actions => player.document(),
-            None => Scenario { engine: Some(ENGINE), ..player.begun_anew(false) },
+        let mut shared = match draft {
+            Some(draft) => Self::from_draft(player, draft),
+            None if has_actions => {
+                let is_built_in = is_course_lesson || is_built_in_story(player.scenario());
+                Self::from_changed_run(player, player.document(), is_built_in)
+            }
+            None => {
+                let scenario = Scenario { engine: Some(ENGINE), ..player.begun_anew(false) };
+                let built_in = player.built_in().filter(|entry| entry.scenario().overlays == scenario.overlays);
+                Self { built_in, ..Self::from_run(player, scenario) }
+            }
         };
-        let has_story = |scenario: &Scenario| !scenario.notes.is_empty() || !scenario.asks.is_empty();
-        // Even an earlier note can be false now, because notes also say what will happen.
-        if has_actions && !is_trial {
-            scenario.forget_story();
-            omissions.extend(has_story(player.scenario()).then(|| Phrase::ShareOmitsStory.into()));
+
+        let opens_at_first_step = opening == Opening::FirstStep && shared.scenario.has_steps();
+        if opens_at_first_step {
+            shared.moment = None;
         }
-        let has_built_in_title = sender.is_course_lesson || GALLERY.iter().any(|entry| entry.title() == scenario.title);
-        if !has_story(&scenario) && has_built_in_title && draft.is_none() {
+        let is_skipped = |at: Time| !opens_at_first_step && (opening == Opening::Replay || at < player.now());
+        if !has_actions && let Some(answered) = apply_answers(player, lesson, is_skipped) {
+            shared.omissions.push(Phrase::ShareOmitsAnswered.into());
+            shared.text = without_secrets(answered.to_text());
+            shared.scenario = answered;
+        }
+        shared
+    }
+
+    /// Returns what a figure's link to the page opens. Unlike [`Self::new`], this does not need the editor, the lessons
+    /// or the comparisons, which a figure's wasm must not contain.
+    pub fn from_figure(spec: &FigureSpec, player: &Player) -> Self {
+        let scenario = player.single_run_document();
+        if player.by_hand() > 0 {
+            Self::from_changed_run(player, scenario, spec.is_built_in())
+        } else {
+            Self { built_in: spec.unchanged_built_in(), ..Self::from_run(player, scenario) }
+        }
+    }
+
+    /// Shares `scenario` as it is, at the player's moment.
+    fn from_run(player: &Player, scenario: Scenario) -> Self {
+        let has_started = player.world().last_event() > 0 || scenario.has_steps();
+        Self {
+            text: without_secrets(scenario.to_text()),
+            moment: has_started.then(|| player.moment()),
+            omissions: Vec::new(),
+            built_in: None,
+            scenario,
+        }
+    }
+
+    /// Shares a run that has the user's actions. Even an earlier note can be false now, because notes also say what
+    /// will happen. So can the title of a built-in story or lesson.
+    fn from_changed_run(player: &Player, mut scenario: Scenario, is_built_in: bool) -> Self {
+        scenario.forget_story();
+        if is_built_in {
             scenario.title = Lang::En.owned(Phrase::NavSandboxTitle);
             scenario.lesson.title.clear();
         }
 
-        let opens_at_start = is_trial || opening == Opening::FirstStep && scenario.has_steps();
-        let is_skipped = |at: Time| !opens_at_start && (opening == Opening::Replay || at < player.now());
-        let answered = (!has_actions).then(|| apply_answers(player, lesson, is_skipped)).flatten();
-        omissions.extend(answered.is_some().then(|| Phrase::ShareOmitsAnswered.into()));
-        let draft_text = draft.filter(|_| answered.is_none()).map(Draft::valid_text);
-        let scenario = answered.unwrap_or(scenario);
-        let text = draft_text.unwrap_or_else(|| scenario.to_text());
-
-        let has_started = player.world().last_event() > 0 || scenario.has_steps();
-        let is_unchanged = |entry: &&Entry| draft.is_none() && entry.scenario().overlays == scenario.overlays;
-        Self {
-            text: mask_secret_keys(&text).unwrap_or(text),
-            moment: (has_started && !opens_at_start).then(|| player.moment()),
-            built_in: player.built_in().filter(is_unchanged),
-            omissions,
-            scenario,
+        let mut shared = Self::from_run(player, scenario);
+        let original = player.scenario();
+        if !original.notes.is_empty() || !original.asks.is_empty() {
+            shared.omissions.push(Phrase::ShareOmitsStory.into());
         }
+        shared
+    }
+
+    fn from_draft(player: &Player, draft: &Draft) -> Self {
+        let scenario = draft.analysis().scenario.as_ref().unwrap_or(draft.run());
+        let mut shared = Self::from_run(player, scenario.clone());
+        shared.text = without_secrets(draft.valid_text());
+        shared.omissions.extend(draft.omission());
+
+        // Actions in a draft's preview are a trial, so the draft has no moment that matches the sender's.
+        if player.by_hand() > 0 {
+            shared.moment = None;
+            shared.omissions.push(Phrase::ShareOmitsTrial.into());
+        }
+        shared
     }
 
     /// Returns the options that open the run. An unchanged built-in scenario is named instead of included.
@@ -106,6 +146,11 @@ impl Shared {
     }
 }
 
+/// Whether `scenario` tells a built-in story, possibly with other settings.
+fn is_built_in_story(scenario: &Scenario) -> bool {
+    GALLERY.iter().any(|entry| entry.title() == scenario.title && entry.scenario().notes == scenario.notes)
+}
+
 /// Writes the sender's answers to the skipped questions into the script. Returns `None` if skipping those questions
 /// already has the same effect.
 ///
@@ -122,8 +167,9 @@ fn apply_answers(player: &Player, lesson: &Lesson, is_skipped: impl Fn(Time) -> 
         }
         // The question's `on` lines provide these actions.
         for action in actions {
-            let position = run.script.iter().rposition(|entry| entry == action);
-            position.into_iter().for_each(|position| drop(run.script.remove(position)));
+            if let Some(position) = run.script.iter().rposition(|entry| entry == action) {
+                run.script.remove(position);
+            }
         }
     }
     run.drop_invalid_comparison();

@@ -1,6 +1,6 @@
 //! A shared scenario plays the same events as the sender's run.
 
-use monscope_core::internal::{Draft, Opening, Sender, Shared};
+use monscope_core::internal::{Draft, FigureSpec, Opening, Sender, Shared};
 use monscope_core::lesson::{Command, Lesson, Phase};
 use monscope_core::mon::{ElectionRule, MonId, Span, Time};
 use monscope_core::player::Player;
@@ -243,5 +243,34 @@ fn no_copy_has_a_secret_key() {
     {
         let text = sender.share(draft, opening).text;
         assert!(!text.contains(&key) && read(&text).is_ok(), "{opening:?}");
+    }
+}
+
+#[test]
+fn only_a_built_in_story_loses_its_title() {
+    let built_in = gallery::find("leader-dies").expect("a story").scenario();
+    let own = read("title The leader dies\nmonitors 3").expect("a scenario");
+    for (scenario, title_after_acting) in [(&built_in, "Test cluster"), (&own, "The leader dies")] {
+        let mut sender = Session::new(scenario).play(Time::from_ms(9_000), |_| 0);
+        assert_eq!(sender.share(None, Opening::Now).scenario.title, "The leader dies");
+        sender.act(&mut Dice::new(1));
+        assert_eq!(sender.share(None, Opening::Now).scenario.title, title_after_acting);
+    }
+}
+
+#[test]
+fn a_figure_links_to_the_same_run_as_the_share_dialog() {
+    for (seed, entry) in (0..).zip(GALLERY).filter(|(_, entry)| entry.scenario().compare.is_empty()) {
+        let attribute = |name: &str| (name == "scenario").then(|| entry.slug.to_owned());
+        let spec = FigureSpec::parse("", &attribute, &[]).expect("a figure");
+        let mut sender = Session::new(&spec.scenario).play(Time::from_ms(9_000), |_| 0);
+        let assert_same_link = |sender: &Session| {
+            let options = Shared::from_figure(&spec, &sender.player).options();
+            assert_eq!(options, sender.share(None, Opening::Now).options(), "{}", entry.slug);
+        };
+        assert_same_link(&sender);
+        let mon = MonId(Dice::new(seed).below(spec.scenario.seats() as u64) as u8);
+        sender.player.apply(Action::Kill(vec![mon])).expect("a valid action");
+        assert_same_link(&sender);
     }
 }

@@ -110,6 +110,25 @@ test("the buttons and the scrubber control the run, and a link opens it in the f
     page.assertNoComplaints();
   }));
 
+test("Open in monscope keeps a story's notes only until the reader acts", () =>
+  withPage(MANUAL, async (page) => {
+    const body = '<mon-figure scenario="leader-dies" actions="kill b"></mon-figure>';
+    const { slider, link, button, stopped } = await open(page, body);
+    const openInPage = async () => {
+      const [popup] = await Promise.all([page.page.waitForEvent("popup"), link("Open in monscope").click()]);
+      await popup.waitForFunction(() => document.querySelector("mon-scope")?.cluster);
+      const { title, notes = [] } = await popup.evaluate(() => document.querySelector("mon-scope").cluster.scenario());
+      await popup.close();
+      return [title, notes.length > 0];
+    };
+    await slider.waitFor();
+    assert.deepEqual(await openInPage(), ["The leader dies", true]);
+    await button("Kill mon.b").click();
+    await stopped();
+    assert.deepEqual(await openInPage(), ["Test cluster", false]);
+    page.assertNoComplaints();
+  }));
+
 for (const [options, height] of /** @type {const} */ ([[MANUAL, 420], [PHONE, 470]])) {
   test(`at ${options.viewport.width} px, a tap before the wasm takes effect, and nothing moves`, () =>
     withPage({ ...options, hasTouch: true }, async (page) => {

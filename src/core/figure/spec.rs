@@ -122,6 +122,10 @@ impl FigureSpec {
         })
     }
 
+    pub(crate) const fn is_built_in(&self) -> bool {
+        self.built_in.is_some()
+    }
+
     /// Returns the built-in scenario, unless a link or button has added a monitor to it.
     pub fn unchanged_built_in(&self) -> Option<&'static Entry> {
         let entry = gallery::find(self.built_in?)?;
@@ -213,8 +217,8 @@ fn default_start(scenario: &Scenario, starts_with_action: bool) -> Option<Time> 
     (settled_at + LEAD_IN_DURATION <= first_action_at).then(|| Time(first_action_at.0 - LEAD_IN_DURATION.0))
 }
 
-/// Masks the secret keys in an attribute, which an error may quote.
-pub(super) fn without_secrets(value: String) -> String {
+/// Masks the secret keys in a text that an error may quote, or a link may contain.
+pub(crate) fn without_secrets(value: String) -> String {
     mask_secret_keys(&value).unwrap_or(value)
 }
 

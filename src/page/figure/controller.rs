@@ -328,7 +328,7 @@ impl Controller {
         result.map_err(|reason| DocError::new(Place::NOWHERE, reason))
     }
 
-    pub fn is_unmodified(&self) -> bool {
+    fn is_unmodified(&self) -> bool {
         self.run.with_player(Player::by_hand) == 0
     }
 

@@ -9,7 +9,7 @@ mod scrubber;
 
 use std::rc::Rc;
 
-use monscope_core::internal::action_label;
+use monscope_core::internal::{Shared, action_label};
 use monscope_core::scenario::Action;
 use monscope_core::text::Phrase;
 use web_sys::{Element, window};
@@ -84,8 +84,7 @@ pub fn Figure(FigureProps { controller, links, ring, column, container, page_url
     let full_page_link = page_url.clone().map(|url| {
         let controller = controller.clone();
         page_link(url, Phrase::FigureOpen, lang, move || {
-            let entry = controller.spec.unchanged_built_in().filter(|_| controller.is_unmodified());
-            controller.run.figure_link_options(entry)
+            controller.run.with_player(|player| Shared::from_figure(&controller.spec, player).options())
         })
     });
     html! {

@@ -25,8 +25,6 @@ use monscope_core::internal::{Phases, Practice};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
 use monscope_core::player::{Clock, Player};
-use monscope_core::scenario::gallery::Entry;
-use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::{Action, BadAction, DocError, Overlay, Scenario};
 use monscope_core::sim::EventId;
 use monscope_core::view::still::Window;
@@ -245,23 +243,6 @@ impl RunHandle {
 
     pub fn loop_range(&self) -> Option<(Time, Time)> {
         self.first().0.current_loop_range().get()
-    }
-
-    /// The options of a link to a figure's current moment. `entry` is its built-in scenario, if that is unchanged.
-    pub fn figure_link_options(&self, entry: Option<&Entry>) -> PageOptions {
-        self.with_player(|player| {
-            let (seed, (at, events)) = (player.scenario().seed, player.moment());
-            let has_started = player.world().last_event() > 0;
-            PageOptions {
-                text: entry.is_none().then(|| player.single_run_document().to_text()),
-                scenario: entry.map(|entry| entry.slug),
-                seed: entry.filter(|entry| entry.seed() != seed).map(|_| seed),
-                at: has_started.then_some(at),
-                events: events.filter(|_| has_started),
-                autoplay: Some(false),
-                ..PageOptions::default()
-            }
-        })
     }
 
     pub fn set_playing(&self, is_playing: bool) {
