@@ -14,7 +14,7 @@ use crate::{Sources, convert_sections, course, listings};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The style sheets that are concatenated into `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 16] = [
+const ELEMENT_STYLES: [&str; 15] = [
     "monscope",
     "controls",
     "bar",
@@ -29,12 +29,11 @@ const ELEMENT_STYLES: [&str; 16] = [
     "lesson",
     "learn",
     "recorded",
-    "troubleshoot",
     "print",
 ];
 
 /// The style sheets of `tools.css`, which loads with the wasm so that it does not delay the preview.
-const TOOL_STYLES: [&str; 2] = ["editor", "experiments"];
+const TOOL_STYLES: [&str; 3] = ["troubleshoot", "editor", "experiments"];
 
 /// The style sheets that are concatenated into `figure.css`, in cascade order.
 const FIGURE_STYLES: [&str; 6] = ["monscope", "controls", "sequence", "code", "prose", "figure"];
