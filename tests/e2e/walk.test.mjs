@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { sample } from "./variants.mjs";
 import { MOVES, act, actAndUndo } from "./walk/actions.mjs";
-import { LOOKS } from "./walk/looks.mjs";
+import { LOOKS, translate } from "./walk/looks.mjs";
 import { shareLink } from "./walk/share.mjs";
 import { RULES_OFF_START, STARTS } from "./walk/starts.mjs";
 import { Walk } from "./walk/walk.mjs";
@@ -22,9 +22,10 @@ const FIRST_RULES_OFF_SEED = 100;
 const SAMPLE_STEP = 13;
 const ROUNDS = 6;
 
-async function walkThrough(walk, start) {
+async function walkThrough(walk, start, translatedRound) {
   await walk.step(`start ${start.name}`, start.open);
   for (let round = 0; round < ROUNDS; round++) {
+    if (round === translatedRound) await walk.look("the browser's translator, which stays on", translate);
     await walk.look(...walk.draw(LOOKS));
     await (walk.chance(round === 0 ? 0.1 : 0.4) ? actAndUndo : act)(walk);
     await walk.step(...walk.draw(MOVES));
@@ -39,7 +40,7 @@ for (const seed of sample(SEEDS, SAMPLE_STEP)) {
   test(`walk ${seed} ${start.name}, on a ${screen.name}`, () =>
     withPage({ clock: "manual", ...screen.options }, async (page) => {
       const walk = new Walk(page, seed, screen.name === "phone");
-      await walkThrough(walk, start).catch((error) => {
+      await walkThrough(walk, start, seed % ROUNDS).catch((error) => {
         const steps = walk.steps.map((step, index) => `${index + 1}. ${step}`).join("\n");
         throw new Error(`seed ${seed} failed at its last step:\n${steps}\n\n${error.message}`, { cause: error });
       });

@@ -143,6 +143,7 @@ export class Lifecycle {
 
   connect() {
     if (this.session) return;
+    this.#protectText();
     // The observer would report this only after the next frame.
     const { top, bottom, width } = this.#host.getBoundingClientRect();
     if (width > 0 && top < 2 * innerHeight && bottom > -innerHeight) this.start();
@@ -159,6 +160,7 @@ export class Lifecycle {
   async start() {
     this.#viewport.disconnect();
     if (this.session) return;
+    this.#protectText();
     const session = (this.session = { isOver: false });
     try {
       if (!CSS.supports("container-type", "size")) throw new Error("container queries are not supported");
@@ -216,6 +218,11 @@ export class Lifecycle {
     applyStyle?.(this.#host);
     if (failure) await failure.explain(this.#host, error, session, this.#hooks.gallery, build);
     else this.#host.shadowRoot.textContent = error.message;
+  }
+
+  /** A browser's translator must not change the scenario inside the element. */
+  #protectText() {
+    if (this.#host.hasChildNodes()) this.#host.translate = false;
   }
 
   #stop() {

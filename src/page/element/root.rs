@@ -50,6 +50,8 @@ impl Root {
         } else {
             let element = container.owner_document()?.create_element("div").ok()?;
             element.set_class_name("root");
+            // See `widgets::translatable`.
+            element.set_attribute("translate", "no").ok()?;
             Self {
                 app: Renderer::<Tree>::with_root_and_props(element.clone(), props).render(),
                 _listeners: contain_input(&element),

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::{Controller, ControllerProps, use_controller};
 use crate::page::browser::use_element;
 use crate::page::stage::svg::line;
-use crate::page::widgets::with_code;
+use crate::page::widgets::{translatable, with_code};
 
 fn caption_line(controller: &Controller) -> Line {
     let clip = controller.clip();
@@ -38,7 +38,7 @@ pub(super) fn Caption(ControllerProps { controller }: &ControllerProps) -> Html 
             if let Some(error) = error {
                 <p key="error" role="alert">{ with_code(&error) }</p>
             } else {
-                <p key="note" role="note">{ line(&text) }</p>
+                <p key="note" role="note">{ translatable(line(&text)) }</p>
             }
             <p class="aloud" role="status">{ should_announce.then(|| text.text()) }</p>
             if pause_ms.is_some() {

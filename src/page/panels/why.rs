@@ -13,7 +13,7 @@ use super::votes::vote_buttons;
 use crate::page::browser::{SizeObserver, use_element};
 use crate::page::stage::{prose, svg};
 use crate::page::state::{Change, PageHandle, SANDBOX_START, UpdateRate, use_page, use_run, use_run_at};
-use crate::page::widgets::{step_buttons, with_stage_in_view};
+use crate::page::widgets::{step_buttons, translatable, with_stage_in_view};
 
 pub const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, shortcut_key: "1", view: |_| html! { <WhyView /> } };
@@ -78,10 +78,10 @@ fn WhyView() -> Html {
             <div class="panel why episodes" ref={root}>
                 { for episodes.iter().filter(|it| it.start > Time::ZERO).map(|it| earlier_episode(page, it)) }
                 if is_untouched {
-                    <h2>{ page.lang.say(Phrase::EpisodeInviteTitle) }</h2>
-                    <p class="answer">{ page.lang.say(Phrase::EpisodeInvite) }</p>
+                    <h2>{ translatable(page.lang.say(Phrase::EpisodeInviteTitle)) }</h2>
+                    <p class="answer">{ translatable(page.lang.say(Phrase::EpisodeInvite)) }</p>
                 } else {
-                    <h2>{ title }</h2>
+                    <h2>{ translatable(title) }</h2>
                     <ol class="episode-steps">
                         { for steps.iter().enumerate().map(|(index, step)| step_item(page, step, is_latest(index))) }
                     </ol>
@@ -128,9 +128,9 @@ pub fn turn_step(page: &PageHandle, direction: Direction) {
 fn earlier_episode(page: &PageHandle, episode: &EpisodeText) -> Html {
     html! {
         <details key={format!("{} {}", episode.start, episode.title)} class="earlier">
-            <summary>{ episode.summary(page.lang) }</summary>
+            <summary>{ translatable(episode.summary(page.lang)) }</summary>
             <ol class="episode-steps">{ for episode.steps.iter().map(|step| step_item(page, step, false)) }</ol>
-            if let Some(conclusion) = &episode.conclusion { <p>{ conclusion.text() }</p> }
+            if let Some(conclusion) = &episode.conclusion { <p>{ translatable(conclusion.text()) }</p> }
         </details>
     }
 }
@@ -145,7 +145,7 @@ fn step_item(page: &PageHandle, step: &StepText, is_latest: bool) -> Html {
         <li aria-current={is_latest.then_some("step")}>
             <button type="button" onclick={on_select}>
                 <span class="dim">{ page.lang.span_left(Span(at.0)) }</span>{ " " }
-                <span>{ svg::line(&step.text) }</span>
+                { translatable(svg::line(&step.text)) }
             </button>
             if is_latest && step.votes.iter().any(|row| !row.result.is_visible()) {
                 <div role="group" aria-label={page.lang.say(Phrase::VotesLabel)}>
@@ -187,8 +187,8 @@ pub fn conclusion_box(page: &PageHandle, conclusion: &ConclusionText, replay_fro
     html! {
         <div class={classes!("conclusion", is_stuck.then_some("stuck"))}>
             <p class="answer">{ prose::with_terms(&conclusion.summary) }</p>
-            <p>{ &conclusion.explanation }</p>
-            if let Some(warning) = netsplit_warning { <p>{ svg::line(&warning) }</p> }
+            <p>{ translatable(&conclusion.explanation) }</p>
+            if let Some(warning) = netsplit_warning { <p>{ translatable(svg::line(&warning)) }</p> }
             if repair.is_some() { <p class="dim">{ lang.say(Phrase::EpisodeRepair) }</p> }
             <div>
                 if let Some(label) = repair {

@@ -14,6 +14,7 @@ use yew::prelude::*;
 use super::svg::state_class;
 use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::state::{PageHandle, RunHandle, use_page};
+use crate::page::widgets::translatable;
 
 /// Returns the monitor to highlight for the story's current step.
 pub fn step_monitor(run: &RunHandle) -> Option<MonId> {
@@ -48,18 +49,20 @@ fn render_with_icons(page: &PageHandle, text: &str, second_scene: Option<&Scene>
     let punctuation: Vec<_> = (0..pieces.len()).map(|index| take_punctuation(&mut pieces, index)).collect();
     let render_piece = |(piece, (prefix, suffix)): (Piece<'_>, (&str, &str))| match piece {
         Piece::Text(text) => html! { { text.to_owned() } },
-        Piece::Code(text) => html! { <span class="command-name">{ prefix }<b>{ text }</b>{ suffix }</span> },
+        Piece::Code(text) => {
+            html! { <span class="command-name" translate="no">{ prefix }<b>{ text }</b>{ suffix }</span> }
+        }
         Piece::Mon(mon, text) => {
             let state = icon_state(mon, &scene, second_scene).map(state_class);
             let rank = scene.mon(mon).and_then(|mon| mon.rank).map(|rank| rank.0.to_string());
             html! {
-                <span class={classes!("named", state)}>
+                <span class={classes!("named", state)} translate="no">
                     <i aria-hidden="true" data-rank={rank}></i><b>{ text.to_owned() }</b></span>
             }
         }
         Piece::Term(term, word) => glossary_term(term, word),
     };
-    pieces.into_iter().zip(punctuation).map(render_piece).collect()
+    translatable(pieces.into_iter().zip(punctuation).map(render_piece).collect::<Html>())
 }
 
 /// If the piece at `index` is a command, removes the adjacent punctuation from the neighboring pieces and returns it,
@@ -80,7 +83,7 @@ fn take_punctuation<'a>(pieces: &mut [Piece<'a>], index: usize) -> (&'a str, &'a
 
 /// Renders a glossary term, which shows its definition on hover or focus.
 fn glossary_term(term: &'static Term, word: &str) -> Html {
-    html! { <GlossaryTerm {term} word={word.to_owned()} /> }
+    html! { <GlossaryTerm key={word} {term} word={word.to_owned()} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -140,5 +143,5 @@ pub fn with_terms(text: &str) -> Html {
             html! { { text.to_owned() } }
         }
     };
-    pieces(text, &[]).into_iter().map(render_piece).collect()
+    translatable(pieces(text, &[]).into_iter().map(render_piece).collect::<Html>())
 }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::svg::line;
 use crate::page::state::{PageHandle, RunHandle, UpdateRate, use_page, use_run_at};
+use crate::page::widgets::translatable;
 
 /// Renders the headline, followed by the story's current note if `has_notes` is set.
 pub fn view_with_note(page: &PageHandle, has_notes: bool) -> Html {
@@ -61,7 +62,7 @@ pub(super) fn render_note(page: &PageHandle) -> Html {
         notes.max_by_key(|text| text.len()).map(str::to_owned)
     });
     let current_note = super::prose::current_note(page).map(|text| line(&note::line(&text)));
-    html! { <p class="note" data-longest={longest_note}><span>{ current_note }</span></p> }
+    html! { <p class="note" data-longest={longest_note}>{ translatable(current_note.unwrap_or_default()) }</p> }
 }
 
 /// Returns the headline and its details for the current instant.

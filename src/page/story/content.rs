@@ -12,7 +12,7 @@ use crate::page::browser::scroll_into_view;
 use crate::page::phases::{PhaseSentence, current_caption};
 use crate::page::stage::prose;
 use crate::page::state::PageHandle;
-use crate::page::widgets::with_code;
+use crate::page::widgets::{translatable, with_code};
 
 /// Maximum length of a short answer. If all of a question's answers are short, they are arranged in a grid.
 const MAX_SHORT_ANSWER_BYTES: usize = 16;
@@ -34,9 +34,9 @@ fn render_departure(page: &PageHandle) -> Html {
         page.run.with_player(|player| (player.takeover_time().is_some(), player.is_comparison_on_hold()));
     html! {
         <p>
-            { page.lang.say(if is_on_hold { Phrase::StoryLeft } else { Phrase::StoryChanged }) }
+            { translatable(page.lang.say(if is_on_hold { Phrase::StoryLeft } else { Phrase::StoryChanged })) }
             if hides_second_run {
-                { " " }{ page.lang.say(Phrase::StoryComparisonOnHold) }
+                { " " }{ translatable(page.lang.say(Phrase::StoryComparisonOnHold)) }
             }
         </p>
     }
@@ -147,7 +147,7 @@ fn render_question(page: &PageHandle, ask_index: usize, is_open: bool) -> Html {
             }
             { question_heading(page, ask_index) }
             if has_hint {
-                <p class="story-hint">{ page.lang.say(Phrase::QuestionPickMonitor) }</p>
+                <p class="story-hint">{ translatable(page.lang.say(Phrase::QuestionPickMonitor)) }</p>
             }
             <ul class={classes!("answers", are_answers_short.then_some("short"))}>
                 { for labels.iter().enumerate().map(render_answer) }
@@ -161,7 +161,7 @@ pub(super) fn answer_button(text: &str, rank: Option<Rank>, onclick: Option<Call
         <button type="button" class="line" disabled={onclick.is_none()} {onclick}>
             // In presenter mode, the style sheet puts the choice's letter here.
             <small aria-hidden="true">{ for rank.map(|rank| rank.0) }</small>
-            <b>{ with_code(text) }</b>
+            <b>{ translatable(with_code(text)) }</b>
         </button>
     }
 }
@@ -184,7 +184,7 @@ fn render_answered_question(page: &PageHandle, position: &StoryPosition, ask_ind
             None => Phrase::QuestionWatch.into(),
         }
     });
-    html! { <><p>{ with_code(&status.text(page.lang)) }</p>{ render_transition(page) }</> }
+    html! { <><p>{ translatable(with_code(&status.text(page.lang))) }</p>{ render_transition(page) }</> }
 }
 
 fn question_with_verdict(page: &PageHandle, ask_index: usize, is_current: bool) -> Html {
@@ -192,7 +192,7 @@ fn question_with_verdict(page: &PageHandle, ask_index: usize, is_current: bool) 
     let question = if is_current {
         question_heading(page, ask_index)
     } else {
-        html! { <p>{ text }</p> }
+        html! { <p>{ translatable(text) }</p> }
     };
     let (verdict, other_explanations) = render_verdict(page, ask_index);
     html! { <>{ question }{ verdict }{ other_explanations }</> }
@@ -214,7 +214,7 @@ fn render_verdict(page: &PageHandle, ask_index: usize) -> (Html, Html) {
 pub(super) fn verdict_box(page: &PageHandle, verdict: &Verdict) -> Html {
     html! {
         <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
-            <@{heading_tag(page)}>{ with_code(&verdict.summary) }</@>
+            <@{heading_tag(page)}>{ translatable(with_code(&verdict.summary)) }</@>
             { paragraphs(page, &verdict.explanations) }
         </div>
     }
@@ -227,7 +227,7 @@ fn paragraphs(page: &PageHandle, texts: &[String]) -> Html {
 /// Renders content that is shown on request, and then scrolls into view.
 pub(super) fn folded(page: &PageHandle, summary: Phrase, content: Html) -> Html {
     let ontoggle = |event: Event| scroll_into_view(&event.target_unchecked_into());
-    html! { <details {ontoggle}><summary>{ page.lang.say(summary) }</summary>{ content }</details> }
+    html! { <details {ontoggle}><summary>{ translatable(page.lang.say(summary)) }</summary>{ content }</details> }
 }
 
 pub(super) fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
@@ -248,7 +248,7 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
         html! {
             <li>
                 <button type="button" class="line" onclick={command_callback(page, Command::StartTask(ask_index))}>
-                    <span>{ text }</span>{ " " }<b>{ page.lang.say(Phrase::TaskStart) }</b>
+                    { translatable(text) }{ " " }<b>{ page.lang.say(Phrase::TaskStart) }</b>
                 </button>
             </li>
         }
@@ -264,7 +264,7 @@ fn final_step_links(page: &PageHandle, position: &StoryPosition) -> Html {
     html! {
         <>
             if let Some(score) = final_score(page) {
-                <p class="story-label score">{ score }</p>
+                <p class="story-label score">{ translatable(score) }</p>
             }
             if !tasks.is_empty() {
                 <div class="tasks">
@@ -290,7 +290,7 @@ fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html
                     </button>
                     { latest_statement(page) }
                 } else {
-                    <p>{ lang.say(Phrase::TaskHelp) }</p>
+                    <p>{ translatable(lang.say(Phrase::TaskHelp)) }</p>
                 }
             </>
         },
@@ -311,9 +311,10 @@ fn render_task(page: &PageHandle, ask_index: usize, status: &TaskStatus) -> Html
 fn render_solved_task(page: &PageHandle) -> Html {
     let (lang, scene) = (page.lang, page.run.scene());
     let summary = page.run.story().with_lesson(|lesson, _| task_summary(lesson, &scene, lang));
+    let feedback = html! { <><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</> };
     html! {
         <>
-            <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</p>
+            <p class="outcome-box right">{ translatable(feedback) }</p>
             { latest_statement(page) }
         </>
     }

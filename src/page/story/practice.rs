@@ -15,7 +15,7 @@ use crate::page::browser::{scroll_into_view, use_element};
 use crate::page::code::{DecisionView, Listing, variable_table};
 use crate::page::stage::svg;
 use crate::page::state::{Change, Dialog, PageHandle, use_page, use_run};
-use crate::page::widgets::{is_repeated_click, step_buttons, with_code};
+use crate::page::widgets::{is_repeated_click, step_buttons, translatable, with_code};
 
 #[component]
 pub fn PracticeView() -> Html {
@@ -119,12 +119,12 @@ fn render_question(page: &PageHandle, question: &PracticeQuestion) -> Html {
     html! {
         <>
             <div id="practice-state">
-                <p class="lead"><b>{ &question.role }</b>{ " " }{ &question.state }</p>
+                <p class="lead"><b>{ translatable(&question.role) }</b>{ " " }{ translatable(&question.state) }</p>
                 if question.needs_variables { { variable_table(&question.variables) } }
-                { for question.remarks.iter().map(|remark| html! { <p>{ with_code(remark) }</p> }) }
+                { for question.remarks.iter().map(|remark| html! { <p>{ translatable(with_code(remark)) }</p> }) }
             </div>
             <h1 class="question" tabindex="-1" aria-describedby="practice-state">
-                { svg::headline(&question.prompt) }
+                { translatable(svg::headline(&question.prompt)) }
             </h1>
             <ul class="answers">{ for (0..).zip(&question.choices).map(render_choice) }</ul>
             { content::folded(page, Phrase::PracticeHint, hint) }
@@ -134,7 +134,13 @@ fn render_question(page: &PageHandle, question: &PracticeQuestion) -> Html {
 
 fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) -> Html {
     let render_rule = |[question, answer, rule]: &[String; 3]| {
-        html! { <li class="outcome-box"><p>{ question }</p><b>{ answer }</b><p>{ with_code(rule) }</p></li> }
+        html! {
+            <li class="outcome-box">
+                <p>{ translatable(question) }</p>
+                <b>{ translatable(answer) }</b>
+                <p>{ translatable(with_code(rule)) }</p>
+            </li>
+        }
     };
     html! {
         <>

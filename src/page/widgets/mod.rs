@@ -8,6 +8,7 @@ mod modal;
 mod popup;
 mod step_buttons;
 mod text;
+mod translation;
 
 pub use buttons::{
     icon_button, is_repeated_click, link, page_link, select, toggle_group, tooltip_text, with_shortcut,
@@ -22,3 +23,4 @@ pub use modal::Modal;
 pub use popup::{MenuButton, Tooltip, close_on_blur, menu_item, position_beside, position_popup};
 pub use step_buttons::step_buttons;
 pub use text::{code_spans, load_chapter, render_blocks, with_code};
+pub use translation::translatable;

@@ -19,7 +19,7 @@ pub fn with_code(text: &str) -> Html {
     code_spans(text)
         .map(|(part, is_code)| {
             if is_code {
-                html! { <code>{ part }</code> }
+                html! { <code translate="no">{ part }</code> }
             } else {
                 part.into()
             }

@@ -1,4 +1,5 @@
 // The looks of a walk. Each opens something and closes it again.
+import { startTranslator } from "../translator.mjs";
 import { CUT, MONITOR_TOOLS, PARTITION, drawLoop, selectTool, setPresenting, unfoldTools } from "./actions.mjs";
 
 /** A point in the left margin of the cluster view. */
@@ -24,6 +25,9 @@ async function load(walk, navigate) {
   // A run that equals the one in the URL opens at the URL's time.
   walk.pausedAt = undefined;
 }
+
+/** Unlike the other looks, this one lasts, so that the later steps meet translated text. */
+export const translate = (walk) => startTranslator(walk.page);
 
 export const LOOKS = {
   async "a monitor's menu"(walk) {

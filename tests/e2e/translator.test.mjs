@@ -1,0 +1,96 @@
+// A reader who lets the browser translate the page. translator.mjs reports stale text as a complaint.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { LESSON, ROOT, download, openFile, writeDraft } from "./disk.mjs";
+import { harness } from "./harness.mjs";
+import { startTranslator } from "./translator.mjs";
+
+const withPage = harness();
+const CALM = /** @type {const} */ ({ reducedMotion: "reduce" });
+const README_FIGURE = /```html\n([^`]*)```/.exec(readFileSync(`${ROOT}README.md`, "utf8"))[1];
+
+/** Waits for a text. The pattern is in capitals, so it matches only the translation. */
+const expectText = (page, pattern, scope = page.region) =>
+  page.expectVisible(scope.getByText(pattern).filter({ visible: true }).first());
+
+test("the README's figure plays its links, and its caption is translated", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const body = `<!doctype html>${README_FIGURE}`;
+    await page.page.route("**/readme.html", (route) => route.fulfill({ body, contentType: "text/html" }));
+    await startTranslator(page.page);
+    await page.page.goto(`${page.origin}/examples/readme.html`);
+    await page.ready();
+    const caption = page.page.locator("mon-figure").getByRole("note");
+    await expectText(page, /MON\.A IS LEADING/, caption);
+    await page.page.getByRole("link", { name: "KILL THE LEADER" }).click();
+    await expectText(page, /MON\.B IS LEADING/, caption);
+    await page.page.getByRole("link", { name: "BRING MON.A BACK" }).click();
+    await expectText(page, /MON\.A IS LEADING/, caption);
+    page.assertNoComplaints();
+  }));
+
+test("a scenario inside an element is not translated", () =>
+  withPage({}, async (page) => {
+    await page.openFixture("host.html");
+    await page.page.evaluate(() => {
+      document.body.insertAdjacentHTML("afterbegin", "<mon-scope id='own'>monitors oak pine yew</mon-scope>");
+    });
+    await page.ready();
+    await startTranslator(page.page);
+    assert.equal(await page.page.locator("#own").textContent(), "monitors oak pine yew");
+    page.assertNoComplaints();
+  }));
+
+test("the first experiment has translated, current steps in Why", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open();
+    await startTranslator(page.page);
+    await expectText(page, /CEPH IS A STORAGE SYSTEM/);
+    await (await page.tool("Kill")).click();
+    await page.monitor("a").click();
+    const why = page.region.getByRole("tabpanel", { name: "Why" });
+    await expectText(page, /RECEIVED NO LEASE/, why.getByRole("list"));
+    await expectText(page, /MON\.B LEADS/, why);
+    await page.expectVerdict("mon.b leads");
+    page.assertNoComplaints();
+  }));
+
+test("an exported lesson has translated notes, questions, answers and feedback to its end", () =>
+  withPage(CALM, async (page) => {
+    await page.open("?autoplay=0");
+    await writeDraft(page, LESSON);
+    await openFile(page, (await download(page)).url);
+    await startTranslator(page.page);
+    await expectText(page, /ITS HOST IS OVERLOADED/);
+    await page.button("Continue").click();
+    await expectText(page, /WHICH MONITOR WILL BECOME THE LEADER/);
+    await expectText(page, /^2 of \d$/);
+    await page.button(/^MON\.C$/).click();
+    await expectText(page, /THE LOWEST RANK WINS/);
+    await page.button("Continue").click();
+    await page.button(/YES$/).click();
+    await expectText(page, /HAVE FORMED A/);
+    await page.button("Continue").click();
+    await expectText(page, /COUNTS AS A FAILED ONE/);
+    await expectText(page, /CORRECT ON THE FIRST TRY/);
+    page.assertNoComplaints();
+  }));
+
+test("a translated term still has its definition, and Practice goes on", () =>
+  withPage(CALM, async (page) => {
+    await page.open("#scenario=leader-dies&notes=wait");
+    await startTranslator(page.page);
+    await page.button(/^(LEADER|QUORUM|PEONS?)$/).first().hover();
+    await expectText(page, /[A-Z]{4} [A-Z]/, page.region.getByRole("tooltip"));
+    await page.button("Continue").click();
+
+    await page.page.goto("about:blank");
+    await page.open("#practice=1");
+    for (let count = 0; count < 3; count++) {
+      await page.region.getByRole("heading", { name: /[A-Z]{3} [A-Z]{2}/, level: 1 }).waitFor();
+      await page.region.getByRole("listitem").getByRole("button", { name: /^[^a-z]+$/ }).first().click();
+      await page.button("Continue").click();
+    }
+    page.assertNoComplaints();
+  }));
