@@ -33,7 +33,8 @@ test("clusters that nobody has scrolled to are on the paper, too", () =>
     await page.page.evaluate(() => {
       const far = `<div class="screens"></div><mon-scope scenario="minority-cut-off"></mon-scope>
         <mon-scope>title My own\nmonitors 3</mon-scope><mon-scope scenario="sync" seed="7"></mon-scope>
-        <mon-scope scenario="even-split" t="25s"></mon-scope>`;
+        <mon-scope scenario="even-split" t="25s"></mon-scope>
+        <mon-scope>title My quiz\nmonitors 4\nask 9s "Who leads?" a* b</mon-scope>`;
       document.body.insertAdjacentHTML("beforeend", far);
     });
     const { page: paper } = page;
@@ -46,6 +47,8 @@ test("clusters that nobody has scrolled to are on the paper, too", () =>
     await paper.getByRole("paragraph").filter({ hasText: "Timeouts have now fired on both sides" }).waitFor();
     await paper.getByText("monitors 3").waitFor();
     await paper.getByRole("heading", { name: "Too far behind to join" }).waitFor();
+    await paper.getByRole("heading", { name: "My quiz" }).waitFor();
+    assert.equal(await paper.locator(".sheet").getByText("a* b").count(), 0, "the answers are not printed");
     await paper.evaluate(() => dispatchEvent(new Event("afterprint")));
     await paper.emulateMedia({ media: "screen" });
     assert.equal(await paper.getByRole("heading").count(), 0, "they wait again");

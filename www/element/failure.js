@@ -1,6 +1,6 @@
 // What an element shows when it can't start: what went wrong, the scenario's title and text, and the author's own links
 // and pictures. The wasm, which has all other sentences, may be what is missing.
-import { fetchText, figureText, tell, textOf, titleOf, translations } from "./telling.js";
+import { fetchText, figureText, hasQuestions, tell, textOf, titleOf, translations } from "./telling.js";
 
 const WORDS = {
   // `needs.js` says the same where this file can't be read.
@@ -12,9 +12,6 @@ const WORDS = {
   start: "monscope could not start:",
   updated: "monscope has been updated. Reload the page to use the new version.",
 };
-
-/** Finds a question in either scenario format. Listing such a scenario would reveal its answers. */
-const QUESTION = /^[^\w\n]*ask\b|"ask"\s*:/im;
 
 /** @param {URL} url */
 async function refreshFile(url) {
@@ -153,5 +150,5 @@ export async function explain(element, error, session, gallery, build) {
   view.append(...fallbacks(element));
   // The listing is numbered like the error, which counts the line break after the start tag.
   if (text && line) view.append(excerpt(text.trimEnd(), line));
-  else if (text && !QUESTION.test(text)) view.append(make("pre", text.trim()));
+  else if (text && !hasQuestions(text)) view.append(make("pre", text.trim()));
 }

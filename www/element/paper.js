@@ -1,7 +1,7 @@
 // On paper, an element whose cluster isn't there yet, as nobody has scrolled to it, shows a picture from the film of
 // its run. Of a scenario without a film the text is printed. Clusters that are there print by themselves.
 import { between, clockOf, wanted } from "./poster.js";
-import { inlineText, titleOf } from "./telling.js";
+import { hasQuestions, inlineText, titleOf } from "./telling.js";
 
 /** Asks for a text, and waits for it: a browser that prints waits for nothing else. */
 function read(address) {
@@ -31,7 +31,7 @@ function showFilm(sheet, svg, at) {
 function showText(sheet, text) {
   sheet.innerHTML = "<h1></h1><pre></pre>";
   sheet.querySelector("h1").textContent = titleOf(text) ?? "";
-  sheet.querySelector("pre").textContent = text.replace(/^\s*\n|\s+$/g, "");
+  if (!hasQuestions(text)) sheet.querySelector("pre").textContent = text.replace(/^\s*\n|\s+$/g, "");
 }
 
 /** Prepares an element for paper; gives what takes that back. */

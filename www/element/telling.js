@@ -163,6 +163,12 @@ export function titleOf(text) {
 }
 
 /**
+ * Whether a scenario in either format has a question. Listing such a scenario would reveal its answers.
+ * @param {string} text
+ */
+export const hasQuestions = (text) => /^[^\w\n]*ask\b|"ask"\s*:/im.test(text.normalize("NFKC"));
+
+/**
  * Dispatches an event that the element promises.
  * @param {HTMLElement} element
  * @param {string} name
