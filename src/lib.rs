@@ -13,7 +13,7 @@ pub use page::{Kit, Mounted, Run, mount};
 #[cfg(feature = "web")]
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::page::MountedFigure;
+    pub use crate::page::{MountedFigure, script_params};
 }
 
 /// The style sheet that defines the themes. The CLI reads it to color exported images.

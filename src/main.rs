@@ -1,6 +1,6 @@
 //! The wasm module of `<mon-scope>` and of the JavaScript API.
 //!
-//! `mount` and `create_run` are exported here instead of from the library. Every binary includes all of the library's
+//! These functions are exported here instead of from the library. Every binary includes all of the library's
 //! wasm exports, so exporting them there would link the whole application into `<mon-figure>`.
 
 use monscope_page::{Kit, Mounted, Run};
@@ -21,6 +21,11 @@ pub fn mount(
 #[wasm_bindgen(js_name = createRun)]
 pub fn create_run(document: &JsValue) -> Result<Run, JsValue> {
     Run::new(document)
+}
+
+#[wasm_bindgen(js_name = scriptParams)]
+pub fn script_params() -> String {
+    monscope_page::internal::script_params()
 }
 
 fn main() {}

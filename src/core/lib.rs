@@ -76,6 +76,7 @@ pub mod internal;
 pub mod lesson;
 #[doc(hidden)]
 pub mod mon;
+mod page_url;
 #[doc(hidden)]
 pub mod player;
 #[doc(hidden)]

@@ -27,5 +27,5 @@ mod troubleshoot;
 mod widgets;
 
 pub use browser::scripts::Kit;
-pub use element::exports::{Mounted, Run, mount};
+pub use element::exports::{Mounted, Run, mount, script_params};
 pub use element::figure::MountedFigure;

@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
+import { LESSON } from "./disk.mjs";
 import { harness } from "./harness.mjs";
+import { scenarioOf } from "./states/experiments.mjs";
 
 const withPage = harness();
 
@@ -36,5 +38,34 @@ test("a whole scenario stands before or behind the hash sign, as text or JSON, p
         }
       }
     }
+    page.assertNoComplaints();
+  }));
+
+test("the fragment overrides the query's `src`", () =>
+  withPage({}, async (page) => {
+    await page.page.route("**/b.txt", (route) => route.fulfill({ body: "title File b\nmonitors 3" }));
+    for (const [fragment, title] of [["src=b.txt", "File b"], ["scenario=leader-dies", "The leader dies"]]) {
+      await page.page.goto("about:blank");
+      await page.open(`?src=missing.txt#${fragment}`);
+      assert.equal((await scenarioOf(page)).title, title);
+    }
+    page.assertNoComplaints();
+  }));
+
+test("a lesson keeps the URL's seed in another language, also after a visit to the Learn list", () =>
+  withPage({ reducedMotion: "reduce" }, async (page) => {
+    await page.page.route("**/own.txt", (route) => route.fulfill({ body: LESSON }));
+    const switchTo = async (name) => {
+      await Promise.all([page.page.waitForEvent("load"), page.page.getByRole("button", { name }).click()]);
+      await page.ready();
+      assert.equal(await page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario().seed), 5);
+    };
+    await page.open("?src=own.txt&seed=5");
+    await switchTo("中文");
+    await switchTo("English");
+    await page.gallery();
+    await page.page.keyboard.press("Escape");
+    await page.steps.waitFor();
+    await switchTo("中文");
     page.assertNoComplaints();
   }));

@@ -14,6 +14,8 @@ declare var monscopeOffline:
   | {
       packs: object;
       isSingleFile: boolean;
+      startParams?: string;
+      hasFile(name: string): boolean;
       fetch(url: string | URL): Promise<Response>;
       load(name: string): unknown;
       start(): Promise<void>;

@@ -159,6 +159,24 @@ test("a host's token stays in the address bar, and out of everything else", () =
     page.assertNoComplaints();
   }));
 
+test("a host's parameter may have the name of an option, and a valid option still applies", () =>
+  withPage(CALM, async (page) => {
+    const query = "?src=newsletter&t=1798964163&mode=view&s=20&mon=may&lang=fr&show=all&theme=dark";
+    await host(page, "lesson.html", (await lessonFile()).text, { isAllowed: (url) => url.endsWith(query) });
+    await page.page.goto(`${page.origin}/lesson.html${query}`);
+    await shown(page.page, FIRST_NOTE).waitFor();
+    assert.equal(await page.region.locator(".notice.bad").count(), 0);
+    assert.equal(await page.region.getAttribute("data-theme"), "dark");
+    await expectAnswerPlays(page.page, "yew");
+    await page.page.reload();
+    await shown(page.page, "One monitor is down.").waitFor();
+    assert.equal(new URL(page.page.url()).search, query);
+
+    await openFile(page, `${(await lessonFile()).url}?src=course/01-who-leads/lesson.zh.txt&lang=zh`);
+    await page.page.getByRole("button", { name: "继续", exact: true }).waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("Learn lists the file's own lesson first, and its last step has the score, on a phone and in frames", () =>
   withPage(PHONE, async (page) => {
     const { text, url } = await lessonFile();

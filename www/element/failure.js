@@ -1,6 +1,6 @@
 // What an element shows when it can't start: what went wrong, the scenario's title and text, and the author's own links
 // and pictures. The wasm, which has all other sentences, may be what is missing.
-import { fetchText, figureText, hasQuestions, tell, textOf, titleOf, translations } from "./telling.js";
+import { fetchText, figureText, hasQuestions, pageParams, tell, textOf, titleOf, translations } from "./telling.js";
 
 const WORDS = {
   // `needs.js` says the same where this file can't be read.
@@ -82,7 +82,7 @@ async function builtIn(name, gallery) {
 
 /** The built-in scenario that the standalone page opens, if it opens one. */
 function scenarioInUrl() {
-  const params = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`);
+  const params = pageParams();
   return params.get("scenario") ?? (["s", "src", "mode"].some((name) => params.has(name)) ? "" : "leader-dies");
 }
 

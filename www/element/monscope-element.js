@@ -4,7 +4,7 @@ import { Base, Lifecycle, loadWasm, once, paintsSlowly, styleLoader } from "./lo
 import { printAll } from "./paper.js";
 import { Poster } from "./poster.js";
 import { room } from "./room.js";
-import { catalogOf, languageOf, tell, textOf, translations } from "./telling.js";
+import { catalogOf, languageOf, pageParams, tell, textOf, translations } from "./telling.js";
 
 // Each address in full, so that tools which pack pages (Vite, webpack) find the files, take them along and rename them.
 const WASM = new URL("monscope-page_bg.wasm", import.meta.url);
@@ -37,7 +37,7 @@ const loadApp = once(async () => {
   // Reported below.
   started.catch(() => {});
   const [{ paintApart, paintHere, painter }, api] = await Promise.all([import("./apart.js"), import("./cluster.js")]);
-  const [{ createRun, mount }, applyToolsStyle] = await Promise.all([
+  const [{ createRun, mount, scriptParams }, applyToolsStyle] = await Promise.all([
     started,
     loadToolsStyle(),
     paintApart(started, paintsSlowly()),
@@ -53,8 +53,21 @@ const loadApp = once(async () => {
     /** @param {Parameters<typeof import("./files.js").run>} job */
     run: (...job) => import("./files.js").then(({ run }) => run(...job)).catch(Lifecycle.reportMismatch),
   };
-  return { mount, kit, applyToolsStyle };
+  return { mount, kit, applyToolsStyle, scriptParams };
 });
+
+/**
+ * Copies the parameters that the scripts use to the standalone page's element.
+ * @param {HTMLElement} host
+ * @param {Map<string, string> | URLSearchParams} params
+ */
+function applyParams(host, params) {
+  for (const name of ["show", "src"]) {
+    if (params.has(name)) host.setAttribute(name, params.get(name));
+    else host.removeAttribute(name);
+  }
+  host.lang = params.get("lang") || navigator.language;
+}
 
 const ATTRIBUTES =
   "scenario src seed t autoplay speed show theme lang embed notes present".split(" ");
@@ -140,13 +153,21 @@ class MonScope extends Base {
 
   /** @param {import("./loader.js").Session} session */
   async #start(session) {
+    const isStandalone = this.hasAttribute("from-address");
+    if (isStandalone) applyParams(this, pageParams());
     const src = this.getAttribute("src");
     const poster = new Poster(this);
-    const waitsForClick = !this.hasAttribute("from-address") && isSpared(this);
+    const waitsForClick = !isStandalone && isSpared(this);
     const language = languageOf(this);
     // The small files are requested first.
     const preview = Promise.all([loadStyle(), poster.fetch()]);
-    const load = () => Promise.all([textOf(this), loadApp(), this.#lifecycle.prepare(), translatePage(this)]);
+    const load = async () => {
+      if (isStandalone && window.monscopeOffline?.isSingleFile) {
+        const { scriptParams } = await loadApp();
+        applyParams(this, new URLSearchParams(scriptParams().slice(1)));
+      }
+      return Promise.all([textOf(this), loadApp(), this.#lifecycle.prepare(), translatePage(this)]);
+    };
     let loading = waitsForClick ? undefined : load();
     // Reported below.
     loading?.catch(() => {});

@@ -68,7 +68,7 @@
   /** @param {string | URL} url */
   async function fetchFile(url) {
     if (url === new URLSearchParams(content?.dataset.start).get("src")) {
-      return new Response(decodeURIComponent(content.textContent));
+      return new Response(decodeURIComponent(content.textContent.trim()));
     }
     const { href, protocol } = new URL(url, content ? folder : document.baseURI);
     if (!content && protocol !== "file:") return fetch(url);
@@ -110,23 +110,11 @@
     }
   }
 
-  /** Gives an exported web page the URL of its scenario, unless the reader has gone on to something else. */
-  function openContent() {
-    const params = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`);
-    if (["s", "src", "scenario", "mode", "practice"].some((name) => params.has(name))) return;
-    const defaults = content.dataset.start.split("&").filter((pair) => !params.has(pair.split("=")[0]));
-    const [page, ...fragment] = location.href.split("#");
-    history.replaceState(null, "", `${page}#${[...defaults, ...fragment].join("&")}`);
-  }
-
   async function start() {
     if (!canDecompress()) throw new Error("this page needs Chrome 105, Firefox 113 or Safari 16.4.");
     // Some browsers have run the page's modules themselves, and need only the files that those fetch.
     if (Object.keys(ELEMENTS).some((tag) => customElements.get(tag))) return;
-    if (content) {
-      openContent();
-      entryUrls.set("page.js", folder);
-    }
+    if (content) entryUrls.set("page.js", folder);
     for (const { src } of document.scripts) {
       const name = ENTRIES.find((entry) => folder + entry === src.split("?")[0]);
       if (name) entryUrls.set(name, src);
@@ -152,6 +140,8 @@
   window.monscopeOffline = {
     packs,
     isSingleFile: Boolean(content),
+    startParams: content?.dataset.start,
+    hasFile: (name) => Object.hasOwn(packs.app, name.replace(/^\.\//, "")),
     fetch: fetchFile,
     load: importModule,
     start: startOnce,

@@ -2,7 +2,7 @@
 // cluster goes on where the film is by then. `still --for-page` draws the films; where there is none, monitors look for
 // each other, as every run begins.
 
-import { inlineText } from "./telling.js";
+import { inlineText, pageParams } from "./telling.js";
 
 /** The parts of the page that have a size before anything is in them: the style sheet gives it to them. */
 const OUTLINE = `
@@ -27,9 +27,9 @@ const PANELS = /why|code|sequence|inspect|log|what/;
  * @param {HTMLElement} host
  */
 export function wanted(host) {
-  const address = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`);
+  const params = pageParams();
   const standalone = host.hasAttribute("from-address");
-  const get = (name) => (standalone ? address.get(name) : host.getAttribute(name));
+  const get = (name) => (standalone ? (params.get(name) ?? null) : host.getAttribute(name));
   const has = (name) => get(name) !== null;
   const own = has("s") || host.hasAttribute("src") || (!has("scenario") && inlineText(host).trim() !== "");
   const isBare = standalone && !has("scenario") && !has("t") && !own && get("mode") !== "sandbox";

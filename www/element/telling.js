@@ -30,6 +30,20 @@ export async function fetchText(url) {
 }
 
 /**
+ * The parameters of the standalone page, for what is fetched and shown before the wasm has loaded. Only the wasm can
+ * tell which values are valid, so an exported web page starts with its own; see src/core/page_url.
+ * @returns {Map<string, string>}
+ */
+export function pageParams() {
+  const start = globalThis.monscopeOffline?.startParams;
+  if (start !== undefined) return new Map(new URLSearchParams(start));
+  const query = new URLSearchParams(location.search);
+  const fragment = new URLSearchParams(location.hash.slice(1));
+  if (fragment.has("scenario") || fragment.has("s")) query.delete("src");
+  return new Map([...query, ...fragment]);
+}
+
+/**
  * The scenario's text, where the author gave one: at an address, or inside the element.
  * @param {HTMLElement} element
  * @returns {Promise<string>}

@@ -6,13 +6,6 @@
 //   });
 const cluster = document.querySelector("mon-scope");
 
-// Its height goes by the parts that are shown, as that of any element does.
-const wishes = new URLSearchParams(`${location.search}&${location.hash.slice(1)}`);
-// What the element takes from its attributes; this runs before it begins.
-for (const name of ["show", "src"]) if (wishes.has(name)) cluster.setAttribute(name, wishes.get(name));
-
-cluster.lang = wishes.getAll("lang").pop() || navigator.language;
-
 let asker;
 let told;
 

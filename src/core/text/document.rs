@@ -260,7 +260,7 @@ phrases! {
 
     // Links, and the page's options.
     LinkDamaged = "this part of the URL is corrupt; copy the complete URL again",
-    LinkTwo = "this parameter was ignored because the URL also contains a complete scenario",
+    LinkTwo = "this parameter was ignored because the URL also specifies another scenario",
     LinkNothingRead = "this URL is corrupt or incomplete, so its scenario cannot be loaded",
     LinkPartRead = "this URL is corrupt or incomplete, so only part of its scenario was loaded",
     LinkPartShown = "part of this URL was ignored because it is corrupt or requires a newer version of monscope",

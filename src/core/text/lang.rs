@@ -55,7 +55,7 @@ impl Lang {
     }
 
     /// Returns the language code. Unlike `tag`, this works before the catalog has been fetched.
-    const fn code(self) -> &'static str {
+    pub(crate) const fn code(self) -> &'static str {
         match self {
             Self::En => "en",
             Self::Zh => "zh",

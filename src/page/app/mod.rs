@@ -7,6 +7,7 @@ mod transfer;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use monscope_core::internal::{Mode, PageUrl};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::wording::Phrase;
@@ -24,7 +25,7 @@ use super::dialogs::share::{EmbedDialog, ShareDialog};
 use super::dialogs::{help, notifications, share};
 use super::editor::use_editor;
 use super::experiments::Experiments;
-use super::navigation::{SavedRun, mode_name, use_history};
+use super::navigation::{SavedRun, go_home, use_history};
 use super::panels::reference::ReferenceDialog;
 use super::panels::settings::SettingsView;
 use super::panels::{self, Panels};
@@ -111,15 +112,16 @@ impl ColumnContent {
         }
     }
 
-    fn view(self, standalone: bool) -> Html {
+    fn view(self, page: &PageHandle, standalone: bool) -> Html {
         match self {
             Self::Sandbox => Html::default(),
             Self::Story => html! { <Story /> },
             Self::Practice => html! { <PracticeView /> },
             Self::Simulation => html! { <SimulationBanner /> },
             Self::LessonList => {
-                let page_url = move |fragment: String| share::page_url(standalone, &fragment);
-                html! { <div key="learn" class="column"><Course {page_url} /></div> }
+                let page_url = move |url: PageUrl| share::page_url(standalone, &url);
+                let on_home = page.callback(|page, ()| go_home(page));
+                html! { <div key="learn" class="column"><Course {page_url} {on_home} /></div> }
             }
             Self::Symptoms | Self::Report => html! { <div key="case" class="column"><Troubleshoot /></div> },
         }
@@ -214,7 +216,7 @@ pub fn App(props: &AppProps) -> Html {
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.attribute_value()}
-            data-view={mode_name(page.view).unwrap_or("run")}
+            data-view={page.view.mode().map_or("run", Mode::name)}
             data-story={in_story.then_some(story_state)}
             data-compares={bool_attr(second_page.is_some())} data-course={bool_attr(story.has_questions())}
             data-rules-off={bool_attr(page.run.with_player(|player| !player.scenario().rules_off.is_empty()))}
@@ -233,7 +235,7 @@ pub fn App(props: &AppProps) -> Html {
             if shown_parts.has_top_bar() {
                 <TopBar {standalone} {in_story} {last_run} />
             }
-            <>{ column.view(standalone) }</>
+            <>{ column.view(&page, standalone) }</>
             if shown_parts.has(Panel::Stage) {
                 <div class={classes!("stage", (!shown_parts.has_all()).then_some("beside"))} part="stage">
                     if let Some(second) = &second_page {

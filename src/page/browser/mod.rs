@@ -1,6 +1,7 @@
 //! Browser support code: wrappers for APIs that yew does not cover, icons, and bindings to the custom element's
 //! JavaScript.
 
+pub mod address;
 mod dom;
 mod fetch;
 pub mod icon;

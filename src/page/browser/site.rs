@@ -1,7 +1,9 @@
 //! Where the page's files are: in a folder on a server or on disk, in a bundle, or inside one exported web page.
 
-use js_sys::{Reflect, global};
-use wasm_bindgen::JsValue;
+use js_sys::{Reflect, decode_uri_component, global};
+use monscope_core::internal::ExportedPage;
+use monscope_core::lesson::LessonPath;
+use wasm_bindgen::prelude::*;
 use web_sys::window;
 
 use super::scripts::asset_url;
@@ -16,10 +18,24 @@ pub fn is_single_file() -> bool {
     offline_loader().is_some_and(|loader| Reflect::get(&loader, &"isSingleFile".into()) == Ok(JsValue::TRUE))
 }
 
-/// In an exported web page, returns the URL parameters with which it opens, and its percent-encoded scenario.
-pub fn exported_content() -> Option<(String, String)> {
-    let element = window()?.document()?.get_element_by_id("monscope-content").filter(|_| is_single_file())?;
-    element.get_attribute("data-start").zip(element.text_content())
+/// Returns the content of the file, if this is an exported web page.
+pub fn exported_page() -> Option<ExportedPage> {
+    if !is_single_file() {
+        return None;
+    }
+    let element = window()?.document()?.get_element_by_id("monscope-content")?;
+    let scenario_text = decode_uri_component(element.text_content()?.trim()).map(String::from).unwrap_or_default();
+    Some(ExportedPage { start: element.get_attribute("data-start")?, scenario_text, has_lesson })
+}
+
+fn has_lesson(src: &str) -> bool {
+    LessonPath::parse(src).is_some() && has_packed_file(src)
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = monscopeOffline, js_name = hasFile)]
+    fn has_packed_file(name: &str) -> bool;
 }
 
 /// Whether the application's URL is a local path, which is private and of no use to other people.

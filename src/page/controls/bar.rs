@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use monscope_core::internal::{Mode, PageUrl};
 use monscope_core::view::still::{facts, title};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen_futures::spawn_local;
@@ -11,9 +12,8 @@ use yew::prelude::*;
 use super::overlays;
 use crate::page::browser::{Icon, icon};
 use crate::page::dialogs::share;
-use crate::page::navigation::{self, Mode, SavedRun};
+use crate::page::navigation::{self, SavedRun};
 use crate::page::state::{Change, Dialog, Experiment, Menu, PageHandle, Theme, View, use_page, use_run};
-use crate::page::story;
 use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_shortcut};
 
 /// Renders a button that summarizes the run and opens its settings.
@@ -61,17 +61,18 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     let (help, open_help) = (lang.say(Phrase::PageHelp), page.on_click(Change::Dialog(Dialog::Help)));
     let other_lang_tag = lang.say(Phrase::PageSwitchTag);
     let switch_language = page.callback(move |page, _: MouseEvent| {
-        spawn_local(navigation::switch_language(page.clone(), other_lang_tag, share::reload_fragment(page)));
+        spawn_local(navigation::switch_language(page.clone(), other_lang_tag, share::reload_url(page)));
     });
     let resume_item = props.last_run.clone().map(|saved_run| {
         let label = Phrase::NavLastRun.with("title", title(&saved_run.scenario, lang)).text(lang);
         (label, page.callback(move |page, _: MouseEvent| navigation::restore_saved_run(page, &saved_run, "")))
     });
-    let go_home = page.callback(|page, ()| story::go_home(page));
+    let home_url = share::page_url(props.standalone, &PageUrl::default());
+    let go_home = page.callback(|page, ()| navigation::go_home(page));
     let brand = html! { <>{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></> };
     html! {
         <header class="bar" part="bar">
-            <span class="brand">{ link(share::page_url(props.standalone, ""), None, go_home, brand) }</span>
+            <span class="brand">{ link(home_url, None, go_home, brand) }</span>
             { mode_links(page, props.standalone) }
             if page.view == View::Run && !props.in_story {
                 <b class="title">{ page.run.with_player(|player| title(player.scenario(), lang).to_owned()) }</b>
@@ -129,10 +130,10 @@ pub fn TopBar(props: &TopBarProps) -> Html {
 }
 
 fn mode_links(page: &PageHandle, standalone: bool) -> Html {
-    let current_mode = Mode::from_page(page);
+    let current_mode = navigation::current_mode(page);
     let render_link = |mode: Mode| {
-        let url = share::page_url(standalone, &format!("mode={}", mode.name()));
-        let on_open = page.callback(move |page, ()| mode.open(page));
+        let url = share::page_url(standalone, &mode.into());
+        let on_open = page.callback(move |page, ()| navigation::open_mode(page, mode));
         let label = page.lang.say(mode.label()).into();
         html! {
             <li data-mode={mode.name()}>{ link(url, (mode == current_mode).then_some("page"), on_open, label) }</li>

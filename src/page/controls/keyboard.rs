@@ -1,5 +1,6 @@
 //! Keyboard shortcuts, which are active while the focus is inside the element.
 
+use monscope_core::internal::Mode;
 use monscope_core::scenario::Action;
 use monscope_core::view::{Direction, Stride};
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
@@ -8,7 +9,7 @@ use yew::prelude::*;
 use super::toolbar::{HEAL_KEY, MESSAGE_LIST_KEY, TOOLS, UNDO_KEY};
 use super::transport::{SPEEDS_MILLI, toggle_playback};
 use crate::page::dialogs::help::{PASTE_KEY, PRESENTER_MODE_KEY};
-use crate::page::navigation::Mode;
+use crate::page::navigation::open_mode;
 use crate::page::panels;
 use crate::page::stage::monitor_at;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
@@ -123,7 +124,7 @@ fn handle_letter_key(
         _ if page.view != View::Run => return false,
         PRESENTER_MODE_KEY => page.dispatch(Change::SetPresenting(!page.is_presenting)),
         HEAL_KEY => page.apply(Action::Heal(None)),
-        PASTE_KEY => Mode::Troubleshoot.open(page),
+        PASTE_KEY => open_mode(page, Mode::Troubleshoot),
         UNDO_KEY | "U" => page.undo(),
         MESSAGE_LIST_KEY => page.dispatch(Change::OpenMenu(Menu::MessageList)),
         _ => {

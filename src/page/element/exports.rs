@@ -11,7 +11,7 @@ use web_sys::{HtmlElement, ShadowRoot};
 
 use super::attributes::resolve_language;
 use super::startup::Page;
-use crate::page::browser::{from_js, scripts, to_js};
+use crate::page::browser::{address, from_js, scripts, to_js};
 use crate::page::state::RunHandle;
 
 /// A page that is running in an element's shadow root, until it is unmounted.
@@ -47,6 +47,13 @@ pub fn mount(
         to_js(&problem)
     })?;
     Ok(Mounted { container, page, update: Page::update })
+}
+
+/// Returns the parameters of the page's URL that the scripts need, as a fragment.
+pub fn script_params() -> String {
+    let mut url = address::current_url();
+    url.options.text = None;
+    url.to_fragment(None)
 }
 
 #[wasm_bindgen]

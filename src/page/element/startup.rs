@@ -4,7 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
-use monscope_core::internal::Practice;
+use monscope_core::internal::{Practice, StoryStart};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Call, Problem};
 use monscope_core::scenario::links::share_link::read_in_part;
@@ -15,16 +15,16 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::html;
 
-use super::attributes::{ElementConfig, StoryStart};
+use super::attributes::ElementConfig;
 use super::events::ElementEvents;
 use super::root::Root;
 use crate::page::app::{App, InitialState};
 use crate::page::browser::prefers_reduced_motion;
 use crate::page::dialogs::share;
-use crate::page::navigation::{EntryState, SavedRun, example_change_from_url};
+use crate::page::navigation::{EntryState, SavedRun, example_change, open_url};
 use crate::page::stage::ring::Ring;
 use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, EditorHandle, Notice, RunHandle, SANDBOX_START, UiState, View, VisibleParts};
+use crate::page::state::{Change, EditorHandle, Notice, RunHandle, UiState, View, VisibleParts};
 use crate::page::troubleshoot::{opens_report, prepare_document};
 
 /// The application running in one `<mon-scope>` element.
@@ -50,31 +50,32 @@ impl Page {
         let requested_config = ElementConfig::read(&host, document);
         let mut config = requested_config.clone();
         let mut saved_run = config.standalone.then(SavedRun::load_after_reload).flatten();
-        let (is_restored, view) = (saved_run.is_some(), saved_run.as_ref().map_or(config.view(), SavedRun::view));
+        let is_restored = saved_run.is_some();
+        let view = saved_run.as_ref().map_or(View::for_mode(config.url.requested_mode()), SavedRun::view);
         if let Some(saved_run) = &mut saved_run {
             config.scenario().into_iter().for_each(|lesson| saved_run.translate(lesson));
-            config.options = saved_run.page_options(&config.options);
+            config.url.options = saved_run.page_options(&config.url.options);
         }
         let mut ui = UiState {
             lang,
             view,
-            theme: config.options.theme,
-            parts: VisibleParts::from_options(&config.options, config.standalone),
-            editor: EditorHandle::new(config.standalone, requested_config.options.text.clone()),
+            theme: config.url.options.theme,
+            parts: VisibleParts::from_options(&config.url.options, config.standalone),
+            editor: EditorHandle::new(config.standalone, requested_config.url.options.text.clone()),
             ..UiState::default()
         };
-        let story_start = config.story_start();
-        let mut autoplay = config.should_autoplay();
-        ui.auto_advance = story_start == Some(StoryStart::Paused) && autoplay && !is_restored;
-        ui.is_presenting = config.options.presents;
+        let story_start = config.url.story_start(config.standalone);
+        ui.auto_advance =
+            story_start == Some(StoryStart::Paused) && config.url.should_autoplay(config.standalone) && !is_restored;
+        ui.is_presenting = config.url.options.presents;
         let parse_result = config.scenario();
-        let text = config.options.text.as_deref().filter(|_| parse_result.is_ok()).map(Rc::from);
+        let text = config.url.options.text.as_deref().filter(|_| parse_result.is_ok()).map(Rc::from);
         let mut scenario = match parse_result {
             Ok(scenario) => scenario,
             // If the scenario in a URL is damaged, load its valid part. Embedded elements report the error instead, so
             // that the page's author notices it.
             Err(_) if config.standalone => {
-                let (valid_part, errors) = config.options.text.as_deref().map(read_in_part).unwrap_or_default();
+                let (valid_part, errors) = config.url.options.text.as_deref().map(read_in_part).unwrap_or_default();
                 config.errors.extend(errors);
                 valid_part.unwrap_or_else(gallery::first)
             }
@@ -86,16 +87,17 @@ impl Page {
             // Drop the notice, because it was already shown before the reload.
             ui.notice = None;
         } else {
-            let stays_in_run_view = config.prefers_run_view();
+            let stays_in_run_view = config.url.prefers_run_view();
             ui.case.apply(CaseChange::DocumentLoaded { stays_in_run_view, text });
             if !stays_in_run_view && ui.parts.has_all() && opens_report(&scenario) {
                 ui.view = View::Troubleshoot;
             }
         }
-        if config.standalone && view == View::Troubleshoot {
-            example_change_from_url(&ui.case).into_iter().for_each(|change| ui.case.apply(change));
+        if view == View::Troubleshoot
+            && let Some(change) = example_change(&config.url, &ui.case)
+        {
+            ui.case.apply(change);
         }
-        let default_start = if config.is_empty_sandbox() { SANDBOX_START } else { default_start };
         let run = RunHandle::new(scenario);
         if let Some(SavedRun { scenario, held_story: Some(story), .. }) = &saved_run {
             run.story().load_saved(scenario, Some(story), &EntryState::current().lesson_bookmark);
@@ -103,30 +105,12 @@ impl Page {
             run.story().restore_bookmark(&EntryState::current().lesson_bookmark);
         }
         saved_run.iter().flat_map(|saved_run| saved_run.case_changes(&run)).for_each(|change| ui.case.apply(change));
-        run.set_src(host.get_attribute("src").map(Into::into));
-        run.set_real_time_speed(config.options.speed_milli);
-        // If playback is not allowed, `skip_startup` seeks straight to the first note.
-        let may_play = view == View::Run && (story_start.is_none() || !prefers_reduced_motion());
-        if let Some(requested_start) = config.options.at {
-            if config.standalone && story_start.is_some() {
-                run.story().skip_startup_before(requested_start);
-            }
-            run.story().skip_questions_before(requested_start);
-            run.go_to_moment(requested_start, config.options.events);
-        } else if default_start > Time::ZERO {
-            run.go_to(default_start);
-        } else if config.skips_startup()
-            && let Some(plays_lead_in) = run.story().skip_startup(may_play)
-        {
-            autoplay |= plays_lead_in;
-        } else if story_start == Some(StoryStart::Paused) || run.story().has_questions() {
-            run.story().go_to_first_step();
-        }
-        run.story().set_pauses_at_notes(story_start.map(|_| Time::ZERO));
-        share::apply_selection(&config.options, &run, &mut ui);
+        run.set_real_time_speed(config.url.options.speed_milli);
+        let should_play = open_url(&config.url, &run, default_start, config.standalone, view == View::Run);
+        share::apply_selection(&config.url.options, &run, &mut ui);
         if run.seek_progress().is_some() {
             // Select the linked event even though it does not exist yet: the background seek will produce it.
-            ui.selected_event = config.options.event.and_then(NonZeroU32::new).map(EventId);
+            ui.selected_event = config.url.options.event.and_then(NonZeroU32::new).map(EventId);
         }
         let ring = Ring::new(container, &run, lang).ok_or_else(|| cannot_render_error(lang))?;
         if let Some(mut combined_notice) = error_notice(&config.errors, ui.lang) {
@@ -134,7 +118,7 @@ impl Page {
             combined_notice.lines.extend(earlier_notice.flat_map(|notice| notice.lines));
             ui.notice = Some(combined_notice);
         }
-        run.set_autoplay_disabled(requested_config.options.autoplay == Some(false));
+        run.set_autoplay_disabled(requested_config.url.options.autoplay == Some(false));
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.report_errors(&config.errors);
         if let Some(preview_ms) = preview_ms {
@@ -145,9 +129,7 @@ impl Page {
         if config.standalone && ui.view == View::Run {
             open_practice(&config, &run, &mut ui);
         }
-        // Do not autoplay a lesson unless `autoplay` was set explicitly.
-        let autoplay =
-            autoplay && !run.is_practicing() && (!run.story().has_questions() || config.options.autoplay.is_some());
+        let autoplay = should_play && !run.is_practicing();
         if config.standalone {
             SavedRun::offer_previous_for_undo(&run);
         }
@@ -203,13 +185,13 @@ impl Page {
                     (start_time, notice) = prepare_document(&mut scenario, lang);
                     run.show_recording(None);
                     run.load(scenario);
-                    self.initial_state.ui.editor.set_source(config.options.text.clone());
-                    run.set_src(self.host.get_attribute("src").map(Into::into));
+                    self.initial_state.ui.editor.set_source(config.url.options.text.clone());
+                    run.set_src(config.url.src.as_deref().map(Into::into));
                     self.dispatch(Change::RunLoaded);
                     self.dispatch(Change::Notice(notice));
-                    let text = config.options.text.as_deref().map(Rc::from);
+                    let text = config.url.options.text.as_deref().map(Rc::from);
                     self.dispatch(Change::Case(CaseChange::DocumentLoaded {
-                        stays_in_run_view: config.prefers_run_view(),
+                        stays_in_run_view: config.url.prefers_run_view(),
                         text,
                     }));
                 }
@@ -221,7 +203,7 @@ impl Page {
                 }
             }
         }
-        let (new, old) = (&config.options, &previous_config.options);
+        let (new, old) = (&config.url.options, &previous_config.url.options);
         run.set_autoplay_disabled(new.autoplay == Some(false));
         if new.speed_milli != old.speed_milli {
             run.set_real_time_speed(new.speed_milli);
@@ -234,10 +216,10 @@ impl Page {
             run.story().go_to_first_step();
         }
         if needs_load || new.autoplay != old.autoplay {
-            run.set_playing(config.should_autoplay() && !prefers_reduced_motion());
+            run.set_playing(config.url.should_autoplay(config.standalone) && !prefers_reduced_motion());
         }
         if new.waits_at_notes != old.waits_at_notes {
-            run.story().set_pauses_at_notes(config.story_start().map(|_| Time::ZERO));
+            run.story().set_pauses_at_notes(config.url.story_start(config.standalone).map(|_| Time::ZERO));
         }
         if new.presents != old.presents {
             self.dispatch(Change::SetPresenting(new.presents));
@@ -264,9 +246,9 @@ fn open_practice(config: &ElementConfig, run: &RunHandle, ui: &mut UiState) {
     let EntryState { index, practice_bookmark, .. } = EntryState::current();
     let was_stopped = index.is_some() && practice_bookmark.is_empty();
     if !run.resume_practice(&practice_bookmark)
-        && config.opens_practice
+        && config.url.opens_practice
         && !was_stopped
-        && !run.start_practice(|player| Practice::new(player, ui.selected, config.options.at.unwrap_or_default()))
+        && !run.start_practice(|player| Practice::new(player, ui.selected, config.url.options.at.unwrap_or_default()))
     {
         ui.notice.get_or_insert_default().lines.push(ui.lang.plain(run.with_player(Practice::refusal)));
     }

@@ -4,10 +4,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
+use monscope_core::internal::{Mode, PageUrl};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
-use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::scenario::links::page_options::{PageOptions, Panel};
 use monscope_core::view::case::Symptom;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
@@ -17,9 +18,8 @@ use yew::prelude::*;
 
 use super::entry_state::{EntryState, top_level_history};
 use super::saved_run::SavedRun;
-use super::url::Params;
-use super::{Mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
-use crate::page::browser::site;
+use super::{current_mode, requests_editor, restore_saved_run, shown_example, with_mode, with_step};
+use crate::page::browser::{address, site};
 use crate::page::state::{EDITOR_TAB, PageHandle, View, sandbox_scenario};
 use crate::page::troubleshoot::is_real_cluster;
 
@@ -45,7 +45,7 @@ impl Route {
             view: page.view,
             src: page.run.src().filter(|_| shows_run),
             title,
-            mode: Mode::from_page(page),
+            mode: current_mode(page),
             example: shown_example(page),
             exercise_seed: page.run.exercise_seed().filter(|_| shows_run),
         }
@@ -77,7 +77,7 @@ impl HistoryEntry {
         let saved_run = SavedRun {
             is_changed: false,
             is_storable: false,
-            url: String::new(),
+            url: address::current_url(),
             position: PageOptions::default(),
             view: page.view,
             src: None,
@@ -99,7 +99,6 @@ impl HistoryEntry {
             is_private: false,
         };
         entry.update(page);
-        entry.saved_run.url = Params::current().text();
         set_document_title(page);
         entry
     }
@@ -138,37 +137,39 @@ impl HistoryEntry {
         if page.view != View::Run || !is_at_step || self.saved_run.is_changed || step_time == self.step_time {
             return;
         }
-        let mut params = Params::current();
+        let mut url = address::current_url();
         // Keep an `open` URL unchanged: a file from the CLI always opens at its start, and only this URL can reopen it.
-        if params.get("open").is_some() {
+        if url.open_token.is_some() {
             return;
         }
-        if ["scenario", "src", "s"].iter().all(|name| params.get(name).is_none()) {
+        if !url.names_scenario() {
             // The front page plays to its first step automatically. Keep its URL bare for bookmarking.
-            if page.run.with_player(Player::step_told) <= Some(0) && params.get("t").is_none() {
+            if page.run.with_player(Player::step_told) <= Some(0) && url.options.at.is_none() {
                 return;
             }
-            params = url_params(page).0;
+            url = url_for_page(page).0;
         }
-        let params = with_step(params, page);
         self.step_time = step_time;
-        self.replace_url(&params, history);
+        self.replace_url(&with_step(url, page), history);
     }
 
     fn sync_present_param(&mut self, page: &PageHandle, history: &History) {
         if std::mem::replace(&mut self.is_presenting, page.is_presenting) != page.is_presenting {
-            let params = Params::current().without("present");
-            self.replace_url(&if page.is_presenting { params.with("present", "1") } else { params }, history);
+            let mut url = address::current_url();
+            url.options.presents = page.is_presenting;
+            self.replace_url(&url, history);
         }
     }
 
     fn sync_editor_param(&mut self, page: &PageHandle, history: &History) {
         let is_editor_open = page.view == View::Run && page.tab == EDITOR_TAB;
-        if self.shows_editor.replace(is_editor_open) != Some(is_editor_open)
-            && requests_editor(&Params::current()) != is_editor_open
-        {
-            let params = Params::current().without("panel");
-            self.replace_url(&if is_editor_open { params.with("panel", EDITOR_TAB) } else { params }, history);
+        if self.shows_editor.replace(is_editor_open) == Some(is_editor_open) {
+            return;
+        }
+        let mut url = address::current_url();
+        if requests_editor(&url) != is_editor_open {
+            url.options.panel = is_editor_open.then_some(Panel::Editor);
+            self.replace_url(&url, history);
         }
     }
 
@@ -179,10 +180,10 @@ impl HistoryEntry {
         }
     }
 
-    fn replace_url(&mut self, params: &Params, history: &History) {
+    fn replace_url(&mut self, url: &PageUrl, history: &History) {
         // Ignore errors: browsers refuse very frequent updates, and the story's next step writes the URL again.
-        let _ = history.replace_state_with_url(&self.written_state.to_js(), "", Some(&params.url()));
-        self.saved_run.url = Params::current().text();
+        let _ = history.replace_state_with_url(&self.written_state.to_js(), "", Some(&address::for_url(url)));
+        self.saved_run.url = address::current_url();
     }
 
     fn save(&self) {
@@ -195,37 +196,44 @@ impl HistoryEntry {
     }
 }
 
-/// Returns the URL parameters for the current page, and the scenario that they open. The parameters never embed a
-/// scenario's text.
-fn url_params(page: &PageHandle) -> (Params, Option<Scenario>) {
-    let params = Params::current().presentation_only();
+/// Returns the URL of the current page, and the scenario that it opens. The URL never has a scenario's text.
+fn url_for_page(page: &PageHandle) -> (PageUrl, Option<Scenario>) {
+    let mut url = address::current_url().presentation_only();
     let unchanged_scenario = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
-    let mode = Mode::from_page(page);
-    if page.view != View::Run {
+    if current_mode(page) == Mode::Troubleshoot {
+        return (with_mode(url, page), None);
+    }
+    if page.view == View::Lessons {
         // Treat the hidden run as the one that the URL opens, unless the user has applied actions to it.
-        return (with_mode(params, page), unchanged_scenario().filter(|_| page.view != View::Troubleshoot));
+        return (with_mode(url, page), unchanged_scenario());
     }
     if let Some(seed) = page.run.exercise_seed() {
-        return (params.with("practice", "1").with("seed", &seed.to_string()), unchanged_scenario());
+        url.opens_practice = true;
+        url.options.seed = Some(seed);
+        return (url, unchanged_scenario());
     }
-    let built_in_entry =
-        page.run.with_player(|player| player.built_in().filter(|entry| entry.seed() == player.scenario().seed));
-    let params = match (page.run.src(), built_in_entry) {
-        _ if mode == Mode::Troubleshoot => return (params.with("mode", mode.name()), None),
-        (Some(src), _) => params.with("src", &src),
-        (None, Some(entry)) => params.with("scenario", entry.slug),
-        (None, None) => {
-            let sandbox = Player::new(sandbox_scenario()).as_made();
-            return (params.with("mode", Mode::Sandbox.name()), Some(sandbox));
-        }
-    };
-    (if page.run.story().is_followed() { with_step(params, page) } else { params }, unchanged_scenario())
+
+    let seed = page.run.with_player(|player| player.scenario().seed);
+    if let Some(src) = page.run.src() {
+        url.src = Some(src.to_string());
+        // An earlier URL may have replaced the file's seed.
+        url.options.seed = (seed != Scenario::default().seed).then_some(seed);
+    } else if let Some(entry) = page.run.with_player(Player::built_in).filter(|entry| entry.seed() == seed) {
+        url.options.scenario = Some(entry.slug);
+    } else {
+        url.mode = Some(Mode::Sandbox);
+        return (url, Some(Player::new(sandbox_scenario()).as_made()));
+    }
+    if page.run.story().is_followed() {
+        url = with_step(url, page);
+    }
+    (url, unchanged_scenario())
 }
 
 fn set_document_title(page: &PageHandle) {
     let lang = page.lang;
     let run_title = || page.run.with_player(|player| title(player.scenario(), lang).to_owned());
-    let page_title = match (page.view, Mode::from_page(page)) {
+    let page_title = match (page.view, current_mode(page)) {
         (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
         (View::Run, _) => run_title(),
         (_, mode) => match shown_example(page) {
@@ -278,7 +286,7 @@ fn sync_history(page: &PageHandle, history: &History, current_entry: &mut Option
         // A title change made in the editor does not add a history entry.
         Some(entry)
             if page.is_editing()
-                && (entry.route.view, entry.route.mode) == (page.view, Mode::from_page(page))
+                && (entry.route.view, entry.route.mode) == (page.view, current_mode(page))
                 && page.view == View::Run =>
         {
             entry.route = Route::from_page(page);
@@ -291,9 +299,9 @@ fn sync_history(page: &PageHandle, history: &History, current_entry: &mut Option
         }
         Some(entry) => {
             entry.save();
-            let ((params, url_scenario), index) = (url_params(page), entry.index + 1);
-            let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&params.url()));
-            *entry = HistoryEntry::new(page, index, url_scenario);
+            let (url, url_scenario) = url_for_page(page);
+            let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address::for_url(&url)));
+            *entry = HistoryEntry::new(page, entry.index + 1, url_scenario);
         }
     }
     if let Some(entry) = current_entry {
@@ -305,7 +313,7 @@ fn sync_history(page: &PageHandle, history: &History, current_entry: &mut Option
 /// Whether the page shows a scenario file that was passed to the CLI, as in `monscope FILE`.
 fn is_scenario_from_cli(page: &PageHandle) -> bool {
     let has_no_case = page.case.open.is_none() && page.case.errors.is_empty();
-    page.view == View::Run && has_no_case && Params::current().get("open").is_some()
+    page.view == View::Run && has_no_case && address::current_url().open_token.is_some()
 }
 
 fn on_page_hide(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>) {
@@ -331,7 +339,7 @@ fn on_pop_state(page: &PageHandle, current_entry: &RefCell<Option<HistoryEntry>>
     restore_saved_run(page, &saved_run, &written_state.lesson_bookmark);
     if !page.run.resume_practice(&written_state.practice_bookmark)
         && !written_state.practice_bookmark.is_empty()
-        && Params::current().get("practice").is_some()
+        && address::current_url().opens_practice
     {
         // The bookmark is from an earlier version of the exercise, which had other questions.
         page.start_practice(None, Time::ZERO);

@@ -2,118 +2,52 @@
 
 mod entry_state;
 mod history;
+mod open;
 mod saved_run;
-mod url;
 
-use monscope_core::internal::Practice;
+use monscope_core::internal::{Mode, PageUrl, Practice};
 use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
-use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::scenario::links::page_options::{PageOptions, Panel};
+use monscope_core::text::Lang;
 use monscope_core::view::case::Symptom;
-use monscope_core::view::wording::Phrase;
 use web_sys::window;
 
-use super::browser::{prefers_reduced_motion, site};
-use super::state::case::{CaseChange, CaseState, Submission, SubmissionCause};
-use super::state::{Change, EDITOR_TAB, PageHandle, SANDBOX_START, View, sandbox_scenario};
+use super::browser::{address, prefers_reduced_motion, site};
+use super::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 use super::{story, troubleshoot};
 pub use entry_state::EntryState;
 pub use history::use_history;
+pub use open::{example_change, go_home, open_url};
 pub use saved_run::SavedRun;
-pub use url::{Params, has_host_params};
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Mode {
-    Learn,
-    Sandbox,
-    Troubleshoot,
-}
-
-impl Mode {
-    pub const ALL: [Self; 3] = [Self::Learn, Self::Sandbox, Self::Troubleshoot];
-
-    pub fn from_page(page: &PageHandle) -> Self {
-        match page.view {
-            View::Lessons => Self::Learn,
-            View::Troubleshoot => Self::Troubleshoot,
-            View::Run if page.run.story().is_shown() || page.run.exercise_seed().is_some() => Self::Learn,
-            View::Run if troubleshoot::is_simulating(page) => Self::Troubleshoot,
-            View::Run => Self::Sandbox,
-        }
-    }
-
-    /// Returns the mode that a URL selects. `#open=`, which the CLI uses to pass files, implies Troubleshoot.
-    pub fn from_params(params: &Params) -> Option<Self> {
-        // Accept `mode=stories` for compatibility with older links.
-        let name = params.get("mode").map(|name| if name == "stories" { Self::Learn.name().to_owned() } else { name });
-        let mode = Self::ALL.into_iter().find(|mode| Some(mode.name()) == name.as_deref());
-        mode.or_else(|| params.get("open").map(|_| Self::Troubleshoot))
-    }
-
-    /// The value of `mode` in a URL.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Learn => "learn",
-            Self::Sandbox => "sandbox",
-            Self::Troubleshoot => "troubleshoot",
-        }
-    }
-
-    pub const fn label(self) -> Phrase {
-        match self {
-            Self::Learn => Phrase::NavLearn,
-            Self::Sandbox => Phrase::NavSandbox,
-            Self::Troubleshoot => Phrase::NavTroubleshoot,
-        }
-    }
-
-    pub const fn view(self) -> View {
-        match self {
-            Self::Learn => View::Lessons,
-            Self::Sandbox => View::Run,
-            Self::Troubleshoot => View::Troubleshoot,
-        }
-    }
-
-    pub fn open(self, page: &PageHandle) {
-        page.dispatch(Change::View(self.view()));
-        if self == Self::Sandbox {
-            open_sandbox(page);
-        } else {
-            page.run.set_playing(false);
-        }
+pub fn current_mode(page: &PageHandle) -> Mode {
+    match page.view {
+        View::Lessons => Mode::Learn,
+        View::Troubleshoot => Mode::Troubleshoot,
+        View::Run if page.run.story().is_shown() || page.run.exercise_seed().is_some() => Mode::Learn,
+        View::Run if troubleshoot::is_simulating(page) => Mode::Troubleshoot,
+        View::Run => Mode::Sandbox,
     }
 }
 
-fn view_from_params(params: &Params) -> View {
-    Mode::from_params(params).map_or(View::Run, Mode::view)
+pub fn open_mode(page: &PageHandle, mode: Mode) {
+    page.dispatch(Change::View(View::for_mode(Some(mode))));
+    if mode == Mode::Sandbox {
+        open_sandbox(page);
+    } else {
+        page.run.set_playing(false);
+    }
 }
 
-/// Returns the URL's `mode` value for `view`, or `None` for `View::Run`.
-pub fn mode_name(view: View) -> Option<&'static str> {
-    Mode::ALL.into_iter().find(|mode| view != View::Run && mode.view() == view).map(Mode::name)
+/// Adds the current mode, and the example that Troubleshoot is showing.
+pub fn with_mode(url: PageUrl, page: &PageHandle) -> PageUrl {
+    PageUrl { mode: Some(current_mode(page)), example: shown_example(page), ..url }
 }
 
-/// Returns the change that opens the example named in the URL, or closes the example if the URL names none. Returns
-/// `None` if nothing has to change, or if the user's own case is open.
-pub fn example_change_from_url(case: &CaseState) -> Option<CaseChange> {
-    let example_id = Params::current().get("example");
-    let requested_example = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == example_id.as_deref());
-    let is_user_case = case.example().is_none() && (case.open.is_some() || case.is_busy());
-    let change = requested_example
-        .map_or(CaseChange::Close, |symptom| Submission::new(SubmissionCause::Example(symptom), Vec::new()).into());
-    (requested_example != case.example() && !is_user_case).then_some(change)
-}
-
-/// Adds the `mode` parameter, and the `example` parameter if Troubleshoot is showing an example.
-pub fn with_mode(params: Params, page: &PageHandle) -> Params {
-    let params = params.with("mode", Mode::from_page(page).name());
-    shown_example(page).into_iter().fold(params, |params, example| params.with("example", example.id()))
-}
-
-pub fn shown_example(page: &PageHandle) -> Option<Symptom> {
+fn shown_example(page: &PageHandle) -> Option<Symptom> {
     page.case.example().filter(|_| page.view == View::Troubleshoot)
 }
 
@@ -146,7 +80,9 @@ pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmar
     run.stop_practice();
 
     if saved_run.view == View::Troubleshoot {
-        example_change_from_url(&page.case).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
+        if let Some(change) = example_change(&address::current_url(), &page.case) {
+            page.dispatch(Change::Case(change));
+        }
     } else {
         run.show_recording(None);
     }
@@ -168,25 +104,25 @@ pub fn restore_saved_run(page: &PageHandle, saved_run: &SavedRun, lesson_bookmar
         run.go_to_moment(at, events);
     }
     run.set_playing(autoplay == Some(true) && saved_run.view == View::Run && !prefers_reduced_motion());
-    if saved_run.view == View::Run && requests_editor(&Params::parse(&saved_run.url)) {
+    if saved_run.view == View::Run && requests_editor(&saved_run.url) {
         page.edit_run(saved_run.is_changed);
     }
 }
 
-fn requests_editor(params: &Params) -> bool {
-    params.get("panel").as_deref() == Some(EDITOR_TAB)
+fn requests_editor(url: &PageUrl) -> bool {
+    url.options.panel == Some(Panel::Editor)
 }
 
-/// Adds the URL parameters that open the current step of a story or lesson.
-fn with_step(params: Params, page: &PageHandle) -> Params {
-    let at = page.run.story().step_time();
-    let position = PageOptions { at, waits_at_notes: Some(true), ..PageOptions::default() };
-    position.told().iter().fold(params.without("events"), |params, (name, value)| params.with(name, value))
+/// Adds the options that open the current step of a story or lesson.
+fn with_step(mut url: PageUrl, page: &PageHandle) -> PageUrl {
+    url.options.at = page.run.story().step_time().or(url.options.at);
+    url.options.events = None;
+    url.options.waits_at_notes = Some(true);
+    url
 }
 
-/// Reloads the page in another language. `link` is the fragment of a link to the current moment.
-pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
-    let presentation_params = Params::current().presentation_only();
+/// Reloads the page in another language. `link` opens the current moment.
+pub async fn switch_language(page: PageHandle, lang_tag: &str, mut link: PageUrl) {
     let has_actions = page.run.with_player(Player::by_hand) > 0;
     // The URL identifies the lesson in the learner's progress.
     let keeps_src = page.run.story().has_questions() && !has_actions;
@@ -194,22 +130,35 @@ pub async fn switch_language(page: PageHandle, lang_tag: &str, link: String) {
         Some(src) => story::translated_src(&src, lang_tag).await.or_else(|| keeps_src.then(|| src.to_string())),
         None => None,
     };
-    let params = match (Mode::from_page(&page), page.view, translated_src) {
+
+    let current = address::current_url();
+    let mut url = match (current_mode(&page), page.view, translated_src) {
         // No URL has both the story and the user's actions. The reload restores them from session storage instead.
         (Mode::Learn, View::Run, src) if has_actions && is_top_level() && !page.run.is_practicing() => {
-            src.into_iter().fold(Params::current(), |params, src| params.with("src", &src))
+            PageUrl { src: src.or(current.src), ..current }
         }
-        (Mode::Learn, View::Run, Some(src)) => with_step(presentation_params.with("src", &src), &page),
-        (Mode::Learn | Mode::Sandbox, View::Run, _) => presentation_params.with_fragment(&link),
+        (Mode::Learn, View::Run, Some(src)) => {
+            let seed = current.options.seed;
+            let mut url = PageUrl { src: Some(src), ..current.presentation_only() };
+            url.options.seed = seed;
+            with_step(url, &page)
+        }
+        (Mode::Learn | Mode::Sandbox, View::Run, _) => {
+            // The host of a frame has added this.
+            link.options.embed = current.options.embed;
+            link
+        }
         // On disk, the case is not stored, but an exported cluster can be read again.
-        _ if site::is_on_disk() && Params::current().get("src").is_some() => Params::current(),
+        _ if site::is_on_disk() && current.src.is_some() => current,
         // Write only the mode to the URL, to keep evidence private. The case is restored from session storage.
-        _ => with_mode(presentation_params, &page),
+        _ => with_mode(current.presentation_only(), &page),
     };
+    url.lang = Lang::from_tag(lang_tag);
+
     let Some(window) = window() else { return };
-    let url = params.with("lang", lang_tag).url();
+    let new_address = address::for_url(&url);
     let state = EntryState::new(EntryState::current().index, &page.run).to_js();
-    if window.history().and_then(|history| history.replace_state_with_url(&state, "", Some(&url))).is_ok() {
+    if window.history().and_then(|history| history.replace_state_with_url(&state, "", Some(&new_address))).is_ok() {
         let _ = window.location().reload();
     }
 }

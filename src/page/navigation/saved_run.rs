@@ -6,17 +6,15 @@
 
 use std::cell::RefCell;
 
-use js_sys::Reflect;
-use monscope_core::internal::stable_hash;
+use js_sys::{Reflect, decode_uri_component, encode_uri_component};
+use monscope_core::internal::{Mode, PageUrl, stable_hash};
 use monscope_core::lesson::LessonPath;
-use monscope_core::scenario::links::page_options::{PageOptions, read_url};
+use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::{Scenario, parse};
 use monscope_core::view::case::cluster_key;
 use web_sys::{Storage, window};
 
-use super::Mode;
-use super::url::Params;
-use crate::page::browser::site;
+use crate::page::browser::{address, site};
 use crate::page::state::case::CaseChange;
 use crate::page::state::{RunHandle, View};
 
@@ -38,7 +36,7 @@ pub struct SavedRun {
     pub(super) is_changed: bool,
     /// False for a real cluster in a page on disk, whose storage other local files can read.
     pub(super) is_storable: bool,
-    pub(super) url: String,
+    pub(super) url: PageUrl,
     pub(super) position: PageOptions,
     pub(super) view: View,
     pub(super) src: Option<String>,
@@ -53,32 +51,32 @@ impl SavedRun {
         let (changed_flag, text) = text.split_at_checked(1)?;
         let (url, text) = text.split_once('\n')?;
         let (position, scenario_text) = text.split_once('\n')?;
-        let position = position.trim_start_matches('#');
-        let params = Params::parse(&format!("#{position}"));
+        let fields = position.trim_start_matches('#');
+        let position = PageUrl::parse(&format!("#{fields}"));
         Some(Self {
             is_changed: changed_flag == "+",
             is_storable: true,
-            url: url.to_owned(),
-            position: read_url("", position).0,
-            view: super::view_from_params(&params),
-            src: params.get("src"),
-            simulation_label: params.get("simulation"),
+            url: PageUrl::parse(url),
+            position: position.options,
+            view: View::for_mode(position.mode),
+            src: position.src,
+            simulation_label: read_field(fields, "simulation"),
             scenario: parse(scenario_text).ok()?,
-            held_story: params.get("story").and_then(|text| parse(&text).ok()),
+            held_story: read_field(fields, "story").and_then(|text| parse(&text).ok()),
         })
     }
 
     fn to_text(&self) -> String {
-        let mut params = Params::parse(&format!("#{}", self.position.to_fragment(None)));
-        let (src, simulation_label) = (self.src.as_deref(), self.simulation_label.as_deref());
-        let (mode, story) = (super::mode_name(self.view), self.held_story.as_ref().map(Scenario::to_text));
-        for (name, value) in
-            [("mode", mode), ("src", src), ("simulation", simulation_label), ("story", story.as_deref())]
-        {
-            params = value.into_iter().fold(params, |params, value| params.with(name, value));
+        let position = PageUrl { mode: self.view.mode(), src: self.src.clone(), ..self.position.clone().into() };
+        let mut fields = position.to_fragment(None).trim_start_matches('#').to_owned();
+        if let Some(label) = &self.simulation_label {
+            fields += &format_field("simulation", label);
+        }
+        if let Some(story) = &self.held_story {
+            fields += &format_field("story", &story.to_text());
         }
         let changed_flag = if self.is_changed { "+" } else { "-" };
-        format!("{changed_flag}{}\n{}\n{}", self.url, params.text().trim_start_matches('#'), self.scenario.to_text())
+        format!("{changed_flag}{}\n{fields}\n{}", self.url.to_fragment(None), self.scenario.to_text())
     }
 
     /// Loads the run that the user had modified at this URL, if the page was just reloaded or reached with Back or
@@ -91,7 +89,7 @@ impl SavedRun {
     pub fn translate(&mut self, lesson: Scenario) {
         let outline = |it: &Scenario| (it.notes.len(), it.asks.iter().map(|ask| ask.answers.len()).collect::<Vec<_>>());
         let story = self.held_story.as_mut().unwrap_or(&mut self.scenario);
-        if Params::parse(&self.url).get("src") != Params::current().get("src") && outline(story) == outline(&lesson) {
+        if self.url.src != address::current_url().src && outline(story) == outline(&lesson) {
             (story.title, story.notes, story.asks) = (lesson.title, lesson.notes, lesson.asks);
         }
     }
@@ -116,7 +114,7 @@ impl SavedRun {
 
     /// Returns the changes that mark a restored run as a simulation derived from the user's evidence, if it is one.
     pub fn case_changes(&self, run: &RunHandle) -> Vec<CaseChange> {
-        if self.view != View::Run || Mode::from_params(&Params::parse(&self.url)) != Some(Mode::Troubleshoot) {
+        if self.view != View::Run || self.url.requested_mode() != Some(Mode::Troubleshoot) {
             return Vec::new();
         }
         let simulate_change =
@@ -150,7 +148,7 @@ impl SavedRun {
         UNSTORED_ENTRIES
             .with_borrow(|entries| entries.iter().find(|(index, _)| *index == entry_index).map(|(_, run)| run.clone()))
             .or_else(|| Self::load(session_storage(), &entry_key(entry_index)))
-            .filter(|saved_run| Params::parse(&saved_run.url) == Params::current())
+            .filter(|saved_run| saved_run.url == address::current_url())
     }
 
     pub(super) fn save_entry(&self, entry_index: u32) {
@@ -182,14 +180,24 @@ impl SavedRun {
         let navigation_type =
             navigations.and_then(|entries| Reflect::get(&entries.get(0), &"type".into()).ok()?.as_string());
         matches!(navigation_type.as_deref(), Some("reload" | "back_forward"))
-            && without_language(Params::parse(&self.url)) == without_language(Params::current())
+            && without_language(self.url.clone()) == without_language(address::current_url())
     }
 }
 
-/// Returns the parts of a URL that a change of language keeps: the parameters, and the lesson's folder.
-fn without_language(params: Params) -> (Option<String>, String) {
-    let src = params.get("src").map(|src| LessonPath::parse(&src).map_or(src, |path| path.course + &path.name));
-    (src, params.without("lang").without("src").text())
+/// Reads a field that the position has in storage, but not in a URL.
+fn read_field(fields: &str, name: &str) -> Option<String> {
+    let value = fields.split('&').find_map(|field| field.strip_prefix(name)?.strip_prefix('='))?;
+    decode_uri_component(value).ok().map(String::from)
+}
+
+fn format_field(name: &str, value: &str) -> String {
+    format!("&{name}={}", String::from(encode_uri_component(value)))
+}
+
+/// Returns the parts of a URL that a change of language keeps. Of a lesson's path, that is the folder.
+fn without_language(url: PageUrl) -> PageUrl {
+    let src = url.src.map(|src| LessonPath::parse(&src).map_or(src, |path| path.course + &path.name));
+    PageUrl { src, lang: None, ..url }
 }
 
 fn entry_key(entry_index: u32) -> String {

@@ -6,7 +6,6 @@ mod editor;
 mod experiments;
 mod followed;
 mod run;
-mod sandbox;
 mod ui_state;
 
 use std::ops::Deref;
@@ -19,8 +18,8 @@ use yew::prelude::*;
 pub use editor::{EDITOR_TAB, EditorHandle};
 pub use experiments::Experiment;
 pub use followed::{CODE_TAB, Followed};
+pub use monscope_core::internal::{SANDBOX_START, sandbox_scenario};
 pub use run::{PauseGuard, RunHandle, Subscription, UpdateRate, use_run, use_run_at};
-pub use sandbox::{SANDBOX_START, sandbox_scenario};
 pub use ui_state::{Axis, Change, Dialog, Jump, Menu, Notice, Theme, Tool, UiHandle, UiState, View, VisibleParts};
 
 /// The context that gives components access to the run and the UI state.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use monscope_core::internal::Mode;
 use monscope_core::mon::{Branch, MonId, Time};
 pub use monscope_core::scenario::links::page_options::Theme;
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
@@ -23,6 +24,26 @@ pub enum View {
     /// The list of lessons and stories in Learn mode.
     Lessons,
     Troubleshoot,
+}
+
+impl View {
+    /// Returns the view that a URL's `mode` selects.
+    pub const fn for_mode(mode: Option<Mode>) -> Self {
+        match mode {
+            None | Some(Mode::Sandbox) => Self::Run,
+            Some(Mode::Learn) => Self::Lessons,
+            Some(Mode::Troubleshoot) => Self::Troubleshoot,
+        }
+    }
+
+    /// Returns the mode that this view belongs to. A run can belong to any mode.
+    pub const fn mode(self) -> Option<Mode> {
+        match self {
+            Self::Run => None,
+            Self::Lessons => Some(Mode::Learn),
+            Self::Troubleshoot => Some(Mode::Troubleshoot),
+        }
+    }
 }
 
 /// The scale of the timeline's horizontal axis.

@@ -1,6 +1,7 @@
 //! Finds and fetches the lessons of a course.
 
 use monscope_core::input::read;
+use monscope_core::internal::PageUrl;
 use monscope_core::lesson::{LessonPath, lesson_names};
 use monscope_core::scenario::Scenario;
 use monscope_core::view::wording::{Lang, Phrase};
@@ -74,8 +75,9 @@ pub fn built_in_src(page: &PageHandle) -> Option<String> {
 pub(super) fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
     let folder = site::asset_prefix()?;
     let src = if site::is_single_file() { lesson.url() } else { absolute_url(&lesson.url())? };
-    let src = String::from(js_sys::encode_uri_component(src.strip_prefix(&folder).unwrap_or(&src)));
-    Some(format!("{}#src={}&lang={}", site::app_url()?, src.replace("%2F", "/"), lang.tag()))
+    let src = src.strip_prefix(&folder).unwrap_or(&src).to_owned();
+    let url = PageUrl { src: Some(src), lang: Some(lang), ..PageUrl::default() };
+    Some(site::app_url()? + &url.to_fragment(None))
 }
 
 /// The lessons of the course that `path` belongs to.
@@ -90,7 +92,7 @@ pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenar
 }
 
 /// Fetches and opens a lesson, or reports why that failed. Another run that is opened meanwhile takes precedence.
-pub(super) async fn open_lesson(page: PageHandle, path: LessonPath) {
+pub async fn open_lesson(page: PageHandle, path: LessonPath) {
     let load_count = page.run.revision().loads;
     match fetch_lesson(&path, page.lang).await {
         _ if page.run.revision().loads != load_count => {}

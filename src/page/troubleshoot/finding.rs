@@ -1,7 +1,9 @@
 //! Renders findings and events, with their evidence and next steps.
 
 use monscope_core::diagnosis::{Confidence, LearnMore, Quote, Severity};
+use monscope_core::internal::PageUrl;
 use monscope_core::lesson::LessonPath;
+use monscope_core::scenario::gallery;
 use monscope_core::view::Known;
 use monscope_core::view::case::Entry;
 use monscope_core::view::wording::{Lang, Phrase};
@@ -76,17 +78,19 @@ fn render_entry(page: &PageHandle, entry: &Entry) -> Html {
 /// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
 /// if a bundler has renamed the page's files.
 fn learn_more_links(links: &LearnMore, lang: Lang) -> Option<Html> {
-    let (app_url, lang_tag) = (site::app_url()?, lang.tag());
-    let lesson = LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: lang_tag.to_owned() };
-    let render_link = |name: &str, value: &str, label: Phrase| {
-        let href = format!("{app_url}#{name}={value}&lang={lang_tag}");
+    let app_url = site::app_url()?;
+    let story = gallery::find(&links.story)?;
+    let lesson =
+        LessonPath { course: "course/".to_owned(), name: links.lesson.clone(), language: lang.tag().to_owned() };
+    let render_link = |url: PageUrl, label: Phrase| {
+        let href = app_url.clone() + &PageUrl { lang: Some(lang), ..url }.to_fragment(None);
         html! { <a {href} target="_blank" rel="noopener">{ lang.say(label) }</a> }
     };
     Some(html! {
         <p class={site::is_on_disk().then_some("local-links")}>
-            { render_link("scenario", &format!("{}&notes=wait", links.story), Phrase::CaseWatchStory) }
+            { render_link(PageUrl::for_story(story.slug), Phrase::CaseWatchStory) }
             { " · " }
-            { render_link("src", &lesson.url(), Phrase::CaseTakeLesson) }
+            { render_link(PageUrl { src: Some(lesson.url()), ..PageUrl::default() }, Phrase::CaseTakeLesson) }
         </p>
     })
 }

@@ -7,6 +7,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, Response, window};
 
 use super::intake::open_files;
+use crate::page::browser::address;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, PageHandle};
 
@@ -15,9 +16,8 @@ const TOKEN_LENGTH: usize = 32;
 /// Returns the token in `#open=TOKEN`. Accepts only 32 hex digits, so that a link cannot make the page fetch another
 /// URL.
 pub(super) fn token_from_url() -> Option<String> {
-    let fragment = window()?.location().hash().ok()?;
-    let token = fragment.split(['#', '&']).find_map(|option| option.strip_prefix("open="))?;
-    (token.len() == TOKEN_LENGTH && token.bytes().all(|byte| byte.is_ascii_hexdigit())).then(|| token.to_owned())
+    let token = address::current_url().open_token?;
+    (token.len() == TOKEN_LENGTH && token.bytes().all(|byte| byte.is_ascii_hexdigit())).then_some(token)
 }
 
 pub(super) fn open(page: &PageHandle, token: String) {

@@ -1,6 +1,7 @@
 //! Buttons, links, dropdowns and their tooltips.
 
 use crate::page::state::PageHandle;
+use monscope_core::internal::PageUrl;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::{Element, HtmlSelectElement};
@@ -116,8 +117,8 @@ pub fn page_link(url: String, label: Phrase, lang: Lang, current_options: impl F
     // The run changes in every frame, so the URL is completed only when the link is pressed.
     let update_href = Callback::from(move |event: Event| {
         if let Some(link) = event.target_dyn_into::<Element>().and_then(|target| target.closest("a").ok()?) {
-            let _ = link
-                .set_attribute("href", &format!("{url}#lang={}&{}", lang.tag(), current_options().to_fragment(None)));
+            let fragment = PageUrl { lang: Some(lang), ..current_options().into() }.to_fragment(None);
+            let _ = link.set_attribute("href", &format!("{url}{fragment}"));
         }
     });
     html! {

@@ -2,6 +2,8 @@
 
 pub mod embed;
 pub(crate) mod hosting;
+pub(crate) mod mode;
 pub mod page_options;
 pub mod share_link;
 mod snippets;
+pub(crate) mod url_pair;

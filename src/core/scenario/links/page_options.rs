@@ -3,7 +3,9 @@
 //!
 //! An invalid value is reported, and the other options still apply.
 
+use super::mode::Mode;
 use super::share_link;
+use super::url_pair::UrlPair;
 use crate::mon::{MonId, Time, named};
 use crate::scenario::format::keywords::strip_mon_prefix;
 use crate::scenario::format::read::check_name;
@@ -21,8 +23,7 @@ const OPTION_NAMES: &[&str] = &[
 ];
 
 /// Whether a URL parameter is one of the page's.
-#[doc(hidden)]
-pub fn is_option_name(name: &str) -> bool {
+pub(crate) fn is_option_name(name: &str) -> bool {
     OPTION_NAMES.contains(&name) || matches!(name, "open" | "example")
 }
 
@@ -114,29 +115,9 @@ pub struct PageOptions {
 pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     let mut options = PageOptions::default();
     let mut errors = Vec::new();
-    let query = query.strip_prefix('?').unwrap_or(query);
-    let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
-    for (url_part, in_fragment) in [(query, false), (fragment, true)] {
-        for pair in url_part.split('&').filter(|pair| !pair.is_empty()) {
-            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-            if !in_fragment && !is_option_name(name) {
-                continue;
-            }
-            let result = if name == "s" {
-                options.set_document(value, !in_fragment)
-            } else {
-                match percent_decode(value, !in_fragment) {
-                    // Use the higher time limit, because a shared run may have been played past the limit that applies
-                    // to scenarios.
-                    Ok(value) if in_fragment && name == "t" => {
-                        options.set_time(&value, crate::scenario::MAX_SAVED_TIME_US)
-                    }
-                    Ok(value) => options.set(name, &value),
-                    Err(_) => Err(option_error(name, Phrase::LinkDamaged)),
-                }
-            };
-            errors.extend(result.err());
-        }
+    let own_pairs = UrlPair::in_query(query).filter(|pair| is_option_name(pair.name));
+    for pair in own_pairs.chain(UrlPair::in_fragment(fragment)) {
+        errors.extend(options.set_pair(pair).err());
     }
     if options.text.is_some() && options.scenario.take().is_some() {
         errors.push(option_error("scenario", Phrase::LinkTwo));
@@ -155,6 +136,16 @@ impl PageOptions {
         let mut options = Self::default();
         let errors = ATTRIBUTES.iter().filter_map(|name| options.set(name, &get_attribute(name)?).err()).collect();
         (options, errors)
+    }
+
+    /// Sets one option from a URL.
+    pub(crate) fn set_pair(&mut self, pair: UrlPair<'_>) -> Result<(), DocError> {
+        match pair.name {
+            "s" => self.set_document(pair.encoded_value, !pair.is_in_fragment),
+            // A shared run may have been played past the time limit that applies to scenarios.
+            "t" if pair.is_in_fragment => self.set_time(&pair.value()?, crate::scenario::MAX_SAVED_TIME_US),
+            name => self.set(name, &pair.value()?),
+        }
     }
 
     /// Sets the document from a link. If the link is corrupt, keeps the lines before the damage and returns an error.
@@ -183,8 +174,6 @@ impl PageOptions {
         match name {
             "scenario" => self.scenario = Some(find_built_in_slug(value)?),
             "s" => self.text = Some(value.to_owned()),
-            // Accept `src` without storing it, because the page's JavaScript fetches that URL itself.
-            "src" => {}
             "seed" => self.seed = Some(parse_number(name, value, 1, (0, u64::MAX), Phrase::DocWholeNumber)?),
             "t" => return self.set_time(value, limits::TIME_MAX),
             "events" => self.events = Some(parse_count(name, value)?),
@@ -203,12 +192,10 @@ impl PageOptions {
             "present" => self.presents = parse_flag(name, value)?,
             "notes" => self.waits_at_notes = Some(parse_choice(name, Phrase::LinkNotes, value, &["wait", "run"])? == 0),
             "theme" => self.theme = Theme::ALL[parse_choice(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
-            // The page reads `mode`, `practice`, `lang`, `open` and `example` directly, so they are not stored here.
-            "mode" => {
-                parse_choice(name, Phrase::LinkMode, value, &["learn", "stories", "sandbox", "troubleshoot"])?;
-            }
+            // Only `PageUrl` stores these.
+            "mode" => _ = Mode::parse(value)?,
             "practice" => _ = parse_flag(name, value)?,
-            "lang" | "open" | "example" => {}
+            "src" | "lang" | "open" | "example" => {}
             "show" => return self.set_visible_panels(value),
             _ => return Err(unknown_value_error(name, Phrase::LinkOption, name, OPTION_NAMES)),
         }
@@ -286,7 +273,7 @@ pub(crate) fn parse_flag(name: &str, value: &str) -> Result<bool, DocError> {
     }
 }
 
-fn option_error(name: &str, message: Phrase) -> DocError {
+pub(crate) fn option_error(name: &str, message: Phrase) -> DocError {
     with_option_name(name, DocError::new(Place::NOWHERE, message))
 }
 

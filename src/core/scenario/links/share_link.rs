@@ -47,24 +47,32 @@ impl PageOptions {
     /// Returns the URL fragment for these options. `compressed` is the document compressed with zlib. The document
     /// comes last, so that truncating the link does not lose the other options.
     pub fn to_fragment(&self, compressed: Option<&[u8]>) -> String {
-        let mut fragment = String::new();
-        let mut push_parameter = |name: &str, value: &str| {
-            let separator = if fragment.is_empty() { "" } else { "&" };
-            let equals_sign = if value.is_empty() { "" } else { "=" };
-            fragment.extend([separator, name, equals_sign, value]);
-        };
-        for (name, value) in self.told() {
-            push_parameter(name, &value);
-        }
+        let mut pairs = self.told();
         if let Some(text) = &self.text {
-            let percent_encoded = percent_encode(text);
-            let compressed = compressed.map(encode_base64url);
-            push_parameter(
-                "s",
-                &compressed.filter(|compressed| compressed.len() < percent_encoded.len()).unwrap_or(percent_encoded),
-            );
+            pairs.push(("s", encode_document(text, compressed)));
         }
-        fragment
+        join_pairs(&pairs)
+    }
+}
+
+/// Joins names and encoded values. An empty value has no `=`.
+pub(crate) fn join_pairs(pairs: &[(&str, String)]) -> String {
+    let mut joined = String::new();
+    for (name, value) in pairs {
+        let separator = if joined.is_empty() { "" } else { "&" };
+        let equals_sign = if value.is_empty() { "" } else { "=" };
+        joined.extend([separator, name, equals_sign, value]);
+    }
+    joined
+}
+
+/// Returns the shorter encoding of a document. `compressed` is `text` compressed with zlib.
+pub(crate) fn encode_document(text: &str, compressed: Option<&[u8]>) -> String {
+    // Chat and email programs may end a URL at other punctuation.
+    let percent_encoded = percent_encode(text, b"-_");
+    match compressed.map(encode_base64url) {
+        Some(compressed) if compressed.len() < percent_encoded.len() => compressed,
+        _ => percent_encoded,
     }
 }
 
@@ -77,12 +85,11 @@ fn format_monitor(mon: &Named) -> String {
     }
 }
 
-/// Percent-encodes everything but ASCII letters, digits, `-` and `_`, because chat and email programs may end a URL at
-/// other punctuation.
-fn percent_encode(text: &str) -> String {
+/// Percent-encodes everything but ASCII letters, digits and `kept_punctuation`.
+pub(crate) fn percent_encode(text: &str, kept_punctuation: &[u8]) -> String {
     let mut encoded = String::new();
     for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_') {
+        if byte.is_ascii_alphanumeric() || kept_punctuation.contains(&byte) {
             encoded.push(byte.into());
         } else {
             let hex_digit = |nibble: u8| char::from(b"0123456789ABCDEF"[usize::from(nibble)]);

@@ -1,8 +1,8 @@
 //! Exports the application and the current lesson or run as one HTML file.
 
 use js_sys::encode_uri_component;
-use monscope_core::internal::{Opening, Shared, escape_xml, scenario_name};
-use monscope_core::scenario::links::page_options::{PageOptions, Panel};
+use monscope_core::internal::{Opening, PageUrl, Shared, escape_xml, scenario_name};
+use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::still::title;
 use wasm_bindgen_futures::spawn_local;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::file;
 use crate::page::browser::{fetch_text_with_cache, site};
 use crate::page::dialogs::share;
-use crate::page::navigation::{Mode, Params};
+use crate::page::navigation::current_mode;
 use crate::page::state::{Change, Notice, PageHandle, View};
 use crate::page::story;
 
@@ -37,24 +37,24 @@ struct Content {
     title: String,
     file_stem: String,
     scenario: String,
-    /// The URL parameters with which the file opens.
-    start: Params,
+    /// The URL with which the file opens.
+    start: PageUrl,
     omissions: Vec<Said>,
 }
 
 pub fn save_web_page(page: &PageHandle) {
     page.finish_typing();
     let (page, lang) = (page.clone(), page.lang);
-    let mut content = match share::mode_params(&page) {
+    let mut content = match share::mode_url(&page) {
         // The run behind the Learn list stays out of the file, because the user cannot see what it is.
         Some(start) => {
-            let title = lang.owned(Mode::from_page(&page).label());
+            let title = lang.owned(current_mode(&page).label());
             Content { title, file_stem: "monscope".to_owned(), start, ..Content::default() }
         }
         None => run_content(&page),
     };
     if lang != Lang::En {
-        content.start = content.start.with("lang", lang.tag());
+        content.start.lang = Some(lang);
     }
     page.dispatch(Change::CloseMenu);
     page.dispatch(Change::CloseDialog);
@@ -83,32 +83,30 @@ fn run_content(page: &PageHandle) -> Content {
     Content {
         title: title(&shared.scenario, page.lang).to_owned(),
         file_stem: scenario_name(&shared.scenario, page.lang),
-        start: start_params(page, &shared),
+        start: start_url(page, &shared),
         scenario: shared.text,
         omissions: shared.omissions,
     }
 }
 
-fn start_params(page: &PageHandle, shared: &Shared) -> Params {
+fn start_url(page: &PageHandle, shared: &Shared) -> PageUrl {
     let is_whole_story = shared.scenario.has_steps() && shared.moment.is_none();
-    let options = match share::practice_options(page) {
-        Some(options) => options,
-        None if page.view == View::Troubleshoot => PageOptions { text: Some(String::new()), ..PageOptions::default() },
-        None if is_whole_story => shared.options(),
-        None => share::link_options(page, shared),
+    let mut url = match share::practice_url(page) {
+        Some(url) => url,
+        None if page.view == View::Troubleshoot => {
+            PageUrl { src: Some(SCENARIO_FILE.to_owned()), mode: page.view.mode(), ..PageUrl::default() }
+        }
+        None if is_whole_story => shared.options().into(),
+        None => share::link_options(page, shared).into(),
     };
-    // A built-in story or lesson keeps its name, and so its translations and its place in the course.
-    let course_src = story::built_in_src(page).filter(|_| is_whole_story);
-    let src = options.text.is_some().then_some(("src", course_src.as_deref().unwrap_or(SCENARIO_FILE)));
-    let panel = options.panel.filter(|panel| *panel != Panel::Editor);
-    let fragment = PageOptions { text: None, show: None, panel, ..options }.to_fragment(None);
-    let extras = [
-        src,
-        page.run.is_practicing().then_some(("practice", "1")),
-        (page.view == View::Troubleshoot).then_some(("mode", "troubleshoot")),
-    ];
-    let start = Params::parse(&format!("#{fragment}"));
-    extras.into_iter().flatten().fold(start, |start, (name, value)| start.with(name, value))
+    if url.options.text.take().is_some() {
+        // A lesson of the course keeps its path, and so its translations and its place in the course.
+        let course_src = if is_whole_story { story::built_in_src(page) } else { None };
+        url.src = Some(course_src.unwrap_or_else(|| SCENARIO_FILE.to_owned()));
+    }
+    url.options.show = None;
+    url.options.panel.take_if(|panel| *panel == Panel::Editor);
+    url
 }
 
 async fn render(Content { title, scenario, start, .. }: &Content, lang: Lang) -> Result<String, String> {
@@ -123,7 +121,7 @@ async fn render(Content { title, scenario, start, .. }: &Content, lang: Lang) ->
         title = escape_xml(title),
         icon = String::from(encode_uri_component(&icon)),
         style = style,
-        start = escape_xml(start.text().trim_start_matches('#')),
+        start = escape_xml(start.to_fragment(None).trim_start_matches('#')),
         scenario = String::from(encode_uri_component(scenario)),
         loader = loader,
         about = lang.say(Phrase::ExportWebPageAbout),

@@ -1,6 +1,6 @@
 //! The Embed dialog: a snippet to paste into another page, and a live preview.
 
-use monscope_core::internal::{EMBED_FOLDER, Opening, Shared, embed_command};
+use monscope_core::internal::{EMBED_FOLDER, Opening, PageUrl, Shared, embed_command};
 use monscope_core::scenario::links::embed::{Host, snippet};
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -100,10 +100,8 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
     let load_count = use_run(&page.run, |run| run.revision().loads);
     let shared = use_memo(load_count, |_| shared(page, Opening::Now));
     let options = use_memo(load_count, |_| element_options(page, &shared));
-    let iframe_options = use_memo(load_count, |_| PageOptions {
-        embed: true,
-        autoplay: Some(options.autoplay.is_some()),
-        ..(*options).clone()
+    let iframe_url = use_memo(load_count, |_| {
+        PageUrl::from(PageOptions { embed: true, autoplay: Some(options.autoplay.is_some()), ..(*options).clone() })
     });
     let folder_url = site::folder_url().unwrap_or_default();
     let is_local = is_local_url(&folder_url);
@@ -111,7 +109,7 @@ pub fn EmbedDialog(props: &ShareProps) -> Html {
         true => (format!("{EMBED_FOLDER}/"), format!("{EMBED_FOLDER}/index.html")),
         false => (folder_url.clone(), base_url(props.standalone)),
     };
-    let link = use_link(&iframe_options, &page_url);
+    let link = use_link(&iframe_url, &page_url);
     let host = use_state(Host::default);
     let supports_figure = *host != Host::Frame
         && page.view == View::Run

@@ -2,7 +2,7 @@
 
 use std::num::NonZeroU32;
 
-use monscope_core::internal::{Opening, Shared, is_local_hostname};
+use monscope_core::internal::{Opening, PageUrl, Shared, is_local_hostname};
 use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
 use monscope_core::sim::EventId;
@@ -13,26 +13,23 @@ use yew::prelude::*;
 
 use super::{compress, shared};
 use crate::page::browser::site;
-use crate::page::navigation::Params;
 use crate::page::panels;
 use crate::page::state::{CODE_TAB, PageHandle, RunHandle, UiState, View};
 
-pub(super) const PRACTICE_PREFIX: &str = "practice=1&";
-
-/// Returns the URL fragment with which the page reloads itself in another language.
-pub fn reload_fragment(page: &PageHandle) -> String {
-    let mut options = practice_options(page).unwrap_or_else(|| link_options(page, &shared(page, Opening::Now)));
-    if options.text.is_some() && !page.is_editing() {
+/// Returns the URL with which the page reloads itself in another language.
+pub fn reload_url(page: &PageHandle) -> PageUrl {
+    let mut url = practice_url(page).unwrap_or_else(|| link_options(page, &shared(page, Opening::Now)).into());
+    if url.options.text.is_some() && !page.is_editing() {
         // Unlike a recipient, the user keeps the story. The lesson's bookmark restores their answers.
-        let is_story = page.run.story().is_shown();
-        options.text = Some(page.run.with_player(if is_story { Player::as_made } else { Player::document }).to_text());
+        let read_scenario = if page.run.story().is_shown() { Player::as_made } else { Player::document };
+        url.options.text = Some(page.run.with_player(read_scenario).to_text());
     }
-    [if page.run.is_practicing() { PRACTICE_PREFIX } else { "" }, &options.to_fragment(None)].concat()
+    url
 }
 
-/// During Practice, returns the options that follow [`PRACTICE_PREFIX`] in a link to its first question.
-pub fn practice_options(page: &PageHandle) -> Option<PageOptions> {
-    page.run.practice(|practice, player| match practice.exercise_seed {
+/// During Practice, returns the URL of its first question.
+pub fn practice_url(page: &PageHandle) -> Option<PageUrl> {
+    let options = page.run.practice(|practice, player| match practice.exercise_seed {
         Some(seed) => PageOptions { seed: Some(seed), theme: page.theme, ..PageOptions::default() },
         None => PageOptions {
             at: Some(practice.start),
@@ -41,13 +38,13 @@ pub fn practice_options(page: &PageHandle) -> Option<PageOptions> {
             mon: practice.mon.map(|mon| Named::Rank(player.starting_rank(mon).0)),
             ..link_options(page, &shared(page, Opening::Replay))
         },
-    })
+    })?;
+    Some(PageUrl { opens_practice: true, ..options.into() })
 }
 
-/// Returns the URL of the standalone page with `fragment` appended, or `None` if that page is not deployed.
-pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
-    let separator = if fragment.is_empty() { "" } else { "#" };
-    (standalone || site::app_url().is_some()).then(|| [&base_url(standalone), separator, fragment].concat())
+/// Returns a link that opens `url` on the standalone page, or `None` if that page is not deployed.
+pub fn page_url(standalone: bool, url: &PageUrl) -> Option<String> {
+    (standalone || site::app_url().is_some()).then(|| base_url(standalone) + &url.to_fragment(None))
 }
 
 /// Returns the options that open `shared` with the sender's panels and selection.
@@ -111,26 +108,27 @@ pub fn is_local_url(url: &str) -> bool {
 pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
     let shared = shared(page, Opening::Now);
     let PageOptions { text, scenario, seed, at, .. } = shared.options();
-    let options = PageOptions { text, scenario, seed, at, ..PageOptions::default() };
-    let fragment = match page.run.src().filter(|_| standalone && page.run.with_player(Player::by_hand) == 0) {
-        Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
-            .with("src", &src)
-            .text(),
+    let mut url = PageUrl::from(PageOptions { text, scenario, seed, at, ..PageOptions::default() });
+    let is_unchanged_file = standalone && page.run.src().is_some() && page.run.with_player(Player::by_hand) == 0;
+    if is_unchanged_file {
+        url.src = page.run.src().map(|src| src.to_string());
+        url.options.text = None;
+        url.options.scenario = None;
+    } else if !shared.scenario.asks.is_empty() {
         // Print no link for a quiz, because the scenario text in the URL would reveal the answers.
-        None if !shared.scenario.asks.is_empty() => return None,
-        None => format!("#{}", options.to_fragment(None)),
-    };
-    page_url(standalone, "").filter(|_| !site::is_on_disk()).map(|url| url + &fragment)
+        return None;
+    }
+    if site::is_on_disk() { None } else { page_url(standalone, &url) }
 }
 
-/// Returns a link with these options. The scenario text in the link is uncompressed at first. The component renders
-/// again with a shorter link when compression finishes.
+/// Returns a link that opens `url`. The scenario text in the link is uncompressed at first. The component renders again
+/// with a shorter link when compression finishes.
 #[hook]
-pub(super) fn use_link(options: &PageOptions, base_url: &str) -> String {
+pub(super) fn use_link(url: &PageUrl, base_url: &str) -> String {
     let compression_result = use_state(|| None::<(Option<String>, Vec<u8>)>);
     {
         let compression_result = compression_result.setter();
-        use_effect_with(options.text.clone(), move |text| {
+        use_effect_with(url.options.text.clone(), move |text| {
             let text = text.clone();
             spawn_local(async move {
                 let bytes = compress::deflate(text.as_deref().unwrap_or_default()).await;
@@ -138,7 +136,6 @@ pub(super) fn use_link(options: &PageOptions, base_url: &str) -> String {
             });
         });
     }
-    let compression_result = compression_result.as_ref().filter(|(text, _)| *text == options.text);
-    let fragment = options.to_fragment(compression_result.map(|(_, bytes)| &bytes[..]));
-    [base_url, "#", &fragment].concat()
+    let compression_result = compression_result.as_ref().filter(|(text, _)| *text == url.options.text);
+    base_url.to_owned() + &url.to_fragment(compression_result.map(|(_, bytes)| &bytes[..]))
 }

@@ -4,7 +4,7 @@ mod compress;
 mod embed;
 mod link;
 
-use monscope_core::internal::{Draft, Opening, Sender, Shared};
+use monscope_core::internal::{Draft, Mode, Opening, PageUrl, Sender, Shared};
 use monscope_core::mon::Time;
 use monscope_core::scenario::Origin;
 use monscope_core::scenario::links::page_options::PageOptions;
@@ -13,13 +13,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use self::link::{PRACTICE_PREFIX, base_url, use_link};
-pub use self::link::{
-    apply_selection, is_local_url, link_options, page_url, practice_options, reload_fragment, short_link,
-};
+pub use self::link::{apply_selection, is_local_url, link_options, page_url, practice_url, reload_url, short_link};
+use self::link::{base_url, use_link};
 use super::export;
-use crate::page::browser::{icon, site, use_element};
-use crate::page::navigation::{self, Params};
+use crate::page::browser::{address, icon, site, use_element};
+use crate::page::navigation;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, View, use_page};
 use crate::page::widgets::{MenuButton, Modal, menu_item, page_link, use_copy};
@@ -95,9 +93,9 @@ pub fn can_share(page: &PageHandle) -> bool {
     site::app_url().is_some() && (has_scenario(page) || !shows_real_cluster(page))
 }
 
-/// Returns the URL parameters of a view that needs no scenario, such as the Learn list.
-pub fn mode_params(page: &PageHandle) -> Option<Params> {
-    (page.view != View::Run && !shows_real_cluster(page)).then(|| navigation::with_mode(Params::default(), page))
+/// Returns the URL of a view that needs no scenario, such as the Learn list.
+pub fn mode_url(page: &PageHandle) -> Option<PageUrl> {
+    (page.view != View::Run && !shows_real_cluster(page)).then(|| navigation::with_mode(PageUrl::default(), page))
 }
 
 /// Saves a web page as soon as it is rendered. The editor, which cannot depend on the dialogs, requests that too.
@@ -219,43 +217,43 @@ fn anonymize_button(page: &PageHandle, dialog: Dialog) -> Html {
     }
 }
 
+/// Returns what the Share dialog links to.
+fn shared_url(page: &PageHandle, shared: &Shared) -> PageUrl {
+    if shows_real_cluster(page) {
+        let options = PageOptions { text: shared.options().text, theme: page.theme, ..PageOptions::default() };
+        return PageUrl { options, ..Mode::Troubleshoot.into() };
+    }
+    mode_url(page).or_else(|| practice_url(page)).unwrap_or_else(|| link_options(page, shared).into())
+}
+
 #[component]
 pub fn ShareDialog(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let load_count = page.run.revision().loads;
     let is_real_cluster = shows_real_cluster(page);
-    let mode_fragment = mode_params(page).map(|params| params.text());
+    let shares_run = mode_url(page).is_none();
     let is_practicing = page.run.is_practicing();
     let shared = use_memo(load_count, |_| shared(page, if is_practicing { Opening::Replay } else { Opening::Now }));
-    let options = use_memo(load_count, |_| match link_options(page, &shared) {
-        PageOptions { text, theme, .. } if is_real_cluster => PageOptions { text, theme, ..PageOptions::default() },
-        options => practice_options(page).unwrap_or(options),
-    });
-    let link = use_link(&options, &base_url(props.standalone));
-    let link = match &mode_fragment {
-        Some(fragment) => base_url(props.standalone) + fragment,
-        None if is_real_cluster => link.replacen('#', "#mode=troubleshoot&", 1),
-        None if is_practicing => link.replacen('#', &["#", PRACTICE_PREFIX].concat(), 1),
-        None => link,
-    };
+    let url = use_memo(load_count, |_| shared_url(page, &shared));
+    let link = use_link(&url, &base_url(props.standalone));
     let copy_button = use_copy_button(page, &link);
     let input_ref = use_node_ref();
     use_element(&input_ref, link.clone(), |field: Element| select_all(&field));
-    let start_time_text = thousandths(options.at.unwrap_or(Time::ZERO).0);
+    let start_time_text = thousandths(url.options.at.unwrap_or(Time::ZERO).0);
     let children = html! {
         <div class="paste">
             if is_real_cluster {
                 <p>{ lang.say(Phrase::ShareCluster) }</p>
-            } else if mode_fragment.is_none() && is_practicing {
+            } else if shares_run && is_practicing {
                 <p>{ lang.say(Phrase::PracticeLink) }</p>
-            } else if mode_fragment.is_none() && shared.moment.is_none() && page.is_previewing_draft() {
+            } else if shares_run && shared.moment.is_none() && page.is_previewing_draft() {
                 <p>{ lang.say(Phrase::ShareFirstStep) }</p>
-            } else if mode_fragment.is_none() {
+            } else if shares_run {
                 <p>{ Phrase::ShareWhat.with("time", start_time_text).text(lang) }</p>
             }
             { omissions(page, &shared, None) }
-            if site::is_single_file() && navigation::has_host_params() {
+            if site::is_single_file() && address::has_host_params() {
                 <p role="note">{ lang.say(Phrase::ShareOmitsQuery) }</p>
             }
             if is_local_url(&link) {
@@ -267,7 +265,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
             <input type="text" readonly=true autofocus=true aria-label={lang.say(Phrase::ShareLink)} ref={input_ref}
                 value={link} onfocus={Callback::from(select_on_focus)} />
             { copy_button }
-            if mode_fragment.is_none() {
+            if shares_run {
                 { anonymize_button(page, Dialog::Share) }
             }
         </div>

@@ -1,6 +1,8 @@
 //! Renders and opens one entry of the Learn list.
 
-use monscope_core::internal::{Article, LearnEntry, Practice};
+use std::rc::Rc;
+
+use monscope_core::internal::{Article, LearnEntry, PageUrl, Practice};
 use monscope_core::lesson::Progress;
 use monscope_core::mon::Time;
 use monscope_core::scenario::Scenario;
@@ -13,12 +15,13 @@ use super::thumbnail::Thumbnail;
 use crate::page::browser::icon;
 use crate::page::browser::site;
 use crate::page::state::PageHandle;
-use crate::page::story::{course, go_home};
+use crate::page::story::course;
 use crate::page::widgets::link;
 
 pub(super) struct ItemContext<'a> {
     pub(super) page: &'a PageHandle,
-    pub(super) page_url: &'a Callback<String, Option<String>>,
+    pub(super) page_url: &'a Callback<PageUrl, Option<String>>,
+    pub(super) on_home: &'a Callback<()>,
     pub(super) progress: &'a Progress,
     /// The id of the open lesson or story.
     pub(super) current_id: Option<String>,
@@ -26,7 +29,7 @@ pub(super) struct ItemContext<'a> {
 
 /// Renders an entry with its stories. A nested story is a single line, without a thumbnail or summary.
 pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: bool) -> Html {
-    let ItemContext { page, page_url, progress, current_id } = context;
+    let ItemContext { page, page_url, on_home, progress, current_id } = context;
     let (lang, id) = (page.lang, entry.id());
     let (class, title, url) = match entry {
         LearnEntry::Lesson(lesson) => {
@@ -35,12 +38,15 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: boo
             (Some("with-questions"), title.unwrap_or_else(|| "…".to_owned()), course::page_url(&lesson.path, lang))
         }
         LearnEntry::Story(story) => {
-            (None, lang.told(story.headline()).to_owned(), page_url.emit(format!("scenario={}&notes=wait", story.slug)))
+            (None, lang.told(story.headline()).to_owned(), page_url.emit(PageUrl::for_story(story.slug)))
         }
-        LearnEntry::Exercise => (None, lang.owned(Phrase::PracticeExercise), page_url.emit("practice=1".to_owned())),
+        LearnEntry::Exercise => {
+            let url = PageUrl { opens_practice: true, ..PageUrl::default() };
+            (None, lang.owned(Phrase::PracticeExercise), page_url.emit(url))
+        }
         LearnEntry::Exported { scenario, .. } => {
             let class = (!scenario.asks.is_empty()).then_some("with-questions");
-            (class, title(scenario, lang).to_owned(), page_url.emit(String::new()))
+            (class, title(scenario, lang).to_owned(), page_url.emit(PageUrl::default()))
         }
     };
     let finished_label = entry.is_finished(progress).then(|| Phrase::LearnFinished.into());
@@ -61,9 +67,10 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: boo
     };
     let stories = entry.stories(&page.query);
     let (aria_current, entry) = ((current_id.as_ref() == Some(&id)).then_some("true"), entry.clone());
+    let on_home = (*on_home).clone();
     html! {
         <li key={id} {class}>
-            { link(url, aria_current, page.callback(move |page, ()| open(page, &entry)), content) }
+            { link(url, aria_current, page.callback(move |page, ()| open(page, &entry, &on_home)), content) }
             if !stories.is_empty() {
                 <ul class="stories">{ for stories.iter().map(|story| view(context, story, true)) }</ul>
             }
@@ -71,16 +78,25 @@ pub(super) fn view(context: &ItemContext<'_>, entry: &LearnEntry, is_nested: boo
     }
 }
 
-pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
+pub(super) fn open(page: &PageHandle, entry: &LearnEntry, on_home: &Callback<()>) {
     match entry {
         LearnEntry::Story(story) => page.open_built_in(story),
         LearnEntry::Exercise => page.open_practice(Practice::exercise(1), None, Time::ZERO),
-        LearnEntry::Exported { .. } => go_home(page),
+        LearnEntry::Exported { .. } => on_home.emit(()),
         LearnEntry::Lesson(lesson) => match &lesson.scenario {
             Some(scenario) => page.open_story(Scenario::clone(scenario), Some(&lesson.path.url())),
             None => spawn_local(course::open_lesson(page.clone(), lesson.path.clone())),
         },
     }
+}
+
+/// Returns the entry of an exported web page's own lesson or run.
+pub(super) fn exported_entry() -> Option<LearnEntry> {
+    let url = site::exported_page()?.start_url();
+    if !url.names_scenario() && !url.opens_practice {
+        return None;
+    }
+    Some(LearnEntry::Exported { scenario: Rc::new(url.scenario().ok()?), src: url.src })
 }
 
 /// Returns the articles that match the search, with their URLs. A bundle or an exported web page has none.

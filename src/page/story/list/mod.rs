@@ -4,7 +4,7 @@ mod item;
 mod lessons;
 mod thumbnail;
 
-use monscope_core::internal::LearnEntry;
+use monscope_core::internal::{LearnEntry, PageUrl};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -12,19 +12,21 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::effects::{focus_story, shadow_root};
-use super::{home, storage};
+use super::storage;
 use crate::page::browser::has_coarse_pointer;
 use crate::page::state::{Change, PageHandle, View, use_page};
 use crate::page::widgets::focus;
 
 #[derive(PartialEq, Properties)]
 pub struct CourseProps {
-    /// Returns the URL of the standalone page with a fragment.
-    pub page_url: Callback<String, Option<String>>,
+    /// Returns a link to the standalone page.
+    pub page_url: Callback<PageUrl, Option<String>>,
+    /// Opens the content of an exported web page.
+    pub on_home: Callback<()>,
 }
 
 #[component]
-pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
+pub fn Course(CourseProps { page_url, on_home }: &CourseProps) -> Html {
     let page = &use_page();
     let (lang, heading, search_field) = (page.lang, use_node_ref(), use_node_ref());
     let (progress, retry_count) = (use_state(storage::load), use_state(|| 0_u32));
@@ -32,7 +34,7 @@ pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
     use_list_focus(page, &heading, &search_field);
     // Wait for the lessons, or the stories would shift under the pointer when they arrive.
     let is_waiting = course.is_loading && page.query.is_empty();
-    let exported = use_memo((), |()| home::exported_entry());
+    let exported = use_memo((), |()| item::exported_entry());
     let exported = exported.iter().filter(|entry| entry.matches(&page.query, lang));
     let mut topics = Vec::from_iter(exported.map(|entry| (Phrase::LearnThisFile, vec![entry.clone()])));
     if !is_waiting {
@@ -65,10 +67,11 @@ pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
     });
     let first_entry = topics.first().and_then(|(_, entries)| entries.first()).cloned();
     let first_article = articles.first().cloned().filter(|_| !is_waiting);
+    let open_home = on_home.clone();
     let onsubmit = page.callback(move |page, event: SubmitEvent| {
         event.prevent_default();
         if let Some(entry) = &first_entry {
-            item::open(page, entry);
+            item::open(page, entry, &open_home);
         } else if let (Some((_, url)), Some(window)) = (&first_article, web_sys::window()) {
             drop(window.location().assign(url));
         }
@@ -77,7 +80,8 @@ pub fn Course(CourseProps { page_url }: &CourseProps) -> Html {
         let links = articles.into_iter().map(|article| item::article_link(article, lang));
         html! { <div class="articles"><ul>{ for links }</ul></div> }
     });
-    let context = item::ItemContext { page, page_url, progress: &progress, current_id: super::course::entry_id(page) };
+    let current_id = super::course::entry_id(page);
+    let context = item::ItemContext { page, page_url, on_home, progress: &progress, current_id };
     let render_topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
         let stories: Vec<_> = entries.iter().flat_map(|entry| entry.stories(&page.query)).collect();
         let finished_count = entries.iter().chain(&stories).filter(|entry| entry.is_finished(&progress)).count();

@@ -1,0 +1,88 @@
+//! What a URL opens, and how playback starts. The attributes of an embedded element follow the same rules, except where
+//! `is_standalone` says otherwise.
+
+use super::PageUrl;
+use crate::experiment::opening::sandbox_scenario;
+use crate::input;
+use crate::scenario::links::mode::Mode;
+use crate::scenario::links::page_options::PageOptions;
+use crate::scenario::{DocError, Scenario, gallery};
+use crate::view::practice::Practice;
+
+/// The initial playback state of a story (a run that pauses at each of its notes).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StoryStart {
+    /// Paused at the first note.
+    Paused,
+    /// Playing up to the first note, as on the front page.
+    Playing,
+}
+
+impl PageUrl {
+    /// Returns the scenario to load. The caller must have put the file at `src` into `options.text`.
+    pub fn scenario(&self) -> Result<Scenario, DocError> {
+        let options = &self.options;
+        let mut scenario = match (&options.text, options.scenario.and_then(gallery::find)) {
+            (Some(text), _) => input::read(text)?,
+            (None, Some(entry)) => entry.scenario(),
+            (None, None) if self.mode == Some(Mode::Sandbox) => sandbox_scenario(),
+            (None, None) if self.opens_practice => Practice::exercise(options.seed.unwrap_or(1)),
+            (None, None) => gallery::first(),
+        };
+        if let Some(seed) = options.seed {
+            scenario.seed = seed;
+        }
+        Ok(scenario)
+    }
+
+    /// Returns the mode to open. Files from the CLI open in Troubleshoot.
+    pub const fn requested_mode(&self) -> Option<Mode> {
+        if self.mode.is_none() && self.open_token.is_some() { Some(Mode::Troubleshoot) } else { self.mode }
+    }
+
+    /// Whether playback starts automatically. By default, only the standalone page plays, unless it opens a paused
+    /// story, the Learn list or Troubleshoot.
+    pub fn should_autoplay(&self, is_standalone: bool) -> bool {
+        let shows_run = matches!(self.requested_mode(), None | Some(Mode::Sandbox));
+        let plays_by_default = is_standalone && shows_run && self.story_start(true) != Some(StoryStart::Paused);
+        self.options.autoplay.unwrap_or(plays_by_default)
+    }
+
+    /// Returns how the story starts, or `None` if the run does not pause at its notes. A URL without parameters opens
+    /// the default story.
+    pub fn story_start(&self, is_standalone: bool) -> Option<StoryStart> {
+        match self.options.waits_at_notes {
+            Some(true) => Some(StoryStart::Paused),
+            Some(false) => None,
+            None if !is_standalone || self.opens_practice || self.specifies_run() => None,
+            None => match self.requested_mode() {
+                None => Some(StoryStart::Playing),
+                Some(Mode::Sandbox) => None,
+                Some(_) => Some(StoryStart::Paused),
+            },
+        }
+    }
+
+    /// Whether a built-in story may skip the cluster's startup instead of starting at 0 s.
+    ///
+    /// False for embedded pages. Also false with `autoplay=0`, because a link shared at 0 s has no `t` parameter and
+    /// must still open at 0 s.
+    pub fn skips_startup(&self, is_standalone: bool) -> bool {
+        is_standalone && !self.options.embed && self.options.autoplay != Some(false)
+    }
+
+    /// Whether an imported cluster should open in the simulator rather than as a diagnosis report.
+    pub fn prefers_run_view(&self) -> bool {
+        let PageOptions { at, panel, autoplay, presents, .. } = self.options;
+        at.is_some() || panel.is_some() || autoplay == Some(true) || presents
+    }
+
+    /// Whether the URL asks for the sandbox with its default cluster.
+    pub fn is_empty_sandbox(&self) -> bool {
+        self.mode == Some(Mode::Sandbox) && !self.specifies_run()
+    }
+
+    const fn specifies_run(&self) -> bool {
+        self.names_scenario() || self.options.at.is_some()
+    }
+}

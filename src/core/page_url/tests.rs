@@ -1,0 +1,165 @@
+use miniz_oxide::deflate::compress_to_vec_zlib;
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+use super::{AddressBar, ExportedPage, PageUrl};
+use crate::mon::Time;
+use crate::scenario::gallery::GALLERY;
+use crate::scenario::links::mode::Mode;
+use crate::scenario::links::page_options::{Named, PANELS, PageOptions, Theme};
+use crate::test_cases::scaled;
+use crate::text::Lang;
+use crate::view::case::Symptom;
+
+const COURSE_LESSON: &str = "course/01-who-leads/lesson.en.txt";
+const HOST_PAIRS: [&str; 3] = ["sig=s3cret%zz", "download", "sped=2"];
+
+fn exported_lesson() -> ExportedPage {
+    ExportedPage {
+        start: "notes=wait&src=scenario.txt&lang=zh".to_owned(),
+        scenario_text: "monitors oak pine yew\n".to_owned(),
+        has_lesson: |src| src == COURSE_LESSON,
+    }
+}
+
+fn address_bar<'a>(text: &'a str, exported_page: Option<&'a ExportedPage>) -> AddressBar<'a> {
+    let (query, fragment) = text.split_once('#').unwrap_or((text, ""));
+    AddressBar { query, fragment, exported_page }
+}
+
+fn maybe<T: Clone + std::fmt::Debug + 'static>(values: &[T]) -> impl Strategy<Value = Option<T>> + use<T> {
+    proptest::option::of(proptest::sample::select(values.to_vec()))
+}
+
+prop_compose! {
+    fn any_options()(
+        (seed, at, events, event) in any::<(Option<u64>, Option<u32>, Option<u32>, Option<u32>)>(),
+        (autoplay, waits_at_notes, embed, presents) in any::<(Option<bool>, Option<bool>, bool, bool)>(),
+        speed_milli in proptest::option::of(10..100_000_u32),
+        show in proptest::option::of(proptest::sample::subsequence(&PANELS[..PANELS.len() - 1], 1..4)),
+        panel in maybe(&PANELS[3..]),
+        mon in maybe(&[Named::Rank(2), Named::Name("oak".to_owned()), Named::Name("7".to_owned())]),
+        theme in proptest::sample::select(Theme::ALL.to_vec()),
+    ) -> PageOptions {
+        PageOptions {
+            at: at.map(|micros| Time(micros.into())),
+            show: show.map(|parts| parts.iter().map(|(_, part)| *part).collect()),
+            panel: panel.map(|(_, panel)| panel),
+            seed, events, event, autoplay, waits_at_notes, embed, presents, speed_milli, mon, theme,
+            ..PageOptions::default()
+        }
+    }
+}
+
+prop_compose! {
+    fn any_url()(
+        options in any_options(),
+        (source, text, entry) in (0..4, "[a-c #&=+%?/.\n选]{0,30}", 0..GALLERY.len()),
+        (mode, example, lang) in (maybe(&Mode::ALL), maybe(&Symptom::ALL), maybe(&[Lang::En, Lang::Zh])),
+        opens_practice in any::<bool>(),
+        open_token in proptest::option::of("[0-9a-f]{32}"),
+    ) -> PageUrl {
+        let mut url = PageUrl { options, src: None, mode, example, opens_practice, open_token, lang };
+        match source {
+            0 => url.options.scenario = Some(GALLERY[entry].slug),
+            1 => url.options.text = Some(format!("monitors 3\n# {text}")),
+            2 => url.src = Some(text),
+            _ => {}
+        }
+        url
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig {
+        cases: scaled(2_000),
+        failure_persistence: None,
+        rng_seed: RngSeed::Fixed(1),
+        ..ProptestConfig::default()
+    })]
+
+    #[test]
+    fn a_printed_url_is_parsed_unchanged(url in any_url()) {
+        let compressed = url.options.text.as_ref().map(|text| compress_to_vec_zlib(text.as_bytes(), 6));
+        for fragment in [url.to_fragment(None), url.to_fragment(compressed.as_deref())] {
+            prop_assert_eq!(address_bar(&fragment, None).read(), (url.clone(), Vec::new()));
+        }
+    }
+
+    #[test]
+    fn a_rewritten_address_has_the_new_url_and_the_hosts_parameters(
+        (in_query, in_fragment, url) in (any_url(), any_url(), any_url()),
+    ) {
+        let [first, second, third] = HOST_PAIRS;
+        let own_query = in_query.to_fragment(None).replace('#', "");
+        let old_text = format!("?{first}&{own_query}&{second}&{third}{}", in_fragment.to_fragment(None));
+        let old = address_bar(&old_text, None);
+        for url in [url, old.read().0, old.read().0.presentation_only()] {
+            let new_text = old.rewrite(&url);
+            let new = address_bar(&new_text, None);
+            prop_assert_eq!(new.read(), (url, Vec::new()), "{}", new_text);
+            let host_pairs: Vec<_> = new.query[1..].split('&').filter(|pair| HOST_PAIRS.contains(pair)).collect();
+            prop_assert_eq!(host_pairs, HOST_PAIRS);
+        }
+    }
+}
+
+#[test]
+fn a_rewritten_address_keeps_its_query_and_its_compressed_scenario() {
+    let document = "s=eNqrVlDKzc8rTs4vSFWyUjDUUVAqySzJAbGVEhW0FZKUdMAKMkvyi4qBgsYKtQB6eA6C";
+    let text = format!("?theme=dark&t=9s&embed=0#{document}");
+    let mut url = PageUrl::parse(&text);
+    url.options.at = Some(Time::from_ms(12_000));
+    assert_eq!(address_bar(&text, None).rewrite(&url), format!("?theme=dark&embed=0#t=12000&{document}"));
+}
+
+#[test]
+fn the_fragment_selects_the_scenario_and_an_ignored_one_is_reported() {
+    for (text, selected, ignored_names) in [
+        ("?src=a.txt#src=b.txt", "#src=b.txt", ""),
+        ("?src=a.txt#scenario=peon-dies", "#scenario=peon-dies", ""),
+        ("?src=a.txt#s=monitors%203", "#s=monitors%203", ""),
+        ("?s=monitors+3&scenario=peon-dies#src=b.txt", "#src=b.txt", ""),
+        ("?src=a.txt&scenario=peon-dies", "#src=a.txt", "scenario"),
+        ("#src=a.txt&s=monitors%203", "#s=monitors%203", "src"),
+    ] {
+        let (url, errors) = address_bar(text, None).read();
+        let names: String = errors.iter().map(|error| error.path.as_str()).collect();
+        assert_eq!((url.to_fragment(None).as_str(), names.as_str()), (selected, ignored_names), "{text}");
+    }
+}
+
+#[test]
+fn in_the_query_of_an_exported_page_an_unusable_value_belongs_to_the_host() {
+    let page = exported_lesson();
+    let own_content = (address_bar("", Some(&page)).read().0, Vec::new());
+    let queries = "sign=abc&t=1798964163 t=1798964163000 s=20&t=AbC s=abc123 s=ceph+election s= mode=view \
+                   src=newsletter src=course/99/lesson.en.txt scenario=b practice=safe open=1 example=a lang=fr \
+                   mon=january mon=4 show=stage,all theme=blue seed=%zz embed=iframe event=launch";
+    for query in queries.split(' ').map(|query| format!("?{query}")) {
+        let bar = address_bar(&query, Some(&page));
+        assert_eq!(bar.read(), own_content, "{query}");
+        assert!(bar.has_host_params(), "{query}");
+        assert_eq!(bar.rewrite(&Mode::Learn.into()), format!("{query}#mode=learn"));
+    }
+}
+
+#[test]
+fn an_exported_page_opens_its_own_content_unless_the_url_selects_other_content() {
+    let page = exported_lesson();
+    for (text, expected, error_count) in [
+        ("", "#src=scenario.txt&notes=wait&lang=zh", 0),
+        ("?t=9s&mon=yew&lang=en", "#src=scenario.txt&t=9000&mon=yew&notes=wait&lang=en", 0),
+        ("?practice=0", "#src=scenario.txt&notes=wait&lang=zh", 0),
+        ("#mode=view", "#src=scenario.txt&notes=wait&lang=zh", 1),
+        ("?mode=sandbox&mon=e", "#mode=sandbox&mon=e", 0),
+        ("?practice", "#practice=1", 0),
+        ("?s=monitors+3", "#s=monitors%203", 0),
+        ("?src=course/01-who-leads/lesson.en.txt", "#src=course/01-who-leads/lesson.en.txt", 0),
+    ] {
+        let bar = address_bar(text, Some(&page));
+        let (url, errors) = bar.read();
+        assert_eq!((url.to_fragment(None).as_str(), errors.len()), (expected, error_count), "{text}");
+        assert!(!bar.has_host_params(), "{text}");
+    }
+}

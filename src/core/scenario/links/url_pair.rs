@@ -1,0 +1,38 @@
+//! Splits a URL's query and fragment into parameters.
+
+use super::page_options::{option_error, percent_decode};
+use crate::scenario::DocError;
+use crate::text::Phrase;
+
+/// One `name=value` of a URL.
+#[derive(Clone, Copy)]
+pub(crate) struct UrlPair<'a> {
+    /// The whole pair, as the URL spells it.
+    pub text: &'a str,
+    pub name: &'a str,
+    pub encoded_value: &'a str,
+    pub is_in_fragment: bool,
+}
+
+impl<'a> UrlPair<'a> {
+    pub fn in_query(query: &'a str) -> impl Iterator<Item = Self> {
+        Self::split(query.strip_prefix('?').unwrap_or(query), false)
+    }
+
+    pub fn in_fragment(fragment: &'a str) -> impl Iterator<Item = Self> {
+        Self::split(fragment.strip_prefix('#').unwrap_or(fragment), true)
+    }
+
+    fn split(url_part: &'a str, is_in_fragment: bool) -> impl Iterator<Item = Self> {
+        url_part.split('&').filter(|text| !text.is_empty()).map(move |text| {
+            let (name, encoded_value) = text.split_once('=').unwrap_or((text, ""));
+            Self { text, name, encoded_value, is_in_fragment }
+        })
+    }
+
+    pub fn value(self) -> Result<String, DocError> {
+        // The scripts fetch `src`, and `URLSearchParams` reads `+` as a space in the fragment too.
+        let plus_is_space = !self.is_in_fragment || self.name == "src";
+        percent_decode(self.encoded_value, plus_is_space).map_err(|_| option_error(self.name, Phrase::LinkDamaged))
+    }
+}
