@@ -5,10 +5,10 @@ use crate::figure::spec::{FigureSpec, without_secrets};
 use crate::lesson::Lesson;
 use crate::mon::Time;
 use crate::player::Player;
-use crate::scenario::gallery::{Entry, GALLERY};
+use crate::scenario::gallery::Entry;
 use crate::scenario::links::page_options::PageOptions;
 use crate::scenario::{ENGINE, Scenario};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Phrase, Said};
 
 /// What the sender has on screen.
 pub struct Sender<'a> {
@@ -52,7 +52,7 @@ impl Shared {
         let mut shared = match draft {
             Some(draft) => Self::from_draft(player, draft),
             None if has_actions => {
-                let is_built_in = is_course_lesson || is_built_in_story(player.scenario());
+                let is_built_in = is_course_lesson || player.tells_built_in_story();
                 Self::from_changed_run(player, player.document(), is_built_in)
             }
             None => {
@@ -103,8 +103,7 @@ impl Shared {
     fn from_changed_run(player: &Player, mut scenario: Scenario, is_built_in: bool) -> Self {
         scenario.forget_story();
         if is_built_in {
-            scenario.title = Lang::En.owned(Phrase::NavSandboxTitle);
-            scenario.lesson.title.clear();
+            scenario.use_sandbox_title();
         }
 
         let mut shared = Self::from_run(player, scenario);
@@ -144,11 +143,6 @@ impl Shared {
             ..PageOptions::default()
         }
     }
-}
-
-/// Whether `scenario` tells a built-in story, possibly with other settings.
-fn is_built_in_story(scenario: &Scenario) -> bool {
-    GALLERY.iter().any(|entry| entry.title() == scenario.title && entry.scenario().notes == scenario.notes)
 }
 
 /// Writes the sender's answers to the skipped questions into the script. Returns `None` if skipping those questions

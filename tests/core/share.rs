@@ -187,7 +187,7 @@ fn a_run_with_the_users_actions_has_no_story_and_no_built_in_title() {
             let Scenario { title, notes, asks, .. } = recipient.player.scenario();
             assert!(notes.is_empty() && asks.is_empty(), "{context}");
             assert_eq!(shared.omissions, [Phrase::ShareOmitsStory.into()]);
-            assert_eq!(*title == story.title, GALLERY.iter().all(|entry| entry.title() != story.title), "{context}");
+            assert_eq!(*title == story.title, GALLERY.iter().all(|entry| entry.scenario() != *story), "{context}");
         }
     }
 }

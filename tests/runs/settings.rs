@@ -43,6 +43,7 @@ fn notes_are_removed_when_the_expectations_no_longer_hold() {
     let lease = Setting::named("mon_lease").expect("a known option");
     let (slow, removed) = player.again(&settings(&player, &[(lease, "20")]), true).expect("valid settings");
     assert!(removed.story && slow.notes.is_empty());
+    assert_eq!(slow.title, "Test cluster");
     assert_eq!(slow.script, player.scenario().script);
     assert!(!slow.expects.is_empty(), "the expectations should be kept");
 }

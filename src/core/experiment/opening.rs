@@ -5,7 +5,6 @@ use super::simulation::Simulation;
 use crate::mon::{Span, Time};
 use crate::player::lead_in::LeadIn;
 use crate::scenario::Scenario;
-use crate::text::{Lang, Phrase};
 
 /// The time at which Sandbox opens, chosen to be after its first election.
 pub const SANDBOX_START: Time = Time::from_ms(9_000);
@@ -14,10 +13,11 @@ const SECOND_US: u64 = 1_000_000;
 /// The time between the start of playback and the run's first action.
 const LEAD_IN: Span = Span::from_secs(1);
 
-/// The cluster that Sandbox starts with. Like a built-in scenario, it is the same in every language, and its title is
-/// translated when it is displayed.
+/// The cluster that Sandbox starts with.
 pub fn sandbox_scenario() -> Scenario {
-    Scenario { title: Lang::En.owned(Phrase::NavSandboxTitle), ..Scenario::of(5) }
+    let mut scenario = Scenario::of(5);
+    scenario.use_sandbox_title();
+    scenario
 }
 
 /// Returns the time at which playback starts: after the initial election, unless the scenario is a lesson or a story

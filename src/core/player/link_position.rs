@@ -49,4 +49,10 @@ impl Player {
             .filter(|_| self.by_hand() == 0)
             .find(is_match)
     }
+
+    /// Whether the run has the title and notes of a built-in story, whatever its settings and the user's actions.
+    pub(crate) fn tells_built_in_story(&self) -> bool {
+        let Scenario { title, notes, .. } = &self.scenario;
+        GALLERY.iter().any(|entry| entry.title() == title && entry.scenario().notes == *notes)
+    }
 }

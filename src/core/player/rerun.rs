@@ -27,6 +27,9 @@ impl Player {
         if is_story_incomplete || has_other_rules || !is_story_valid(&scenario) {
             removed_parts.story |= scenario.forget_story();
         }
+        if removed_parts.story && self.tells_built_in_story() {
+            scenario.use_sandbox_title();
+        }
         Some((scenario, removed_parts))
     }
 

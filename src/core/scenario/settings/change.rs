@@ -8,6 +8,7 @@ use crate::scenario::format::keywords::MODERN_ACTIONS;
 use crate::scenario::{
     Action, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
 };
+use crate::text::{Lang, Phrase};
 
 /// The parts of a scenario that were dropped because they do not fit the new settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -289,5 +290,11 @@ impl Scenario {
         self.lesson.notes.clear();
         self.lesson.questions.clear();
         had_story
+    }
+
+    /// Replaces the title with that of Sandbox. It is stored in English, and translated when it is displayed.
+    pub(crate) fn use_sandbox_title(&mut self) {
+        self.title = Lang::En.owned(Phrase::NavSandboxTitle);
+        self.lesson.title.clear();
     }
 }
