@@ -3,10 +3,17 @@
 use monscope_core::DocError;
 use monscope_core::text::{Lang, Phrase};
 
+use super::dom;
 use super::figure::{check_application, to_problem};
 use super::folder::PageFile;
 use super::results::{FigureResult, PageResult, Problem, ProblemKind};
 use crate::output;
+
+/// Whether a browser would find the scenario's element. The core's scanner can be wrong about unusual markup, and must
+/// not hide a page's figures.
+pub(super) fn has_content_element(html: &str) -> bool {
+    dom::parse(html).root().descendants().any(|node| node.value().attribute("id") == Some("monscope-content"))
+}
 
 pub(super) fn check(scenario: Result<String, DocError>, file: &PageFile, lang: Lang) -> PageResult {
     let mut problems = match scenario {

@@ -30,7 +30,9 @@ pub(super) fn check(file: &PageFile, lang: Lang) -> PageResult {
         Err(error) => return PageResult::unchecked(file.label.clone(), format!("cannot read the page: {error}")),
     };
     let html = decode(&bytes);
-    if let Some(scenario) = exported_scenario(&html) {
+    if let Some(scenario) = exported_scenario(&html)
+        && exported::has_content_element(&html)
+    {
         exported::check(scenario, file, lang)
     } else if may_have_figures(&html) {
         check_html(&html, file, lang)

@@ -315,7 +315,11 @@ fn a_page_that_quotes_an_export_still_has_its_figures_checked() {
     let project = Project::new();
     let export = "<script id=\"monscope-content\" data-version=\"1\">monitors%203</script>";
     let figure = "<mon-figure>monitors 3\nexpect at 9s leader b</mon-figure>";
-    for quotation in [format!("<iframe srcdoc='{export}'></iframe>"), format!("<!-- {export} -->")] {
+    for quotation in [
+        format!("<iframe srcdoc='{export}'></iframe>"),
+        format!("<!-- {export} -->"),
+        format!("<template><template></template>{export}</template>"),
+    ] {
         project.write_page(format!("{quotation}\n{figure}"));
         project.check("site", 1, &["1 figure"]);
     }
