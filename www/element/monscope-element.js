@@ -155,7 +155,7 @@ class MonScope extends Base {
   async #start(session) {
     const isStandalone = this.hasAttribute("from-address");
     if (isStandalone) applyParams(this, pageParams());
-    const src = this.getAttribute("src");
+    let src = this.getAttribute("src");
     const poster = new Poster(this);
     const waitsForClick = !isStandalone && isSpared(this);
     const language = languageOf(this);
@@ -165,6 +165,7 @@ class MonScope extends Base {
       if (isStandalone && window.monscopeOffline?.isSingleFile) {
         const { scriptParams } = await loadApp();
         applyParams(this, new URLSearchParams(scriptParams().slice(1)));
+        src = this.getAttribute("src");
       }
       return Promise.all([textOf(this), loadApp(), this.#lifecycle.prepare(), translatePage(this)]);
     };

@@ -5,6 +5,7 @@ use crate::scenario::DocError;
 use crate::scenario::links::page_options::is_option_name;
 use crate::scenario::links::share_link::join_pairs;
 use crate::scenario::links::url_pair::UrlPair;
+use crate::text::Lang;
 
 /// The query and the fragment of the page's address, with or without their `?` and `#`.
 ///
@@ -64,7 +65,7 @@ impl ExportedPage {
             "src" => url.src == self.parse_start().src || url.src.as_deref().is_some_and(self.has_lesson),
             "mon" => self.has_monitor(&url, query),
             "example" => url.example.is_some(),
-            "lang" => url.lang.is_some(),
+            "lang" => Lang::from_tag(pair.encoded_value).is_some(),
             // Only the CLI's server has files to open.
             "open" => false,
             _ => true,

@@ -88,7 +88,8 @@ impl PageUrl {
             }
             "practice" => self.opens_practice = parse_flag(pair.name, &pair.value()?)?,
             "open" => self.open_token = Some(pair.value()?),
-            "lang" => self.lang = Lang::from_tag(&pair.value()?),
+            "lang" if pair.encoded_value.is_empty() => self.lang = None,
+            "lang" => self.lang = Some(Lang::from_tag(&pair.value()?).unwrap_or(Lang::En)),
             _ => self.options.set_pair(pair)?,
         }
         Ok(())

@@ -150,6 +150,7 @@ fn an_exported_page_opens_its_own_content_unless_the_url_selects_other_content()
     for (text, expected, error_count) in [
         ("", "#src=scenario.txt&notes=wait&lang=zh", 0),
         ("?t=9s&mon=yew&lang=en", "#src=scenario.txt&t=9000&mon=yew&notes=wait&lang=en", 0),
+        ("#lang=fr", "#src=scenario.txt&notes=wait&lang=en", 0),
         ("?practice=0", "#src=scenario.txt&notes=wait&lang=zh", 0),
         ("#mode=view", "#src=scenario.txt&notes=wait&lang=zh", 1),
         ("?mode=sandbox&mon=e", "#mode=sandbox&mon=e", 0),

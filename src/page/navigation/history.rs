@@ -70,14 +70,18 @@ struct HistoryEntry {
     shows_editor: Option<bool>,
     /// Whether the run may contain data from a real cluster.
     is_private: bool,
+    /// The latest `src` that a URL opened with its own seed, and that seed. Other modes do not have it in their URL.
+    reseeded_src: Option<(String, u64)>,
 }
 
 impl HistoryEntry {
     fn new(page: &PageHandle, index: u32, url_scenario: Option<Scenario>) -> Self {
+        let url = address::current_url();
+        let reseeded_src = url.src.clone().zip(url.options.seed);
         let saved_run = SavedRun {
             is_changed: false,
             is_storable: false,
-            url: address::current_url(),
+            url,
             position: PageOptions::default(),
             view: page.view,
             src: None,
@@ -97,6 +101,7 @@ impl HistoryEntry {
             is_presenting: page.is_presenting,
             shows_editor: None,
             is_private: false,
+            reseeded_src,
         };
         entry.update(page);
         set_document_title(page);
@@ -147,7 +152,7 @@ impl HistoryEntry {
             if page.run.with_player(Player::step_told) <= Some(0) && url.options.at.is_none() {
                 return;
             }
-            url = url_for_page(page).0;
+            url = url_for_page(page, self.reseeded_src.as_ref()).0;
         }
         self.step_time = step_time;
         self.replace_url(&with_step(url, page), history);
@@ -197,7 +202,7 @@ impl HistoryEntry {
 }
 
 /// Returns the URL of the current page, and the scenario that it opens. The URL never has a scenario's text.
-fn url_for_page(page: &PageHandle) -> (PageUrl, Option<Scenario>) {
+fn url_for_page(page: &PageHandle, reseeded_src: Option<&(String, u64)>) -> (PageUrl, Option<Scenario>) {
     let mut url = address::current_url().presentation_only();
     let unchanged_scenario = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
     if current_mode(page) == Mode::Troubleshoot {
@@ -216,8 +221,9 @@ fn url_for_page(page: &PageHandle) -> (PageUrl, Option<Scenario>) {
     let seed = page.run.with_player(|player| player.scenario().seed);
     if let Some(src) = page.run.src() {
         url.src = Some(src.to_string());
-        // An earlier URL may have replaced the file's seed.
-        url.options.seed = (seed != Scenario::default().seed).then_some(seed);
+        if reseeded_src == Some(&(src.to_string(), seed)) {
+            url.options.seed = Some(seed);
+        }
     } else if let Some(entry) = page.run.with_player(Player::built_in).filter(|entry| entry.seed() == seed) {
         url.options.scenario = Some(entry.slug);
     } else {
@@ -299,9 +305,10 @@ fn sync_history(page: &PageHandle, history: &History, current_entry: &mut Option
         }
         Some(entry) => {
             entry.save();
-            let (url, url_scenario) = url_for_page(page);
+            let reseeded_src = entry.reseeded_src.take();
+            let (url, url_scenario) = url_for_page(page, reseeded_src.as_ref());
             let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address::for_url(&url)));
-            *entry = HistoryEntry::new(page, entry.index + 1, url_scenario);
+            *entry = HistoryEntry { reseeded_src, ..HistoryEntry::new(page, entry.index + 1, url_scenario) };
         }
     }
     if let Some(entry) = current_entry {

@@ -112,6 +112,8 @@ pub struct PageOptions {
 
 /// Parses a URL's query and fragment, with or without the leading `?` and `#`. Returns the valid options, and an error
 /// for each invalid one. An unknown name in the query is ignored, because it belongs to the page's host.
+///
+/// Parameters that have no field in [`PageOptions`], such as `src` and `mode`, are only validated.
 pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     let mut options = PageOptions::default();
     let mut errors = Vec::new();
