@@ -32,7 +32,7 @@ const PAGE_DEPENDENCIES: DependencyRules = &[
     ("state", &["browser"]),
     ("widgets", &["browser", "state"]),
     ("stage", &["browser", "state", "widgets"]),
-    ("phases", &["browser", "stage", "state"]),
+    ("phases", &["browser", "stage", "state", "widgets"]),
     ("timeline", &["browser", "stage", "state", "widgets"]),
     ("sequence", &["browser", "stage", "state"]),
     ("code", &["browser", "stage", "state", "widgets"]),

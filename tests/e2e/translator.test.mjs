@@ -34,11 +34,14 @@ test("a scenario inside an element is not translated", () =>
   withPage({}, async (page) => {
     await page.openFixture("host.html");
     await page.page.evaluate(() => {
-      document.body.insertAdjacentHTML("afterbegin", "<mon-scope id='own'>monitors oak pine yew</mon-scope>");
+      document.body.insertAdjacentHTML("afterbegin", "<mon-scope id='own'>monitors oak pine</mon-scope>");
     });
     await page.ready();
     await startTranslator(page.page);
-    assert.equal(await page.page.locator("#own").textContent(), "monitors oak pine yew");
+    const element = page.page.locator("#own");
+    assert.equal(await element.textContent(), "monitors oak pine");
+    await element.evaluate((host) => (host.textContent = "monitors oak pine yew"));
+    await element.getByRole("button", { name: /^mon\.yew/ }).waitFor();
     page.assertNoComplaints();
   }));
 

@@ -222,7 +222,7 @@ export class Lifecycle {
 
   /** A browser's translator must not change the scenario inside the element. */
   #protectText() {
-    if (this.#host.hasChildNodes()) this.#host.translate = false;
+    this.#host.translate = false;
   }
 
   #stop() {

@@ -14,6 +14,7 @@ use yew::prelude::*;
 use super::browser::{icon, use_element};
 use super::stage::svg;
 use super::state::{RunHandle, UpdateRate, use_run_at};
+use super::widgets::translatable;
 pub use episode_row::EpisodeRow;
 
 #[derive(PartialEq, Properties)]
@@ -33,7 +34,7 @@ pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let line = use_run_at(UpdateRate::ClusterRedraw, run, move |run| current_caption(run, lang));
     html! {
         <div class="phase-sentence" role="note" aria-label={lang.say(Phrase::PhasesSentence)}>
-            <span>{ svg::line(&line) }</span>
+            { translatable(svg::line(&line)) }
         </div>
     }
 }

@@ -105,7 +105,7 @@ pub(super) fn render_transition(page: &PageHandle) -> Html {
         let heading: Vec<String> = page.run_label().into_iter().chain(action).collect();
         html! {
             <div class="transition" aria-live="off">
-                <p class="story-hint">{ heading.join(" · ") }</p>
+                <p class="story-hint">{ translatable(heading.join(" · ")) }</p>
                 <PhaseSentence run={page.run} {lang} />
             </div>
         }

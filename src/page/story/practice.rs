@@ -113,7 +113,7 @@ fn render_question(page: &PageHandle, question: &PracticeQuestion) -> Html {
         <>
             if let Some(function) = question.rules.clone() { <Listing {function} {lang} /> }
             if !question.needs_variables { { variable_table(&question.variables) } }
-            <p class="story-hint">{ with_code(lang.say(remark)) }</p>
+            <p class="story-hint">{ translatable(with_code(lang.say(remark))) }</p>
         </>
     };
     html! {
@@ -144,9 +144,9 @@ fn render_results(page: &PageHandle, score: &str, missed_rules: &[[String; 3]]) 
     };
     html! {
         <>
-            <h1 class="question" tabindex="-1">{ score }</h1>
+            <h1 class="question" tabindex="-1">{ translatable(score) }</h1>
             if missed_rules.is_empty() {
-                <p>{ page.lang.say(Phrase::PracticeNoneMissed) }</p>
+                <p>{ translatable(page.lang.say(Phrase::PracticeNoneMissed)) }</p>
             } else {
                 <h2 class="story-label">{ page.lang.say(Phrase::PracticeMissed) }</h2>
                 <ul class="missed">{ for missed_rules.iter().map(render_rule) }</ul>

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::content::render_transition;
 use crate::page::panels::why::{conclusion_box, use_refresh};
 use crate::page::state::use_page;
+use crate::page::widgets::translatable;
 
 /// Shows the caption of the current episode, and then its conclusion. Compared runs keep a caption each.
 #[component]
@@ -19,7 +20,7 @@ pub fn PresenterText() -> Html {
         <div class="story presenter-text">
             <div class="story-text">
                 if let Some((title, conclusion)) = conclusion.filter(|_| page.for_second_run().is_none()) {
-                    <p>{ title }</p>
+                    <p>{ translatable(title) }</p>
                     { conclusion_box(page, &conclusion, None) }
                 } else {
                     { render_transition(page) }

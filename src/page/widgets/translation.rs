@@ -12,7 +12,8 @@ pub fn translatable(content: impl Into<Html>) -> Html {
     let content = content.into();
     let mut key = String::new();
     push_outline(&mut key, &content);
-    html! { <span {key} translate="yes">{ content }</span> }
+    // Google's translator also knows the class.
+    html! { <span {key} class="translate" translate="yes">{ content }</span> }
 }
 
 /// Appends everything about `node` except its attributes and listeners, which yew can update safely.
