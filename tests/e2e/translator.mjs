@@ -43,8 +43,18 @@ function translatePage() {
     observer.observe(root, OPTIONS);
     visit(root);
   }
-  if (document.readyState === "complete") watch(document);
-  else addEventListener("load", () => watch(document));
+  function start() {
+    // An exported web page defines its element after it has loaded.
+    const { attachShadow } = Element.prototype;
+    Element.prototype.attachShadow = function (init) {
+      const root = attachShadow.call(this, init);
+      watch(root);
+      return root;
+    };
+    watch(document);
+  }
+  if (document.readyState === "complete") start();
+  else addEventListener("load", start);
 }
 
 /**

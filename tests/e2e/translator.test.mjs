@@ -63,8 +63,9 @@ test("an exported lesson has translated notes, questions, answers and feedback t
   withPage(CALM, async (page) => {
     await page.open("?autoplay=0");
     await writeDraft(page, LESSON);
-    await openFile(page, (await download(page)).url);
+    const { url } = await download(page);
     await startTranslator(page.page);
+    await openFile(page, url);
     await expectText(page, /ITS HOST IS OVERLOADED/);
     await page.button("Continue").click();
     await expectText(page, /WHICH MONITOR WILL BECOME THE LEADER/);
