@@ -231,7 +231,7 @@ test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
     const exit = page.button("Exit presenter mode");
     const isShown = () => exit.evaluate((button) => getComputedStyle(button.parentElement).opacity === "1");
     await exit.waitFor();
-    assert.match(fragment(page), /present=1/);
+    assert.match(fragment(page), /[#&]present(&|$)/);
     await mouse.move(300, 400);
     assert.ok(await hasFocus(page));
     await keyboard.press("PageDown");
