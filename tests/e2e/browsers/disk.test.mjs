@@ -43,12 +43,14 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       await until(() => page.ask(() => Boolean(document.querySelector("mon-scope, mon-figure")["cluster"])), path);
     }
 
-    // The host cannot look into a sandboxed frame, so this copy reports that it has started.
-    const report = '<script>addEventListener("monscope-ready", () => parent.postMessage(location.hash, "*"))</script>';
+    // The host cannot look into a sandboxed frame, so this copy reports which scenario it has started.
+    const report = `<script>addEventListener("monscope-ready", ({ target }) => {
+      parent.postMessage(target.cluster.scenario().title, "*");
+    })</script>`;
     writeFileSync(file.file, file.text + report);
     const listen = "<script>onmessage = ({ data }) => (window.started = data)</script>";
     writeFileSync(`${file.file}.html`, `${listen}<iframe sandbox="allow-scripts" src="${file.name}"></iframe>`);
     await page.open(`${file.url}.html`);
-    assert.match(await until(() => page.ask(() => window.started), "the frame has started"), /src=scenario\.txt/);
+    assert.equal(await until(() => page.ask(() => window.started), "the frame has started"), "The leader hangs");
   });
 }
