@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::logs::parse::mentions;
 use super::observation::{Fact, Observation};
+use crate::scenario::links::hosting::EMBED_FOLDER;
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
@@ -14,10 +15,9 @@ pub(super) fn is_other_daemon_log(path: &str) -> bool {
     name.contains(".log") && PREFIXES.iter().any(|prefix| name.starts_with(prefix))
 }
 
-/// Whether `path` is in a folder such as `monscope-0.1.0`, which `monscope embed` writes.
+/// Whether `path` is in the folder that `monscope embed` writes.
 pub(super) fn is_in_embed_folder(path: &str) -> bool {
-    let is_version = |text: &str| text.split('.').map(|number| number.parse::<u16>().is_ok()).eq([true; 3]);
-    path.rsplit(['/', '\\']).skip(1).any(|folder| folder.strip_prefix("monscope-").is_some_and(is_version))
+    path.rsplit(['/', '\\']).skip(1).any(|folder| folder == EMBED_FOLDER)
 }
 
 /// What a file name says about its contents.
