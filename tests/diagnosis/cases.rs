@@ -110,6 +110,9 @@ fn the_installation_is_detected() {
     let status = "\n    mon: 3 daemons, quorum a,b (age 5m), out of quorum: c";
     for (prompt, method, command) in [
         ("# ceph -s", Method::Packages, "systemctl status ceph-mon@c"),
+        ("cephadmin@a:~$ ceph -s", Method::Packages, "systemctl status ceph-mon@c"),
+        ("cephadm@cephadm:~$ ceph -s", Method::Packages, "systemctl status ceph-mon@c"),
+        ("cephadmin@a:~$ sudo cephadm shell -- ceph -s", Method::Cephadm, "systemctl status ceph-FSID@mon.c"),
         ("[ceph: root@a /]# ceph -s", Method::Cephadm, "systemctl status ceph-FSID@mon.c"),
         ("$ kubectl -n storage exec rook-ceph-tools -- ceph -s", Method::Rook, "kubectl -n storage get pods -l mon=c"),
         ("$ oc rsh -n openshift-storage tools ceph -s", Method::Rook, "kubectl -n openshift-storage get pods -l mon=c"),

@@ -14,13 +14,26 @@ const MARKERS: &[(Method, &[&str])] = &[
 /// Updates the installation method and Kubernetes namespace from the markers in `text`.
 pub(crate) fn detect(text: &str, install: &mut Install) {
     let is_match = |(method, markers): &&(Method, &[&str])| {
-        *method == install.method || markers.iter().any(|marker| text.contains(marker))
+        *method == install.method || markers.iter().any(|marker| has_marker(text, marker))
     };
     install.method = MARKERS.iter().find(is_match).map_or(install.method, |(method, _)| *method);
     // Kubernetes does not imply Rook, but the namespace is needed if the user then chooses Rook.
     if install.namespace.is_none() && (install.method == Method::Rook || text.contains("kubectl")) {
         install.namespace = find_namespace(text).map(str::to_owned);
     }
+}
+
+fn has_marker(text: &str, marker: &str) -> bool {
+    if marker != "cephadm" {
+        return text.contains(marker);
+    }
+    // Installations of any kind have users and hosts with names such as `cephadm` and `cephadmin`.
+    let is_part_of_name = |c: char| c.is_ascii_alphanumeric() || c == '@';
+    text.match_indices(marker).any(|(offset, _)| {
+        let before = &text[..offset];
+        let after = &text[offset + marker.len()..];
+        !before.ends_with(is_part_of_name) && !after.starts_with(is_part_of_name)
+    })
 }
 
 /// Whether the line has the `debug` prefix of a containerized monitor (Rook or cephadm), optionally after a timestamp
