@@ -7,6 +7,7 @@ mod ceph_output;
 mod claims;
 mod corrupted;
 mod glossary;
+mod large_json;
 mod lessons;
 mod limits;
 mod links;

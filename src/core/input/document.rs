@@ -163,7 +163,8 @@ fn find_scenario(
     if text.trim().is_empty() {
         return Err(DocError::new(Place::NOWHERE, refusal::with_next_step(Phrase::GivenEmpty)));
     }
-    if status_error.is_none() && text.len() > limits::DOCUMENT_MAX {
+    let is_too_large = text.len() > limits::DOCUMENT_MAX;
+    if status_error.is_none() && is_too_large {
         return Err(scenario_error);
     }
     if status_error.is_none()
@@ -171,7 +172,7 @@ fn find_scenario(
     {
         return scenario;
     }
-    let values = status::json_values(stripped_text);
+    let values = if is_too_large { Vec::new() } else { status::json_values(stripped_text) };
     if let Some((value, range)) = values.iter().find(|(value, _)| import::classify(value) == import::JsonKind::Scenario)
     {
         let line_breaks = "\n".repeat(stripped_text[range.clone()].matches('\n').count());

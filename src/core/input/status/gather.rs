@@ -31,7 +31,7 @@ pub(super) fn scan_text(text: &str, depth: usize, outputs: &mut Outputs) {
         if !mentions_monitors(fragment.text) && !is_log_entry {
             continue;
         }
-        let value = fragment.parse();
+        let value = fragment.parse_pruned();
         if let Ok(value) = &value
             && is_log_entry
         {

@@ -27,7 +27,8 @@ use std::ops::Range;
 use super::observation::Monmap;
 use crate::scenario::syntax::Value;
 
-/// Returns the JSON objects and lists in a text, each with its byte range.
+/// Returns the JSON objects and lists in a text, each with its byte range. Nothing is pruned, so the caller must limit
+/// the size of the text.
 pub(super) fn json_values(text: &str) -> Vec<(Value, Range<usize>)> {
     const MAX_VALUES: usize = 20;
     let parse_fragment = |fragment: &objects::Fragment<'_>| {

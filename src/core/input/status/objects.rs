@@ -120,13 +120,22 @@ fn prune_large_values(text: &str) -> String {
 }
 
 impl Fragment<'_> {
+    /// Parses Ceph's output. Large values that do not mention monitors become `null`.
+    pub(super) fn parse_pruned(&self) -> Result<Value, DocError> {
+        if self.text.len() > MAX_UNRELATED_BYTES
+            && let Ok(value) = self.parse_strict(&prune_large_values(self.text))
+        {
+            return Ok(value);
+        }
+        self.parse()
+    }
+
     pub(super) fn parse(&self) -> Result<Value, DocError> {
-        let parse_text = |text: &str| parse_value(&mut Cursor { rest: text, position: self.position });
-        let pruned_value =
-            if self.text.len() > MAX_UNRELATED_BYTES { parse_text(&prune_large_values(self.text)).ok() } else { None };
-        pruned_value
-            .map_or_else(|| parse_text(self.text), Ok)
-            .or_else(|error| self.parse_escaped().or_else(|| self.parse_lenient()).ok_or(error))
+        self.parse_strict(self.text).or_else(|error| self.parse_escaped().or_else(|| self.parse_lenient()).ok_or(error))
+    }
+
+    fn parse_strict(&self, text: &str) -> Result<Value, DocError> {
+        parse_value(&mut Cursor { rest: text, position: self.position })
     }
 
     /// Parses JSON that was escaped for a string, such as `{\"name\": \"a\"}`.
