@@ -11,7 +11,7 @@ from typing import Any
 
 import cluster
 import faults
-from shell import Shell, run
+from shell import Result, Shell, run
 
 # The exit statuses with which the systemctl stand-in and the shell reject a command.
 REJECTED = (64, 126, 127)
@@ -33,6 +33,18 @@ def collect_evidence(folder: Path) -> None:
     run(f"cd {shlex.quote(str(folder))} || exit; {' '.join(f'{query} 2>&1 &' for query in queries)} wait")
     for name in cluster.MONITORS:
         shutil.copy(cluster.log(name), folder)
+
+
+def diagnose_text(text: str) -> dict[str, Any]:
+    command = [os.environ["MONSCOPE"], "why", "--format", "json"]
+    why = subprocess.run(command, input=text, capture_output=True, text=True, timeout=60, check=False)
+    return dict(json.loads(why.stdout))
+
+
+def query_status(result: Result) -> int:
+    """Returns a command's exit status. A suggested query prints its status if it fails, and then exits with 0."""
+    printed = re.search(r"\[exit status (\d+)\]\n\Z", result.output)
+    return int(printed[1]) if printed else result.status
 
 
 class Diagnosis(cluster.ClusterTest):
@@ -69,7 +81,7 @@ class Diagnosis(cluster.ClusterTest):
                             self.assertEqual(result.status, 0, f"\n{result}")
                         else:
                             # A check may fail, as `systemctl status` does for a stopped unit, but it must be valid.
-                            self.assertNotIn(result.status, REJECTED, f"\n{result}")
+                            self.assertNotIn(query_status(result), REJECTED, f"\n{result}")
                             self.assertNotRegex(result.output, "invalid command|syntax error")
 
     def check(self, causes: dict[str, str], quorum: str) -> None:
@@ -93,6 +105,23 @@ class Diagnosis(cluster.ClusterTest):
     def test_hung(self) -> None:
         faults.hang()
         self.check({"c": "hung"}, quorum="ab")
+
+    def test_suggested_query_of_a_hung_monitor(self) -> None:
+        faults.hang()
+        with Shell() as shell:
+            terminal = f"$ ceph -s\n{shell.run('ceph -s').output}"
+            [absent] = diagnose_text(terminal)["findings"]
+            [query] = absent["next"][0]["commands"]
+            terminal += f"$ {query}\n{shell.run(query).output}"
+        self.assert_causes(diagnose_text(terminal)["findings"], {"c": "hung"})
+
+    def test_a_rejected_query_is_noticed(self) -> None:
+        self.folder = Path(os.environ["EVIDENCE"]) / "rejected_query"
+        [absent] = diagnose_text("mon: 3 daemons, quorum a,b (age 4m), out of quorum: c")["findings"]
+        [query] = absent["next"][0]["commands"]
+        for rejected in (query.replace("ceph daemon", "cehp daemon"), query.replace("mon_status", "mon_stats")):
+            with self.assertRaises(AssertionError):
+                self.apply_fixes([{"next": [{"commands": [rejected], "changes_cluster": False}]}])
 
     def test_hung_and_killed(self) -> None:
         faults.hang_and_kill()
@@ -124,9 +153,7 @@ class Diagnosis(cluster.ClusterTest):
         """These faults are not injected, so this shows only that their commands are valid."""
         self.folder = Path(os.environ["EVIDENCE"]) / "other_faults"
         for cause, message in OTHER_FAULTS.items():
-            command = [os.environ["MONSCOPE"], "why", "--format", "json"]
-            why = subprocess.run(command, input=message, capture_output=True, text=True, timeout=60, check=False)
-            findings = json.loads(why.stdout)["findings"]
+            findings = diagnose_text(message)["findings"]
             self.assert_causes(findings, {"c": cause})
             self.apply_fixes(findings)
 

@@ -49,7 +49,7 @@ fn a_muted_netsplit_still_limits_fault_tolerance() {
 #[test]
 fn the_restart_plan_does_not_rely_on_ok_to_stop() {
     let report = diagnose_files(&load("faults/healthy/ceph-s.txt.gz"));
-    assert!(commands(&report).contains(&"timeout 20 ceph mon dump"));
+    assert!(commands(&report).contains(&r#"timeout 20 ceph mon dump || echo "[exit status $?]""#));
     assert!(report.restart_plan.expect("a plan").steps[0].text.contains("`ok-to-stop` only counts monitors"));
 }
 

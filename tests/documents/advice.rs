@@ -59,8 +59,8 @@ fn a_firewalled_monitor_does_not_prove_that_the_others_are_down() {
     );
     assert_eq!(found.outside.iter().map(|mon| mon.reason).collect::<Vec<_>>(), [Reason::NotRunning; 2]);
     let steps = [
-        "timeout 10 ceph daemon mon.a mon_status",
-        "timeout 10 ceph daemon mon.b mon_status",
+        r#"timeout 10 ceph daemon mon.a mon_status || echo "[exit status $?]""#,
+        r#"timeout 10 ceph daemon mon.b mon_status || echo "[exit status $?]""#,
         "nc -zv -w 5 10.0.0.11 3300",
         "nc -zv -w 5 10.0.0.11 6789",
     ];
@@ -208,8 +208,9 @@ proptest! {
                 commands(found).into_iter().map(shape).collect()
             };
             prop_assert_eq!(shapes(&found), shapes(&clean));
-            // monscope's own separator in `systemctl reset-failed UNIT; systemctl start UNIT`.
+            // monscope's own separator in `systemctl reset-failed UNIT; systemctl start UNIT`, and its own suffix.
             for command in commands(&found).iter().flat_map(|line| line.splitn(2, "; systemctl start ")) {
+                let command = command.strip_suffix(r#" || echo "[exit status $?]""#).unwrap_or(command);
                 let is_safe = |c: char| c.is_ascii_alphanumeric() || " -_.+@/=:".contains(c);
                 prop_assert!(command.chars().all(is_safe), "{}", command);
             }

@@ -328,7 +328,7 @@ pub(super) fn render_step<'a>(
     let mut commands: Vec<String> = Vec::new();
     for name in targets {
         let target = CommandTarget::new(&options.install, name, fsid, address_of(name));
-        for line in step.commands.iter().flat_map(|command| command.lines(&target)) {
+        for line in step.commands.iter().flat_map(|command| command.suggested_lines(&target)) {
             if !commands.contains(&line) {
                 commands.push(line);
             }

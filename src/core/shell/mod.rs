@@ -17,6 +17,9 @@ const ROOK_PAUSE_LABEL: &str = "ceph.rook.io/do-not-reconcile";
 /// keyrings with the same key.
 const EXTRACT_KEY_COMMAND: &str = "grep -o 'key = .*'";
 
+/// Makes a failed query print its exit status, as in the collection script. `timeout` itself prints nothing.
+const PRINT_EXIT_STATUS: &str = r#"|| echo "[exit status $?]""#;
+
 /// How Ceph was deployed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -43,7 +46,7 @@ pub struct Install {
     pub namespace: Option<String>,
 }
 
-/// An operation to suggest to the operator. `lines` gives its shell commands for each deployment method.
+/// An operation to suggest to the operator. Its shell commands depend on the deployment method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Command {
     // Read-only commands that run on a monitor's host.
@@ -214,6 +217,24 @@ impl Command {
             (self, method),
             (Self::Rebuild, Method::Proxmox) | (Self::Rebuild | Self::RestoreKey, Method::Cephadm | Method::Rook)
         )
+    }
+
+    /// Whether the command only asks Ceph for information, so that its own exit status is not needed.
+    ///
+    /// This excludes `ok-to-stop`, whose exit status is its answer, and pipelines, which hide that of `timeout`.
+    const fn is_plain_query(self) -> bool {
+        use Command::*;
+        matches!(self, MonStatus | ConnectionScores | ClusterStatus | HealthDetail | MonDump | Versions)
+            || matches!(self, TimeSyncStatus | PlacementGroups | OsdsDown | ClusterErrors)
+    }
+
+    /// Returns the lines to suggest. If a query times out, its output shows that, so the next diagnosis can use it.
+    pub(crate) fn suggested_lines(self, target: &CommandTarget<'_>) -> Vec<String> {
+        let lines = self.lines(target);
+        if !self.is_plain_query() {
+            return lines;
+        }
+        lines.iter().map(|line| format!("{line} {PRINT_EXIT_STATUS}")).collect()
     }
 
     /// Returns the lines to run, in order, or none if the installation has no equivalent command.

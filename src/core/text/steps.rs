@@ -12,10 +12,10 @@ phrases! {
     StepAskAgain = "On {host}, check the service:",
     StepAskEach = "Query each monitor on its own host, then run the diagnosis on the combined output. This works \
         without a quorum:",
-    StepAskPeers = "Also query the other monitors, each on its own host. If the command fails, that monitor is down. \
-        If the command does not return, that monitor is hung:",
-    StepTriage = "Run this on {host}. An error means that the monitor is down, and no response means that it is hung. \
-        Add the result to the input:",
+    StepAskPeers = "Also query the other monitors, each on its own host. An error means that the monitor is down, and \
+        exit status 124 means that it is hung:",
+    StepTriage = "Run this on {host}. An error means that the monitor is down, and exit status 124 means that it is \
+        hung. Add the result to the input:",
     StepWhoIsDown = "List the monitors that are out of quorum:",
     StepCurrentQuorum = "Get the current status, and diagnose it without the older input:",
     StepHung = "On {host}, check the process state (in the output, `T` means paused and `D` means blocked on I/O):",
