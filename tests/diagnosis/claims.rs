@@ -77,7 +77,6 @@ fn an_unrecognized_problem_prevents_a_healthy_verdict() {
         &format!("{CLUSTER_LOG_PREFIX} [WRN] mon.dock2 has a new problem"),
         &format!("{CLUSTER_LOG_PREFIX} [WRN] Health check failed: mon dock2 has a new problem (NEW_CHECK)"),
         &format!("{LOG_PREFIX}  1 mon.dock2@1(peon).paxos(paxos active c 1..3) lease_timeout -- calling new election"),
-        "Mar 06 11:42:10 dock2 systemd[1]: ceph-mon@dock2.service: Failed with result 'exit-code'.",
         &load_example(5),
         &(10..14).map(election).collect::<String>(),
         &[4, 2, 1].map(|age| format!("mon: 3 daemons, quorum dock1,dock2,dock3 (age {age}s)\n")).concat(),

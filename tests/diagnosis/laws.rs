@@ -1,18 +1,22 @@
-//! Four laws that hold for every report. `diagnose_files` checks them, so they cover every fixture of the other tests.
+//! Five laws that hold for every report. `diagnose_files` checks the first four, so they cover every fixture of the
+//! other tests. The fifth compares two reports, and is tested here.
 //!
 //! 1. Anonymizing changes no quorum, cause, severity or restart plan.
 //! 2. An all-clear or a restart plan needs the size of the monmap, and a quorum of that size.
 //! 3. A report lists no more monitors than the cluster has, and no all-clear lists a monitor as out of quorum.
 //! 4. No error says that a member of a stable quorum is down, probing or cut off.
+//! 5. If some output gives an error about a monitor, then a healthy status above that output gives no all-clear or
+//!    restart plan, and the report does not say that the monitor has rejoined.
 
-use std::fs;
+use std::{fs, io};
 
+use flate2::read::GzDecoder;
 use monscope_core::diagnosis::{Options, QuorumState, Report, Severity, diagnose};
 use monscope_core::input::Evidence;
 use monscope_core::internal::format_name_mapping;
 use monscope_core::text::Lang;
 
-use super::{diagnose_files, fixture_path, load};
+use super::{File, causes, diagnose_files, fixture_path, load};
 
 /// The causes which say that a monitor is down, probing or cut off.
 const ABSENCE_CAUSES: [&str; 12] = [
@@ -91,23 +95,80 @@ pub fn check(evidence: &Evidence, report: &Report) {
     assert!(!is_stable || accused_monitors(report).all(|name| !quorum.members.contains(name)), "law 4: {}", text());
 }
 
-#[test]
-fn each_fixture_and_each_folder_of_fixtures_follows_the_laws() {
-    let mut folders = ["../diagnosis", "../pasted", "../logs"].map(String::from).to_vec();
-    let mut file_count = 0;
-    while let Some(folder) = folders.pop() {
+/// Returns the files of each folder of fixtures.
+fn fixture_folders() -> Vec<Vec<File>> {
+    let mut paths = ["../diagnosis", "../pasted", "../logs"].map(String::from).to_vec();
+    let mut folders = Vec::new();
+    while let Some(folder) = paths.pop() {
         let mut files = Vec::new();
         for entry in fs::read_dir(fixture_path(&folder)).expect("a folder").flatten() {
             let path = format!("{folder}/{}", entry.file_name().to_string_lossy());
             if entry.path().is_dir() {
-                folders.push(path);
+                paths.push(path);
             } else if !path.ends_with(".rs") {
                 files.extend(load(&path));
             }
         }
         files.sort();
+        folders.push(files);
+    }
+    folders
+}
+
+#[test]
+fn each_fixture_and_each_folder_of_fixtures_follows_the_laws() {
+    let mut file_count = 0;
+    for files in fixture_folders() {
         files.chunks(1).chain([&files[..]]).for_each(|files| _ = diagnose_files(files));
         file_count += files.len();
     }
     assert!(file_count > 500, "{file_count}");
+}
+
+/// Returns a file's text, unless it is empty or binary and so cannot be pasted.
+fn pasteable_text((name, bytes): &File) -> Option<String> {
+    let text = if name.ends_with(".gz") {
+        io::read_to_string(GzDecoder::new(&bytes[..]))
+    } else {
+        io::read_to_string(&bytes[..])
+    };
+    text.ok().filter(|text| !text.is_empty() && !text.contains('\0'))
+}
+
+/// Returns `ceph -s` output in which every member that `report` names is in quorum.
+fn healthy_status(report: &Report) -> String {
+    let names = report.monitors.iter().map(|monitor| monitor.name.as_str());
+    // A monitor that is refused for lack of a location has never been a member.
+    let is_refused = |name: &str| report.findings.iter().any(|it| it.cause == "no_location" && it.monitors == [name]);
+    let mut names: Vec<&str> = names.filter(|name| !name.starts_with("rank ") && !is_refused(name)).collect();
+    let missing_count = report.monitors.len().max(3) - names.len();
+    names.extend(["x1", "x2", "x3", "x4", "x5"].into_iter().take(missing_count));
+    let (count, names) = (names.len(), names.join(","));
+    format!("$ ceph -s\n    health: HEALTH_OK\n    mon: {count} daemons, quorum {names} (age 4d)\n$ cat output\n")
+}
+
+#[test]
+fn a_healthy_status_above_an_error_gives_no_all_clear() {
+    let files = fixture_folders().into_iter().chain(causes::fixtures().map(|(_, files)| files)).flatten();
+    let mut error_count = 0;
+    let mut violations = Vec::new();
+    for file in files {
+        let Some(text) = pasteable_text(&file) else { continue };
+        let diagnose_text = |text: &str| diagnose_files(&[(file.0.clone(), text.into())]);
+        let alone = diagnose_text(&text);
+        let errors = alone.findings.iter().filter(|finding| finding.severity == Severity::Error);
+        let failed: Vec<&String> = errors.flat_map(|error| &error.monitors).collect();
+        if failed.is_empty() {
+            continue;
+        }
+        error_count += 1;
+
+        let report = diagnose_text(&(healthy_status(&alone) + &text));
+        let mut rejoins = report.findings.iter().filter(|finding| finding.title.contains("has rejoined"));
+        if is_all_clear(&report) || rejoins.any(|rejoin| rejoin.monitors.iter().any(|name| failed.contains(&name))) {
+            violations.push(format!("{}:\n{}", file.0, alone.to_markdown(Lang::En)));
+        }
+    }
+    assert!(violations.is_empty(), "law 5:\n{}", violations.join("\n"));
+    assert!(error_count > 200, "{error_count}");
 }

@@ -8,6 +8,7 @@ mod causes;
 mod claims;
 mod collect;
 mod errors;
+mod failures;
 mod faults;
 mod filtered;
 mod history;

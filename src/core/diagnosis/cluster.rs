@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::conflict::{self, Conflict};
+use super::failure;
 use super::finding::Finding;
 use super::monitor::{Monitor, is_check_cleared, latest};
 use super::quorum::{self, QuorumState, Verdict, VerdictInputs};
@@ -53,15 +54,18 @@ impl<'a> Cluster<'a> {
             }
         }
         let mut monitors: Vec<Monitor<'a>> = names.into_iter().map(|name| Monitor::new(name, observations)).collect();
-        let monitor_conflicts = monitors.iter().filter_map(conflict::find_for_monitor);
-        let conflicts: Vec<Conflict<'a>> =
-            find_cluster_conflict(observations, monmap).into_iter().chain(monitor_conflicts).collect();
-        conflict::discard_disputed_replies(&conflicts, &mut monitors);
         let logs_end = observations
             .iter()
             .filter(|observation| !observation.is_message(Message::ClientTimeout))
             .filter_map(Observation::at)
             .max();
+        for monitor in &mut monitors {
+            monitor.failures = failure::find(monitor, observations, logs_end);
+        }
+        let monitor_conflicts = monitors.iter().filter_map(conflict::find_for_monitor);
+        let conflicts: Vec<Conflict<'a>> =
+            find_cluster_conflict(observations, monmap).into_iter().chain(monitor_conflicts).collect();
+        conflict::discard_disputed_replies(&conflicts, &mut monitors);
         let names = monitors.iter().map(|monitor| monitor.name);
         let standalone_monitors =
             names.filter(|name| !quorum::own_cluster_evidence(name, observations).is_empty()).collect();
@@ -185,16 +189,16 @@ impl<'a> Cluster<'a> {
 
     /// The lines of status output that give the overall health, such as `HEALTH_WARN`.
     pub fn health_lines(&self) -> impl Iterator<Item = &'a Observation> {
-        self.observations.iter().filter(|observation| {
-            matches!(observation.fact, Fact::Quorum(_)) && observation.source.summary == "HEALTH_"
-        })
+        self.observations.iter().filter(|observation| observation.is_overall_health())
     }
 
-    /// Whether there is health output that is assumed to be newer than the log line `line`. A line of `ceph -w` gives
-    /// way only to output further down in its file.
+    /// Whether there is health output that is assumed to be newer than the log line `line`. Output above the line is
+    /// not, and a line of `ceph -w` gives way only to output further down in its file.
     pub fn has_health_since(&self, line: &Observation) -> bool {
-        let is_watched = self.health_lines().any(|health| line.updates(health));
-        self.health_lines().any(|health| !is_watched || health.is_after(line) && !line.updates(health))
+        if self.health_lines().any(|health| line.updates(health)) {
+            return self.health_lines().any(|health| health.is_after(line) && !line.updates(health));
+        }
+        self.health_lines().any(|health| !line.is_after(health))
     }
 
     pub fn has_outdated_log(&self, monitor: &Monitor<'_>) -> bool {

@@ -3,6 +3,7 @@
 //! Status output has no timestamp. Two outputs can be ordered only by their position in one file or by their election
 //! epochs. Otherwise either may be newer, so healthy output beside a failure does not prove that there is a quorum.
 
+use super::failure::{Failure, FailureKind};
 use super::monitor::{Monitor, is_check_cleared};
 use super::wording::name;
 use crate::input::cluster::QuorumClaim;
@@ -65,27 +66,21 @@ pub(super) fn discard_disputed_replies(conflicts: &[Conflict<'_>], monitors: &mu
         .filter(|monitor| conflicts.iter().any(|conflict| conflict.disputed_monitor == Some(monitor.name)))
     {
         monitor.observations.retain(|observation| !is_reply(observation));
+        monitor.failures.retain(|failure| !is_reply(failure.evidence));
     }
 }
 
 /// Returns whether `observation` is a `mon_status` reply, a failed query, or a report that the process is stopped.
 fn is_reply(observation: &Observation) -> bool {
-    matches!(observation.fact, Fact::Answer(_)) || is_failure(observation)
+    matches!(observation.fact, Fact::Answer(_)) || FailureKind::of(observation) == Some(FailureKind::Query)
 }
 
-fn is_failure(observation: &Observation) -> bool {
-    matches!(
-        observation.fact,
-        Fact::NoAnswer
-            | Fact::Process { is_running: false }
-            | Fact::Message(Message::SocketRefused | Message::SocketMissing, _)
-    )
-}
-
-/// The monitor's last reply in each file.
+/// The monitor's last reply in each file, unless it is a failure that has ended.
 fn last_replies<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
-    let replies = || monitor.observations.iter().copied().filter(|observation| is_reply(observation));
-    replies().filter(|reply| !replies().any(|other| is_later_in_file(other, reply))).collect()
+    let answers = monitor.observations.iter().copied().filter(|observation| status_answer(observation).is_some());
+    let failed_queries = monitor.failures.iter().filter(|failure| failure.kind == FailureKind::Query);
+    let replies = answers.chain(failed_queries.map(|failure| failure.evidence));
+    replies.clone().filter(|reply| !replies.clone().any(|other| is_later_in_file(other, reply))).collect()
 }
 
 fn is_later_in_file(later: &Observation, earlier: &Observation) -> bool {
@@ -149,7 +144,7 @@ pub(super) fn find_for_quorum<'a>(
                 Some(status) if !status.state.in_quorum() && is_order_unknown(status.epoch) => Phrase::ConflictLeft,
                 Some(_) => return None,
             };
-            let disputed_monitor = is_failure(reply).then_some(monitor.name);
+            let disputed_monitor = status_answer(reply).is_none().then_some(monitor.name);
             Some(Conflict { disputed_monitor, ..Conflict::new(phrase, monitor.name, [quorum_observation, reply])? })
         })
     });
@@ -251,12 +246,16 @@ fn find_in_logs<'a>(
     if epochs.is_some_and(|(status_epoch, logged_epoch)| status_epoch > logged_epoch) {
         return None;
     }
+    let is_logged_departure = |failure: &&Failure<'a>| {
+        matches!(failure.kind, FailureKind::Exit | FailureKind::Stuck)
+            && failure.evidence.period.is_some()
+            && last_election.as_ref().is_none_or(|election| failure.evidence.is_after(election.observation))
+    };
     let find_departure = |monitor: &&Monitor<'a>| {
-        let logged_monitor = monitor.with_logs_only();
-        let stuck_evidence = logged_monitor.stuck_state().map(|(evidence, _)| evidence);
-        let evidence = logged_monitor.stop_evidence().first().copied().or(stuck_evidence)?;
-        let is_after_election = last_election.as_ref().is_none_or(|election| evidence.is_after(election.observation));
-        is_after_election.then_some((monitor.name, evidence, stuck_evidence.is_some()))
+        let departures = monitor.failures.iter().filter(is_logged_departure);
+        let evidence = departures.clone().min_by_key(|failure| failure.kind == FailureKind::Stuck)?.evidence;
+        let is_stuck = departures.clone().any(|failure| failure.kind == FailureKind::Stuck);
+        Some((monitor.name, evidence, is_stuck))
     };
     let departed_members: Vec<_> = members.iter().filter_map(find_departure).collect();
     let lacks_majority = 2 * departed_members.len() >= quorum.members.len().max(members.len()).max(2);

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Cause;
 use super::cluster::Cluster;
+use super::monitor::Monitor;
 use super::report::Options;
 use super::rules::{Confidence, Detection, FindingRole, RuleMatch, Severity, Step, StepCondition, StepScope};
 use super::wording::{format_duration, names};
@@ -247,9 +248,12 @@ impl FindingWriter<'_> {
 
     pub fn render_steps(&self, steps: &[Step], monitors: &[&str], peers: &[&str]) -> Vec<NextStep> {
         // Trust only a quorum from status output with no stopped member. Any other quorum may have ended since.
+        let is_stopped_member = |monitor: &Monitor<'_>| {
+            monitor.in_quorum == Some(true) && (monitor.is_stopped() || !monitor.unresolved_stops().is_empty())
+        };
         let has_quorum = self.cluster.has_quorum()
             && self.cluster.quorum().is_some_and(|quorum| !quorum.is_from_log())
-            && !self.cluster.monitors.iter().any(|monitor| monitor.in_quorum == Some(true) && monitor.is_stopped());
+            && !self.cluster.monitors.iter().any(is_stopped_member);
         let address_of = |name: &str| self.cluster.address(name);
         let render = |step: &Step| {
             let mut step = *step;

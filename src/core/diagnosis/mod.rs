@@ -8,6 +8,7 @@ mod cause;
 mod cluster;
 mod conflict;
 pub(crate) mod events;
+mod failure;
 mod finding;
 mod monitor;
 pub(crate) mod observed;

@@ -1,5 +1,6 @@
 //! Derives one monitor's state from the observations about it.
 
+use super::failure::Failure;
 use crate::input::detail::Detail;
 use crate::input::logs::Instant;
 use crate::input::observation::{Answer, Fact, Message, Observation};
@@ -56,6 +57,8 @@ pub(super) struct Monitor<'a> {
     pub last_joined_election: Option<&'a Observation>,
     /// Whether the monitor is in quorum, or `None` if the input does not say.
     pub in_quorum: Option<bool>,
+    /// The failures from which the monitor is not known to have recovered, even if it is listed in the quorum.
+    pub failures: Vec<Failure<'a>>,
 }
 
 impl<'a> Monitor<'a> {
@@ -74,14 +77,15 @@ impl<'a> Monitor<'a> {
             observations: all_observations.iter().filter(is_about_monitor).collect(),
             last_joined_election: latest(joined_elections),
             in_quorum: None,
+            failures: Vec::new(),
         }
     }
 
-    /// Returns a copy that has only the timestamped observations, which come from logs.
-    pub fn with_logs_only(&self) -> Self {
-        let observations =
-            self.observations.iter().copied().filter(|observation| observation.period.is_some()).collect();
-        Self { observations, in_quorum: None, ..*self }
+    /// Returns a copy without the monitor's `mon_status` output.
+    pub fn without_status(&self) -> Self {
+        let mut observations = self.observations.clone();
+        observations.retain(|observation| !matches!(observation.fact, Fact::Answer(_)));
+        Self { observations, in_quorum: None, failures: Vec::new(), ..*self }
     }
 
     pub fn find_latest(&self, predicate: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
@@ -240,6 +244,16 @@ impl<'a> Monitor<'a> {
             evidence.extend(fatal_messages);
         }
         evidence
+    }
+
+    /// Returns the evidence of the failures in which the process may have stopped.
+    pub fn unresolved_stops(&self) -> Vec<&'a Observation> {
+        self.failures.iter().filter(|failure| failure.kind.is_stop()).map(|failure| failure.evidence).collect()
+    }
+
+    /// Whether the monitor is in quorum, and no evidence of a failure may be newer.
+    pub fn is_healthy_member(&self) -> bool {
+        self.in_quorum == Some(true) && self.failures.is_empty()
     }
 
     pub fn is_stopped(&self) -> bool {

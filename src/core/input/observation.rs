@@ -333,6 +333,11 @@ impl Observation {
         self.period.is_none() && matches!(self.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }
 
+    /// Whether this is the line of status output that gives the overall health, such as `HEALTH_WARN`.
+    pub fn is_overall_health(&self) -> bool {
+        matches!(self.fact, Fact::Quorum(_)) && self.source.summary == "HEALTH_"
+    }
+
     /// Whether this is a warning that was not understood. Alone, it is not enough for a report.
     pub fn is_unknown_warning(&self) -> bool {
         self.is_message(Message::Unrecognized) && self.monitors.is_empty()

@@ -91,6 +91,7 @@ phrases! {
     HungLikely = "The process is paused or blocked on disk I/O. If the process had exited, the command would have \
         returned an error.",
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
+    DisagreementRestarted = "{mons} is listed in the quorum, but may have restarted since",
     RivalQuorum = "the input also shows a different quorum ({members}), which may be the newer one",
     RivalSize = "the input also shows this quorum with {size} monitors in the monmap, which may be the newer state",
     Absent = "{mons} is out of quorum: it may be down, hung or unreachable",

@@ -98,7 +98,7 @@ fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[
                 .any(|departure| matches!(departure.fact, Fact::Incident(_)) && !state_evidence.is_after(departure))
     });
     let may_be_absent = context.cluster.verdict.rival_quorum.as_ref().is_some_and(|it| !it.contains(monitor.name));
-    monitor.in_quorum == Some(true) && !may_be_absent && (context.cluster.quorum().is_some() || !is_state_stale)
+    monitor.is_healthy_member() && !may_be_absent && (context.cluster.quorum().is_some() || !is_state_stale)
 }
 
 fn detect_flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

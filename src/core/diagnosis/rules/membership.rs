@@ -32,13 +32,15 @@ const fn monmap_change_rule(cause: Cause, title: Phrase, detector: Detector) -> 
 }
 
 fn detect_maintenance<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    if !monitor.is_healthy_member() {
+        return None;
+    }
     Detection::for_monitor(monitor, Observed, monitor.messages(&[Message::Terminated]))
-        .filter(|_| monitor.in_quorum == Some(true))
 }
 
 fn detect_addition<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let addition = monitor.find_latest(|fact| *fact == Fact::Change(ClusterChange::Added))?;
-    let title = if monitor.in_quorum == Some(true) { Phrase::MonitorAddedJoined } else { Phrase::MonitorAdded };
+    let title = if monitor.is_healthy_member() { Phrase::MonitorAddedJoined } else { Phrase::MonitorAdded };
     Some(Detection::for_monitor(monitor, Observed, vec![addition])?.with_title(title))
 }
 

@@ -4,10 +4,11 @@ use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{
     CHECK_LOAD, CHECK_SERVICE, OK_TO_STOP, QUERY_PEERS, QUERY_STATUS, READ_JOURNAL, READ_LOG, START_IF_DOWN,
-    START_MONITOR, StepScope, TEST_PORTS, TRIAGE, step,
+    START_MONITOR, Step, StepScope, TEST_PORTS, TRIAGE, step,
 };
 use super::{Context, Detection, Detector, Rule};
 use crate::diagnosis::cluster::Cluster;
+use crate::diagnosis::failure::FailureKind;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::wording::names;
 use crate::diagnosis::{Cause, QuorumState};
@@ -20,6 +21,8 @@ use crate::text::Phrase;
 
 /// The time after which probing is no longer a routine part of a start or a failover.
 const MIN_PROBING_US: i64 = 1_000_000;
+
+const GET_CURRENT_STATUS: Step = step(Phrase::StepCurrentQuorum, &[ClusterStatus]);
 
 pub(super) const DOWN_RULES: &[Rule] = &[
     Rule::new(
@@ -77,7 +80,7 @@ pub(super) const FALLBACK_RULES: &[Rule] = &[
         Cause::Disagreement,
         Phrase::RivalQuorum,
         Detector::Cluster(detect_rival_quorum),
-        &[step(Phrase::StepCurrentQuorum, &[ClusterStatus])],
+        &[GET_CURRENT_STATUS],
     ),
 ];
 
@@ -139,10 +142,13 @@ fn detect_stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Optio
     })
 }
 
-fn detect_hung<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let no_answer_evidence =
-        monitor.find_latest(|fact| *fact == Fact::NoAnswer).filter(|_| monitor.status_answer().is_none());
-    Detection::for_monitor(monitor, Possible, no_answer_evidence.into_iter().collect())
+fn detect_hung<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let timeouts = monitor.unresolved_stops().into_iter().filter(|line| line.fact == Fact::NoAnswer);
+    let detection = Detection::for_monitor(monitor, Possible, vec![latest(timeouts)?])?;
+    // If the quorum lists the monitor, the evidence disagrees, so this is only a warning.
+    let cluster = context.cluster;
+    let is_listed = cluster.has_quorum() && cluster.quorum().is_some_and(|quorum| quorum.contains(monitor.name));
+    Some(Detection { severity: is_listed.then_some(Warning), ..detection })
 }
 
 /// Detects monitors that are running without a quorum while the state of their peers is unknown.
@@ -278,15 +284,24 @@ fn detect_absent_unnamed<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     detection.map(|detection| detection.with("count", missing_count as u64)).into_iter().collect()
 }
 
-/// Detects a stopped monitor that the quorum still lists. This can happen because Ceph takes ten seconds to notice a
-/// dead member.
+/// Detects a stopped monitor that the quorum still lists. The status may be older than the stop, and Ceph takes ten
+/// seconds to notice a dead member.
 fn detect_disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|conflict| conflict.is_member_failure());
     if let Some(conflict) = conflicts.find(|conflict| conflict.disputed_monitor == Some(monitor.name)) {
         return Detection::for_monitor(monitor, Possible, conflict.sides.into_iter().rev().collect());
     }
     let quorum = context.cluster.quorum().filter(|quorum| quorum.contains(monitor.name))?;
-    let mut evidence = monitor.stop_evidence();
-    evidence.retain(|stop_line| stop_line.period.is_none() && !quorum.observation.is_after(stop_line));
-    Some(Detection::for_monitor(monitor, Possible, evidence)?.with_evidence([quorum.observation]))
+    let stops = monitor.unresolved_stops();
+    let lacks_only_socket = stops.iter().all(|line| line.is_message(Message::SocketMissing));
+    let detection = Detection::for_monitor(monitor, Possible, stops)?.with_evidence([quorum.observation]);
+    if lacks_only_socket {
+        return Some(detection.with_likely_cause(Phrase::NoSocketLikely));
+    }
+
+    let mut stop_kinds = monitor.failures.iter().map(|failure| failure.kind).filter(|kind| kind.is_stop());
+    if stop_kinds.all(|kind| kind == FailureKind::Restart) {
+        return Some(detection.with_title(Phrase::DisagreementRestarted).with_steps(&[GET_CURRENT_STATUS]));
+    }
+    Some(detection)
 }

@@ -4,13 +4,11 @@ use super::Context;
 use super::health::is_check_failing;
 use super::other_checks::failing_checks;
 use crate::diagnosis::cluster::Cluster;
+use crate::diagnosis::failure::MAX_AGE_US;
 use crate::diagnosis::quorum::{MIN_STABLE_QUORUM_AGE_SECS, MIN_STORM_ELECTIONS};
 use crate::input::cluster::QuorumClaim;
 use crate::input::detail::HealthTopic;
-use crate::input::observation::{Election, Fact, Message, Observation};
-
-/// A line that is older than this at the end of the logs is no longer considered current.
-const MAX_AGE_US: i64 = 3_600_000_000;
+use crate::input::observation::{Election, Fact, Observation};
 
 /// Returns the unexplained lines, unless the report already has a fault or a doubtful quorum.
 pub(super) fn find<'a>(context: &Context<'a, '_>) -> Vec<&'a Observation> {
@@ -19,22 +17,12 @@ pub(super) fn find<'a>(context: &Context<'a, '_>) -> Vec<&'a Observation> {
         return Vec::new();
     }
     let mut lines: Vec<_> = cluster.observations.iter().filter(|line| line.is_unknown_warning()).collect();
-    for monitor in cluster.monitors.iter().filter(|monitor| cluster.has_quorum() && monitor.in_quorum != Some(false)) {
-        let symptoms =
-            monitor.messages(&[Message::LeaseTimeout, Message::RestartLoop, Message::Exited, Message::OutOfQuorum]);
-        lines.extend(monitor.stuck_state().map(|(line, _)| line));
-        let rejoins = monitor.messages(&[Message::BackInQuorum]);
-        lines.extend(symptoms.into_iter().filter(|line| match line.fact {
-            _ if monitor.is_superseded(line) || rejoins.iter().any(|rejoin| rejoin.is_after(line)) => false,
-            // Only a failure has an exit status as its detail.
-            Fact::Message(Message::Exited, _) => line.detail.is_some(),
-            Fact::Message(Message::OutOfQuorum, _) => is_check_failing(cluster, line, "MON_DOWN"),
-            _ => true,
-        }));
-    }
     lines.retain(|line| {
         if line.period.is_some() { cluster.is_recent(line, MAX_AGE_US) } else { is_check_failing(cluster, line, "") }
     });
+    for monitor in cluster.monitors.iter().filter(|monitor| cluster.has_quorum() && monitor.in_quorum != Some(false)) {
+        lines.extend(monitor.failures.iter().map(|failure| failure.evidence));
+    }
     let checks = failing_checks(cluster);
     lines.extend(checks.iter().filter(|(_, check)| check.topic == HealthTopic::Monitors).map(|(line, _)| line));
     // The checks may have been cut off.
