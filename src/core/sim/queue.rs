@@ -5,10 +5,13 @@ use std::collections::BinaryHeap;
 
 use crate::mon::{MonId, Time, Timer};
 
+/// The number of entries up to which canceled ones are not worth removing.
+const MIN_LEN_TO_COMPACT: usize = 256;
+
 /// A scheduled task.
 ///
-/// Canceled tasks stay in the queue. A task is skipped if its `token` no longer matches the one stored with its
-/// message, timer or connection attempt.
+/// A task is canceled if its `token` no longer matches the one stored with its message, timer or connection attempt.
+/// It stays in the queue until it is due, or until the queue is compacted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Due {
     Arrival {
@@ -62,6 +65,8 @@ impl PartialOrd for QueueEntry {
 pub struct Queue {
     heap: BinaryHeap<QueueEntry>,
     next_insertion_index: u64,
+    /// The number of entries that the last compaction left.
+    compacted_len: usize,
 }
 
 impl Queue {
@@ -77,5 +82,26 @@ impl Queue {
 
     pub fn pop(&mut self) -> Option<(Time, Due)> {
         self.heap.pop().map(|entry| (entry.due_at, entry.task))
+    }
+
+    /// Returns the number of entries, including canceled ones.
+    pub(super) fn len(&self) -> usize {
+        self.heap.len()
+    }
+
+    /// Returns the approximate size of a clone, in bytes.
+    pub(super) fn weight(&self) -> usize {
+        self.len() * size_of::<QueueEntry>()
+    }
+
+    /// Whether the queue has doubled since it was last compacted. That keeps the cost per entry constant.
+    pub(super) fn needs_compaction(&self) -> bool {
+        self.len() > MIN_LEN_TO_COMPACT.max(2 * self.compacted_len)
+    }
+
+    /// Removes the canceled tasks. The order of the others does not change.
+    pub(super) fn compact(&mut self, is_canceled: impl Fn(Due) -> bool) {
+        self.heap.retain(|entry| !is_canceled(entry.task));
+        self.compacted_len = self.len();
     }
 }

@@ -49,7 +49,7 @@ impl History {
     pub(in crate::player) fn new(world: &World, score: &Score) -> Self {
         Self {
             keyframes: vec![Keyframe { world: world.clone(), applied_count: 0, score: score.clone() }],
-            total_bytes: world.weight(),
+            total_bytes: world.total_weight(),
             is_enabled: true,
         }
     }
@@ -75,7 +75,7 @@ impl History {
         if current_event_id < previous_event.saturating_add(MIN_EVENTS_BETWEEN_KEYFRAMES) {
             return;
         }
-        let world_bytes = world.weight();
+        let world_bytes = world.total_weight();
         if current_event_id < previous_event.saturating_add((world_bytes / CLONED_BYTES_PER_EVENT) as u32) {
             return;
         }
@@ -100,13 +100,13 @@ impl History {
         let Some(index) = evictable_indices.min_by_key(|index| event_id_at(index + 1) - event_id_at(index - 1)) else {
             return false;
         };
-        self.total_bytes -= self.keyframes.remove(index).world.weight();
+        self.total_bytes -= self.keyframes.remove(index).world.total_weight();
         true
     }
 
     pub(in crate::player) fn truncate(&mut self, last_event: u32) {
         self.keyframes.retain(|keyframe| keyframe.last_event() <= last_event);
-        self.total_bytes = self.keyframes.iter().map(|keyframe| keyframe.world.weight()).sum();
+        self.total_bytes = self.keyframes.iter().map(|keyframe| keyframe.world.total_weight()).sum();
     }
 
     /// Returns the latest keyframe that matches `predicate`, or else the first keyframe.
@@ -177,7 +177,7 @@ mod tests {
         for monitor_count in [5, 31] {
             let (mut world, mut history) = boot_cluster(monitor_count);
             advance(&mut world, &mut history, 300_000);
-            let total_bytes: usize = history.keyframes.iter().map(|keyframe| keyframe.world.weight()).sum();
+            let total_bytes: usize = history.keyframes.iter().map(|keyframe| keyframe.world.total_weight()).sum();
             assert_eq!(total_bytes, history.total_bytes);
             assert!(total_bytes <= MAX_TOTAL_BYTES, "{monitor_count} monitors: {total_bytes} bytes");
             assert!(history.keyframes.len() > 20);

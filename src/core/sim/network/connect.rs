@@ -64,6 +64,12 @@ impl Wire {
         attempt.is_some_and(|attempt| attempt.token == token && !attempt.is_blocked)
     }
 
+    /// Like [`Self::is_called`], but also `true` while the attempt is blocked.
+    pub(in crate::sim) fn is_latest_attempt(&self, from: MonId, to: MonId, token: u32) -> bool {
+        let attempt = self.messenger.endpoints[self.link_index(from, to)].connect_attempt;
+        attempt.is_some_and(|attempt| attempt.token == token)
+    }
+
     /// Starts a scheduled connection attempt, or handles the reply to its handshake.
     pub fn connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         self.clear_finished_retries(now, from, to);

@@ -117,8 +117,11 @@ impl World {
     }
 
     pub(super) fn is_timecheck_pending(&self, mon: MonId, token: u32) -> bool {
-        self.monitor(mon).state == State::Leader
-            && self.process(mon).next_timecheck.is_some_and(|check| check.token == token)
+        self.monitor(mon).state == State::Leader && self.is_latest_timecheck(mon, token)
+    }
+
+    pub(super) fn is_latest_timecheck(&self, mon: MonId, token: u32) -> bool {
+        self.process(mon).next_timecheck.is_some_and(|check| check.token == token)
     }
 
     /// Runs a new leader's first time check immediately.

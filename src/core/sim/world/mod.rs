@@ -173,6 +173,9 @@ impl World {
             }
         };
         self.skip_to_runnable();
+        if self.queue.needs_compaction() {
+            self.compact_queue();
+        }
         event
     }
 
@@ -201,10 +204,7 @@ impl World {
                     None
                 }
                 Due::Arrival { slot, token } => self.wire.receiver(slot, token),
-                Due::Timer { mon, timer, token } => {
-                    let armed_timer = self.processes[mon.index()].timers[timer as usize];
-                    armed_timer.is_some_and(|armed_timer| armed_timer.token == token).then_some(mon)
-                }
+                Due::Timer { mon, timer, token } => self.is_timer_pending(mon, timer, token).then_some(mon),
                 Due::Timecheck { mon, token } => self.is_timecheck_pending(mon, token).then_some(mon),
                 Due::Write { mon, token } => {
                     let pending_write = self.processes[mon.index()].pending_write;
@@ -222,6 +222,25 @@ impl World {
             }
             self.queue.pop();
         }
+    }
+
+    fn is_timer_pending(&self, mon: MonId, timer: Timer, token: u32) -> bool {
+        self.armed_timer(mon, timer).is_some_and(|armed_timer| armed_timer.token == token)
+    }
+
+    /// Removes the canceled entries. With fast traffic or long timeouts, millions would gather before the first is due.
+    #[cold]
+    fn compact_queue(&mut self) {
+        let mut queue = std::mem::take(&mut self.queue);
+        queue.compact(|task| match task {
+            Due::Arrival { slot, token } => self.wire.receiver(slot, token).is_none(),
+            Due::Timer { mon, timer, token } => !self.is_timer_pending(mon, timer, token),
+            Due::Timecheck { mon, token } => !self.is_latest_timecheck(mon, token),
+            Due::Call { from, to, token } => !self.wire.is_latest_attempt(from, to, token),
+            // A write is due at once.
+            Due::Write { .. } => false,
+        });
+        self.queue = queue;
     }
 
     fn deliver(&mut self, flight: &Flight, trace: &mut Trace) -> EventId {

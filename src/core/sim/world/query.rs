@@ -66,9 +66,20 @@ impl World {
         &self.wire
     }
 
-    /// Returns the approximate size of a clone, in bytes.
+    /// Returns the approximate size of the monitors and the network, in bytes.
     pub const fn weight(&self) -> usize {
         self.wire.weight() + self.monitors.len() * (size_of::<Monitor>() + size_of::<Process>())
+    }
+
+    /// Returns the approximate size of a clone, in bytes.
+    pub(crate) fn total_weight(&self) -> usize {
+        self.weight() + self.queue.weight()
+    }
+
+    /// Returns the number of queue entries, including canceled ones.
+    #[doc(hidden)]
+    pub fn queue_len(&self) -> usize {
+        self.queue.len()
     }
 
     /// Returns the groups of the latest partition, or an empty slice if any link between them was healed.
