@@ -23,6 +23,8 @@ use crate::sim::{EventKind, Session, Share, World};
 
 /// How long a conclusion waits for the messages in flight to arrive.
 const MAX_CONCLUSION_DELAY: Span = Span::from_secs(1);
+/// How many events it waits for. Without latency, that time could hold thousands of elections.
+const MAX_CONCLUSION_DELAY_EVENTS: u32 = 20_000;
 
 #[derive(Clone, Debug)]
 pub(super) struct Analysis {
@@ -130,11 +132,13 @@ impl AnalysisJob {
                     {
                         continue;
                     }
-                    if position >= forecast.evident_at(outcome) {
+                    let evident_at = forecast.evident_at(outcome);
+                    if position >= evident_at {
                         let deadline = *self.evident_since.get_or_insert(self.run.now()) + MAX_CONCLUSION_DELAY;
                         let waits = outcome != Outcome::NoQuorum && self.observer.classifier.is_in_burst();
                         if !waits
                             || next_at.is_none_or(|at| at > deadline)
+                            || position - evident_at >= MAX_CONCLUSION_DELAY_EVENTS
                             || position >= forecast.run.world.last_event()
                         {
                             let rule_blame = self.rule_search.as_ref().and_then(|search| search.result);

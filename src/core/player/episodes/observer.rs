@@ -81,7 +81,8 @@ impl Observer {
         if world.last_event() < self.first_event {
             return;
         }
-        self.recent_acks.retain(|ack| first.at.since(ack.at) < MIN_NOTABLE_DELAY);
+        let old_ack_count = self.recent_acks.partition_point(|ack| first.at.since(ack.at) >= MIN_NOTABLE_DELAY);
+        self.recent_acks.drain(..old_ack_count);
         self.recent_acks.extend(events.iter().filter(|it| (it.kind, it.message) == (EventKind::Send, Some(Kind::Ack))));
 
         if let (EventKind::User, Some(mon)) = (first.kind, first.mon) {

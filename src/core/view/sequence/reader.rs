@@ -53,7 +53,9 @@ impl Sequence {
                 builder.sequence.is_truncated = has_reached_limit && !is_past_last_round;
                 end_time = Some(replay.now());
             }
-            if end_time.is_some_and(|end_time| at > end_time + MAX_ARRIVAL_WAIT) {
+            // Without latency, the wait could take millions of events.
+            let is_too_long = previous_event_id >= first_phase.first_event.saturating_add(2 * MAX_REPLAYED_EVENTS);
+            if is_too_long || end_time.is_some_and(|end_time| at > end_time + MAX_ARRIVAL_WAIT) {
                 break;
             }
             replay.go_on();
