@@ -60,6 +60,7 @@ pub use crate::scenario::links::mode::Mode;
 pub use crate::scenario::mistakes::has_joined_lines;
 pub use crate::scenario::syntax::time::{parse_time, parse_time_with_default_unit};
 pub use crate::share::{Opening, Sender, Shared};
+pub use crate::sim::limits::{Limit, MAX_EVENTS_PER_SECOND};
 pub use crate::text::hash::stable_hash;
 pub use crate::text::lang::install_embedded_catalogs;
 pub use crate::text::xml::escape_xml;

@@ -9,9 +9,11 @@ pub(crate) mod faults;
 use std::collections::BTreeMap;
 
 use faults::{Flavour, Run, end_time, flavours, minimize, play};
-use monscope_core::mon::{Branch, Time};
+use monscope_core::mon::{Branch, Span, Time};
+use monscope_core::player::Player;
 use monscope_core::scenario::{self, Action, Edition, How, Scenario, Scripted, Session, Share, Strategy};
 use monscope_core::sim::EventKind;
+use monscope_core::sim::trace::{EVENTS_KEPT, MARKS_KEPT};
 
 /// Each combination of edition and strategy has two flavours.
 const ENTRIES_PER_FLAVOUR: u64 = 550_000;
@@ -84,6 +86,46 @@ fn modern_disallow_is_safe_under_random_faults() {
 #[ignore = "slow; `make test-long` runs it"]
 fn modern_connectivity_is_safe_under_random_faults() {
     soak(Edition::Modern, Strategy::Connectivity);
+}
+
+/// Returns a soak scenario without latency, in which a canceled timer would not be due for hours.
+fn fast_scenario(flavour: Flavour, seed: u64) -> Scenario {
+    let mut scenario = faults::scenario(flavour, seed);
+    scenario.network.latency = (Span::ZERO, Span::ZERO);
+    scenario.script.retain(|scripted| !matches!(scripted.action, Action::Latency { .. }));
+    let options = &mut scenario.options;
+    let timeouts = [&mut options.mon_election_timeout, &mut options.mon_probe_timeout, &mut options.mon_lease];
+    for (bit, timeout) in timeouts.into_iter().enumerate() {
+        if seed >> bit & 1 == 1 {
+            *timeout = Span::from_secs(86_400);
+        }
+    }
+    scenario
+}
+
+#[test]
+#[ignore = "slow; `make test-long` runs it"]
+fn fast_traffic_and_long_timeouts_keep_the_queue_and_the_history_small() {
+    const MAX_HISTORY_BYTES: usize = 10 << 20;
+    let mut stop_count = 0;
+    for flavour in flavours() {
+        for seed in 0..40 {
+            let scenario = fast_scenario(flavour, seed);
+            let (until, text) = (end_time(&scenario), scenario.to_text());
+            let mut player = Player::new(scenario);
+            let mut most_in_flight = 0;
+            while player.next_at().is_some_and(|at| at <= until) {
+                player.go_on();
+                most_in_flight = most_in_flight.max(player.world().wire().in_flight());
+                assert!(player.world().queue_len() <= 2 * most_in_flight + 1_000, "{text}");
+                assert!(player.history_weight() <= MAX_HISTORY_BYTES, "{text}");
+                assert!(player.known().len() <= EVENTS_KEPT && player.known_marks().len() <= MARKS_KEPT, "{text}");
+            }
+            stop_count += u32::from(player.is_full());
+            assert_eq!(Run { entries: 0, player }.first_violation(), None, "{text}");
+        }
+    }
+    assert!(stop_count > 0, "some scenario should loop");
 }
 
 /// `BRANCH=GET-CHUNK-2 cargo test --profile test-fast --test core find_a_branch -- --ignored --nocapture`

@@ -5,6 +5,7 @@ use std::io::Write;
 
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
+use monscope_core::internal::MAX_EVENTS_PER_SECOND;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::paste::FILE_MAX;
 use monscope_core::player::{FLIGHTS_MAX, Player};
@@ -44,6 +45,7 @@ fn limit_rows() -> Vec<(&'static str, String)> {
         ("interval of `every`", format!("at least {} ms", PERIOD_MIN / 1_000)),
         ("message latency", format!("{} hour", LATENCY_MAX / 3_600_000_000)),
         ("messages in flight (the run stops at this limit)", count(FLIGHTS_MAX)),
+        ("events in one simulated second (the run stops at this limit)", format_count(MAX_EVENTS_PER_SECOND.into())),
         ("message number on a link", format_count(ORDINAL_MAX)),
         ("initial epoch", format_count(EPOCH_MAX)),
         ("initial Paxos version", format_count(VERSION_MAX)),
@@ -66,8 +68,8 @@ fn the_manual_names_every_limit() {
     // Catches a new limit that is missing from the table.
     let source = include_str!("../../src/core/scenario/limits.rs");
     let limits = source.matches("\npub const ").count();
-    // `FLIGHTS_MAX`, `DEPTH_MAX` and `FILE_MAX` are defined in other modules.
-    assert_eq!(limits + 3, rows.len(), "a row for each limit");
+    // `FLIGHTS_MAX`, `MAX_EVENTS_PER_SECOND`, `DEPTH_MAX` and `FILE_MAX` are defined in other modules.
+    assert_eq!(limits + 4, rows.len(), "a row for each limit");
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod api_calls;
 mod clock_skew;
 mod delivery;
 mod experiments;
+mod fast_traffic;
 mod long;
 mod network;
 mod packet_loss;

@@ -2,9 +2,9 @@
 
 use std::convert::Infallible;
 
-use monscope_core::internal::all_conditions_hold;
+use monscope_core::internal::{Limit, all_conditions_hold};
 use monscope_core::mon::Time;
-use monscope_core::player::{FLIGHTS_MAX, Met, Player};
+use monscope_core::player::{Met, Player};
 use monscope_core::scenario::{Expect, Scenario};
 use monscope_core::sim::{Event, Trace};
 use monscope_core::text::{Lang, Phrase};
@@ -90,12 +90,13 @@ fn expectation_status(player: &Player, expect: &Expect, met: Met, until: Time) -
 
 /// Returns a warning that names the limit that stopped the simulation, if any.
 pub(crate) fn limit_warning(player: &Player, lang: Lang) -> Option<String> {
-    let (phrase, limit) = if player.world().wire().in_flight() >= FLIGHTS_MAX {
-        (Phrase::CliMessageLimit, FLIGHTS_MAX as u64)
-    } else {
-        (Phrase::CliEventLimit, player.world().last_event().into())
+    let limit = player.world().reached_limit()?;
+    let phrase = match limit {
+        Limit::MessagesInFlight => Phrase::CliMessageLimit,
+        Limit::EventsPerSecond => Phrase::CliEventRateLimit,
+        Limit::Events => Phrase::CliEventLimit,
     };
-    player.is_full().then(|| phrase.with("at", player.now().to_string()).with("limit", limit).text(lang))
+    Some(phrase.with("at", player.now().to_string()).with("limit", limit.value()).text(lang))
 }
 
 impl Outcome {

@@ -3,7 +3,7 @@
 
 use super::limits::MAX_EVENTS_PER_RUN;
 use crate::mon::Time;
-use crate::player::{FLIGHTS_MAX, Player};
+use crate::player::Player;
 use crate::scenario::{Action, BadAction, Scenario, Scripted};
 use crate::sim::{Cluster, Trace, World};
 
@@ -55,7 +55,7 @@ impl Simulation {
 
     /// Whether the run was stopped because it had too many events or messages in flight.
     pub fn has_reached_limit(&self) -> bool {
-        self.world.last_event() >= self.event_limit || self.world.wire().in_flight() >= FLIGHTS_MAX
+        self.world.last_event() >= self.event_limit || self.world.reached_limit().is_some()
     }
 
     /// The time of the next event or action, if there is one.

@@ -37,6 +37,7 @@ use std::sync::Arc;
 pub use crate::compat::{tour, trial, what_if};
 use crate::mon::{MonId, Rank, Time};
 use crate::scenario::{Action, BadAction, By, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
+pub use crate::sim::limits::FLIGHTS_MAX;
 use crate::sim::world::Watched;
 use crate::sim::{Event, EventId, EventKind, Trace, World};
 
@@ -50,12 +51,6 @@ pub use history::seek::{Target, is_mark};
 use leadership::LeaderHistory;
 pub use leadership::Reign;
 use script::Timeline;
-
-/// The number of messages in flight at which a run stops, so that a message storm cannot exhaust memory.
-pub const FLIGHTS_MAX: usize = 1 << 15;
-
-/// The number of events at which a run stops, to keep event ids from overflowing.
-const MAX_EVENTS: u32 = u32::MAX - (1 << 20);
 
 /// How long the last of several notes is shown. Every other note lasts until the next one.
 const LAST_NOTE_DURATION: crate::mon::Span = crate::mon::Span(30_000_000);
@@ -106,25 +101,34 @@ impl Player {
         self.idle_until(until);
     }
 
-    /// Returns whether the simulation has stopped at its limit on events or on messages in flight.
+    /// Returns whether the simulation has stopped at its limit on messages in flight, on events in one simulated
+    /// second, or on all events.
     pub fn is_full(&self) -> bool {
-        self.world.wire().in_flight() >= FLIGHTS_MAX || self.world.last_event() >= MAX_EVENTS
+        self.world.reached_limit().is_some()
     }
 
     /// Performs an action now, after any events due at this time, and returns the id of its event.
     ///
-    /// After a backward [`Self::seek`], this discards the actions that you applied at later times.
+    /// After a backward [`Self::seek`], this discards the actions that you applied at later times. If a limit has
+    /// stopped the run (see [`Self::is_full`]), it goes back to just before the stop, and performs the action there.
     ///
     /// # Errors
     /// Fails without changing the run if the action is invalid, for example if it names an unknown monitor.
     pub fn apply(&mut self, action: Action) -> Result<EventId, BadAction> {
         action.check(self.scenario.monitors.len(), self.scenario.network.session)?;
+        self.advance_to(self.now());
+        // A replay could never reach an action after the stop.
+        if let Some(stop_time) = self.stop_time()
+            && self.history.is_enabled()
+        {
+            self.seek(Time(stop_time.0.saturating_sub(1)));
+        }
+
         let now = self.now();
-        self.advance_to(now);
         let replaced = self.timeline.has_pending_user_actions().then(|| Arc::new(self.timeline.clone()));
         self.fork_run();
         self.timeline.replaced = replaced.or(self.timeline.replaced.take());
-        self.expectations.invalidate_from(now);
+        self.prepare_user_action(now);
         let index = self.timeline.insert(Scripted { at: now, action, by: By::User });
         let event_id = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
         self.version += 1;
@@ -226,6 +230,11 @@ impl Player {
 
     pub fn known_event(&self, id: EventId) -> Option<&Event> {
         self.trace.get(id)
+    }
+
+    /// Returns the approximate size of the keyframes, in bytes.
+    pub const fn history_weight(&self) -> usize {
+        self.history.weight()
     }
 
     /// Returns the furthest time that has been played.
@@ -332,13 +341,19 @@ impl Player {
     /// Applies the script's next action, which is due at `at`.
     fn apply_next_action(&mut self, at: Time) -> Option<EventId> {
         self.world.wait_until(at);
-        let index = self.timeline.applied_count as u32;
+        let index = self.timeline.applied_count;
         let entry = self.timeline.take_next_entry()?;
         if entry.by == By::User {
-            self.expectations.invalidate_from(at);
+            self.prepare_user_action(at);
         }
         // Ignore the error, because every action is validated before it enters the script.
-        self.world.act(&entry.action, index, &mut self.trace).ok()
+        self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace).ok()
+    }
+
+    fn prepare_user_action(&mut self, at: Time) {
+        self.expectations.invalidate_from(at);
+        // Otherwise, a run that is repaired just before the limit would still stop.
+        self.world.reset_event_rate();
     }
 
     /// Advances the clock to `until` without running events, so the caller must ensure that none is due. Stops early at
@@ -374,6 +389,7 @@ impl Player {
         }
         while self.world.next_at().is_some_and(|next_at| next_at <= action_time)
             && self.timeline.applied_count == action_index
+            && !self.is_full()
         {
             self.go_on();
         }
@@ -459,6 +475,14 @@ impl Player {
 
     /// Returns the time at which an event or message limit stopped the run, if that precedes the player's current time.
     pub fn limit_reached_at(&self) -> Option<Time> {
-        self.events().last().map(|event| event.at).filter(|at| self.is_full() && *at < self.now())
+        self.stop_time().filter(|at| *at < self.now())
+    }
+
+    /// Returns the time of the last event, if a limit has stopped the run.
+    pub(crate) fn stop_time(&self) -> Option<Time> {
+        if !self.is_full() {
+            return None;
+        }
+        self.events().last().map(|event| event.at)
     }
 }

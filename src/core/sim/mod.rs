@@ -9,11 +9,13 @@
 //! * [`trace`]: the event log, with the cause of each event.
 //! * [`timeout_cause`]: finds the event that explains a timeout.
 //! * [`invariants`]: safety properties, checked during the run.
+//! * `limits`: the limits at which a run stops.
 
 pub mod action;
 pub mod cluster;
 pub mod fault;
 pub mod invariants;
+pub(crate) mod limits;
 pub mod network;
 pub mod queue;
 pub mod random;

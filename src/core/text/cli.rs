@@ -5,6 +5,8 @@ use super::Phrase;
 phrases! {
     CliMessageLimit = "the simulation stopped at {at} s: it reached the limit of {limit} messages in flight",
     CliEventLimit = "the simulation stopped at {at} s: it reached the limit of {limit} events",
+    CliEventRateLimit = "the simulation stopped at {at} s: it reached the limit of {limit} events in one simulated \
+        second",
     CliExpectFailed = "expectation failed: `{expect}`",
     CliExpectSkipped = "skipped `{expect}`: the simulation ended at {at} s",
     CliExpectVoid = "skipped `{expect}`: a user action changed the course of the simulation before this expectation \

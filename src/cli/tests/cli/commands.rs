@@ -38,6 +38,13 @@ fn expectations_are_not_checked_after_the_message_limit_stops_a_run() {
 }
 
 #[test]
+fn a_message_loop_stops_with_a_warning_that_names_the_limit() {
+    let output = run("run message-loop.txt --format text");
+    assert!(output.stderr.contains("events in one simulated second"), "{}", output.stderr);
+    assert!(output.stderr.contains("skipped `expect at 20s serving`") && output.status == 1, "{}", output.stderr);
+}
+
+#[test]
 fn example_programs_match_the_equivalent_subcommands() {
     let run_example = |name, args| capture(monscope(args).env("MONSCOPE_FIXTURE", name));
     assert_eq!(run_example("headless", "cold-start --until-ms 900"), run("run cold-start --until 900ms"));

@@ -58,6 +58,11 @@ impl History {
         self.is_enabled
     }
 
+    /// Returns the approximate size of the keyframes, in bytes.
+    pub(in crate::player) const fn weight(&self) -> usize {
+        self.total_bytes
+    }
+
     /// Adds a keyframe if enough events have occurred since the previous one.
     pub(in crate::player) fn record_if_due(&mut self, world: &World, applied_count: usize, score: &Score) {
         if !self.is_enabled {

@@ -11,6 +11,7 @@ pub use clocks::{Jump, Skew};
 pub use record::Stretch;
 
 use super::invariants::{Broken, Checker};
+use super::limits::EventRate;
 use super::network::{Flight, Wire};
 use super::timeout_cause;
 use super::timeout_cause::RecentLosses;
@@ -92,6 +93,7 @@ pub struct World {
     /// The groups of the latest partition, which may since have been partly healed.
     pub(super) partition_groups: Vec<Vec<MonId>>,
     last_event_id: u32,
+    event_rate: EventRate,
     next_token: u32,
     /// The next value to use for a requested commit.
     pub(super) next_commit_value: u32,
@@ -241,6 +243,11 @@ impl World {
             Due::Write { .. } => false,
         });
         self.queue = queue;
+    }
+
+    /// Gives the run a new allowance of events per second.
+    pub(crate) const fn reset_event_rate(&mut self) {
+        self.event_rate.reset();
     }
 
     fn deliver(&mut self, flight: &Flight, trace: &mut Trace) -> EventId {

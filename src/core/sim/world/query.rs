@@ -6,6 +6,7 @@ use super::start::CLUSTER_FSID;
 use super::{ArmedTimer, Process, StartupStats, Watched};
 use crate::mon::decision::VALUES_MAX;
 use crate::mon::{Addr, Branch, ElectionRule, MonId, MonMap, Monitor, Rank, RulesOff, Span, Time, Timer};
+use crate::sim::limits::{FLIGHTS_MAX, Limit, MAX_EVENTS};
 use crate::sim::network::{Flight, Wire};
 use crate::sim::{Due, EventId, Property, World};
 
@@ -80,6 +81,20 @@ impl World {
     #[doc(hidden)]
     pub fn queue_len(&self) -> usize {
         self.queue.len()
+    }
+
+    /// Returns the limit at which the run must stop, if it has reached one.
+    #[doc(hidden)]
+    pub fn reached_limit(&self) -> Option<Limit> {
+        if self.wire.in_flight() >= FLIGHTS_MAX {
+            Some(Limit::MessagesInFlight)
+        } else if self.event_rate.is_at_limit() {
+            Some(Limit::EventsPerSecond)
+        } else if self.last_event_id >= MAX_EVENTS {
+            Some(Limit::Events)
+        } else {
+            None
+        }
     }
 
     /// Returns the groups of the latest partition, or an empty slice if any link between them was healed.

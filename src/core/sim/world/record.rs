@@ -115,6 +115,7 @@ impl World {
     /// Assigns the event's id, folds the event into the hash, and appends it to the trace.
     pub(in crate::sim) fn record(&mut self, draft_event: Event, trace: &mut Trace) -> EventId {
         self.last_event_id += 1;
+        self.event_rate.record(self.now);
         let id = EventId(std::num::NonZeroU32::new(self.last_event_id).unwrap_or(std::num::NonZeroU32::MAX));
         let event = Event { id, ..draft_event };
         self.event_hash = event.fold(self.event_hash);

@@ -2,9 +2,10 @@
 
 use super::label::Detail;
 use super::lease_pulse::{LeaseRenewal, recent_renewals};
-use crate::mon::{MonId, Monitor, RulesOff, State, Strategy};
+use crate::mon::{MonId, Monitor, RulesOff, State, Strategy, Time};
 use crate::player::Player;
 use crate::sim::World;
+use crate::sim::limits::Limit;
 use crate::view::wording::{Lang, Line, Phrase, Said};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,6 +21,8 @@ pub struct Annotations {
     /// The latest version that has been committed with two values.
     pub(in crate::view) conflicting_version: Option<u64>,
     pub(in crate::view) rules_off: RulesOff,
+    /// The limit that has stopped the run, and the time at which it did.
+    pub(in crate::view) stop: Option<(Limit, Time)>,
 }
 
 /// A monitor's site and role in the monmap.
@@ -45,6 +48,7 @@ impl Annotations {
             working_leaders: world.serving_leaders().map(|leader| leader.id).collect(),
             conflicting_version: world.conflicting_commit().map(|(version, _)| version),
             rules_off: world.rules_off(),
+            stop: world.reached_limit().zip(player.stop_time()),
         }
     }
 

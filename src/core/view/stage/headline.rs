@@ -1,21 +1,40 @@
 //! Builds the headline above the cluster view: the cluster's condition, and the faults in force.
 
 use super::scene::{MonScene, Scene};
-use crate::mon::{State, Time};
+use crate::mon::{Span, State, Time};
 use crate::player::episodes::conclusion::Outcome;
 use crate::player::episodes::fault::Fault;
 use crate::player::phases::PhaseKind;
+use crate::sim::limits::Limit;
 use crate::view::episodes::{describe_faults, join_sentences};
 use crate::view::verdict::{Verdict, lacks_majority, leader_headline, membership_line, verdict};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 
 /// Returns the [`verdict`] in the light of the current episode. Once that has concluded, only its numbers change.
 pub fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
+    if let Some((limit, at)) = scene.annotations.stop {
+        return stop_verdict(limit, at, lang);
+    }
+
     let mut verdict = episode_verdict(scene, now, lang);
     if let Some(conflict) = scene.annotations.conflict() {
         verdict.add_sentence(&conflict.text(lang), lang);
     }
     verdict
+}
+
+/// Describes a run that a limit has stopped. The cluster's state is unknown from then on.
+fn stop_verdict(limit: Limit, at: Time, lang: Lang) -> Verdict {
+    let reason = match limit {
+        Limit::MessagesInFlight => Phrase::VerdictMessageLimit,
+        Limit::EventsPerSecond => Phrase::VerdictEventRateLimit,
+        Limit::Events => Phrase::VerdictEventLimit,
+    };
+    Verdict {
+        headline: Phrase::VerdictStopped.with("at", lang.span_left(Span(at.0))).line(lang),
+        line: reason.with("limit", limit.value()).line(lang),
+        ..Verdict::default()
+    }
 }
 
 fn episode_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
